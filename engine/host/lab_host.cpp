@@ -58,7 +58,7 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
     try {
         const bool opens = std::holds_alternative<OpenScript>(request) || std::holds_alternative<StartOver>(request);
         const bool writes = std::holds_alternative<WriteDocument>(request);
-        if (opens || (m_player && (!m_broken || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
+        if (opens || (m_shown && (!m_broken || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
     } catch (const std::exception& e) {
         broken(e.what());
     }
@@ -68,7 +68,7 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
 }
 
 bool LabHost::interrupted() {
-    if (m_cancelled.load(std::memory_order_relaxed) >= m_request || m_lab->isFull()) return true;
+    if (m_cancelled.load(std::memory_order_relaxed) >= m_request || lab().isFull()) return true;
     if ((++m_looks & 63) == 0 && m_clock.nsecsElapsed() / 1000 - m_lastHandOverUs > kShowEveryUs && m_slot.empty()) handOver();
     return false;
 }
@@ -76,7 +76,7 @@ bool LabHost::interrupted() {
 void LabHost::carryOutRequest(const OpenScript& r) { open(r.run, r.script); }
 
 void LabHost::carryOutRequest(const StartOver& r) {
-    if (m_player) open(r.run, m_player->script());
+    if (m_shown) open(r.run, player().script());
 }
 
 void LabHost::open(std::uint64_t run, Script script) {
@@ -85,19 +85,17 @@ void LabHost::open(std::uint64_t run, Script script) {
     m_stopAtGoal = false;
     m_run = run;
     m_notices.clear();
-    m_player.reset();
-    m_lab.reset();
+    m_shown.reset();
     QTimer::singleShot(kDropMs, this, giveBackMemory);   // by then the window has dropped the old run as well
-    m_lab = std::make_unique<Lab>(script.scenario);
-    m_lab->keepNewest(kKeptEvents);
-    m_player = std::make_unique<ScriptPlayer>(std::move(script), *m_lab);
-    m_player->setInterrupt([this] { return interrupted(); });
-    m_network = std::make_unique<LoopbackNetwork>(m_player->script().scenario.ensemble.serverCount());
-    m_lab->setCarrier([network = m_network.get()](World& world, Trace& trace) { network->carryNext(world, trace); });
+    m_shown = std::make_unique<PlayedRun>(std::move(script));
+    lab().keepNewest(kKeptEvents);
+    player().setInterrupt([this] { return interrupted(); });
+    m_network = std::make_unique<LoopbackNetwork>(player().script().scenario.ensemble.serverCount());
+    lab().setCarrier([network = m_network.get()](World& world, Trace& trace) { network->carryNext(world, trace); });
 }
 
 void LabHost::carryOutRequest(const Execute& r) {
-    Phrase problem = m_player->execute(r.command);
+    Phrase problem = player().execute(r.command);
     if (problem.empty()) notice(Notice::Kind::Done, formatCommand(r.command));
     else notice(Notice::Kind::Refused, std::move(problem));
 }
@@ -105,49 +103,49 @@ void LabHost::carryOutRequest(const Execute& r) {
 void LabHost::carryOutRequest(const RunStatement& r) {
     if (const auto* command = std::get_if<Command>(&r.statement.what)) return carryOutRequest(Execute{*command});
     if (const auto* until = std::get_if<RunUntil>(&r.statement.what); until && !r.atOnce) {
-        m_player->setGoal(*until);
+        player().setGoal(*until);
         m_stopAtGoal = true;
         m_goal = r.statement.source;
         if (r.pace) m_pacer.setPacing(*r.pace);
         startPlaying();
         return;
     }
-    Phrase outcome = m_player->carryOutNow(r.statement);
+    Phrase outcome = player().carryOutNow(r.statement);
     notice(Notice::Kind::Outcome, outcome.empty() ? Phrase(r.statement.source) : std::move(outcome));
 }
 
 void LabHost::carryOutRequest(const StepForwardBy& r) {
     stopPlaying();
-    goOn(m_player->stepForward(r.size));
+    goOn(player().stepForward(r.size));
 }
 
 void LabHost::carryOutRequest(const StepBackBy& r) {
     stopPlaying();
-    m_player->stepBack(r.size);
+    player().stepBack(r.size);
 }
 
 void LabHost::carryOutRequest(const NextBeat&) {
     stopPlaying();
-    goOn(m_player->nextBeat());
+    goOn(player().nextBeat());
 }
 
 void LabHost::carryOutRequest(const PreviousBeat&) {
     stopPlaying();
-    m_player->previousBeat();
+    player().previousBeat();
 }
 
 void LabHost::seek(std::int64_t step) {
     stopPlaying();
-    m_player->seek(step);
+    player().seek(step);
 }
 
 void LabHost::carryOutRequest(const SeekTo& r) { seek(r.step); }
 
-void LabHost::carryOutRequest(const SeekToEvent& r) { seek(m_lab->stepOf(r.event)); }
+void LabHost::carryOutRequest(const SeekToEvent& r) { seek(lab().stepOf(r.event)); }
 
 void LabHost::carryOutRequest(const ToViolation& r) {
     stopPlaying();
-    const Unit unit = m_player->toViolation(r.wanted);
+    const Unit unit = player().toViolation(r.wanted);
     if (unit == Unit::Ended) notice(Notice::Kind::Stopped, say::noViolationAhead);
     else goOn(unit);
 }
@@ -158,7 +156,7 @@ void LabHost::carryOutRequest(const Pause&) { stopPlaying(); }
 
 void LabHost::carryOutRequest(const Cancel&) {
     stopPlaying();
-    if (m_stopAtGoal) m_player->dropGoal();
+    if (m_stopAtGoal) player().dropGoal();
     m_stopAtGoal = false;
 }
 
@@ -169,7 +167,7 @@ void LabHost::carryOutRequest(const SetPacing& r) {
 }
 
 void LabHost::carryOutRequest(const WriteDocument&) {
-    notice(Notice::Kind::Document, m_player->document());
+    notice(Notice::Kind::Document, player().document());
 }
 
 void LabHost::startPlaying() {
@@ -212,7 +210,7 @@ void LabHost::slice() {
 
 void LabHost::playFor(std::int64_t wallUs) {
     m_pacer.pass(wallUs);
-    if (m_lab->isFull()) {
+    if (lab().isFull()) {
         goOn(Unit::Interrupted);
         return;
     }
@@ -225,12 +223,12 @@ void LabHost::playVirtualTime() {
     QElapsedTimer work;
     work.start();
     const std::int64_t allowed = m_pacer.takeVirtual();
-    const SimTime target = m_lab->world().now() + usec(allowed);
+    const SimTime target = lab().world().now() + usec(allowed);
     for (;;) {
-        const Unit unit = m_player->next(target);
+        const Unit unit = player().next(target);
         if (unit == Unit::Waiting || unit == Unit::Idle) {
             if (unit == Unit::Idle) goOn(unit);
-            else if (m_lab->world().now() < target) m_lab->advanceTo(target);
+            else if (lab().world().now() < target) lab().advanceTo(target);
             return;
         }
         if (!goOn(unit)) return;
@@ -243,20 +241,20 @@ void LabHost::playEvents() {
     work.start();
     int sinceLook = 0;
     while (m_pacer.mayFire()) {
-        const EventId before = m_lab->trace().size();
-        const Unit unit = m_player->next();
+        const EventId before = lab().trace().size();
+        const Unit unit = player().next();
         if (!goOn(unit)) return;
-        if (unit == Unit::Input) m_pacer.fired(isAllNoise(m_lab->trace(), before));
+        if (unit == Unit::Input) m_pacer.fired(isAllNoise(lab().trace(), before));
         if ((++sinceLook & 15) == 0 && work.nsecsElapsed() / 1000 > kWorkUs) return;
     }
     // Between two units the clock glides towards the next one, so that packets are seen to travel.
-    const SimTime due = m_player->freeUntil();
+    const SimTime due = player().freeUntil();
     if (due == kNever) return;
-    const SimTime now = m_lab->world().now();
+    const SimTime now = lab().world().now();
     const double left = 1 - m_pacer.way();
     const double share = left <= 0 ? 0 : std::min(1.0, (m_pacer.pacing().rate * 0.016) / (left + m_pacer.pacing().rate * 0.016));
     const auto glide = static_cast<std::int64_t>(static_cast<double>(due.us - now.us) * share);
-    if (glide > 0 && now.us + glide < due.us) m_lab->advanceTo(now + usec(glide));
+    if (glide > 0 && now.us + glide < due.us) lab().advanceTo(now + usec(glide));
 }
 
 bool LabHost::goOn(Unit unit) {
@@ -265,7 +263,7 @@ bool LabHost::goOn(Unit unit) {
         case Unit::Statement: return true;
         case Unit::Say:
             if (!m_playing || !m_readingPauses) return true;
-            m_readUntilUs = m_clock.nsecsElapsed() / 1000 + readingTimeUs(m_lab->trace());
+            m_readUntilUs = m_clock.nsecsElapsed() / 1000 + readingTimeUs(lab().trace());
             return false;
         case Unit::GoalReached:
         case Unit::Ended:
@@ -276,7 +274,7 @@ bool LabHost::goOn(Unit unit) {
         case Unit::Waiting: return true;
         case Unit::Interrupted:
             stopPlaying();
-            if (m_lab->isFull())
+            if (lab().isFull())
                 notice(Notice::Kind::Stopped, say::runIsLong);
             return false;
         case Unit::Idle:
@@ -286,7 +284,7 @@ bool LabHost::goOn(Unit unit) {
         case Unit::Failed:
             stopPlaying();
             m_stopAtGoal = false;
-            notice(Notice::Kind::Stopped, m_player->problem());
+            notice(Notice::Kind::Stopped, player().problem());
             return false;
     }
     return true;
@@ -296,30 +294,29 @@ Progress LabHost::progress() const {
     Progress p;
     p.playing = m_playing;
     p.broken = m_broken;
-    if (!m_player) return p;
-    const auto& statements = m_player->script().statements;
-    p.beat = m_player->saysDone();
-    p.beats = m_player->says();
-    p.title = m_player->script().title;
-    if (m_stopAtGoal && m_player->hasGoal()) p.goal = m_goal;
-    if (m_player->beat() < statements.size()) p.nextBeat = statements[m_player->beat()].source;
+    if (!m_shown) return p;
+    const auto& statements = player().script().statements;
+    p.beat = player().saysDone();
+    p.beats = player().says();
+    p.title = player().script().title;
+    if (m_stopAtGoal && player().hasGoal()) p.goal = m_goal;
+    if (player().beat() < statements.size()) p.nextBeat = statements[player().beat()].source;
     return p;
 }
 
 void LabHost::handOver() {
     m_changed = false;
     m_lastHandOverUs = m_clock.nsecsElapsed() / 1000;
-    if (!m_player) return;
-    const Lab& lab = *m_lab;
+    if (!m_shown) return;
     Batch batch;
     batch.run = m_run;
-    batch.first = m_lab->takeFewest();
-    batch.trace = lab.trace();
-    auto view = std::make_shared<ClusterView>(lab.view());
+    batch.first = lab().takeFewest();
+    batch.trace = lab().trace();
+    auto view = std::make_shared<ClusterView>(lab().view());
     view->playing = m_playing;
     view->run += m_run << 32U;   // each document is a run of its own, and so is what follows a change in the past
     batch.view = std::move(view);
-    for (Phrase& note : m_player->takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
+    for (Phrase& note : player().takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
     batch.notices = std::exchange(m_notices, {});
     batch.progress = progress();
     batch.answered = m_answered;

@@ -6,7 +6,7 @@
 #include "engine/host/loopback_network.h"
 #include "engine/host/pacing.h"
 #include "engine/host/request.h"
-#include "engine/script/script_player.h"
+#include "engine/script/played_run.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -53,6 +53,8 @@ private:
     void carryOutRequest(const SetPacing& r);
     void carryOutRequest(const WriteDocument& r);
 
+    Lab& lab() const { return m_shown->lab; }
+    ScriptPlayer& player() const { return m_shown->player; }
     void seek(std::int64_t step);
     void open(std::uint64_t run, Script script);
     void slice();
@@ -83,8 +85,7 @@ private:
     bool m_stopAtGoal = false;        ///< a person's run-until: pause when it is reached
     bool m_changed = false;           ///< something has happened since the last hand-over
     std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
-    std::unique_ptr<Lab> m_lab;
-    std::unique_ptr<ScriptPlayer> m_player;       ///< there is one as soon as there is a lab
+    std::unique_ptr<PlayedRun> m_shown;           ///< none until a document is opened
     std::uint64_t m_run = 0;
     std::vector<Notice> m_notices;
     std::atomic<std::uint64_t> m_cancelled{0};

@@ -249,6 +249,20 @@ std::int64_t Lab::stepOf(EventId event) const {
     return there.m_step;
 }
 
+bool Lab::anyEvent(EventId first, const std::function<bool(const Event&)>& isIt) const {
+    EventId id = first;
+    if (m_trace.keeps() && id < m_trace.firstKept()) {
+        Lab past = *this;
+        past.restore(**lastCheckpoint([id](const Checkpoint& c) { return c.events <= id; }));
+        while (id < m_trace.firstKept() && past.stepInput())
+            for (; id < past.m_trace.size(); ++id)
+                if (isIt(past.m_trace.at(id))) return true;
+    }
+    for (id = std::max(id, m_trace.firstKept()); id < m_trace.size(); ++id)
+        if (isIt(m_trace.at(id))) return true;
+    return false;
+}
+
 ClusterView Lab::view() const {
     ClusterView v = buildView(m_world, m_trace, m_checker);
     v.recipes = buildRecipes(m_world, m_recipes);

@@ -52,6 +52,9 @@ public:
     std::int64_t step() const { return m_step; }
     /// After how many steps the event stands in the trace; O(log steps), where it is forgotten a replay. Only where the trace is kept.
     std::int64_t stepOf(EventId event) const;
+    /// Shows the events from `first` on to `isIt`, oldest first, until it says yes: then true. Those that keepNewest() has let go are computed again.
+    bool anyEvent(EventId first, const std::function<bool(const Event&)>& isIt) const;
+    /// Counts how often this lab has gone back.
     std::uint64_t run() const { return m_run; }
     void setChecks(bool on) { m_checks = on; }
 
@@ -60,8 +63,8 @@ public:
     Phrase execute(const Command& command, std::string_view line = {});
     /// The next step: the next pending input, or after stepping back the command that was given here. False if there is none up to `limit`.
     bool stepInput(SimTime limit = kNever);
-    /// When the next step is due; kNever if there is none.
     const PendingInput* peek() { return m_world.peek(); }   ///< the input that comes next; nullptr if none
+    /// When the next step is due; kNever if there is none.
     SimTime nextDue();
     /// Moves virtual time forward to `t` without an input (never past the next step).
     void advanceTo(SimTime t);

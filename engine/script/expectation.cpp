@@ -18,7 +18,7 @@ using What = Expect::What;
 class Checker {
 public:
     Checker(const Expect& expect, const Lab& lab, EventId since)
-        : m_e(expect), m_lab(lab), m_world(lab.world()), m_since(std::max(since, lab.trace().firstKept())) {}
+        : m_e(expect), m_lab(lab), m_world(lab.world()), m_since(since) {}
 
     Phrase check() {
         switch (m_e.what) {
@@ -158,14 +158,14 @@ private:
     }
     Phrase watch() const {
         Phrase other;
-        for (EventId id = m_since; id < m_lab.trace().size(); ++id) {
-            const Event& e = m_lab.trace().at(id);
-            if (e.kind != EventKind::ClientWatchEvent || e.actor != ActorId(m_e.client)) continue;
+        const auto isIt = [&](const Event& e) {
+            if (e.kind != EventKind::ClientWatchEvent || e.actor != ActorId(m_e.client)) return false;
             const std::string& path = m_lab.trace().text(e.text);
             const std::string_view type = watchEventName(static_cast<WatchEventType>(e.args[1]));
-            if (type == m_e.word && path == m_e.path) return {};
             other = say::gotOtherEvent(m_e.client, type, path);
-        }
+            return type == m_e.word && path == m_e.path;
+        };
+        if (m_lab.anyEvent(m_since, isIt)) return {};
         return other.empty() ? say::gotNoSuchEvent(m_e.client) : other;
     }
     /// The beginning of the callback meant: of a watcher ("NodeDataChanged" /a, "Expired"), by its name if one is given, or of an asynchronous call.
@@ -180,15 +180,16 @@ private:
     // Begun is enough: whether it has ended is a matter of how long it takes.
     Phrase callback(bool wanted) const {
         Phrase other;
-        for (EventId id = m_since; id < m_lab.trace().size(); ++id) {
-            const Event& e = m_lab.trace().at(id);
+        SimTime when;
+        const auto isIt = [&](const Event& e) {
             const bool reply = e.kind == EventKind::ReplyCallbackStarted;
-            if ((!reply && e.kind != EventKind::CallbackStarted) || e.actor != ActorId(m_e.client)) continue;
-            const std::string& subject = m_lab.trace().text(e.text);
+            if ((!reply && e.kind != EventKind::CallbackStarted) || e.actor != ActorId(m_e.client)) return false;
             const std::string_view type = reply ? opName(static_cast<OpCode>(e.args[2])) : watchEventName(static_cast<WatchEventType>(e.args[1]));
-            if (isMeant(e)) return wanted ? Phrase() : say::wasCalledBackAt(m_e.client, secondsText(e.time));
-            other = say::hadOtherCallback(m_e.client, type, subject);
-        }
+            other = say::hadOtherCallback(m_e.client, type, m_lab.trace().text(e.text));
+            when = e.time;
+            return isMeant(e);
+        };
+        if (m_lab.anyEvent(m_since, isIt)) return wanted ? Phrase() : say::wasCalledBackAt(m_e.client, secondsText(when));
         if (!wanted) return {};
         return other.empty() ? say::hadNoSuchCallback(m_e.client) : other;
     }
@@ -213,22 +214,23 @@ private:
         return client() && m_world.clients()[i]->frozen ? Phrase() : say::doesNotStandStill(m_e.client);
     }
     Phrase rule(bool wanted) const {
-        for (EventId id = m_since; id < m_lab.trace().size(); ++id) {
-            const Event& e = m_lab.trace().at(id);
-            if (e.rule != m_e.rule) continue;
-            const bool here = m_e.servers.empty() || std::any_of(m_e.servers.begin(), m_e.servers.end(), [&](ServerId s) { return e.actor == ActorId(s); });
-            if (here) return wanted ? Phrase() : say::ruleDecidedAt(e.actor, secondsText(e.time));
-        }
+        Event decided;
+        const auto isIt = [&](const Event& e) {
+            if (e.rule != m_e.rule) return false;
+            decided = e;
+            return m_e.servers.empty() || std::any_of(m_e.servers.begin(), m_e.servers.end(), [&](ServerId s) { return e.actor == ActorId(s); });
+        };
+        if (m_lab.anyEvent(m_since, isIt)) return wanted ? Phrase() : say::ruleDecidedAt(decided.actor, secondsText(decided.time));
         if (!wanted) return {};
         return m_e.servers.empty() ? say::ruleDecidedNothing : say::ruleDecidedNothingThere;
     }
     Phrase sync() const {
-        for (EventId id = m_lab.trace().size() - 1; id >= m_since; --id) {
-            const Event& e = m_lab.trace().at(id);
-            if (e.kind != EventKind::SyncPlanned || e.peer != ActorId(m_e.servers.front())) continue;
-            const std::string_view mode = syncName(static_cast<SyncMode>(e.args[0]));
-            return mode == m_e.word ? Phrase() : say::lastSyncWas(mode);
-        }
+        std::string_view mode;
+        m_lab.anyEvent(m_since, [&](const Event& e) {
+            if (e.kind == EventKind::SyncPlanned && e.peer == ActorId(m_e.servers.front())) mode = syncName(static_cast<SyncMode>(e.args[0]));
+            return false;   // the last one counts
+        });
+        if (!mode.empty()) return mode == m_e.word ? Phrase() : say::lastSyncWas(mode);
         return say::wasNotSynchronized(m_e.servers.front());
     }
     Phrase is(ServerId s) const { return say::is(s, lifeText(s)); }

@@ -49,7 +49,14 @@ Phrase carryOut(const Statement& statement, Lab& lab, bool& expectationFailed) {
     return seen;
 }
 
-ScriptPlayer::ScriptPlayer(Script script, Lab& lab) : m_script(std::move(script)), m_lab(lab), m_saved(m_script) { m_marks.reserve(m_script.statements.size()); }
+ScriptPlayer::ScriptPlayer(Script script, Lab& lab) : m_script(std::make_shared<const Script>(std::move(script))), m_lab(&lab), m_saved(*m_script) {
+    m_marks.reserve(m_script->statements.size());
+}
+
+ScriptPlayer::ScriptPlayer(const ScriptPlayer& other, Lab& lab) : ScriptPlayer(other) {
+    m_lab = &lab;
+    m_interrupt = nullptr;
+}
 
 bool ScriptPlayer::playStatement() {
     ZAB_CHECK(!atEnd());
@@ -66,46 +73,46 @@ bool ScriptPlayer::play() {
 
 void ScriptPlayer::moveFrontier() {
     if (isReplaying()) return;
-    m_frontier = m_lab.step();
-    m_frontierTime = m_lab.world().now();
+    m_frontier = m_lab->step();
+    m_frontierTime = m_lab->world().now();
 }
 
 Unit ScriptPlayer::fire(SimTime limit) {
     const bool repeats = isReplaying();
-    if (!m_lab.stepInput(limit)) return m_lab.nextDue() != kNever ? Unit::Waiting : Unit::Idle;
-    if (repeats && !isReplaying()) m_lab.advanceTo(m_frontierTime);  // from here the clock had gone on by itself
+    if (!m_lab->stepInput(limit)) return m_lab->nextDue() != kNever ? Unit::Waiting : Unit::Idle;
+    if (repeats && !isReplaying()) m_lab->advanceTo(m_frontierTime);  // from here the clock had gone on by itself
     moveFrontier();
     return Unit::Input;
 }
 
 /// What has come to nothing: the statement of the script that was begun last.
 Unit ScriptPlayer::fail(const Phrase& why, bool expectation) {
-    const Statement& statement = m_script.statements[beat() - 1];
-    m_problem = ScriptError{m_script.file, statement.line, statement.column, expectation ? say::doesNotHold(statement.source, why) : why}.phrase();
+    const Statement& statement = m_script->statements[beat() - 1];
+    m_problem = ScriptError{m_script->file, statement.line, statement.column, expectation ? say::doesNotHold(statement.source, why) : why}.phrase();
     m_isBadInput = !expectation;
     return Unit::Failed;
 }
 
 /// If the statement that was begun last is a run, the script is on it, from where it was begun.
 void ScriptPlayer::setOut() {
-    const auto* until = m_marks.empty() ? nullptr : std::get_if<RunUntil>(&m_script.statements[beat() - 1].what);
+    const auto* until = m_marks.empty() ? nullptr : std::get_if<RunUntil>(&m_script->statements[beat() - 1].what);
     if (until) m_goal.emplace(m_saved.wayTo(*until), m_marks.back().time, m_marks.back().events);
 }
 
 Unit ScriptPlayer::goOn(std::optional<script::Until>& goal, SimTime limit) {
-    const Way way = goal->next(m_lab, limit);
+    const Way way = goal->next(*m_lab, limit);
     moveFrontier();
     if (way == Way::Input) return Unit::Input;
     if (way == Way::Waiting) return Unit::Waiting;
     const bool ofScript = &goal == &m_goal;
     // Where a person has gone on by themselves, a time of the script may have passed meanwhile.
     const bool isThere = way == Way::Reached || (way == Way::Passed && ofScript && m_saved.isDetour());
-    const RunUntil* moment = isThere && ofScript ? script::momentOf(m_script.statements[beat() - 1]) : nullptr;
-    if (moment && m_saved.partsAt(*moment, m_lab)) {
+    const RunUntil* moment = isThere && ofScript ? script::momentOf(m_script->statements[beat() - 1]) : nullptr;
+    if (moment && m_saved.partsAt(*moment, *m_lab)) {
         setOut();
         return next(limit);
     }
-    Phrase why = isThere ? Phrase() : goal->why(way, m_lab);
+    Phrase why = isThere ? Phrase() : goal->why(way, *m_lab);
     goal.reset();
     if (isThere) return atEnd() ? Unit::Ended : Unit::GoalReached;
     if (ofScript) return fail(why, way == Way::Missed);
@@ -114,7 +121,7 @@ Unit ScriptPlayer::goOn(std::optional<script::Until>& goal, SimTime limit) {
 }
 
 Unit ScriptPlayer::next(SimTime limit) {
-    const bool isBehindGoal = isReplaying() && (!m_goalOfPerson || m_lab.trace().size() < m_goalOfPerson->start());
+    const bool isBehindGoal = isReplaying() && (!m_goalOfPerson || m_lab->trace().size() < m_goalOfPerson->start());
     if (isBehindGoal) return fire(limit);
     if (m_goalOfPerson) return goOn(m_goalOfPerson, limit);
     if (m_goal) return goOn(m_goal, limit);
@@ -123,25 +130,25 @@ Unit ScriptPlayer::next(SimTime limit) {
 
 SimTime ScriptPlayer::freeUntil() {
     std::optional<script::Until>& goal = m_goalOfPerson ? m_goalOfPerson : m_goal;
-    if (isReplaying() || (goal ? goal->reached(m_lab) : !atEnd())) return m_lab.world().now();
-    return goal ? std::min(m_lab.nextDue(), goal->limit()) : m_lab.nextDue();
+    if (isReplaying() || (goal ? goal->reached(*m_lab) : !atEnd())) return m_lab->world().now();
+    return goal ? std::min(m_lab->nextDue(), goal->limit()) : m_lab->nextDue();
 }
 
 Unit ScriptPlayer::runStatement() {
-    const Statement& statement = m_script.statements[beat()];
-    m_marks.push_back({m_lab.step(), m_lab.world().now(), m_lab.trace().size(), isSay(statement), std::holds_alternative<Expect>(statement.what)});
+    const Statement& statement = m_script->statements[beat()];
+    m_marks.push_back({m_lab->step(), m_lab->world().now(), m_lab->trace().size(), isSay(statement), std::holds_alternative<Expect>(statement.what)});
     if (std::holds_alternative<RunUntil>(statement.what)) {
         setOut();
         return Unit::Statement;
     }
     bool expectationFailed = false;
-    const Phrase problem = carryOut(statement, m_lab, expectationFailed);
+    const Phrase problem = carryOut(statement, *m_lab, expectationFailed);
     if (isReplaying())  // the script itself has stepped back, and goes on from there
-        for (Mark& m : m_marks) m.kept = m.kept && m.step <= m_lab.step();
+        for (Mark& m : m_marks) m.kept = m.kept && m.step <= m_lab->step();
     m_frontier = 0;
     moveFrontier();
     if (!problem.empty()) {
-        if (!std::holds_alternative<Command>(statement.what) || !m_saved.leavesOut(statement, problem, m_lab)) return fail(problem, expectationFailed);
+        if (!std::holds_alternative<Command>(statement.what) || !m_saved.leavesOut(statement, problem, *m_lab)) return fail(problem, expectationFailed);
         m_marks.back().kept = true;
     }
     if (m_marks.back().says) return Unit::Say;
@@ -149,23 +156,25 @@ Unit ScriptPlayer::runStatement() {
 }
 
 Unit ScriptPlayer::stepForward(StepSize size) {
-    const SimTime furthest = m_lab.world().now() + kLongestStep;
+    const SimTime furthest = m_lab->world().now() + kLongestStep;
     for (;;) {
         if (interrupted()) return Unit::Interrupted;
         const bool atStatement = !isReplaying() && !m_goal && !m_goalOfPerson && !atEnd();
-        const bool acts = atStatement && std::holds_alternative<Command>(m_script.statements[beat()].what);
-        const EventId before = m_lab.trace().size();
+        const bool acts = atStatement && std::holds_alternative<Command>(m_script->statements[beat()].what);
+        const EventId before = m_lab->trace().size();
+        const bool repeats = isReplaying();
         const Unit unit = next(furthest);
+        if (repeats && !isReplaying()) return unit;  // where one had turned back, even in the middle of a step
         switch (unit) {
             case Unit::Input:
-                if (endsStep(size, m_lab.trace(), before, m_lab.trace().size())) return unit;
+                if (endsStep(size, m_lab->trace(), before, m_lab->trace().size())) return unit;
                 break;
             case Unit::Statement:
                 if (acts) return unit;
                 break;
             case Unit::Say: break;
             case Unit::GoalReached: return unit;
-            case Unit::Waiting: m_lab.advanceTo(furthest); return unit;
+            case Unit::Waiting: m_lab->advanceTo(furthest); return unit;
             case Unit::Idle:
             case Unit::Ended:
             case Unit::Interrupted:
@@ -176,34 +185,34 @@ Unit ScriptPlayer::stepForward(StepSize size) {
 
 /// Within what was played.
 void ScriptPlayer::replayTo(std::int64_t step) {
-    m_lab.seek(step);
-    if (!isReplaying()) m_lab.advanceTo(m_frontierTime);  // from here the clock had gone on by itself
+    m_lab->seek(step);
+    if (!isReplaying()) m_lab->advanceTo(m_frontierTime);  // from here the clock had gone on by itself
 }
 
 bool ScriptPlayer::stepBack(StepSize size) {
-    const std::int64_t from = m_lab.step();
-    if (!m_lab.stepBack(size)) return false;
+    const std::int64_t from = m_lab->step();
+    if (!m_lab->stepBack(size)) return false;
     // A command is a step of its own on the way forward, so it is one on the way back.
-    const auto& commands = m_lab.commands();
+    const auto& commands = m_lab->commands();
     for (auto c = commands.rbegin(); c != commands.rend(); ++c) {
         if (c->step + 1 >= from || std::holds_alternative<Say>(c->command)) continue;
-        if (c->step + 1 > m_lab.step()) m_lab.seek(c->step + 1);
+        if (c->step + 1 > m_lab->step()) m_lab->seek(c->step + 1);
         break;
     }
     return true;
 }
 
 int ScriptPlayer::says() const {
-    return static_cast<int>(std::count_if(m_script.statements.begin(), m_script.statements.end(), isSay));
+    return static_cast<int>(std::count_if(m_script->statements.begin(), m_script->statements.end(), isSay));
 }
 
 int ScriptPlayer::saysDone() const {
-    return static_cast<int>(std::count_if(m_marks.begin(), m_marks.end(), [this](const Mark& m) { return m.step < m_lab.step() && m.says; }));
+    return static_cast<int>(std::count_if(m_marks.begin(), m_marks.end(), [this](const Mark& m) { return m.step < m_lab->step() && m.says; }));
 }
 
 Unit ScriptPlayer::nextBeat() {
     if (isReplaying()) {
-        const auto mark = std::find_if(m_marks.begin(), m_marks.end(), [this](const Mark& m) { return m.step >= m_lab.step() && m.says; });
+        const auto mark = std::find_if(m_marks.begin(), m_marks.end(), [this](const Mark& m) { return m.step >= m_lab->step() && m.says; });
         replayTo(mark == m_marks.end() ? m_frontier : mark->step + 1);
         if (mark != m_marks.end()) return Unit::Say;
         if (atEnd()) return Unit::Ended;
@@ -219,30 +228,30 @@ Unit ScriptPlayer::nextBeat() {
 
 bool ScriptPlayer::previousBeat() {
     for (auto m = m_marks.rbegin(); m != m_marks.rend(); ++m) {
-        if (m->step + 1 >= m_lab.step() || !m->says) continue;
-        m_lab.seek(m->step + 1);
+        if (m->step + 1 >= m_lab->step() || !m->says) continue;
+        m_lab->seek(m->step + 1);
         return true;
     }
-    m_lab.seek(0);
+    m_lab->seek(0);
     return false;
 }
 
 void ScriptPlayer::seek(std::int64_t step) {
     replayTo(std::clamp<std::int64_t>(step, 0, m_frontier));
-    while (m_lab.step() < step && !interrupted()) {
+    while (m_lab->step() < step && !interrupted()) {
         const Unit unit = next();
         if (unit == Unit::Ended || unit == Unit::Failed || unit == Unit::Idle) return;
     }
 }
 
 Unit ScriptPlayer::toViolation(std::optional<Property> wanted) {
-    const auto& violations = m_lab.checker().violations();
+    const auto& violations = m_lab->checker().violations();
     const auto isIt = [wanted](const ViolationFound& v) { return !wanted || v.property == *wanted; };
     const auto known = std::count_if(violations.begin(), violations.end(), isIt);
     while (isReplaying() || !atEnd()) {
         if (interrupted()) return Unit::Interrupted;
         const Unit unit = next();
-        const auto& now = m_lab.checker().violations();
+        const auto& now = m_lab->checker().violations();
         if (std::count_if(now.begin(), now.end(), isIt) > known) return Unit::GoalReached;
         if (unit == Unit::Ended || unit == Unit::Failed || unit == Unit::Idle) return unit;
     }
@@ -250,8 +259,8 @@ Unit ScriptPlayer::toViolation(std::optional<Property> wanted) {
 }
 
 Phrase ScriptPlayer::execute(const Command& command) {
-    const std::int64_t here = m_lab.step();
-    Phrase problem = m_lab.execute(command, formatCommand(command));
+    const std::int64_t here = m_lab->step();
+    Phrase problem = m_lab->execute(command, formatCommand(command));
     if (!problem.empty()) return problem;  // what was undone can still be repeated
     m_saved.leave();
     bool runs = m_goal.has_value();
@@ -265,13 +274,13 @@ Phrase ScriptPlayer::execute(const Command& command) {
 
 void ScriptPlayer::setGoal(const RunUntil& until) {
     m_saved.makeDetour();
-    m_goalOfPerson.emplace(until, m_lab);
+    m_goalOfPerson.emplace(until, *m_lab);
 }
 
 Phrase ScriptPlayer::carryOutNow(const Statement& statement) {
     if (!std::holds_alternative<Expect>(statement.what)) m_saved.makeDetour();
     bool failed = false;
-    Phrase problem = carryOut(statement, m_lab, failed);
+    Phrase problem = carryOut(statement, *m_lab, failed);
     moveFrontier();
     return problem;
 }
@@ -279,8 +288,8 @@ Phrase ScriptPlayer::carryOutNow(const Statement& statement) {
 /// What the script still has to do, from where it was played to.
 std::vector<Statement> ScriptPlayer::rest() const {
     std::vector<Statement> rest;
-    for (std::size_t i = beat() - (m_goal ? 1 : 0); i < m_script.statements.size(); ++i) {
-        Statement statement = m_script.statements[i];
+    for (std::size_t i = beat() - (m_goal ? 1 : 0); i < m_script->statements.size(); ++i) {
+        Statement statement = m_script->statements[i];
         auto* until = std::get_if<RunUntil>(&statement.what);
         const bool begun = i < beat() && m_goal->isMoment();  // "run 2s": a part of it has passed
         if (until && (begun || until->what == RunUntil::What::Time) && !(m_saved.isSame() && script::momentOf(statement))) {
@@ -290,7 +299,7 @@ std::vector<Statement> ScriptPlayer::rest() const {
             statement.source = "run to " + script::secondsText(end);
         }
         if (i < beat() && until && until->what == RunUntil::What::Events) {
-            const EventId left = until->count - (m_lab.trace().size() - m_goal->start());
+            const EventId left = until->count - (m_lab->trace().size() - m_goal->start());
             if (left <= 0) continue;
             statement.source = "run " + std::to_string(std::min<EventId>(left, until->count)) + " events";
         }
@@ -302,14 +311,14 @@ std::vector<Statement> ScriptPlayer::rest() const {
 std::string ScriptPlayer::document() const {
     std::vector<KeptLine> kept;
     for (std::size_t i = 0; i < m_marks.size(); ++i)
-        if (m_marks[i].kept) kept.push_back({m_marks[i].step, m_marks[i].time, m_script.statements[i].source});
+        if (m_marks[i].kept) kept.push_back({m_marks[i].step, m_marks[i].time, m_script->statements[i].source});
     const std::vector<Statement> toCome = rest();
     if (!toCome.empty()) {
         std::string lines = formatStatements(toCome);
         lines.pop_back();  // the end of the last line
         kept.push_back({script::momentOf(toCome.front()) ? KeptLine::kLast : m_frontier, m_frontierTime, lines});
     }
-    return formatScript(m_script.scenario, m_lab.commands(), m_script.title, kept);
+    return formatScript(m_script->scenario, m_lab->commands(), m_script->title, kept);
 }
 
 }  // namespace zab

@@ -8,6 +8,7 @@
 #include "engine/script/until.h"
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,11 +32,14 @@ class ScriptPlayer {
 public:
     /// On a lab of the script's scenario, at its beginning; it outlives the player.
     ScriptPlayer(Script script, Lab& lab);
+    /// Where the other one is, on a copy of its lab. Nobody interrupts it.
+    ScriptPlayer(const ScriptPlayer& other, Lab& lab);
+    ScriptPlayer& operator=(const ScriptPlayer&) = delete;
 
-    const Script& script() const { return m_script; }
+    const Script& script() const { return *m_script; }
     /// How many statements were begun: this one comes next.
     std::size_t beat() const { return m_marks.size(); }
-    bool atEnd() const { return beat() >= m_script.statements.size() && !m_goal && !m_goalOfPerson; }
+    bool atEnd() const { return beat() >= m_script->statements.size() && !m_goal && !m_goalOfPerson; }
 
     /// Carries out the next statement, if the script is not atEnd(), at once and to its end. False if it failed; the one behind it can be carried out all
     /// the same. Copies nothing but the run-until that it is on.
@@ -83,7 +87,7 @@ public:
     int says() const;
     int saysDone() const;
     /// Behind what was already played: going forward repeats it.
-    bool isReplaying() const { return m_lab.step() < m_frontier; }
+    bool isReplaying() const { return m_lab->step() < m_frontier; }
     /// The whole document: what was done so far at its exact steps, and what the script still has to do.
     std::string document() const;
 
@@ -96,6 +100,7 @@ private:
         bool says;
         bool kept;  ///< an expectation, or a command that was left out: it stands in no log
     };
+    ScriptPlayer(const ScriptPlayer&) = default;
     Unit fire(SimTime limit);
     Unit runStatement();
     void setOut();
@@ -106,8 +111,8 @@ private:
     bool interrupted() const { return m_interrupt && m_interrupt(); }
     void replayTo(std::int64_t step);
 
-    Script m_script;
-    Lab& m_lab;
+    std::shared_ptr<const Script> m_script;
+    Lab* m_lab;
     script::SavedRun m_saved;
     std::vector<Mark> m_marks;                    ///< of each statement that was begun
     std::optional<script::Until> m_goal;          ///< the run-until of the script that is not done yet: its last statement
