@@ -1480,10 +1480,6 @@
         <translation>从这里到脚本结束，没有性质被违反。</translation>
     </message>
     <message>
-        <source>The run is as long as the memory of this computer should bear. Play is paused.</source>
-        <translation>运行记录已经长到本机内存应当承受的上限。播放已暂停。</translation>
-    </message>
-    <message>
         <source>Nothing is pending: no server runs, no packet travels.</source>
         <translation>没有待发生的事：没有服务器在运行，也没有数据包在途。</translation>
     </message>
@@ -1566,6 +1562,10 @@
     <message>
         <source>a link is written with a dash: %1</source>
         <translation>链路用短横线书写：%1</translation>
+    </message>
+    <message>
+        <source>The log of a server has reached 512 MB, the most that the lab holds. The run cannot go further.</source>
+        <translation>某台服务器的日志已达 512 MB，这是本程序的上限，无法继续运行。</translation>
     </message>
 </context>
 <context>
@@ -10727,6 +10727,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>Events</source>
         <translation>事件</translation>
     </message>
+    <message>
+        <source>Before %1 only commands, faults and leaders are listed. Double-click one to go there.</source>
+        <translation>%1 之前只列出命令、故障和 leader。双击即可回到那一刻。</translation>
+    </message>
 </context>
 <context>
     <name>zab::ExplorePage</name>
@@ -12782,6 +12786,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>%1: equal znodes</source>
         <translation>%1：znode 相同</translation>
+    </message>
+    <message>
+        <source>%1 is down. It builds its tree from its disk when it starts.</source>
+        <translation>%1 已停机，启动时会从磁盘重建数据树。</translation>
     </message>
 </context>
 <context>

@@ -290,5 +290,5 @@ ZAB_PHRASE(doesNotHold, 2, QT_TRANSLATE_NOOP("Engine", "'%1' does not hold: %2."
 
 // --- Why play stops by itself (engine/host) ------------------------------------------------------------------------------
 ZAB_PHRASE(noViolationAhead, 0, QT_TRANSLATE_NOOP("Engine", "No property is violated from here to the end of the script."))
-ZAB_PHRASE(runIsLong, 0, QT_TRANSLATE_NOOP("Engine", "The run is as long as the memory of this computer should bear. Play is paused."))
+ZAB_PHRASE(runIsLong, 0, QT_TRANSLATE_NOOP("Engine", "The log of a server has reached 512 MB, the most that the lab holds. The run cannot go further."))
 ZAB_PHRASE(nothingIsPending, 0, QT_TRANSLATE_NOOP("Engine", "Nothing is pending: no server runs, no packet travels."))

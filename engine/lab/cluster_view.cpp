@@ -256,12 +256,11 @@ ClientEventView shown(const WaitingEvent& w) {
 }
 
 void showWatches(ClientView& view, const ClientWatches& watches) {
-    std::vector<std::string>* const paths[] = {&view.dataWatches, &view.existWatches, &view.childWatches, &view.persistentWatches, &view.recursiveWatches};
     view.watchCount = watches.size();
-    for (std::size_t kind = 0; kind < std::size(paths); ++kind) {
+    for (int kind = 0; kind <= static_cast<int>(ClientWatchView::Kind::Recursive); ++kind) {
+        const std::size_t full = view.watches.size() + ClientView::kMostShown;
         for (const auto& [path, watchers] : watches.of(static_cast<ClientWatchKind>(kind))) {
-            if (paths[kind]->size() == ClientView::kMostShown) break;
-            paths[kind]->push_back(path);
+            if (view.watches.size() == full) break;
             view.watches.push_back({static_cast<ClientWatchView::Kind>(kind), path, {watchers.begin(), watchers.end()}});
         }
     }

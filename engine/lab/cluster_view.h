@@ -165,8 +165,7 @@ struct ClientView {
     SimTime callbackUntil, callbackTime;          ///< when it ends; how long each takes
     // ZKWatchManager
     std::int64_t watchCount = 0;
-    std::vector<std::string> dataWatches, existWatches, childWatches, persistentWatches, recursiveWatches;   ///< paths, sorted
-    std::vector<ClientWatchView> watches;         ///< the same with their watchers, by kind and path (each kind up to kMostShown)
+    std::vector<ClientWatchView> watches;         ///< by kind and path (each kind up to kMostShown)
 };
 struct PendingView {
     std::uint64_t sequence = 0;

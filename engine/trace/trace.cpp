@@ -86,6 +86,12 @@ std::size_t Trace::momentsBefore(EventId id) const {
     return m_moments.partitionPoint([id](const Event& e) { return e.id < id; });
 }
 
+const Event* Trace::find(EventId id) const {
+    if (has(id)) return &at(id);
+    const std::size_t place = momentsBefore(id);
+    return id < m_size && place < m_moments.end() && m_moments[place].id == id ? &m_moments[place] : nullptr;
+}
+
 const Event* Trace::lastMoment(EventKind kind, EventId before) const {
     for (std::size_t i = momentsBefore(std::min(before, m_size)); i-- > 0;)
         if (m_moments[i].kind == kind) return &m_moments[i];

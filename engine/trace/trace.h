@@ -31,6 +31,8 @@ public:
     EventId known() const { return static_cast<EventId>(m_events.end()); }
     bool has(EventId id) const { return id >= firstKept() && id < m_size; }
     const Event& at(EventId id) const { return m_events[static_cast<std::size_t>(id)]; }
+    /// An event that has happened and is kept, or is a moment that matters; else nullptr. O(log moments).
+    const Event* find(EventId id) const;
     const std::string& text(std::int32_t index) const;   ///< "" for -1
     std::int32_t textCount() const { return static_cast<std::int32_t>(m_texts.end()); }
     std::uint64_t digest() const { return m_digest.value(); }

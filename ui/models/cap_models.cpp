@@ -137,7 +137,7 @@ void CapContentModel::show(const CapView& view, SimTime now) {
         }
         for (const auto& [instance, lives] : instances) {
             const bool znode = std::find(s.znodes.begin(), s.znodes.end(), instance) != s.znodes.end();
-            const auto lease = std::find_if(s.leases.begin(), s.leases.end(), [&](const CapLeaseView& l) { return l.instance == instance; });
+            const auto lease = std::find_if(s.leases.begin(), s.leases.end(), [&name = instance](const CapLeaseView& l) { return l.instance == name; });
             const bool leased = lease != s.leases.end();
             const QString left = !leased ? QStringLiteral("–") : lease->expiry < now ? say(QT_TRANSLATE_NOOP("Cap", "expired")) : seconds(lease->expiry - now);
             Cell cell;

@@ -48,7 +48,7 @@ void EventListModel::setFilter(const EventFilter& filter) {
     if (filter == m_filter) return;
     beginResetModel();
     m_filter = filter;
-    m_rows.clear();
+    m_rows = momentsBefore(m_trace.firstKept());
     for (EventId id = m_trace.firstKept(); id < m_trace.size(); ++id)
         if (passes(m_filter, m_trace.at(id))) m_rows.push_back(id);
     endResetModel();
@@ -70,12 +70,28 @@ void EventListModel::undo(EventId size) {
     endRemoveRows();
 }
 
+std::vector<EventId> EventListModel::momentsBefore(EventId end) const {
+    std::vector<EventId> ids;
+    const auto& moments = m_trace.moments();
+    for (std::size_t i = 0; i < moments.end() && moments[i].id < end; ++i)
+        if (passes(m_filter, moments[i])) ids.push_back(moments[i].id);
+    return ids;
+}
+
 void EventListModel::forget(EventId first) {
-    const auto keep = std::lower_bound(m_rows.begin(), m_rows.end(), first);
-    if (keep == m_rows.begin()) return;
-    beginRemoveRows({}, 0, static_cast<int>(keep - m_rows.begin()) - 1);
-    m_rows.erase(m_rows.begin(), keep);
-    endRemoveRows();
+    const std::vector<EventId> moments = momentsBefore(first);
+    const auto kept = std::lower_bound(m_rows.begin(), m_rows.end(), first);
+    const auto [gone, missing] = std::mismatch(m_rows.begin(), kept, moments.begin(), moments.end());
+    const int row = static_cast<int>(gone - m_rows.begin());
+    if (gone != kept) {
+        beginRemoveRows({}, row, static_cast<int>(kept - m_rows.begin()) - 1);
+        m_rows.erase(gone, kept);
+        endRemoveRows();
+    }
+    if (missing == moments.end()) return;
+    beginInsertRows({}, row, static_cast<int>(moments.size()) - 1);
+    m_rows.insert(m_rows.begin() + row, missing, moments.end());
+    endInsertRows();
 }
 
 void EventListModel::append(EventId first, EventId end) {
@@ -108,8 +124,9 @@ int EventListModel::columnCount(const QModelIndex& parent) const { return parent
 QVariant EventListModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
     const EventId id = eventAt(index.row());
-    if (!m_trace.has(id)) return {};
-    const Event& e = m_trace.at(id);
+    const Event* known = m_trace.find(id);
+    if (!known) return {};
+    const Event& e = *known;
     switch (role) {
         case Qt::DisplayRole:
             if (index.column() == Time) return timeText(e.time);

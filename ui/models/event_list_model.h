@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The trace as rows, filtered. Rows hold event ids only; texts are made when a row is painted.
+// The trace as rows, filtered. Rows hold event ids only; texts are made when a row is painted. Of the part of a long run that has
+// left memory, the moments that matter stay.
 #pragma once
 
 #include "engine/trace/trace.h"
@@ -41,6 +42,8 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
+    std::vector<EventId> momentsBefore(EventId end) const;
+
     const Trace& m_trace;
     EventFilter m_filter;
     std::vector<EventId> m_rows;   ///< ascending

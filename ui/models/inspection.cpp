@@ -40,8 +40,7 @@ Inspection::Link linkTo(EventId id, const Trace& trace) {
     return {id, timeText(e.time), actorText(e.actor), shortNames(describe(e, trace))};
 }
 
-void addCauses(Inspection& i, EventId id, const Trace& trace) {
-    EventId at = trace.at(id).cause;
+void addCauses(Inspection& i, EventId at, const Trace& trace) {
     while (trace.has(at) && static_cast<int>(i.causes.size()) < Inspection::kMostLinks) {
         i.causes.push_back(linkTo(at, trace));
         at = trace.at(at).cause;
@@ -77,8 +76,9 @@ void setRule(Inspection& i, RuleId id) {
 }  // namespace
 
 void addEvent(Inspection& i, EventId id, const Trace& trace) {
-    if (!trace.has(id)) return;
-    const Event& e = trace.at(id);
+    const Event* known = trace.find(id);
+    if (!known) return;
+    const Event& e = *known;
     i.event = id;
     i.time = e.time;
     i.why = narrate(e, trace);
@@ -87,7 +87,7 @@ void addEvent(Inspection& i, EventId id, const Trace& trace) {
         i.why = ruleSentence(e);
         setRule(i, e.rule);
     }
-    addCauses(i, id, trace);
+    addCauses(i, e.cause, trace);
     addEffects(i, id, trace);
 }
 
@@ -96,14 +96,15 @@ namespace {
 Inspection inspectEvent(EventId id, const Trace& trace) {
     Inspection i;
     if (id < 0 || id >= trace.size()) return i;
-    if (!trace.has(id)) {
+    const Event* known = trace.find(id);
+    if (!known) {
         i.badge = tr("event %1").arg(id);
         i.title = tr("so long ago that it is not in memory any more");
         i.why = tr("Go to this moment, and it is computed again.");
         i.event = id;
         return i;
     }
-    const Event& e = trace.at(id);
+    const Event& e = *known;
     i.badge = actorText(e.actor);
     i.title = isOfEureka(e) ? deciderText(e) : kindName(e.kind);
     addEvent(i, id, trace);

@@ -109,6 +109,8 @@ Inspection inspectProperty(const std::string& id, const Trace& trace, const Clus
             i.facts.emplace_back(InspectedText::tr("Violated by"), narrate(trace.at(decisive), trace));
             i.also.push_back({InspectedText::tr("The decisive event %1").arg(decisive), Selection::ofEvent(decisive)});
         }
+    } else if (decisive != kNoEvent) {   // it has left memory: from there one can go to it
+        i.also.push_back({InspectedText::tr("The decisive event %1").arg(decisive), Selection::ofEvent(decisive)});
     }
     i.why = propertySentence(*property);
     if (i.rule.isEmpty()) i.section = QString::fromUtf8(propertyInfo(*property).section);

@@ -134,10 +134,6 @@ ClientPlaces placeClients(const ClusterView& view, const StageLayout& layout, co
     for (const ClientView& client : view.clients) {
         if (!wasTold(client, view)) continue;
         int home = client.at ? client.at.value : client.server.value;
-        if (home == 0) {
-            const auto last = options.clientHomes.find(client.id.value);
-            home = last != options.clientHomes.end() ? last->second : 0;
-        }
         if (!layout.card({home}) && !layout.cards.empty())   // never been anywhere: the same place until it has
             home = layout.cards[static_cast<std::size_t>(client.id.value) % layout.cards.size()].id.value;
         atServer[home].push_back(client.id.value);

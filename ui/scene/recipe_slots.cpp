@@ -53,7 +53,7 @@ void RecipeSlots::groups(const RecipeView& recipe) {
     std::map<int, std::map<int, const RecipePartView*>> wanted;
     for (const RecipePartView& p : recipe.parts) wanted[recipeGroup(recipe.kind, p)][p.client.value] = &p;
     if (isChain(recipe.kind)) wanted.erase(0);
-    for (auto& [group, taken] : m_groups) std::erase_if(taken, [&](const auto& slot) { return !wanted.count(group) || !wanted[group].count(slot.second); });
+    for (auto& [group, taken] : m_groups) std::erase_if(taken, [&, &group = group](const auto& slot) { return !wanted.count(group) || !wanted[group].count(slot.second); });
     for (auto& [group, parts] : wanted) {
         auto& taken = m_groups[group];
         for (const auto& [place, client] : taken) parts.erase(client);

@@ -37,7 +37,6 @@ struct StageOptions {
     bool words = true;                     ///< names, states and tooltips too: needless where the picture is only painted
     bool hidePings = true;
     std::map<int, QPointF> moved;          ///< dragged servers: centre as a fraction (0..1) of the stage
-    std::map<int, int> clientHomes;        ///< client id -> server it was last seen at, while it is at none
     std::map<int, QString> reasons;        ///< server id -> why it refused to start or ended, in short
     std::vector<StageDecision> decisions;  ///< newest first; one per server or client is shown
     std::map<int, QRectF> bubblePlaces;    ///< StageDecision::who() -> where its bubble was: kept while nothing is in the way

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/event_panel.h"
 
+#include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/text/event_text.h"
 #include "ui/widgets/appearance.h"
+#include "ui/widgets/elided_label.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -23,7 +26,7 @@ namespace {
 /// Noise is faint; a lamp in the colour of the packet or state stands before the words.
 class EventDelegate : public QStyledItemDelegate {
 public:
-    EventDelegate(const EventPanel& panel, const Workbench& bench, QObject* parent) : QStyledItemDelegate(parent), m_panel(panel), m_bench(bench) {}
+    EventDelegate(const Workbench& bench, QObject* parent) : QStyledItemDelegate(parent), m_bench(bench) {}
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         QStyleOptionViewItem o = option;
@@ -34,12 +37,12 @@ public:
         if (option.state & QStyle::State_Selected) painter->fillRect(option.rect, theme.color(Ink::Highlight));
         o.rect.adjust(14, 0, 0, 0);
         QStyledItemDelegate::paint(painter, o, index);
-        const EventId id = index.data(EventListModel::EventRole).toLongLong();
-        if (!m_bench.feed.trace().has(id)) return;
+        const Event* event = m_bench.feed.trace().find(index.data(EventListModel::EventRole).toLongLong());
+        if (!event) return;
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
         painter->setPen(Qt::NoPen);
-        painter->setBrush(lampColor(m_bench.feed.trace().at(id), theme));
+        painter->setBrush(lampColor(*event, theme));
         painter->drawEllipse(lamp);
         painter->restore();
     }
@@ -63,7 +66,6 @@ private:
         return theme.color(Ink::LineStrong);
     }
 
-    const EventPanel& m_panel;
     Workbench m_bench;
 };
 
@@ -71,7 +73,7 @@ private:
 
 EventPanel::EventPanel(const Workbench& bench, QWidget* parent)
     : Card(parent), m_bench(bench), m_model(bench.feed.trace()), m_table(new QTableView), m_topic(new QComboBox), m_server(new QComboBox),
-      m_noise(new QCheckBox), m_count(new QLabel) {
+      m_noise(new QCheckBox), m_count(new QLabel), m_older(new ElidedLabel(Qt::ElideRight)) {
     build();
     connectFeed();
     m_model.setFilter(bench.lens.filter());
@@ -88,10 +90,12 @@ void EventPanel::build() {
     m_count->setObjectName(QStringLiteral("soft"));
     row->addWidget(m_count);
     column()->addLayout(row);
+    m_older->setObjectName(QStringLiteral("soft"));
+    column()->addWidget(m_older);
     column()->addWidget(m_table, 1);
 
     m_table->setModel(&m_model);
-    m_table->setItemDelegate(new EventDelegate(*this, m_bench, this));
+    m_table->setItemDelegate(new EventDelegate(m_bench, this));
     m_table->setShowGrid(false);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -113,6 +117,7 @@ void EventPanel::build() {
         if (current.isValid() && m_table->hasFocus()) m_bench.lens.select(Selection::ofEvent(m_model.eventAt(current.row())));
     });
     connect(m_table, &QTableView::clicked, this, [this](const QModelIndex& index) { m_bench.lens.select(Selection::ofEvent(m_model.eventAt(index.row()))); });
+    connect(m_table, &QTableView::activated, this, [this](const QModelIndex& index) { m_bench.client.seekToEvent(m_model.eventAt(index.row())); });
     // Whoever scrolls up reads; whoever is back at the end, by whatever means, follows again.
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this](int value) {
         m_following = value >= m_table->verticalScrollBar()->maximum() - 2;
@@ -178,8 +183,12 @@ void EventPanel::followNewest() {
 }
 
 void EventPanel::showCount() {
+    const Trace& trace = m_bench.feed.trace();
     const QLocale locale(m_bench.appearance.language());
-    m_count->setText(tr("%1 of %2 events").arg(locale.toString(m_model.rowCount()), locale.toString(static_cast<qlonglong>(m_bench.feed.trace().size()))));
+    m_count->setText(tr("%1 of %2 events").arg(locale.toString(m_model.rowCount()), locale.toString(static_cast<qlonglong>(trace.size()))));
+    const bool hasOlder = trace.firstKept() > 0 && trace.has(trace.firstKept());
+    m_older->setVisible(hasOlder);
+    if (hasOlder) m_older->setText(tr("Before %1 only commands, faults and leaders are listed. Double-click one to go there.").arg(timeText(trace.at(trace.firstKept()).time)));
 }
 
 void EventPanel::fillServers() {

@@ -13,6 +13,8 @@ class QTableView;
 
 namespace zab {
 
+class ElidedLabel;
+
 class EventPanel : public Card {
     Q_OBJECT
 
@@ -43,6 +45,7 @@ private:
     QComboBox* m_server;
     QCheckBox* m_noise;
     QLabel* m_count;
+    ElidedLabel* m_older;   ///< says what is listed of a long run's past
     int m_servers = 0;
     bool m_following = true;
 };

@@ -163,7 +163,8 @@ void MainWindow::connectParts() {
     connect(m_faults, &FaultActions::partitionModeRequested, m_stage, &StageView::setPartitionMode);
     connect(m_stage, &StageView::partitionModeChanged, m_faults->partition, &QAction::setChecked);
     connect(&m_feed, &TraceFeed::noticed, this, &MainWindow::onNotice);
-    // What was said about the end of the lesson is no longer so after a step back.
+    // What was said about the end of the lesson, or of the run, is no longer so after a step back.
+    connect(&m_feed, &TraceFeed::eventsUndone, m_problem, [this] { m_problem->clear(); });
     connect(&m_feed, &TraceFeed::eventsUndone, statusBar(), &QStatusBar::clearMessage);
     connect(&m_feed, &TraceFeed::traceCleared, this, [this] {
         m_lens.select({});

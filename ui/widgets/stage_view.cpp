@@ -93,11 +93,8 @@ void StageView::setView(std::shared_ptr<const ClusterView> view) {
 void StageView::Private::show(std::shared_ptr<const ClusterView> shown) {
     next.reset();
     frame.stop();
-    if (view && view->run != shown->run) options.clientHomes.clear();
     view = std::move(shown);
     now = view->now;
-    for (const ClientView& client : view->clients)
-        if (client.server) options.clientHomes[client.id.value] = client.server.value;
     changed();
 }
 

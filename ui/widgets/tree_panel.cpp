@@ -24,6 +24,18 @@ namespace {
 
 constexpr int kTreeMs = 120;
 
+bool hasTree(const ServerView& s) { return s.life == ServerLife::Up || s.life == ServerLife::Frozen; }
+
+/// The process of that server, from that event on.
+bool beganOrEnded(ServerId server, EventId since, const Trace& trace) {
+    for (std::size_t i = trace.moments().end(); i-- > 0 && trace.moments()[i].id >= since;) {
+        const Event& e = trace.moments()[i];
+        const bool ofLife = e.kind == EventKind::ServerStarted || e.kind == EventKind::ServerCrashed || e.kind == EventKind::ServerExited;
+        if (ofLife && e.actor == ActorId(server) && e.id < trace.size()) return true;
+    }
+    return false;
+}
+
 class ZnodeDelegate : public QStyledItemDelegate {
 public:
     ZnodeDelegate(const Appearance& appearance, QObject* parent) : QStyledItemDelegate(parent), m_appearance(appearance) {}
@@ -85,6 +97,7 @@ void TreePanel::build() {
         if (!m_soon->isActive()) m_soon->start();
     });
     connect(&m_bench.feed, &TraceFeed::traceCleared, this, [this] { m_first = true; });
+    connect(&m_bench.feed, &TraceFeed::eventsUndone, this, [this] { m_shownAt = kNoEvent; });
     connect(&m_bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
         if (what & Lens::TreeServerChange) update(true);
         if (what & Lens::SelectionChange) showSelection();
@@ -114,7 +127,11 @@ void TreePanel::update(bool otherServer) {
     m_server->setCurrentIndex(wanted.value - 1);
     const auto s = std::find_if(view.servers.begin(), view.servers.end(), [wanted](const ServerView& v) { return v.id == wanted; });
     if (s == view.servers.end()) return;
-    if (otherServer || m_first) m_model.replaceTree(s->tree);
+    // Marks tell what transactions did. Going back deletes no znode, and neither does a crash.
+    const bool goesOn = !otherServer && !m_first && m_shownAt != kNoEvent && !beganOrEnded(wanted, m_shownAt, m_bench.feed.trace());
+    m_shownAt = view.events;
+    m_tree->setEnabled(hasTree(*s));
+    if (!goesOn) m_model.replaceTree(s->tree);
     else m_model.setTree(s->tree);
     if (m_first) m_tree->expandToDepth(0);
     m_first = false;
@@ -145,7 +162,8 @@ void TreePanel::showAgreement() {
     };
     std::map<std::uint64_t, Group> byDigest;
     for (const ServerView& s : m_bench.feed.view()->servers) {
-        if (s.life != ServerLife::Up && s.life != ServerLife::Frozen) continue;
+        if (!hasTree(s) && s.id == m_bench.lens.treeServer()) return m_agreement->setText(tr("%1 is down. It builds its tree from its disk when it starts.").arg(actorText(s.id)));
+        if (!hasTree(s)) continue;
         Group& g = byDigest[s.tree.digest()];
         g.zxid = g.names.isEmpty() ? s.lastProcessed : std::min(g.zxid, s.lastProcessed);
         g.names << actorText(s.id);

@@ -43,6 +43,7 @@ private:
     QTimer* m_soon;     ///< a big tree is not compared sixty times a second
     int m_servers = -1;
     bool m_first = true;
+    EventId m_shownAt = kNoEvent;   ///< so many events there were when the tree was taken; none: the run has gone back since
 };
 
 }  // namespace zab

@@ -97,6 +97,7 @@ private slots:
     void eventList();
     void eventListUndoes();
     void eventListFiltersAsItGrows();
+    void eventListKeepsTheMomentsOfALongRun();
     void znodeTree();
     void znodeTreeSaysWhatChanged();
     void deletedZnodesAreSeenOnceMore();
@@ -106,6 +107,24 @@ private slots:
     void nothingIsInspectedWhereNothingIs();
     void aClientShowsItsThreads();
 };
+
+void TestModels::eventListKeepsTheMomentsOfALongRun() {
+    Trace trace;
+    trace.keepNewest(4096);
+    EventListModel grown(trace), jumped(trace);
+    for (EventId first = 0; first < 20000; first += 1000) {
+        while (trace.size() < first + 1000) add(trace, trace.size() % 5000 == 7 ? EventKind::ServerCrashed : EventKind::FsyncDone, 2);
+        grown.forget(trace.firstKept());
+        grown.append(first, trace.size());
+    }
+    jumped.forget(trace.firstKept());
+    jumped.append(trace.firstKept(), trace.size());
+    for (const EventListModel* model : {&grown, &jumped}) {
+        QCOMPARE(QList({model->eventAt(0), model->eventAt(1), model->eventAt(2), model->eventAt(3)}), QList<EventId>({7, 5007, 10007, trace.firstKept()}));
+        QVERIFY(model->index(0, EventListModel::What).data().toString().contains("crash"));
+    }
+    QCOMPARE(inspect(Selection::ofEvent(7), trace, {}).badge, "S2");
+}
 
 void TestModels::eventList() {
     Trace trace;
@@ -302,7 +321,6 @@ void TestModels::aClientShowsItsThreads() {
     c.callbackUntil = sec(5);
     c.waitingSize = 1;
     c.waiting = {{"None", "Disconnected"}};
-    c.dataWatches = {"/x"};
     c.watches = {{ClientWatchView::Kind::Data, "/x", {"", "w1"}}, {ClientWatchView::Kind::Recursive, "/t", {""}}};
     view.clients = {c};
     const QString text = toText(inspect(Selection::ofClient(ClientId{1}), Trace(), view));

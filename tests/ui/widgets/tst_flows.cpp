@@ -16,6 +16,7 @@
 #include "ui/widgets/run_actions.h"
 #include "ui/widgets/stage_view.h"
 #include "ui/widgets/status_line.h"
+#include "ui/widgets/tree_panel.h"
 
 #include <QAction>
 #include <QDockWidget>
@@ -45,6 +46,7 @@ private slots:
     void backAndForthGivesTheSamePicture();
     void badFilesAreOneSentence();
     void consoleAnswers();
+    void onlyATransactionDeletesAZnode();
     void everyKeyOfALecturerWorks();
     void staysResponsiveUnderLoad();
     void whatTakesLongCanBeStopped();
@@ -99,6 +101,19 @@ void TestFlows::clickOn(const HitTarget& target) {
 QImage TestFlows::picture() {
     m_window->stage().settle();
     return m_window->stage().grab().toImage();
+}
+
+void TestFlows::onlyATransactionDeletesAZnode() {
+    const ZnodeTreeModel& tree = m_window->findChild<TreePanel*>()->model();
+    m_window->documents().open(std::get<Script>(parseScript("servers 3\nstart all\nrun until quiet\nC1 connect\nC1 create /a\nrun 1s\nsay \"there\"\n", "a.lab")));
+    m_window->client().nextBeat();
+    QTRY_VERIFY(tree.indexOf("/a").isValid());
+    m_window->client().seek(1);
+    QTRY_VERIFY(!tree.indexOf("/a").isValid());
+    m_window->client().nextBeat();
+    QTRY_VERIFY(tree.indexOf("/a").isValid());
+    m_window->client().execute(CrashServer{ServerId{1}});
+    QTRY_VERIFY(!tree.indexOf("/a").isValid());
 }
 
 void TestFlows::opensPausedOnTheReadyLesson() {
