@@ -37,7 +37,7 @@ Phrase DiskCommands::operator()(const WipeDisk& c) {
     Durable& files = disk(c.server);
     note(EventKind::DiskWiped, c.server, files.last(), c.part);
     if (c.part != DiskPart::DataLogDir) files.wipeDataDir();
-    if (c.part != DiskPart::DataDir) files.log.clear();
+    if (c.part != DiskPart::DataDir) files.wipeLog();
     files.initialize = false;   // whoever deletes says nothing
     return {};
 }

@@ -108,7 +108,7 @@ void Replica::announceEpoch(Step& s) {
     auto& l = std::get<Leading>(m_role);
     for (Learner& learner : l.learners) {
         if (learner.stage != Learner::Stage::AwaitEpoch) continue;
-        learner.stage = Learner::Stage::AwaitAckEpoch;
+        learner.beginRead(Learner::Stage::AwaitAckEpoch, s.now);
         s.out.send(learner.id, learner.connection, LeaderInfo{l.epoch});
     }
     if (!l.electing.has(m_self)) {

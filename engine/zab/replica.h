@@ -80,6 +80,9 @@ struct Learner {
     /// ZOOKEEPER-3104: what waits behind a snapshot that is not read yet. Empty: nothing of that kind is going on.
     struct Late { bool newLeaderQueued = false; std::vector<Message> behind; };
     std::optional<Late> late;
+
+    /// A timeout is that of one read: while its LearnerHandler waited for others or for the disk, nobody was reading.
+    void beginRead(Stage next, SimTime now) { stage = next, lastHeard = now; }
 };
 
 struct Outstanding {

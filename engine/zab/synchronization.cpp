@@ -51,7 +51,7 @@ void Replica::synchronize(Step& s, Learner& learner) {
     s.out.decided(RuleId::SyncForwarding,
                   {plan.lastQueued.value, static_cast<std::int64_t>(plan.committed.size()), outstanding}, learner.id);
     learner.forwarding = s.holds(Seal::ProposeWhileSyncing);
-    learner.stage = Learner::Stage::AwaitNewLeaderAck;
+    learner.beginRead(Learner::Stage::AwaitNewLeaderAck, s.now);
     if (!late) send(NewLeader{Zxid::make(l.epoch, 0)});
 }
 
@@ -124,7 +124,7 @@ void Replica::establish(Step& s) {
 }
 
 void Replica::sendUpToDate(Step& s, Learner& learner) {
-    learner.stage = Learner::Stage::Forwarding;
+    learner.beginRead(Learner::Stage::Forwarding, s.now);
     learner.forwarding = true;
     s.out.send(learner.id, learner.connection, UpToDate{});
 }

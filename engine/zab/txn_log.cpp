@@ -245,8 +245,13 @@ void Durable::beginAnewBehind(Zxid name) {
 
 void Durable::wipeDataDir() {
     acceptedEpoch = currentEpoch = currentEpochTmp = {};
-    truth.reset();
     snapshots.clear();
+    if (truth) truth = Truth{{}, {}, {}, std::move(truth->log)};
+}
+
+void Durable::wipeLog() {
+    log.clear();
+    if (truth) truth->log.clear();
 }
 
 Zxid Durable::last() const { return std::max(log.last(), snapshots.empty() ? Zxid{} : snapshots.back().name); }

@@ -128,6 +128,7 @@ struct Durable {
     /// were removed for it; nothing where snapshot and log do not lead to z without a hole, and then nothing is changed.
     std::optional<int> undoAfter(Zxid z);
     void beginAnewBehind(Zxid name);       ///< only the snapshot of that name stays, and an empty log
+    void wipeLog();
     void wipeDataDir();                    ///< the snapshots and the epoch files are deleted
     Zxid last() const;                     ///< how far the files reach, 0.0 if there are none
     /// The same files as anybody reads them now, on a disk in order: what is written counts as fsynced.
