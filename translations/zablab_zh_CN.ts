@@ -1567,6 +1567,18 @@
         <source>The log of a server has reached 512 MB, the most that the lab holds. The run cannot go further.</source>
         <translation>某台服务器的日志已达 512 MB，这是本程序的上限，无法继续运行。</translation>
     </message>
+    <message>
+        <source>there is no server.%1: the lab needs ids from 1 without a gap, so number the servers anew in the same order</source>
+        <translation>缺少 server.%1：本程序要求编号从 1 起连续，请按原有顺序重新编号</translation>
+    </message>
+    <message>
+        <source>the lab plays only %1=%2: put # before this line to run with that</source>
+        <translation>本程序只模拟 %1=%2：在此行前加 # 即按该值运行</translation>
+    </message>
+    <message>
+        <source>the lab has no setting %1: put # before this line to run without it</source>
+        <translation>本程序没有设置项 %1：在此行前加 # 即可略过</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -6734,10 +6746,6 @@
         <translation>最后的 zxid 为 -1，说明数据库意外为空：不看这张选票。</translation>
     </message>
     <message>
-        <source>%1 does not vote: it is told how the last election ended, with %2, and not counted.</source>
-        <translation>%1 不参与投票：告诉它上一次选举的结果（%2），但不计它的票。</translation>
-    </message>
-    <message>
         <source>The vote of %1 is for %2, and one of them is not a voter: not counted.</source>
         <translation>%1 投给 %2，两者之中有一个没有投票权：不计票。</translation>
     </message>
@@ -8092,6 +8100,18 @@
     <message>
         <source>That was the last in the client&apos;s list. kazoo sleeps for %2, about twice as long each time, and begins anew with %1.</source>
         <translation>客户端的列表到头了。kazoo 休眠 %2，每次大约加倍，然后从 %1 重新开始。</translation>
+    </message>
+    <message>
+        <source>%1 is no voter: not counted. The answer is this server&apos;s standing vote, for %2.</source>
+        <translation>%1 没有投票权，不计票。本服务器回复自己现有的选票：投给 %2。</translation>
+    </message>
+    <message>
+        <source>No answer for %2, limit %3: kazoo gives up on this server.</source>
+        <translation>%2 没有应答，上限为 %3：kazoo 放弃这台服务器。</translation>
+    </message>
+    <message>
+        <source>The last ping has no answer: kazoo drops the connection, after %2 of silence.</source>
+        <translation>上一个心跳没有应答：沉默 %2 后，kazoo 断开连接。</translation>
     </message>
 </context>
 <context>

@@ -50,8 +50,7 @@ void Client::addAuth(SimTime now, Request request, Effects& out) {
 }
 
 void Client::close(SimTime now, Effects& out) {
-    if (m_recipes.kazoo() && (m_state == State::Waiting || m_state == State::Connecting)) {   // KazooClient.stop: its loop ends, and no server hears of it
-        if (m_state == State::Connecting) out.send(m_server, m_connection, Disconnect{});
+    if (m_recipes.kazoo() && m_state == State::Waiting) {   // KazooClient.stop: between two attempts its loop ends, and no server hears of it
         failAll(now, lossError(), out);
         endForGood(now, State::Closed, 0, out);
         return sendThreadEnds(now, out);
@@ -218,13 +217,13 @@ void Client::replied(SimTime now, const ClientReplyBody& r, Effects& out) {
 // The SendThread looks at the clock before it writes: a ping that is due goes behind the calls.
 void Client::flush(SimTime now, Effects& out) {
     if (m_state != State::Connected || m_outgoing.empty()) return;
-    const bool ping = pingDue(now);
+    const bool due = !m_recipes.kazoo() && pingDue(now);
     while (!m_outgoing.empty()) {
         Call c = std::move(m_outgoing.front());
         m_outgoing.pop_front();
         write(now, std::move(c), out);
     }
-    if (ping) out.send(m_server, m_connection, ClientPacket{MessageType::ClientPing, nullptr});
+    if (due) ping(now, out);
     look(now, out);
 }
 

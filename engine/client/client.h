@@ -94,7 +94,7 @@ public:
     SimTime retryAt() const { return m_state == State::Waiting ? m_due : SimTime{}; }   ///< and when
     SimTime negotiated() const { return m_negotiated; }
     SimTime readTimeout() const { return usec(m_negotiated.us * 2 / 3); }
-    SimTime connectTimeout() const { return usec(m_negotiated.us / std::max(1, m_servers)); }
+    SimTime connectTimeout() const { return usec((m_recipes.kazoo() ? m_wanted : m_negotiated).us / std::max(1, m_servers)); }
     SimTime lastHeard() const { return m_lastHeard; }
     SimTime lastSend() const { return m_lastSend; }
     const std::vector<Request>& auth() const { return m_auth; }       ///< what it says of itself on every new connection
@@ -137,6 +137,11 @@ private:
     void disconnected(SimTime now, Effects& out);
     void tryNext(SimTime now, Effects& out);
     void tryNextAsKazoo(SimTime now, Effects& out);
+    void awaitAnswerAsKazoo(SimTime now, bool reached, Effects& out);
+    void lookAsKazoo(SimTime now, Effects& out);
+    void idleAsKazoo(SimTime now, Effects& out);
+    void ping(SimTime now, Effects& out);
+    void wakeBy(SimTime now, SimTime due, Effects& out);
     bool pingDue(SimTime now) const;
     void look(SimTime now, Effects& out);
     void arm(SimTime now, SimTime at, Effects& out);
@@ -168,7 +173,9 @@ private:
     std::vector<EventThread> m_oldEvents;
     Recipes m_recipes;
     SimTime m_recipeTimer = kNever;
-    SimTime m_retryDelay = msec(100);   ///< KazooRetry: the next sleep after a vain round, without what is drawn
+    bool m_pingOutstanding = false;   ///< only kazoo looks at it
+    static constexpr SimTime kFirstRetry = msec(100);
+    SimTime m_retryDelay = kFirstRetry;   ///< KazooRetry: the next sleep after a vain round, without what is drawn
     SimTime m_suspended = kNever;  ///< since when its watchers know that it is disconnected; kNever: it is not, or LOST
     Load m_load;
     std::int64_t m_done = 0;

@@ -44,6 +44,7 @@ void Client::startAnew(ServerId server, SimTime timeout, Effects& out) {
     m_watches = {};
     m_auth.clear();
     m_primed = false;
+    m_retryDelay = kFirstRetry;
     m_hosts = HostProvider(m_servers, server, m_random);
     m_wanted = m_negotiated = timeout.us > 0 ? timeout : m_usual;
 }
@@ -122,6 +123,8 @@ void Client::receive(SimTime now, ServerId from, ConnectionId connection, const 
         replied(now, static_cast<const ClientReplyBody&>(*packet.body), out);
     } else if (packet.type == MessageType::ClientWatchEvent) {
         notified(now, from, static_cast<const WatcherEventBody&>(*packet.body), out);
+    } else if (packet.type == MessageType::ClientPing) {
+        m_pingOutstanding = false;
     }
     if (m_state == State::Connected) look(now, out);
 }
@@ -136,7 +139,8 @@ void Client::connected(SimTime now, const ConnectResponse& r, Effects& out) {
     m_session = m_lastSession = r.session;
     m_negotiated = msec(r.timeoutMs);
     m_hosts.connected();
-    m_retryDelay = msec(100);
+    m_retryDelay = kFirstRetry;
+    m_pingOutstanding = false;
     out.note(EventKind::ClientConnected, {m_session.value, m_lastZxid.value, r.timeoutMs}, m_server);
     m_lastSend = now;
     prime(now, out);
@@ -177,22 +181,6 @@ void Client::disconnected(SimTime now, Effects& out) {
     tryNext(now, out);
 }
 
-// ConnectionHandler._connect_loop goes once through the list without a pause. Then KazooRetry sleeps, about twice as long each time.
-void Client::tryNextAsKazoo(SimTime now, Effects& out) {
-    m_state = State::Waiting;
-    if (m_hosts.current() + 1 < m_hosts.size()) {
-        m_next = m_hosts.next().server;
-        out.decided(RuleId::KazooTriesNext, {m_next.value}, m_next);
-        return arm(now, now, out);
-    }
-    m_hosts = HostProvider(m_servers, {}, m_random);   // shuffled anew for each round
-    m_next = m_hosts.next().server;
-    const SimTime sleep = usec(m_retryDelay.us * (600 + m_random.below(801)) / 1000);   // max_jitter 0.4
-    m_retryDelay = std::min(sleep * 2, sec(3600));
-    out.decided(RuleId::KazooSleeps, {m_next.value, sleep.us}, m_next);
-    arm(now, now + sleep, out);
-}
-
 void Client::tryNext(SimTime now, Effects& out) {
     if (m_recipes.kazoo()) return tryNextAsKazoo(now, out);
     const HostProvider::Next next = m_hosts.next();
@@ -218,14 +206,22 @@ bool Client::pingDue(SimTime now) const {
 
 // One round of the loop in SendThread.run while it is connected: ping if it is time, then sleep until something has to be done.
 void Client::look(SimTime now, Effects& out) {
-    if (pingDue(now)) {
-        m_lastSend = now;
-        out.send(m_server, m_connection, ClientPacket{MessageType::ClientPing, nullptr});
-    }
+    if (m_recipes.kazoo()) return lookAsKazoo(now, out);
+    if (pingDue(now)) ping(now, out);
     const SimTime idle = now - m_lastSend;
     const SimTime next = usec(readTimeout().us / 2) - idle - (idle > sec(1) ? sec(1) : SimTime{});
-    m_due = std::min(m_lastHeard + readTimeout(), now + next);   // after a pause it may be over already
-    if (m_due >= m_wakeAt) return;                                // the timer comes early enough, and is set again then
+    wakeBy(now, std::min(m_lastHeard + readTimeout(), now + next), out);   // after a pause it may be over already
+}
+
+void Client::ping(SimTime now, Effects& out) {
+    m_lastSend = now;
+    m_pingOutstanding = true;
+    out.send(m_server, m_connection, ClientPacket{MessageType::ClientPing, nullptr});
+}
+
+void Client::wakeBy(SimTime now, SimTime due, Effects& out) {
+    m_due = due;
+    if (m_due >= m_wakeAt) return;   // the timer comes early enough, and is set again then
     m_wakeAt = std::max(m_due, now + usec(1));
     out.timer(TimerKind::ClientWake, m_wakeAt);
 }
@@ -249,12 +245,12 @@ void Client::wake(SimTime now, Effects& out, bool reached) {
         return;
     case State::Connecting:
         m_primed = m_primed || reached;   // the kernel of a server that stands still takes the connection
-        // kazoo gives the connection itself the whole timeout, and only the answer on it a part.
-        if (m_recipes.kazoo() && !reached && now < m_lastHeard + m_wanted) return arm(now, m_lastHeard + m_wanted, out);
+        if (m_recipes.kazoo()) return awaitAnswerAsKazoo(now, reached, out);
         out.decided(RuleId::ClientConnectTimesOut, {m_session.value, (now - m_lastHeard).us, m_servers, connectTimeout().us}, m_server);
         giveUp(now, out);
         return;
     case State::Connected:
+        if (m_recipes.kazoo()) return idleAsKazoo(now, out);
         if (now >= m_lastHeard + readTimeout()) {   // SessionTimeoutException; whether the session has expired only a server knows
             out.decided(RuleId::ClientHeardNothing, {m_session.value, (now - m_lastHeard).us, readTimeout().us}, m_server);
             giveUp(now, out);

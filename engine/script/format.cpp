@@ -240,6 +240,7 @@ private:
         setting("counterLimit", c.counterLimit, usual.counterLimit, number);
         const auto yesNo = [](bool v) { return std::string(v ? "yes" : "no"); };
         setting("forceSnapshotSync", c.forceSnapshotSync, usual.forceSnapshotSync, yesNo);
+        setting("standaloneEnabled", c.standaloneEnabled, usual.standaloneEnabled, yesNo);
         setting("dbAutocreate", c.dbAutocreate, usual.dbAutocreate, yesNo);
         variants(c.variants);
     }

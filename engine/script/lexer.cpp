@@ -30,7 +30,10 @@ public:
         std::vector<Token> tokens;
         while (skipGap(), !atEnd() && m_plain != '#') {
             tokens.push_back(next());
-            if (tokens.size() == 1) m_ofSavedRun = tokens.front().text == "at";
+            if (tokens.size() > 1) continue;
+            m_ofSavedRun = tokens.front().text == "at";
+            m_ofZooCfg = lowered(tokens.front().text).starts_with("server.");
+            tokens.front().isKey = m_plain == '=' || (m_plain == ' ' && plainBehind() == '=');
         }
         tokens.push_back({Token::Kind::End, {}, m_column});
         while (!atEnd()) advance();   // a comment, too, must be text
@@ -96,7 +99,7 @@ private:
     void skipGap() {
         int ended = 0;   // column of a semicolon
         for (; !atEnd() && (m_plain == ' ' || m_plain == kUnseen || m_plain == ',' || m_plain == ';' || m_plain == ':' || m_plain == '='); advance())
-            if (m_plain == ';') ended = m_column;
+            if (m_plain == ';' && !m_ofZooCfg) ended = m_column;
         if (ended && !atEnd() && m_plain != '#') throw ParseFailure{ended, say::oneCommandInLine};
     }
 
@@ -171,6 +174,7 @@ private:
     int m_column = 1;
     char32_t m_char = 0;
     char m_plain = 0;
+    bool m_ofZooCfg = false;     // "server.1=zk1:2888:3888;2181"
     bool m_ofSavedRun = false;   // "at 4.2s after 17 ..."
 };
 

@@ -21,6 +21,7 @@ struct Token {
     enum class Kind { Word, String, Sign, End } kind = Kind::End;
     std::string text;   ///< of a string: its content
     int column = 1;     ///< in characters, from 1
+    bool isKey = false;   ///< the first of its line, with '=' behind it, as in zoo.cfg
 };
 
 /// The tokens of the first line of `text`, closed by one of kind End; the line is taken off. Words have their plain form (spelling.h),

@@ -11,6 +11,7 @@
 #include <initializer_list>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -84,10 +85,13 @@ struct Setup {
     std::string title;
     int version = 0;                     ///< as in Script
     std::optional<bool> curedRecovery;   ///< `set curedRecovery`; without it `as in` decides alone
+    std::set<int> listed;                ///< the servers that have a line "server.N=" of a zoo.cfg
     std::map<std::string, int, std::less<>> lines;   ///< where each word of the set-up began a line last
 };
 /// A set-up line; true if it was one. `scenario` and `setup` are what it changes.
 bool parseSetup(LineReader& line, Scenario& scenario, Setup& setup);
+/// A line that only a zoo.cfg has; true if it was one. What would make ZooKeeper behave otherwise than the lab is refused.
+bool parseZooCfgLine(LineReader& line, Scenario& scenario, Setup& setup);
 /// "disk S1 …", after the word disk.
 void parseDisk(LineReader& line, Scenario& scenario);
 /// The last set-up line is read: what counts only now, and what must hold of a scenario as a whole; throws ParseFailure.

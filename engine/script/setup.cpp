@@ -42,23 +42,6 @@ void parseGroup(LineReader& line, Scenario& s) {
     }
 }
 
-/// "server.4=host:2888:3888:observer", as in zoo.cfg. Its other lines about machines and ports are read over: nothing here has any.
-bool parseMachine(LineReader& line, Scenario& s) {
-    constexpr std::string_view kOfMachines[] = {"dataDir", "dataLogDir", "clientPort", "secureClientPort", "maxClientCnxns", "maxCnxns", "quorumListenOnAllIPs", "standaloneEnabled",
-                                                "reconfigEnabled", "dynamicConfigFile", "autopurge.", "admin.", "metricsProvider.", "4lw.", "ssl.", "authProvider."};
-    const Token first = line.peek();
-    const auto begins = [&](std::string_view name) { return name.ends_with('.') ? first.text.starts_with(name) : first.text == name; };
-    const bool isServer = first.text.starts_with("server.");
-    if (first.kind != Token::Kind::Word || (!isServer && std::none_of(std::begin(kOfMachines), std::end(kOfMachines), begins))) return false;
-    const std::int64_t id = isServer ? parseNumber(std::string_view(first.text).substr(7, first.text.find('=') - 7)).value_or(0) : 0;
-    if (isServer && (id < 1 || id > kMaxServers)) line.failExpected(say::aServer(say::fromTo("server.1", "server." + std::to_string(kMaxServers))));
-    bool observes = false;
-    for (; !line.atEnd(); line.take()) observes |= line.peek().text.ends_with("observer");
-    for (int i = s.ensemble.serverCount() + 1; i <= id; ++i) s.ensemble.members.push_back({ServerId{i}, false, 1, 0});
-    if (observes && isServer) member(s, ServerId{static_cast<std::int32_t>(id)}).observer = true;
-    return true;
-}
-
 constexpr std::int64_t kMostBytesOfLogFile = 1000000000000;
 
 /// A setting by its name here or in zoo.cfg, where times are plain milliseconds.
@@ -82,6 +65,7 @@ bool parseSetting(LineReader& line, Scenario& s, Setup& setup) {
     else if (is("counterLimit")) c.counterLimit = line.number(say::lastOfCounter, 2, 0xffffffff);
     else if (is("forceSnapshotSync")) c.forceSnapshotSync = line.yesNo();
     else if (is("dbAutocreate", "db.autocreate")) c.dbAutocreate = line.yesNo();
+    else if (is("standaloneEnabled")) c.standaloneEnabled = line.yesNo();
     else if (is("curedRecovery")) setup.curedRecovery = line.yesNo();
     else return parseEurekaSetting(line, s);
     return true;
@@ -181,7 +165,7 @@ bool parseSetup(LineReader& line, Scenario& s, Setup& setup) {
     else if (line.acceptWord("eureka")) s.eureka.on = true;
     else if (fsyncOfAll && line.acceptWord("fsync")) parseLatency(line, s.disk.fsync, s.disk.jitter);
     else if (line.acceptWord("preAllocSize")) s.ensemble.preAllocSize = 1024 * line.number(say::kilobytesOfLogFile, 0, kMostBytesOfLogFile / 1024);   // as in zoo.cfg
-    else return !onePacket && (parseTiming(line, s) || parseSetting(line, s, setup) || parseMachine(line, s));
+    else return !onePacket && (parseTiming(line, s) || parseSetting(line, s, setup) || parseZooCfgLine(line, s, setup));
     return true;
 }
 
@@ -195,6 +179,11 @@ void finishSetup(Scenario& s, const Setup& setup) {
         throw ParseFailure{1, std::move(why), last};
     };
     if (members.empty()) fail(say::serversMissing);
+    if (std::any_of(members.begin(), members.end(), [&](const MemberConfig& m) { return !setup.listed.empty() && !setup.listed.contains(m.id.value); })) {
+        int missing = 1;
+        while (setup.listed.contains(missing)) ++missing;
+        fail(say::serverLineMissing(missing), {"server."});
+    }
     if (std::all_of(members.begin(), members.end(), [](const MemberConfig& m) { return m.observer; })) fail(say::oneMustVote, {"observers", "servers"});
     const bool groups = std::any_of(members.begin(), members.end(), [](const MemberConfig& m) { return m.group != 0; });
     std::int64_t weight = 0;

@@ -301,6 +301,7 @@ std::variant<Command, RunUntil, StepBy, Expect> parseStatement(LineReader& line)
     if (line.acceptWord("delay")) return parseDelay(line);
     if (line.acceptWord("pass")) return Command(PassTime{line.time(say::theWait, usec(1))});
     if (line.acceptWord("client") || line.isClient() || line.isClientRange()) return parseClient(line);
+    if (line.peek().isKey) line.fail(line.peek(), say::unknownSetting(nameOf(line.peek())));
     line.failExpected(say::aCommandSuchAs);
 }
 

@@ -38,6 +38,7 @@ struct EnsembleConfig {
     double snapshotSizeFactor = 0.33;   ///< limit of synchronization from the disk log; < 0 off, 0 unlimited
     std::int64_t preAllocSize = 65536 * 1024;  ///< bytes a log file is preallocated to
     bool forceSnapshotSync = false;
+    bool standaloneEnabled = true;      ///< else one server alone is a quorum of one, with elections and epochs
     bool dbAutocreate = true;           ///< zookeeper.db.autocreate: a server without files may vote although nobody has said that it is new
     SimTime containerCheckInterval = msec(60000);   ///< znode.container.checkIntervalMs: how often the leader looks for empty containers
     int containersPerMinute = 10000;                ///< znode.container.maxPerMinute: so many it deletes at most
@@ -53,7 +54,7 @@ struct EnsembleConfig {
     std::int64_t voterCount() const { return std::count_if(members.begin(), members.end(), [](const MemberConfig& m) { return m.votes(); }); }
     /// One voter in the configuration and nobody else is no ensemble (standaloneEnabled), whoever reads it: nobody is elected, no other server
     /// is listened to, and requests take another way (§4).
-    bool standalone() const { return voterCount() == 1 && std::count_if(members.begin(), members.end(), [](const MemberConfig& m) { return m.listed; }) == 1; }
+    bool standalone() const { return standaloneEnabled && voterCount() == 1 && std::count_if(members.begin(), members.end(), [](const MemberConfig& m) { return m.listed; }) == 1; }
     /// Of one server: with more than two voters each has its part of the whole, which is that of one voter less (getGlobalOutstandingLimit).
     std::int64_t outstandingLimit(ServerId s) const {
         const std::int64_t voters = voterCount();

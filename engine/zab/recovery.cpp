@@ -32,7 +32,7 @@ void Replica::start(const EnsembleConfig& config, StateMachine& app, SimTime now
 // QuorumPeerConfig.parseDynamicConfig, and then who reads it. One voter alone runs standalone, whoever it is.
 bool Replica::badList(Step& s) {
     if (s.config.standalone()) return false;
-    if (const std::int64_t voters = s.config.voterCount(); voters < 2) s.out.exit(true, RuleId::StartObserversAlone, {voters});
+    if (const std::int64_t voters = s.config.voterCount(); voters < (s.config.standaloneEnabled ? 2 : 1)) s.out.exit(true, RuleId::StartObserversAlone, {voters});
     else if (!s.config.member(m_self).listed) s.out.exit(true, RuleId::StartNotInList, {m_self.value});
     else return false;
     return true;
