@@ -50,6 +50,7 @@ void Client::addAuth(SimTime now, Request request, Effects& out) {
 }
 
 void Client::close(SimTime now, Effects& out) {
+    m_stopped = true;
     if (m_recipes.kazoo() && m_state == State::Waiting) {   // KazooClient.stop: between two attempts its loop ends, and no server hears of it
         failAll(now, lossError(), out);
         endForGood(now, State::Closed, 0, out);

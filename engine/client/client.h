@@ -173,6 +173,7 @@ private:
     std::vector<EventThread> m_oldEvents;
     Recipes m_recipes;
     SimTime m_recipeTimer = kNever;
+    bool m_stopped = false;           ///< the program has closed its library, which makes no new handle then
     bool m_pingOutstanding = false;   ///< only kazoo looks at it
     static constexpr SimTime kFirstRetry = msec(100);
     SimTime m_retryDelay = kFirstRetry;   ///< KazooRetry: the next sleep after a vain round, without what is drawn

@@ -43,7 +43,7 @@ void Client::startAnew(ServerId server, SimTime timeout, Effects& out) {
     m_lastXid = m_writtenXid = 0;
     m_watches = {};
     m_auth.clear();
-    m_primed = false;
+    m_primed = m_stopped = false;
     m_retryDelay = kFirstRetry;
     m_hosts = HostProvider(m_servers, server, m_random);
     m_wanted = m_negotiated = timeout.us > 0 ? timeout : m_usual;

@@ -42,7 +42,7 @@ bool Client::endSessionByClock(SimTime now, Effects& out) {
 void Client::runRecipes(SimTime now, Effects& out) {
     const bool expired = hearEvents(now);
     if (m_recipes.empty() || m_state == State::Dead) return;
-    if (expired || endSessionByClock(now, out)) {
+    if ((expired || endSessionByClock(now, out)) && !m_stopped) {
         out.decided(RuleId::LibraryOpensSession, {m_session.value});
         connect(now, {}, m_wanted, out);
     }
