@@ -2,7 +2,7 @@
 // zab bench ui: what a person waits for in a long run. The lab is measured here, the window by zablab, which has one.
 #include "app/bench_figures.h"
 #include "app/zab_options.h"
-#include "engine/lab/lab.h"
+#include "engine/script/played_run.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -65,7 +65,30 @@ QJsonObject seek(Lab& lab, const std::vector<Place>& places) {
         times.push_back(millisecondsOf([&] { lab.seek(lab.stepOf(place.event)); }));
         same = same && place.isHere(lab);
     }
-    return {{"milliseconds", medianAndWorst(times)}, {"places", kPlaces}, {"sameState", same}};
+    return {{"milliseconds", medianAndWorst(times)}, {"places", static_cast<int>(places.size())}, {"sameState", same}};
+}
+
+/// Eight hours of demonstration for 1,000,000 events, less for fewer: every ten minutes a burst of writes, a crash and a restart.
+QJsonObject longRun(EventId events) {
+    std::string text = "servers 5\nstart all\nC1-C5 connect\nrun until quiet\n";
+    for (EventId round = 0; round < std::max<EventId>(1, events * 48 / 1'000'000); ++round) {
+        const std::string server = toString(ServerId{static_cast<std::int32_t>(5 - round % 5)});
+        text += "C1 load outstanding 10 total 2000\nrun 5m\ncrash " + server;
+        text += "\nrun 1m\nstart " + server + "\nrun 4m\n";
+    }
+    const std::optional<double> before = usedBytes();
+    auto run = std::make_unique<PlayedRun>(std::get<Script>(parseScript(text, "bench")));
+    Lab& lab = run->lab;
+    lab.keepNewest(2 * events);
+    std::vector<Place> places;
+    while (!run->player.atEnd() && run->player.playStatement())
+        if (std::holds_alternative<Command>(run->player.script().statements[run->player.beat() - 1].what))
+            places.push_back({lab.trace().size() - 1, lab.step(), lab.world().digest(), lab.trace().digest()});
+    QJsonObject out{{"hours", static_cast<double>(lab.world().now().us) / 3.6e9}, {"events", static_cast<double>(lab.trace().size())}, {"bytes", bytesSince(before)}};
+    out["seek"] = seek(lab, places);
+    run.reset();
+    out["bytesAfterClosing"] = bytesSince(before);
+    return out;
 }
 
 /// What zablab measures, which stands beside this program; empty, and one sentence why.
@@ -97,6 +120,9 @@ int benchUi(EventId events) {
         same = reached["sameState"].toBool();
         out["seek"] = reached;
     }
+    const QJsonObject hours = longRun(events);
+    same = same && hours["seek"]["sameState"].toBool();
+    out["longRun"] = hours;
     QString problem;
     const QJsonObject window = measureWindow(events, problem);
     if (!problem.isEmpty()) return badInput(problem);

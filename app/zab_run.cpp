@@ -31,21 +31,17 @@ bool readFile(const QString& name, QByteArray& content, QString& problem) {
     return problem.isEmpty();
 }
 
-void narrateRun(const Trace& trace, EventId from, QTextStream& out) {
-    for (EventId id = from; id < trace.size(); ++id) {
-        const Event& event = trace.at(id);
-        if (isNoise(event)) continue;
-        const QString sentence = narrate(event, trace);
-        if (sentence.isEmpty()) continue;
-        const QString margin = timeText(event.time).rightJustified(16) + QStringLiteral("  ");
-        if (event.kind != EventKind::Say) {
-            out << margin << printable(sentence) << '\n';
-            continue;
-        }
-        QStringList lines = sentence.split(QLatin1Char('\n'));
-        for (QString& line : lines) line = printable(line);
-        out << '\n' << margin << lines.join(QLatin1Char('\n') + QString(margin.size(), QLatin1Char(' '))) << '\n';
+void narrateTo(QTextStream& out, const Event& event, const Trace& trace) {
+    const QString sentence = isNoise(event) ? QString() : narrate(event, trace);
+    if (sentence.isEmpty()) return;
+    const QString margin = timeText(event.time).rightJustified(16) + QStringLiteral("  ");
+    if (event.kind != EventKind::Say) {
+        out << margin << printable(sentence) << '\n';
+        return;
     }
+    QStringList lines = sentence.split(QLatin1Char('\n'));
+    for (QString& line : lines) line = printable(line);
+    out << '\n' << margin << lines.join(QLatin1Char('\n') + QString(margin.size(), QLatin1Char(' '))) << '\n';
 }
 
 volatile std::sig_atomic_t interruptedBy = 0;
@@ -59,7 +55,7 @@ extern "C" void interrupt(int signal) {
 /// Tells the run while it goes on.
 class Teller {
 public:
-    Teller(const RunOptions& options, const Lab& lab) : m_options(options), m_trace(lab.trace()), m_out(stdout), m_file(options.traceFile.value_or(QString())) {}
+    Teller(const RunOptions& options, const Lab& lab) : m_options(options), m_lab(lab), m_out(stdout), m_file(options.traceFile.value_or(QString())) {}
 
     bool toStdout() const { return m_options.traceFile == QStringLiteral("-"); }
     bool open() {
@@ -68,15 +64,20 @@ public:
     }
     /// What has happened since it last did. False if the trace could not be written.
     bool tell() {
-        if (!m_options.quiet && !toStdout()) narrateRun(m_trace, m_told, m_out);
-        m_out.flush();
         std::string lines;
-        for (; m_told < m_trace.size(); ++m_told)
-            if (m_options.traceFile) lines += toJson(m_trace.at(m_told), m_trace) + "\n";
+        const bool narrates = !m_options.quiet && !toStdout();
+        const auto tellOne = [&](const Event& e) {
+            if (narrates) narrateTo(m_out, e, m_lab.trace());
+            if (m_options.traceFile) lines += toJson(e, m_lab.trace()) + "\n";
+            return false;
+        };
+        if (narrates || m_options.traceFile) m_lab.anyEvent(m_told, tellOne);
+        m_told = m_lab.trace().size();
+        m_out.flush();
         return lines.empty() || (m_file.write(lines.data(), static_cast<qint64>(lines.size())) == static_cast<qint64>(lines.size()) && m_file.flush());
     }
     /// The same, as soon as it is worth it.
-    bool goOn() { return m_trace.size() - m_told < 1000 || tell(); }
+    bool goOn() { return m_lab.trace().size() - m_told < 1000 || tell(); }
     QString problem() const {
         return QCoreApplication::translate("zab", "The trace cannot be written to '%1': %2.").arg(*m_options.traceFile, m_file.errorString());
     }
@@ -84,7 +85,7 @@ public:
 
 private:
     const RunOptions& m_options;
-    const Trace& m_trace;
+    const Lab& m_lab;
     QTextStream m_out;
     QFile m_file;
     EventId m_told = 0;
@@ -113,7 +114,7 @@ void tellViolations(const Lab& lab, const Script& script, const QString& file) {
     if (std::any_of(script.statements.begin(), script.statements.end(), speaksOfIt)) return;
     for (const ViolationFound& v : lab.checker().violations())
         QTextStream(stderr) << printable(QCoreApplication::translate("zab", "%1: %2 is violated at %3 (event %4).")
-                                             .arg(file, fromStd(propertyInfo(v.property).id), timeText(lab.trace().at(v.event).time))
+                                             .arg(file, fromStd(propertyInfo(v.property).id), timeText(lab.trace().timeOfViolation(v.event)))
                                              .arg(v.event))
                             << '\n';
 }
@@ -155,6 +156,7 @@ int runFile(const RunOptions& options) {
     if (options.seed) script.scenario.seed = *options.seed;
 
     Lab lab(script.scenario);
+    lab.keepNewest();
     ScriptPlayer player(std::move(script), lab);
     Teller teller(options, lab);
     const std::size_t settled = lastStepBack(player.script());

@@ -1052,10 +1052,6 @@
         <translation>这里的 epoch 最大为 %1，以便为之后的 epoch 留出空间</translation>
     </message>
     <message>
-        <source>a run has at most %1 events and %2 bytes in a log: it ends here</source>
-        <translation>一次运行最多 %1 个事件，日志最多 %2 字节：运行到此为止</translation>
-    </message>
-    <message>
         <source>A partition needs at least two sides, and a server on each.</source>
         <translation>分区至少要有两侧，每侧至少一台服务器。</translation>
     </message>
@@ -1564,10 +1560,6 @@
         <translation>链路用短横线书写：%1</translation>
     </message>
     <message>
-        <source>The log of a server has reached 512 MB, the most that the lab holds. The run cannot go further.</source>
-        <translation>某台服务器的日志已达 512 MB，这是本程序的上限，无法继续运行。</translation>
-    </message>
-    <message>
         <source>there is no server.%1: the lab needs ids from 1 without a gap, so number the servers anew in the same order</source>
         <translation>缺少 server.%1：本程序要求编号从 1 起连续，请按原有顺序重新编号</translation>
     </message>
@@ -1578,6 +1570,22 @@
     <message>
         <source>the lab has no setting %1: put # before this line to run without it</source>
         <translation>本程序没有设置项 %1：在此行前加 # 即可略过</translation>
+    </message>
+    <message>
+        <source>ZooKeeper refuses this: a server is host:port:port, with :observer or :participant behind it if wanted</source>
+        <translation>ZooKeeper 不接受这种写法：服务器应写成 host:port:port，后面可加 :observer 或 :participant</translation>
+    </message>
+    <message>
+        <source>nothing more can happen. Events so far: %1</source>
+        <translation>不会再有任何事件发生。目前的事件数：%1</translation>
+    </message>
+    <message>
+        <source>a run that is searched has at most %1 events: it ends here</source>
+        <translation>用于搜索的运行最多 %1 个事件：到此结束</translation>
+    </message>
+    <message>
+        <source>the log of a server holds at most %1 MB in the lab: the run ends here</source>
+        <translation>本程序中一台服务器的日志最多 %1 MB：运行到此结束</translation>
     </message>
 </context>
 <context>

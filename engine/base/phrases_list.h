@@ -73,6 +73,8 @@ ZAB_PHRASE(atInFile, 0, QT_TRANSLATE_NOOP("Engine", "'at' works only in a file")
 ZAB_PHRASE(mostCommands, 0, QT_TRANSLATE_NOOP("Engine", "a script has at most 1000000 commands"))
 ZAB_PHRASE(lineStandsAlready, 1, QT_TRANSLATE_NOOP("Engine", "there is a %1 line already"))
 ZAB_PHRASE(serverLineMissing, 1, QT_TRANSLATE_NOOP("Engine", "there is no server.%1: the lab needs ids from 1 without a gap, so number the servers anew in the same order"))
+ZAB_PHRASE(badServerLine, 0, QT_TRANSLATE_NOOP("Engine", "ZooKeeper refuses this: a server is host:port:port, with :observer or :participant behind it if wanted"))
+ZAB_PHRASE(onlySoManyEvents, 1, QT_TRANSLATE_NOOP("Engine", "nothing more can happen. Events so far: %1"))
 ZAB_PHRASE(playsOnlyDefault, 2, QT_TRANSLATE_NOOP("Engine", "the lab plays only %1=%2: put # before this line to run with that"))
 ZAB_PHRASE(unknownSetting, 1, QT_TRANSLATE_NOOP("Engine", "the lab has no setting %1: put # before this line to run without it"))
 ZAB_PHRASE(serversMissing, 0, QT_TRANSLATE_NOOP("Engine", "expected a 'servers' line (how many servers there are) before the first command"))
@@ -210,7 +212,8 @@ ZAB_PHRASE(howOften, 0, QT_TRANSLATE_NOOP("Engine", "how often"))
 ZAB_PHRASE(addressOfInstance, 0, QT_TRANSLATE_NOOP("Engine", "the address of the instance"))
 
 // --- Runs and steps that missed what they were to reach ------------------------------------------------------------------
-ZAB_PHRASE(runIsFull, 2, QT_TRANSLATE_NOOP("Engine", "a run has at most %1 events and %2 bytes in a log: it ends here"))
+ZAB_PHRASE(runIsFull, 1, QT_TRANSLATE_NOOP("Engine", "a run that is searched has at most %1 events: it ends here"))
+ZAB_PHRASE(logIsFull, 1, QT_TRANSLATE_NOOP("Engine", "the log of a server holds at most %1 MB in the lab: the run ends here"))
 ZAB_PHRASE(stepsMissed, 2, QT_TRANSLATE_NOOP("Engine", "expected %1 steps, but after %2 nothing of the kind came"))
 ZAB_PHRASE(stepsMissedWithin, 3, QT_TRANSLATE_NOOP("Engine", "expected %1 steps, but after %2 nothing of the kind came within %3"))
 ZAB_PHRASE(timeHasPassed, 2, QT_TRANSLATE_NOOP("Engine", "the time %1 has passed already, it is %2"))
@@ -293,5 +296,4 @@ ZAB_PHRASE(doesNotHold, 2, QT_TRANSLATE_NOOP("Engine", "'%1' does not hold: %2."
 
 // --- Why play stops by itself (engine/host) ------------------------------------------------------------------------------
 ZAB_PHRASE(noViolationAhead, 0, QT_TRANSLATE_NOOP("Engine", "No property is violated from here to the end of the script."))
-ZAB_PHRASE(runIsLong, 0, QT_TRANSLATE_NOOP("Engine", "The log of a server has reached 512 MB, the most that the lab holds. The run cannot go further."))
 ZAB_PHRASE(nothingIsPending, 0, QT_TRANSLATE_NOOP("Engine", "Nothing is pending: no server runs, no packet travels."))

@@ -23,7 +23,6 @@ void giveBackMemory() {
 
 constexpr std::chrono::milliseconds kSlice{16};
 constexpr std::int64_t kWorkUs = 11000;          ///< of each slice; the rest is for requests and for the hand-over
-constexpr EventId kKeptEvents = 2'000'000;       ///< 180 MB; older ones are computed again where somebody goes
 constexpr int kDropMs = 1000;
 constexpr std::int64_t kShowEveryUs = 100000;    ///< a request that takes long shows how far it is
 
@@ -88,7 +87,7 @@ void LabHost::open(std::uint64_t run, Script script) {
     m_shown.reset();
     QTimer::singleShot(kDropMs, this, giveBackMemory);   // by then the window has dropped the old run as well
     m_shown = std::make_unique<PlayedRun>(std::move(script));
-    lab().keepNewest(kKeptEvents);
+    lab().keepNewest();
     player().setInterrupt([this] { return interrupted(); });
     m_network = std::make_unique<LoopbackNetwork>(player().script().scenario.ensemble.serverCount());
     lab().setCarrier([network = m_network.get()](World& world, Trace& trace) { network->carryNext(world, trace); });
@@ -275,7 +274,7 @@ bool LabHost::goOn(Unit unit) {
         case Unit::Interrupted:
             stopPlaying();
             if (lab().isFull())
-                notice(Notice::Kind::Stopped, say::runIsLong);
+                notice(Notice::Kind::Stopped, script::fullText(lab()));
             return false;
         case Unit::Idle:
             if (m_playing) notice(Notice::Kind::Stopped, say::nothingIsPending);
@@ -310,7 +309,7 @@ void LabHost::handOver() {
     if (!m_shown) return;
     Batch batch;
     batch.run = m_run;
-    batch.first = lab().takeFewest();
+    batch.first = lab().takeFirstChanged();
     batch.trace = lab().trace();
     auto view = std::make_shared<ClusterView>(lab().view());
     view->playing = m_playing;

@@ -207,7 +207,7 @@ bool Lab::stepBack(StepSize size) {
     return true;
 }
 
-EventId Lab::takeFewest() { return std::exchange(m_fewest, m_trace.size()); }
+EventId Lab::takeFirstChanged() { return std::exchange(m_firstChanged, m_trace.size()); }
 
 template <class Before>
 Lab::Checkpoints::const_iterator Lab::lastCheckpoint(Before isBefore) const {
@@ -236,11 +236,11 @@ void Lab::seek(std::int64_t step) {
     if (!hasPast && c != m_checkpoints.begin()) --c;   // nothing before it can be read any more: some of it is wanted as well
     if (step < m_step || (*c)->step > m_step) restore(**c);
     while (m_step < step && stepInput()) {}
-    m_fewest = std::min(m_fewest, m_trace.size());
+    m_firstChanged = std::min(m_firstChanged, m_trace.size());
 }
 
 std::int64_t Lab::stepOf(EventId event) const {
-    const bool ahead = event >= m_trace.known() && m_checkpoints.back()->events > event;   // known once, and not computed again yet
+    const bool ahead = event >= m_trace.known() && m_checkpoints.back()->events > m_trace.known();   // known once, and not computed again yet
     if (!ahead && m_stepEvents.first() < m_stepEvents.end() && (m_stepEvents.first() == 0 || m_stepEvents[m_stepEvents.first()] <= event))
         return static_cast<std::int64_t>(m_stepEvents.partitionPoint([event](EventId before) { return before <= event; }));
     Lab there = *this;

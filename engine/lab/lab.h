@@ -39,7 +39,8 @@ public:
     /// keepTrace = false: only the newest events are kept, and there is no way back (hunts, benchmarks).
     explicit Lab(Scenario scenario, bool keepTrace = true);
     /// From now on older events than the newest `events` are forgotten, and computed again where seek() and stepBack() come to them.
-    void keepNewest(EventId events);
+    void keepNewest(EventId events = kKeptEvents);
+    static constexpr EventId kKeptEvents = 2'000'000;   ///< 180 MB
 
     const Scenario& scenario() const { return m_scenario; }
     const World& world() const { return m_world; }
@@ -75,8 +76,9 @@ public:
     bool stepForward(StepSize size, SimTime limit = kStepLimit);
     static constexpr SimTime kStepLimit = sec(120);
     /// The run is as long as memory should bear; scripts end there with a sentence. Never where only the newest events are kept at all.
-    bool isFull() const { return m_trace.keeps() && ((m_keepsAll && m_trace.size() >= kMostEvents) || m_logged >= kMostLogged); }
-    static constexpr EventId kMostEvents = 10'000'000;               ///< about 1 GB
+    bool isFull() const { return m_trace.keeps() && ((m_keepsAll && m_trace.size() >= kMostEvents) || isLogFull()); }
+    bool isLogFull() const { return m_logged >= kMostLogged; }
+    static constexpr EventId kMostEvents = 10'000'000;               ///< about 1 GB; without keepNewest()
     static constexpr std::int64_t kMostLogged = 512 * 1024 * 1024;   ///< bytes in the log of one server; looked at now and then
     /// Back to the start of the present or previous step of that size; exact. False at the beginning.
     bool stepBack(StepSize size);
@@ -85,7 +87,7 @@ public:
     void reset() { seek(0); }
 
     /// How few events there have been since this was asked last: those behind them are new, or were undone and came again.
-    EventId takeFewest();
+    EventId takeFirstChanged();
     ClusterView view() const;
 
 private:
@@ -138,7 +140,7 @@ private:
     std::size_t m_nextCommand = 0;             ///< commands before this one are carried out
     std::int64_t m_checkpointEvery = 512;
     std::size_t m_mostSteps;
-    EventId m_fewest = 0;
+    EventId m_firstChanged = 0;
     bool m_keepsAll = true;
     Carrier m_carrier;
     std::uint64_t m_run = 1;

@@ -22,6 +22,8 @@ int hexDigit(char c) {
 bool isSign(char c) { return c == '|' || c == '(' || c == ')'; }
 bool isDigit(char c) { return c >= '0' && c <= '9'; }
 
+bool isMargin(const Token& t);
+
 class Lexer {
 public:
     explicit Lexer(std::string_view text) : m_text(text) { look(); }
@@ -29,10 +31,10 @@ public:
     std::vector<Token> run() {
         std::vector<Token> tokens;
         while (skipGap(), !atEnd() && m_plain != '#') {
+            if (tokens.size() < 3 && (tokens.empty() || isMargin(tokens.front())) && property(tokens)) break;
             tokens.push_back(next());
             if (tokens.size() > 1) continue;
             m_ofSavedRun = tokens.front().text == "at";
-            m_ofZooCfg = lowered(tokens.front().text).starts_with("server.");
             tokens.front().isKey = m_plain == '=' || (m_plain == ' ' && plainBehind() == '=');
         }
         tokens.push_back({Token::Kind::End, {}, m_column});
@@ -47,6 +49,30 @@ public:
     }
 
 private:
+    /// A line that only a zoo.cfg has is its key and one string, for quotes, commas and semicolons mean nothing there.
+    bool property(std::vector<Token>& tokens) {
+        Lexer ahead = *this;
+        const auto skip = [&](std::string_view signs) {
+            bool assigns = false;
+            for (; !ahead.atEnd() && signs.find(ahead.m_plain) != signs.npos; ahead.advance()) assigns |= ahead.m_plain == '=';
+            return assigns;
+        };
+        const auto upTo = [&](Token::Kind kind, std::string_view signs) {
+            Token t{kind, {}, ahead.m_column};
+            for (; !ahead.atEnd() && signs.find(ahead.m_plain) == signs.npos; ahead.advance())
+                if (ahead.m_plain != kUnseen) t.text += ahead.m_plain ? std::string_view(&ahead.m_plain, 1) : m_text.substr(ahead.m_at, ahead.m_size);
+            t.text.erase(t.text.find_last_not_of(' ') + 1);
+            return t;
+        };
+        Token key = upTo(Token::Kind::Word, " =:");
+        key.isKey = skip(" =:");
+        if (!isOfZooCfg(key)) return false;
+        tokens.push_back(std::move(key));
+        tokens.push_back(upTo(Token::Kind::String, "#"));
+        *this = ahead;
+        return true;
+    }
+
     Token next() {
         if (!closersOf(m_char).empty()) return string();
         Token t{Token::Kind::Sign, {}, m_column};
@@ -99,7 +125,7 @@ private:
     void skipGap() {
         int ended = 0;   // column of a semicolon
         for (; !atEnd() && (m_plain == ' ' || m_plain == kUnseen || m_plain == ',' || m_plain == ';' || m_plain == ':' || m_plain == '='); advance())
-            if (m_plain == ';' && !m_ofZooCfg) ended = m_column;
+            if (m_plain == ';') ended = m_column;
         if (ended && !atEnd() && m_plain != '#') throw ParseFailure{ended, say::oneCommandInLine};
     }
 
@@ -174,7 +200,6 @@ private:
     int m_column = 1;
     char32_t m_char = 0;
     char m_plain = 0;
-    bool m_ofZooCfg = false;     // "server.1=zk1:2888:3888;2181"
     bool m_ofSavedRun = false;   // "at 4.2s after 17 ..."
 };
 

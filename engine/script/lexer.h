@@ -24,6 +24,8 @@ struct Token {
     bool isKey = false;   ///< the first of its line, with '=' behind it, as in zoo.cfg
 };
 
+/// It begins a line that only a zoo.cfg has (zoo_cfg.cpp).
+bool isOfZooCfg(const Token& first);
 /// The tokens of the first line of `text`, closed by one of kind End; the line is taken off. Words have their plain form (spelling.h),
 /// what stands in quotes stays as it is. Throws ParseFailure. O(length).
 std::vector<Token> takeLine(std::string_view& text);

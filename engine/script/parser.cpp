@@ -124,7 +124,7 @@ std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std:
             if (parseSetup(line, script.scenario, setup)) {
                 line.expectEnd();
                 once.check(seen);
-                setup.lines[word.starts_with("server.") ? "server." : word] = number;
+                setup.lines[word.substr(0, std::min(word.find('.'), word.size()) + 1)] = number;   // "server." for all of them
                 if (!script.statements.empty()) throw ParseFailure{1, say::setupBeforeCommands};
                 continue;
             }

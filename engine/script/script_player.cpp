@@ -38,7 +38,7 @@ Phrase carryOut(const Statement& statement, Lab& lab, bool& expectationFailed) {
     if (const auto* step = std::get_if<StepBy>(&statement.what)) {
         for (int i = 0; i < step->count; ++i) {
             if (step->back ? lab.stepBack(step->size) : lab.stepForward(step->size)) continue;
-            if (lab.isFull()) return script::fullText();
+            if (lab.isFull()) return script::fullText(lab);
             expectationFailed = true;
             return step->back ? say::stepsMissed(step->count, i) : say::stepsMissedWithin(step->count, i, script::timeText(Lab::kStepLimit));
         }

@@ -147,6 +147,7 @@ bool parseTiming(LineReader& line, Scenario& s) {
 }  // namespace
 
 bool parseSetup(LineReader& line, Scenario& s, Setup& setup) {
+    if (parseZooCfgLine(line, s, setup)) return true;
     const bool fsyncOfAll = line.isWord("fsync") && !line.isServer(1) && !line.isWord("all", 1);
     const std::string_view next = line.peek(1).text;
     const bool onePacket = line.isWord("duplicate") && !next.empty() && (next[0] < '0' || next[0] > '9');   // a name, no percentage
@@ -165,7 +166,7 @@ bool parseSetup(LineReader& line, Scenario& s, Setup& setup) {
     else if (line.acceptWord("eureka")) s.eureka.on = true;
     else if (fsyncOfAll && line.acceptWord("fsync")) parseLatency(line, s.disk.fsync, s.disk.jitter);
     else if (line.acceptWord("preAllocSize")) s.ensemble.preAllocSize = 1024 * line.number(say::kilobytesOfLogFile, 0, kMostBytesOfLogFile / 1024);   // as in zoo.cfg
-    else return !onePacket && (parseTiming(line, s) || parseSetting(line, s, setup) || parseZooCfgLine(line, s, setup));
+    else return !onePacket && (parseTiming(line, s) || parseSetting(line, s, setup));
     return true;
 }
 
@@ -188,12 +189,12 @@ void finishSetup(Scenario& s, const Setup& setup) {
     const bool groups = std::any_of(members.begin(), members.end(), [](const MemberConfig& m) { return m.group != 0; });
     std::int64_t weight = 0;
     for (const MemberConfig& m : members) {
-        if (!groups && m.weight != 1) fail(say::weightNeedsGroup(m.id), {"weights"});
-        if (groups && !m.observer && m.group == 0) fail(say::voterNeedsGroup(m.id), {"group"});
-        if (m.observer && (m.group != 0 || m.weight != 1)) fail(say::observerHasNoWeight(m.id), {"weights", "group", "observers"});
+        if (!groups && m.weight != 1) fail(say::weightNeedsGroup(m.id), {"weights", "weight."});
+        if (groups && !m.observer && m.group == 0) fail(say::voterNeedsGroup(m.id), {"group", "group."});
+        if (m.observer && (m.group != 0 || m.weight != 1)) fail(say::observerHasNoWeight(m.id), {"weights", "group", "observers", "weight.", "group."});
         if (!m.observer) weight += m.weight;
     }
-    if (weight == 0) fail(say::oneMustHaveWeight, {"weights"});
+    if (weight == 0) fail(say::oneMustHaveWeight, {"weights", "weight."});
     if (!s.eureka.on && s.eureka != EurekaConfig()) fail(say::eurekaLineMissing);
     if (s.ensemble.minSession() > s.ensemble.maxSession()) fail(say::mustNotBeAbove("minSessionTimeout", "maxSessionTimeout"), {"minSessionTimeout", "maxSessionTimeout", "tick", "tickTime"});
     if (s.ensemble.minNotificationInterval > s.ensemble.maxNotificationInterval)

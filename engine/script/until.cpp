@@ -52,6 +52,7 @@ Zxid newestCommit(const Lab& lab) {
 
 SimTime limitOf(const RunUntil& until, SimTime now) {
     if (until.what == Goal::Time) return until.time;
+    if (until.what == Goal::Events) return kNever;
     return now + (until.what == Goal::Duration ? until.time : until.limit);
 }
 
@@ -98,7 +99,7 @@ bool findsRole(const World& w, ServerId s) {
 
 }  // namespace
 
-Phrase fullText() { return say::runIsFull(Lab::kMostEvents, Lab::kMostLogged); }
+Phrase fullText(const Lab& lab) { return lab.isLogFull() ? say::logIsFull(Lab::kMostLogged >> 20) : say::runIsFull(Lab::kMostEvents); }
 
 ServerId leaderOf(const World& w) {
     ServerId leader;
@@ -157,6 +158,7 @@ Until::Way Until::next(Lab& lab, SimTime limit) {
     }
     if (lab.isFull()) return Way::Full;
     if (lab.stepInput(std::min(limit, m_limit))) return Way::Input;
+    if (m_limit == kNever && lab.nextDue() == kNever) return Way::Missed;
     if (limit < m_limit) return Way::Waiting;
     lab.advanceTo(m_limit);
     return isMoment() ? Way::Reached : Way::Missed;
@@ -206,7 +208,8 @@ Phrase Until::missing(const Lab& lab, EventId since) const {
 }
 
 Phrase Until::why(Way way, const Lab& lab) const {
-    if (way == Way::Full) return fullText();
+    if (way == Way::Full) return fullText(lab);
+    if (m_until.what == Goal::Events) return say::onlySoManyEvents(lab.trace().size() - m_start);
     const std::string now = secondsText(lab.world().now());
     if (way == Way::Passed) return say::timeHasPassed(secondsText(m_limit), now);
     return say::goalMissedWithin(m_until.goal, timeText(m_until.limit), now, missing(lab, m_start));

@@ -51,7 +51,7 @@ private:
 };
 
 /// What a run is told that is as long as one may be (Lab::isFull).
-Phrase fullText();
+Phrase fullText(const Lab& lab);
 
 /// The established leader of the highest epoch that is up; 0 if there is none.
 ServerId leaderOf(const World& world);

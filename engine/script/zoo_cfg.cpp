@@ -12,13 +12,14 @@ namespace {
 /// How the keys begin that are about machines, ports, security and monitoring: nothing here has any. For peerType the list of servers counts.
 constexpr std::string_view kOfMachines[] = {
     "datadir", "datalogdir", "clientport", "secureclientport", "client.", "maxclientcnxns", "maxcnxns", "quorumlistenonallips", "peertype",
-    "reconfigenabled", "dynamicconfigfile", "autopurge.", "admin.", "metricsprovider.", "4lw.", "ssl", "portunification", "authprovider.",
+    "dynamicconfigfile", "autopurge.", "admin.", "metricsprovider.", "4lw.", "ssl", "portunification", "authprovider.",
     "quorum.auth.", "quorum.cnxn.", "kerberos.", "jaasloginrenew", "requireclientauthscheme", "skipacl", "audit.", "servercnxnfactory",
     "electionportbindretry", "fsync.warningthresholdms", "jvm.pause.", "multiaddress.", "snapshot.compression.", "extendedtypesenabled"};
 
 /// Keys of which the lab plays ZooKeeper's default and nothing else.
 constexpr std::pair<std::string_view, std::string_view> kAsByDefault[] = {
     {"electionAlg", "3"},
+    {"reconfigEnabled", "false"},
     {"forceSync", "yes"},
     {"leaderServes", "yes"},
     {"syncEnabled", "true"},
@@ -30,24 +31,32 @@ constexpr std::pair<std::string_view, std::string_view> kAsByDefault[] = {
     {"snapshot.trust.empty", "false"},
 };
 
-/// The rest of the line in small letters, split at every '=' and ':'.
-std::vector<std::string> fieldsOf(LineReader& line) {
-    std::vector<std::string> fields;
-    while (!line.atEnd()) {
-        fields.emplace_back();
-        for (const char c : lowered(line.take().text)) {
-            if (c == '=' || c == ':') fields.emplace_back();
-            else fields.back() += c;
-        }
+std::vector<std::string> splitAt(char sign, std::string_view text) {
+    std::vector<std::string> parts(1);
+    for (const char c : text) {
+        if (c == sign) parts.emplace_back();
+        else if (c != ' ') parts.back() += c;
     }
-    return fields;
+    return parts;
 }
 
+/// Of "zk4:2888:3888:observer|[::1]:2888:3888;2181", as QuorumPeer.QuorumServer reads it; nothing where that refuses it.
+std::optional<bool> namesObserver(const std::string& value) {
+    bool observer = false;
+    for (const std::string& address : splitAt('|', splitAt(';', value).front())) {
+        const std::vector<std::string> parts = splitAt(':', std::string_view(address).substr(address.find(']') + 1));
+        if (parts.size() < 3 || parts.size() > 4 || !parseNumber(parts[1]) || !parseNumber(parts[2])) return std::nullopt;
+        if (parts.size() == 4 && parts[3] != "observer" && parts[3] != "participant") return std::nullopt;
+        observer = observer || parts.back() == "observer";
+    }
+    return observer;
+}
+
+bool isOfMembers(std::string_view key) { return key.starts_with("server.") || key.starts_with("group.") || key.starts_with("weight."); }
+
 /// "server.4=host:2888:3888:observer;2181", "group.1=1:2:3" and "weight.4=2", in any order.
-void parseMembers(LineReader& line, Scenario& s, Setup& setup) {
-    const LineReader whole = line;
-    const std::vector<std::string> fields = fieldsOf(line);
-    const std::string& key = fields.front();
+void parseMembers(const LineReader& whole, Scenario& s, Setup& setup) {
+    const std::string key = lowered(whole.peek().text), value = lowered(whole.peek(1).text);
     const auto within = [&](std::string_view text, int least, int most, const Phrase& what) {
         const std::int64_t n = parseNumber(text).value_or(-1);
         if (n < least || n > most) whole.failExpected(what);
@@ -61,14 +70,16 @@ void parseMembers(LineReader& line, Scenario& s, Setup& setup) {
     const std::string number = key.substr(key.find('.') + 1);
     if (key.starts_with("server.")) {
         MemberConfig& m = server(number);
-        if (!setup.listed.insert(m.id.value).second) whole.fail(whole.peek(), say::lineStandsAlready("'" + key + "'"));
-        m.observer = m.observer || (fields.size() > 2 && std::find(fields.begin() + 2, fields.end(), "observer") != fields.end());  // behind the host's name
+        const std::optional<bool> observer = namesObserver(value);
+        if (!observer) whole.fail(whole.peek(1), say::badServerLine);
+        setup.listed.insert(m.id.value);
+        m.observer = m.observer || *observer;
     } else if (key.starts_with("weight.")) {
-        server(number).weight = within(fields.back(), 0, 1000, say::fromTo(key + "=0", key + "=1000"));
+        server(number).weight = within(value, 0, 1000, say::fromTo(key + "=0", key + "=1000"));
     } else {
         const int group = within(number, 1, kMaxServers, say::fromTo("group.1", "group." + std::to_string(kMaxServers)));
-        for (std::size_t i = 1; i < fields.size(); ++i) {
-            MemberConfig& m = server(fields[i]);
+        for (const std::string& id : splitAt(':', value)) {
+            MemberConfig& m = server(id);
             if (m.group != 0) whole.fail(whole.peek(), say::isInGroupAlready(m.id));
             m.group = group;
         }
@@ -77,20 +88,22 @@ void parseMembers(LineReader& line, Scenario& s, Setup& setup) {
 
 }  // namespace
 
+bool isOfZooCfg(const Token& first) {
+    if (first.kind != Token::Kind::Word) return false;
+    const std::string key = lowered(first.text);
+    if (key == "version") return first.isKey;  // of the list of servers; without '=' that of a saved run
+    return isOfMembers(key) || std::any_of(std::begin(kOfMachines), std::end(kOfMachines), [&](std::string_view name) { return key.starts_with(name); });
+}
+
 bool parseZooCfgLine(LineReader& line, Scenario& scenario, Setup& setup) {
     const Token first = line.peek();
-    if (first.kind != Token::Kind::Word) return false;
-    const auto begins = [key = lowered(first.text)](std::string_view name) { return key.starts_with(name); };
-    if (begins("server.") || begins("group.") || begins("weight.")) {
-        parseMembers(line, scenario, setup);
-        return true;
-    }
     for (const auto& [key, value] : kAsByDefault) {
         if (!line.acceptWord(key)) continue;
         if (!line.acceptWord(value)) line.fail(first, say::playsOnlyDefault(key, value));
         return true;
     }
-    if (std::none_of(std::begin(kOfMachines), std::end(kOfMachines), begins)) return false;
+    if (!isOfZooCfg(first)) return false;
+    if (isOfMembers(lowered(first.text))) parseMembers(line, scenario, setup);
     while (!line.atEnd()) line.take();
     return true;
 }

@@ -98,6 +98,12 @@ const Event* Trace::lastMoment(EventKind kind, EventId before) const {
     return nullptr;
 }
 
+SimTime Trace::timeOfViolation(EventId decisive) const {
+    if (has(decisive)) return at(decisive).time;
+    const std::size_t next = momentsBefore(decisive);   // the violation, or another moment of the same step
+    return next < m_moments.end() ? m_moments[next].time : SimTime{};
+}
+
 void Trace::moveTo(EventId size, Digest digest) {
     ZAB_CHECK(size >= 0);
     if (const auto at = static_cast<std::size_t>(size); at < m_events.first() || at > m_events.end()) m_events.beginAt(at);

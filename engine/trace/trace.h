@@ -54,6 +54,8 @@ public:
     const SharedLog<Event, 8>& moments() const { return m_moments; }
     /// The newest moment of that kind before `before`; nullptr if there is none.
     const Event* lastMoment(EventKind kind, EventId before) const;
+    /// When the decisive event of a violation happened, also where it has left memory.
+    SimTime timeOfViolation(EventId decisive) const;
 
 private:
     std::size_t momentsBefore(EventId id) const;

@@ -320,6 +320,8 @@ private slots:
             }
         QVERIFY(o["seek"].toObject()["sameState"].toBool());
         QVERIFY(o["copy"].toObject()["branch"].toObject()["milliseconds"].toDouble() > 0);
+        QVERIFY(o["longRun"]["events"].toInt() > 100000 && o["longRun"]["seek"]["sameState"].toBool());   // of which 40,000 are kept
+        QVERIFY(o["longRun"]["bytesAfterClosing"].toDouble() <= o["longRun"]["bytes"].toDouble() / 10);
         QCOMPARE(o["frame"].toObject()["packets"].toInt(), 500);
         QCOMPARE(o["treeSwitch"].toObject()["znodes"].toInt(), 2000);
     }

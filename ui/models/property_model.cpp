@@ -30,10 +30,7 @@ std::vector<PropertyLamp> propertyLamps(const ClusterView& view, const Trace& tr
         const auto property = propertyByName(shown.id);
         if (!property) continue;
         PropertyLamp lamp{*property, shown.violated, {}};
-        if (trace.has(lamp.violated)) lamp.since = trace.at(lamp.violated).time;
-        else if (!lamp.holds())   // its event has left memory; the violation itself never does
-            for (const Event* e = trace.lastMoment(EventKind::Violation, trace.size()); e; e = trace.lastMoment(EventKind::Violation, e->id))
-                if (e->cause == lamp.violated) lamp.since = e->time;
+        if (!lamp.holds()) lamp.since = trace.timeOfViolation(lamp.violated);
         if (propertyGroup(*property) == PropertyGroup::Liveness && lamp.holds() && !judged.has(*property)) continue;
         lamps.push_back(lamp);
     }

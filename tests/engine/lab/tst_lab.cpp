@@ -213,6 +213,7 @@ private slots:
         for (const std::size_t i : {std::size_t{0}, std::size_t{8}, std::size_t{3}, marks.size() - 1, std::size_t{5}}) {
             some.seek(marks[i].step);
             QVERIFY(mark(some) == marks[i]);
+            QCOMPARE(some.stepOf(all.trace().size() - 7), all.stepOf(all.trace().size() - 7));
             QVERIFY(some.trace().size() - some.trace().firstKept() > 300);
             for (EventId id = some.trace().firstKept(); id < some.trace().size(); ++id) QVERIFY(some.trace().at(id) == all.trace().at(id));
         }

@@ -146,7 +146,13 @@ private slots:
     void aRunThatWouldFillTheMemoryEndsWithASentence() {
         Lab* lab = nullptr;
         QCOMPARE(play("servers 1\nfsync 10us jitter 0us\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 60 bytes 1048575\nrun 1000000s\n", lab),
-                 QString("error: t.lab:8:1: a run has at most 10000000 events and 536870912 bytes in a log: it ends here"));
+                 QString("error: t.lab:8:1: the log of a server holds at most 512 MB in the lab: the run ends here"));
+    }
+    void soManyEventsMayTakeAnyTime() {
+        Lab* lab = nullptr;
+        QCOMPARE(play("servers 3\nstart all\nrun 5000 events\n", lab), QString());
+        QVERIFY(lab->world().now() > sec(120));
+        QVERIFY(play("servers 3\nrun 5 events\n", lab).contains("nothing more can happen"));
     }
     void aLoadFitsIntoMemory() {
         Lab* lab = nullptr;
