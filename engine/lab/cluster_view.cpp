@@ -357,7 +357,7 @@ void sample(ClusterView& v, const Trace& trace) {
     for (const ServerView& s : v.servers) {
         std::int64_t lag = newest.counter();
         if (s.lastProcessed.epoch() == newest.epoch()) lag = std::max<std::int64_t>(0, newest.value - s.lastProcessed.value);
-        v.sample.lag.push_back(lag);
+        v.sample.lag.push_back(s.serving ? lag : -1);
     }
     v.sample.commitLatency = commitLatency(trace);
 }

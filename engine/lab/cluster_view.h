@@ -183,7 +183,7 @@ struct PlotSample {
     SimTime time;
     std::int64_t queuedPackets = 0, outstandingProposals = 0;
     SimTime commitLatency;              ///< median of the last commits
-    std::vector<std::int64_t> lag;      ///< per server: transactions behind the newest committed
+    std::vector<std::int64_t> lag;      ///< per server: transactions behind the newest committed; -1: it does not serve
 };
 struct ClusterView {
     std::uint64_t run = 0;              ///< changes at every reset or seek: older batches are stale

@@ -317,6 +317,8 @@ std::string ScriptPlayer::document() const {
         std::string lines = formatStatements(toCome);
         lines.pop_back();  // the end of the last line
         kept.push_back({script::momentOf(toCome.front()) ? KeptLine::kLast : m_frontier, m_frontierTime, lines});
+    } else if (const auto& done = m_lab->commands(); !done.empty() && m_frontierTime > std::max(done.back().time, kept.empty() ? SimTime{} : kept.back().time)) {
+        kept.push_back({m_frontier, m_frontierTime, "run 0s"});  // how far the run had come
     }
     return formatScript(m_script->scenario, m_lab->commands(), m_script->title, kept);
 }

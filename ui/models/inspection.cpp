@@ -102,6 +102,7 @@ Inspection inspectEvent(EventId id, const Trace& trace) {
         i.title = tr("so long ago that it is not in memory any more");
         i.why = tr("Go to this moment, and it is computed again.");
         i.event = id;
+        i.time = kNever;
         return i;
     }
     const Event& e = *known;

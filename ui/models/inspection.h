@@ -23,7 +23,7 @@ struct Inspection {
     QString badge;                                     ///< short and strong: "ACK 2.6", "S3"
     QString title;                                     ///< what it is, in a few words
     EventId event = kNoEvent;                          ///< the event it is about, if any
-    SimTime time;
+    SimTime time;                                      ///< of that event; kNever: it has left memory
     QString why;                                       ///< the rule's sentence with operands, or the story
     QString operands;                                  ///< one line, monospaced
     QString rule, program, source, section;            ///< id; whose code has it, and its Class.method there; section of resources/ZOOKEEPER.md

@@ -117,7 +117,10 @@ void EventPanel::build() {
         if (current.isValid() && m_table->hasFocus()) m_bench.lens.select(Selection::ofEvent(m_model.eventAt(current.row())));
     });
     connect(m_table, &QTableView::clicked, this, [this](const QModelIndex& index) { m_bench.lens.select(Selection::ofEvent(m_model.eventAt(index.row()))); });
-    connect(m_table, &QTableView::activated, this, [this](const QModelIndex& index) { m_bench.client.seekToEvent(m_model.eventAt(index.row())); });
+    connect(m_table, &QTableView::activated, this, [this](const QModelIndex& index) {
+        m_bench.client.seekToEvent(m_model.eventAt(index.row()));
+        m_following = true;   // it will be among the newest
+    });
     // Whoever scrolls up reads; whoever is back at the end, by whatever means, follows again.
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this](int value) {
         m_following = value >= m_table->verticalScrollBar()->maximum() - 2;

@@ -101,7 +101,7 @@ void InspectorPanel::show(const Inspection& inspection) {
     m_badge->setVisible(!inspection.isEmpty());
     m_badge->setText(inspection.badge);
     m_title->setText(inspection.isEmpty() ? tr("Click anything on the stage or in a list") : inspection.title);
-    m_when->setText(inspection.event >= 0 ? tr("event %1 · %2").arg(inspection.event).arg(timeText(inspection.time)) : QString());
+    m_when->setText(inspection.event >= 0 && inspection.time != kNever ? tr("event %1 · %2").arg(inspection.event).arg(timeText(inspection.time)) : QString());
     arrangeHead();
     m_text->setHtml(html(inspection));
     m_text->setAccessibleName(tr("Why did this happen?"));

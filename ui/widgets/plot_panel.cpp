@@ -116,7 +116,7 @@ void PlotPanel::take(const PlotSample& sample) {
     add(Queue, 0, time, static_cast<double>(sample.queuedPackets));
     add(Outstanding, 0, time, static_cast<double>(sample.outstandingProposals));
     if (sample.commitLatency.us) add(Latency, 0, time, static_cast<double>(sample.commitLatency.us) / 1e3);
-    for (std::size_t s = 0; s < sample.lag.size(); ++s) add(Lag, static_cast<int>(s), time, static_cast<double>(sample.lag[s]));
+    for (std::size_t s = 0; s < sample.lag.size(); ++s) add(Lag, static_cast<int>(s), time, sample.lag[s] < 0 ? qQNaN() : static_cast<double>(sample.lag[s]));
     showValues();
     m_fresh = true;
     if (!m_soon->isActive()) m_soon->start();
@@ -128,7 +128,7 @@ void PlotPanel::showValues() {
     m_cells[Outstanding].value->setText(QString::number(sample.outstandingProposals));
     m_cells[Latency].value->setText(sample.commitLatency.us ? durationText(sample.commitLatency) : tr("no commit yet"));
     const auto worst = std::max_element(sample.lag.begin(), sample.lag.end());
-    if (worst == sample.lag.end() || *worst == 0) m_cells[Lag].value->setText(tr("none"));
+    if (worst == sample.lag.end() || *worst <= 0) m_cells[Lag].value->setText(tr("none"));
     else m_cells[Lag].value->setText(tr("S%1: %2 behind").arg(worst - sample.lag.begin() + 1).arg(*worst));
 }
 

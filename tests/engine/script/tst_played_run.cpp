@@ -32,6 +32,16 @@ private slots:
         }
     }
 
+    void aSavedRunReachesTheMomentOfSaving() {
+        PlayedRun run(scriptOf("servers 3\nstart all\nC1 connect\nrun 3s\ncrash S1\nrun 5s\n"));
+        QVERIFY(run.player.play());
+        PlayedRun again(scriptOf(run.player.document()));
+        QVERIFY(again.player.play());
+        QCOMPARE(again.lab.world().now(), sec(8));
+        QCOMPARE(again.lab.trace().digest(), run.lab.trace().digest());
+        QCOMPARE(again.lab.view().sample.lag, std::vector<std::int64_t>({-1, 0, 0}));  // a server that is down has no lag
+    }
+
     void expectationsSeeWhatHasLeftMemory() {
         PlayedRun run(scriptOf(R"(servers 3
 start all

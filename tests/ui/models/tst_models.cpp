@@ -124,6 +124,7 @@ void TestModels::eventListKeepsTheMomentsOfALongRun() {
         QVERIFY(model->index(0, EventListModel::What).data().toString().contains("crash"));
     }
     QCOMPARE(inspect(Selection::ofEvent(7), trace, {}).badge, "S2");
+    QCOMPARE(inspect(Selection::ofEvent(8), trace, {}).time, kNever);
 }
 
 void TestModels::eventList() {
