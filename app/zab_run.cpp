@@ -35,7 +35,7 @@ void narrateTo(QTextStream& out, const Event& event, const Trace& trace) {
     const QString sentence = isNoise(event) ? QString() : narrate(event, trace);
     if (sentence.isEmpty()) return;
     const QString margin = timeText(event.time).rightJustified(16) + QStringLiteral("  ");
-    if (event.kind != EventKind::Say) {
+    if (!isLessonText(event.kind)) {
         out << margin << printable(sentence) << '\n';
         return;
     }

@@ -3,10 +3,10 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/models/narration.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/main_window.h"
-#include "ui/widgets/narration_strip.h"
 #include "ui/widgets/stage_view.h"
 
 #include <QCoreApplication>
@@ -57,7 +57,7 @@ private:
         const Trace& trace = m_window.feed().trace();
         for (EventId id = first; id < end; ++id) {
             const Event& e = trace.at(id);
-            if (e.kind == EventKind::Say) print(stdout, QStringLiteral("\n%1").arg(narrate(e, trace)));
+            if (isLessonText(e.kind)) print(stdout, QStringLiteral("\n%1").arg(narrate(e, trace)));
             else if (importance(e) >= kImportanceTold) print(stdout, QStringLiteral("%1  %2").arg(timeText(e.time).rightJustified(16), narrate(e, trace)));
         }
     }

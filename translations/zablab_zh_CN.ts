@@ -334,6 +334,66 @@
         <source>The lecturer changes the disk of %1: an fsync of the log takes %2 now.</source>
         <translation>讲师调整 %1 的磁盘：现在日志的一次 fsync 要 %2。</translation>
     </message>
+    <message>
+        <source>%1 asks to create %2, ephemeral.</source>
+        <translation>%1 请求创建临时节点 %2。</translation>
+    </message>
+    <message>
+        <source>%1 asks to create %2.</source>
+        <translation>%1 请求创建 %2。</translation>
+    </message>
+    <message>
+        <source>%1 asks to set %2 to “%3”.</source>
+        <translation>%1 请求把 %2 改为“%3”。</translation>
+    </message>
+    <message>
+        <source>%1 asks to delete %2.</source>
+        <translation>%1 请求删除 %2。</translation>
+    </message>
+    <message>
+        <source>%1 reads %2 and sets a watch.</source>
+        <translation>%1 读取 %2 并注册监听。</translation>
+    </message>
+    <message>
+        <source>%1 reads %2.</source>
+        <translation>%1 读取 %2。</translation>
+    </message>
+    <message>
+        <source>%1 sends sync.</source>
+        <translation>%1 发送 sync。</translation>
+    </message>
+    <message>
+        <source>%1 started</source>
+        <translation>%1 启动</translation>
+    </message>
+    <message>
+        <source>%1 crashed</source>
+        <translation>%1 崩溃</translation>
+    </message>
+    <message>
+        <source>%1 frozen</source>
+        <translation>%1 冻结</translation>
+    </message>
+    <message>
+        <source>%1 thawed</source>
+        <translation>%1 解冻</translation>
+    </message>
+    <message>
+        <source>%1 cut off</source>
+        <translation>%1 断开</translation>
+    </message>
+    <message>
+        <source>%1 healed</source>
+        <translation>%1 恢复</translation>
+    </message>
+    <message>
+        <source>all links healed</source>
+        <translation>全部链路恢复</translation>
+    </message>
+    <message>
+        <source>network partitioned</source>
+        <translation>网络分区</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -1587,6 +1647,10 @@
         <source>the log of a server holds at most %1 MB in the lab: the run ends here</source>
         <translation>本程序中一台服务器的日志最多 %1 MB：运行到此结束</translation>
     </message>
+    <message>
+        <source>Nothing more happens by itself. Crash a server, or let a client write.</source>
+        <translation>不会再有新的变化。试试让一台服务器崩溃，或让客户端写入。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -2049,6 +2113,10 @@
         <source>client&apos;s network healed</source>
         <translation>客户端网络恢复</translation>
     </message>
+    <message>
+        <source>question</source>
+        <translation>提问</translation>
+    </message>
 </context>
 <context>
     <name>Headless</name>
@@ -2163,54 +2231,6 @@
     <message>
         <source>A first election, a write, a crash</source>
         <translation>第一次选举、一次写入、一次崩溃</translation>
-    </message>
-    <message>
-        <source>Five servers with empty disks. Nobody leads yet. Which of them will, and why?</source>
-        <translation>五台服务器，磁盘都是空的，还没有 leader。谁会当选？为什么？</translation>
-    </message>
-    <message>
-        <source>Each server votes for itself and tells everyone. A vote is (leader, zxid, epoch).</source>
-        <translation>每台服务器先投自己，并告诉所有服务器。一张选票是（leader，zxid，epoch）。</translation>
-    </message>
-    <message>
-        <source>Epoch and zxid are equal, so the larger id wins. Whoever hears of a better vote changes its own and tells everyone.</source>
-        <translation>epoch 和 zxid 都相等，于是 id 大的胜出。谁收到更好的选票，就改投，并告诉所有服务器。</translation>
-    </message>
-    <message>
-        <source>More than half agree: a quorum. It waits 200 ms for something better before it is sure.</source>
-        <translation>超过半数的服务器一致，已过半。它再等 200 ms，看有没有更好的选票，然后才确定。</translation>
-    </message>
-    <message>
-        <source>Elected, but not leading yet. Discovery: the learners report the epochs that they have promised.</source>
-        <translation>已当选，但还没有开始领导。发现阶段：各 learner 上报自己承诺过的 epoch。</translation>
-    </message>
-    <message>
-        <source>The new epoch is larger than any that this quorum has promised. Now the histories are made equal: synchronization.</source>
-        <translation>新的 epoch 比这过半服务器承诺过的都大。接下来让各自的历史变得一致：数据同步。</translation>
-    </message>
-    <message>
-        <source>A quorum has acknowledged NEWLEADER: the leader is established, and broadcast begins.</source>
-        <translation>过半服务器确认了 NEWLEADER：leader 正式就任，消息广播开始。</translation>
-    </message>
-    <message>
-        <source>A client of S1 writes. Follow the write: request, PROPOSAL, fsync, ACK, COMMIT.</source>
-        <translation>S1 的客户端发起一次写入。跟着它看：请求、PROPOSAL、fsync、ACK、COMMIT。</translation>
-    </message>
-    <message>
-        <source>Three of five acknowledged: committed. The slowest two do not matter.</source>
-        <translation>五台中有三台确认：提交。最慢的两台不影响结果。</translation>
-    </message>
-    <message>
-        <source>Another write is on its way: one disk has it, the others are still writing. Now the leader crashes. Is the write lost? Who can lead next?</source>
-        <translation>又一次写入正在途中：只有一块磁盘上有它，其他的还在写。这时 leader 崩溃了。这次写入丢了吗？接下来谁能当 leader？</translation>
-    </message>
-    <message>
-        <source>A new leader in a new epoch. By then the write was on its disk, so it is part of its history and is committed now. The client only knows that its connection was lost.</source>
-        <translation>新的 epoch，新的 leader。那时它的磁盘已写完这次写入，所以这次写入属于它的历史，现在被提交了。客户端只知道连接断了。</translation>
-    </message>
-    <message>
-        <source>The old leader is back. It follows, and it is brought up to date. Step back and try other faults.</source>
-        <translation>旧 leader 回来了。它成为 follower，并补上缺少的事务。后退几步，试试别的故障。</translation>
     </message>
     <message>
         <source>The newest history or the largest id: who will lead?</source>
@@ -4831,6 +4851,58 @@
     <message>
         <source>Both, 1.3 and 2.1. The fix (3.9.4): what a synchronization brings is kept in the committedLog as well.</source>
         <translation>1.3 和 2.1 都发。修复（3.9.4）：同步带来的事务也保留在 committedLog 里。</translation>
+    </message>
+    <message>
+        <source>Five servers with empty disks start together. Which one will lead?</source>
+        <translation>五台磁盘为空的服务器同时启动，谁会成为 leader？</translation>
+    </message>
+    <message>
+        <source>Each server votes for itself and tells the others. A vote names a server, its zxid and its epoch.</source>
+        <translation>每台服务器先投给自己，再通知其他服务器。选票上有 myid、zxid 和 epoch。</translation>
+    </message>
+    <message>
+        <source>S4 hears of S5. Their histories are equal, so the larger id wins: S4 votes for S5 now.</source>
+        <translation>S4 收到 S5 的选票。两者历史相同，myid 大的胜出：S4 改投 S5。</translation>
+    </message>
+    <message>
+        <source>No better vote has come. S5 is elected, but it does not lead yet.</source>
+        <translation>没有更好的选票。S5 当选，但还不能对外服务。</translation>
+    </message>
+    <message>
+        <source>S5 chooses epoch 1: larger than any that its quorum has promised.</source>
+        <translation>S5 选定 epoch 1：比这过半服务器承诺过的都大。</translation>
+    </message>
+    <message>
+        <source>A quorum has the history of S5. Now S5 leads.</source>
+        <translation>过半服务器已与 S5 同步，S5 正式成为 leader。</translation>
+    </message>
+    <message>
+        <source>C1 writes /app. How many of the five disks must have the write before it is committed?</source>
+        <translation>C1 要写入 /app。五块磁盘中要有几块写完，才能提交？</translation>
+    </message>
+    <message>
+        <source>Three disks have acknowledged the write: committed. The leader does not wait for the other two.</source>
+        <translation>三块磁盘已确认，写入提交。leader 不等另外两块。</translation>
+    </message>
+    <message>
+        <source>The second write has one ACK so far, and now the leader crashes. Is the write lost?</source>
+        <translation>第二次写入目前只有一个 ACK，这时 leader 崩溃。这次写入会丢吗？</translation>
+    </message>
+    <message>
+        <source>The write is kept: it had reached the disk of S4, the new leader. C1 only knows that its connection broke.</source>
+        <translation>写入还在：它已写到新 leader S4 的磁盘上。C1 只知道连接断了。</translation>
+    </message>
+    <message>
+        <source>S5 starts again, and it has the largest id. Who leads then?</source>
+        <translation>myid 最大的 S5 重新启动后，谁是 leader？</translation>
+    </message>
+    <message>
+        <source>S4 still leads. S5 has found a leader with a quorum, follows it, and is up to date.</source>
+        <translation>leader 仍是 S4。S5 发现已有得到过半支持的 leader，便跟随它并完成同步。</translation>
+    </message>
+    <message>
+        <source>S4 has counted three votes for S5: a quorum. It waits 200 ms for a better vote.</source>
+        <translation>S4 统计到 S5 已有三票，过半了。它再等 200 毫秒，看有没有更好的选票。</translation>
     </message>
 </context>
 <context>
@@ -11663,11 +11735,19 @@ The language of .lab files is described in resources/LANGUAGE.md.
 <context>
     <name>zab::NarrationStrip</name>
     <message>
-        <source>Paused at the beginning. The right arrow key makes one step, the space bar plays.</source>
-        <translation>停在开头。按右方向键前进一步，按空格键播放。</translation>
+        <source>Press → for one step, Space to play.</source>
+        <translation>按 → 前进一步，按空格键播放。</translation>
     </message>
     <message>
-        <source>lesson %1/%2</source>
+        <source>What do you think? Press → to see.</source>
+        <translation>你怎么看？按 → 看结果。</translation>
+    </message>
+    <message>
+        <source>The lesson ends here. Click a server to try a fault of your own.</source>
+        <translation>本课到此结束。点击一台服务器，自己制造一个故障试试。</translation>
+    </message>
+    <message>
+        <source>text %1/%2</source>
         <translation>讲解 %1/%2</translation>
     </message>
 </context>
@@ -12168,10 +12248,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>提交</translation>
     </message>
     <message>
-        <source>lesson beat</source>
-        <translation>讲解</translation>
-    </message>
-    <message>
         <source>the next thing that is due</source>
         <translation>下一件到时的事</translation>
     </message>
@@ -12266,6 +12342,18 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Plays the script on, at once, to where a property is violated (Ctrl+G)</source>
         <translation>立即把脚本继续运行到有性质被违反之处（Ctrl+G）</translation>
+    </message>
+    <message>
+        <source>lesson text</source>
+        <translation>讲解</translation>
+    </message>
+    <message>
+        <source>key moment</source>
+        <translation>关键时刻</translation>
+    </message>
+    <message>
+        <source>the next thing that is worth a sentence</source>
+        <translation>下一个值得讲解的时刻</translation>
     </message>
 </context>
 <context>
@@ -12818,6 +12906,45 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>%1 is down. It builds its tree from its disk when it starts.</source>
         <translation>%1 已停机，启动时会从磁盘重建数据树。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::WhatIf</name>
+    <message>
+        <source>Your own ensemble</source>
+        <translation>你自己的集群</translation>
+    </message>
+    <message>
+        <source>What if</source>
+        <translation>假如</translation>
+    </message>
+    <message>
+        <source>What if · after text %1</source>
+        <translation>假如 · 第 %1 段讲解之后</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>回到课程</translation>
+    </message>
+    <message>
+        <source>Goes back to exactly where the lesson was left. Your own run is kept (L)</source>
+        <translation>回到离开课程的那一刻，你自己的运行会保留（L）</translation>
+    </message>
+    <message>
+        <source>Back to your own run</source>
+        <translation>回到自己的运行</translation>
+    </message>
+    <message>
+        <source>Your own runs</source>
+        <translation>自己的运行</translation>
+    </message>
+    <message>
+        <source>Back to the lesson (L)</source>
+        <translation>回到课程（L）</translation>
+    </message>
+    <message>
+        <source>Goes to the moment before this</source>
+        <translation>回到这个操作之前</translation>
     </message>
 </context>
 <context>

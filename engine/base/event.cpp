@@ -93,6 +93,7 @@ constexpr EventSchema kSchemas[] = {
     {"lookupRefused", {}}, {"lookupJudged", {}}, {"instanceCalled", {}}, {"lookupDone", kDone},
     {"diskWiped", kZxid}, {"diskCopied", kZxid}, {"diskRestored", kZxid}, {"diskFull", kZxid}, {"diskFreed", kZxid}, {"zooCfgChanged", kZooCfg},
     {"clientCut", kCut}, {"clientHealed", {}},
+    {"ask", {}},
 };
 static_assert(std::size(kSchemas) == static_cast<std::size_t>(EventKind::Count_));
 
@@ -139,6 +140,7 @@ bool isMoment(EventKind kind) {
     switch (kind) {
     case EventKind::Command:
     case EventKind::Say:
+    case EventKind::Ask:
     case EventKind::Violation:
     case EventKind::Demanded:
     case EventKind::ServerStarted:

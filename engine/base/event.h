@@ -60,6 +60,7 @@ enum class EventKind : std::uint8_t {
     DiskFull, DiskFreed,
     ZooCfgChanged,      ///< text = the voters that stand in it; the server reads it when it starts next
     ClientCut, ClientHealed,   ///< its whole network; of one line of it: LinkCut, LinkHealed
+    Ask,                ///< a question of the lesson, at which play stops; text
     Count_
 };
 
@@ -119,6 +120,8 @@ const EventSchema& eventSchema(EventKind kind);
 std::span<const Operand> operandsOf(const Event& e);
 /// Pings and timers: faint, and no step ends at one.
 bool isNoise(const Event& e);
+/// What a lesson says or asks.
+constexpr bool isLessonText(EventKind kind) { return kind == EventKind::Say || kind == EventKind::Ask; }
 /// Rare and told apart in a run of hours: commands, sentences of a lesson, faults, leaders, violations.
 bool isMoment(EventKind kind);
 /// "PROPOSAL", "FOLLOWERINFO", ... as ZooKeeper prints them.

@@ -296,4 +296,5 @@ ZAB_PHRASE(doesNotHold, 2, QT_TRANSLATE_NOOP("Engine", "'%1' does not hold: %2."
 
 // --- Why play stops by itself (engine/host) ------------------------------------------------------------------------------
 ZAB_PHRASE(noViolationAhead, 0, QT_TRANSLATE_NOOP("Engine", "No property is violated from here to the end of the script."))
+ZAB_PHRASE(onlyPings, 0, QT_TRANSLATE_NOOP("Engine", "Nothing more happens by itself. Crash a server, or let a client write."))
 ZAB_PHRASE(nothingIsPending, 0, QT_TRANSLATE_NOOP("Engine", "Nothing is pending: no server runs, no packet travels."))

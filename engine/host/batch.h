@@ -31,6 +31,26 @@ struct Notice {
     bool operator==(const Notice&) const = default;
 };
 
+struct Script;
+
+/// The opened lesson, a future of one's own that has left it, or an ensemble of one's own beside it.
+struct BranchInfo {
+    static constexpr int kLesson = 0;
+    static constexpr std::size_t kMostDeeds = 3;
+    /// A command of a person.
+    struct Deed {
+        std::int64_t step = 0;   ///< so many steps were before it
+        std::string line;
+        bool operator==(const Deed&) const = default;
+    };
+    int id = kLesson;
+    std::shared_ptr<const Script> script;
+    EventId leftAt = kNoEvent;   ///< a future: so many events it shares with the lesson ...
+    int text = 0;                ///< ... and so many of its texts
+    std::vector<Deed> deeds;     ///< the newest, oldest first
+    bool operator==(const BranchInfo&) const = default;
+};
+
 /// Where play stands in the opened script.
 struct Progress {
     bool playing = false;
@@ -39,6 +59,9 @@ struct Progress {
     std::string title;          ///< of the script
     std::string nextBeat;       ///< the source of the statement that comes next, empty at the end
     std::string goal;           ///< the run-until of a person that play is on its way to, as a .lab line
+    bool asks = false;          ///< it stands at a question
+    BranchInfo branch;          ///< the one that is shown
+    std::vector<BranchInfo> branches;   ///< all, the lesson first
     bool operator==(const Progress&) const = default;
 };
 

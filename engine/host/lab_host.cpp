@@ -55,9 +55,10 @@ LabHost::~LabHost() = default;
 void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
     m_request = number;
     try {
-        const bool opens = std::holds_alternative<OpenScript>(request) || std::holds_alternative<StartOver>(request);
+        const bool opens = std::holds_alternative<OpenScript>(request) || std::holds_alternative<StartOver>(request) ||
+                           std::holds_alternative<OpenBeside>(request) || std::holds_alternative<ShowBranch>(request);
         const bool writes = std::holds_alternative<WriteDocument>(request);
-        if (opens || (m_shown && (!m_broken || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
+        if (opens || (!m_branches.empty() && (!m_broken || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
     } catch (const std::exception& e) {
         broken(e.what());
     }
@@ -72,35 +73,62 @@ bool LabHost::interrupted() {
     return false;
 }
 
-void LabHost::carryOutRequest(const OpenScript& r) { open(r.run, r.script); }
-
-void LabHost::carryOutRequest(const StartOver& r) {
-    if (m_shown) open(r.run, player().script());
+void LabHost::carryOutRequest(const OpenScript& r) {
+    m_branches.open(r.script);
+    begin(r.run);
 }
 
-void LabHost::open(std::uint64_t run, Script script) {
+void LabHost::carryOutRequest(const OpenBeside& r) {
+    if (r.replaces) m_branches.show(BranchInfo::kLesson, true);
+    m_branches.openBeside(r.script);
+    begin(r.run);
+}
+
+void LabHost::carryOutRequest(const ShowBranch& r) {
+    if (m_branches.empty()) return;
+    m_branches.show(r.id, r.dropShown || m_broken);
+    begin(r.run);
+}
+
+void LabHost::carryOutRequest(const StartOver& r) {
+    if (m_branches.empty()) return;
+    m_branches.startOver();
+    begin(r.run);
+}
+
+/// What is shown is another run for the window.
+void LabHost::begin(std::uint64_t run) {
     stopPlaying();
-    m_broken = false;
-    m_stopAtGoal = false;
+    player().dropGoal();
+    m_broken = m_stopAtGoal = false;
+    m_whole = true;
     m_run = run;
     m_notices.clear();
-    m_shown.reset();
     QTimer::singleShot(kDropMs, this, giveBackMemory);   // by then the window has dropped the old run as well
-    m_shown = std::make_unique<PlayedRun>(std::move(script));
-    lab().keepNewest();
+    m_network = std::make_unique<LoopbackNetwork>(lab().scenario().ensemble.serverCount());
+    attach();
+}
+
+/// A branch is born without a host.
+void LabHost::attach() {
     player().setInterrupt([this] { return interrupted(); });
-    m_network = std::make_unique<LoopbackNetwork>(player().script().scenario.ensemble.serverCount());
-    lab().setCarrier([network = m_network.get()](World& world, Trace& trace) { network->carryNext(world, trace); });
+    lab().setCarrier([this](World& world, Trace& trace) { m_network->carryNext(world, trace); });
 }
 
 void LabHost::carryOutRequest(const Execute& r) {
-    Phrase problem = player().execute(r.command);
+    Phrase problem = m_branches.execute(r.command);
+    attach();
+    m_readUntilUs = 0;
     if (problem.empty()) notice(Notice::Kind::Done, formatCommand(r.command));
     else notice(Notice::Kind::Refused, std::move(problem));
 }
 
 void LabHost::carryOutRequest(const RunStatement& r) {
     if (const auto* command = std::get_if<Command>(&r.statement.what)) return carryOutRequest(Execute{*command});
+    if (!std::holds_alternative<Expect>(r.statement.what)) {   // time that passes otherwise changes the story, too
+        m_branches.leaveLesson();
+        attach();
+    }
     if (const auto* until = std::get_if<RunUntil>(&r.statement.what); until && !r.atOnce) {
         player().setGoal(*until);
         m_stopAtGoal = true;
@@ -123,9 +151,14 @@ void LabHost::carryOutRequest(const StepBackBy& r) {
     player().stepBack(r.size);
 }
 
-void LabHost::carryOutRequest(const NextBeat&) {
+void LabHost::carryOutRequest(const PlayScript&) {
     stopPlaying();
-    goOn(player().nextBeat());
+    if (!player().play()) goOn(Unit::Failed);
+}
+
+void LabHost::carryOutRequest(const NextBeat& r) {
+    stopPlaying();
+    goOn(r.asStep && player().atQuestion() ? player().stepForward(StepSize::Milestone) : player().nextBeat());
 }
 
 void LabHost::carryOutRequest(const PreviousBeat&) {
@@ -149,7 +182,10 @@ void LabHost::carryOutRequest(const ToViolation& r) {
     else goOn(unit);
 }
 
-void LabHost::carryOutRequest(const Play&) { startPlaying(); }
+void LabHost::carryOutRequest(const Play&) {
+    startPlaying();
+    if (player().isPreparing()) goOn(player().nextBeat());
+}
 
 void LabHost::carryOutRequest(const Pause&) { stopPlaying(); }
 
@@ -243,7 +279,7 @@ void LabHost::playEvents() {
         const EventId before = lab().trace().size();
         const Unit unit = player().next();
         if (!goOn(unit)) return;
-        if (unit == Unit::Input) m_pacer.fired(isAllNoise(lab().trace(), before));
+        if (lab().trace().size() > before) m_pacer.fired(isAllNoise(lab().trace(), before));
         if ((++sinceLook & 15) == 0 && work.nsecsElapsed() / 1000 > kWorkUs) return;
     }
     // Between two units the clock glides towards the next one, so that packets are seen to travel.
@@ -261,12 +297,15 @@ bool LabHost::goOn(Unit unit) {
         case Unit::Input:
         case Unit::Statement: return true;
         case Unit::Say:
+            if (player().atEnd() && !player().isReplaying()) return goOn(Unit::Ended);
             if (!m_playing || !m_readingPauses) return true;
             m_readUntilUs = m_clock.nsecsElapsed() / 1000 + readingTimeUs(lab().trace());
             return false;
+        case Unit::Ask: stopPlaying(); return false;
+        case Unit::Quiet: notice(Notice::Kind::Stopped, say::onlyPings); return false;
         case Unit::GoalReached:
         case Unit::Ended:
-            if (unit == Unit::Ended) notice(Notice::Kind::LessonEnded, {});
+            if (unit == Unit::Ended && m_branches.shownId() == BranchInfo::kLesson) notice(Notice::Kind::LessonEnded, {});
             if (unit == Unit::Ended || m_stopAtGoal) stopPlaying();
             m_stopAtGoal = false;
             return m_playing;
@@ -293,23 +332,27 @@ Progress LabHost::progress() const {
     Progress p;
     p.playing = m_playing;
     p.broken = m_broken;
-    if (!m_shown) return p;
+    if (m_branches.empty()) return p;
     const auto& statements = player().script().statements;
     p.beat = player().saysDone();
     p.beats = player().says();
     p.title = player().script().title;
     if (m_stopAtGoal && player().hasGoal()) p.goal = m_goal;
-    if (player().beat() < statements.size()) p.nextBeat = statements[player().beat()].source;
+    if (!player().atEnd() && player().beat() < statements.size()) p.nextBeat = statements[player().beat()].source;
+    p.asks = player().atQuestion();
+    p.branches = m_branches.infos();
+    p.branch = *std::find_if(p.branches.begin(), p.branches.end(), [this](const BranchInfo& b) { return b.id == m_branches.shownId(); });
     return p;
 }
 
 void LabHost::handOver() {
     m_changed = false;
     m_lastHandOverUs = m_clock.nsecsElapsed() / 1000;
-    if (!m_shown) return;
+    if (m_branches.empty()) return;
     Batch batch;
     batch.run = m_run;
     batch.first = lab().takeFirstChanged();
+    if (std::exchange(m_whole, false)) batch.first = 0;
     batch.trace = lab().trace();
     auto view = std::make_shared<ClusterView>(lab().view());
     view->playing = m_playing;

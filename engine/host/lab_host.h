@@ -3,10 +3,10 @@
 #pragma once
 
 #include "engine/host/batch.h"
+#include "engine/host/branches.h"
 #include "engine/host/loopback_network.h"
 #include "engine/host/pacing.h"
 #include "engine/host/request.h"
-#include "engine/script/played_run.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -37,6 +37,9 @@ signals:
 
 private:
     void carryOutRequest(const OpenScript& r);
+    void carryOutRequest(const OpenBeside& r);
+    void carryOutRequest(const ShowBranch& r);
+    void carryOutRequest(const PlayScript& r);
     void carryOutRequest(const StartOver& r);
     void carryOutRequest(const Execute& r);
     void carryOutRequest(const RunStatement& r);
@@ -53,10 +56,11 @@ private:
     void carryOutRequest(const SetPacing& r);
     void carryOutRequest(const WriteDocument& r);
 
-    Lab& lab() const { return m_shown->lab; }
-    ScriptPlayer& player() const { return m_shown->player; }
+    Lab& lab() const { return m_branches.shown().lab; }
+    ScriptPlayer& player() const { return m_branches.shown().player; }
     void seek(std::int64_t step);
-    void open(std::uint64_t run, Script script);
+    void begin(std::uint64_t run);
+    void attach();
     void slice();
     void playFor(std::int64_t wallUs);
     void playVirtualTime();
@@ -83,9 +87,10 @@ private:
     bool m_playing = false;
     bool m_broken = false;
     bool m_stopAtGoal = false;        ///< a person's run-until: pause when it is reached
+    bool m_whole = false;             ///< the next hand-over is of another run: all its events are new
     bool m_changed = false;           ///< something has happened since the last hand-over
     std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
-    std::unique_ptr<PlayedRun> m_shown;           ///< none until a document is opened
+    Branches m_branches;
     std::uint64_t m_run = 0;
     std::vector<Notice> m_notices;
     std::atomic<std::uint64_t> m_cancelled{0};

@@ -12,6 +12,9 @@
 namespace zab {
 
 struct OpenScript { std::uint64_t run = 0; Script script; };  ///< a new document; batches carry this run number from now on
+/// An ensemble of one's own beside the lesson, which stays where it is. With `replaces` it takes the place of the one that is shown.
+struct OpenBeside { std::uint64_t run = 0; Script script; bool replaces = false; };
+struct ShowBranch { std::uint64_t run = 0; int id = 0; bool dropShown = false; };   ///< one of Progress::branches, as it was left
 struct StartOver { std::uint64_t run = 0; };                  ///< the same document from its beginning
 struct Execute { Command command; };
 /// A line from the console. A run-until goes at the speed that is set, or at `pace` until it is reached, given up or paused; or all of it at once.
@@ -22,7 +25,9 @@ struct RunStatement {
 };
 struct StepForwardBy { StepSize size; };
 struct StepBackBy { StepSize size; };
-struct NextBeat {};                                           ///< on to the next sentence of the lesson, at once
+struct PlayScript {};                                         ///< all that is left of it, at once
+/// On to the next text of the lesson, at once. `asStep`: from a question only to the command behind it.
+struct NextBeat { bool asStep = false; };
 struct PreviousBeat {};
 struct SeekTo { std::int64_t step; };                         ///< forward too: the script is played up to there
 struct SeekToEvent { EventId event; };                        ///< to the end of the step that the event belongs to
@@ -34,7 +39,7 @@ struct Cancel {};                                             ///< pause, and dr
 struct SetPacing { Pacing pacing; bool readingPauses = true; };
 struct WriteDocument {};                                      ///< answered by a Notice::Kind::Document
 
-using EngineRequest = std::variant<OpenScript, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
+using EngineRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                    Play, Pause, Cancel, SetPacing, WriteDocument>;
 
 }  // namespace zab

@@ -2,6 +2,7 @@
 #include "engine/lab/lab.h"
 
 #include "engine/lab/mark.h"
+#include "engine/lab/milestone.h"
 
 #include <algorithm>
 #include <limits>
@@ -16,7 +17,7 @@ std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& o
 
 namespace {
 
-bool stopsStep(StepSize size, const Event& e) {
+bool stopsStep(StepSize size, const Event& e, const Trace& trace) {
     const bool quiet = isNoise(e);
     if (e.kind == EventKind::Command) return true;
     switch (size) {
@@ -27,6 +28,7 @@ bool stopsStep(StepSize size, const Event& e) {
                e.kind == EventKind::LeaderElected;
     case StepSize::Phase: return e.kind == EventKind::PhaseChanged || e.kind == EventKind::StateChanged;
     case StepSize::Commit: return e.kind == EventKind::Committed;
+    case StepSize::Milestone: return isMilestone(trace, e.id);
     }
     return false;
 }
@@ -175,7 +177,7 @@ void Lab::advanceTo(SimTime t) { m_world.advanceTo(std::min(t, nextDue())); }
 
 bool endsStep(StepSize size, const Trace& trace, EventId first, EventId end) {
     for (EventId id = first; id < end; ++id)
-        if (stopsStep(size, trace.at(id))) return true;
+        if (stopsStep(size, trace.at(id), trace)) return true;
     return false;
 }
 

@@ -19,7 +19,7 @@
 
 namespace zab {
 
-enum class StepSize : std::uint8_t { Event, Packet, VoteRound, Phase, Commit };
+enum class StepSize : std::uint8_t { Event, Packet, VoteRound, Phase, Commit, Milestone };
 
 /// Does a step of that size end with one of the events from `first` on, before `end`? Commands end every step; pings and timers none.
 bool endsStep(StepSize size, const Trace& trace, EventId first, EventId end);
@@ -84,6 +84,8 @@ public:
     bool stepBack(StepSize size);
     /// Back or forward to the state after `step` steps, from the nearest checkpoint.
     void seek(std::int64_t step);
+    /// What was undone by going back does not come again.
+    void forgetFuture() { forgetUndone(m_trace.size()); }
     void reset() { seek(0); }
 
     /// How few events there have been since this was asked last: those behind them are new, or were undone and came again.

@@ -150,7 +150,7 @@ struct Formatter {
     std::string operator()(const LookupService& c) const {
         return name(c.client) + " lookup " + pathText(c.path) + (c.every.us < 0 ? "" : " every " + timeText(c.every));
     }
-    std::string operator()(const Say& c) const { return "say " + quoted(c.text); }
+    std::string operator()(const Say& c) const { return (c.asks ? "ask " : "say ") + quoted(c.text); }
 };
 
 /// "1.1-1.5 1.7": runs of consecutive transactions.
@@ -200,6 +200,10 @@ public:
         services(s);
         for (const auto& [server, disk] : s.disks)
             if (const std::string text = diskText(disk); !text.empty()) line("disk S" + std::to_string(server) + text);
+        std::string shown;
+        for (const std::string& path : s.shown.paths) shown += " " + pathText(path);
+        for (const ClientId client : s.shown.clients) shown += " " + name(client);
+        if (!shown.empty()) line("show" + shown);
         if (s.explore) line("explore" + budgetsText(*s.explore));
         return m_out;
     }

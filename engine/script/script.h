@@ -86,6 +86,8 @@ namespace script {
 /// The moment of a line "at … after …"; nullptr if the statement is none.
 const RunUntil* momentOf(const Statement& statement);
 }
+/// What a line `say` or `ask` has; nullptr if the statement is none.
+const Say* textOf(const Statement& statement);
 /// Statements as lines that are read as the same.
 std::string formatStatements(const std::vector<Statement>& statements);
 /// A path as a person has typed it into a field, read as on a line: without blanks around it, and with plain signs where it has others.

@@ -14,15 +14,12 @@ namespace {
 
 using Way = script::Until::Way;
 
-/// A step that finds nothing of its kind stops after this much virtual time, so that one press of a key never runs away.
-constexpr SimTime kLongestStep = sec(30);
-
-bool isSay(const Statement& statement) {
-    const auto* command = std::get_if<Command>(&statement.what);
-    return command && std::holds_alternative<Say>(*command);
-}
-
 }  // namespace
+
+const Say* textOf(const Statement& statement) {
+    const auto* command = std::get_if<Command>(&statement.what);
+    return command ? std::get_if<Say>(command) : nullptr;
+}
 
 Phrase carryOut(const Statement& statement, Lab& lab, bool& expectationFailed) {
     expectationFailed = false;
@@ -51,6 +48,8 @@ Phrase carryOut(const Statement& statement, Lab& lab, bool& expectationFailed) {
 
 ScriptPlayer::ScriptPlayer(Script script, Lab& lab) : m_script(std::make_shared<const Script>(std::move(script))), m_lab(&lab), m_saved(*m_script) {
     m_marks.reserve(m_script->statements.size());
+    for (const Statement& statement : m_script->statements)
+        if (const Say* text = textOf(statement)) ++m_says, m_asks = m_asks || text->asks;
 }
 
 ScriptPlayer::ScriptPlayer(const ScriptPlayer& other, Lab& lab) : ScriptPlayer(other) {
@@ -82,7 +81,8 @@ Unit ScriptPlayer::fire(SimTime limit) {
     if (!m_lab->stepInput(limit)) return m_lab->nextDue() != kNever ? Unit::Waiting : Unit::Idle;
     if (repeats && !isReplaying()) m_lab->advanceTo(m_frontierTime);  // from here the clock had gone on by itself
     moveFrontier();
-    return Unit::Input;
+    const Say* text = repeats ? textAt(m_lab->step() - 1) : nullptr;
+    return !text ? Unit::Input : text->asks ? Unit::Ask : Unit::Say;
 }
 
 /// What has come to nothing: the statement of the script that was begun last.
@@ -136,7 +136,7 @@ SimTime ScriptPlayer::freeUntil() {
 
 Unit ScriptPlayer::runStatement() {
     const Statement& statement = m_script->statements[beat()];
-    m_marks.push_back({m_lab->step(), m_lab->world().now(), m_lab->trace().size(), isSay(statement), std::holds_alternative<Expect>(statement.what)});
+    m_marks.push_back({m_lab->step(), m_lab->world().now(), m_lab->trace().size(), textOf(statement) != nullptr, std::holds_alternative<Expect>(statement.what)});
     if (std::holds_alternative<RunUntil>(statement.what)) {
         setOut();
         return Unit::Statement;
@@ -151,111 +151,21 @@ Unit ScriptPlayer::runStatement() {
         if (!std::holds_alternative<Command>(statement.what) || !m_saved.leavesOut(statement, problem, *m_lab)) return fail(problem, expectationFailed);
         m_marks.back().kept = true;
     }
-    if (m_marks.back().says) return Unit::Say;
+    if (m_marks.back().says) return textOf(statement)->asks ? Unit::Ask : Unit::Say;
     return atEnd() ? Unit::Ended : Unit::Statement;
-}
-
-Unit ScriptPlayer::stepForward(StepSize size) {
-    const SimTime furthest = m_lab->world().now() + kLongestStep;
-    for (;;) {
-        if (interrupted()) return Unit::Interrupted;
-        const bool atStatement = !isReplaying() && !m_goal && !m_goalOfPerson && !atEnd();
-        const bool acts = atStatement && std::holds_alternative<Command>(m_script->statements[beat()].what);
-        const EventId before = m_lab->trace().size();
-        const bool repeats = isReplaying();
-        const Unit unit = next(furthest);
-        if (repeats && !isReplaying()) return unit;  // where one had turned back, even in the middle of a step
-        switch (unit) {
-            case Unit::Input:
-                if (endsStep(size, m_lab->trace(), before, m_lab->trace().size())) return unit;
-                break;
-            case Unit::Statement:
-                if (acts) return unit;
-                break;
-            case Unit::Say: break;
-            case Unit::GoalReached: return unit;
-            case Unit::Waiting: m_lab->advanceTo(furthest); return unit;
-            case Unit::Idle:
-            case Unit::Ended:
-            case Unit::Interrupted:
-            case Unit::Failed: return unit;
-        }
-    }
-}
-
-/// Within what was played.
-void ScriptPlayer::replayTo(std::int64_t step) {
-    m_lab->seek(step);
-    if (!isReplaying()) m_lab->advanceTo(m_frontierTime);  // from here the clock had gone on by itself
-}
-
-bool ScriptPlayer::stepBack(StepSize size) {
-    const std::int64_t from = m_lab->step();
-    if (!m_lab->stepBack(size)) return false;
-    // A command is a step of its own on the way forward, so it is one on the way back.
-    const auto& commands = m_lab->commands();
-    for (auto c = commands.rbegin(); c != commands.rend(); ++c) {
-        if (c->step + 1 >= from || std::holds_alternative<Say>(c->command)) continue;
-        if (c->step + 1 > m_lab->step()) m_lab->seek(c->step + 1);
-        break;
-    }
-    return true;
-}
-
-int ScriptPlayer::says() const {
-    return static_cast<int>(std::count_if(m_script->statements.begin(), m_script->statements.end(), isSay));
 }
 
 int ScriptPlayer::saysDone() const {
     return static_cast<int>(std::count_if(m_marks.begin(), m_marks.end(), [this](const Mark& m) { return m.step < m_lab->step() && m.says; }));
 }
 
-Unit ScriptPlayer::nextBeat() {
-    if (isReplaying()) {
-        const auto mark = std::find_if(m_marks.begin(), m_marks.end(), [this](const Mark& m) { return m.step >= m_lab->step() && m.says; });
-        replayTo(mark == m_marks.end() ? m_frontier : mark->step + 1);
-        if (mark != m_marks.end()) return Unit::Say;
-        if (atEnd()) return Unit::Ended;
-    }
-    if (atEnd()) return stepForward(StepSize::Phase);
-    for (;;) {
-        if (interrupted()) return Unit::Interrupted;
-        const Unit unit = next();
-        if (unit == Unit::Ended || unit == Unit::Failed || unit == Unit::Idle) return unit;
-        if (unit == Unit::Say) return atEnd() ? Unit::Ended : unit;
-    }
-}
-
-bool ScriptPlayer::previousBeat() {
-    for (auto m = m_marks.rbegin(); m != m_marks.rend(); ++m) {
-        if (m->step + 1 >= m_lab->step() || !m->says) continue;
-        m_lab->seek(m->step + 1);
-        return true;
-    }
-    m_lab->seek(0);
-    return false;
-}
-
-void ScriptPlayer::seek(std::int64_t step) {
-    replayTo(std::clamp<std::int64_t>(step, 0, m_frontier));
-    while (m_lab->step() < step && !interrupted()) {
-        const Unit unit = next();
-        if (unit == Unit::Ended || unit == Unit::Failed || unit == Unit::Idle) return;
-    }
-}
-
-Unit ScriptPlayer::toViolation(std::optional<Property> wanted) {
-    const auto& violations = m_lab->checker().violations();
-    const auto isIt = [wanted](const ViolationFound& v) { return !wanted || v.property == *wanted; };
-    const auto known = std::count_if(violations.begin(), violations.end(), isIt);
-    while (isReplaying() || !atEnd()) {
-        if (interrupted()) return Unit::Interrupted;
-        const Unit unit = next();
-        const auto& now = m_lab->checker().violations();
-        if (std::count_if(now.begin(), now.end(), isIt) > known) return Unit::GoalReached;
-        if (unit == Unit::Ended || unit == Unit::Failed || unit == Unit::Idle) return unit;
-    }
-    return Unit::Ended;
+void ScriptPlayer::leave() {
+    while (!m_marks.empty() && m_marks.back().step >= m_lab->step()) m_marks.pop_back();
+    m_left = true;
+    m_goal.reset();
+    m_lab->forgetFuture();
+    m_frontier = 0;
+    moveFrontier();
 }
 
 Phrase ScriptPlayer::execute(const Command& command) {
@@ -266,7 +176,7 @@ Phrase ScriptPlayer::execute(const Command& command) {
     bool runs = m_goal.has_value();
     for (; !m_marks.empty() && m_marks.back().step > here; m_marks.pop_back()) runs = true;
     m_goal.reset();
-    if (runs) setOut();
+    if (runs && !m_left) setOut();
     m_frontier = 0;
     moveFrontier();
     return problem;
@@ -288,7 +198,7 @@ Phrase ScriptPlayer::carryOutNow(const Statement& statement) {
 /// What the script still has to do, from where it was played to.
 std::vector<Statement> ScriptPlayer::rest() const {
     std::vector<Statement> rest;
-    for (std::size_t i = beat() - (m_goal ? 1 : 0); i < m_script->statements.size(); ++i) {
+    for (std::size_t i = beat() - (m_goal ? 1 : 0); !m_left && i < m_script->statements.size(); ++i) {
         Statement statement = m_script->statements[i];
         auto* until = std::get_if<RunUntil>(&statement.what);
         const bool begun = i < beat() && m_goal->isMoment();  // "run 2s": a part of it has passed

@@ -20,9 +20,11 @@ enum class Unit : std::uint8_t {
     Input,        ///< an input was carried out
     Statement,    ///< a statement of the script was carried out
     Say,          ///< a sentence of the script: time to read
+    Ask,          ///< a question of the script: play stops
     GoalReached,  ///< a run-until came to its end
     Waiting,      ///< nothing is due before the limit
     Idle,         ///< nothing is pending at all
+    Quiet,        ///< no step was made, for nothing but pings would come
     Ended,        ///< the last statement of the script was carried out just now
     Interrupted,  ///< whoever asked for this does not want the rest of it any more
     Failed,       ///< see problem()
@@ -37,9 +39,10 @@ public:
     ScriptPlayer& operator=(const ScriptPlayer&) = delete;
 
     const Script& script() const { return *m_script; }
+    const std::shared_ptr<const Script>& sharedScript() const { return m_script; }
     /// How many statements were begun: this one comes next.
     std::size_t beat() const { return m_marks.size(); }
-    bool atEnd() const { return beat() >= m_script->statements.size() && !m_goal && !m_goalOfPerson; }
+    bool atEnd() const { return (m_left || beat() >= m_script->statements.size()) && !m_goal && !m_goalOfPerson; }
 
     /// Carries out the next statement, if the script is not atEnd(), at once and to its end. False if it failed; the one behind it can be carried out all
     /// the same. Copies nothing but the run-until that it is on.
@@ -61,7 +64,8 @@ public:
     /// How far the clock may go by itself before the next unit without delaying it; kNever if there is none.
     SimTime freeUntil();
     /// Forward to the end of the present step. Statements on the way are carried out; a command that changes the world is
-    /// a step of its own, so that a lecturer sees what it does before anything moves.
+    /// a step of its own, so that a lecturer sees what it does before anything moves. So is a question, and a sentence,
+    /// unless it tells of the step that has just ended.
     Unit stepForward(StepSize size);
     /// Back to the start of the present or previous step; statements come again when their place is reached again.
     bool stepBack(StepSize size);
@@ -84,8 +88,14 @@ public:
     Phrase carryOutNow(const Statement& statement);
 
     /// Sentences of the script: how many, and how many were said up to the present step.
-    int says() const;
+    int says() const { return m_says; }
     int saysDone() const;
+    /// The last step was a question.
+    bool atQuestion() const;
+    /// Before the first text of a lesson that asks: what happens here only sets the stage.
+    bool isPreparing() const;
+    /// The script ends here for good; what was undone does not come again.
+    void leave();
     /// Behind what was already played: going forward repeats it.
     bool isReplaying() const { return m_lab->step() < m_frontier; }
     /// The whole document: what was done so far at its exact steps, and what the script still has to do.
@@ -110,6 +120,12 @@ private:
     std::vector<Statement> rest() const;
     bool interrupted() const { return m_interrupt && m_interrupt(); }
     void replayTo(std::int64_t step);
+    const LoggedCommand* commandAt(std::int64_t step) const;
+    const Say* textAt(std::int64_t step) const;
+    std::int64_t textBefore(std::int64_t step) const;
+    Unit settle();
+    bool sentenceFollows() const;
+    Unit restAtText(Unit text);
 
     std::shared_ptr<const Script> m_script;
     Lab* m_lab;
@@ -119,6 +135,8 @@ private:
     std::optional<script::Until> m_goalOfPerson;  ///< comes before it
     std::int64_t m_frontier = 0;                  ///< the furthest step so far, and when it was
     SimTime m_frontierTime;
+    int m_says = 0;
+    bool m_asks = false, m_left = false;
     Phrase m_problem;
     bool m_isBadInput = false;
     std::function<bool()> m_interrupt;

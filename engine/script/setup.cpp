@@ -126,6 +126,14 @@ void parseExplore(LineReader& line, Scenario& s) {
     }
 }
 
+/// "show /price C1"
+void parseShow(LineReader& line, Shown& shown) {
+    do {
+        if (line.isClient()) shown.clients.push_back(line.client());
+        else shown.paths.push_back(line.validPath());
+    } while (!line.atEnd());
+}
+
 void parseLatency(LineReader& line, SimTime& latency, SimTime& jitter) {
     latency = line.time(say::theLatency);
     if (line.acceptWord("jitter")) jitter = line.time(say::theJitter);
@@ -161,6 +169,7 @@ bool parseSetup(LineReader& line, Scenario& s, Setup& setup) {
     else if (line.acceptWord("without")) parseWithout(line, s.ensemble.variants);
     else if (line.acceptWord("as")) parseAsIn(line, s.ensemble.variants);
     else if (line.acceptWord("disk")) parseDisk(line, s);
+    else if (line.acceptWord("show")) parseShow(line, s.shown);
     else if (line.acceptWord("explore")) parseExplore(line, s);
     else if (line.acceptWord("version")) setup.version = parseVersion(line);
     else if (line.acceptWord("eureka")) s.eureka.on = true;

@@ -274,6 +274,7 @@ std::variant<Command, RunUntil, StepBy, Expect> parseStatement(LineReader& line)
     if (line.acceptWord("expect")) return parseExpect(line);
     if (line.acceptWord("step")) return parseStep(line);
     if (line.acceptWord("say")) return Command(Say{line.string(say::aSentence)});
+    if (line.acceptWord("ask")) return Command(Say{line.string(say::aSentence), true});
     if (line.acceptWord("start")) return Command(StartServers{line.servers()});
     if (line.acceptWord("crash")) return parseCrash(line);
     if (line.acceptWord("freeze")) return parseFreeze(line, true);

@@ -10,6 +10,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string>
 #include <vector>
 
 namespace zab {
@@ -68,6 +69,13 @@ inline constexpr ExploreBudget kExploreBudgets[] = {
     {"heals", &ExploreBudgets::heals},     {"drops", &ExploreBudgets::drops},       {"timeouts", &ExploreBudgets::timeouts},
     {"writes", &ExploreBudgets::writes},   {"reads", &ExploreBudgets::reads},       {"elections", &ExploreBudgets::elections}};
 
+/// What a lesson is about. It changes the picture, never the run.
+struct Shown {
+    std::vector<std::string> paths;   ///< what each server holds there, and each client has read, stands on the stage
+    std::vector<ClientId> clients;    ///< their cards are open
+    bool operator==(const Shown&) const = default;
+};
+
 struct Scenario {
     EnsembleConfig ensemble;
     NetworkConfig network;
@@ -78,6 +86,7 @@ struct Scenario {
     LookupConfig lookup;
     std::map<int, DiskImage> disks;        ///< by server id; missing = brand new
     std::optional<ExploreBudgets> explore;
+    Shown shown;
     bool operator==(const Scenario&) const = default;
 };
 

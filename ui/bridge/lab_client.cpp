@@ -24,6 +24,18 @@ void LabClient::openScript(Script script) {
     emit runOpened(m_run);
 }
 
+void LabClient::openBeside(Script script, bool replaces) {
+    m_script = std::move(script);
+    ask(OpenBeside{++m_run, m_script, replaces});
+    emit runOpened(m_run);
+}
+
+void LabClient::showBranch(const BranchInfo& branch, bool dropShown) {
+    m_script = *branch.script;
+    ask(ShowBranch{++m_run, branch.id, dropShown});
+    emit runOpened(m_run);
+}
+
 void LabClient::startOver() {
     ++m_run;
     ask(StartOver{m_run});
@@ -35,7 +47,8 @@ void LabClient::runStatement(const Statement& statement, std::optional<Pacing> p
 void LabClient::runAtOnce(const Statement& statement) { ask(RunStatement{statement, {}, true}); }
 void LabClient::stepForward(StepSize size) { ask(StepForwardBy{size}); }
 void LabClient::stepBack(StepSize size) { ask(StepBackBy{size}); }
-void LabClient::nextBeat() { ask(NextBeat{}); }
+void LabClient::playScript() { ask(PlayScript{}); }
+void LabClient::nextBeat(bool asStep) { ask(NextBeat{asStep}); }
 void LabClient::previousBeat() { ask(PreviousBeat{}); }
 void LabClient::seek(std::int64_t step) { ask(SeekTo{step}); }
 void LabClient::seekToEvent(EventId event) { ask(SeekToEvent{event}); }

@@ -24,7 +24,12 @@ public:
     const Script& script() const { return m_script; }
 
     void openScript(Script script);
+    /// See OpenBeside and ShowBranch.
+    void openBeside(Script script, bool replaces);
+    void showBranch(const BranchInfo& branch, bool dropShown);
     void startOver();
+    /// All that is left of the script, at once.
+    void playScript();
     void execute(const Command& command);
     /// `pace`: of a run-until, as long as it lasts. None: the one that is set.
     void runStatement(const Statement& statement, std::optional<Pacing> pace = {});
@@ -32,7 +37,7 @@ public:
     void runAtOnce(const Statement& statement);
     void stepForward(StepSize size);
     void stepBack(StepSize size);
-    void nextBeat();
+    void nextBeat(bool asStep = false);
     void previousBeat();
     void seek(std::int64_t step);
     /// To the end of the step that the event belongs to.

@@ -48,15 +48,14 @@ bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
         m_trace = Trace();
         emit traceCleared();
     }
+    const bool progressed = m_progress != batch.progress;
+    m_progress = std::move(batch.progress);   // whoever hears of events or of the view may ask for it
     updateEvents(batch);
     if (batch.view) {
         m_view = std::move(batch.view);
         emit viewChanged();
     }
-    if (m_progress != batch.progress) {
-        m_progress = std::move(batch.progress);
-        emit progressChanged();
-    }
+    if (progressed) emit progressChanged();
     for (const Notice& n : batch.notices) emit noticed(n);
     emit batchArrived();
     return true;

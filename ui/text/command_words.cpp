@@ -88,6 +88,32 @@ struct Sentence {
     QString operator()(const CloseClient& c) const { return CommandText::tr("The lecturer closes the session of %1.").arg(names(c.client, c.last)); }
     QString operator()(const CrashClient& c) const { return CommandText::tr("The lecturer crashes %1.").arg(names(c.client, c.last)); }
     QString operator()(const FreezeClient& c) const { return (c.frozen ? CommandText::tr("The lecturer freezes %1.") : CommandText::tr("The lecturer thaws %1.")).arg(actorText(c.client)); }
+    QString operator()(const ClientCall& c) const {
+        const Request& r = c.request;
+        const QStringList words{actorText(c.client), QString::fromStdString(r.path), QString::fromStdString(r.data)};
+        switch (r.op) {
+            case OpCode::Create: return filled(isEphemeral(r.mode) ? CommandText::tr("%1 asks to create %2, ephemeral.") : CommandText::tr("%1 asks to create %2."), words);
+            case OpCode::SetData: return filled(CommandText::tr("%1 asks to set %2 to “%3”."), words);
+            case OpCode::Delete: return filled(CommandText::tr("%1 asks to delete %2."), words);
+            case OpCode::GetData: return filled(r.watch ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."), words);
+            case OpCode::Sync: return filled(CommandText::tr("%1 sends sync."), words);
+            default: return {};
+        }
+    }
+    template <class Other>
+    QString operator()(const Other&) const { return {}; }
+};
+
+struct Deed {
+    static QString ends(ActorId a, ActorId b) { return b == ActorId() ? actorText(a) : QStringLiteral("%1–%2").arg(actorText(a), actorText(b)); }
+    QString operator()(const StartServers& c) const { return CommandText::tr("%1 started").arg(names(c.servers)); }
+    QString operator()(const CrashServer& c) const { return CommandText::tr("%1 crashed").arg(actorText(c.server)); }
+    QString operator()(const CrashClient& c) const { return CommandText::tr("%1 crashed").arg(names(c.client, c.last)); }
+    QString operator()(const FreezeServer& c) const { return (c.frozen ? CommandText::tr("%1 frozen") : CommandText::tr("%1 thawed")).arg(actorText(c.server)); }
+    QString operator()(const CutLink& c) const { return CommandText::tr("%1 cut off").arg(ends(c.a, c.b)); }
+    QString operator()(const HealLink& c) const { return CommandText::tr("%1 healed").arg(ends(c.a, c.b)); }
+    QString operator()(const HealAll&) const { return CommandText::tr("all links healed"); }
+    QString operator()(const Partition&) const { return CommandText::tr("network partitioned"); }
     template <class Other>
     QString operator()(const Other&) const { return {}; }
 };
@@ -102,13 +128,23 @@ const Scenario& largest() {
     return scenario;
 }
 
-}  // namespace
-
-QString commandSentence(const std::string& line) {
+template <class Words>
+QString wordsOf(const std::string& line) {
     const auto parsed = parseLine(line, largest());
     const auto* statement = std::get_if<Statement>(&parsed);
     const auto* command = statement ? std::get_if<Command>(&statement->what) : nullptr;
-    return command ? std::visit(Sentence{}, static_cast<const AnyCommand&>(*command)) : QString();
+    return command ? std::visit(Words{}, static_cast<const AnyCommand&>(*command)) : QString();
+}
+
+}  // namespace
+
+QString commandSentence(const std::string& line) { return wordsOf<Sentence>(line); }
+
+QString deedWords(const std::string& line) {
+    constexpr qsizetype kLongest = 20;
+    QString words = wordsOf<Deed>(line);
+    if (words.isEmpty()) words = QString::fromStdString(line);
+    return words.size() > kLongest ? words.left(kLongest - 1) + QChar(0x2026) : words;
 }
 
 }  // namespace zab

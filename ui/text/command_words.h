@@ -8,7 +8,9 @@
 
 namespace zab {
 
-/// Of a command as a .lab line; empty where the line itself says it best, as calls of clients do.
+/// Of a command as a .lab line; empty where the line itself says it best.
 QString commandSentence(const std::string& line);
+/// The same in two or three words, for a button: "S5 crashed"; else the beginning of the line.
+QString deedWords(const std::string& line);
 
 }  // namespace zab

@@ -65,7 +65,7 @@ QStringList arguments(const Event& e, std::span<const Operand> operands) {
 /// A lesson's words have translations of their own; every other text is data.
 QString ownText(const Event& e, const Trace& trace) {
     const std::string& text = trace.text(e.text);
-    return e.kind == EventKind::Say ? QCoreApplication::translate("Lesson", text.c_str()) : view(text);
+    return isLessonText(e.kind) ? QCoreApplication::translate("Lesson", text.c_str()) : view(text);
 }
 
 /// What a violated property says.

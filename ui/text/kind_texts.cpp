@@ -224,6 +224,7 @@ constexpr KindTexts kTexts[] = {
      QT_TRANSLATE_NOOP("Narration", "The network of %A is cut. Nobody is told: packets wait, and both sides notice only silence."), nullptr},
     {K::ClientHealed, QT_TRANSLATE_NOOP("EventKind", "client's network healed"), QT_TRANSLATE_NOOP("Narration", "its network works again"),
      QT_TRANSLATE_NOOP("Narration", "The network of %A works again."), nullptr},
+    {K::Ask, QT_TRANSLATE_NOOP("EventKind", "question"), "%T", "%T", nullptr},
 };
 static_assert(std::size(kTexts) == static_cast<std::size_t>(K::Count_));
 

@@ -113,6 +113,18 @@ void Documents::open(Script script) {
     emit opened(m_name);
 }
 
+void Documents::openBeside(Script script, bool replaces) {
+    m_name = QString::fromStdString(script.file);
+    m_bench.client.openBeside(std::move(script), replaces);
+    emit opened(m_name);
+}
+
+void Documents::show(const BranchInfo& branch, bool dropShown) {
+    m_name = QString::fromStdString(branch.script->file);
+    m_bench.client.showBranch(branch, dropShown);
+    emit opened(m_name);
+}
+
 QString Documents::title() const {
     const std::string& title = m_bench.client.script().title;
     return title.empty() ? m_name : QCoreApplication::translate("Lesson", title.c_str());

@@ -13,6 +13,7 @@
 
 namespace zab {
 
+struct BranchInfo;
 struct Notice;
 
 class Documents : public QObject {
@@ -43,6 +44,10 @@ public:
     bool openReadyLesson();
     /// Opens what no file holds.
     void open(Script script);
+    /// An ensemble of one's own; the lesson stays where it is. `replaces`: in the place of the one that is shown.
+    void openBeside(Script script, bool replaces = false);
+    /// One of Progress::branches, as it was left.
+    void show(const BranchInfo& branch, bool dropShown = false);
     /// Writes the run, as a script that replays it, when the engine has handed it over.
     void save(const QString& path);
     QStringList recentFiles() const;

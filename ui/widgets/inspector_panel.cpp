@@ -81,7 +81,7 @@ InspectorPanel::InspectorPanel(const Workbench& bench, QWidget* parent)
 Inspection InspectorPanel::look() const {
     const Trace& trace = m_bench.feed.trace();
     const Selection& selected = m_bench.lens.selection();
-    return inspect(selected.kind == Selection::Kind::None ? newestDecision(trace) : selected, trace, *m_bench.feed.view());
+    return inspect(selected.kind == Selection::Kind::None && !m_bench.feed.progress().asks ? newestDecision(trace) : selected, trace, *m_bench.feed.view());
 }
 
 void InspectorPanel::update() {

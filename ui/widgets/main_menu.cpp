@@ -9,6 +9,7 @@
 #include "ui/widgets/fault_actions.h"
 #include "ui/widgets/run_actions.h"
 #include "ui/widgets/tick_menu.h"
+#include "ui/widgets/what_if.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -18,8 +19,8 @@
 
 namespace zab {
 
-MainMenu::MainMenu(const Workbench& bench, QMainWindow& window, Documents& documents, RunActions& run, FaultActions& faults)
-    : QObject(&window), m_bench(bench), m_window(window), m_documents(documents), m_run(run), m_faults(faults) {
+MainMenu::MainMenu(const Workbench& bench, QMainWindow& window, Documents& documents, RunActions& run, FaultActions& faults, WhatIf& whatIf)
+    : QObject(&window), m_bench(bench), m_window(window), m_documents(documents), m_run(run), m_faults(faults), m_whatIf(whatIf) {
     makeActions();
     makeMenus();
     retranslate();
@@ -77,6 +78,9 @@ void MainMenu::makeMenus() {
     m_stepMenu = m_runMenu->addMenu(QString());
     m_stepMenu->addActions(m_run.sizes->actions());
     m_runMenu->addSeparator();
+    m_runMenu->addActions({m_whatIf.toLesson, m_whatIf.toOwn});
+    m_runMenu->addMenu(m_whatIf.futures);
+    m_runMenu->addSeparator();
     m_runMenu->addActions({m_run.faster, m_run.slower});
     m_runMenu->addActions(m_run.pacings->actions());
     m_runMenu->addAction(m_run.readingPauses);
@@ -106,6 +110,7 @@ void MainMenu::makeMenus() {
     connect(m_recentMenu, &QMenu::aboutToShow, this, &MainMenu::fillRecent);
     // Without a menu bar (projector mode) the keys go on working: the window owns the actions too.
     m_window.addActions({open, save, quit, projector, blank, keys, legend, reference, toRecipe, breakSeals, hunt, m_run.play, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation, m_run.faster, m_run.slower});
+    m_window.addActions({m_whatIf.toLesson, m_whatIf.toOwn});
     m_window.addActions(m_run.sizes->actions());
     m_window.addActions({m_faults.crash, m_faults.restart, m_faults.cut, m_faults.partition, m_faults.healAll, m_faults.drop});
 }

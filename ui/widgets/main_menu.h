@@ -18,12 +18,13 @@ namespace zab {
 
 class FaultActions;
 class RunActions;
+class WhatIf;
 
 class MainMenu : public QObject {
     Q_OBJECT
 
 public:
-    MainMenu(const Workbench& bench, QMainWindow& window, Documents& documents, RunActions& run, FaultActions& faults);
+    MainMenu(const Workbench& bench, QMainWindow& window, Documents& documents, RunActions& run, FaultActions& faults, WhatIf& whatIf);
 
     QAction *open, *save, *quit, *projector, *blank, *toRecipe, *resetLayout, *resetStage, *pings, *keys, *legend, *reference, *about;
     QAction *breakSeals, *hunt;
@@ -54,6 +55,7 @@ private:
     Documents& m_documents;
     RunActions& m_run;
     FaultActions& m_faults;
+    WhatIf& m_whatIf;
     QMenu *m_fileMenu, *m_recentMenu, *m_runMenu, *m_stepMenu, *m_faultMenu, *m_lessonMenu, *m_scenarioMenu, *m_ruleMenu, *m_museumMenu, *m_viewMenu, *m_themeMenu, *m_languageMenu, *m_helpMenu;
     std::vector<QMenu*> m_topicMenus;
     QAction* m_dockPlace = nullptr;

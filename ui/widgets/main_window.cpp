@@ -33,6 +33,7 @@
 #include "ui/widgets/stage_view.h"
 #include "ui/widgets/status_line.h"
 #include "ui/widgets/tree_panel.h"
+#include "ui/widgets/what_if.h"
 
 #include <QAbstractItemView>
 #include <QApplication>
@@ -75,7 +76,7 @@ MainWindow::MainWindow(Appearance& appearance)
     makeCentre();
     makeBars();
     makeDocks();
-    m_menu = new MainMenu(m_bench, *this, *m_documents, *m_run, *m_faults);
+    m_menu = new MainMenu(m_bench, *this, *m_documents, *m_run, *m_faults, *m_whatIf);
     std::vector<QAction*> toggles;
     for (const QDockWidget* dock : m_docks.all()) toggles.push_back(dock->toggleViewAction());
     m_menu->setDockActions(toggles);
@@ -97,10 +98,11 @@ void MainWindow::makeCentre() {
     column->setContentsMargins(0, 8, 0, 0);
     column->setSpacing(8);
     auto* frame = new Card;
-    frame->column()->setContentsMargins(1, 1, 1, 1);
+    frame->column()->setContentsMargins(3, 3, 3, 3);
     m_stage = new StageView;
     frame->column()->addWidget(m_stage);
-    m_narration = new NarrationStrip(m_bench);
+    m_whatIf = new WhatIf(m_bench, *m_documents, *frame);
+    m_narration = new NarrationStrip(m_bench, m_whatIf);
     m_narration->setStepAction(m_run->stepForward);
     m_messages = new MessageBar;
     column->addWidget(m_messages);

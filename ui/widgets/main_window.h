@@ -39,6 +39,7 @@ class RunBar;
 class StageController;
 class StageView;
 class TreePanel;
+class WhatIf;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -61,6 +62,7 @@ public:
     MessageBar& messages() { return *m_messages; }
     LabClient& client() { return m_client; }
     TraceFeed& feed() { return m_feed; }
+    const Workbench& bench() const { return m_bench; }
     Lens& lens() { return m_lens; }
 
     /// Window size and docks of the last time; the program asks for it, tests do not.
@@ -115,6 +117,7 @@ private:
     FaultActions* m_faults;
     StageView* m_stage;
     StageController* m_stageController;
+    WhatIf* m_whatIf;
     NarrationStrip* m_narration;
     MessageBar* m_messages;
     RunBar* m_runBar;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Under the stage: what the lesson says, and the latest thing that happened as one sentence.
+// Under the stage: in large type what is true now, in small type the latest thing that happened.
 #pragma once
 
-#include "engine/base/event.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/workbench.h"
 
@@ -13,42 +12,52 @@ class QToolButton;
 namespace zab {
 
 class ElidedLabel;
+class WhatIf;
+struct Narration;
 
 class NarrationStrip : public Card {
     Q_OBJECT
 
 public:
-    explicit NarrationStrip(const Workbench& bench, QWidget* parent = nullptr);
+    /// `whatIf` becomes a part of it.
+    NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* parent = nullptr);
 
     /// The step button of projector mode does what this action does.
     void setStepAction(QAction* step);
-    QString lessonText() const;
+    /// What stands in large type: a text of the lesson, what has just happened, or a caption of the state.
+    QString headline() const;
     QString sentence() const;
+
+signals:
+    void headlineChanged(const QString& headline);
 
 protected:
     void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void onEvents();
-    void onUndone(EventId size);
-    void findLatest();
     void show();
+    QString headlineOf(const Narration& n) const;
+    QString sentenceOf(const Narration& n) const;
+    bool isInLesson() const;
     void applyTheme();
-    /// Room for the longest sentence of the lesson: the stage above must not change its size from sentence to sentence.
+    /// Room for the longest text of the lesson: the stage above must not change its size from text to text.
     void reserve();
+    /// The largest letters in which the headline has room.
+    void fit();
+    int heightOf(const QString& text, const QFont& font) const;
 
     Workbench m_bench;
-    QLabel* m_say;
+    QLabel* m_headline;
     ElidedLabel* m_sentence;
     QLabel* m_progress;
     QToolButton* m_step;
+    WhatIf* m_whatIf;
+    QWidget* m_foot;      ///< the row below the headline
     QMargins m_margins;   ///< of the card outside projector mode
+    QFont m_sayFont, m_askFont;
+    QString m_notice;     ///< why nothing has happened, until something does
     int m_fontsFor = 0;   ///< height of the window that the letters were chosen for
-    EventId m_latest = kNoEvent;
 };
-
-/// How much an event deserves to be told when several happened at once; 0 = never alone.
-int importance(const Event& event);
 
 }  // namespace zab

@@ -57,7 +57,7 @@ RunActions::RunActions(const Workbench& bench, QObject* parent)
 }
 
 void RunActions::makeSizes() {
-    for (const Step size : {Step::Event, Step::Packet, Step::VoteRound, Step::Phase, Step::Commit, Step::Beat}) {
+    for (const Step size : {Step::Event, Step::Packet, Step::VoteRound, Step::Phase, Step::Commit, Step::Beat, Step::Milestone}) {
         QAction* action = sizes->addAction(QString());
         action->setCheckable(true);
         action->setData(static_cast<int>(size));
@@ -75,8 +75,8 @@ void RunActions::setStepSize(Step size) {
 }
 
 void RunActions::step(bool forward) {
-    if (m_size == Step::Beat) return forward ? m_bench.client.nextBeat() : m_bench.client.previousBeat();
-    const auto size = static_cast<StepSize>(m_size);
+    if (m_size == Step::Beat) return forward ? m_bench.client.nextBeat(true) : m_bench.client.previousBeat();
+    const auto size = m_size == Step::Milestone ? StepSize::Milestone : static_cast<StepSize>(m_size);
     forward ? m_bench.client.stepForward(size) : m_bench.client.stepBack(size);
 }
 
@@ -126,7 +126,7 @@ void RunActions::sendPacing() { m_bench.client.setPacing(m_pacing, readingPauses
 
 QString RunActions::speedText() const {
     if (m_pacing.unlimited) return tr("full speed");
-    const QString rate = QString::number(m_pacing.rate, 'g', 3);
+    const QString rate = QString::number(m_pacing.rate, 'g', 6);
     return m_pacing.mode == Pacing::Mode::Events ? tr("%1 events/s").arg(rate) : tr("%1×").arg(rate);
 }
 
@@ -148,9 +148,10 @@ void RunActions::applyTheme() {
 }
 
 void RunActions::retranslate() {
-    const QString names[] = {tr("event"), tr("packet"), tr("vote round"), tr("phase"), tr("commit"), tr("lesson beat")};
+    const QString names[] = {tr("event"), tr("packet"), tr("vote round"), tr("phase"), tr("commit"), tr("lesson text"), tr("key moment")};
     const QString tips[] = {tr("the next thing that is due"), tr("the next packet that arrives"), tr("the next change of a vote"),
-                            tr("the next change of a phase or state"), tr("the next commit"), tr("the next sentence of the lesson")};
+                            tr("the next change of a phase or state"), tr("the next commit"), tr("the next sentence of the lesson"),
+                            tr("the next thing that is worth a sentence")};
     const auto at = static_cast<std::size_t>(m_size);
     reset->setText(tr("Back to the beginning"));
     stepBack->setText(tr("Step back"));

@@ -26,7 +26,7 @@ public:
     QAction* stop;           ///< ends what takes long; enabled while something does
 
     /// The engine's step sizes, and from one sentence of the lesson to the next.
-    enum class Step { Event, Packet, VoteRound, Phase, Commit, Beat };
+    enum class Step { Event, Packet, VoteRound, Phase, Commit, Beat, Milestone };
     Step stepSize() const { return m_size; }
     void setStepSize(Step size);
     const Pacing& pacing() const { return m_pacing; }
@@ -53,7 +53,7 @@ private:
     void sendPacing();
 
     Workbench m_bench;
-    Step m_size = Step::Packet;
+    Step m_size = Step::Milestone;
     Pacing m_pacing;
 };
 

@@ -203,6 +203,7 @@ void StageController::showDecisions() {
         if (const EventId id = decisionOf(s); id != kNoEvent) news.push_back(id);
     for (const ClientView& c : view.clients)
         if (const EventId id = decisionOf(m_stories.lastDecision(c.id)); id != kNoEvent) news.push_back(id);
+    if (m_bench.feed.progress().asks) news.clear();   // nothing gives the answer away
     std::sort(news.rbegin(), news.rend());
     if (news.size() > kMostBubbles) news.resize(kMostBubbles);
     std::vector<StageDecision> decisions;

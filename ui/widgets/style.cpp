@@ -42,6 +42,8 @@ QToolBar QToolButton#qt_toolbar_ext_button:checked { background: {raised}; borde
 QDockWidget { color: {text}; font-weight: 600; }
 QDockWidget::title { background: {window}; padding: 5px 4px 4px 8px; text-align: left; }
 QFrame#card { background: {surface}; border: 1px solid {border}; border-radius: 10px; }
+QFrame#card[whatIf="true"] { background: {accent}; border-color: {accent}; }
+QLabel#whatIf { color: {accent}; }
 QFrame#card QLabel { background: transparent; }
 QTabBar { background: transparent; }
 QTabBar::tab { background: transparent; color: {soft}; padding: 6px 14px; border: 0; border-bottom: 2px solid transparent; }

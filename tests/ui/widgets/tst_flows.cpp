@@ -134,8 +134,7 @@ void TestFlows::electionBySteps() {
     }
     QVERIFY(looking > 5);   // the election was seen, not skipped
     QCOMPARE(m_window->feed().view()->leader, ServerId{5});
-    QVERIFY(!m_window->narration().sentence().isEmpty());
-    QVERIFY(!m_window->narration().lessonText().isEmpty());
+    QVERIFY(!m_window->narration().headline().isEmpty());
     QVERIFY(m_window->events().model().rowCount() > 50);
 }
 

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/narration.h"
+
+#include "engine/lab/milestone.h"
+#include "engine/zab/rules.h"
+#include "ui/text/property_words.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+constexpr EventId kNarrated = 20000;
+
+// clang-format off
+int importanceOfKind(const Event& e) {
+    using K = EventKind;
+    if (isNoise(e)) return 0;
+    switch (e.kind) {
+        case K::Say: case K::Ask: return 0;   // has its own line
+        case K::Violation: return 100;
+        case K::LeaderEstablished: return 90;
+        case K::ServerCrashed: case K::ServerExited: case K::ServerRefused: case K::QuorumLost: return 85;
+        case K::LeaderElected: case K::SessionExpired: case K::RecipeAcquired: case K::RecipeReleased: case K::RecipeLost: case K::ResourceAnswered: return 80;
+        case K::Committed: case K::EpochDecided: case K::SyncPlanned: case K::LogTruncated: return 75;
+        case K::RecipeUnsure: case K::RecipeWaits: case K::RecipeLearned: case K::RecipeEnded: return 72;
+        case K::ClientConnected: case K::ClientDisconnected: return 71;
+        case K::ServerServing: case K::ClientReply: case K::ClientRefused: case K::ClientWatchEvent: return 70;
+        case K::VoteChanged: case K::RoundJumped: return 65;
+        case K::ServerStarted: case K::ServerFrozen: case K::ServerThawed: case K::ClientFrozen: case K::ClientThawed: case K::LinkCut: case K::LinkHealed: case K::ClientCut: case K::ClientHealed: return 62;
+        case K::StateChanged: case K::PhaseChanged: return 60;
+        case K::ProposalMade: case K::AckCounted: return 58;
+        case K::Decided: case K::Ignored: return 55;
+        case K::FsyncDone: case K::TxnApplied: case K::AcceptedEpochWritten: case K::CurrentEpochWritten: return 50;
+        case K::PacketDelivered: case K::PacketLost: return 40;
+        case K::Command: return 35;
+        default: return e.rule != RuleId::None ? 54 : 30;
+    }
+}
+// clang-format on
+
+/// The best of the newest moment from `first` on that has an event of any worth. A command begins a new moment even if the clock stands.
+template <class Worth>
+const Event* bestOfNewest(const Trace& trace, EventId first, Worth worthOf) {
+    const Event* found = nullptr;
+    int best = 0;
+    for (EventId id = trace.size() - 1; id >= first && (!found || trace.at(id).time == found->time); --id) {
+        const Event& e = trace.at(id);
+        const int worth = worthOf(e);
+        const bool earlierFall = worth == best && e.kind == EventKind::Violation;  // of several that fall at once, the first
+        if (worth > best || earlierFall) found = &e, best = worth;
+        if (e.kind == EventKind::Command) break;
+    }
+    return found;
+}
+
+}  // namespace
+
+int importance(const Event& e) { return isOfVariant(e.rule) ? 95 : importanceOfKind(e); }
+
+Narration narrationOf(const Trace& trace) {
+    const EventId first = std::max(trace.firstKept(), trace.size() - kNarrated);
+    const Event* said = trace.lastMoment(EventKind::Say, trace.size());
+    const Event* asked = trace.lastMoment(EventKind::Ask, trace.size());
+    Narration n;
+    if (asked && (!said || said->id < asked->id)) n.question = said = asked;
+    n.latest = bestOfNewest(trace, first, importance);
+    EventId end = trace.size();
+    while (end > first && isNoise(trace.at(end - 1))) --end;
+    if (said && said->id + 1 == end) n.text = said;
+    n.milestone = bestOfNewest(trace, said ? std::max(first, said->id) : first, [&](const Event& e) { return isMilestone(trace, e.id) ? importance(e) : 0; });
+    return n;
+}
+
+}  // namespace zab

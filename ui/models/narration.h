@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Which events the words under the stage tell. It depends on nothing but the trace, so that a step back tells what was told before.
+#pragma once
+
+#include "engine/trace/trace.h"
+
+namespace zab {
+
+/// Each is nullptr where there is none, and valid as long as the trace stays as it is.
+struct Narration {
+    const Event* text = nullptr;       ///< what the lesson has said or asked, as long as nothing has happened since
+    const Event* question = nullptr;   ///< the lesson's last text, if it is a question: its answer is being played
+    const Event* milestone = nullptr;  ///< the newest one behind the lesson's last text
+    const Event* latest = nullptr;     ///< the best of the newest moment in which anything worth telling happened
+};
+
+/// Looks at no more than the newest 20,000 events.
+Narration narrationOf(const Trace& trace);
+
+/// How much an event deserves to be told when several happened at once; 0 = never alone.
+int importance(const Event& event);
+
+}  // namespace zab
