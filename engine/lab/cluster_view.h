@@ -8,6 +8,7 @@
 #include "engine/tree/data_tree.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,8 @@ enum class LogLook : std::uint8_t { Queued, Appended, Fsynced, Committed, Applie
 struct LogCell {
     Zxid zxid;
     LogLook look = LogLook::Appended;
+    bool voided = false;                ///< still in the file, but SNAP has brought a history without it
+    std::string path = {};              ///< of the znode that it changes
 };
 struct ProposalView {
     Zxid zxid;
@@ -72,6 +75,9 @@ struct ServerView {
     bool finalizing = false;            ///< has a quorum and waits 200 ms
     std::vector<LogCell> log;           ///< the newest cells, oldest first (at most 12)
     std::vector<ProposalView> outstanding;        ///< leading: oldest first
+    std::optional<ProposalView> decided;          ///< leading: the one committed last, with the ACKs that made its quorum
+    bool resigning = false;             ///< its role is over, and it waits for its disk before it says so
+    bool knowsLeader = true;            ///< the ensemble's leader is a voter in the zoo.cfg that it runs with
     std::vector<ServerId> epochReported, epochAcked, newLeaderAcked;  ///< leading: who passed which barrier
     std::vector<ServerId> synced;       ///< leading: learners in the forwarding set
     int sessions = 0;                   ///< client connections at this server
@@ -79,6 +85,7 @@ struct ServerView {
     std::vector<ServerId> zooCfgVoters; ///< who votes according to its zoo.cfg, which it reads at its next start
     bool zooCfgDiffers = false;         ///< that file is another one than that of the ensemble
     SimTime fsyncLatency;
+    SimTime slowDisk;                   ///< what an fsync takes, where that is unusually long; else 0
     bool dataDirFull = false, dataLogDirFull = false;
     bool standsAtDisk = false;          ///< what it does as leader or learner waits for a file or for its log
     bool copied = false;                ///< somebody has taken a copy of its files ...
@@ -128,6 +135,20 @@ struct ClientWatchView {
     std::string path;
     std::vector<std::string> watchers;  ///< "" = the default watcher
 };
+/// What a client's application has been told about a znode.
+struct AnswerView {
+    OpCode op = OpCode::None;           ///< None = nothing
+    std::string path;
+    ErrorCode error = ErrorCode::Ok;
+    std::string value;                  ///< the beginning of the data or of the list of children
+};
+/// A client's newest lookup in one registry.
+struct LookupView {
+    Registry registry{};
+    bool answered = false, refused = false, done = false;
+    std::string instances;              ///< as the registry has named them, with spaces between
+    std::string called;                 ///< the instance that is being called; when done, the one that has answered
+};
 struct ClientView {
     static constexpr std::size_t kMostShown = 12;   ///< so many of each list below; the numbers count all
 
@@ -144,6 +165,10 @@ struct ClientView {
     std::int64_t socketSize = 0, toldSize = 0;    ///< frozen: packets in its socket; calls that its application makes first when it goes on
     std::string lastCall, lastReply;    ///< as .lab words
     std::int64_t done = 0;              ///< replies so far
+    bool loading = false;               ///< it writes by itself, as fast as it is answered
+    AnswerView answer;                  ///< to its last call, once no call is open
+    AnswerView read;                    ///< to its last getData that a server has answered
+    std::vector<LookupView> lookups;    ///< recent ones
     // SendThread
     std::string state;                  ///< "CONNECTED", as ZooKeeper.States has it; "" = the process is dead
     std::int64_t outgoingSize = 0, pendingSize = 0;

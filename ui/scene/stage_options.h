@@ -45,6 +45,7 @@ struct StageOptions {
     std::map<int, ClientStory> stories;    ///< client id -> what the trace tells of it; of the opened ones
     std::map<int, std::string> watches;    ///< client id -> the watch whose steps are told in words (as HitTarget::path); none: the newest
     std::vector<StageVariant> variants;    ///< none: the run keeps to every rule
+    std::vector<std::string> paths;        ///< znodes of which each server shows what it holds
     HitTarget selected;
     HitTarget hovered;
 };

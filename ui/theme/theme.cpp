@@ -128,6 +128,19 @@ Theme Theme::dark(bool projector) {
     return Theme(true, projector);
 }
 
+Theme Theme::withTextScale(double scale) const {
+    Theme theme = *this;
+    theme.m_textScale = scale;
+    if (scale > 1) theme.m_leastPixels = std::max(m_leastPixels, qRound(fontPixels(FontRole::Small) * scale));
+    return theme;
+}
+
+Theme Theme::onScreen(int height) const {
+    Theme theme = *this;
+    if (m_projector) theme.m_leastPixels = std::max(m_leastPixels, (height + 39) / 40);
+    return theme;
+}
+
 void Theme::set(Ink ink, const char* color) {
     m_colors[static_cast<std::size_t>(ink)] = QColor(QLatin1String(color));
 }
@@ -211,7 +224,7 @@ QFont Theme::font(FontRole role, double scale) const {
     font.setFamilies(s.mono ? mono : sans);
     font.setStyleHint(s.mono ? QFont::Monospace : QFont::SansSerif);
     font.setWeight(s.weight);
-    font.setPixelSize(std::max(1, qRound(s.pixels * scale)));
+    font.setPixelSize(std::max(1, qRound(s.pixels * scale * m_textScale)));
     return font;
 }
 

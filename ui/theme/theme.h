@@ -56,6 +56,14 @@ public:
     static Theme light(bool projector = false);
     static Theme dark(bool projector = false);
 
+    /// The same with letters `scale` times as high, in font() and on the stage.
+    Theme withTextScale(double scale) const;
+    /// The same for a screen of so many lines, by which a projector's letters are measured.
+    Theme onScreen(int height) const;
+    double textScale() const { return m_textScale; }
+    /// No letter of a picture is smaller, and what does not fit so is left out: on a projector 1/40 of the screen. 0 = letters may shrink.
+    int leastPixels() const { return m_leastPixels; }
+
     bool isDark() const { return m_dark; }
     /// Larger texts and thicker lines, for the back row.
     bool projector() const { return m_projector; }
@@ -70,7 +78,7 @@ public:
     static Ink serverInk(ServerLife life, ServerState state);
     static Ink packetInk(MessageType type);
 
-    /// Height of the text in pixels at scale 1.
+    /// Height of the text in pixels at scale 1, before textScale().
     double fontPixels(FontRole role) const;
     /// A font of that role, `scale` times its size; at least 1 px.
     QFont font(FontRole role, double scale = 1.0) const;
@@ -83,6 +91,8 @@ private:
 
     std::array<QColor, static_cast<std::size_t>(Ink::Count_)> m_colors;
     bool m_dark, m_projector;
+    double m_textScale = 1;
+    int m_leastPixels = 0;
 };
 
 /// Every pair of text and background that the program draws, for the contrast test.
