@@ -39,7 +39,7 @@ void Client::lookAsKazoo(SimTime now, Effects& out) {
 }
 
 void Client::idleAsKazoo(SimTime now, Effects& out) {
-    if (now > m_due) return lookAsKazoo(now, out);  // the process has stood still: select() shows first what lies in the socket
+    if (now > m_due) return arm(now, now, out);  // the process has stood still: select() shows first what lies in the socket
     if (m_pingOutstanding) {
         out.decided(RuleId::KazooPingUnanswered, {m_session.value, (now - m_lastHeard).us}, m_server);
         return giveUp(now, out);

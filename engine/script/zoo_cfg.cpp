@@ -31,25 +31,35 @@ constexpr std::pair<std::string_view, std::string_view> kAsByDefault[] = {
     {"snapshot.trust.empty", "false"},
 };
 
+/// As Java splits, and without the backslashes that it writes into such a file.
 std::vector<std::string> splitAt(char sign, std::string_view text) {
     std::vector<std::string> parts(1);
     for (const char c : text) {
         if (c == sign) parts.emplace_back();
-        else if (c != ' ') parts.back() += c;
+        else if (c != ' ' && c != '\\') parts.back() += c;
     }
+    while (parts.size() > 1 && parts.back().empty()) parts.pop_back();
     return parts;
 }
 
+/// The colons of "[::1]" part nothing.
+std::vector<std::string> partsOfAddress(std::string_view address) { return splitAt(':', address.substr(address.find(']') + 1)); }
+
+bool isPort(std::string_view text) { return parseNumber(text).value_or(65536) < 65536; }
+
 /// Of "zk4:2888:3888:observer|[::1]:2888:3888;2181", as QuorumPeer.QuorumServer reads it; nothing where that refuses it.
 std::optional<bool> namesObserver(const std::string& value) {
-    bool observer = false;
-    for (const std::string& address : splitAt('|', splitAt(';', value).front())) {
-        const std::vector<std::string> parts = splitAt(':', std::string_view(address).substr(address.find(']') + 1));
-        if (parts.size() < 3 || parts.size() > 4 || !parseNumber(parts[1]) || !parseNumber(parts[2])) return std::nullopt;
-        if (parts.size() == 4 && parts[3] != "observer" && parts[3] != "participant") return std::nullopt;
-        observer = observer || parts.back() == "observer";
+    const std::vector<std::string> halves = splitAt(';', value), forClients = partsOfAddress(halves.back());
+    if (halves.size() > 2 || (halves.size() == 2 && (forClients.size() > 2 || !isPort(forClients.back())))) return std::nullopt;
+    std::string role;
+    for (const std::string& address : splitAt('|', halves.front())) {
+        const std::vector<std::string> parts = partsOfAddress(address);
+        if (parts.size() < 3 || parts.size() > 4 || !isPort(parts[1]) || !isPort(parts[2]) || parts[1] == parts[2]) return std::nullopt;
+        if (parts.size() == 3) continue;
+        if ((parts[3] != "observer" && parts[3] != "participant") || (!role.empty() && role != parts[3])) return std::nullopt;
+        role = parts[3];
     }
-    return observer;
+    return role == "observer";
 }
 
 bool isOfMembers(std::string_view key) { return key.starts_with("server.") || key.starts_with("group.") || key.starts_with("weight."); }

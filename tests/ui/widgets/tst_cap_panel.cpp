@@ -145,7 +145,7 @@ private slots:
         auto& [engine, client, feed, lens, appearance, panel] = bench;
         panel.resize(1000, 220);
         panel.show();
-        const auto button = [&](const char* text) {
+        const auto button = [&panel = panel](const char* text) {
             for (QPushButton* b : panel.findChildren<QPushButton*>())
                 if (b->text() == QLatin1String(text)) return b;
             qFatal("no button %s", text);
@@ -160,7 +160,7 @@ private slots:
         client.nextBeat();
         QTRY_VERIFY(feed.view()->leader.value != 0);
         QTRY_VERIFY(button("Cut")->isVisible());
-        const auto number = [&](const char* name) {
+        const auto number = [&panel = panel](const char* name) {
             for (QAbstractSpinBox* b : panel.findChildren<QAbstractSpinBox*>())
                 if (b->accessibleName() == QLatin1String(name)) return b;
             qFatal("no number %s", name);
@@ -212,7 +212,7 @@ private slots:
         panel.show();
         client.openScript(std::get<Script>(parseScript(capScript({5, 2, 2, sec(1)}), "t.lab")));
         QTRY_COMPARE(feed.view()->servers.size(), std::size_t{5});
-        const auto sides = [&] {
+        const auto sides = [&panel = panel] {
             for (QPushButton* b : panel.findChildren<QPushButton*>())
                 if (b->accessibleName().startsWith("Servers that are cut off")) return b;
             qFatal("no menu of servers");
