@@ -11744,7 +11744,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>The lesson ends here. Click a server to try a fault of your own.</source>
-        <translation>本课到此结束。点击一台服务器，自己制造一个故障试试。</translation>
+        <translation>本课到此结束。单击一台服务器，自己制造一个故障试试。</translation>
     </message>
     <message>
         <source>text %1/%2</source>
@@ -12324,18 +12324,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>虚拟时间</translation>
     </message>
     <message>
-        <source>vote round</source>
-        <translation>投票轮次</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>Ends what is being carried out, where it is (Esc)</source>
-        <translation>就地结束正在进行的操作（Esc）</translation>
-    </message>
-    <message>
         <source>To the next violation</source>
         <translation>到下一处违反</translation>
     </message>
@@ -12354,6 +12342,18 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>the next thing that is worth a sentence</source>
         <translation>下一个值得讲解的时刻</translation>
+    </message>
+    <message>
+        <source>vote change</source>
+        <translation>改票</translation>
+    </message>
+    <message>
+        <source>Stop here</source>
+        <translation>停在这里</translation>
+    </message>
+    <message>
+        <source>Stops the command that is running, and keeps what has happened so far (Esc)</source>
+        <translation>停止正在执行的命令，保留已发生的一切（Esc）</translation>
     </message>
 </context>
 <context>

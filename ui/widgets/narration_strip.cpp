@@ -141,7 +141,7 @@ void NarrationStrip::applyTheme() {
     m_step->setVisible(look.projector());
     m_step->setFont(look.theme().font(FontRole::Strong, scale));
     const int inset = look.projector() ? m_sentence->fontMetrics().height() / 2 : 0;
-    layout()->setContentsMargins(m_margins + QMargins(inset, 0, inset / 3, inset / 4));
+    layout()->setContentsMargins(m_margins + QMargins(inset, 0, inset / 3, inset / 4) - (small ? QMargins(0, 4, 0, 3) : QMargins()));
     reserve();
 }
 

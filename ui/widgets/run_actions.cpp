@@ -148,7 +148,7 @@ void RunActions::applyTheme() {
 }
 
 void RunActions::retranslate() {
-    const QString names[] = {tr("event"), tr("packet"), tr("vote round"), tr("phase"), tr("commit"), tr("lesson text"), tr("key moment")};
+    const QString names[] = {tr("event"), tr("packet"), tr("vote change"), tr("phase"), tr("commit"), tr("lesson text"), tr("key moment")};
     const QString tips[] = {tr("the next thing that is due"), tr("the next packet that arrives"), tr("the next change of a vote"),
                             tr("the next change of a phase or state"), tr("the next commit"), tr("the next sentence of the lesson"),
                             tr("the next thing that is worth a sentence")};
@@ -161,8 +161,8 @@ void RunActions::retranslate() {
     toViolation->setText(tr("To the next violation"));
     toViolation->setStatusTip(tr("Plays the script on, at once, to where a property is violated (Ctrl+G)"));
     toViolation->setToolTip(toViolation->statusTip());
-    stop->setText(tr("Stop"));
-    stop->setStatusTip(tr("Ends what is being carried out, where it is (Esc)"));
+    stop->setText(tr("Stop here"));
+    stop->setStatusTip(tr("Stops the command that is running, and keeps what has happened so far (Esc)"));
     stop->setToolTip(stop->statusTip());
     readingPauses->setText(tr("Pause for reading"));
     readingPauses->setStatusTip(tr("Play waits a moment at each sentence of the lesson"));

@@ -66,12 +66,14 @@ struct Collector {
     Progress progress;
     std::vector<Notice> notices;
     int batches = 0;
+    std::uint64_t answered = 0;
     std::shared_ptr<const ClusterView> view;
 
     void take() {
         const auto batch = engine.take();
         if (!batch) return;
         ++batches;
+        answered = batch->answered;
         events.resize(static_cast<std::size_t>(std::min<EventId>(batch->first, static_cast<EventId>(events.size()))));
         for (auto id = static_cast<EventId>(events.size()); id < batch->trace.size(); ++id) events.push_back(batch->trace.at(id));
         notices.insert(notices.end(), batch->notices.begin(), batch->notices.end());
@@ -302,7 +304,7 @@ void TestHost::stepsBackInItsThread() {
     Collector c;
     c.engine.post(OpenScript{1, scriptOf(kStory)});
     for (int i = 0; i < 30; ++i) c.engine.post(StepForwardBy{StepSize::Packet});
-    QVERIFY(c.waitFor([&] { return c.events.size() > 100; }));
+    QVERIFY(c.waitFor([&] { return c.answered == c.engine.posted(); }));
     const std::vector<Event> before = c.events;
     for (int i = 0; i < 5; ++i) c.engine.post(StepBackBy{StepSize::Packet});
     QVERIFY(c.waitFor([&] { return c.events.size() < before.size(); }));

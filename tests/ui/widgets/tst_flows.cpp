@@ -257,6 +257,8 @@ void TestFlows::consoleAnswers() {
 
 void TestFlows::everyKeyOfALecturerWorks() {
     key(Qt::Key_Space);
+    QTRY_VERIFY(m_window->feed().progress().asks);
+    key(Qt::Key_Space);
     QTRY_VERIFY(m_window->feed().progress().playing);
     key(Qt::Key_Space);
     QTRY_VERIFY(!m_window->feed().progress().playing);

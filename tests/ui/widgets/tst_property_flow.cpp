@@ -179,8 +179,8 @@ void TestPropertyFlow::theNameOfAFallenPropertyIsRead() {
     open();
     m_window->runActions().toViolation->trigger();
     QTRY_VERIFY(std::any_of(model().lamps().begin(), model().lamps().end(), [](const PropertyLamp& l) { return !l.holds(); }));
-    QTRY_VERIFY2(m_window->narration().sentence().startsWith(QStringLiteral("Violated: ")), qPrintable(m_window->narration().sentence()));
-    const QString told = m_window->narration().sentence().mid(10);
+    QTRY_VERIFY2(m_window->narration().headline().startsWith(QStringLiteral("Violated: ")), qPrintable(m_window->narration().headline()));
+    const QString told = m_window->narration().headline().mid(10);
     QVERIFY2(std::any_of(model().lamps().begin(), model().lamps().end(), [&](const PropertyLamp& l) { return !l.holds() && told.startsWith(propertyName(l.property)); }), qPrintable(told));
 }
 

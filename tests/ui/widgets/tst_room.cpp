@@ -295,7 +295,7 @@ void TestRoom::theNumberOfAZnodeIsSeen() {
 
 void TestRoom::theNarrationIsNotOld() {
     QVERIFY(openScenario("server-list.lab", 5));
-    const QString told = m_window->narration().sentence();
+    const QString told = m_window->narration().headline() + m_window->narration().sentence();
     QVERIFY2(!told.contains(QLatin1String("refused")) && told.contains(QLatin1String("C1")) && told.contains(QLatin1String("S1")), qPrintable(told));
     const EventId end = m_window->feed().trace().size();
     // Asked for all at once, as above, or one by one.
@@ -305,7 +305,7 @@ void TestRoom::theNarrationIsNotOld() {
         QVERIFY(settled());
     }
     QCOMPARE(m_window->feed().trace().size(), end);
-    QCOMPARE(m_window->narration().sentence(), told);
+    QCOMPARE(m_window->narration().headline() + m_window->narration().sentence(), told);
 }
 
 void TestRoom::theNarrationTellsTheCommand() {

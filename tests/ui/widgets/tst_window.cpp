@@ -84,6 +84,7 @@ void TestWindow::theStageKeepsItsSizeThroughTheLesson() {
     const int beats = m_window->feed().progress().beats;
     for (int beat = 1; beat <= beats; ++beat) {
         next(RunActions::Step::Beat);
+        if (m_window->feed().progress().beat < beat) next(RunActions::Step::Beat);   // behind a question its command comes alone
         QCOMPARE(m_window->feed().progress().beat, beat);
         QCOMPARE(m_window->stage().size(), size);
     }
