@@ -4904,6 +4904,18 @@
         <source>S4 has counted three votes for S5: a quorum. It waits 200 ms for a better vote.</source>
         <translation>S4 统计到 S5 已有三票，过半了。它再等 200 毫秒，看有没有更好的选票。</translation>
     </message>
+    <message>
+        <source>Your own ensemble</source>
+        <translation>你自己的集群</translation>
+    </message>
+    <message>
+        <source>All servers are down. Space starts them.</source>
+        <translation>所有服务器都未运行。按空格键启动。</translation>
+    </message>
+    <message>
+        <source>Your ensemble is ready. Right-click a server to connect a client, write, read or break something.</source>
+        <translation>你的集群已就绪。右键单击服务器，即可连接客户端、写入、读取或制造故障。</translation>
+    </message>
 </context>
 <context>
     <name>Narration</name>
@@ -10244,10 +10256,116 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
 </context>
 <context>
+    <name>zab::AnswerBar</name>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Run to the answer (Ctrl+Enter)</source>
+        <translation>运行到收到应答（Ctrl+Enter）</translation>
+    </message>
+    <message>
+        <source>Create it (Ctrl+Enter)</source>
+        <translation>创建它（Ctrl+Enter）</translation>
+    </message>
+    <message>
+        <source>Create it and its parents (Ctrl+Enter)</source>
+        <translation>连同父节点一起创建（Ctrl+Enter）</translation>
+    </message>
+</context>
+<context>
     <name>zab::BusyStrip</name>
     <message>
         <source>Working…</source>
         <translation>正在运行…</translation>
+    </message>
+</context>
+<context>
+    <name>zab::CallActions</name>
+    <message>
+        <source>Create…</source>
+        <translation>创建…</translation>
+    </message>
+    <message>
+        <source>Create a child of %1…</source>
+        <translation>在 %1 下创建子节点…</translation>
+    </message>
+    <message>
+        <source>Write…</source>
+        <translation>写入…</translation>
+    </message>
+    <message>
+        <source>Write to %1…</source>
+        <translation>写入 %1…</translation>
+    </message>
+    <message>
+        <source>Read…</source>
+        <translation>读取…</translation>
+    </message>
+    <message>
+        <source>Read %1</source>
+        <translation>读取 %1</translation>
+    </message>
+    <message>
+        <source>Watch…</source>
+        <translation>监听…</translation>
+    </message>
+    <message>
+        <source>Watch %1</source>
+        <translation>监听 %1</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>删除 %1</translation>
+    </message>
+    <message>
+        <source>Sync…</source>
+        <translation>sync…</translation>
+    </message>
+    <message>
+        <source>Sync %1</source>
+        <translation>sync %1</translation>
+    </message>
+    <message>
+        <source>Connect a client here</source>
+        <translation>在此连接一个客户端</translation>
+    </message>
+    <message>
+        <source>Write through %1…</source>
+        <translation>通过 %1 写入…</translation>
+    </message>
+    <message>
+        <source>Read at %1…</source>
+        <translation>在 %1 上读取…</translation>
+    </message>
+    <message>
+        <source>Release the lock %1</source>
+        <translation>释放锁 %1</translation>
+    </message>
+    <message>
+        <source>Ask for the lock %1</source>
+        <translation>申请锁 %1</translation>
+    </message>
+    <message>
+        <source>Clie&amp;nts</source>
+        <translation>客户端(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Connect a client</source>
+        <translation>连接一个客户端</translation>
+    </message>
+    <message>
+        <source>Run to the answer at once</source>
+        <translation>直接运行到收到应答</translation>
+    </message>
+    <message>
+        <source>Without the tick, a paused run waits: follow the request step by step</source>
+        <translation>不勾选时，运行保持暂停：可以逐步跟踪这个请求</translation>
     </message>
 </context>
 <context>
@@ -10271,6 +10389,30 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>New data:</source>
         <translation>新数据：</translation>
+    </message>
+    <message>
+        <source>ephemeral: ends with the session</source>
+        <translation>临时节点：随会话结束而删除</translation>
+    </message>
+    <message>
+        <source>sequential: gets a number</source>
+        <translation>顺序节点：自动加上编号</translation>
+    </message>
+    <message>
+        <source>%1 creates a znode</source>
+        <translation>%1 创建 znode</translation>
+    </message>
+    <message>
+        <source>%1 sets a watch</source>
+        <translation>%1 注册监听</translation>
+    </message>
+    <message>
+        <source>%1 deletes a znode</source>
+        <translation>%1 删除 znode</translation>
+    </message>
+    <message>
+        <source>Choose a znode (↓)</source>
+        <translation>选择 znode（↓）</translation>
     </message>
 </context>
 <context>
@@ -10503,6 +10645,18 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>It does not hold: %1</source>
         <translation>不成立：%1</translation>
+    </message>
+    <message>
+        <source>Waits for the end of the run: %1</source>
+        <translation>等待运行结束：%1</translation>
+    </message>
+    <message>
+        <source>Not done, because the line before did not finish: %1</source>
+        <translation>上一行没有完成，因此未执行：%1</translation>
+    </message>
+    <message>
+        <source>The clock is at %1.</source>
+        <translation>当前时间为 %1。</translation>
     </message>
 </context>
 <context>
@@ -10752,6 +10906,259 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>CAP: ZooKeeper and Eureka</source>
         <translation>CAP：ZooKeeper 与 Eureka</translation>
+    </message>
+</context>
+<context>
+    <name>zab::EnsembleForm</name>
+    <message>
+        <source>New ensemble</source>
+        <translation>新建集群</translation>
+    </message>
+    <message>
+        <source>Observers</source>
+        <translation>Observer</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>keys 1 to 9</source>
+        <translation>按 1 到 9</translation>
+    </message>
+    <message>
+        <source>Servers: %1</source>
+        <translation>服务器：%1</translation>
+    </message>
+    <message>
+        <source>One more server with each click, up to %1 (key 0)</source>
+        <translation>每单击一次增加一台服务器，最多 %1 台（按 0）</translation>
+    </message>
+    <message>
+        <source>more</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>Standalone: it must not fail.</source>
+        <translation>单机模式：不能容忍故障。</translation>
+    </message>
+    <message>
+        <source>Quorum = %1 of %1: none may fail.</source>
+        <translation>过半需 %1/%1：不能容忍故障。</translation>
+    </message>
+    <message>
+        <source>Quorum = %1 of %2: %3 may fail.</source>
+        <translation>过半需 %1/%2：可容忍 %3 台故障。</translation>
+    </message>
+    <message>
+        <source>One client less (Shift+C)</source>
+        <translation>减少一个客户端（Shift+C）</translation>
+    </message>
+    <message>
+        <source>One observer less (Shift+O)</source>
+        <translation>减少一台 observer（Shift+O）</translation>
+    </message>
+    <message>
+        <source>One more client (C)</source>
+        <translation>增加一个客户端（C）</translation>
+    </message>
+    <message>
+        <source>One more observer (O)</source>
+        <translation>增加一台 observer（O）</translation>
+    </message>
+    <message>
+        <source>On the disks</source>
+        <translation>磁盘内容</translation>
+    </message>
+    <message>
+        <source>D: the next</source>
+        <translation>D：下一种</translation>
+    </message>
+    <message>
+        <source>Empty
+a first start</source>
+        <translation>空白
+首次启动</translation>
+    </message>
+    <message>
+        <source>Equal
+five writes each</source>
+        <translation>相同
+各有五次写入</translation>
+    </message>
+    <message>
+        <source>One is behind
+S%1 lacks two</source>
+        <translation>一台落后
+S%1 少两次</translation>
+    </message>
+    <message>
+        <source>One is ahead
+S%1 has one more</source>
+        <translation>一台领先
+S%1 多一次</translation>
+    </message>
+    <message>
+        <source>A second click takes the next server (Shift+D)</source>
+        <translation>再次单击换成下一台服务器（Shift+D）</translation>
+    </message>
+    <message>
+        <source>Begin</source>
+        <translation>初始状态</translation>
+    </message>
+    <message>
+        <source>P: the other</source>
+        <translation>P：切换</translation>
+    </message>
+    <message>
+        <source>running, ready for a write</source>
+        <translation>已运行，可以写入</translation>
+    </message>
+    <message>
+        <source>paused, all servers down</source>
+        <translation>暂停，服务器都未启动</translation>
+    </message>
+    <message>
+        <source>Use it (Enter)</source>
+        <translation>使用此集群（Enter）</translation>
+    </message>
+    <message>
+        <source>Back to where you were (Esc)</source>
+        <translation>回到原处（Esc）</translation>
+    </message>
+</context>
+<context>
+    <name>zab::EnsemblePanel</name>
+    <message>
+        <source>New ensemble…</source>
+        <translation>新建集群…</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>新建</translation>
+    </message>
+    <message>
+        <source>Builds an ensemble of your own. The lesson waits where it is (Ctrl+N)</source>
+        <translation>搭建你自己的集群。课程停在原处（Ctrl+N）</translation>
+    </message>
+    <message>
+        <source>New ensemble</source>
+        <translation>新建集群</translation>
+    </message>
+</context>
+<context>
+    <name>zab::Errand</name>
+    <message>
+        <source>%1 The watch of %2 fired: %3.</source>
+        <translation>%1%2 的监听已触发：%3。</translation>
+    </message>
+    <message>
+        <source>%1 is not connected.</source>
+        <translation>%1 未连接。</translation>
+    </message>
+    <message>
+        <source>%1 is connected to %2.</source>
+        <translation>%1 已连接到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is connected to %2 instead of %3.</source>
+        <translation>%1 连接的是 %2，而不是 %3。</translation>
+    </message>
+    <message>
+        <source>No client has the lock.</source>
+        <translation>没有客户端持有这把锁。</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>The lock %1 was granted to: %2. Waiting: %3.</source>
+        <translation>获得锁 %1 的客户端：%2。等待中：%3。</translation>
+    </message>
+    <message>
+        <source>%1 has no answer yet to %5 %2.</source>
+        <translation>%1 还没有收到 %5 %2 的应答。</translation>
+    </message>
+    <message>
+        <source>%1 created %2 with “%4” through %3.</source>
+        <translation>%1 通过 %3 创建了 %2，数据为“%4”。</translation>
+    </message>
+    <message>
+        <source>%1 wrote “%4” to %2 through %3.</source>
+        <translation>%1 通过 %3 把“%4”写入了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 deleted %2 through %3.</source>
+        <translation>%1 通过 %3 删除了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 set a watch for the next change of %2.</source>
+        <translation>%1 为 %2 的下一次变化注册了监听。</translation>
+    </message>
+    <message>
+        <source>%1 set a watch for the creation of %2.</source>
+        <translation>%1 为 %2 的创建注册了监听。</translation>
+    </message>
+    <message>
+        <source>%1 read %2 at %3. The znode has changed since then.</source>
+        <translation>%1 在 %3 上读取了 %2。此后这个 znode 已有变化。</translation>
+    </message>
+    <message>
+        <source>%1 read %2 at %3: no data.</source>
+        <translation>%1 在 %3 上读取了 %2：没有数据。</translation>
+    </message>
+    <message>
+        <source>%1 read %2 at %3: “%4”.</source>
+        <translation>%1 在 %3 上读取了 %2：“%4”。</translation>
+    </message>
+    <message>
+        <source>%3 answered the %5 of %1.</source>
+        <translation>%3 应答了 %1 的 %5。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that the parent of %2 does not exist (%6).</source>
+        <translation>%3 告知 %1：%2 的父节点不存在（%6）。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that %2 does not exist (%6).</source>
+        <translation>%3 告知 %1：%2 不存在（%6）。</translation>
+    </message>
+    <message>
+        <source>%3 told %1 that %2 exists already (%6).</source>
+        <translation>%3 告知 %1：%2 已存在（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 could not delete %2: delete its children first (%6).</source>
+        <translation>%1 未能删除 %2：请先删除它的子节点（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 could not create %2: an ephemeral znode has no children (%6).</source>
+        <translation>%1 未能创建 %2：临时节点不能有子节点（%6）。</translation>
+    </message>
+    <message>
+        <source>The session of %1 has ended: connect the client again (%6).</source>
+        <translation>%1 的会话已结束：请重新连接这个客户端（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection and cannot know whether %2 was changed (%6).</source>
+        <translation>%1 的连接已断开，无法知道 %2 是否已被修改（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection before an answer came (%6).</source>
+        <translation>%1 在收到应答之前连接就断开了（%6）。</translation>
+    </message>
+    <message>
+        <source>%2 belongs to ZooKeeper itself: %5 was refused (%6).</source>
+        <translation>%2 是 ZooKeeper 自身的节点：%5 被拒绝（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 was refused %5 %2 (%6).</source>
+        <translation>%1 的 %5 %2 被拒绝（%6）。</translation>
     </message>
 </context>
 <context>
@@ -11752,6 +12159,17 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
 </context>
 <context>
+    <name>zab::OwnTools</name>
+    <message>
+        <source>Search…</source>
+        <translation>搜索…</translation>
+    </message>
+    <message>
+        <source>Finds lessons, scenarios, exhibits, actions, servers, znodes and events (Ctrl+F)</source>
+        <translation>查找课程、场景、展品、操作、服务器、znode 和事件（Ctrl+F）</translation>
+    </message>
+</context>
+<context>
     <name>zab::PlotPanel</name>
     <message numerus="yes">
         <source>%n packets</source>
@@ -12440,6 +12858,93 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
 </context>
 <context>
+    <name>zab::SearchDialog</name>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Exhibit</source>
+        <translation>展品</translation>
+    </message>
+    <message>
+        <source>A lesson, scenario, exhibit, action, server, znode or event, in English or Chinese</source>
+        <translation>课程、场景、展品、操作、服务器、znode 或事件，中英文均可</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>搜索结果</translation>
+    </message>
+    <message>
+        <source>follower (FOLLOWING)</source>
+        <translation>follower（FOLLOWING）</translation>
+    </message>
+    <message>
+        <source>leader (LEADING)</source>
+        <translation>leader（LEADING）</translation>
+    </message>
+    <message>
+        <source>observer (OBSERVING)</source>
+        <translation>observer（OBSERVING）</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>not running</source>
+        <translation>未运行</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Znode</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Searching older events…</source>
+        <translation>正在搜索更早的事件…</translation>
+    </message>
+    <message>
+        <source>Nothing has all of these words. Try fewer.</source>
+        <translation>没有同时包含这些词的结果。请减少几个词。</translation>
+    </message>
+    <message>
+        <source>At most %1 znodes and the newest %1 events are listed. Add a word to find others.</source>
+        <translation>最多列出 %1 个 znode 和最新的 %1 个事件。再加一个词可找到其他结果。</translation>
+    </message>
+    <message>
+        <source>↑ and ↓ choose, Enter opens, Esc closes.</source>
+        <translation>↑ 和 ↓ 选择，Enter 打开，Esc 关闭。</translation>
+    </message>
+</context>
+<context>
     <name>zab::SidesDialog</name>
     <message>
         <source>Partition</source>
@@ -12612,10 +13117,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>%1% 的数据包</translation>
     </message>
     <message>
-        <source>Deliver next</source>
-        <translation>下一个送达</translation>
-    </message>
-    <message>
         <source>Drop</source>
         <translation>丢弃</translation>
     </message>
@@ -12700,14 +13201,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>不占时间</translation>
     </message>
     <message>
-        <source>Let it go on</source>
-        <translation>让它继续</translation>
-    </message>
-    <message>
-        <source>It goes on where it stood and does not know that time has passed</source>
-        <translation>它从原处继续，不知道时间已经过去</translation>
-    </message>
-    <message>
         <source>Freeze it, as a long garbage collection does</source>
         <translation>冻结它，就像一次长时间的垃圾回收</translation>
     </message>
@@ -12724,10 +13217,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>冻结它，直到会话超时</translation>
     </message>
     <message>
-        <source>by its death: crash it, the servers wait for the timeout</source>
-        <translation>使它崩溃，服务器等到超时</translation>
-    </message>
-    <message>
         <source>The session ends at once, and its ephemeral znodes with it</source>
         <translation>会话立即结束，它的临时 znode 随之消失</translation>
     </message>
@@ -12738,10 +13227,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>%1: click to see how the client last fared with it</source>
         <translation>%1：单击查看客户端上次与它交往的结果</translation>
-    </message>
-    <message>
-        <source>Stands beside</source>
-        <translation>位于哪台服务器旁</translation>
     </message>
     <message>
         <source>A cut between that server and another one cuts the client off from the other one too</source>
@@ -12845,10 +13330,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>磁盘满了就什么都写不进去：事务、快照、epoch 都不行</translation>
     </message>
     <message>
-        <source>Crash it first: only then its files can be deleted or replaced</source>
-        <translation>先让它崩溃：之后才能删除或替换它的文件</translation>
-    </message>
-    <message>
         <source>Its zoo.cfg: who votes</source>
         <translation>它的 zoo.cfg：谁投票</translation>
     </message>
@@ -12871,6 +13352,30 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>by its network: cut it until the timeout has passed</source>
         <translation>切断它的网络，直到超时</translation>
+    </message>
+    <message>
+        <source>Crash it first: only then can its files be deleted or replaced</source>
+        <translation>先让它崩溃：之后才能删除或替换它的文件</translation>
+    </message>
+    <message>
+        <source>Deliver first</source>
+        <translation>优先送达</translation>
+    </message>
+    <message>
+        <source>Placed beside</source>
+        <translation>位于哪台服务器旁</translation>
+    </message>
+    <message>
+        <source>Thaw</source>
+        <translation>解冻</translation>
+    </message>
+    <message>
+        <source>It goes on where it was frozen and does not know that time has passed</source>
+        <translation>它从原处继续，不知道时间已经过去</translation>
+    </message>
+    <message>
+        <source>by a crash: the servers wait for the timeout</source>
+        <translation>因崩溃：服务器等待会话超时</translation>
     </message>
 </context>
 <context>

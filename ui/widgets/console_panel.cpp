@@ -58,6 +58,10 @@ ConsolePanel::ConsolePanel(const Workbench& bench, QWidget* parent) : Card(paren
     connect(&m_bench.feed, &TraceFeed::noticed, this, &ConsolePanel::onNotice);
     connect(&m_bench.feed, &TraceFeed::eventsAppended, this, &ConsolePanel::onEvents);
     connect(&m_bench.feed, &TraceFeed::traceCleared, this, [this] { m_asked.clear(); });
+    connect(&m_bench.feed, &TraceFeed::batchArrived, this, &ConsolePanel::onBatch);
+    connect(&m_bench.client, &LabClient::asked, this, [this] {   // a person has stopped the run, or changed it
+        if (m_running) returnWaiting();
+    });
     retranslate();
 }
 
@@ -71,9 +75,34 @@ void ConsolePanel::enter(const QString& text) {
     // It stands once: below the line while that is mended, in the log from then on.
     if (const QString before = reason(); !before.isEmpty()) print(before, Tone::Problem);
     m_reason->hide();
-    const QStringList lines = text.split(lineEnds, Qt::SkipEmptyParts);
-    for (qsizetype i = 0; i < lines.size(); ++i)
-        if (!enterLine(lines[i].trimmed())) return m_input->setText(lines.mid(i).join(QLatin1Char('\n')));
+    m_waiting << text.split(lineEnds, Qt::SkipEmptyParts);
+    if (m_running && !m_waiting.isEmpty()) print(tr("Waits for the end of the run: %1").arg(text.simplified()), Tone::Answer);
+    enterWaiting();
+}
+
+void ConsolePanel::enterWaiting() {
+    while (!m_running && !m_waiting.isEmpty()) {
+        const QString line = m_waiting.takeFirst().trimmed();
+        if (enterLine(line)) continue;
+        if (m_input->text() != line) return returnWaiting();
+        m_waiting.prepend(line);
+        m_input->setText(std::exchange(m_waiting, {}).join(QLatin1Char('\n')));
+    }
+}
+
+/// The lines that wait were meant for a moment that has not come.
+void ConsolePanel::returnWaiting() {
+    m_running = false;
+    if (m_waiting.isEmpty()) return;
+    const QStringList lines = std::exchange(m_waiting, {});
+    explain(tr("Not done, because the line before did not finish: %1").arg(lines.first()), lines.join(QLatin1Char('\n')));
+}
+
+void ConsolePanel::onBatch() {
+    if (!m_running || m_bench.feed.waits() || m_bench.feed.progress().playing) return;
+    m_running = false;
+    print(tr("The clock is at %1.").arg(timeText(m_bench.feed.view()->now)), Tone::Answer);
+    enterWaiting();
 }
 
 /// The line stands in the input again, unless a person writes the next one already, or has one to mend.
@@ -103,7 +132,8 @@ bool ConsolePanel::enterLine(const QString& line) {
         const bool expects = std::holds_alternative<Expect>(statement.what);
         if (expects || std::holds_alternative<StepBy>(statement.what)) m_asked.append({QString::fromStdString(statement.source), expects});
         if (std::holds_alternative<Command>(statement.what)) m_given << QString::fromStdString(statement.source);
-        m_bench.client.runStatement(statement);
+        m_bench.client.runStatement(statement, Pacing{Pacing::Mode::Events, 1, true});
+        m_running = std::holds_alternative<RunUntil>(statement.what);
     }
     emit statementEntered(line);
     return true;
@@ -144,6 +174,7 @@ void ConsolePanel::onNotice(const Notice& notice) {
         case Notice::Kind::LessonEnded:
         case Notice::Kind::Document: break;
     }
+    if (notice.kind == Notice::Kind::Stopped || notice.kind == Notice::Kind::BrokenPromise) returnWaiting();
 }
 
 void ConsolePanel::printOutcome(const QString& text, const QString& english) {

@@ -24,7 +24,7 @@ public:
     QLineEdit* input() { return m_input; }
     QString transcript() const;
     /// As if this had been typed, or pasted: line after line. The one that is not understood, and what stands behind it, stays in the
-    /// input with the reason below.
+    /// input with the reason below. A `run` goes as fast as it can, and further lines wait for its end.
     void enter(const QString& text);
     QString reason() const;
 
@@ -42,6 +42,9 @@ private:
         QString source;         ///< the line as the lab gives it back
         bool expects = false;   ///< an expectation; else a step
     };
+    void enterWaiting();
+    void returnWaiting();
+    void onBatch();
     bool enterLine(const QString& line);
     void explain(const QString& why, const QString& line);
     void retranslate();
@@ -57,6 +60,8 @@ private:
     QLineEdit* m_input;
     QLabel* m_reason;       ///< why the line in the input is refused
     QStringList m_given;   ///< commands that the engine has not answered yet
+    QStringList m_waiting;   ///< lines that have not begun
+    bool m_running = false;  ///< a typed `run` is on its way
     QStringList m_history;
     QList<Asked> m_asked;   ///< expectations and steps whose outcome has not come yet
     int m_recalled = 0;

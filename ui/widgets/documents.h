@@ -24,6 +24,7 @@ public:
         QString path;    ///< resource path
         QString title;   ///< as written in the lesson; translated with context "Lesson" where it is shown
         int topic = 0, place = 0;   ///< of a scenario: what its line "# Topic: locks 3" says; topics() where it names none
+        QStringList texts = {};     ///< what it says and asks, as written
     };
 
     explicit Documents(const Workbench& bench, QObject* parent = nullptr);

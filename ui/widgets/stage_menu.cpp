@@ -79,7 +79,7 @@ void StageView::Private::fillFilesMenu(QMenu* menu, const ServerView& s) {
     const bool full = s.dataDirFull || s.dataLogDirFull;
     add(files, full ? "ok" : "warning", full ? StageView::tr("Make room on the disk of %1").arg(id) : StageView::tr("Fill the disk of %1").arg(id), FillDisk{s.id, DiskPart::All, !full})
         ->setStatusTip(StageView::tr("On a full disk nothing more can be written: no transaction, no snapshot, no epoch"));
-    if (up) files->menuAction()->setStatusTip(StageView::tr("Crash it first: only then its files can be deleted or replaced"));
+    if (up) files->menuAction()->setStatusTip(StageView::tr("Crash it first: only then can its files be deleted or replaced"));
 }
 
 /// Who votes, according to the file that this server reads when it starts next.
@@ -162,7 +162,7 @@ void StageView::Private::fillLinkMenu(QMenu* menu, const LinkView& l) {
 }
 
 void StageView::Private::fillPacketMenu(QMenu* menu, const PacketView& p) {
-    add(menu, "deliver", StageView::tr("Deliver next"), DeliverNext{p.sequence});
+    add(menu, "deliver", StageView::tr("Deliver first"), DeliverNext{p.sequence});
     add(menu, "drop", StageView::tr("Drop"), DropPacket{p.sequence});
     add(menu, "duplicate", StageView::tr("Duplicate"), DuplicatePacket{p.sequence});
     QMenu* delay = menu->addMenu(themedIcon(QStringLiteral("delay"), theme), StageView::tr("Delay by"));
@@ -180,7 +180,7 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     menu->addSeparator();
     QMenu* move = menu->addMenu(themedIcon(QStringLiteral("client"), theme), it->connected ? StageView::tr("Move to another server") : StageView::tr("Connect to"));
     for (const ServerView& s : view->servers) addTick(move, serverWord(s.id), ConnectClient{client, s.id, {}}, it->connected && it->server == s.id);
-    QMenu* beside = menu->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Stands beside"));
+    QMenu* beside = menu->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Placed beside"));
     beside->menuAction()->setStatusTip(StageView::tr("A cut between that server and another one cuts the client off from the other one too"));
     for (const ServerView& s : view->servers) addTick(beside, serverWord(s.id), StandAt{client, s.id}, it->at == s.id);
     addTick(beside, StageView::tr("nowhere: nothing is cut"), StandAt{client, {}}, !it->at);
@@ -189,14 +189,14 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     QMenu* callback = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("A callback takes"));
     for (const std::int64_t us : withPresent({0, 100000, 1000000, 5000000, 30000000}, it->callbackTime.us))
         addTick(callback, us == 0 ? StageView::tr("no time") : durationWord(usec(us)), SetCallbackTime{client, usec(us)}, it->callbackTime.us == us);
-    if (it->frozen) add(menu, "thaw", StageView::tr("Let it go on"), FreezeClient{client, false})->setStatusTip(StageView::tr("It goes on where it stood and does not know that time has passed"));
+    if (it->frozen) add(menu, "thaw", StageView::tr("Thaw"), FreezeClient{client, false})->setStatusTip(StageView::tr("It goes on where it was frozen and does not know that time has passed"));
     else if (it->alive) add(menu, "freeze", StageView::tr("Freeze it, as a long garbage collection does"), FreezeClient{client, true})
             ->setStatusTip(StageView::tr("Frozen longer than its timeout it loses its session without knowing it"));
     menu->addSeparator();
     QMenu* expire = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("Let its session expire"));
     add(expire, "freeze", StageView::tr("by a pause: freeze it until the timeout has passed"), FreezeClient{client, true})->setEnabled(it->alive && !it->frozen);
     add(expire, "scissors", StageView::tr("by its network: cut it until the timeout has passed"), CutLink{client, {}, false})->setEnabled(it->alive && !it->cut);
-    add(expire, "crash", StageView::tr("by its death: crash it, the servers wait for the timeout"), CrashClient{client})->setEnabled(it->alive);
+    add(expire, "crash", StageView::tr("by a crash: the servers wait for the timeout"), CrashClient{client})->setEnabled(it->alive);
     add(menu, "close", StageView::tr("Close the session"), CloseClient{client})->setStatusTip(StageView::tr("The session ends at once, and its ephemeral znodes with it"));
     add(menu, "crash", StageView::tr("Crash the client"), CrashClient{client})
         ->setStatusTip(StageView::tr("Its connection ends; its session lives on at the servers until it expires, and its ephemeral znodes with it"));

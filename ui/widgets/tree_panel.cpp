@@ -7,10 +7,12 @@
 #include "ui/widgets/appearance.h"
 
 #include <QComboBox>
-#include <QEvent>
+#include <QContextMenuEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QLabel>
+#include <QMenu>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QTreeView>
@@ -103,11 +105,36 @@ void TreePanel::build() {
         if (what & Lens::SelectionChange) showSelection();
     });
     connect(m_server, &QComboBox::activated, this, [this](int row) { m_bench.lens.setTreeServer(ServerId{row + 1}); });
-    const auto choose = [this](const QModelIndex& index) {
-        if (index.isValid()) m_bench.lens.select(Selection::ofZnode(m_bench.lens.treeServer(), index.data(ZnodeTreeModel::PathRole).toString().toStdString()));
-    };
-    connect(m_tree, &QTreeView::clicked, this, choose);
-    connect(m_tree, &QTreeView::activated, this, choose);
+    connect(m_tree, &QTreeView::clicked, this, &TreePanel::choose);
+    connect(m_tree, &QTreeView::activated, this, &TreePanel::choose);
+    connect(m_tree->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {   // the marked row is the one that keys act on
+        if (m_tree->hasFocus() && m_tree->selectionModel()->hasSelection()) choose(m_tree->selectionModel()->selectedIndexes().constFirst());
+    });
+}
+
+void TreePanel::choose(const QModelIndex& index) {
+    if (index.isValid()) m_bench.lens.select(Selection::ofZnode(m_bench.lens.treeServer(), index.data(ZnodeTreeModel::PathRole).toString().toStdString()));
+}
+
+/// Where there is no row, the root is meant.
+void TreePanel::openMenu(const QModelIndex& index) {
+    const QModelIndex row = index.isValid() ? index.siblingAtColumn(ZnodeTreeModel::Name) : m_model.indexOf("/");
+    if (!row.isValid() || !m_tree->isEnabled()) return;
+    choose(row);
+    m_tree->expand(row);   // a new child is to be seen
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    emit menuBegun(menu, m_bench.lens.selection().path);
+    menu->popup(m_tree->viewport()->mapToGlobal(m_tree->visualRect(row).bottomLeft()));
+}
+
+void TreePanel::contextMenuEvent(QContextMenuEvent* event) {
+    openMenu(event->reason() == QContextMenuEvent::Mouse ? m_tree->indexAt(m_tree->viewport()->mapFromGlobal(event->globalPos())) : m_tree->currentIndex());
+}
+
+void TreePanel::keyPressEvent(QKeyEvent* event) {
+    if (focusWidget() == m_tree && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)) return openMenu(m_tree->currentIndex());
+    Card::keyPressEvent(event);
 }
 
 void TreePanel::fillServers() {

@@ -10,6 +10,7 @@
 
 class QComboBox;
 class QLabel;
+class QMenu;
 class QTreeView;
 
 namespace zab {
@@ -22,13 +23,21 @@ public:
 
     ZnodeTreeModel& model() { return m_model; }
 
+signals:
+    /// The menu of a znode is about to open, by a right click, Enter or the menu key.
+    void menuBegun(QMenu* menu, const std::string& path);
+
 protected:
+    void contextMenuEvent(QContextMenuEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
     void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     void build();
+    void choose(const QModelIndex& index);
+    void openMenu(const QModelIndex& index);
     void retranslate();
     void update(bool otherServer);
     void fillServers();

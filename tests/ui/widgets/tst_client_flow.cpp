@@ -219,7 +219,7 @@ void TestClientFlow::standsBesideByTheMenu() {
     const auto choose = [&](const QString& text) {
         const std::unique_ptr<QMenu> menu(stage().menuFor(part(HitKind::Client)->target));
         for (const QAction* sub : menu->actions()) {
-            if (sub->text() != QStringLiteral("Stands beside") || !sub->menu()) continue;
+            if (sub->text() != QStringLiteral("Placed beside") || !sub->menu()) continue;
             for (QAction* a : sub->menu()->actions())
                 if (a->text().startsWith(text)) a->trigger();
         }

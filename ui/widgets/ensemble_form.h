@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The fields of a new ensemble. None comes or goes with a choice.
+#pragma once
+
+#include "ui/models/ensemble_plan.h"
+
+#include <QGridLayout>
+#include <QKeyEvent>
+#include <QPushButton>
+
+#include <functional>
+
+namespace zab {
+
+class Theme;
+
+/// In the language of the moment at which it is made.
+class EnsembleForm : public QWidget {
+    Q_OBJECT
+
+public:
+    /// It edits `plan`. Both outlive it.
+    EnsembleForm(EnsemblePlan& plan, const Theme& theme);
+
+    /// The button that this key stands for; nullptr if there is none.
+    QPushButton* buttonFor(const QKeyEvent& key) const;
+
+signals:
+    void edited();
+    void accepted();
+    void rejected();
+
+private:
+    using Edit = std::function<void(EnsemblePlan&)>;
+    void addServers();
+    void addCounter(int row, int column, const QString& name, int EnsemblePlan::*number);
+    void addDisks();
+    void addBeginning();
+    void addHeading(int row, int column, int span, const QString& words, const QString& keys);
+    QPushButton* choice(QPushButton* button, const QString& name, const Edit& edit, const std::function<bool()>& isChosen = {});
+    /// Calls it now, and after each edit.
+    void follow(const std::function<void()>& show);
+
+    EnsemblePlan& m_plan;
+    const Theme& m_theme;
+    QGridLayout* m_grid;
+};
+
+}  // namespace zab

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/own_tools.h"
+
+#include "ui/widgets/answer_bar.h"
+#include "ui/widgets/appearance.h"
+#include "ui/widgets/call_actions.h"
+#include "ui/widgets/ensemble_panel.h"
+#include "ui/widgets/main_window.h"
+#include "ui/widgets/search_dialog.h"
+#include "ui/widgets/stage_view.h"
+#include "ui/widgets/tree_panel.h"
+
+namespace zab {
+
+OwnTools::OwnTools(MainWindow& window, TreePanel& tree)
+    : QObject(&window), newEnsemble((new EnsemblePanel(window.bench(), window.documents(), window))->action), search(new QAction(this)), answers(new AnswerBar(window.bench(), &window)), calls(new CallActions(window.bench(), *answers, window.stage())) {
+    search->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_F));
+    window.addAction(search);
+    connect(search, &QAction::triggered, this, [&window] {
+        auto* dialog = new SearchDialog(window.bench(), window.documents(), window);
+        connect(dialog, &SearchDialog::panelWanted, &window, &MainWindow::showPanel);
+        dialog->open();
+    });
+    connect(&tree, &TreePanel::menuBegun, calls, &CallActions::fillForZnode);
+    connect(&window.bench().appearance, &Appearance::languageChanged, this, &OwnTools::retranslate);
+    retranslate();
+}
+
+void OwnTools::retranslate() {
+    search->setText(tr("Search…"));
+    search->setStatusTip(tr("Finds lessons, scenarios, exhibits, actions, servers, znodes and events (Ctrl+F)"));
+}
+
+}  // namespace zab

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The letters of menus, dialogs and panels that a class sees on the projector.
+#pragma once
+
+#include "ui/theme/theme.h"
+
+#include <QApplication>
+#include <QFontInfo>
+#include <QWidget>
+
+#include <algorithm>
+
+namespace zab {
+
+/// In projector mode `part` and all in it get letters of a fortieth of the height of `window`. `sheet`: further style of its own.
+inline void setRoomFont(QWidget& part, const Theme& theme, const QWidget& window, QString sheet = {}) {
+    const int usual = QFontInfo(QApplication::font()).pixelSize();
+    sheet += QStringLiteral("* { font-size: %1px; }").arg(theme.projector() ? std::max(usual, (window.height() + 39) / 40) : usual);
+    if (sheet != part.styleSheet()) part.setStyleSheet(sheet);
+}
+
+}  // namespace zab
