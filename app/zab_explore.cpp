@@ -81,7 +81,7 @@ int report(const ExploreResult& result, const ExploreWords& words, QTextStream& 
     out.flush();   // known even if it cannot be written
     QString problem;
     if (!writeRun(words.out, f.script, problem)) return badInput(problem);
-    out << QCoreApplication::translate("zab", "The run of %1 moves that shows it stands in %2").arg(f.inputs).arg(printable(words.out)) << '\n';
+    out << QCoreApplication::translate("zab", "The run of %1 moves that shows it is in %2").arg(f.inputs).arg(printable(words.out)) << '\n';
     return kExpectationFailed;
 }
 
@@ -109,7 +109,7 @@ int exploreFile(const ExploreWords& words) {
         printProgress(out, result.totals, static_cast<double>(clock.elapsed()) / 1000.0);
         out << QCoreApplication::translate("zab", "%1 s of processor time").arg(processorSeconds() - processor, 0, 'f', 2) << '\n';
         if (result.renamings > 1)
-            out << QCoreApplication::translate("zab", "Servers can stand in each other's place here: up to %1 states count as one (--symmetry off: each by itself).").arg(result.renamings)
+            out << QCoreApplication::translate("zab", "Servers can take each other's place here: up to %1 states count as one (--symmetry off: each by itself).").arg(result.renamings)
                 << '\n';
         printCoverage(out, result);
     }

@@ -41,7 +41,7 @@
     </message>
     <message>
         <source>Stale</source>
-        <translation>陈旧</translation>
+        <translation>过时</translation>
     </message>
     <message>
         <source>Refused</source>
@@ -53,15 +53,11 @@
     </message>
     <message>
         <source>Median age</source>
-        <translation>陈旧中位数</translation>
+        <translation>陈旧时长中位数</translation>
     </message>
     <message>
         <source>Oldest</source>
         <translation>最旧</translation>
-    </message>
-    <message>
-        <source>The servers that are connected with where the client stands</source>
-        <translation>与客户端所在位置连通的服务器</translation>
     </message>
     <message>
         <source>Who was asked</source>
@@ -77,11 +73,11 @@
     </message>
     <message>
         <source>The answer named just the instances that live and can be reached from there</source>
-        <translation>给出的正好是活着且从那里够得着的实例</translation>
+        <translation>给出的正好是存活且能连上的实例</translation>
     </message>
     <message>
         <source>The answer named one that is gone or cannot be reached, or lacked one</source>
-        <translation>给出了已消失或够不着的实例，或者缺了实例</translation>
+        <translation>给出了已消失或连不上的实例，或者缺了实例</translation>
     </message>
     <message>
         <source>No connection, or no answer in time</source>
@@ -102,10 +98,6 @@
     <message>
         <source>self-preservation</source>
         <translation>自我保护</translation>
-    </message>
-    <message>
-        <source>%1 of &gt;%2</source>
-        <translation>%1，需 &gt;%2</translation>
     </message>
     <message>
         <source>on, %1</source>
@@ -180,7 +172,15 @@
         <translation>租约 %1</translation>
     </message>
     <message>
-        <source>What stands at this server: whether its ZooKeeper tree has the znode of the instance, and how long its Eureka keeps the lease without a renewal</source>
+        <source>The servers that are connected with the client&apos;s place</source>
+        <translation>与客户端所在位置连通的服务器</translation>
+    </message>
+    <message>
+        <source>%1, needs &gt;%2</source>
+        <translation>%1，需 &gt;%2</translation>
+    </message>
+    <message>
+        <source>What this server has: whether its ZooKeeper tree has the znode of the instance, and how long its Eureka keeps the lease without a renewal</source>
         <translation>这台服务器上有什么：它的 ZooKeeper 树里是否有该实例的 znode，以及它的 Eureka 在没有续约时租约还能保留多久</translation>
     </message>
 </context>
@@ -407,7 +407,7 @@
     </message>
     <message>
         <source>The root is no place for a recipe: take a path such as %1.</source>
-        <translation>根节点不能用来放典型用法：请换一个路径，例如 %1。</translation>
+        <translation>根节点不能用来放典型应用：请换一个路径，例如 %1。</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -419,7 +419,7 @@
     </message>
     <message>
         <source>Another recipe is played at %1 (%2): take another path.</source>
-        <translation>%1 处正在运行另一个典型用法（%2）：请换一个路径。</translation>
+        <translation>%1 处正在运行另一个典型应用（%2）：请换一个路径。</translation>
     </message>
     <message>
         <source>%1 takes part in %2 already: take other clients.</source>
@@ -450,11 +450,11 @@
     </message>
     <message>
         <source>A server votes with its memory while its log holds more.</source>
-        <translation>服务器按内存投票，而它的日志里有更多事务。</translation>
+        <translation>服务器按 znode 树的 zxid 投票，而它的日志里有更多事务。</translation>
     </message>
     <message>
         <source>A snapshot on the way holds more than the packets behind it know of.</source>
-        <translation>正在传送的快照比它后面的数据包所知道的更新。</translation>
+        <translation>正在传送的快照里，已经有后面的数据包还不知道的事务。</translation>
     </message>
     <message>
         <source>A follower acknowledges NEWLEADER before it has written what came with it.</source>
@@ -637,7 +637,7 @@
     </message>
     <message>
         <source>this is not UTF-8 text</source>
-        <translation>这不是 UTF-8 文本</translation>
+        <translation>这不是 UTF-8 文本；请用 UTF-8 编码另存此文件</translation>
     </message>
     <message>
         <source>a control character is not allowed here</source>
@@ -1073,7 +1073,7 @@
     </message>
     <message>
         <source>violated: %1</source>
-        <translation>违反的性质：%1</translation>
+        <translation>被违反：%1</translation>
     </message>
     <message>
         <source>%1 knows the session of %2</source>
@@ -1137,11 +1137,11 @@
     </message>
     <message>
         <source>%1 is dead.</source>
-        <translation>%1 的进程已经死了。</translation>
+        <translation>%1 的进程已经崩溃了。</translation>
     </message>
     <message>
         <source>only connect, close, crash and recipes are for several clients at once</source>
-        <translation>只有 connect、close、crash 和典型用法（recipe）的命令可以同时用于多个客户端</translation>
+        <translation>只有 connect、close、crash 和典型应用（recipe）的命令可以同时用于多个客户端</translation>
     </message>
     <message>
         <source>the naive lock is an exclusive one: naive and %1 do not go together</source>
@@ -1157,11 +1157,11 @@
     </message>
     <message>
         <source>%1 or a recipe such as lock</source>
-        <translation>%1，或一个典型用法，例如 lock</translation>
+        <translation>%1，或一个典型应用，例如 lock</translation>
     </message>
     <message>
         <source>%1, a state in a recipe such as holding, %2 or %3</source>
-        <translation>%1、典型用法中的一个状态（例如 holding）、%2 或 %3</translation>
+        <translation>%1、典型应用中的一个状态（例如 holding）、%2 或 %3</translation>
     </message>
     <message>
         <source>how long it holds</source>
@@ -1194,10 +1194,6 @@
     <message>
         <source>%1 is held by %2</source>
         <translation>%1 由 %2 持有</translation>
-    </message>
-    <message>
-        <source>nobody has given back %1 yet</source>
-        <translation>还没有人归还过 %1</translation>
     </message>
     <message>
         <source>the last release of %1 led to %2</source>
@@ -1309,11 +1305,11 @@
     </message>
     <message>
         <source>the last lookup was %1, %2 instances were called in vain and one has answered</source>
-        <translation>最近一次查找是 %1，有 %2 个实例白白调用了，有一个作了应答</translation>
+        <translation>最近一次查找是 %1，%2 个实例调用失败，最后有一个应答了</translation>
     </message>
     <message>
         <source>the last lookup was %1, %2 instances were called in vain and none has answered</source>
-        <translation>最近一次查找是 %1，有 %2 个实例白白调用了，没有一个应答</translation>
+        <translation>最近一次查找是 %1，%2 个实例调用失败，没有一个应答</translation>
     </message>
     <message>
         <source>there is no Eureka in this run</source>
@@ -1409,7 +1405,7 @@
     </message>
     <message>
         <source>Line %1: the explorer knows no recipes, services, loads, frozen processes or changed links and disks.</source>
-        <translation>第 %1 行：穷举搜索不支持典型用法、服务、持续负载、冻结的进程，也不支持更改链路和磁盘。</translation>
+        <translation>第 %1 行：穷举搜索不支持典型应用、服务、持续负载、冻结的进程，也不支持更改链路和磁盘。</translation>
     </message>
     <message>
         <source>Writes need a client: the script connects none.</source>
@@ -1536,10 +1532,6 @@
         <translation>从这里到脚本结束，没有性质被违反。</translation>
     </message>
     <message>
-        <source>Nothing is pending: no server runs, no packet travels.</source>
-        <translation>没有待发生的事：没有服务器在运行，也没有数据包在途。</translation>
-    </message>
-    <message>
         <source>requests in process</source>
         <translation>处理中的请求数</translation>
     </message>
@@ -1632,10 +1624,6 @@
         <translation>本程序没有设置项 %1：在此行前加 # 即可略过</translation>
     </message>
     <message>
-        <source>ZooKeeper refuses this: a server is host:port:port, with :observer or :participant behind it if wanted</source>
-        <translation>ZooKeeper 不接受这种写法：服务器应写成 host:port:port，后面可加 :observer 或 :participant</translation>
-    </message>
-    <message>
         <source>nothing more can happen. Events so far: %1</source>
         <translation>不会再有任何事件发生。目前的事件数：%1</translation>
     </message>
@@ -1650,6 +1638,18 @@
     <message>
         <source>Nothing more happens by itself. Crash a server, or let a client write.</source>
         <translation>不会再有新的变化。试试让一台服务器崩溃，或让客户端写入。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper refuses this: a server is host:port:port, with :observer or :participant after it if wanted</source>
+        <translation>ZooKeeper 不接受这种写法：服务器应写成 host:port:port，后面可加 :observer 或 :participant</translation>
+    </message>
+    <message>
+        <source>nobody has released %1 yet</source>
+        <translation>还没有人释放过 %1</translation>
+    </message>
+    <message>
+        <source>Nothing more can happen: no server is running, and no packet is on its way.</source>
+        <translation>没有待发生的事：没有服务器在运行，也没有数据包在途。</translation>
     </message>
 </context>
 <context>
@@ -1697,6 +1697,10 @@
     <message>
         <source>%1: its lease lasts %2 s more</source>
         <translation>%1：租约还剩 %2 秒</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
     </message>
 </context>
 <context>
@@ -1823,7 +1827,7 @@
     </message>
     <message>
         <source>election round started</source>
-        <translation>选举轮次开始</translation>
+        <translation>新一轮选举开始</translation>
     </message>
     <message>
         <source>jumped to a newer round</source>
@@ -1876,10 +1880,6 @@
     <message>
         <source>proposal made</source>
         <translation>发起提议</translation>
-    </message>
-    <message>
-        <source>acknowledgement counted</source>
-        <translation>统计确认</translation>
     </message>
     <message>
         <source>committed</source>
@@ -1982,44 +1982,36 @@
         <translation>客户端冻结</translation>
     </message>
     <message>
-        <source>client goes on</source>
-        <translation>客户端恢复运行</translation>
-    </message>
-    <message>
         <source>recipe begins</source>
-        <translation>典型用法开始</translation>
+        <translation>典型应用：开始参与</translation>
     </message>
     <message>
         <source>znode of a recipe</source>
-        <translation>典型用法的 znode</translation>
+        <translation>典型应用：创建 znode</translation>
     </message>
     <message>
         <source>recipe waits</source>
-        <translation>典型用法等待</translation>
+        <translation>典型应用：等待</translation>
     </message>
     <message>
         <source>recipe succeeds</source>
-        <translation>典型用法成功</translation>
+        <translation>典型应用：轮到自己</translation>
     </message>
     <message>
         <source>recipe unsure</source>
-        <translation>典型用法不确定</translation>
-    </message>
-    <message>
-        <source>recipe gives back</source>
-        <translation>典型用法归还</translation>
+        <translation>典型应用：不再确定</translation>
     </message>
     <message>
         <source>recipe lost</source>
-        <translation>典型用法失去</translation>
+        <translation>典型应用：失去</translation>
     </message>
     <message>
         <source>recipe ends</source>
-        <translation>典型用法结束</translation>
+        <translation>典型应用：结束参与</translation>
     </message>
     <message>
         <source>recipe learns</source>
-        <translation>典型用法得知新情况</translation>
+        <translation>典型应用：得知变化</translation>
     </message>
     <message>
         <source>resource is asked</source>
@@ -2040,10 +2032,6 @@
     <message>
         <source>reply callback ends</source>
         <translation>应答回调结束</translation>
-    </message>
-    <message>
-        <source>client stands</source>
-        <translation>客户端的位置</translation>
     </message>
     <message>
         <source>instance provided</source>
@@ -2107,7 +2095,7 @@
     </message>
     <message>
         <source>client cut off</source>
-        <translation>客户端断网</translation>
+        <translation>客户端网络分区</translation>
     </message>
     <message>
         <source>client&apos;s network healed</source>
@@ -2116,6 +2104,22 @@
     <message>
         <source>question</source>
         <translation>提问</translation>
+    </message>
+    <message>
+        <source>ACK counted</source>
+        <translation>统计确认</translation>
+    </message>
+    <message>
+        <source>client thawed</source>
+        <translation>客户端已解冻</translation>
+    </message>
+    <message>
+        <source>recipe releases</source>
+        <translation>典型应用：释放</translation>
+    </message>
+    <message>
+        <source>client placed</source>
+        <translation>客户端的位置</translation>
     </message>
 </context>
 <context>
@@ -2142,14 +2146,6 @@
         <translation>%1 个不同状态，每秒 %2 个；到达 %3 次，深度 %4，待展开 %5 个，%6 MB</translation>
     </message>
     <message>
-        <source>Of %1 servers no number is exactly half: without quorum-majority take 4.</source>
-        <translation>%1 台服务器没有恰好一半的数目：关闭 quorum-majority 时请取 4 台。</translation>
-    </message>
-    <message>
-        <source>Whether everything comes right in the end only chaos judges: take it to see what %1 is good for.</source>
-        <translation>最终能否恢复正常只有混沌才能判断：要看 %1 有什么用，请用混沌。</translation>
-    </message>
-    <message>
         <source>With all rules: %1</source>
         <translation>规则全部开启：%1</translation>
     </message>
@@ -2164,10 +2160,6 @@
     <message>
         <source>nothing found in these runs, after %1 s: every property held.</source>
         <translation>%1 秒后，这些运行中没有找到：每条性质都成立。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 rules of the protocol have decided something: which not?</source>
-        <translation>协议的 %2 条规则中 %1 条起过作用：哪些没有？</translation>
     </message>
     <message>
         <source>With %1: %2</source>
@@ -2191,7 +2183,7 @@
     </message>
     <message>
         <source>What %1 is good for shows when leaders change, too far for a search that a class can wait for: chaos comes to it in seconds.</source>
-        <translation>%1 有什么用，要到 leader 更替时才看得出来，课堂上等得起的穷举走不到那里：混沌几秒钟就能找到。</translation>
+        <translation>%1 有什么用，要到 leader 更替时才看得出来，课堂上等得起的穷举走不到那里：混沌测试几秒钟就能找到。</translation>
     </message>
     <message>
         <source>%1 of %2 runs, %3 per second; %4 s of virtual time, %5 operations of clients, %6 crashes, leaders elected: %7</source>
@@ -2223,7 +2215,23 @@
     </message>
     <message>
         <source>Chaos, run</source>
-        <translation>混沌，运行</translation>
+        <translation>混沌测试，运行</translation>
+    </message>
+    <message>
+        <source>%1 servers have no exact half: to switch quorum-majority off, take 4.</source>
+        <translation>%1 台服务器没有恰好一半的数目：关闭 quorum-majority 时请取 4 台。</translation>
+    </message>
+    <message>
+        <source>Only Chaos checks that the ensemble recovers: use it to see what %1 is good for.</source>
+        <translation>最终能否恢复正常，只有混沌测试才能判断：要看 %1 有什么用，请用混沌测试。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 protocol rules were used. Which were not?</source>
+        <translation>协议的 %2 条规则中 %1 条起过作用：哪些没有？</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -2233,112 +2241,8 @@
         <translation>第一次选举、一次写入、一次崩溃</translation>
     </message>
     <message>
-        <source>The newest history or the largest id: who will lead?</source>
-        <translation>历史最新的，还是 id 最大的：谁会当选 leader？</translation>
-    </message>
-    <message>
-        <source>Before you go on: S1 and S3 have the newest transaction 2.8. S5 has the largest id but an old epoch. Who will lead?</source>
-        <translation>继续之前先想一想：S1 和 S3 有最新的事务 2.8，S5 的 id 最大但 epoch 旧。谁会当选？</translation>
-    </message>
-    <message>
-        <source>The epoch is compared first: whoever is of an older epoch loses, whatever its id.</source>
-        <translation>首先比较 epoch：epoch 旧的一定输，无论 id 是多少。</translation>
-    </message>
-    <message>
-        <source>Within one epoch the newer zxid wins. The id is not looked at.</source>
-        <translation>epoch 相同时，zxid 新的胜出，不看 id。</translation>
-    </message>
-    <message>
-        <source>S3: the newest history, and the larger id of the two that have it. The others get what they lack.</source>
-        <translation>S3 当选：它的历史最新，而且在拥有最新历史的两台中 id 较大。其他服务器从它那里补上缺少的事务。</translation>
-    </message>
-    <message>
         <source>Slow disks: which of them must a write wait for?</source>
-        <translation>慢磁盘：写操作必须等哪几块？</translation>
-    </message>
-    <message>
-        <source>Five servers, an established leader, and a client.</source>
-        <translation>五台服务器，一个已就任的 leader，一个客户端。</translation>
-    </message>
-    <message>
-        <source>The disks of S1 and S2 become slow: 400 ms for an fsync. How long will a write take?</source>
-        <translation>S1 和 S2 的磁盘变慢了：一次 fsync 要 400 ms。一次写入需要多久？</translation>
-    </message>
-    <message>
-        <source>Committed by the three fast disks. The slow ones follow when they can, and nobody waits for them.</source>
-        <translation>靠三块快的磁盘就提交了。慢的两块以后再跟上，没有谁等它们。</translation>
-    </message>
-    <message>
-        <source>Now the leader&apos;s own disk is slow. It does not acknowledge its own proposal before its own fsync.</source>
-        <translation>现在 leader 自己的磁盘变慢了。它自己的 fsync 完成之前，它不会确认自己的提议。</translation>
-    </message>
-    <message>
-        <source>Three followers were enough: the commit came before the leader&apos;s own disk was done.</source>
-        <translation>三个 follower 就够了：leader 自己的磁盘还没写完，事务已经提交。</translation>
-    </message>
-    <message>
-        <source>Three slow disks of five: now the quorum itself has to wait.</source>
-        <translation>五块磁盘有三块慢：现在要凑够过半，就必须等了。</translation>
-    </message>
-    <message>
-        <source>Partition: two sides, one history</source>
-        <translation>网络分区：两边，一份历史</translation>
-    </message>
-    <message>
-        <source>Five servers will be parted: the leader and one follower here, three servers there. What can each side do?</source>
-        <translation>五台服务器将被分成两边：一边是 leader 和一个 follower，另一边是三台服务器。两边各能做什么？</translation>
-    </message>
-    <message>
-        <source>The link is cut. The old leader S5 is in the minority and does not know it yet. Its client writes.</source>
-        <translation>链路已切断。旧 leader S5 在少数派一边，自己还不知道。它的客户端发起写入。</translation>
-    </message>
-    <message>
-        <source>The proposal is on two disks. It is not committed: three would be needed.</source>
-        <translation>提议已在两块磁盘上，但没有提交：需要三块。</translation>
-    </message>
-    <message>
-        <source>Nothing was heard from a quorum for too long: S5 steps down. The other side elects.</source>
-        <translation>太久没有收到过半服务器的消息：S5 下台。另一边开始选举。</translation>
-    </message>
-    <message>
-        <source>A new leader, a new epoch. The majority goes on and serves its clients.</source>
-        <translation>新的 leader，新的 epoch。多数派一边继续工作，为它的客户端服务。</translation>
-    </message>
-    <message>
-        <source>Healed. What will become of the proposal that only S4 and S5 have?</source>
-        <translation>链路恢复了。只有 S4 和 S5 有的那个提议会怎么样？</translation>
-    </message>
-    <message>
-        <source>SNAP replaced it: it was never committed, so nobody was promised anything. The leader has gone on in epoch 2, and TRUNC does not cross epochs.</source>
-        <translation>SNAP 把它换掉了：它从未提交，也就没有向谁承诺过什么。leader 已在 epoch 2 继续工作，而 TRUNC 不跨 epoch。</translation>
-    </message>
-    <message>
-        <source>Sessions, ephemeral znodes and watches</source>
-        <translation>会话、临时节点和监听</translation>
-    </message>
-    <message>
-        <source>Three servers and two clients. C1 announces a service by an ephemeral znode; C2 watches it.</source>
-        <translation>三台服务器，两个客户端。C1 用一个临时节点宣告一项服务，C2 监听它。</translation>
-    </message>
-    <message>
-        <source>The znode belongs to the session of C1, not to its connection.</source>
-        <translation>这个 znode 属于 C1 的会话，而不是它的连接。</translation>
-    </message>
-    <message>
-        <source>C2 has left a watch at its server S2: once, and only there.</source>
-        <translation>C2 在它的服务器 S2 上留下一个监听：只有一次，只在那里。</translation>
-    </message>
-    <message>
-        <source>The watch has fired once and is used up. It told that something changed, not what: C2 has to read again.</source>
-        <translation>监听触发了一次，用完即失效。它只说有变化，不说变成了什么：C2 必须重新读取。</translation>
-    </message>
-    <message>
-        <source>C1&apos;s process dies, and its connection with it. Its session lives on, until its timeout has passed without a word from it.</source>
-        <translation>C1 的进程死了，连接随之关闭。它的会话仍然存在，直到整个超时时间内都没有它的消息。</translation>
-    </message>
-    <message>
-        <source>A client that is ahead of the server is refused</source>
-        <translation>比服务器还新的客户端会被拒绝</translation>
+        <translation>磁盘慢了：写入必须等哪几块？</translation>
     </message>
     <message>
         <source>S1 is cut off. It does not know yet and still answers clients.</source>
@@ -2346,7 +2250,7 @@
     </message>
     <message>
         <source>C1 has seen the new transaction and turns to S1, which has not. S1 closes the connection without a word.</source>
-        <translation>C1 见过新事务，转而去连没有这个事务的 S1。S1 一言不发就关闭了连接。</translation>
+        <translation>C1 见过新事务，转而连接没有这个事务的 S1。S1 不作应答，直接关闭连接。</translation>
     </message>
     <message>
         <source>After the network heals S1 catches up, and takes the client.</source>
@@ -2358,11 +2262,7 @@
     </message>
     <message>
         <source>The next write would need the last number, which is never used: the leader steps down so that a new epoch begins.</source>
-        <translation>下一次写入将要用到最后一个编号，而它从不使用：leader 下台，让新的 epoch 开始。</translation>
-    </message>
-    <message>
-        <source>Torn, damaged, inconsistent: who may start?</source>
-        <translation>残缺、损坏、自相矛盾：谁能启动？</translation>
+        <translation>下一次写入将要用到最后一个编号，而它从不使用：leader 退位，让新的 epoch 开始。</translation>
     </message>
     <message>
         <source>S1 was writing 1.5 when the power went: half a record is no record, it is skipped. S2 has a wrong checksum in the middle: it refuses to start. S4 claims to be in an epoch that it never promised: it refuses, too.</source>
@@ -2373,28 +2273,16 @@
         <translation>五台还剩三台，它们达成一致。</translation>
     </message>
     <message>
-        <source>Far behind, but the leader&apos;s disk log still has it: DIFF</source>
-        <translation>落后很多，但 leader 磁盘上的事务日志里还有：DIFF</translation>
-    </message>
-    <message>
         <source>S1 is older than everything in the leader&apos;s memory. The leader reads on in its log on disk.</source>
         <translation>S1 比 leader 内存中的一切都旧。leader 改从磁盘上的事务日志接着读。</translation>
     </message>
     <message>
-        <source>An even ensemble split 2 | 2 stands still</source>
-        <translation>偶数台的集群分成 2 | 2 就停摆</translation>
-    </message>
-    <message>
         <source>Four servers need three for a quorum. Split in the middle, no side has three: nobody can lead.</source>
-        <translation>四台服务器要三台才过半。从中间分开，哪边都没有三台：谁也不能领导。</translation>
+        <translation>四台服务器要三台才过半。从中间分开，哪边都没有三台：两边都选不出 leader。</translation>
     </message>
     <message>
         <source>Three servers would have survived a split 2 | 1. The fourth one made it worse.</source>
         <translation>如果是三台，分成 2 | 1 还能继续工作。第四台反而更糟。</translation>
-    </message>
-    <message>
-        <source>Far behind: SNAP</source>
-        <translation>落后太多：SNAP</translation>
     </message>
     <message>
         <source>While S1 is down, 800 writes are committed. The leader remembers the last 500 in memory.</source>
@@ -2405,20 +2293,12 @@
         <translation>S1 缺少的事务早于 leader 内存中最旧的事务，而这里关闭了读取磁盘日志。所以 S1 收到整棵 znode 树。</translation>
     </message>
     <message>
-        <source>The leader stands still and wakes up in another time</source>
-        <translation>leader 停住了，醒来已是另一个时代</translation>
-    </message>
-    <message>
         <source>S3 freezes, like a process in a long pause. Its followers wait for syncLimit, then they look for a new leader.</source>
         <translation>S3 冻结，就像进程长时间停顿。它的 follower 等满 syncLimit，然后寻找新的 leader。</translation>
     </message>
     <message>
         <source>S3 wakes up and still believes that it leads epoch 1. Nobody listens; soon it finds out and follows.</source>
         <translation>S3 醒来，还以为自己领导着 epoch 1。没有谁听它的；它很快就明白了，成为 follower。</translation>
-    </message>
-    <message>
-        <source>Three groups of three: four living servers of nine can be a quorum</source>
-        <translation>三组各三台：九台中活着四台也能过半</translation>
     </message>
     <message>
         <source>A quorum needs a majority within a majority of the groups.</source>
@@ -2445,16 +2325,12 @@
         <translation>S2 必须忘掉 1.3 到 1.9：新的 leader 截断它的事务日志。</translation>
     </message>
     <message>
-        <source>A late joiner with a stale round</source>
-        <translation>轮次过时的迟到者</translation>
-    </message>
-    <message>
         <source>Three of five elect S3. Then S3 dies, and the two that are left look for a leader in their second round, without a quorum.</source>
-        <translation>五台中的三台选出 S3。随后 S3 死掉，剩下的两台在第二轮寻找 leader，但不过半。</translation>
+        <translation>五台中的三台选出 S3。随后 S3 崩溃，剩下的两台在第二轮寻找 leader，但不过半。</translation>
     </message>
     <message>
         <source>S5 starts. Its first round is number 1: the others do not count its vote, they tell it theirs. S5 jumps to their round and forgets what it has heard.</source>
-        <translation>S5 启动，它的首轮是第 1 轮：别的服务器不计它的票，而是把自己的选票告诉它。S5 跳到它们的轮次，忘掉已收到的选票。</translation>
+        <translation>S5 启动，它的首轮是第 1 轮（逻辑时钟为 1）：别的服务器不计它的票，而是把自己的选票告诉它。S5 跳到它们的轮次，忘掉已收到的选票。</translation>
     </message>
     <message>
         <source>S1 and S2 took part in epoch 1, S5 in none: the higher epoch wins, and S5 follows.</source>
@@ -2509,10 +2385,6 @@
         <translation>leader 不认识 S3 的最后一个事务，而 leader 的下一个事务属于另一个 epoch：事务日志不能截断，S3 收到全部内容。</translation>
     </message>
     <message>
-        <source>The old leader returns and is truncated</source>
-        <translation>旧 leader 回来，事务日志被截断</translation>
-    </message>
-    <message>
         <source>S3 is alone with its next proposal and loses power.</source>
         <translation>S3 的下一个提议只有它自己有，这时它断电了。</translation>
     </message>
@@ -2538,7 +2410,7 @@
     </message>
     <message>
         <source>After syncLimit S5 has no quorum any more and steps down. The three others elect a new leader.</source>
-        <translation>syncLimit 过后 S5 不再过半，于是下台。另外三台选出新的 leader。</translation>
+        <translation>syncLimit 过后 S5 不再过半，于是退位。另外三台选出新的 leader。</translation>
     </message>
     <message>
         <source>Writes go on in the larger part.</source>
@@ -2547,10 +2419,6 @@
     <message>
         <source>The network heals: the two come back as followers and catch up.</source>
         <translation>网络恢复：那两台作为 follower 回来，补齐事务。</translation>
-    </message>
-    <message>
-        <source>A proposal on a minority disappears</source>
-        <translation>只在少数派上的提议会消失</translation>
     </message>
     <message>
         <source>S4 and S5 are cut off from the other three. S5 still believes that it leads and takes a write: it reaches two disks of five.</source>
@@ -2565,10 +2433,6 @@
         <translation>S4 和 S5 回来，事务日志里还有那个提议。它们被截断到与 leader 一致。</translation>
     </message>
     <message>
-        <source>A proposal that the new leader has gets committed</source>
-        <translation>新 leader 拥有的提议会被提交</translation>
-    </message>
-    <message>
         <source>S5 is cut off from S1, S2 and S3. Its next proposal reaches S4 only: two of five, not committed.</source>
         <translation>S5 与 S1、S2、S3 隔开。它的下一个提议只到了 S4：五台中的两台，没有提交。</translation>
     </message>
@@ -2578,27 +2442,19 @@
     </message>
     <message>
         <source>Sequential znodes count all children ever made</source>
-        <translation>顺序节点的编号数的是创建过的所有子节点</translation>
+        <translation>顺序节点的编号：按创建过的所有子节点计数</translation>
     </message>
     <message>
         <source>The number is not that of the sequential children: it counts every child that was ever created there.</source>
-        <translation>这个编号不是顺序子节点的个数：它数的是在那里创建过的每一个子节点。</translation>
-    </message>
-    <message>
-        <source>Session expiry removes ephemerals, later than you think</source>
-        <translation>会话过期会删除临时节点，但比你想的要晚</translation>
+        <translation>这个编号不是顺序节点的个数：父节点下每创建一个子节点，它都加一。</translation>
     </message>
     <message>
         <source>C1&apos;s process dies. That closes its connection, not its session: its ephemeral stays.</source>
-        <translation>C1 的进程死了。这会关闭它的连接，但不会关闭它的会话：它的临时 znode 仍在。</translation>
+        <translation>C1 的进程崩溃了。这会关闭它的连接，但不会关闭它的会话：它的临时节点仍在。</translation>
     </message>
     <message>
         <source>Only when the leader has heard nothing for the whole timeout does it close the session, by a transaction like any other.</source>
         <translation>leader 要等满整个超时时间都没有消息，才关闭会话，而且像别的修改一样用一个事务来关闭。</translation>
-    </message>
-    <message>
-        <source>A short absence: DIFF</source>
-        <translation>短暂离开：DIFF</translation>
     </message>
     <message>
         <source>S1 is down while three writes are committed by the other two.</source>
@@ -2607,10 +2463,6 @@
     <message>
         <source>S1 returns. The leader still has everything in memory that S1 lacks and sends just that.</source>
         <translation>S1 回来了。S1 缺少的，leader 内存里都还有，就只发送这些。</translation>
-    </message>
-    <message>
-        <source>A follower&apos;s disk is slow: commit without it</source>
-        <translation>follower 的磁盘慢：不等它就提交</translation>
     </message>
     <message>
         <source>From now on an fsync of S1 takes two seconds.</source>
@@ -2650,7 +2502,7 @@
     </message>
     <message>
         <source>The way to S1 becomes slow: 300 milliseconds.</source>
-        <translation>通往 S1 的路变慢了：300 ms。</translation>
+        <translation>通往 S1 的路变慢了：300 毫秒。</translation>
     </message>
     <message>
         <source>C1 has its answer: the write is committed. C2 asks S1, which has not heard of the commit: an old answer, and a correct one.</source>
@@ -2694,7 +2546,7 @@
     </message>
     <message>
         <source>A watch says that something changed, once, and not what</source>
-        <translation>监听只说一次有变化，不说变成了什么</translation>
+        <translation>监听只通知一次：只说有变化，不说变成了什么</translation>
     </message>
     <message>
         <source>C2 reads /a and leaves a watch at its server, S2.</source>
@@ -2706,7 +2558,7 @@
     </message>
     <message>
         <source>Watches survive a reconnect, because the client sends them again</source>
-        <translation>监听能挺过重连，因为客户端会重新发送它们</translation>
+        <translation>重连之后监听仍然有效，因为客户端会重新注册</translation>
     </message>
     <message>
         <source>C1 leaves two watches at its server, S1: on /a and on /b. Then S1 crashes, and the watches with it.</source>
@@ -2726,11 +2578,11 @@
     </message>
     <message>
         <source>Step 1 of 3: C1 reads /a and /b and asks for watches. With each answer it notes the path in its map of data watches.</source>
-        <translation>三步之一：C1 读取 /a 和 /b，并要求监听。每收到一个应答，它就把路径记入自己的数据监听表。</translation>
+        <translation>第 1 步（共 3 步）：C1 读取 /a 和 /b，并要求监听。每收到一个应答，它就把路径记入自己的数据监听表。</translation>
     </message>
     <message>
         <source>C1&apos;s callbacks take 5 seconds from now on. C2 changes /a: step 2, the server triggers; step 3, C1&apos;s EventThread calls back.</source>
-        <translation>从现在起，C1 的每个回调要 5 秒。C2 修改 /a：第二步，服务器触发；第三步，C1 的 EventThread 回调。</translation>
+        <translation>从现在起，C1 的每个回调要 5 秒。C2 修改 /a：第 2 步，服务器处理；第 3 步，C1 的 EventThread 回调。</translation>
     </message>
     <message>
         <source>C2 will change /b as well, while the callback for /a still runs. When does the watcher of C1 hear of it?</source>
@@ -2758,15 +2610,15 @@
     </message>
     <message>
         <source>C1 stands still: a long pause of its garbage collector. Its connection is up, the kernel still takes packets for it, but nobody pings.</source>
-        <translation>C1 停住了：一次长时间的垃圾回收停顿。连接还在，内核仍替它收包，但没有人发 ping。</translation>
+        <translation>C1 被冻结了：一次长时间的垃圾回收停顿。连接还在，内核仍替它收包，但没有人发 ping。</translation>
     </message>
     <message>
         <source>After its timeout, and at most one and a half ticks more, the leader closes the session. The ephemeral goes, and C2 is told at once.</source>
-        <translation>超时之后最多再过一个半 tick，leader 关闭会话。临时 znode 消失，C2 立刻得到通知。</translation>
+        <translation>超时之后最多再过一个半 tick，leader 关闭会话。临时节点消失，C2 立刻得到通知。</translation>
     </message>
     <message>
         <source>What C1&apos;s application has in mind it does first when it goes on: it writes as if it still held something. Nothing in C1 can stop it.</source>
-        <translation>C1 的应用程序恢复后先做它原本要做的事：照样写入，仿佛仍然持有。C1 内部没有任何东西能阻止它。</translation>
+        <translation>C1 的应用程序恢复后，先做它原本要做的事：照样写入，仿佛会话还在。C1 内部没有任何东西能阻止它。</translation>
     </message>
     <message>
         <source>Then the SendThread reads from its socket: the server has closed the connection long ago. What became of the write C1 does not know.</source>
@@ -2777,52 +2629,32 @@
         <translation>只有服务器能告诉 C1 会话已经没有了。它去问下一台，在那里得知。</translation>
     </message>
     <message>
-        <source>Clients elect a leader, and it steps down when it is not sure</source>
-        <translation>客户端选出领导者，它不确定时就不再领导</translation>
-    </message>
-    <message>
         <source>C1 has the lowest number and leads. Before it said so, it looked whether that znode belongs to its present session.</source>
-        <translation>C1 的序号最小，它领导。在宣布之前，它先查看那个 znode 是否属于自己现在的会话。</translation>
+        <translation>C1 的编号最小，当选 leader。宣布之前，它先确认那个 znode 属于自己当前的会话。</translation>
     </message>
     <message>
         <source>The server of C1 dies. C1 cannot know whether its session lives: at once it does not lead any more. Nobody leads meanwhile.</source>
-        <translation>C1 的服务器死了。C1 无法知道自己的会话是否还在：它立刻不再领导。这段时间没有人领导。</translation>
+        <translation>C1 所连的服务器崩溃了。C1 无法知道自己的会话是否还在：它立刻放弃 leader 身份。这段时间没有 leader。</translation>
     </message>
     <message>
         <source>Connected again in the same session, it reads the children and its own znode: it is still the lowest, and leads again.</source>
-        <translation>在同一个会话里重新连上后，它读取子节点和自己的 znode：序号仍然最小，于是再次领导。</translation>
+        <translation>在同一个会话里重新连上后，它读取子节点和自己的 znode：编号仍然最小，于是再次当选。</translation>
     </message>
     <message>
         <source>C1 resigns; the next in line leads.</source>
-        <translation>C1 辞职，队列中的下一个领导。</translation>
-    </message>
-    <message>
-        <source>A lock without a herd: each waits for the one before it</source>
-        <translation>没有羊群效应的锁：每个客户端只等它前面的那一个</translation>
+        <translation>C1 主动退出，队列中的下一个当选。</translation>
     </message>
     <message>
         <source>Eight clients want the lock /locks/chain. Each creates an ephemeral sequential znode; the lowest number holds.</source>
-        <translation>八个客户端想要锁 /locks/chain。每个都创建一个临时顺序 znode，序号最小的持有锁。</translation>
-    </message>
-    <message>
-        <source>C1 gives it back. Only C2 watched that znode: one notification, one reading of the children, and it is the turn of C2.</source>
-        <translation>C1 归还锁。只有 C2 监听着那个 znode：一个通知，读一次子节点，就轮到 C2。</translation>
+        <translation>八个客户端想要锁 /locks/chain。每个都创建一个临时顺序节点，编号最小的持有锁。</translation>
     </message>
     <message>
         <source>The same again with the naive lock: all seven who wait watch the holder.</source>
         <translation>再用朴素锁来一遍：等待的七个客户端全都监听持有者。</translation>
     </message>
     <message>
-        <source>C1 gives it back: seven are woken at once, all seven read, and six of them in vain. Those set their watches again, on the next holder.</source>
-        <translation>C1 归还锁：七个同时被唤醒，七个都去读，其中六个白读一场，又在下一个持有者上重新设置监听。</translation>
-    </message>
-    <message>
-        <source>A waiter in the middle dies, and the chain closes behind it</source>
-        <translation>队列中间的等待者死了，链条在它身后接上</translation>
-    </message>
-    <message>
         <source>C3&apos;s process dies, but not its session. Its znode stays until the leader finds that the session has expired; nobody in the line notices yet.</source>
-        <translation>C3 的进程死了，会话却还在。它的 znode 会一直保留，直到 leader 发现会话已过期；队列里还没有谁察觉。</translation>
+        <translation>C3 的进程崩溃了，会话却还在。它的 znode 会一直保留，直到 leader 发现会话已过期；队列里还没有谁察觉。</translation>
     </message>
     <message>
         <source>The session of C3 expires, its znode goes, and C4, who watched it, is woken. It reads the children: C2 is before it now.</source>
@@ -2830,7 +2662,7 @@
     </message>
     <message>
         <source>C1 and C2 give back one after the other, and C4 has its turn.</source>
-        <translation>C1 和 C2 先后归还，轮到 C4。</translation>
+        <translation>C1 和 C2 先后释放，轮到 C4。</translation>
     </message>
     <message>
         <source>A hundred clients take turns</source>
@@ -2842,7 +2674,7 @@
     </message>
     <message>
         <source>Some of them crash while they wait; the others go on as soon as the sessions of the dead have expired.</source>
-        <translation>其中几个在等待时崩溃；死者的会话一过期，其余的就继续轮流。</translation>
+        <translation>其中几个在等待时崩溃；它们的会话一过期，其余的就继续轮流。</translation>
     </message>
     <message>
         <source>A paused holder wakes up late, and the fencing token stops it</source>
@@ -2854,7 +2686,7 @@
     </message>
     <message>
         <source>A long pause: C1 stands still. It was about to write once more. The leader hears nothing of its session and lets it expire.</source>
-        <translation>一次长暂停：C1 停住了，它正要再写一次。领导者听不到这个会话的消息，让它过期。</translation>
+        <translation>一次长暂停：C1 被冻结了，它正要再写一次。leader 收不到这个会话的消息，判定它过期。</translation>
     </message>
     <message>
         <source>Now C2 holds the lock and writes, with a larger token. C1 does not know of it: it still believes that it holds.</source>
@@ -2869,12 +2701,8 @@
         <translation>如果不看令牌，迟到的写入就会得逞。</translation>
     </message>
     <message>
-        <source>Created or not? The protected name finds out</source>
-        <translation>到底创建了没有？受保护的名字能查明</translation>
-    </message>
-    <message>
         <source>C1 asks for a lock. Its create is carried out, but S1 dies before it can answer: the outcome is unknown.</source>
-        <translation>C1 请求一把锁。它的 create 已经执行，但 S1 在应答之前死了：结果未知。</translation>
+        <translation>C1 请求一把锁。它的 create 已经执行，但 S1 在应答之前崩溃了：结果未知。</translation>
     </message>
     <message>
         <source>On its new connection C1 looks for the uuid in its name, finds its znode, and holds the lock. No second znode is made.</source>
@@ -2883,10 +2711,6 @@
     <message>
         <source>C2 took no name of its own. It creates again, and waits behind its own first znode, which nobody will ever delete.</source>
         <translation>C2 没有用自己独有的名字。它又创建一次，然后排在自己的第一个 znode 后面等待，而那个 znode 永远没有人会删除。</translation>
-    </message>
-    <message>
-        <source>The predecessor vanishes before it can be watched</source>
-        <translation>前驱在被监听之前就消失了</translation>
     </message>
     <message>
         <source>C2 asks as well, reads the children and finds C1 before it. Before C2 can set its watch, C1 deletes its znode.</source>
@@ -2918,111 +2742,7 @@
     </message>
     <message>
         <source>The writer gives back. Both readers are woken by the one znode that they watched, and both hold.</source>
-        <translation>写者归还。两个读者被它们共同监听的那个 znode 唤醒，两个都持有。</translation>
-    </message>
-    <message>
-        <source>Locks without a herd, and the fence behind them</source>
-        <translation>没有羊群效应的锁，以及它背后的防护</translation>
-    </message>
-    <message>
-        <source>Three servers, five clients, one lock. How does each of them know whose turn it is, and who wakes whom?</source>
-        <translation>三台服务器，五个客户端，一把锁。每个客户端怎么知道轮到谁？谁来唤醒谁？</translation>
-    </message>
-    <message>
-        <source>C1 has created an ephemeral sequential znode and read the children. Its number is the lowest, so it holds the lock.</source>
-        <translation>C1 创建了一个临时顺序节点，并读取了子节点。它的编号最小，所以它持有锁。</translation>
-    </message>
-    <message>
-        <source>Four wait. Each of them watches only the znode before its own. How many will hear of it when C1 gives the lock back?</source>
-        <translation>四个客户端在等待，每个只监听自己前面的那个 znode。C1 释放锁时，会有几个收到通知？</translation>
-    </message>
-    <message>
-        <source>One: C2. It reads the children again before it believes that it holds: its predecessor may have vanished without ever holding.</source>
-        <translation>一个：C2。它要重新读取子节点，才相信自己持有锁：它的前一个可能从未持有过锁就消失了。</translation>
-    </message>
-    <message>
-        <source>C3 dies in the middle of the chain. Does C4 get the lock when the session of C3 expires?</source>
-        <translation>C3 在等待链中间崩溃。C3 的会话过期时，C4 会得到锁吗？</translation>
-    </message>
-    <message>
-        <source>No. C4 was woken, has read the children, and waits for C2 now: a predecessor that is gone is not a lock that is free.</source>
-        <translation>不会。C4 被唤醒，读取了子节点，现在改为等待 C2：前一个消失，不等于锁已空闲。</translation>
-    </message>
-    <message>
-        <source>The holder C2 stands still, in a long garbage collection say. Its session expires meanwhile. Who holds the lock then?</source>
-        <translation>持有者 C2 停顿了，比如一次很长的垃圾回收。其间它的会话过期。那时锁归谁？</translation>
-    </message>
-    <message>
-        <source>C2 goes on as if nothing had happened: it still believes that it holds, and writes. What does the printer do with that?</source>
-        <translation>C2 继续运行，就像什么都没发生：它仍然相信自己持有锁，并发起写入。打印机会怎么处理？</translation>
-    </message>
-    <message>
-        <source>The printer has seen a higher fencing token, so it refuses. A lock alone cannot stop a holder that has slept; the token does.</source>
-        <translation>打印机见过更大的防护令牌（fencing token），所以拒绝。单靠锁挡不住睡过去的持有者，令牌可以。</translation>
-    </message>
-    <message>
-        <source>Only when C2 reaches a server again does it hear that its session is gone. Disconnected had warned it: from then on a holder has to stop.</source>
-        <translation>直到 C2 再次连上服务器，它才得知会话已经没有了。Disconnected 已经提醒过它：从那时起，持有者就必须停下。</translation>
-    </message>
-    <message>
-        <source>Reads, order and watches</source>
-        <translation>读、顺序与监听</translation>
-    </message>
-    <message>
-        <source>Three servers, two clients. C1 is a client of S3, the leader. C2 is a client of S1.</source>
-        <translation>三台服务器，两个客户端。C1 连着 leader S3，C2 连着 S1。</translation>
-    </message>
-    <message>
-        <source>From now on S1 is far away: 400 milliseconds from the leader. C1 raises the price, and has its answer. Then it phones C2. What will C2 read?</source>
-        <translation>从现在起 S1 离得很远：到 leader 要 400 毫秒。C1 提高价格并得到应答，然后打电话给 C2。C2 会读到什么？</translation>
-    </message>
-    <message>
-        <source>The old price. S1 answers reads from its own tree and asks nobody: that is why reads are fast, and why more servers carry more of them. C2 has seen less of the history than C1, not a false one.</source>
-        <translation>旧价格。S1 用自己的树应答读，谁也不问：所以读很快，服务器越多能承担的读也越多。C2 看到的历史比 C1 少，但不是假的。</translation>
-    </message>
-    <message>
-        <source>C2 wants to be sure. It calls sync, then reads, and does not wait in between. Which of the two comes back first?</source>
-        <translation>C2 想确定一下。它调用 sync，接着读，中间不等待。哪一个先返回？</translation>
-    </message>
-    <message>
-        <source>sync travels to the leader and back, behind every commit that this leader made before it. The read waits for it in the queue of the session, as it would wait for a write of its own.</source>
-        <translation>sync 去到 leader 再回来，排在这个 leader 此前所有提交之后。读在会话的队列里等它，就像等自己的写一样。</translation>
-    </message>
-    <message>
-        <source>C2 has now seen as much as C1. It will never see less again, whatever server it asks. S2 is close to the leader: C2 moves there.</source>
-        <translation>现在 C2 见到的和 C1 一样多。今后不论问哪台服务器，它都不会再看到更少。S2 离 leader 很近：C2 转到那里。</translation>
-    </message>
-    <message>
-        <source>It reads with a watch. Only a boolean goes to the server: there the connection is the watcher. What the watcher does stands in the client.</source>
-        <translation>它带监听读取。发给服务器的只是一个 boolean：在那里连接就是 Watcher。Watcher 做什么，写在客户端里。</translation>
-    </message>
-    <message>
-        <source>The price has changed, and C2 has asked again at the same time. Could the new price reach it before the notification?</source>
-        <translation>价格变了，同时 C2 又问了一次。新价格会不会比通知先到？</translation>
-    </message>
-    <message>
-        <source>No: the notification was written to the connection while the change was applied, so it came before every answer that shows it. It carries no data, and it comes only once.</source>
-        <translation>不会：应用这个变化时通知就已写入连接，所以它先于任何显示该变化的应答。它不带数据，而且只来一次。</translation>
-    </message>
-    <message>
-        <source>The price has changed once more, and C2 knows nothing of it: the watch is used up. Between the event and the next read, changes are missed. C2 reads again, with a new watch.</source>
-        <translation>价格又变了一次，C2 却不知道：监听已经用掉。在事件与下一次读之间的变化会错过。C2 再读一次，并设新的监听。</translation>
-    </message>
-    <message>
-        <source>Now C2&apos;s whole process stands still for two seconds: a pause of its garbage collector. The price changes meanwhile. What does C2 know when it goes on?</source>
-        <translation>现在 C2 的整个进程停住两秒：一次垃圾回收停顿。其间价格变了。恢复时 C2 知道什么？</translation>
-    </message>
-    <message>
-        <source>The notification waited in its socket. C2 is late, but nothing is lost, and the order is kept: first the event, then whatever it reads.</source>
-        <translation>通知在它的套接字里等着。C2 迟了，但什么也没丢，顺序也不变：先是事件，然后才是它读到的内容。</translation>
-    </message>
-    <message>
-        <source>Its last question. C2 turns to S1, which is behind again. Will S1 take it, show it an old price, or refuse?</source>
-        <translation>最后一个问题。C2 转向又落后了的 S1。S1 会接受它、给它看旧价格，还是拒绝？</translation>
-    </message>
-    <message>
-        <source>Refused, without a word: C2 has seen more than S1. It goes round its list of servers until one has caught up. A session never goes back in time.</source>
-        <translation>被拒绝，一言不发：C2 见过的比 S1 多。它沿着服务器列表尝试，直到有一台赶上。会话从不倒退到过去。</translation>
+        <translation>写者释放。两个读者被它们共同监听的那个 znode 唤醒，两个都持有。</translation>
     </message>
     <message>
         <source>An asynchronous reply waits its turn behind the events</source>
@@ -3049,12 +2769,8 @@
         <translation>连接断开时还在途中的调用会失败，这些应答在队列里排在 Disconnected 事件之前。</translation>
     </message>
     <message>
-        <source>auth: said again on every connection, with xid -4</source>
-        <translation>auth：每个新连接上都要重说一遍，xid 为 -4</translation>
-    </message>
-    <message>
         <source>C1 says who it is. The packet has xid -4: no call of the application has such a number, and nobody waits for the answer.</source>
-        <translation>C1 说明自己是谁。这个包的 xid 是 -4：应用的调用不会有这样的编号，也没有人等待它的应答。</translation>
+        <translation>C1 发送认证信息。这个包的 xid 是 -4：应用的调用不会有这样的编号，也没有谁等待它的应答。</translation>
     </message>
     <message>
         <source>S1 crashes. The next server knows neither C1&apos;s id nor its watches: auth goes first, then setWatches, then older calls.</source>
@@ -3153,10 +2869,6 @@
         <translation>C2 转到又落后了的 S1。它见过的比 S1 已应用的多，于是 S1 关闭连接，C2 沿列表继续尝试。</translation>
     </message>
     <message>
-        <source>The list of servers: shuffled, gone round, and a second&apos;s wait when all have been tried</source>
-        <translation>服务器列表：打乱一次，循环尝试，全部试过后等一秒</translation>
-    </message>
-    <message>
         <source>All have been tried: it waits a second, then it goes round again. No state has changed, so no watcher was told anything.</source>
         <translation>全部试过了：它等一秒，再从头来。状态没有变化，所以没有通知任何 Watcher。</translation>
     </message>
@@ -3166,15 +2878,11 @@
     </message>
     <message>
         <source>S1 and S2 come back and stand still: they take the connection and do not answer. After a third of the timeout C1 gives up on each.</source>
-        <translation>S1 和 S2 重新启动后就停住：它们接受连接，但不应答。C1 对每一台等到超时的三分之一就放弃。</translation>
-    </message>
-    <message>
-        <source>Barriers: wait until it is gone, begin together, end together</source>
-        <translation>屏障：等它消失，一起开始，一起结束</translation>
+        <translation>S1 和 S2 重新启动后就被冻结：它们接受连接，但不应答。C1 对每一台等到超时的三分之一就放弃。</translation>
     </message>
     <message>
         <source>A barrier is a znode. C1 puts it up; C2 and C3 wait while it exists.</source>
-        <translation>屏障就是一个 znode。C1 立起它；只要它存在，C2 和 C3 就等待。</translation>
+        <translation>屏障就是一个 znode。C1 创建它；只要它存在，C2 和 C3 就等待。</translation>
     </message>
     <message>
         <source>C1 deletes it: both are woken and go on. Whoever comes later does not wait at all.</source>
@@ -3193,10 +2901,6 @@
         <translation>结束也要一起。做完的删除自己的 znode，但最小的那个留下等其他的，而大家都等它。</translation>
     </message>
     <message>
-        <source>Configuration and service discovery: what a client knows, and since when</source>
-        <translation>配置与服务发现：客户端知道什么，从何时起知道</translation>
-    </message>
-    <message>
         <source>C2 and C4 follow a configuration. There is none yet: exists leaves a watch for its creation.</source>
         <translation>C2 和 C4 跟踪一项配置。它还不存在：exists 留下一个监听，等它被创建。</translation>
     </message>
@@ -3210,11 +2914,11 @@
     </message>
     <message>
         <source>C1 and C3 are instances of a service; C2 looks for them. Each instance is an ephemeral znode with its address.</source>
-        <translation>C1 和 C3 是一项服务的实例；C2 寻找它们。每个实例是一个带地址的临时 znode。</translation>
+        <translation>C1 和 C3 是一项服务的实例；C2 寻找它们。每个实例是一个带地址的临时节点。</translation>
     </message>
     <message>
         <source>C3 dies. As long as its session lives, C2 finds an instance that does not answer.</source>
-        <translation>C3 死了。只要它的会话还在，C2 找到的就是一个不会应答的实例。</translation>
+        <translation>C3 崩溃了。只要它的会话还在，C2 找到的就是一个不会应答的实例。</translation>
     </message>
     <message>
         <source>C2 loses its server: it goes on with the list that it knew last, and reads again when it is back.</source>
@@ -3226,7 +2930,7 @@
     </message>
     <message>
         <source>Three clients join a group. Each has an ephemeral znode in it and watches the list of all.</source>
-        <translation>三个客户端加入一个组。每个在组里有一个临时 znode，并监听全体名单。</translation>
+        <translation>三个客户端加入一个组。每个在组里有一个临时节点，并监听全体名单。</translation>
     </message>
     <message>
         <source>C2 leaves, and the others are told that the list has changed. They read it again.</source>
@@ -3234,7 +2938,7 @@
     </message>
     <message>
         <source>C3 dies. Nobody notices before its session expires.</source>
-        <translation>C3 死了。在它的会话过期之前没有人察觉。</translation>
+        <translation>C3 崩溃了。在它的会话过期之前没有人察觉。</translation>
     </message>
     <message>
         <source>Without a connection a member does not know how long the others see it. Back in time, it is still there.</source>
@@ -3246,7 +2950,7 @@
     </message>
     <message>
         <source>C1 offers three elements: persistent sequential znodes, in the order in which they were offered.</source>
-        <translation>C1 放入三个元素：持久顺序 znode，按放入的顺序排列。</translation>
+        <translation>C1 放入三个元素：持久顺序节点，按放入的顺序排列。</translation>
     </message>
     <message>
         <source>C2 and C3 both take one at the same time. Both read the same list; one delete succeeds, the other finds NONODE and goes on.</source>
@@ -3261,32 +2965,8 @@
         <translation>应答随连接丢失：元素加进去了吗？名字里看不出来。再放一次，它就出现了两次。</translation>
     </message>
     <message>
-        <source>Consistent or available: ZooKeeper and Eureka under one cut</source>
-        <translation>一致还是可用：同一次网络分区下的 ZooKeeper 与 Eureka</translation>
-    </message>
-    <message>
-        <source>Five rooms. In each stands a ZooKeeper server and an Eureka server. C1 and C5 provide a service, C2 and C4 look for it every second.</source>
-        <translation>五个机房，每个机房里有一台 ZooKeeper 服务器和一台 Eureka 服务器。C1 和 C5 提供一个服务，C2 和 C4 每秒查找一次。</translation>
-    </message>
-    <message>
-        <source>Both registries know both instances. Now a cut: S1 and S2 on one side, S3 to S5 on the other. What will C2 hear from ZooKeeper, and what from Eureka?</source>
-        <translation>两个注册中心都知道两个实例。现在切断网络：S1、S2 在一侧，S3 到 S5 在另一侧。C2 会从 ZooKeeper 得到什么？从 Eureka 又会得到什么？</translation>
-    </message>
-    <message>
-        <source>ZooKeeper refuses: two of five are no quorum. Eureka answers with what it knew, and C2 calls an instance over there in vain before it finds one here.</source>
-        <translation>ZooKeeper 拒绝：五台中的两台不过半。Eureka 用它知道的内容应答，C2 先徒劳地调用对面的实例，再找到这一侧的实例。</translation>
-    </message>
-    <message>
-        <source>With the majority ZooKeeper answers, and only with what can be reached: the session of C1 has expired. Eureka still names C1: its leases last longer.</source>
-        <translation>在多数派一侧，ZooKeeper 照常应答，而且只给出能到达的实例：C1 的会话已过期。Eureka 仍然列出 C1：它的租约更长。</translation>
-    </message>
-    <message>
-        <source>For finding a service an old answer is often better than none: try it, and try the next. For a lock it would be a disaster.</source>
-        <translation>对服务发现来说，旧的答案往往好过没有答案：试一个，不行再试下一个。对锁来说，那将是灾难。</translation>
-    </message>
-    <message>
         <source>The leader crashes: a pause here, a next server there</source>
-        <translation>领导者崩溃：一边停顿，一边换下一台</translation>
+        <translation>leader 崩溃：一边停顿，一边换下一台</translation>
     </message>
     <message>
         <source>S3 leads ZooKeeper, and C3 asks the Eureka beside it. Both processes crash, and their connections close at once; C3 lives.</source>
@@ -3294,7 +2974,7 @@
     </message>
     <message>
         <source>ZooKeeper: no leader, no service, for everybody. C4 stands in the majority, and is refused all the same until S1 and S2 have elected.</source>
-        <translation>ZooKeeper：没有领导者，就对谁都不服务。C4 虽然在多数派一边，也照样被拒绝，直到 S1 和 S2 选举完毕。</translation>
+        <translation>ZooKeeper：没有 leader，就对谁都不服务。C4 虽然在多数派一边，也照样被拒绝，直到 S1 和 S2 选举完毕。</translation>
     </message>
     <message>
         <source>Eureka has nobody to elect. C3 notices at its next fetch or heartbeat, and asks the next server; nobody was refused.</source>
@@ -3303,10 +2983,6 @@
     <message>
         <source>The machine comes back with an empty memory. Eureka copies the registry of a peer before it counts renewals.</source>
         <translation>机器回来了，内存是空的。Eureka 先从对等节点复制注册表，再开始统计续约。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper and Eureka under the same partition</source>
-        <translation>同一个分区下的 ZooKeeper 与 Eureka</translation>
     </message>
     <message>
         <source>Four instances of one service, two on each side of the room. Each registers with ZooKeeper and with Eureka. C5 and C6 will look for it every second. To save time, every interval of Eureka is a third of the usual one.</source>
@@ -3318,7 +2994,7 @@
     </message>
     <message>
         <source>The cut: S1 and S2 with whoever stands beside them on one side, S3, S4 and S5 on the other. And C3, over there, dies.</source>
-        <translation>断网：S1、S2 和站在它们旁边的客户端在一边，S3、S4、S5 在另一边。而那一边的 C3 死了。</translation>
+        <translation>网络分区：S1、S2 和位于它们旁边的客户端在一边，S3、S4、S5 在另一边。随后，那一边的 C3 崩溃了。</translation>
     </message>
     <message>
         <source>In the minority ZooKeeper has no quorum: no connection, no answer. C5 knows at least that it knows nothing.</source>
@@ -3326,7 +3002,7 @@
     </message>
     <message>
         <source>Eureka answers C5 all the same, from a cache at the client: instances that nobody can reach from here, and one that is dead. It tries them one after the other until one answers.</source>
-        <translation>Eureka 照样应答 C5，答案来自客户端的缓存：有些实例从这里谁也够不着，有一个已经死了。它一个接一个地试，直到有一个应答。</translation>
+        <translation>Eureka 照样应答 C5，答案来自客户端的缓存：有些实例从这里谁也连不上，有一个已经崩溃了。它一个接一个地试，直到有一个应答。</translation>
     </message>
     <message>
         <source>In the majority ZooKeeper has let the sessions of C1, C2 and C3 expire: what it names is true again. Eureka waits for leases of 30 seconds that last twice as long.</source>
@@ -3338,11 +3014,7 @@
     </message>
     <message>
         <source>ZooKeeper&apos;s clients over there learn that their sessions have expired. They begin new ones, and their recipes register again.</source>
-        <translation>那一侧的 ZooKeeper 客户端得知会话已过期。它们建立新会话，并由各自的典型用法（recipe）重新注册。</translation>
-    </message>
-    <message>
-        <source>Eureka preserves itself, and the dead with it</source>
-        <translation>Eureka 自我保护，连死者一起保护</translation>
+        <translation>那一侧的 ZooKeeper 客户端得知会话已过期。它们建立新会话，并由各自的典型应用（recipe）重新注册。</translation>
     </message>
     <message>
         <source>Eight instances renew six times a minute each: 48. Eureka also expects one that it does not know, nine in all, and wants more than 85 percent of 54: more than 45.</source>
@@ -3350,7 +3022,7 @@
     </message>
     <message>
         <source>Half of them die at once. Are they dead, or is the network? Eureka cannot know, and prefers old instances to none: nothing is evicted any more.</source>
-        <translation>其中一半同时死了。是它们死了，还是网络断了？Eureka 无从得知，宁要旧实例也不要没有实例：什么都不再剔除。</translation>
+        <translation>其中一半同时崩溃了。是它们崩溃了，还是网络断了？Eureka 无从得知，宁要旧实例也不要没有实例：什么都不再剔除。</translation>
     </message>
     <message>
         <source>ZooKeeper has let their sessions expire long ago, and names the four that live.</source>
@@ -3358,7 +3030,7 @@
     </message>
     <message>
         <source>After a while the threshold is computed anew: from what is registered, and the dead are registered. They stay.</source>
-        <translation>过一会儿阈值重新计算：按照已注册的实例，而死者也还注册着。它们留了下来。</translation>
+        <translation>过一会儿重新计算阈值：按已注册的实例计算，而崩溃的实例也还注册着，于是它们留了下来。</translation>
     </message>
     <message>
         <source>Two of them come back under their old addresses, and six new ones: enough renewals again. Leases may expire, but at most 15 percent of all instances at a time, picked at random.</source>
@@ -3381,16 +3053,12 @@
         <translation>恢复之后，心跳遇到更新的注册：409 Conflict，应答里带着更新的那个。最后写入者胜出，另一个一声不响地丢失。</translation>
     </message>
     <message>
-        <source>The parents of a lock go with the last who wanted it</source>
-        <translation>最后一个竞争者走了，锁的父节点也随之消失</translation>
-    </message>
-    <message>
         <source>Nobody has made /locks yet. C1 asks for a lock: its create finds no parent, so the parents are made, as containers. Kazoo&apos;s are persistent.</source>
         <translation>还没有人创建 /locks。C1 请求锁：它的 create 找不到父节点，于是先创建父节点，类型是容器节点。kazoo 创建的则是持久节点。</translation>
     </message>
     <message>
         <source>Both give back. Their parents have no child any more. Once in a minute the leader looks for empty containers, and asks itself to delete them.</source>
-        <translation>两者都归还了锁，它们的父节点已没有子节点。leader 每分钟查找一次空的容器节点，并向自己请求删除它们。</translation>
+        <translation>两者都释放了锁，它们的父节点已没有子节点。leader 每分钟查找一次空的容器节点，并向自己请求删除它们。</translation>
     </message>
     <message>
         <source>When it looked, /locks still had its child /locks/a. A minute later it has none. /held still has one, and /empty never had one: both stay.</source>
@@ -3405,10 +3073,6 @@
         <translation>新的 leader 按自己的时间检查。正在使用的容器它不会动。</translation>
     </message>
     <message>
-        <source>kazoo takes its old session&apos;s znode for its own</source>
-        <translation>kazoo 把旧会话的 znode 当成自己的</translation>
-    </message>
-    <message>
         <source>The leader S3 is cut off, and C1, which is connected to it, sleeps for longer than its session lasts. S3 still leads, as far as it knows: it begins to close the session, and tells C1 that it has expired.</source>
         <translation>leader S3 被隔离，连接着它的 C1 停顿的时间超过了会话超时。S3 自认为仍是 leader：它开始关闭这个会话，并告诉 C1 会话已过期。</translation>
     </message>
@@ -3418,15 +3082,11 @@
     </message>
     <message>
         <source>C2 gives back, and C1 holds, by a znode of a session that nobody keeps alive.</source>
-        <translation>C2 归还锁，C1 持有锁，凭的却是一个没有人再维持的会话的 znode。</translation>
+        <translation>C2 释放锁，C1 持有锁，凭的却是一个没有人再维持的会话的 znode。</translation>
     </message>
     <message>
         <source>The old session expires. C3 watches C1&apos;s znode, sees it go, and holds the lock. C1 was told nothing: it believes that it holds as well. Only the fencing token tells them apart.</source>
         <translation>旧会话过期。C3 监听着 C1 的 znode，看到它消失，便持有了锁。C1 没有得到任何通知：它也相信自己持有锁。只有防护令牌能把两者区分开。</translation>
-    </message>
-    <message>
-        <source>Created, not found, created again: the twin</source>
-        <translation>创建了，没找到，又创建一次：孪生节点</translation>
     </message>
     <message>
         <source>The disks of S1 and S2 are slow now: S3 proposes what C1 wants, and waits for the first of them. Before that S1 dies.</source>
@@ -3437,20 +3097,16 @@
         <translation>随后两次 create 都执行了。C1 发现两个带有自己 uuid 的 znode，保留收到应答的那个，删除另一个。否则它会挡住所有人，包括 C1 自己。</translation>
     </message>
     <message>
-        <source>Two hundred clients and one lock, without a herd and with one</source>
-        <translation>两百个客户端争一把锁：没有羊群效应与有羊群效应</translation>
-    </message>
-    <message>
         <source>C1 holds one lock, C2 the other. All others ask for both: at the first everybody watches the one before it, at the second all watch the holder.</source>
         <translation>C1 持有一把锁，C2 持有另一把。其他客户端两把都要：第一把锁上每个人只监听前一个，第二把锁上所有人都监听持有者。</translation>
     </message>
     <message>
         <source>C2 gives back, and 199 hear of it, read the children and watch again: all but one in vain.</source>
-        <translation>C2 归还锁，199 个客户端得到通知，各自读取子节点并重新监听：除了一个，其余都是徒劳。</translation>
+        <translation>C2 释放锁，199 个客户端得到通知，各自读取子节点并重新监听：除了一个，其余都是徒劳。</translation>
     </message>
     <message>
         <source>C1 gives back, and one client hears of it. Its turn is short, and so is the next one&apos;s: the lock goes through all two hundred.</source>
-        <translation>C1 归还锁，只有一个客户端得到通知。它持有得很短，下一个也是：锁依次经过全部两百个客户端。</translation>
+        <translation>C1 释放锁，只有一个客户端得到通知。它持有得很短，下一个也是：锁依次经过全部两百个客户端。</translation>
     </message>
     <message>
         <source>C4 joins under the name of C1. There is such a znode, of another session: Curator puts the data of C4 into it and goes on.</source>
@@ -3462,7 +3118,7 @@
     </message>
     <message>
         <source>ZooKeeper and Eureka under a cut of your own</source>
-        <translation>ZooKeeper 与 Eureka：自选切口</translation>
+        <translation>ZooKeeper 与 Eureka：自己选择网络分区</translation>
     </message>
     <message>
         <source>Both registries know all instances, and every consumer looks for the service. Now choose who is cut off.</source>
@@ -3485,10 +3141,6 @@
         <translation>在这里 epoch 只保存在内存里，和 ZooKeeper 3.4.0 之前一样。服务器重启后，按最后一个 zxid 的 epoch 推算。</translation>
     </message>
     <message>
-        <source>Why a connection is first in, first out</source>
-        <translation>为什么连接要先进先出（FIFO）</translation>
-    </message>
-    <message>
         <source>Why a proposal is on disk before it is acknowledged</source>
         <translation>为什么提议先落盘再确认</translation>
     </message>
@@ -3499,10 +3151,6 @@
     <message>
         <source>S3 alone has 1.2 in its log. If it becomes leader, 1.2 counts as committed; but only once a quorum has it and has acknowledged NEWLEADER.</source>
         <translation>只有 S3 的日志里有 1.2。它若成为 leader，1.2 就算已提交；但要等过半服务器都有了它并确认了 NEWLEADER。</translation>
-    </message>
-    <message>
-        <source>Why proposals also go to those who are still synchronizing</source>
-        <translation>为什么提议也发给还在同步的服务器</translation>
     </message>
     <message>
         <source>Why a quorum is more than half</source>
@@ -3534,11 +3182,11 @@
     </message>
     <message>
         <source>ZOOKEEPER-2355 fixed: every server deletes the ephemeral znode</source>
-        <translation>ZOOKEEPER-2355 修复后：每台服务器都删除这个临时 znode</translation>
+        <translation>ZOOKEEPER-2355 修复后：每台服务器都删除这个临时节点</translation>
     </message>
     <message>
         <source>ZOOKEEPER-2355 in 3.4.10: an ephemeral znode stays on one server for ever</source>
-        <translation>3.4.10 里的 ZOOKEEPER-2355：一个临时 znode 永远留在一台服务器上</translation>
+        <translation>3.4.10 里的 ZOOKEEPER-2355：一个临时节点永远留在一台服务器上</translation>
     </message>
     <message>
         <source>ZOOKEEPER-2845 fixed: the uncommitted znode stays away</source>
@@ -3625,10 +3273,6 @@
         <translation>3.9.1 里的 ZOOKEEPER-4785：两次重启之后，已提交的写操作丢失</translation>
     </message>
     <message>
-        <source>Why a client that is ahead of the server is refused</source>
-        <translation>为什么拒绝比服务器更新的客户端</translation>
-    </message>
-    <message>
         <source>Why votes of an older round are ignored</source>
         <translation>为什么忽略较旧轮次的选票</translation>
     </message>
@@ -3650,7 +3294,7 @@
     </message>
     <message>
         <source>The line between S1 and S2 is slow, 700 ms. A vote comes when its sender has moved on long ago. The two are a quorum, and have 6 s to elect one of them.</source>
-        <translation>S1 和 S2 之间的线路很慢，要 700 ms。选票到达时，发送者早已往前走了。这两台已过半，有 6 s 时间从中选出一台。</translation>
+        <translation>S1 和 S2 之间的线路很慢，要 700 毫秒。选票到达时，发送者早已往前走了。这两台已过半，有 6 秒时间从中选出一台。</translation>
     </message>
     <message>
         <source>S1 has applied 1.2 without 1.1. Everything counts on the order: a COMMIT means the oldest proposal that waits, and NEWLEADER stands behind the whole history.</source>
@@ -3670,11 +3314,11 @@
     </message>
     <message>
         <source>The same history without the bug: S1 was away when 1.2 was written; S2 is away now. S1 and S3 are a quorum, and have 3 s to come up.</source>
-        <translation>同一段历史，没有这个缺陷：写 1.2 的时候 S1 不在；现在 S2 不在。S1 和 S3 已过半，给它们 3 秒起来。</translation>
+        <translation>同一段历史，没有这个缺陷：写 1.2 的时候 S1 不在；现在 S2 不在。S1 和 S3 已过半，有 3 秒时间恢复服务。</translation>
     </message>
     <message>
         <source>What happened: an ensemble that had a quorum needed a second attempt to come up, and twenty seconds for the first one. S1 was away when 1.2 was written; S2 is away now. S1 and S3 are a quorum, and have 3 s to come up.</source>
-        <translation>当时发生了什么：集群已经过半，却要试第二次才起得来，第一次还白等了二十秒。写 1.2 的时候 S1 不在；现在 S2 不在。S1 和 S3 已过半，给它们 3 秒起来。</translation>
+        <translation>当时发生了什么：集群里已有过半服务器在运行，却要选第二次才能恢复服务，第一次还白等了二十秒。写 1.2 的时候 S1 不在；现在 S2 不在。S1 和 S3 已过半，有 3 秒时间恢复服务。</translation>
     </message>
     <message>
         <source>S2 has applied 1.2 without 1.1. From the moment that its history is put together, a learner has to get whatever is proposed.</source>
@@ -3690,7 +3334,7 @@
     </message>
     <message>
         <source>The network of S1 has failed. S3 fell before 1.1 was on its disk; it starts again, and with S2 it is a quorum. Will the new leader know 1.1?</source>
-        <translation>S1 的网络断了。S3 在 1.1 落盘之前倒下；它重新启动，与 S2 一起过半。新的 leader 会知道 1.1 吗？</translation>
+        <translation>S1 的网络断了。S3 在 1.1 落盘之前崩溃；它重新启动，与 S2 一起过半。新的 leader 会知道 1.1 吗？</translation>
     </message>
     <message>
         <source>C1 is connected to S1. Now the leader S3 is cut off, and does not notice it yet. S1 starts anew, and S2 with it: a quorum without S3.</source>
@@ -3722,11 +3366,11 @@
     </message>
     <message>
         <source>S1 and S2 have heard of S3, which has the largest id, and have told each other: S3. These votes are still on their way. Now S3 falls.</source>
-        <translation>S1 和 S2 都收到了 id 最大的 S3 的选票，并互相告诉对方：选 S3。这些选票还在路上。现在 S3 倒下。</translation>
+        <translation>S1 和 S2 都收到了 id 最大的 S3 的选票，并互相告诉对方：选 S3。这些选票还在路上。现在 S3 崩溃。</translation>
     </message>
     <message>
         <source>Here they count, and S3 beats everybody again, though it is dead. And the votes that say so will come in the third round. Can S1 and S2 ever agree on one of them?</source>
-        <translation>在这里它们照样计入，S3 又胜过所有人，尽管它已经倒下。而投它的选票又会在第三轮到达。S1 和 S2 还能从自己当中选出一台吗？</translation>
+        <translation>在这里它们照样计入，S3 又胜过所有人，尽管它已经崩溃。而投它的选票又会在第三轮到达。S1 和 S2 还能从自己当中选出一台吗？</translation>
     </message>
     <message>
         <source>There is no leader, though S1 and S2 are a quorum. With its round a vote says which election it was meant for, and one of an older round is ignored.</source>
@@ -3734,7 +3378,7 @@
     </message>
     <message>
         <source>S3 leads epoch 1. S1 has promised it and follows. Nothing has been written yet. Now the network of S3 fails, and S1 falls.</source>
-        <translation>S3 领导 epoch 1。S1 已承诺这个 epoch 并跟随它。还没有写过任何东西。现在 S3 的网络断开，S1 倒下。</translation>
+        <translation>S3 领导 epoch 1。S1 已承诺这个 epoch 并跟随它。还没有写过任何东西。现在 S3 的网络断开，S1 崩溃。</translation>
     </message>
     <message>
         <source>S1 starts again, and S2 with it. The last zxid of both is 0.0: they know nothing of an epoch 1. Which epoch will they begin?</source>
@@ -3786,7 +3430,7 @@
     </message>
     <message>
         <source>The network is whole again. The session of C1 will be 2.1, and all three have 3 s to get that far. Will S3?</source>
-        <translation>网络恢复了。C1 的会话将是 2.1；三台服务器有 3 s 时间跟上。S3 跟得上吗？</translation>
+        <translation>网络恢复了。C1 的会话将是 2.1；三台服务器有 3 秒时间跟上。S3 跟得上吗？</translation>
     </message>
     <message>
         <source>S3 has waited for followers all the time. It never learns of 2.1, and whoever writes to it waits for ever. A leader that has no quorum looks for a leader like everybody else.</source>
@@ -3794,11 +3438,11 @@
     </message>
     <message>
         <source>Here S3 serves at once, and a client can read what 1.2 has made. 1.2 is on its way to S1, but not there yet. Now the network of S3 fails, and S1 falls.</source>
-        <translation>在这里 S3 立即开始服务，客户端能读到 1.2 的结果。1.2 正发往 S1，但还没有到。现在 S3 的网络断开，S1 倒下。</translation>
+        <translation>在这里 S3 立即开始服务，客户端能读到 1.2 的结果。1.2 正发往 S1，但还没有到。现在 S3 的网络断开，S1 崩溃。</translation>
     </message>
     <message>
         <source>S1 fell before anything had come. It starts again, and S2 with it: a quorum. Will their leader have what S3 has served?</source>
-        <translation>S1 在收到任何东西之前就倒下了。它重新启动，S2 也一起启动：已过半。它们的 leader 会有 S3 已经提供过的内容吗？</translation>
+        <translation>S1 在收到任何东西之前就崩溃了。它重新启动，S2 也一起启动：已过半。它们的 leader 会有 S3 已经提供过的内容吗？</translation>
     </message>
     <message>
         <source>The new leader, S2, lacks what the old one has served. Had a quorum acknowledged NEWLEADER first, S1 would have 1.2 on disk, and would lead with it.</source>
@@ -3826,7 +3470,7 @@
     </message>
     <message>
         <source>Both have taken epoch 1. Two leaders in one epoch: a split brain. Both would now give the zxid 1.1 away, each to a transaction of its own. Where three of four are needed, neither half elects anybody.</source>
-        <translation>两者都用了 epoch 1。同一个 epoch 有两个 leader：脑裂。现在两者都会用出 zxid 1.1，各给自己的一个事务。如果四台中需要三台，哪一半都选不出 leader。</translation>
+        <translation>两者都用了 epoch 1。同一个 epoch 有两个 leader：脑裂。现在两者都会分配 zxid 1.1，各给自己的一个事务。如果四台中需要三台，哪一半都选不出 leader。</translation>
     </message>
     <message>
         <source>S2 and S3 have committed 1.1, and S1 has missed it. S2 is down, S1 and S3 start. A leader brings everyone to its own history, and only then comes UPTODATE. Here it sends nothing of its history.</source>
@@ -3839,10 +3483,6 @@
     <message>
         <source>S1 has applied 2.1 without 1.1: no other server has such a history, and the tree of S1 will never be right again. DIFF, TRUNC or SNAP comes before UPTODATE to prevent that.</source>
         <translation>S1 没有应用 1.1 就应用了 2.1：没有别的服务器有这样的历史，S1 的树再也不会正确。DIFF、TRUNC 或 SNAP 在 UPTODATE 之前到来，就是为了防止这种情况。</translation>
-    </message>
-    <message>
-        <source>Why a leader makes its followers cut off what it does not have</source>
-        <translation>为什么 leader 要让 follower 截掉它自己没有的事务</translation>
     </message>
     <message>
         <source>All have committed 1.1. Then the leader S3 proposed 1.2 and crashed before it had arrived anywhere: 1.2 is on no disk but its own, and nobody has committed it. S1 and S2 start without S3.</source>
@@ -3862,7 +3502,7 @@
     </message>
     <message>
         <source>S1 and S2 have committed 1.2, and S3 has missed it. S2 is down; S1 and S3 are a quorum, and have 21 s to elect one of them. Here a vote looks at nothing but the id.</source>
-        <translation>S1 和 S2 提交了 1.2，S3 错过了。S2 没有运行；S1 和 S3 已过半，有 21 s 时间从中选出一台。在这里，投票只比较 id。</translation>
+        <translation>S1 和 S2 提交了 1.2，S3 错过了。S2 没有运行；S1 和 S3 已过半，有 21 秒时间从中选出一台。在这里，投票只比较 id。</translation>
     </message>
     <message>
         <source>S3 has been elected. Before it can serve, S1 must tell it how far its own history goes: to 1.2. Can S1 follow a leader that knows less?</source>
@@ -3894,11 +3534,11 @@
     </message>
     <message>
         <source>C1 writes. Its zxid would be 1.3, the last number. What will the leader do?</source>
-        <translation>C1 写一次。它的 zxid 本来是 1.3，最后一个号码。leader 会怎么做？</translation>
+        <translation>C1 写一次。它的 zxid 本来会是 1.3，最后一个编号。leader 会怎么做？</translation>
     </message>
     <message>
         <source>The leader never uses the last number: S3 stepped down, and epoch 2 has begun with the counter at 0. C1 was told that its connection was lost, as at any change of leaders. Now C1 writes again, in epoch 2, and so does C2.</source>
-        <translation>leader 从不使用最后一个号码：S3 退位了，大家从 epoch 2 重新开始，计数器归 0。C1 得知连接丢失，和任何一次更换 leader 时一样。现在 C1 在 epoch 2 里再写，C2 也写。</translation>
+        <translation>leader 从不使用最后一个编号：S3 退位了，大家从 epoch 2 重新开始，计数器归 0。C1 得知连接丢失，和任何一次更换 leader 时一样。现在 C1 在 epoch 2 里再写，C2 也写。</translation>
     </message>
     <message>
         <source>Both writes are there, as 2.1 and 2.2. Now the leader dies, and S2 starts. Which epoch will the next leader take?</source>
@@ -3918,7 +3558,7 @@
     </message>
     <message>
         <source>C1 writes. Its zxid will be 1.3, the last number.</source>
-        <translation>C1 写一次。它的 zxid 将是 1.3，最后一个号码。</translation>
+        <translation>C1 写一次。它的 zxid 将是 1.3，最后一个编号。</translation>
     </message>
     <message>
         <source>1.3 is committed, and the counter is full. C1 writes once more. Which zxid comes behind 1.3?</source>
@@ -3926,7 +3566,7 @@
     </message>
     <message>
         <source>2.0: the counter has run over into the epoch. S3 and S1 have logged and acknowledged it, but a counter of 0 has always meant NEWLEADER, and that is never committed. C1 waits for an answer that nobody will give. Now C2 writes. Will it fare better?</source>
-        <translation>是 2.0：计数器溢出到了 epoch 里。S3 和 S1 都把它记入日志并确认了，可计数器为 0 一向表示 NEWLEADER，而它从不提交。C1 等着一个谁也不会给的答复。现在 C2 写一次。它会顺利一些吗？</translation>
+        <translation>是 2.0：计数器溢出到了 epoch 里。S3 和 S1 都把它记入日志并确认了，可计数器为 0 一向表示 NEWLEADER，而它从不提交。C1 等着一个谁也不会给的应答。现在 C2 写一次。它会顺利一些吗？</translation>
     </message>
     <message>
         <source>It does: C2&apos;s write is 2.1, and it is delivered, though 2.0 of the same leader is not. LocalPrimaryOrder is broken. Now the leader dies, and S2 starts. The promised epoch is still 1. Which epoch will the next leader take?</source>
@@ -3934,7 +3574,7 @@
     </message>
     <message>
         <source>Epoch 2. So its first transaction will be 2.1, a number that is in use already. C2 writes.</source>
-        <translation>epoch 2。所以它的第一个事务将是 2.1，这个号码已经用过了。C2 写一次。</translation>
+        <translation>epoch 2。所以它的第一个事务将是 2.1，这个编号已经用过了。C2 写一次。</translation>
     </message>
     <message>
         <source>2.1 has been given away a second time, to another write: PrefixConsistency and Agreement are broken, too. The fix (3.3.5, 3.4.4, 3.5.0): the leader steps down before the counter is full, and the election brings a new epoch.</source>
@@ -3942,7 +3582,7 @@
     </message>
     <message>
         <source>The same history without the bug. S2 and S3 start. C1 creates the ephemeral znode /alive, which will be 1.2; then S1 joins.</source>
-        <translation>同一段历史，没有这个缺陷。S2 和 S3 启动。C1 创建临时 znode /alive，它将是 1.2；然后 S1 加入。</translation>
+        <translation>同一段历史，没有这个缺陷。S2 和 S3 启动。C1 创建临时节点 /alive，它将是 1.2；然后 S1 加入。</translation>
     </message>
     <message>
         <source>S1 has joined and has /alive, too. Now S1 loses power. While it is away, C1 closes its session; the closing will be 1.3, and takes /alive with it.</source>
@@ -3970,7 +3610,7 @@
     </message>
     <message>
         <source>What happened: an ephemeral znode of a session that was long over stayed for ever, on one server only. S2 and S3 start. C1 creates the ephemeral znode /alive, which will be 1.2; then S1 joins.</source>
-        <translation>当时发生了什么：会话早已结束，它的临时 znode 却永远留着，而且只留在一台服务器上。S2 和 S3 启动。C1 创建临时 znode /alive，它将是 1.2；然后 S1 加入。</translation>
+        <translation>当时发生了什么：会话早已结束，它的临时节点却永远留着，而且只留在一台服务器上。S2 和 S3 启动。C1 创建临时节点 /alive，它将是 1.2；然后 S1 加入。</translation>
     </message>
     <message>
         <source>S1 has noted 1.3 as its last zxid, because DIFF said so. 1.3 itself has not reached it. S1 joins again. What will the leader send?</source>
@@ -4122,7 +3762,7 @@
     </message>
     <message>
         <source>S1 is still writing 2.1, and its disk says epoch 1: the number of the new epoch waits. Now S1 loses power, and the network of S3 fails.</source>
-        <translation>S1 还在写 2.1，它的磁盘上仍是 epoch 1：新 epoch 的号码要等。现在 S1 断电，S3 的网络断开。</translation>
+        <translation>S1 还在写 2.1，它的磁盘上仍是 epoch 1：新 epoch 的编号要等。现在 S1 断电，S3 的网络断开。</translation>
     </message>
     <message>
         <source>S1 has lost power, and 2.1 with it; the network of S3 has failed. S1 and S2 start: the disk of S1 says epoch 1 and 1.1, that of S2 epoch 2 and 2.1. Which of them will lead?</source>
@@ -4138,7 +3778,7 @@
     </message>
     <message>
         <source>What happened: a write that two of three servers had on disk, and that the client was told of, was cut away by a server that never had it. S2 and S3 start; S1 stays down. All have 1.1. C1 connects; its session will be 2.1.</source>
-        <translation>当时发生了什么：三台服务器中有两台已经写盘、客户端也得到答复的一次写，被一台从未有过它的服务器截掉了。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 连接上来；它的会话将是 2.1。</translation>
+        <translation>当时发生了什么：三台服务器中有两台已经写盘、客户端也得到应答的一次写，被一台从未有过它的服务器截掉了。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 连接上来；它的会话将是 2.1。</translation>
     </message>
     <message>
         <source>S1 has lost power, and 2.1 with it; the network of S3 has failed. S1 and S2 start: the disk of S1 says epoch 3 and 1.1, that of S2 epoch 2 and 2.1. Which of them will lead?</source>
@@ -4146,7 +3786,7 @@
     </message>
     <message>
         <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is broken, and leaderLogCompleteness, too: S1 leads without what was committed. Now S3 comes back.</source>
-        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过答复。committedLogDurability 被破坏，leaderLogCompleteness 也被破坏：S1 没有已提交的事务，却当了 leader。现在 S3 回来。</translation>
+        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被破坏，leaderLogCompleteness 也被破坏：S1 没有已提交的事务，却当了 leader。现在 S3 回来。</translation>
     </message>
     <message>
         <source>S3 has lost 2.1 as well. A current epoch vouches for the history that belongs to it. The fix (3.8.5, 3.9.2): write what the leader sent, then currentEpoch, then acknowledge NEWLEADER.</source>
@@ -4194,7 +3834,7 @@
     </message>
     <message>
         <source>What happened: transactions that the client was told of were gone after two restarts. S2 and S3 start; S1 stays down. All have 1.1. C1 connects; its session will be 2.1.</source>
-        <translation>当时发生了什么：客户端已经得到答复的事务，两次重启之后没有了。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 连接上来；它的会话将是 2.1。</translation>
+        <translation>当时发生了什么：客户端已经得到应答的事务，两次重启之后没有了。S2 和 S3 启动；S1 不运行。三台都有 1.1。C1 连接上来；它的会话将是 2.1。</translation>
     </message>
     <message>
         <source>S3 leads epoch 3 and serves. The disk of S1 says epoch 3, and 2.1 is not there yet. Now S1 loses power, and the network of S3 fails.</source>
@@ -4210,7 +3850,7 @@
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. Order 1: currentEpoch, ACK of NEWLEADER, UPTODATE, and only then the log (ZOOKEEPER-3911). What can go wrong?</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 1：currentEpoch、确认 NEWLEADER、UPTODATE，然后才写日志（ZOOKEEPER-3911）。会出什么问题？</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 1：currentEpoch、确认 NEWLEADER、UPTODATE，然后才写日志（ZOOKEEPER-3911）。会出什么问题？</translation>
     </message>
     <message>
         <source>S1 has acknowledged, S3 leads and serves, and 2.1 is not on the disk of S1 yet. Now S1 loses power, and the network of S3 fails.</source>
@@ -4222,7 +3862,7 @@
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. Order 2: currentEpoch, the command to write 2.1, the ACK of NEWLEADER. Nobody waits for the disk. What can go wrong?</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 2：currentEpoch、下令写入 2.1、确认 NEWLEADER。没有谁等磁盘。会出什么问题？</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 2：currentEpoch、下令写入 2.1、确认 NEWLEADER。没有谁等磁盘。会出什么问题？</translation>
     </message>
     <message>
         <source>S1 has acknowledged, S3 leads and serves, and 2.1 is still on its way to the disk of S1. Now S1 loses power, and the network of S3 fails.</source>
@@ -4258,7 +3898,7 @@
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. Order 5, the right one: the log, currentEpoch, the ACK of NEWLEADER, UPTODATE, the ACK of 2.1.</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 5，正确的那一种：日志、currentEpoch、确认 NEWLEADER、UPTODATE、确认 2.1。</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 5，正确的那一种：日志、currentEpoch、确认 NEWLEADER、UPTODATE、确认 2.1。</translation>
     </message>
     <message>
         <source>Nothing is lost and nothing hangs: whoever says that it follows an epoch has the history of that epoch on its disk. That is what leaderLogCompleteness rests on.</source>
@@ -4278,15 +3918,15 @@
     </message>
     <message>
         <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is broken, and leaderLogCompleteness, too: S1 leads without what was committed. Some time later S3 comes back.</source>
-        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过答复。committedLogDurability 被破坏，leaderLogCompleteness 也被破坏：S1 没有已提交的事务，却当了 leader。过一段时间 S3 回来。</translation>
+        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被破坏，leaderLogCompleteness 也被破坏：S1 没有已提交的事务，却当了 leader。过一段时间 S3 回来。</translation>
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. Order 3 (ZOOKEEPER-4643): currentEpoch, the log, the ACK of NEWLEADER. The ACK waits for the disk, the epoch does not. Is that enough?</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 3（ZOOKEEPER-4643）：currentEpoch、日志、确认 NEWLEADER。ACK 等磁盘，epoch 却不等。这样够吗？</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 3（ZOOKEEPER-4643）：currentEpoch、日志、确认 NEWLEADER。ACK 等磁盘，epoch 却不等。这样够吗？</translation>
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. Order 4 (ZOOKEEPER-4685): the log, the ACK of 2.1, currentEpoch, the ACK of NEWLEADER. (In 3.8.4 currentEpoch came first.) Is anything lost?</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 4（ZOOKEEPER-4685）：日志、确认 2.1、currentEpoch、确认 NEWLEADER。（在 3.8.4 里 currentEpoch 最先写。）会丢什么吗？</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 4（ZOOKEEPER-4685）：日志、确认 2.1、currentEpoch、确认 NEWLEADER。（在 3.8.4 里 currentEpoch 最先写。）会丢什么吗？</translation>
     </message>
     <message>
         <source>Nothing is lost in this order. But a quorum was up and had no leader in time: that is what leaderElected forbids. The exhibit of ZOOKEEPER-4685 shows how it falls.</source>
@@ -4302,11 +3942,11 @@
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. S1 will write 2.1 first, and then the number of the new epoch.</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。S1 会先写 2.1，再写新 epoch 的号码。</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。S1 会先写 2.1，再写新 epoch 的编号。</translation>
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. S1 will write the number of the new epoch first, and then 2.1. Does the order matter?</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。S1 会先写新 epoch 的号码，再写 2.1。先后要紧吗？</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。S1 会先写新 epoch 的编号，再写 2.1。先后要紧吗？</translation>
     </message>
     <message>
         <source>S3 had to throw 1.2 away, which clients could read there before. The fix (3.8.5, 3.9.2): NEWLEADER is acknowledged when the fsync is done, not when the writing has been ordered. ZOOKEEPER-4785 is the same piece of code, found a second time by another loss.</source>
@@ -4314,11 +3954,11 @@
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. S1 will write 2.1 first; epoch 3 and the ACK will have to wait, and S3 with them.</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。S1 会先写 2.1；epoch 3 和 ACK 都得等，S3 也跟着等。</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。S1 会先写 2.1；epoch 3 和 ACK 都得等，S3 也跟着等。</translation>
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. S1 will write the epoch, hand 2.1 to the thread that writes the log, and acknowledge NEWLEADER without waiting. What can go wrong?</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。S1 会写下 epoch，把 2.1 交给写日志的线程，不等写完就确认 NEWLEADER。会出什么问题？</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也已得知。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。S1 会写下 epoch，把 2.1 交给写日志的线程，不等写完就确认 NEWLEADER。会出什么问题？</translation>
     </message>
     <message>
         <source>S3 leads; with S1 it is a quorum. Now S3 is cut off. S1 starts anew, and S2 with it: a quorum without S3.</source>
@@ -4347,10 +3987,6 @@
     <message>
         <source>S2: it has the newer epoch, and 2.1. S1 was sent 2.1 and wrote it before it acknowledged NEWLEADER. Some time later S3 comes back.</source>
         <translation>是 S2：它的 epoch 更新，也有 2.1。S1 收到 2.1，写完之后才确认 NEWLEADER。过一段时间 S3 回来。</translation>
-    </message>
-    <message>
-        <source>The leader has closed the session by a transaction, and the ephemeral znode went with it: on each server when the commit arrived there.</source>
-        <translation>leader 用一个事务关闭了会话，临时节点随之删除：每台服务器在收到提交时各自删除。</translation>
     </message>
     <message>
         <source>Why does a client give up a healthy server?</source>
@@ -4393,20 +4029,8 @@
         <translation>ping 也排在同一队里。磁盘卡住，C1 再写一次，C2 也什么都听不到。</translation>
     </message>
     <message>
-        <source>C1 hears nothing at all: even its pings wait behind its write. After two thirds of its session timeout it gives S5 up, and does not know what has become of the write.</source>
-        <translation>C1 什么也听不到：连它的 ping 都排在它的写请求后面。会话超时时间过了三分之二，它放弃了 S5，也不知道那次写入结果如何。</translation>
-    </message>
-    <message>
         <source>C1 comes back at S2 and looks for its uuid among the children. The create is proposed, but not committed: nothing is there. So C1 creates again. At the leader the search would have waited behind the first create.</source>
         <translation>C1 连到 S2，在子节点中查找自己的 uuid。那次 create 已经提议，但还没有提交：什么也没有。于是 C1 再创建一次。如果连到 leader，这次查找就会排在第一次 create 后面等待。</translation>
-    </message>
-    <message>
-        <source>Two minutes later each side of Eureka has forgotten the other: two answers, and everybody gets one. (By default self-preservation would keep all instances.) ZooKeeper has one answer, but none for C2. What happens when the network heals?</source>
-        <translation>两分钟后，Eureka 的两侧各自剔除了对方的实例：有两份答案，谁都能得到一份。（默认开启的自我保护会保留所有实例。）ZooKeeper 只有一份答案，C2 却得不到。网络恢复后会怎样？</translation>
-    </message>
-    <message>
-        <source>Eureka&apos;s sides grow together by heartbeats, the newer registration wins, and nobody had to agree. In ZooKeeper the sessions of C1 and C2 had expired; Curator has opened a new one for C1, and registered it again.</source>
-        <translation>Eureka 的两侧靠心跳重新合并，较新的注册胜出，不需要谁同意。在 ZooKeeper 中，C1 和 C2 的会话已经过期；Curator 为 C1 打开了新会话，并重新注册了它。</translation>
     </message>
     <message>
         <source>In two minutes each side of Eureka will forget what does not renew there: two registries that disagree, and both answer. That takes self-preservation off, as here; by default both would keep everything.</source>
@@ -4434,7 +4058,7 @@
     </message>
     <message>
         <source>No: S3 has withdrawn it. So S3 had to wait for another disk, and only then committed 1.2 and told C1. Now all lose power; S1 and S2 start.</source>
-        <translation>不算：S3 收回了它。所以 S3 只能等另一块磁盘写完，然后才提交 1.2 并答复 C1。现在全部断电；S1 和 S2 启动。</translation>
+        <translation>不算：S3 收回了它。所以 S3 只能等另一块磁盘写完，然后才提交 1.2 并应答 C1。现在全部断电；S1 和 S2 启动。</translation>
     </message>
     <message>
         <source>They have 1.2. Now S3 comes back.</source>
@@ -4454,7 +4078,7 @@
     </message>
     <message>
         <source>Yes: with that of S3 itself 1.2 has a quorum. It is committed, and C1 was told so. But only the disk of S3 has it: S2 is still writing it again. Now all lose power; S1 and S2 start.</source>
-        <translation>算：加上 S3 自己的 ACK，1.2 已过半。它被提交，C1 也得到了答复。可是只有 S3 的磁盘上有它：S2 还在重新写。现在全部断电；S1 和 S2 启动。</translation>
+        <translation>算：加上 S3 自己的 ACK，1.2 已过半。它被提交，C1 也得到了应答。可是只有 S3 的磁盘上有它：S2 还在重新写。现在全部断电；S1 和 S2 启动。</translation>
     </message>
     <message>
         <source>They lead and follow without 1.2: leaderLogCompleteness is broken, and /x is lost. Now S3 comes back.</source>
@@ -4470,7 +4094,7 @@
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only. S3 will send it 2.1 and NEWLEADER; S1 will write 2.1, then the number of the new epoch.</source>
-        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了答复。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1。S3 会把 2.1 和 NEWLEADER 发给它；S1 会先写 2.1，再写新 epoch 的编号。</translation>
+        <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1。S3 会把 2.1 和 NEWLEADER 发给它；S1 会先写 2.1，再写新 epoch 的编号。</translation>
     </message>
     <message>
         <source>Both are on the disk of S1. Before UPTODATE comes, the network of S3 fails. S2 comes back: epoch 2, and 2.1. What will S1 vote with?</source>
@@ -4490,7 +4114,7 @@
     </message>
     <message>
         <source>What can happen: a write that was on two disks of three, and that the client was told of, is cut away. S2 and S3 start; S1 stays down. All have 1.1. C1 connects; its session will be 2.1.</source>
-        <translation>可能发生什么：一次写已在三块磁盘中的两块上，客户端也得到了答复，却被截掉了。S2 和 S3 启动；S1 不启动。大家都有 1.1。C1 连接上来；它的会话将是 2.1。</translation>
+        <translation>可能发生什么：一次写已在三块磁盘中的两块上，客户端也得到了应答，却被截掉了。S2 和 S3 启动；S1 不启动。大家都有 1.1。C1 连接上来；它的会话将是 2.1。</translation>
     </message>
     <message>
         <source>With epoch 3 and 1.1: the tree had not got 2.1 yet, and nobody looked into the log. S1 leads by its epoch, and S2 had to cut 2.1 off: committedLogDurability is broken. Now S3 comes back.</source>
@@ -4742,7 +4366,7 @@
     </message>
     <message>
         <source>S3 stepped down and was elected once more. But a new leader writes a snapshot first: there was no room, and its process ended. S2 leads now. Somebody makes room on S3; this time it has to be started.</source>
-        <translation>S3 下台后再次当选。但新的 leader 首先要写快照：没有空间，它的进程就结束了。现在由 S2 领导。有人为 S3 腾出空间；这一次必须重新启动它。</translation>
+        <translation>S3 退位后再次当选。但新的 leader 首先要写快照：没有空间，它的进程就结束了。现在由 S2 领导。有人为 S3 腾出空间；这一次必须重新启动它。</translation>
     </message>
     <message>
         <source>A plain read leaves a one-shot watch beside the persistent one, which stays: it hears of both changes. Before 3.9 it was gone after the first (ZOOKEEPER-4466).</source>
@@ -4915,6 +4539,762 @@
     <message>
         <source>Your ensemble is ready. Right-click a server to connect a client, write, read or break something.</source>
         <translation>你的集群已就绪。右键单击服务器，即可连接客户端、写入、读取或制造故障。</translation>
+    </message>
+    <message>
+        <source>Does the largest id always lead?</source>
+        <translation>myid 最大的一定当选 leader 吗？</translation>
+    </message>
+    <message>
+        <source>Three servers with empty disks. Only S1 has started: it is LOOKING, and votes for itself.</source>
+        <translation>三台服务器，磁盘都是空的。只有 S1 已启动：它处于 LOOKING，把票投给自己。</translation>
+    </message>
+    <message>
+        <source>Next S2 starts, and S3 stays off. Who leads a second later, if anybody?</source>
+        <translation>接下来 S2 启动，S3 仍不启动。一秒后有 leader 吗？是谁？</translation>
+    </message>
+    <message>
+        <source>S2 leads. Two votes of three are a quorum, more than half, and between equal histories the larger id wins.</source>
+        <translation>S2 当选。三票中得两票就已过半；历史相同时，myid 大的胜出。</translation>
+    </message>
+    <message>
+        <source>Next S3 starts, with the largest id. Nothing has been written so far. Who leads a second later?</source>
+        <translation>接下来 S3 启动，它的 myid 最大。至今还没有任何写入。一秒后谁是 leader？</translation>
+    </message>
+    <message>
+        <source>Still S2. S3 has found a leader with a quorum, and follows it. A newcomer causes no new election.</source>
+        <translation>仍是 S2。S3 发现已有得到过半支持的 leader，就跟随它。新来的服务器不会引起重新选举。</translation>
+    </message>
+    <message>
+        <source>S2 has crashed, so S1 and S3 have voted again. This time S3 took part, and it won.</source>
+        <translation>S2 崩溃后，S1 和 S3 重新投票。这一次 S3 参加了选举，并且胜出。</translation>
+    </message>
+    <message>
+        <source>The id only breaks a tie, and only during an election.</source>
+        <translation>myid 只在选举中起作用，而且只在历史相同时才比较。</translation>
+    </message>
+    <message>
+        <source>The newest log, the longest, or the largest id: who leads?</source>
+        <translation>日志最新、日志最长、myid 最大：谁当选？</translation>
+    </message>
+    <message>
+        <source>Three logs after a power cut: S1 ends at 2.2, S2 at 1.9, S3 at 2.1. The number before the dot is the epoch.</source>
+        <translation>断电后的三份事务日志：S1 到 2.2，S2 到 1.9，S3 到 2.1。点号前面的数是 epoch。</translation>
+    </message>
+    <message>
+        <source>S2 has the longest log, S3 the largest id. All three start together. Who will lead?</source>
+        <translation>S2 的日志最长，S3 的 myid 最大。三台同时启动，谁会当选？</translation>
+    </message>
+    <message>
+        <source>S1 leads. Votes are compared by epoch, then by zxid, then by id: S2 lost by its epoch, S3 by its zxid.</source>
+        <translation>S1 当选。选票先比 epoch，再比 zxid，最后比 myid：S2 输在 epoch，S3 输在 zxid。</translation>
+    </message>
+    <message>
+        <source>All three have the history of S1 now. What only S2 had is gone: it was never committed.</source>
+        <translation>现在三台的历史都与 S1 相同。只有 S2 才有的事务已被丢弃：它们从未提交。</translation>
+    </message>
+    <message>
+        <source>Next S1 crashes, and S2 and S3 are left. Who will lead?</source>
+        <translation>接下来 S1 崩溃，只剩 S2 和 S3。谁会当选？</translation>
+    </message>
+    <message>
+        <source>S3 leads. Epoch and zxid were equal, and only then does the larger id decide.</source>
+        <translation>S3 当选。epoch 和 zxid 都相同，这时才由 myid 决定。</translation>
+    </message>
+    <message>
+        <source>A quorum elects the newest history among its servers. So a new leader has everything that was ever committed.</source>
+        <translation>过半服务器选出它们当中历史最新的一台。所以凡是提交过的事务，新 leader 都有。</translation>
+    </message>
+    <message>
+        <source>Does the newest round win the election?</source>
+        <translation>轮次最新的会在选举中胜出吗？</translation>
+    </message>
+    <message>
+        <source>S1 and S2 both vote for S2, in round 1. A round is one attempt to elect, and every process begins with round 1.</source>
+        <translation>S1 和 S2 在第 1 轮都投给 S2。一轮就是一次选举尝试；每个进程的轮次（逻辑时钟）都从 1 开始。</translation>
+    </message>
+    <message>
+        <source>S1 crashed before it could follow. S2 has waited in vain for a follower, and tries again: round 2.</source>
+        <translation>S1 还没来得及跟随就崩溃了。S2 等不到 follower，于是重新选举：第 2 轮。</translation>
+    </message>
+    <message>
+        <source>Next S3 starts, in round 1, with a log up to 1.5. S2 is in round 2, with a log up to 1.2. Who will lead?</source>
+        <translation>接下来 S3 启动：第 1 轮，日志到 1.5。S2 在第 2 轮，日志到 1.2。谁会当选？</translation>
+    </message>
+    <message>
+        <source>S3 leads. Its vote of round 1 did not count, so S3 moved to round 2 and voted again. There its newer zxid won.</source>
+        <translation>S3 当选。它第 1 轮的选票不计票，于是它跳到第 2 轮重新投票，凭更新的 zxid 胜出。</translation>
+    </message>
+    <message>
+        <source>A round only says which votes belong together. A server forgets its round when its process ends.</source>
+        <translation>轮次只说明哪些选票属于同一次选举。进程一结束，服务器就忘掉轮次。</translation>
+    </message>
+    <message>
+        <source>The epoch is another number: each new leader gets a higher one, which stays on disk. S3 leads in epoch 2.</source>
+        <translation>epoch 是另一个数：每个新 leader 都得到更大的 epoch，并保存在磁盘上。S3 是 epoch 2 的 leader。</translation>
+    </message>
+    <message>
+        <source>Which number does the next write get?</source>
+        <translation>下一次写入的编号是多少？</translation>
+    </message>
+    <message>
+        <source>Each write has a number, its zxid: the leader&apos;s epoch and a counter. C1&apos;s session was 1.1, its last write 1.5.</source>
+        <translation>每次写入都有编号，即 zxid：leader 的 epoch 加一个计数器。C1 建立会话是 1.1，最后一次写入是 1.5。</translation>
+    </message>
+    <message>
+        <source>The leader has crashed, and S2 has taken over. Nothing has been written since.</source>
+        <translation>leader 崩溃了，S2 已经接任。此后还没有任何写入。</translation>
+    </message>
+    <message>
+        <source>The last write was 1.5. Next C1 writes again. Which zxid does this write get?</source>
+        <translation>上一次写入是 1.5。接下来 C1 再写一次，这次写入的 zxid 是多少？</translation>
+    </message>
+    <message>
+        <source>It is 2.1: a new leader has a new epoch, and the counter starts again. The epoch counts first, so 2.1 comes after 1.5.</source>
+        <translation>是 2.1：新 leader 有新的 epoch，计数器从头开始。比较时先看 epoch，所以 2.1 排在 1.5 之后。</translation>
+    </message>
+    <message>
+        <source>Next S2 crashes, and the old leader S3 comes back. S1 ends at 2.1, S3 at 1.5. Who will lead?</source>
+        <translation>接下来 S2 崩溃，旧 leader S3 回来。S1 的日志到 2.1，S3 的到 1.5。谁会当选？</translation>
+    </message>
+    <message>
+        <source>S1 leads: epoch 2 beats epoch 1. An old leader cannot win against a server that has followed a newer one.</source>
+        <translation>S1 当选：epoch 2 胜过 epoch 1。旧 leader 赢不了跟随过新 leader 的服务器。</translation>
+    </message>
+    <message>
+        <source>S3 has 2.1 now, too. Leaders come and go, and one number orders all committed writes: the zxid.</source>
+        <translation>现在 S3 也有了 2.1。不管 leader 怎样更换，所有已提交的写入都按 zxid 排序。</translation>
+    </message>
+    <message>
+        <source>S3 leads, and C1 is a client of S2. Every write goes to the leader, which sends a PROPOSAL to all and counts the ACKs.</source>
+        <translation>S3 是 leader，C1 连接着 S2。写请求都转给 leader，由它向各台发出 PROPOSAL 并统计 ACK。</translation>
+    </message>
+    <message>
+        <source>The disk of S1 now needs 2 seconds for each write. Next C1 creates /a. How long will C1 wait?</source>
+        <translation>现在 S1 的磁盘每写一次要 2 秒。接下来 C1 创建 /a，它要等多久？</translation>
+    </message>
+    <message>
+        <source>Only milliseconds. Two disks of three have the write: a quorum. The leader has committed, and C1 has its answer.</source>
+        <translation>只要十几毫秒。三块磁盘中两块已写完，已过半。leader 已经提交，C1 得到了应答。</translation>
+    </message>
+    <message>
+        <source>S1 has the write on disk now, too. Its late ACK has changed nothing.</source>
+        <translation>现在 S1 也已落盘。它迟到的 ACK 没有改变任何结果。</translation>
+    </message>
+    <message>
+        <source>Now the leader&apos;s disk is as slow. Next C1 creates /b. Is the write committed as soon as S2&apos;s ACK arrives?</source>
+        <translation>现在 leader 的磁盘也一样慢。接下来 C1 创建 /b。S2 的 ACK 一到，写入就提交了吗？</translation>
+    </message>
+    <message>
+        <source>No. The leader counts itself only when its own disk has the write. ACKs: 1 so far, 2 needed.</source>
+        <translation>没有。leader 要等自己落盘，才把自己算进去。ACK：已有 1 个，需要 2 个。</translation>
+    </message>
+    <message>
+        <source>After 2 seconds a second disk had the write, and C1 got its answer. A write is safe when a quorum of disks has it.</source>
+        <translation>2 秒后第二块磁盘写完，C1 才得到应答。过半磁盘写完，写入才算安全。</translation>
+    </message>
+    <message>
+        <source>Does committed mean applied everywhere?</source>
+        <translation>已提交，就等于每台服务器都已应用吗？</translation>
+    </message>
+    <message>
+        <source>S3 leads, S1 and S2 follow. For each follower the leader has one queue: first in, first out.</source>
+        <translation>S3 是 leader，S1 和 S2 是 follower。leader 为每个 follower 准备一个队列：先进先出。</translation>
+    </message>
+    <message>
+        <source>Next C1 creates /a. At the moment when the leader commits, how many of the three trees hold /a?</source>
+        <translation>接下来 C1 创建 /a。leader 提交的那一刻，三棵 znode 树中有几棵有 /a？</translation>
+    </message>
+    <message>
+        <source>One: the leader&apos;s. The followers have the write in their logs, and will apply it when COMMIT arrives.</source>
+        <translation>一棵：leader 的。follower 的事务日志里已有这次写入，但要等 COMMIT 到达才应用。</translation>
+    </message>
+    <message>
+        <source>All three trees hold /a now. And the link between S3 and S1 has just been cut.</source>
+        <translation>现在三棵树都有了 /a。S3 与 S1 之间的链路刚刚被切断。</translation>
+    </message>
+    <message>
+        <source>Next C1 creates /b, /c and /d. Will the leader wait for S1?</source>
+        <translation>接下来 C1 创建 /b、/c 和 /d。leader 会等 S1 吗？</translation>
+    </message>
+    <message>
+        <source>No. S2 and S3 are a quorum: all three writes are committed. The packets for S1 wait, in their order.</source>
+        <translation>不会。S2 和 S3 已过半：三次写入都已提交。发给 S1 的数据包按顺序排队等待。</translation>
+    </message>
+    <message>
+        <source>The link is healed, and S1 has applied /b, /c and /d in this order. S1 was late, but it never had /c without /b.</source>
+        <translation>链路已恢复，S1 依次应用了 /b、/c、/d。S1 虽然晚了，却从未出现有 /c 而没有 /b 的情况。</translation>
+    </message>
+    <message>
+        <source>Is a fourth server worth its money?</source>
+        <translation>第四台服务器值得买吗？</translation>
+    </message>
+    <message>
+        <source>Somebody has added a fourth server, to be faster and safer. A quorum is more than half: now that is three.</source>
+        <translation>有人加了第四台服务器，想要更快、更可靠。恰好一半不算过半：现在需要三台。</translation>
+    </message>
+    <message>
+        <source>The disks of S1 and S2 now need a second, those of S3 and S4 are fast. How long will a write take?</source>
+        <translation>现在 S1 和 S2 的磁盘要 1 秒，S3 和 S4 的很快。一次写入要多久？</translation>
+    </message>
+    <message>
+        <source>It will take a second. ACKs: 2 so far, 3 needed. Among three servers, two fast disks would have been enough.</source>
+        <translation>要 1 秒。ACK：已有 2 个，需要 3 个。如果只有三台服务器，两块快磁盘就够了。</translation>
+    </message>
+    <message>
+        <source>The write is committed, and all disks are fast again. The fourth server has brought no speed.</source>
+        <translation>写入已提交，磁盘也都恢复了正常。第四台服务器没有让写入变快。</translation>
+    </message>
+    <message>
+        <source>Next a partition separates S1 and S2 from S3 and S4. Who leads half a minute later, if anybody?</source>
+        <translation>接下来网络分区把 S1、S2 与 S3、S4 隔开。半分钟后有 leader 吗？是谁？</translation>
+    </message>
+    <message>
+        <source>Nobody. Each half has 2 votes, 3 needed. Neither half can know whether the other has crashed or is only cut off.</source>
+        <translation>没有。每边只有 2 票，需要 3 票。哪一边都无法知道对方是崩溃了，还是只是被隔开。</translation>
+    </message>
+    <message>
+        <source>The network is healed, S4 has crashed, and three go on. Four servers can lose one, just as three can. Five can lose two.</source>
+        <translation>网络已恢复，S4 崩溃了，其余三台继续工作。四台和三台一样，只能坏一台；五台才能坏两台。</translation>
+    </message>
+    <message>
+        <source>Does a committed write outlive its leader?</source>
+        <translation>leader 崩溃了，已提交的写入还在吗？</translation>
+    </message>
+    <message>
+        <source>C1 has paid 100, and has its answer. The write is on S1 and S3. S2 has never heard of it: its link to S3 is cut.</source>
+        <translation>C1 付了 100，并已得到应答。S1 和 S3 有这次写入。S2 毫不知情：它与 S3 的链路被切断了。</translation>
+    </message>
+    <message>
+        <source>Next the leader S3 crashes. S1 is left, and S2 with its larger id. What becomes of the payment?</source>
+        <translation>接下来 leader S3 崩溃，剩下 S1 和 myid 更大的 S2。这笔付款会怎样？</translation>
+    </message>
+    <message>
+        <source>The payment is kept. S1 has won the election by its newer zxid, and has sent the write to S2.</source>
+        <translation>付款还在。S1 凭更新的 zxid 当选，并把这次写入同步给了 S2。</translation>
+    </message>
+    <message>
+        <source>That was no luck. A commit needs two of three servers, and so does an election: at least one server is in both.</source>
+        <translation>这不是运气。提交需要三台中的两台，选举也一样：两者至少有一台重合。</translation>
+    </message>
+    <message>
+        <source>That server votes for no history older than its own. So a new leader never has to ask around for what was committed.</source>
+        <translation>那台服务器不会投给比自己旧的历史。所以新 leader 不必向别的服务器收集已提交的事务。</translation>
+    </message>
+    <message>
+        <source>S3 is back and follows S1. The payment is on all three servers.</source>
+        <translation>S3 回来了，跟随 S1。三台服务器上都有这笔付款。</translation>
+    </message>
+    <message>
+        <source>No answer: was the write done?</source>
+        <translation>没有应答：写入执行了吗？</translation>
+    </message>
+    <message>
+        <source>C1 has ordered a pizza from the leader S3. The order is on all three disks; the ACKs of S1 and S2 are still on their way.</source>
+        <translation>C1 向 leader S3 订了一份比萨。订单已在三块磁盘上，S1 和 S2 的 ACK 还在途中。</translation>
+    </message>
+    <message>
+        <source>The order is not committed, and C1 has no answer. Next S3 crashes. Is the order kept or lost?</source>
+        <translation>订单尚未提交，C1 也没有得到应答。接下来 S3 崩溃，订单会保留还是丢失？</translation>
+    </message>
+    <message>
+        <source>Kept. The new leader S2 had the order in its log, and a new leader commits its whole log.</source>
+        <translation>保留。新 leader S2 的事务日志里有这份订单，而新 leader 会提交自己日志里的全部事务。</translation>
+    </message>
+    <message>
+        <source>C1 has heard only CONNECTIONLOSS. That error does not say whether the write was done.</source>
+        <translation>C1 只收到了 CONNECTIONLOSS。这个错误并不说明写入是否已执行。</translation>
+    </message>
+    <message>
+        <source>C1 is hungry, and next it sends the same request again: create /pizza. What will the answer be?</source>
+        <translation>C1 饿了，接下来再发一次同样的请求：create /pizza。应答会是什么？</translation>
+    </message>
+    <message>
+        <source>NODEEXISTS: the first order was done. After a lost connection a client has to check before it tries again.</source>
+        <translation>NODEEXISTS：第一份订单已经执行。连接丢失后，客户端应当先查看，再重试。</translation>
+    </message>
+    <message>
+        <source>S3 is back. C1 has ordered a cola from the leader S2, but S2 is cut off: this order is on one disk.</source>
+        <translation>S3 回来了。C1 向 leader S2 订了一杯可乐，但 S2 已被隔开：这份订单只在一块磁盘上。</translation>
+    </message>
+    <message>
+        <source>Next S2 crashes, and again C1 has no answer. Is this order kept or lost?</source>
+        <translation>接下来 S2 崩溃，C1 又没有得到应答。这份订单会保留还是丢失？</translation>
+    </message>
+    <message>
+        <source>Lost: the new leader S3 never had it. C1 has heard the same as before, CONNECTIONLOSS.</source>
+        <translation>丢失：新 leader S3 从未收到它。C1 收到的和上次一样，还是 CONNECTIONLOSS。</translation>
+    </message>
+    <message>
+        <source>A write that was answered with OK stays. Without an answer the next leader&apos;s log decides, and the client has to check.</source>
+        <translation>应答为 OK 的写入一定保留。没有应答时，结果取决于下一任 leader 的日志，客户端必须自己查看。</translation>
+    </message>
+    <message>
+        <source>Two leaders at once: whose write stays?</source>
+        <translation>同时有两个 leader：谁的写入算数？</translation>
+    </message>
+    <message>
+        <source>A partition: the leader S3 and client C1 on one side, S1, S2 and client C2 on the other. Nobody has noticed yet.</source>
+        <translation>网络分区：leader S3 和客户端 C1 在一边，S1、S2 和客户端 C2 在另一边。还没有谁察觉。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 heard nothing from their leader for 10 seconds, and have elected S2. S3 still thinks that it leads.</source>
+        <translation>S1 和 S2 有 10 秒没收到 leader 的消息，于是选出了 S2。S3 仍以为自己是 leader。</translation>
+    </message>
+    <message>
+        <source>Next C1 creates /left through S3, and C2 creates /right through S1. Which of the writes will be committed?</source>
+        <translation>接下来 C1 通过 S3 创建 /left，C2 通过 S1 创建 /right。哪些写入会被提交？</translation>
+    </message>
+    <message>
+        <source>Only /right. A leader commits nothing without a quorum, and S3 reaches only one disk: its own.</source>
+        <translation>只有 /right。没有过半确认，leader 什么也提交不了，而 S3 只能写自己这一块磁盘。</translation>
+    </message>
+    <message>
+        <source>S3 has missed its followers at last, and has stepped down. Its log holds /left, which nobody else has.</source>
+        <translation>S3 终于发现 follower 都已失联，于是退位。它的事务日志里有 /left，别的服务器都没有。</translation>
+    </message>
+    <message>
+        <source>Next the network heals. S3 has the largest id and a write of its own. What becomes of /left?</source>
+        <translation>接下来网络恢复。S3 的 myid 最大，还有一次独有的写入。/left 会怎样？</translation>
+    </message>
+    <message>
+        <source>/left is gone: S3 follows S2 and has taken over its history. The write was never committed, so C1 was promised nothing.</source>
+        <translation>/left 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
+    </message>
+    <message>
+        <source>The protocol promises both: what was committed is never lost, and what was discarded never comes back.</source>
+        <translation>协议有两条保证：已提交的不会丢失，已丢弃的不会再出现。</translation>
+    </message>
+    <message>
+        <source>Does a read return the newest value?</source>
+        <translation>读到的一定是最新的值吗？</translation>
+    </message>
+    <message>
+        <source>C1 has raised the price from 10 to 20, and has its answer. C2 and C3 are clients of S1, 400 ms from the leader.</source>
+        <translation>C1 把价格从 10 改成 20，并已得到应答。C2 和 C3 连接着 S1，S1 到 leader 要 400 毫秒。</translation>
+    </message>
+    <message>
+        <source>C1 phones C2 about it, and next C2 reads the price from S1. Does C2 get 10, get 20, or wait?</source>
+        <translation>C1 打电话告诉 C2，接下来 C2 从 S1 读取价格。C2 会读到 10、读到 20，还是要等待？</translation>
+    </message>
+    <message>
+        <source>C2 has read 10. S1 answered from its own tree and asked nobody: that is why reads are fast, and why they may be old.</source>
+        <translation>C2 读到了 10。S1 直接用本地数据应答，不询问其他服务器：所以读得快，也所以可能读到旧值。</translation>
+    </message>
+    <message>
+        <source>C2 wants a newer value. It can send a sync before it reads: a request that goes to the leader and back.</source>
+        <translation>C2 想要较新的值。它可以在读取之前先发 sync：这个请求先到 leader，再返回。</translation>
+    </message>
+    <message>
+        <source>Next C2 sends sync and reads. At the same moment C3 just reads. Who gets 20?</source>
+        <translation>接下来 C2 先发 sync 再读取；同一时刻，C3 直接读取。谁会读到 20？</translation>
+    </message>
+    <message>
+        <source>Only C2. Its read waited for the sync, which came back after the COMMIT. The read of C3 did not wait.</source>
+        <translation>只有 C2。它的读请求等着 sync，而 sync 排在 COMMIT 之后返回。C3 的读请求没有等。</translation>
+    </message>
+    <message>
+        <source>Writes go through the leader, reads do not. A sync makes one client wait until its server has caught up with its leader.</source>
+        <translation>写请求经过 leader，读请求不经过。sync 只让这一个客户端等待，直到它的服务器跟上 leader。</translation>
+    </message>
+    <message>
+        <source>Can a client travel back in time?</source>
+        <translation>客户端看到的数据会倒退吗？</translation>
+    </message>
+    <message>
+        <source>The price is 10, by write 1.4. Each client keeps the largest zxid that it has seen. S1 hears the leader 400 ms late.</source>
+        <translation>价格是 10，由 1.4 写入。每个客户端都记着自己见过的最大 zxid。leader 的消息要 400 毫秒才到 S1。</translation>
+    </message>
+    <message>
+        <source>Now the price is 20, by write 1.5. C2 has read the new price, C3 has not. S1 does not have it yet.</source>
+        <translation>现在价格是 20，由 1.5 写入。C2 读到了新价格，C3 还没有读。S1 还没有收到它。</translation>
+    </message>
+    <message>
+        <source>C2 has seen 1.5. Next it moves to S1, which is at 1.4. Will S1 accept C2?</source>
+        <translation>C2 见过 1.5。接下来它转连 S1，而 S1 只到 1.4。S1 会接受 C2 吗？</translation>
+    </message>
+    <message>
+        <source>No, S1 has closed the connection. C2 has seen newer data, and at S1 it would see the price go back to 10.</source>
+        <translation>不会，S1 关闭了连接。C2 见过的 zxid 比 S1 的大，在 S1 上它会看到价格退回 10。</translation>
+    </message>
+    <message>
+        <source>C3 has seen only 1.4. Next it moves to S2, which is at 1.5. Will S2 accept C3?</source>
+        <translation>C3 只见过 1.4。接下来它转连 S2，而 S2 已到 1.5。S2 会接受 C3 吗？</translation>
+    </message>
+    <message>
+        <source>Yes. To see newer data is no step back. A server refuses a client that is ahead, not one that is behind.</source>
+        <translation>会。看到较新的数据不是倒退。服务器拒绝的是 zxid 比自己大的客户端，而不是比自己小的。</translation>
+    </message>
+    <message>
+        <source>C2 has found a server in its list that has 1.5, and has read 20 again.</source>
+        <translation>C2 在服务器列表里找到了一台已有 1.5 的，读到的仍是 20。</translation>
+    </message>
+    <message>
+        <source>All servers apply the same writes in the same order. A client may be behind the others, but it never goes back.</source>
+        <translation>所有服务器按同样的顺序应用同样的写入。客户端可能比别人落后，但看到的状态绝不会倒退。</translation>
+    </message>
+    <message>
+        <source>What ends a session?</source>
+        <translation>会话怎样才会结束？</translation>
+    </message>
+    <message>
+        <source>C1 has a session with a timeout of 6 seconds, and an ephemeral znode, /here, which lives as long as the session.</source>
+        <translation>C1 有一个超时时间为 6 秒的会话，还有一个临时节点 /here：会话在，它就在。</translation>
+    </message>
+    <message>
+        <source>Next S3 crashes: the leader, and the server of C1. Is /here still there when a new leader serves?</source>
+        <translation>接下来 S3 崩溃：它既是 leader，也是 C1 所连的服务器。新 leader 开始服务时，/here 还在吗？</translation>
+    </message>
+    <message>
+        <source>Yes. A write created the session, so the other servers know it. C1 has moved to one of them, in the same session.</source>
+        <translation>还在。会话是通过一次写入建立的，其他服务器也知道它。C1 已转连另一台，会话不变。</translation>
+    </message>
+    <message>
+        <source>Next C1 itself crashes, and its connection closes. Is /here still there 3 seconds later?</source>
+        <translation>接下来 C1 自己崩溃，连接随之关闭。3 秒后 /here 还在吗？</translation>
+    </message>
+    <message>
+        <source>Yes. No server can know whether a silent client will come back, so the leader waits for the whole timeout.</source>
+        <translation>还在。服务器无法知道失联的客户端会不会回来，所以 leader 要等满整个超时时间。</translation>
+    </message>
+    <message>
+        <source>The timeout has passed, and the leader S2 has closed the session with a write. /here is gone at S2, but not yet at S1.</source>
+        <translation>超时时间已过，leader S2 用一次写入关闭了会话。S2 上的 /here 已删除，S1 上的还在。</translation>
+    </message>
+    <message>
+        <source>Now S1 has applied that write, too. /here did not vanish with C1, and not everywhere at once.</source>
+        <translation>现在 S1 也应用了这次写入。/here 不是随 C1 一起消失的，也不是在各处同时消失的。</translation>
+    </message>
+    <message>
+        <source>Only the leader ends a session: when the client asks for that, or has been silent for too long.</source>
+        <translation>只有 leader 能结束会话：要么客户端请求关闭，要么客户端太久没有消息。</translation>
+    </message>
+    <message>
+        <source>What does a watch tell, and how often?</source>
+        <translation>监听会通知什么，通知几次？</translation>
+    </message>
+    <message>
+        <source>C2 has read the price, 10, with a watch. S2 notes only which connection watches; the watcher itself stays in C2.</source>
+        <translation>C2 读到价格 10，并注册了监听。S2 只记住是哪条连接在监听，Watcher 对象留在 C2。</translation>
+    </message>
+    <message>
+        <source>Next C1 sets the price to 20, and the watch of C2 fires. Which price does C2 know then?</source>
+        <translation>接下来 C1 把价格改成 20，C2 的监听被触发。那时 C2 知道的价格是多少？</translation>
+    </message>
+    <message>
+        <source>Still 10. The notification has a type, a path and the state of the connection, but no data. C2 has to read again.</source>
+        <translation>仍是 10。通知里只有类型、路径和连接状态，没有数据。C2 必须重新读取。</translation>
+    </message>
+    <message>
+        <source>C2 does nothing yet. Next C1 deletes /price. Will C2 be notified?</source>
+        <translation>C2 暂时什么也不做。接下来 C1 删除 /price，C2 会收到通知吗？</translation>
+    </message>
+    <message>
+        <source>No. The first event has used the watch up, at the server and in the client.</source>
+        <translation>不会。第一个事件之后监听就失效了，服务器和客户端两边都是如此。</translation>
+    </message>
+    <message>
+        <source>C2 set a new watch with exists, and has heard that /price was created. Three reads set watches: getData, exists, getChildren.</source>
+        <translation>C2 用 exists 重新注册监听，得知 /price 已被创建。三种读请求能注册监听：getData、exists、getChildren。</translation>
+    </message>
+    <message>
+        <source>C2 has read 30, with a new watch. It never saw 20, but it knows the newest price, and will hear of the next change.</source>
+        <translation>C2 读到了 30，并再次注册监听。它从未见过 20，但知道最新的价格，下次变化也会收到通知。</translation>
+    </message>
+    <message>
+        <source>What does a slow callback hold up?</source>
+        <translation>一个回调太慢，会耽误什么？</translation>
+    </message>
+    <message>
+        <source>The ZooKeeper client in C1 has two threads: the SendThread talks to S1, the EventThread calls watchers.</source>
+        <translation>C1 里的 ZooKeeper 客户端有两个线程：SendThread 与 S1 通信，EventThread 回调 Watcher。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s default watcher has heard SyncConnected. C1 watches /a and /b, and from now on each callback takes 5 seconds.</source>
+        <translation>C1 的默认 Watcher 已收到 SyncConnected。C1 监听着 /a 和 /b；从现在起，每个回调要 5 秒。</translation>
+    </message>
+    <message>
+        <source>/a has changed, and its callback has begun.</source>
+        <translation>/a 变了，它的回调已经开始。</translation>
+    </message>
+    <message>
+        <source>Next /b changes, too. One second later, has the watcher of C1 been called for /b?</source>
+        <translation>接下来 /b 也发生变化。一秒后，C1 对 /b 的 Watcher 被回调了吗？</translation>
+    </message>
+    <message>
+        <source>No. The notification has arrived, but it waits in the queue: the only EventThread still works on /a.</source>
+        <translation>没有。通知已经到达，但还在队列里等待：唯一的 EventThread 还在处理 /a。</translation>
+    </message>
+    <message>
+        <source>Next the main thread of C1 reads /b. Does it get an answer while the callback still runs?</source>
+        <translation>接下来 C1 的主线程读取 /b。回调还没结束，它能得到应答吗？</translation>
+    </message>
+    <message>
+        <source>Yes, the SendThread is free. C1 has the new value of /b, although its watcher has not been called for /b yet.</source>
+        <translation>能，SendThread 是空闲的。C1 已读到 /b 的新值，而 /b 的 Watcher 还没有被回调。</translation>
+    </message>
+    <message>
+        <source>The first callback has ended, and that for /b has begun, 5 seconds late. Leave slow work to another thread.</source>
+        <translation>第一个回调结束了，/b 的回调这才开始，晚了 5 秒。耗时的工作应当交给别的线程。</translation>
+    </message>
+    <message>
+        <source>A lock is released: who wakes up?</source>
+        <translation>释放一把锁，会唤醒谁？</translation>
+    </message>
+    <message>
+        <source>Four clients want one lock. Each has created an ephemeral sequential znode. C1 has the lowest number, and so the lock.</source>
+        <translation>四个客户端争一把锁，各自创建了一个临时顺序节点。C1 的编号最小，所以持有锁。</translation>
+    </message>
+    <message>
+        <source>Next C1 releases the lock. How many of the three waiting clients wake up?</source>
+        <translation>接下来 C1 释放锁。等待的三个客户端中，有几个会被唤醒？</translation>
+    </message>
+    <message>
+        <source>One. Each client watches only the znode before its own, so there is no herd effect, even if a thousand wait.</source>
+        <translation>一个。每个客户端只监听自己前面的那个节点，即使有一千个在等，也没有羊群效应。</translation>
+    </message>
+    <message>
+        <source>C2 has the lock. C3 watches the znode of C2, and C4 that of C3.</source>
+        <translation>C2 持有锁。C3 监听 C2 的节点，C4 监听 C3 的节点。</translation>
+    </message>
+    <message>
+        <source>Next C3 crashes. When its session expires, its znode goes, and C4 wakes up. Does C4 have the lock then?</source>
+        <translation>接下来 C3 崩溃。它的会话过期后节点消失，C4 被唤醒。那时 C4 持有锁吗？</translation>
+    </message>
+    <message>
+        <source>No. C4 has read the children again, and now waits for C2. The lock is still taken.</source>
+        <translation>不持有。C4 重新读取了子节点，改为监听 C2 的节点：前一个节点消失，不等于轮到自己。</translation>
+    </message>
+    <message>
+        <source>Clients elect a leader among themselves in the same way. At /boss C1 has the lowest number and leads; C2 watches C1.</source>
+        <translation>客户端之间选举 leader 也用同样的办法。在 /boss 下，C1 编号最小而当选，C2 监听 C1 的节点。</translation>
+    </message>
+    <message>
+        <source>Can two clients hold one lock?</source>
+        <translation>一把锁会同时有两个持有者吗？</translation>
+    </message>
+    <message>
+        <source>C1 has the lock of a printer, C2 waits. C1 has printed a page, with its fencing token: a number that grows with each holder.</source>
+        <translation>C1 持有打印机的锁，C2 在等待。C1 打印了一页，并附上防护令牌（fencing token）：每换一个持有者，它就变大。</translation>
+    </message>
+    <message>
+        <source>Next C1 freezes for 10 seconds; its session timeout is 6. Who believes then that it has the lock?</source>
+        <translation>接下来 C1 被冻结 10 秒，而它的会话超时时间是 6 秒。那时谁认为自己持有锁？</translation>
+    </message>
+    <message>
+        <source>Both. The session of C1 has expired, so C2 has the lock. Nobody can tell that to a frozen process.</source>
+        <translation>两个都这样认为。C1 的会话已过期，锁归了 C2。可是谁也无法通知一个被冻结的进程。</translation>
+    </message>
+    <message>
+        <source>C2 has printed, and the printer has noted its token. C1 is still frozen in the middle of its work.</source>
+        <translation>C2 打印了一页，打印机记下了它的令牌。C1 的工作做到一半，仍被冻结着。</translation>
+    </message>
+    <message>
+        <source>Next C1 thaws and sends another page at once. Will the printer print it?</source>
+        <translation>接下来 C1 解冻，立刻又发出一页。打印机会打印吗？</translation>
+    </message>
+    <message>
+        <source>No: the printer has seen a larger token. A resource that checks tokens can stop C1; ZooKeeper cannot.</source>
+        <translation>不会：打印机见过更大的令牌。检查令牌的资源拦得住 C1，ZooKeeper 拦不住。</translation>
+    </message>
+    <message>
+        <source>C1 has reached a server again. Only now does it know that its session has expired, and that the lock is lost.</source>
+        <translation>C1 重新联系上了服务器。直到这时它才知道会话已过期，锁也失去了。</translation>
+    </message>
+    <message>
+        <source>No answer, or perhaps a wrong one?</source>
+        <translation>不应答，还是可能答错？</translation>
+    </message>
+    <message>
+        <source>Three rooms, each with a ZooKeeper and a Eureka server. Both registries know two shops: shop1 at S1, shop3 at S3.</source>
+        <translation>三个机房，各有一台 ZooKeeper 和一台 Eureka 服务器。两个注册中心都知道两家商店：S1 旁的 shop1，S3 旁的 shop3。</translation>
+    </message>
+    <message>
+        <source>Next the room of S1 is cut off. 12 seconds later customer C2 in that room asks for a shop. Which registry answers?</source>
+        <translation>接下来 S1 的机房被隔开。12 秒后，那里的顾客 C2 查找商店。哪个注册中心会应答？</translation>
+    </message>
+    <message>
+        <source>Only Eureka, from the copy that C2 has fetched. ZooKeeper does not serve here: one server of three is no quorum.</source>
+        <translation>只有 Eureka，用的是 C2 先前拉取的名单。ZooKeeper 在这一边不再服务：三台中只有一台，未过半。</translation>
+    </message>
+    <message>
+        <source>Eureka has named both shops, and C2 is calling shop3, on the other side. Will C2 get to a shop?</source>
+        <translation>Eureka 给出了两家商店，C2 正在调用另一边的 shop3。C2 最终能连上一家商店吗？</translation>
+    </message>
+    <message>
+        <source>Yes. C2 called shop3 in vain, and then shop1. A list that is partly wrong can still lead to a shop.</source>
+        <translation>能。C2 调用 shop3 失败后，改为调用 shop1。名单即使有一部分是错的，也可能找到商店。</translation>
+    </message>
+    <message>
+        <source>On the larger side both registries have answered C4. ZooKeeper names only shop3, which C4 can reach. Eureka still names both.</source>
+        <translation>在多数派一边，两个注册中心都应答了 C4。ZooKeeper 只给出 C4 能连上的 shop3，Eureka 仍给出两家。</translation>
+    </message>
+    <message>
+        <source>In a partition ZooKeeper stays consistent, and its minority stops. Eureka stays available, and may be wrong.</source>
+        <translation>网络分区时，ZooKeeper 保证一致性（CP），少数派停止服务；Eureka 保证可用性（AP），但可能答错。</translation>
+    </message>
+    <message>
+        <source>To find a shop, an old list is better than none. For a lock it would be a disaster.</source>
+        <translation>查找商店时，旧名单总比没有强。换成锁，这就是灾难。</translation>
+    </message>
+    <message>
+        <source>Which comes first: the notification or the new data?</source>
+        <translation>通知和新数据，哪个先到？</translation>
+    </message>
+    <message>
+        <source>C2 watches the price. Next C1 changes it, and C2 reads just then. Can the new price arrive before the notification?</source>
+        <translation>C2 监听着价格。接下来 C1 修改价格，C2 恰好同时读取。新价格会比通知先到吗？</translation>
+    </message>
+    <message>
+        <source>No. The server sends the notification while it applies the change, so before any answer that shows it.</source>
+        <translation>不会。服务器在应用修改的同时发出通知，所以通知先于任何带有新数据的应答。</translation>
+    </message>
+    <message>
+        <source>C2 watches again. Next it freezes for 2 seconds, while the price changes. Is the notification lost?</source>
+        <translation>C2 再次注册了监听。接下来它被冻结 2 秒，其间价格发生变化。通知会丢失吗？</translation>
+    </message>
+    <message>
+        <source>No, it waited in the socket. C2 is late, but the order is kept: first the notification, then the new data.</source>
+        <translation>不会，通知一直在套接字里等着。C2 虽然晚了，顺序却不变：先是通知，然后才是新数据。</translation>
+    </message>
+    <message>
+        <source>Why a server refuses a client that has seen newer data</source>
+        <translation>为什么服务器拒绝 zxid 比自己大的客户端</translation>
+    </message>
+    <message>
+        <source>Why packets must arrive in the order of sending</source>
+        <translation>为什么数据包必须按发送顺序到达</translation>
+    </message>
+    <message>
+        <source>Why a follower gets proposals while it still synchronizes</source>
+        <translation>为什么提议也发给还在同步的服务器</translation>
+    </message>
+    <message>
+        <source>Why a follower must drop what its leader does not have</source>
+        <translation>为什么 leader 要让 follower 截掉它自己没有的事务</translation>
+    </message>
+    <message>
+        <source>Authentication: sent again on every new connection</source>
+        <translation>认证：每次重连都要重新发送</translation>
+    </message>
+    <message>
+        <source>Barriers: clients that start and finish together</source>
+        <translation>屏障：一起开始，一起结束</translation>
+    </message>
+    <message>
+        <source>ZooKeeper and Eureka in the same partition</source>
+        <translation>同一个分区下的 ZooKeeper 与 Eureka</translation>
+    </message>
+    <message>
+        <source>Self-preservation: Eureka keeps instances that have crashed</source>
+        <translation>Eureka 自我保护，连已崩溃的实例也保留</translation>
+    </message>
+    <message>
+        <source>A server refuses a client that has seen newer data</source>
+        <translation>客户端的 zxid 比服务器的大：拒绝连接</translation>
+    </message>
+    <message>
+        <source>Configuration and service discovery: how old is a client&apos;s copy?</source>
+        <translation>配置与服务发现：客户端手里的数据有多旧？</translation>
+    </message>
+    <message>
+        <source>Damaged disks: which servers still start?</source>
+        <translation>磁盘损坏：哪些服务器还能启动？</translation>
+    </message>
+    <message>
+        <source>Far behind: the leader sends a DIFF from its log on disk</source>
+        <translation>落后很多：leader 从磁盘上的日志发送 DIFF</translation>
+    </message>
+    <message>
+        <source>Four servers split 2 | 2: neither half has a quorum</source>
+        <translation>四台分成 2 | 2：两边都未过半</translation>
+    </message>
+    <message>
+        <source>Too far behind: the leader sends everything (SNAP)</source>
+        <translation>落后太多：leader 发送全部数据（SNAP）</translation>
+    </message>
+    <message>
+        <source>A frozen leader wakes up after others have elected a new one</source>
+        <translation>leader 停顿，恢复时集群已换了 leader</translation>
+    </message>
+    <message>
+        <source>Quorums by groups: four servers of nine can be enough</source>
+        <translation>按组计算过半：九台中有四台就可能够了</translation>
+    </message>
+    <message>
+        <source>A server comes late, with an old election round</source>
+        <translation>迟到的服务器，轮次已经过时</translation>
+    </message>
+    <message>
+        <source>Clients elect a leader; it steps down when it loses its connection</source>
+        <translation>客户端选举 leader：当选者一断开连接就退位</translation>
+    </message>
+    <message>
+        <source>The herd effect: who wakes up when a lock is released?</source>
+        <translation>羊群效应：释放锁会唤醒谁？</translation>
+    </message>
+    <message>
+        <source>C1 releases the lock. Only C2 watched that znode: one notification, one read, and C2 has the lock.</source>
+        <translation>C1 释放锁。只有 C2 监听着那个 znode：一个通知，读一次子节点，就轮到 C2。</translation>
+    </message>
+    <message>
+        <source>C1 releases the lock. Seven clients wake up and read the children, six of them in vain. Those six watch the next holder.</source>
+        <translation>C1 释放锁：七个同时被唤醒，七个都去读，其中六个白读一场，又在下一个持有者上重新设置监听。</translation>
+    </message>
+    <message>
+        <source>Containers: who deletes the parents of a lock?</source>
+        <translation>容器节点：谁来删除锁的父节点？</translation>
+    </message>
+    <message>
+        <source>A client crashes while it waits in line for a lock</source>
+        <translation>客户端在排队等锁时崩溃</translation>
+    </message>
+    <message>
+        <source>Two lock holders: kazoo keeps a znode of its old session</source>
+        <translation>两个持有者：kazoo 沿用了旧会话的 znode</translation>
+    </message>
+    <message>
+        <source>One lock request, two znodes: a create that was only late</source>
+        <translation>一次加锁，两个 znode：create 只是来晚了</translation>
+    </message>
+    <message>
+        <source>The herd effect with two hundred clients</source>
+        <translation>两百个客户端的羊群效应</translation>
+    </message>
+    <message>
+        <source>The answer to a create is lost: was the znode created?</source>
+        <translation>create 的应答丢了：znode 创建了吗？</translation>
+    </message>
+    <message>
+        <source>A lock: the znode to watch is already gone</source>
+        <translation>锁：要监听的 znode 已经不在了</translation>
+    </message>
+    <message>
+        <source>The old leader returns, and TRUNC cuts its extra proposal</source>
+        <translation>旧 leader 回来，TRUNC 截掉它多出的提议</translation>
+    </message>
+    <message>
+        <source>A proposal that only a minority has is lost</source>
+        <translation>只在少数派上的提议会消失</translation>
+    </message>
+    <message>
+        <source>A new leader commits an old proposal that is in its log</source>
+        <translation>新 leader 会提交自己日志里的旧提议</translation>
+    </message>
+    <message>
+        <source>How a client finds a server that answers</source>
+        <translation>客户端怎样找到能应答的服务器</translation>
+    </message>
+    <message>
+        <source>A client crashes: when does its ephemeral znode go?</source>
+        <translation>客户端崩溃：它的临时节点何时消失？</translation>
+    </message>
+    <message>
+        <source>Briefly away: the leader sends what is missing (DIFF)</source>
+        <translation>短暂离开：leader 补发缺少的事务（DIFF）</translation>
+    </message>
+    <message>
+        <source>A follower&apos;s disk is slow: the commit does not wait for it</source>
+        <translation>follower 的磁盘慢：不等它就提交</translation>
     </message>
 </context>
 <context>
@@ -5136,10 +5516,6 @@
         <translation>在 %1 开始做快照</translation>
     </message>
     <message>
-        <source>%A begins a snapshot at %1 and goes on applying meanwhile.</source>
-        <translation>%A 在 %1 开始做快照，同时继续应用事务。</translation>
-    </message>
-    <message>
         <source>snapshot %1 written</source>
         <translation>快照 %1 写完</translation>
     </message>
@@ -5246,14 +5622,6 @@
     <message>
         <source>%A notes the vote of %P</source>
         <translation>%A 记下 %P 的选票</translation>
-    </message>
-    <message>
-        <source>%1 has %2 votes, needs %3</source>
-        <translation>%1 得 %2 票，需 %3 票</translation>
-    </message>
-    <message>
-        <source>%A counts %2 votes for %1; %3 are needed.</source>
-        <translation>%A 统计：%1 得 %2 票，需要 %3 票。</translation>
     </message>
     <message>
         <source>%A counts the votes</source>
@@ -5364,18 +5732,6 @@
         <translation>%A 发起提议</translation>
     </message>
     <message>
-        <source>ACK %1 of %P: %2 of %3</source>
-        <translation>%P 的 ACK %1：%2/%3</translation>
-    </message>
-    <message>
-        <source>%A counts the acknowledgement of %P for %1: %2 of %3 needed.</source>
-        <translation>%A 统计 %P 对 %1 的确认：已有 %2 个，需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>%A counts the acknowledgement of %P</source>
-        <translation>%A 统计 %P 的确认</translation>
-    </message>
-    <message>
         <source>%1 committed</source>
         <translation>%1 已提交</translation>
     </message>
@@ -5398,10 +5754,6 @@
     <message>
         <source>%A applies a transaction</source>
         <translation>%A 应用事务</translation>
-    </message>
-    <message>
-        <source>quorum lost: %2 of %3</source>
-        <translation>不再过半：%2/%3</translation>
     </message>
     <message>
         <source>%A has lost its quorum: %2 left, %3 are needed.</source>
@@ -5597,7 +5949,7 @@
     </message>
     <message>
         <source>vote for %1 (zxid %2, round %3)</source>
-        <translation>投给 %1 的选票（zxid %2，第 %3 轮）</translation>
+        <translation>选票（投 %1，zxid %2，第 %3 轮）</translation>
     </message>
     <message>
         <source>%1 epoch %2</source>
@@ -5668,18 +6020,6 @@
         <translation>%A 的一个回调结束</translation>
     </message>
     <message>
-        <source>stands still</source>
-        <translation>停住</translation>
-    </message>
-    <message>
-        <source>%A stands still, as in a long pause of its garbage collector: its packets wait in the socket, and nobody is told.</source>
-        <translation>%A 停住，如同一次长时间的垃圾回收停顿：它的包在套接字里等待，没有人知道。</translation>
-    </message>
-    <message>
-        <source>%A goes on where it stood, as if no time had passed.</source>
-        <translation>%A 从停住的地方继续，仿佛时间没有流逝。</translation>
-    </message>
-    <message>
         <source>takes part in %T</source>
         <translation>参与 %T</translation>
     </message>
@@ -5689,15 +6029,15 @@
     </message>
     <message>
         <source>%A takes part in a recipe</source>
-        <translation>%A 参与一个典型用法</translation>
+        <translation>%A 参与一个典型应用</translation>
     </message>
     <message>
         <source>number %2 at %T</source>
-        <translation>在 %T 的序号是 %2</translation>
+        <translation>在 %T 的编号是 %2</translation>
     </message>
     <message>
         <source>%A has number %2 at %T; its znode was created by %3.</source>
-        <translation>%A 在 %T 的序号是 %2；它的 znode 由 %3 创建。</translation>
+        <translation>%A 在 %T 的编号是 %2；它的 znode 由 %3 创建。</translation>
     </message>
     <message>
         <source>%A has its znode</source>
@@ -5705,11 +6045,11 @@
     </message>
     <message>
         <source>number %2 waits for %3 at %T</source>
-        <translation>序号 %2 在 %T 等待 %3</translation>
+        <translation>编号 %2 在 %T 等待 %3</translation>
     </message>
     <message>
         <source>%A, number %2 at %T, waits for number %3 and for nobody else.</source>
-        <translation>%A 在 %T 的序号是 %2，它只等序号 %3，不等别人。</translation>
+        <translation>%A 在 %T 的编号是 %2，它只等编号 %3，不等别人。</translation>
     </message>
     <message>
         <source>%A waits</source>
@@ -5721,7 +6061,7 @@
     </message>
     <message>
         <source>%A has %T from now on, with number %2 and fencing token %3.</source>
-        <translation>%A 从现在起拥有 %T，序号 %2，防护令牌 %3。</translation>
+        <translation>%A 从现在起拥有 %T，编号 %2，防护令牌 %3。</translation>
     </message>
     <message>
         <source>It is the turn of %A</source>
@@ -5741,15 +6081,11 @@
     </message>
     <message>
         <source>gives %T back</source>
-        <translation>归还 %T</translation>
+        <translation>释放 %T</translation>
     </message>
     <message>
         <source>%A gives %T back.</source>
-        <translation>%A 归还 %T。</translation>
-    </message>
-    <message>
-        <source>%A gives back what it had</source>
-        <translation>%A 归还它所拥有的</translation>
+        <translation>%A 释放 %T。</translation>
     </message>
     <message>
         <source>has lost %T</source>
@@ -5844,14 +6180,6 @@
         <translation>%A 对 %3 %T 的回调已结束；仍在等待的条目：%5。</translation>
     </message>
     <message>
-        <source>stands at %P</source>
-        <translation>位于 %P 旁边</translation>
-    </message>
-    <message>
-        <source>%A stands beside %P: it is cut off together with that machine.</source>
-        <translation>%A 位于 %P 旁边：它会和那台机器一起被断开。</translation>
-    </message>
-    <message>
         <source>provides %T</source>
         <translation>提供 %T</translation>
     </message>
@@ -5929,11 +6257,11 @@
     </message>
     <message>
         <source>done: %T, instances called in vain: %4</source>
-        <translation>结束：%T，白白调用的实例：%4</translation>
+        <translation>结束：%T，调用失败的实例：%4</translation>
     </message>
     <message>
         <source>%A has finished its lookup of %T after %5; instances called in vain: %4.</source>
-        <translation>%A 用 %5 结束了对 %T 的查找；白白调用的实例：%4。</translation>
+        <translation>%A 用 %5 结束了对 %T 的查找；调用失败的实例：%4。</translation>
     </message>
     <message>
         <source>%A has finished a lookup</source>
@@ -5965,7 +6293,7 @@
     </message>
     <message>
         <source>violated: %T (%V)</source>
-        <translation>已违反：%T（%V）</translation>
+        <translation>被违反：%T（%V）</translation>
     </message>
     <message>
         <source>the server serves clients</source>
@@ -5973,7 +6301,7 @@
     </message>
     <message>
         <source>Violated: %T — %V</source>
-        <translation>已违反：%T——%V</translation>
+        <translation>被违反：%T——%V</translation>
     </message>
     <message>
         <source>its files are deleted: %T</source>
@@ -6043,12 +6371,68 @@
         <source>The network of %A works again.</source>
         <translation>%A 的网络已恢复。</translation>
     </message>
+    <message>
+        <source>%A begins a snapshot at %1 and goes on applying while the snapshot is written.</source>
+        <translation>%A 在 %1 开始做快照，同时继续应用事务。</translation>
+    </message>
+    <message>
+        <source>votes for %1: %2 so far, %3 needed</source>
+        <translation>%1 得 %2 票，需 %3 票</translation>
+    </message>
+    <message>
+        <source>%A counts the votes for %1: %2 so far, %3 needed.</source>
+        <translation>%A 统计：%1 得 %2 票，需要 %3 票。</translation>
+    </message>
+    <message>
+        <source>ACK %1 from %P: %2 so far, %3 needed</source>
+        <translation>%P 的 ACK %1：已有 %2 个，需要 %3 个</translation>
+    </message>
+    <message>
+        <source>%A counts the ACK from %P for %1: %2 so far, %3 needed.</source>
+        <translation>%A 统计 %P 对 %1 的确认：已有 %2 个，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>%A counts the ACK from %P</source>
+        <translation>%A 统计 %P 的确认</translation>
+    </message>
+    <message>
+        <source>quorum lost: %2 left, %3 needed</source>
+        <translation>不再过半：只剩 %2 台，需要 %3 台</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>%A is frozen, as in a long pause of its garbage collector: its packets wait in the socket, and nobody is told.</source>
+        <translation>%A 被冻结，如同一次长时间的垃圾回收停顿：它的包在套接字里等待，没有人知道。</translation>
+    </message>
+    <message>
+        <source>%A goes on where it was frozen, as if no time had passed.</source>
+        <translation>%A 从被冻结的地方继续，仿佛时间没有流逝。</translation>
+    </message>
+    <message>
+        <source>%A releases its place</source>
+        <translation>%A 释放它所拥有的</translation>
+    </message>
+    <message>
+        <source>placed at %P</source>
+        <translation>位于 %P 旁边</translation>
+    </message>
+    <message>
+        <source>%A is placed beside %P: it is cut off together with that machine.</source>
+        <translation>%A 位于 %P 旁边：它会和那台机器一起被断开。</translation>
+    </message>
+    <message>
+        <source>%1 %</source>
+        <translation>%1%</translation>
+    </message>
 </context>
 <context>
     <name>Options</name>
     <message>
         <source>A whole ZooKeeper ensemble in slow motion.</source>
-        <translation>慢动作中的整个 ZooKeeper 集群。</translation>
+        <translation>用慢动作运行整个 ZooKeeper 集群。</translation>
     </message>
     <message>
         <source>A .lab script or a saved run; without it the ready lesson.</source>
@@ -6152,6 +6536,53 @@
     </message>
 </context>
 <context>
+    <name>Packet</name>
+    <message>
+        <source>request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>reply</source>
+        <translation>应答</translation>
+    </message>
+    <message>
+        <source>register</source>
+        <translation>注册</translation>
+    </message>
+    <message>
+        <source>renew</source>
+        <translation>续约</translation>
+    </message>
+    <message>
+        <source>cancel</source>
+        <translation>注销</translation>
+    </message>
+    <message>
+        <source>fetch</source>
+        <translation>拉取</translation>
+    </message>
+    <message>
+        <source>batch</source>
+        <translation>批量复制</translation>
+    </message>
+    <message>
+        <source>response</source>
+        <translation>应答</translation>
+    </message>
+    <message>
+        <source>reset</source>
+        <translation>连接重置</translation>
+    </message>
+    <message>
+        <source>call</source>
+        <translation>调用</translation>
+    </message>
+    <message>
+        <source>answer</source>
+        <translation>应答</translation>
+    </message>
+</context>
+<context>
     <name>Property</name>
     <message>
         <source>No two servers lead the same epoch at the same time.</source>
@@ -6162,40 +6593,16 @@
         <translation>任何 epoch 都不会有两个正式就任的 leader。</translation>
     </message>
     <message>
-        <source>What any two servers have delivered agrees, transaction by transaction, up to the end of the shorter.</source>
-        <translation>任意两台服务器已交付的事务逐个相同，直到较短的一方结束。</translation>
-    </message>
-    <message>
-        <source>What is delivered was broadcast by some primary, or stood on a disk at the beginning.</source>
-        <translation>凡是交付的事务，都由某个主服务器广播过，或一开始就在磁盘上。</translation>
-    </message>
-    <message>
-        <source>Of two transactions that two servers deliver, one of the servers delivers both.</source>
-        <translation>两台服务器各交付一个事务时，其中必有一台把两个事务都交付。</translation>
-    </message>
-    <message>
         <source>If one server delivers a before b, every server that delivers b has delivered a before.</source>
         <translation>如果一台服务器先交付 a 再交付 b，那么每台交付 b 的服务器都先交付了 a。</translation>
-    </message>
-    <message>
-        <source>The broadcasts of one primary are delivered in the order in which it made them, none skipped.</source>
-        <translation>同一个主服务器广播的事务，按其广播的次序交付，不跳过任何一个。</translation>
     </message>
     <message>
         <source>Transactions of an older epoch are delivered before those of a newer epoch.</source>
         <translation>旧 epoch 的事务先于新 epoch 的事务交付。</translation>
     </message>
     <message>
-        <source>Before a primary broadcasts, it has delivered every transaction of an older epoch that anyone delivers.</source>
-        <translation>主服务器开始广播之前，凡有服务器交付过的旧 epoch 事务，它都已交付。</translation>
-    </message>
-    <message>
         <source>Once a follower has accepted NEWLEADER, its history is the beginning of its leader&apos;s history.</source>
         <translation>follower 接受 NEWLEADER 之后，它的历史就是其 leader 历史的开头部分。</translation>
-    </message>
-    <message>
-        <source>What the leader has committed goes on from everything that any leader ever committed.</source>
-        <translation>leader 提交的内容，接在历任 leader 提交过的一切之后。</translation>
     </message>
     <message>
         <source>The history of an established leader holds everything that was committed before.</source>
@@ -6210,28 +6617,20 @@
         <translation>在会话还存活的所有客户端中，至多有一个认为自己持有某把锁或在某次选举中领导；读写锁的读者共享。</translation>
     </message>
     <message>
-        <source>Whoever gets a lock after another gets a larger fencing token, in all generations of the lock.</source>
-        <translation>后得到锁的客户端得到更大的防护令牌，锁的每一代都如此。</translation>
-    </message>
-    <message>
         <source>A resource that looks at fencing tokens never accepts a smaller one after a larger one.</source>
         <translation>检查防护令牌的资源，在接受较大的令牌之后绝不再接受较小的。</translation>
     </message>
     <message>
         <source>Every write takes effect at one moment between its call and its reply, in the order of zxids.</source>
-        <translation>每个写操作都在调用与回复之间的某一时刻生效，并按 zxid 的顺序。</translation>
+        <translation>每个写操作都在调用与应答之间的某一时刻生效，并按 zxid 的顺序。</translation>
     </message>
     <message>
         <source>The requests of one session are answered in the order in which they were made.</source>
-        <translation>一个会话的请求，按发出的顺序得到回复。</translation>
+        <translation>一个会话的请求，按发出的顺序得到应答。</translation>
     </message>
     <message>
         <source>A session never sees an older state than it has seen before, also after it has moved to another server.</source>
         <translation>会话看到的状态绝不会比它见过的更旧，换了服务器也一样。</translation>
-    </message>
-    <message>
-        <source>A client that watches is told of a change before it reads what the change has made.</source>
-        <translation>设置了监听的客户端，先收到变化的通知，才会读到变化的结果。</translation>
     </message>
     <message>
         <source>A one-shot watch fires once.</source>
@@ -6251,19 +6650,47 @@
     </message>
     <message>
         <source>A session ends for its client and at a server only after its leader has let it expire or its client has closed it.</source>
-        <translation>会话对客户端或在服务器上结束，只能发生在领导者让它过期或客户端关闭它之后。</translation>
+        <translation>会话对客户端或在服务器上结束，只能发生在 leader 判定它过期或客户端关闭它之后。</translation>
     </message>
     <message>
         <source>Once a quorum is healed, its servers hold equal trees, sessions included, within a bounded time.</source>
         <translation>过半服务器恢复后，这些服务器的数据树（包括会话）会在限定时间内变得相同。</translation>
     </message>
+    <message>
+        <source>Any two servers have delivered the same transactions in the same order, as far as the shorter history goes.</source>
+        <translation>任意两台服务器已交付的事务逐个相同，直到较短的一方结束。</translation>
+    </message>
+    <message>
+        <source>Whatever is delivered was broadcast by some leader, or was on a disk at the start.</source>
+        <translation>凡是交付的事务，都由某个 leader 广播过，或一开始就在磁盘上。</translation>
+    </message>
+    <message>
+        <source>If one server delivers a and another delivers b, at least one of them delivers both.</source>
+        <translation>两台服务器各交付一个事务时，其中必有一台把两个事务都交付。</translation>
+    </message>
+    <message>
+        <source>What one leader broadcasts is delivered in the same order, with nothing left out.</source>
+        <translation>同一个 leader 广播的事务，按其广播的次序交付，不跳过任何一个。</translation>
+    </message>
+    <message>
+        <source>Before a leader broadcasts, it has delivered every transaction of older epochs that anyone delivers.</source>
+        <translation>leader 开始广播之前，凡有服务器交付过的旧 epoch 事务，它都已交付。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s committed history begins with everything that any leader ever committed.</source>
+        <translation>leader 提交的内容，接在历任 leader 提交过的一切之后。</translation>
+    </message>
+    <message>
+        <source>A client that gets a lock after another gets a larger fencing token, in all generations of the lock.</source>
+        <translation>后得到锁的客户端得到更大的防护令牌，锁的每一代都如此。</translation>
+    </message>
+    <message>
+        <source>A client with a watch gets the event before it can read the new data.</source>
+        <translation>设置了监听的客户端，先收到变化的通知，才会读到变化的结果。</translation>
+    </message>
 </context>
 <context>
     <name>PropertyInspection</name>
-    <message>
-        <source>Property that falls</source>
-        <translation>被破坏的性质</translation>
-    </message>
     <message>
         <source>Property %1</source>
         <translation>性质 %1</translation>
@@ -6302,7 +6729,7 @@
     </message>
     <message>
         <source>Without it</source>
-        <translation>没有它时</translation>
+        <translation>关闭后</translation>
     </message>
     <message>
         <source>a bug that releases of ZooKeeper had</source>
@@ -6353,10 +6780,6 @@
         <translation>要求，事件 %1</translation>
     </message>
     <message>
-        <source>The first event behind its time, %1</source>
-        <translation>到期后的第一个事件，%1</translation>
-    </message>
-    <message>
         <source>Not as in ZooKeeper</source>
         <translation>与 ZooKeeper 不同</translation>
     </message>
@@ -6380,6 +6803,18 @@
         <source>has made a difference, the last time at event %1; times: %2</source>
         <translation>起过作用，最后一次在事件 %1；次数：%2</translation>
     </message>
+    <message>
+        <source>Violated property</source>
+        <translation>被违反的性质</translation>
+    </message>
+    <message>
+        <source>The first event after its time, %1</source>
+        <translation>到期后的第一个事件，%1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>PropertyText</name>
@@ -6389,7 +6824,7 @@
     </message>
     <message>
         <source>the recipes on ZooKeeper</source>
-        <translation>ZooKeeper 上的典型用法</translation>
+        <translation>ZooKeeper 上的典型应用</translation>
     </message>
     <message>
         <source>the paper on Zab (DSN&apos;11) and the specification Zab.tla</source>
@@ -6417,7 +6852,7 @@
     </message>
     <message>
         <source>recipes</source>
-        <translation>典型用法</translation>
+        <translation>典型应用</translation>
     </message>
     <message>
         <source>liveness</source>
@@ -6544,7 +6979,7 @@
     </message>
     <message>
         <source>leader election</source>
-        <translation>领导者选举</translation>
+        <translation>leader 选举</translation>
     </message>
     <message>
         <source>barrier</source>
@@ -6772,11 +7207,11 @@
     </message>
     <message>
         <source>dead</source>
-        <translation>已死</translation>
+        <translation>已崩溃</translation>
     </message>
     <message>
         <source>dead, but its znode stays until its session expires</source>
-        <translation>已死，但它的 znode 要等会话过期才消失</translation>
+        <translation>已崩溃，但它的 znode 要等会话过期才消失</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -6911,7 +7346,7 @@
     </message>
     <message>
         <source>Epoch %1 is higher than the promised %2: the new promise goes to disk first, then the answer. currentEpoch stays %3.</source>
-        <translation>epoch %1 大于承诺过的 %2：先把新的承诺写入磁盘，再答复。currentEpoch 仍是 %3。</translation>
+        <translation>epoch %1 大于承诺过的 %2：先把新的承诺写入磁盘，再应答。currentEpoch 仍是 %3。</translation>
     </message>
     <message>
         <source>Epoch %1 was promised before: the answer -1 does not count towards the quorum.</source>
@@ -7015,7 +7450,7 @@
     </message>
     <message>
         <source>The counter of epoch %1 is used up: the leader steps down so that a new epoch begins.</source>
-        <translation>epoch %1 的计数器用完了：leader 下台，让新的 epoch 开始。</translation>
+        <translation>epoch %1 的计数器用完了：leader 退位，让新的 epoch 开始。</translation>
     </message>
     <message>
         <source>%1 is on disk: the ACK goes out.</source>
@@ -7042,14 +7477,6 @@
         <translation>对 %1 的确认来晚了：到 %2 为止都已提交。</translation>
     </message>
     <message>
-        <source>%1 is not outstanding: the acknowledgement is ignored.</source>
-        <translation>%1 不在待提交之列：忽略这个确认。</translation>
-    </message>
-    <message>
-        <source>%1 is no voter: its acknowledgement of %2 does not count.</source>
-        <translation>%1 没有投票权：它对 %2 的确认不计数。</translation>
-    </message>
-    <message>
         <source>COMMIT %1 is next in line: it is applied to the tree.</source>
         <translation>COMMIT %1 正好轮到：应用到 znode 树。</translation>
     </message>
@@ -7074,16 +7501,12 @@
         <translation>同步之外，observer 忽略 PROPOSAL 和 COMMIT。</translation>
     </message>
     <message>
-        <source>sync waits behind the outstanding proposal %1.</source>
-        <translation>sync 排在待提交提议 %1 之后等待。</translation>
-    </message>
-    <message>
         <source>No older proposal is open: the answer to sync follows the last COMMIT.</source>
         <translation>没有更早的待提交提议：对 sync 的应答排在最后一个 COMMIT 之后。</translation>
     </message>
     <message>
         <source>Quorum lost: %1 voters left, %2 needed. The leader steps down.</source>
-        <translation>不再过半：还剩 %1 个投票者，需要 %2 个。leader 下台。</translation>
+        <translation>不再过半：还剩 %1 个投票者，需要 %2 个。leader 退位。</translation>
     </message>
     <message>
         <source>%1 has not acknowledged %2 for more than syncLimit (%3): its connection is closed.</source>
@@ -7219,7 +7642,7 @@
     </message>
     <message>
         <source>The leader&apos;s word on session %1 comes too late: its client has closed the connection.</source>
-        <translation>leader 对会话 %1 的答复来得太晚：客户端已经关闭了连接。</translation>
+        <translation>leader 对会话 %1 的应答来得太晚：客户端已经关闭了连接。</translation>
     </message>
     <message>
         <source>Servers led by %1 in this round: %2 so far, %3 needed to join.</source>
@@ -7267,15 +7690,15 @@
     </message>
     <message>
         <source>Step 1 of 3: %1 returned %2, so the client keeps its watcher for the data.</source>
-        <translation>三步之一，客户端注册 Watcher：%1 的应答是 %2，于是客户端记下数据的 Watcher。</translation>
+        <translation>第 1 步（共 3 步），客户端注册 Watcher：%1 的应答是 %2，于是客户端记下数据的 Watcher。</translation>
     </message>
     <message>
         <source>Step 1 of 3: %1 returned %2, so the client keeps its watcher until the znode is created.</source>
-        <translation>三步之一，客户端注册 Watcher：%1 的应答是 %2，于是客户端记下 Watcher，等待这个 znode 被创建。</translation>
+        <translation>第 1 步（共 3 步），客户端注册 Watcher：%1 的应答是 %2，于是客户端记下 Watcher，等待这个 znode 被创建。</translation>
     </message>
     <message>
         <source>Step 1 of 3: %1 returned %2, so the client keeps its watcher for the children.</source>
-        <translation>三步之一，客户端注册 Watcher：%1 的应答是 %2，于是客户端记下子节点的 Watcher。</translation>
+        <translation>第 1 步（共 3 步），客户端注册 Watcher：%1 的应答是 %2，于是客户端记下子节点的 Watcher。</translation>
     </message>
     <message>
         <source>%1 was answered with %2: no watch is left, neither here nor at the server.</source>
@@ -7283,7 +7706,7 @@
     </message>
     <message>
         <source>Step 2 of 3: the server sends %2 (no data) to session %1 and forgets the watch.</source>
-        <translation>三步之二，服务器处理 Watcher：把 %2（不带数据）发给会话 %1，并清除这个监听。</translation>
+        <translation>第 2 步（共 3 步），服务器处理 Watcher：把 %2（不带数据）发给会话 %1，并清除这个监听。</translation>
     </message>
     <message>
         <source>%2 uses up the client&apos;s data and exist watches here. Ahead in the queue: %3.</source>
@@ -7303,7 +7726,7 @@
     </message>
     <message>
         <source>Step 3 of 3: the EventThread calls the watcher for %2. That takes %3; later events wait.</source>
-        <translation>三步之三，客户端回调 Watcher：EventThread 为 %2 调用 Watcher。耗时 %3，后面的事件都等着。</translation>
+        <translation>第 3 步（共 3 步），客户端回调 Watcher：EventThread 为 %2 调用 Watcher。耗时 %3，后面的事件都等着。</translation>
     </message>
     <message>
         <source>Silence for %2, limit %3: the client drops the connection. Has session %1 expired? Only a server can tell.</source>
@@ -7311,7 +7734,7 @@
     </message>
     <message>
         <source>The create fails with %2, and it would fail again: the recipe ends.</source>
-        <translation>create 失败，错误 %2，再试也会失败：这个典型用法结束。</translation>
+        <translation>create 失败，错误 %2，再试也会失败：这个典型应用结束。</translation>
     </message>
     <message>
         <source>The connection broke before the answer to %2. Was it done? Unknown until the client is connected again.</source>
@@ -7320,10 +7743,6 @@
     <message>
         <source>Number %2 carries the uuid of this create: only the answer was lost. No second znode is made.</source>
         <translation>%2 号带着这次 create 的 uuid：丢的只是应答。不再创建第二个 znode。</translation>
-    </message>
-    <message>
-        <source>No child carries the uuid of this create: it was never carried out, and is sent again.</source>
-        <translation>没有子节点带着这次 create 的 uuid：它从未执行，重新发送。</translation>
     </message>
     <message>
         <source>Number %3 carries the uuid of this create, but the old session %2 made it, not %1. It would vanish with that session: deleted.</source>
@@ -7339,63 +7758,51 @@
     </message>
     <message>
         <source>The process is dead. Its znode stays until the leader finds that the session has expired.</source>
-        <translation>进程死了。它的 znode 一直留到领导者发现会话过期。</translation>
+        <translation>进程崩溃了。它的 znode 一直留到 leader 发现会话过期。</translation>
     </message>
     <message>
         <source>Number %2 is the lowest, so it has the lock. Fencing token: %3, the zxid of its znode.</source>
-        <translation>序号 %2 最小，所以它得到锁。防护令牌：%3，即它的 znode 的 zxid。</translation>
+        <translation>编号 %2 最小，所以它得到锁。防护令牌：%3，即它的 znode 的 zxid。</translation>
     </message>
     <message>
         <source>Number %1 waits, with %3 ahead. It watches only number %2, the one just before it.</source>
-        <translation>序号 %1 等待，前面有 %3 个。它只监听紧挨在前面的序号 %2。</translation>
+        <translation>编号 %1 等待，前面有 %3 个。它只监听紧挨在前面的编号 %2。</translation>
     </message>
     <message>
         <source>Number %1 waits, with %3 ahead. It watches the holder, number %2, like all others: one release wakes them all.</source>
-        <translation>序号 %1 等待，前面有 %3 个。它和其他等待者一样监听持有者，序号 %2：一次释放会唤醒所有人。</translation>
+        <translation>编号 %1 等待，前面有 %3 个。它和其他等待者一样监听持有者，编号 %2：一次释放会唤醒所有人。</translation>
     </message>
     <message>
         <source>Number %2 has gone between the two reads: NONODE, and getData leaves no watch behind. The children are read again.</source>
-        <translation>序号 %2 在两次读取之间消失了：NONODE，getData 不留下监听。重新读取子节点。</translation>
-    </message>
-    <message>
-        <source>%2: a watch is only a hint. Number %1 reads the children again to see where it stands.</source>
-        <translation>%2：监听通知只是一个提示。序号 %1 重新读取子节点，看自己排在哪里。</translation>
+        <translation>编号 %2 在两次读取之间消失了：NONODE，getData 不留下监听。重新读取子节点。</translation>
     </message>
     <message>
         <source>Its own znode, number %1, is not among the children any more: it has lost its place and creates a new one.</source>
-        <translation>它自己的 znode，序号 %1，已经不在子节点之中：它失去了位置，创建一个新的。</translation>
+        <translation>它自己的 znode，编号 %1，已经不在子节点之中：它失去了位置，创建一个新的。</translation>
     </message>
     <message>
         <source>Number %2 releases its place: the client deletes its znode.</source>
-        <translation>序号 %2 让出位置：客户端删除它的 znode。</translation>
+        <translation>编号 %2 让出位置：客户端删除它的 znode。</translation>
     </message>
     <message>
         <source>Whether number %1 was deleted is not known, and if not it would block everybody: the delete is sent again until it is answered.</source>
-        <translation>序号 %1 是否已删除不得而知，若没有，它会挡住所有人：反复发送 delete，直到得到应答。</translation>
+        <translation>编号 %1 是否已删除不得而知，若没有，它会挡住所有人：反复发送 delete，直到得到应答。</translation>
     </message>
     <message>
         <source>Disconnected: the session may expire unnoticed, so number %2 can no longer be sure of its place.</source>
-        <translation>Disconnected：会话可能在不知不觉中过期，所以序号 %2 不能再确定自己的位置。</translation>
+        <translation>Disconnected：会话可能在不知不觉中过期，所以编号 %2 不能再确定自己的位置。</translation>
     </message>
     <message>
         <source>Connected again in the same session %1: its znode has lived on, and number %2 has what it had.</source>
-        <translation>在同一个会话 %1 里重新连上：它的 znode 一直还在，序号 %2 仍拥有它原来拥有的。</translation>
-    </message>
-    <message>
-        <source>No writer stands before number %2: it reads, together with all other readers that have none before them.</source>
-        <translation>序号 %2 前面没有写者：它可以读，和所有前面没有写者的读者一起。</translation>
-    </message>
-    <message>
-        <source>A writer stands before number %1. It watches that one, number %2; readers do not wait for each other, and may well wake together.</source>
-        <translation>序号 %1 前面有一个写者。它监听那一个，序号 %2；读者之间互不等待，一起醒来也无妨。</translation>
+        <translation>在同一个会话 %1 里重新连上：它的 znode 一直还在，编号 %2 仍拥有它原来拥有的。</translation>
     </message>
     <message>
         <source>Number %2 is the lowest, and its znode belongs to the present session %1: it is the leader.</source>
-        <translation>序号 %2 最小，而且它的 znode 属于现在的会话 %1：它是领导者。</translation>
+        <translation>编号 %2 最小，而且它的 znode 属于现在的会话 %1：它当选 leader。</translation>
     </message>
     <message>
         <source>Disconnected (SUSPENDED): number %2 says at once that it is not the leader. It looks again when it is connected.</source>
-        <translation>Disconnected（SUSPENDED）：序号 %2 立刻宣布自己不是领导者。连上后再查看。</translation>
+        <translation>Disconnected（SUSPENDED）：编号 %2 立刻宣布自己不是 leader。连上后再查看。</translation>
     </message>
     <message>
         <source>It believes that it holds the lock and writes to the resource, with its fencing token %1.</source>
@@ -7419,7 +7826,7 @@
     </message>
     <message>
         <source>Step 2 of 3: the server sends %2 (no data) to session %1 and keeps the persistent watch.</source>
-        <translation>三步之二，服务器处理 Watcher：把 %2（不带数据）发给会话 %1，并保留这个持久监听。</translation>
+        <translation>第 2 步（共 3 步），服务器处理 Watcher：把 %2（不带数据）发给会话 %1，并保留这个持久监听。</translation>
     </message>
     <message>
         <source>addWatch: session %1 has a persistent watch here. It fires for data, children, creation and deletion, and stays.</source>
@@ -7451,7 +7858,7 @@
     </message>
     <message>
         <source>New connection: first of all the client says again who it is. Packets with xid -4: %1.</source>
-        <translation>新的连接：客户端首先重新说明自己是谁。xid 为 -4 的包：%1。</translation>
+        <translation>新的连接：客户端首先重新认证。xid 为 -4 的包：%1。</translation>
     </message>
     <message>
         <source>The answer with xid -4 is AUTHFAILED: this handle has failed for good. Whatever waits or is asked later fails with AUTHFAILED.</source>
@@ -7459,19 +7866,15 @@
     </message>
     <message>
         <source>Step 1 of 3: %1 returned %2, so the client keeps its persistent watcher.</source>
-        <translation>三步之一，客户端注册 Watcher：%1 的应答是 %2，于是客户端记下持久 Watcher。</translation>
+        <translation>第 1 步（共 3 步），客户端注册 Watcher：%1 的应答是 %2，于是客户端记下持久 Watcher。</translation>
     </message>
     <message>
         <source>Step 1 of 3: %1 returned %2, so the client keeps its persistent recursive watcher.</source>
-        <translation>三步之一，客户端注册 Watcher：%1 的应答是 %2，于是客户端记下持久递归 Watcher。</translation>
+        <translation>第 1 步（共 3 步），客户端注册 Watcher：%1 的应答是 %2，于是客户端记下持久递归 Watcher。</translation>
     </message>
     <message>
         <source>The client takes %3 watchers out of its maps and tells them by an event of its own, %2: no server has sent it.</source>
         <translation>客户端从表中取出 %3 个 Watcher，并用自己生成的事件 %2 通知它们：没有服务器发送过它。</translation>
-    </message>
-    <message>
-        <source>The server&apos;s answer is %1, but no watcher of that kind stands in the client&apos;s maps: NOWATCHER.</source>
-        <translation>服务器的应答是 %1，但客户端的表里没有这类 Watcher：NOWATCHER。</translation>
     </message>
     <message>
         <source>%2 finds only persistent watchers, here or above: they stay. Ahead in the queue: %3.</source>
@@ -7526,16 +7929,8 @@
         <translation>NONODE：没有可读的，而 getData 不留下监听。exists 会留下一个，在创建时通知。</translation>
     </message>
     <message>
-        <source>An ephemeral znode of its name stands in the group, as long as the session that created it lives. This client&apos;s is %1.</source>
-        <translation>组里有以它命名的临时 znode，只要创建它的会话还在，它就在。这个客户端的会话是 %1。</translation>
-    </message>
-    <message>
         <source>Disconnected: the others see its znode as long as session %1 lives, and it cannot know how long that is.</source>
         <translation>Disconnected：只要会话 %1 还在，别人就能看到它的 znode，而它无法知道还能持续多久。</translation>
-    </message>
-    <message>
-        <source>The instance stands in the registry, as an ephemeral znode with its address. It vanishes with session %1.</source>
-        <translation>实例已登记在注册表里，是一个带地址的临时 znode。它随会话 %1 一起消失。</translation>
     </message>
     <message>
         <source>The znode of the barrier is there: it waits until that is deleted.</source>
@@ -7570,28 +7965,16 @@
         <translation>没有别人了：它删除自己的 znode，于是大家都离开。</translation>
     </message>
     <message>
-        <source>The element stands in the queue as number %1; its znode is persistent and outlives the client.</source>
-        <translation>元素已入队，序号 %1；它的 znode 是持久的，比客户端活得久。</translation>
-    </message>
-    <message>
-        <source>Whether the element was added is not known, and nothing in its name tells: it is offered again, and may stand there twice.</source>
-        <translation>元素是否已加入不得而知，名字里也看不出来：于是再放一次，它可能出现两次。</translation>
-    </message>
-    <message>
         <source>No element is left. The reading of the children has left a watch; it waits for that.</source>
         <translation>没有元素了。读取子节点时留下了监听，它就等这个监听。</translation>
     </message>
     <message>
-        <source>The delete of number %1 was carried out: nobody else can have taken this element. It is its element number %2.</source>
-        <translation>序号 %1 的 delete 已执行：别人不可能取走这个元素。这是它取到的第 %2 个元素。</translation>
-    </message>
-    <message>
         <source>NONODE: another client has taken number %1. On to the next one.</source>
-        <translation>NONODE：序号 %1 已被另一个客户端取走。继续看下一个。</translation>
+        <translation>NONODE：编号 %1 已被另一个客户端取走。继续看下一个。</translation>
     </message>
     <message>
         <source>Number %1 is gone, but the answer was lost. Who took the element? Unknown: it counts as not taken.</source>
-        <translation>序号 %1 不见了，但应答丢了。谁取走了这个元素？不知道：算作没有取到。</translation>
+        <translation>编号 %1 不见了，但应答丢了。谁取走了这个元素？不知道：算作没有取到。</translation>
     </message>
     <message>
         <source>No lease of this instance is known: it gets one of %1. One more client is expected to renew: %2.</source>
@@ -7658,10 +8041,6 @@
         <translation>没有谁给它续约：租约在 %1 之前到期，剔除任务把它移除。不通知对等节点；它们自己的任务也会这样做。</translation>
     </message>
     <message>
-        <source>The eviction task comes %1 late: as if the process had stood still. Every lease gets that much longer.</source>
-        <translation>剔除任务晚了 %1：好像进程停顿过。每个租约都延长这么久。</translation>
-    </message>
-    <message>
         <source>Renewals in the last minute: %1, needed: more than %2. Leases may expire again.</source>
         <translation>上一分钟的续约：%1 次，需要多于 %2 次。租约又可以过期了。</translation>
     </message>
@@ -7675,7 +8054,7 @@
     </message>
     <message>
         <source>No server could be reached: the client keeps its cache, %1 old, and goes on answering from it.</source>
-        <translation>一台服务器也够不着：客户端保留 %1 之前的缓存，继续由它作答。</translation>
+        <translation>一台服务器也连不上：客户端保留 %1 之前的缓存，继续由它作答。</translation>
     </message>
     <message>
         <source>%1 did not answer: it is quarantined, and the request goes to another server. Attempts so far: %2.</source>
@@ -7740,10 +8119,6 @@
     <message>
         <source>The first create was only late. Number %2 stays; number %3 would block everybody until session %1 ends: deleted.</source>
         <translation>第一次 create 只是来晚了。%2 号保留；%3 号会挡住所有人，直到会话 %1 结束，所以删除它。</translation>
-    </message>
-    <message>
-        <source>It takes no part there, or has ended it before: there is nothing to give back, and nothing happens. Curator throws IllegalMonitorStateException here, kazoo returns False.</source>
-        <translation>它没有参与这里，或者早已结束：没有什么可以归还，什么也不会发生。Curator 在这里抛出 IllegalMonitorStateException，kazoo 返回 False。</translation>
     </message>
     <message>
         <source>kazoo keeps number %3, although the old session %2 made it, not %1. When %2 ends, the znode is gone.</source>
@@ -7926,16 +8301,8 @@
         <translation>ZOOKEEPER-3023：服务器已经开始服务，但它的树止于 %2。已提交、稍后才应用的：%1。</translation>
     </message>
     <message>
-        <source>ZOOKEEPER-1277: behind %1 comes %2: the counter has run over into the epoch, and nobody was elected for that.</source>
-        <translation>ZOOKEEPER-1277：%1 之后是 %2：计数器溢出到了 epoch 里，而这个 epoch 并没有选出过任何人。</translation>
-    </message>
-    <message>
         <source>ZOOKEEPER-1277: a quorum has acknowledged %1. Counter 0 is taken for NEWLEADER: nobody applies it, and the client waits for ever.</source>
         <translation>ZOOKEEPER-1277：过半服务器已确认 %1。计数器 0 被当成 NEWLEADER：没有人应用这个事务，客户端永远等待。</translation>
-    </message>
-    <message>
-        <source>ZOOKEEPER-3104: NEWLEADER is queued behind what was committed up to %1, and the snapshot that must come before all this is not read yet.</source>
-        <translation>ZOOKEEPER-3104：NEWLEADER 已排在直到 %1 的已提交事务之后，而必须走在这一切前面的快照还没有读取。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-3104: the snapshot is read now, at %1, and sent before %2 packets that are older than it.</source>
@@ -7999,7 +8366,7 @@
     </message>
     <message>
         <source>LOST: session %1 is over for this client, and number %2 has lost its place. Others may have had it since.</source>
-        <translation>LOST：对这个客户端来说，会话 %1 已结束，序号 %2 失去了位置。此后可能已轮到过别人。</translation>
+        <translation>LOST：对这个客户端来说，会话 %1 已结束，编号 %2 失去了位置。此后可能已轮到过别人。</translation>
     </message>
     <message>
         <source>Disconnected for %2, session timeout %3: Curator says LOST by its own clock. The servers may still keep session %1.</source>
@@ -8070,14 +8437,6 @@
         <translation>ZOOKEEPER-2846：日志仍然止于 %1。leader 发来的、直到 %2 的内容只在快照里。</translation>
     </message>
     <message>
-        <source>ZOOKEEPER-5094: what came behind TRUNC, up to %1, is only in memory; the log ends at %2. The tree is kept, and the vote will say %1.</source>
-        <translation>ZOOKEEPER-5094：TRUNC 之后到来的、直到 %1 的内容只在内存里；日志止于 %2。树保留不动，选票会写 %1。</translation>
-    </message>
-    <message>
-        <source>ack-outlives-trunc: %1 loses everything above %3, and its acks of %2 outstanding proposals go on counting.</source>
-        <translation>ack-outlives-trunc：%1 丢掉 %3 之后的全部内容，它对 %2 个未决提议的 ACK 却继续计数。</translation>
-    </message>
-    <message>
         <source>vote-forgets-log: the server has not served yet, so nothing is read again when its role ends. The log ends at %1, and the vote will say %2.</source>
         <translation>vote-forgets-log：服务器还没有开始服务，所以角色结束时什么也不重读。日志止于 %1，选票却会写 %2。</translation>
     </message>
@@ -8091,7 +8450,7 @@
     </message>
     <message>
         <source>%1 is the highest number that a Java int can hold. The next sequential znode gets it again.</source>
-        <translation>%1 是 Java 的 int 能表示的最大编号。下一个顺序 znode 又得到它。</translation>
+        <translation>%1 是 Java 的 int 能表示的最大编号。下一个顺序节点又得到它。</translation>
     </message>
     <message>
         <source>%1 is the highest version that a Java int can hold. The next one is %2.</source>
@@ -8170,14 +8529,6 @@
         <translation>%1：路径无效。客户端库什么也不发送。</translation>
     </message>
     <message>
-        <source>trunc-leaves-gap: %1, which came behind TRUNC, is not kept in the committedLog.</source>
-        <translation>trunc-leaves-gap：%1 在 TRUNC 之后到来，没有留在 committedLog 里。</translation>
-    </message>
-    <message>
-        <source>This program does not listen to the state of its connection. Its lock object says that it has the lock until it gives it back: it writes, with its fencing token %1.</source>
-        <translation>这个程序不监听连接状态。在它释放锁之前，锁对象一直说它持有锁：它带着防护令牌 %1 写入。</translation>
-    </message>
-    <message>
         <source>The connection was lost while it read the children. Its watcher heard that, and enter waits only once, for any event: it goes in without ready. There so far: %2.</source>
         <translation>读取子节点时连接断开。它的 Watcher 得知了这件事，而 enter 只等待一次，任何事件都算：没有 ready 它也进入。目前到场：%2。</translation>
     </message>
@@ -8205,6 +8556,90 @@
         <source>The last ping has no answer: kazoo drops the connection, after %2 of silence.</source>
         <translation>上一个心跳没有应答：沉默 %2 后，kazoo 断开连接。</translation>
     </message>
+    <message>
+        <source>%1 is not outstanding: the ACK is ignored.</source>
+        <translation>%1 不在待提交之列：忽略这个确认。</translation>
+    </message>
+    <message>
+        <source>%1 is no voter: its ACK of %2 does not count.</source>
+        <translation>%1 没有投票权：它对 %2 的确认不计数。</translation>
+    </message>
+    <message>
+        <source>sync waits for the outstanding proposal %1.</source>
+        <translation>sync 排在待提交提议 %1 之后等待。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s answer is %1, but no watcher of that kind is in the client&apos;s maps: NOWATCHER.</source>
+        <translation>服务器的应答是 %1，但客户端的表里没有这类 Watcher：NOWATCHER。</translation>
+    </message>
+    <message>
+        <source>It takes no part there, or has ended it before: there is nothing to release, and nothing happens. Curator throws IllegalMonitorStateException here, kazoo returns False.</source>
+        <translation>它没有参与这里，或者早已结束：没有什么可以释放，什么也不会发生。Curator 在这里抛出 IllegalMonitorStateException，kazoo 返回 False。</translation>
+    </message>
+    <message>
+        <source>No child carries the uuid of this create: it is not applied here, and is sent again.</source>
+        <translation>没有子节点带有这次 create 的 uuid：这里尚未应用它，于是再发一次。</translation>
+    </message>
+    <message>
+        <source>%2: a watch is only a hint. Number %1 reads the children again to find its place.</source>
+        <translation>%2：监听通知只是一个提示。编号 %1 重新读取子节点，看自己排在哪里。</translation>
+    </message>
+    <message>
+        <source>No writer comes before number %2: it reads, together with all other readers that have none before them.</source>
+        <translation>编号 %2 前面没有写者：它可以读，和所有前面没有写者的读者一起。</translation>
+    </message>
+    <message>
+        <source>A writer comes before number %1. It watches that one, number %2; readers do not wait for each other, and may well wake together.</source>
+        <translation>编号 %1 前面有一个写者。它监听那一个，编号 %2；读者之间互不等待，一起醒来也无妨。</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode of its name is in the group, as long as the session that created it lives. This client&apos;s is %1.</source>
+        <translation>组里有以它命名的临时节点，只要创建它的会话还在，它就在。这个客户端的会话是 %1。</translation>
+    </message>
+    <message>
+        <source>The instance is in the registry, as an ephemeral znode with its address. It vanishes with session %1.</source>
+        <translation>实例已登记在注册表里，是一个带地址的临时节点。它随会话 %1 一起消失。</translation>
+    </message>
+    <message>
+        <source>The element is in the queue as number %1; its znode is persistent and outlives the client.</source>
+        <translation>元素已入队，编号 %1；它的 znode 是持久的，比客户端活得久。</translation>
+    </message>
+    <message>
+        <source>Whether the element was added is not known, and nothing in its name tells: it is offered again, and may be there twice.</source>
+        <translation>元素是否已加入不得而知，名字里也看不出来：于是再放一次，它可能出现两次。</translation>
+    </message>
+    <message>
+        <source>The delete of number %1 succeeded: nobody else can have taken this element. It is its element number %2.</source>
+        <translation>编号 %1 的 delete 已执行：别人不可能取走这个元素。这是它取到的第 %2 个元素。</translation>
+    </message>
+    <message>
+        <source>The eviction task comes %1 late: as if the process had been frozen. Every lease gets that much longer.</source>
+        <translation>剔除任务晚了 %1：好像进程停顿过。每个租约都延长这么久。</translation>
+    </message>
+    <message>
+        <source>ZOOKEEPER-5094: what came after TRUNC, up to %1, is only in memory; the log ends at %2. The tree is kept, and the vote will say %1.</source>
+        <translation>ZOOKEEPER-5094：TRUNC 之后到来的、直到 %1 的内容只在内存里；日志止于 %2。树保留不动，选票会写 %1。</translation>
+    </message>
+    <message>
+        <source>ack-outlives-trunc: %1 loses everything above %3, and its ACKs of %2 outstanding proposals go on counting.</source>
+        <translation>ack-outlives-trunc：%1 丢掉 %3 之后的全部内容，它对 %2 个未决提议的 ACK 却继续计数。</translation>
+    </message>
+    <message>
+        <source>ZOOKEEPER-1277: after %1 comes %2: the counter has overflowed into the epoch, and nobody was elected for that.</source>
+        <translation>ZOOKEEPER-1277：%1 之后是 %2：计数器溢出到了 epoch 里，而这个 epoch 并没有选出过任何人。</translation>
+    </message>
+    <message>
+        <source>ZOOKEEPER-3104: NEWLEADER is queued after what was committed up to %1, and the snapshot that must come before all this is not read yet.</source>
+        <translation>ZOOKEEPER-3104：NEWLEADER 已排在直到 %1 的已提交事务之后，而必须走在这一切前面的快照还没有读取。</translation>
+    </message>
+    <message>
+        <source>trunc-leaves-gap: %1, which came after TRUNC, is not kept in the committedLog.</source>
+        <translation>trunc-leaves-gap：%1 在 TRUNC 之后到来，没有留在 committedLog 里。</translation>
+    </message>
+    <message>
+        <source>This program does not listen to the state of its connection. Its lock object says that it has the lock until the program releases it: it writes, with its fencing token %1.</source>
+        <translation>这个程序不监听连接状态。在它释放锁之前，锁对象一直说它持有锁：它带着防护令牌 %1 写入。</translation>
+    </message>
 </context>
 <context>
     <name>Seal</name>
@@ -8218,7 +8653,7 @@
     </message>
     <message>
         <source>A vote compares the epoch before the zxid before the id.</source>
-        <translation>比较选票时，先比 epoch，再比 zxid，最后比 id。</translation>
+        <translation>比较选票时，先比 epoch，再比 zxid，最后比服务器 id（myid）。</translation>
     </message>
     <message>
         <source>The larger id wins, whatever its history.</source>
@@ -8226,7 +8661,7 @@
     </message>
     <message>
         <source>Votes of an older round are ignored.</source>
-        <translation>较旧轮次的选票会被忽略。</translation>
+        <translation>较旧轮次（逻辑时钟较小）的选票会被忽略。</translation>
     </message>
     <message>
         <source>A vote counts whatever its round.</source>
@@ -8262,7 +8697,7 @@
     </message>
     <message>
         <source>The leader commits whatever has a quorum of acknowledgements first.</source>
-        <translation>哪个提议先得到过半确认，leader 就先提交哪个。</translation>
+        <translation>提议一得到过半确认，leader 就提交，哪怕更早的提议还没提交。</translation>
     </message>
     <message>
         <source>A connection delivers packets in the order in which they were sent.</source>
@@ -8294,11 +8729,11 @@
     </message>
     <message>
         <source>A client that is ahead of the server is refused.</source>
-        <translation>比服务器更新的客户端会被拒绝。</translation>
+        <translation>客户端见过的 zxid 比服务器的大，就会被拒绝。</translation>
     </message>
     <message>
         <source>A server takes every client, even one that has seen more.</source>
-        <translation>服务器接受任何客户端，哪怕它见过更新的状态。</translation>
+        <translation>服务器接受任何客户端，哪怕客户端见过更大的 zxid。</translation>
     </message>
     <message>
         <source>Only the leader ends a session, by a transaction.</source>
@@ -8735,7 +9170,7 @@
     </message>
     <message>
         <source>dead</source>
-        <translation>已死</translation>
+        <translation>已崩溃</translation>
     </message>
     <message>
         <source>session expired</source>
@@ -8763,7 +9198,7 @@
     </message>
     <message>
         <source>duplicates %1 %</source>
-        <translation>重复 %1 %</translation>
+        <translation>重复 %1%</translation>
     </message>
     <message>
         <source>data</source>
@@ -8771,7 +9206,7 @@
     </message>
     <message>
         <source>exist</source>
-        <translation>存在</translation>
+        <translation>exist</translation>
     </message>
     <message>
         <source>child</source>
@@ -8791,7 +9226,7 @@
     </message>
     <message>
         <source>server triggers</source>
-        <translation>服务器触发</translation>
+        <translation>服务器处理</translation>
     </message>
     <message>
         <source>client calls back</source>
@@ -8803,7 +9238,7 @@
     </message>
     <message>
         <source>DEAD</source>
-        <translation>已死亡</translation>
+        <translation>已崩溃</translation>
     </message>
     <message>
         <source>Client %1, opened</source>
@@ -8923,7 +9358,7 @@
     </message>
     <message>
         <source>frozen</source>
-        <translation>冻结</translation>
+        <translation>已冻结</translation>
     </message>
     <message>
         <source>, for its watchers %1</source>
@@ -8973,7 +9408,7 @@
     </message>
     <message>
         <source>has not said who it is</source>
-        <translation>还没有说明自己是谁</translation>
+        <translation>尚未认证</translation>
     </message>
     <message>
         <source>%1 says that it is %2</source>
@@ -8981,7 +9416,7 @@
     </message>
     <message>
         <source>said again on every new connection, with xid -4, before anything else</source>
-        <translation>每次新连接都以 xid -4 重新说明，先于其他一切</translation>
+        <translation>每次新连接都先重新认证，xid 为 -4</translation>
     </message>
     <message>
         <source>default watcher</source>
@@ -9055,11 +9490,11 @@
     </message>
     <message>
         <source>%1 Without it: %2</source>
-        <translation>%1没有它时：%2</translation>
+        <translation>%1关闭后：%2</translation>
     </message>
     <message>
         <source>violated: %1</source>
-        <translation>已违反：%1</translation>
+        <translation>被违反：%1</translation>
     </message>
     <message>
         <source>Property %1</source>
@@ -9264,7 +9699,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Round</source>
-        <translation>轮次</translation>
+        <translation>轮次（逻辑时钟）</translation>
     </message>
     <message>
         <source>Its vote</source>
@@ -9404,7 +9839,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Stale</source>
-        <translation>过期</translation>
+        <translation>过时</translation>
     </message>
     <message>
         <source>of an older round than its receiver&apos;s</source>
@@ -9428,7 +9863,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>client, dead</source>
-        <translation>客户端，已死</translation>
+        <translation>客户端，已崩溃</translation>
     </message>
     <message>
         <source>client, session expired</source>
@@ -9688,7 +10123,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>A whole ZooKeeper ensemble in slow motion: every vote, packet, fsync, acknowledgement and commit can be seen, stepped through, broken and taken back.</source>
-        <translation>慢动作中的整个 ZooKeeper 集群：每张选票、每个数据包、每次 fsync、确认和提交都看得见，可以逐步查看、破坏，也可以退回重来。</translation>
+        <translation>用慢动作运行整个 ZooKeeper 集群：每张选票、每个数据包、每次 fsync、确认和提交都看得见，可以逐步查看、制造故障，也可以退回重来。</translation>
     </message>
     <message>
         <source>Free software under the GNU General Public License, version 3 or later.</source>
@@ -9696,7 +10131,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>rule %1 of the lab, not of ZooKeeper</source>
-        <translation>规则 %1，属于实验台，不属于 ZooKeeper</translation>
+        <translation>规则 %1，属于实验室，不属于 ZooKeeper</translation>
     </message>
     <message>
         <source>Jitter</source>
@@ -9772,7 +10207,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Watches: exist</source>
-        <translation>监听：存在</translation>
+        <translation>监听：exist</translation>
     </message>
     <message>
         <source>Watches: child</source>
@@ -9852,7 +10287,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Recipe</source>
-        <translation>典型用法</translation>
+        <translation>典型应用</translation>
     </message>
     <message>
         <source>%1 at %2</source>
@@ -9912,7 +10347,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Arrow keys in the picture of a recipe</source>
-        <translation>典型用法图中的方向键</translation>
+        <translation>典型应用图中的方向键</translation>
     </message>
     <message>
         <source>go from waiter to waiter</source>
@@ -9925,10 +10360,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Watches: not listed here</source>
         <translation>监听：未列出</translation>
-    </message>
-    <message>
-        <source>Stands beside</source>
-        <translation>位于哪台服务器旁</translation>
     </message>
     <message>
         <source>%1, and is cut off with it</source>
@@ -9948,7 +10379,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>from what is selected to its part in a recipe</source>
-        <translation>从选中的事物到它在典型用法中的角色</translation>
+        <translation>从选中的事物到它在典型应用中的角色</translation>
     </message>
     <message>
         <source>Kind</source>
@@ -9960,7 +10391,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Ctrl+wheel in the picture of a recipe</source>
-        <translation>在典型用法图中按 Ctrl+滚轮</translation>
+        <translation>在典型应用图中按 Ctrl+滚轮</translation>
     </message>
     <message>
         <source>larger or smaller</source>
@@ -10059,10 +10490,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>违反了 %1：%2</translation>
     </message>
     <message>
-        <source>The run of %1 moves that shows it stands in %2</source>
-        <translation>展示这一点的运行共 %1 步，写在 %2</translation>
-    </message>
-    <message>
         <source>%1 s of processor time</source>
         <translation>处理器时间 %1 s</translation>
     </message>
@@ -10119,10 +10546,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
 </translation>
     </message>
     <message>
-        <source>Servers can stand in each other&apos;s place here: up to %1 states count as one (--symmetry off: each by itself).</source>
-        <translation>这里有服务器可以互换位置：最多 %1 个状态算作一个（--symmetry off：各算各的）。</translation>
-    </message>
-    <message>
         <source>Symmetry is on or off, not &apos;%1&apos;.</source>
         <translation>对称只能是 on 或 off，不能是“%1”。</translation>
     </message>
@@ -10172,7 +10595,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>The explorer knows neither time nor recipes, and %1 is about that: zab chaos and the window judge it.</source>
-        <translation>穷举既没有时间，也没有典型用法，而 %1 与它们有关：由 zab chaos 和窗口来判断。</translation>
+        <translation>穷举既没有时间，也没有典型应用，而 %1 与它们有关：由 zab chaos 和窗口来判断。</translation>
     </message>
     <message>
         <source>The file &apos;%1&apos; cannot be written.</source>
@@ -10253,6 +10676,22 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Nothing can happen where the commands end, so nothing was searched. An &apos;explore&apos; line, or options such as --crashes 1, say what may.</source>
         <translation>命令结束之处什么都不会发生，所以没有搜索。&apos;explore&apos; 行或 --crashes 1 这样的选项说明可以发生什么。</translation>
+    </message>
+    <message>
+        <source>Placed beside</source>
+        <translation>位于哪台服务器旁</translation>
+    </message>
+    <message>
+        <source>The run of %1 moves that shows it is in %2</source>
+        <translation>展示这一点的运行共 %1 步，写在 %2</translation>
+    </message>
+    <message>
+        <source>Servers can take each other&apos;s place here: up to %1 states count as one (--symmetry off: each by itself).</source>
+        <translation>这里有服务器可以互换位置：最多 %1 个状态算作一个（--symmetry off：各算各的）。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -10463,11 +10902,11 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>So many clients provide the service. New ones stand at both ends of the row of servers in turn; the newest leave first.</source>
-        <translation>提供该服务的客户端数。新的轮流站在服务器队列的两端；最新的先离开。</translation>
+        <translation>提供该服务的客户端数。新增的轮流放在这排服务器的两端；减少时先去掉最新的。</translation>
     </message>
     <message>
         <source>So many clients look it up. New ones stand at both ends of the row of servers in turn; the newest leave first.</source>
-        <translation>查找该服务的客户端数。新的轮流站在服务器队列的两端；最新的先离开。</translation>
+        <translation>查找该服务的客户端数。新增的轮流放在这排服务器的两端；减少时先去掉最新的。</translation>
     </message>
     <message>
         <source>How often every consumer asks all registries</source>
@@ -10490,7 +10929,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <name>zab::CapPanel</name>
     <message>
         <source>This run has no Eureka. The bench shows one service in two registries, ZooKeeper and Eureka, under the same cut, crash and healing.</source>
-        <translation>这次运行里没有 Eureka。实验台展示同一个服务在 ZooKeeper 和 Eureka 两个注册中心里，面对同样的断网、崩溃和恢复。</translation>
+        <translation>这次运行里没有 Eureka。实验台展示同一个服务在 ZooKeeper 和 Eureka 两个注册中心里，面对同样的网络分区、崩溃和恢复。</translation>
     </message>
     <message>
         <source>Open the scenario</source>
@@ -10667,7 +11106,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Leader election</source>
-        <translation>领导者选举</translation>
+        <translation>leader 选举</translation>
     </message>
     <message>
         <source> ms</source>
@@ -10675,11 +11114,11 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>until it is told to give back</source>
-        <translation>直到被要求归还</translation>
+        <translation>直到被要求释放</translation>
     </message>
     <message>
         <source>Recipe</source>
-        <translation>典型用法</translation>
+        <translation>典型应用</translation>
     </message>
     <message>
         <source>Path</source>
@@ -10695,11 +11134,11 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Each holds it</source>
-        <translation>每个持有</translation>
+        <translation>持有时间</translation>
     </message>
     <message>
         <source>Turns of each</source>
-        <translation>每个的轮数</translation>
+        <translation>各持有几轮</translation>
     </message>
     <message>
         <source>Start</source>
@@ -10763,7 +11202,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>from</source>
-        <translation>从</translation>
+        <translation>起始</translation>
     </message>
     <message>
         <source>Elements of each</source>
@@ -10791,11 +11230,11 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Before</source>
-        <translation>之前</translation>
+        <translation>开始前</translation>
     </message>
     <message>
         <source>Afterwards</source>
-        <translation>之后</translation>
+        <translation>开始后</translation>
     </message>
     <message>
         <source>Members</source>
@@ -10901,7 +11340,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Other recipes</source>
-        <translation>其他典型用法</translation>
+        <translation>其他典型应用</translation>
     </message>
     <message>
         <source>CAP: ZooKeeper and Eureka</source>
@@ -11259,7 +11698,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>the scenario of the present run, played first: %1</source>
-        <translation>先运行当前运行的场景：%1</translation>
+        <translation>先播放当前运行的场景：%1</translation>
     </message>
     <message>
         <source>breadth first: the shortest violation</source>
@@ -11351,7 +11790,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Thousand states</source>
-        <translation>千个状态</translation>
+        <translation>状态上限（千个）</translation>
     </message>
     <message>
         <source>After so many different states the search ends, even if there are more</source>
@@ -11518,11 +11957,11 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Duplicate packet</source>
-        <translation>重复数据包</translation>
+        <translation>复制数据包</translation>
     </message>
     <message>
         <source>Deliver packet next</source>
-        <translation>下一个送达</translation>
+        <translation>优先送达</translation>
     </message>
 </context>
 <context>
@@ -11587,7 +12026,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Chaos</source>
-        <translation>混沌</translation>
+        <translation>混沌测试</translation>
     </message>
     <message>
         <source>Explorer</source>
@@ -11670,7 +12109,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Rule %1: a rule of the lab, not of ZooKeeper</source>
-        <translation>规则 %1：实验台自己的规则，不是 ZooKeeper 的</translation>
+        <translation>规则 %1：实验室自己的规则，不是 ZooKeeper 的</translation>
     </message>
     <message>
         <source>Back to the latest decision (Esc)</source>
@@ -11682,7 +12121,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Part of a recipe (Ctrl+J)</source>
-        <translation>属于典型用法（Ctrl+J）</translation>
+        <translation>属于典型应用（Ctrl+J）</translation>
     </message>
     <message>
         <source>Rule %1, in %2: %3</source>
@@ -11709,7 +12148,7 @@ S%1 多一次</translation>
     <name>zab::LampButton</name>
     <message>
         <source>%1. Click: what it means, and how it came to be</source>
-        <translation>%1。点击：它是什么意思，怎么发生的</translation>
+        <translation>%1。单击：它是什么意思，怎么发生的</translation>
     </message>
 </context>
 <context>
@@ -11827,11 +12266,11 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>a watch of an opened client: 1 it registers, 2 the server triggers, 3 it calls back</source>
-        <translation>已打开客户端的监听：1 注册，2 服务器触发，3 回调</translation>
+        <translation>已打开客户端的监听：1 注册，2 服务器处理，3 回调</translation>
     </message>
     <message>
         <source>a client with a thick edge stands beside that server: it is cut off with it, whoever serves it</source>
-        <translation>带粗边的客户端站在那台服务器旁：无论由谁服务，都随那台服务器一起被切断</translation>
+        <translation>带粗边的客户端与那台服务器位于一处：无论由谁服务，都随那台服务器一起被切断</translation>
     </message>
     <message>
         <source>the Eureka server beside it: up, with so many leases</source>
@@ -11986,15 +12425,15 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>What the colours and signs on the stage mean</source>
-        <translation>舞台上的颜色和标记表示什么</translation>
+        <translation>演示区上的颜色和标记表示什么</translation>
     </message>
     <message>
         <source>To its part in a recipe</source>
-        <translation>到它在典型用法中的角色</translation>
+        <translation>转到它在典型应用中的角色</translation>
     </message>
     <message>
         <source>From a packet, a queue cell, an acknowledgement, a session or a znode to the waiter that it belongs to</source>
-        <translation>从数据包、队列单元、确认、会话或 znode 到它所属的等待者</translation>
+        <translation>从数据包、队列格子、确认、会话或 znode 到它所属的等待者</translation>
     </message>
     <message>
         <source>Rules switched off</source>
@@ -12010,7 +12449,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>New run with rules switched off…</source>
-        <translation>关闭一些规则的新运行…</translation>
+        <translation>关闭部分规则并新建运行…</translation>
     </message>
     <message>
         <source>Chooses rules of the protocol that a new run does without</source>
@@ -12113,7 +12552,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Recipes</source>
-        <translation>典型用法</translation>
+        <translation>典型应用</translation>
     </message>
     <message>
         <source>CAP bench</source>
@@ -12121,7 +12560,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>This takes no part in a recipe.</source>
-        <translation>它不属于任何典型用法。</translation>
+        <translation>它不属于任何典型应用。</translation>
     </message>
     <message>
         <source>Properties</source>
@@ -12203,7 +12642,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>zxid lag per server</source>
-        <translation>各服务器 zxid 落后</translation>
+        <translation>各服务器的 zxid 落后量</translation>
     </message>
     <message>
         <source>Over virtual time in seconds</source>
@@ -12218,7 +12657,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>violated: %1</source>
-        <translation>已违反：%1</translation>
+        <translation>被违反：%1</translation>
     </message>
     <message>
         <source>%1: holds</source>
@@ -12234,7 +12673,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>violated</source>
-        <translation>已违反</translation>
+        <translation>被违反</translation>
     </message>
     <message>
         <source>event %1 · %2</source>
@@ -12269,7 +12708,7 @@ S%1 多一次</translation>
     <name>zab::PropertyPanel</name>
     <message>
         <source>To its moment</source>
-        <translation>到它的时刻</translation>
+        <translation>转到违反时刻</translation>
     </message>
     <message>
         <source>Goes to the moment at which the selected property was violated (Enter)</source>
@@ -12391,18 +12830,18 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>No recipe is played here yet. Start a contest, or type a line such as: C1 lock /locks/a</source>
-        <translation>这里还没有典型用法。开始一场竞争，或输入一行，例如：C1 lock /locks/a</translation>
+        <translation>这里还没有典型应用。开始一场竞争，或输入一行，例如：C1 lock /locks/a</translation>
     </message>
 </context>
 <context>
     <name>zab::RecipeComparison</name>
     <message>
         <source>First recipe</source>
-        <translation>第一个典型用法</translation>
+        <translation>第一个典型应用</translation>
     </message>
     <message>
         <source>Second recipe</source>
-        <translation>第二个典型用法</translation>
+        <translation>第二个典型应用</translation>
     </message>
     <message>
         <source>What a release costs</source>
@@ -12417,7 +12856,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Recipe</source>
-        <translation>典型用法</translation>
+        <translation>典型应用</translation>
     </message>
     <message>
         <source>Kind</source>
@@ -12464,15 +12903,15 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Recipes of the run</source>
-        <translation>本次运行的典型用法</translation>
+        <translation>本次运行的典型应用</translation>
     </message>
     <message>
         <source>Parts of the recipe</source>
-        <translation>典型用法的参与者</translation>
+        <translation>典型应用的参与者</translation>
     </message>
     <message>
         <source>How the recipe is shown</source>
-        <translation>典型用法的显示方式</translation>
+        <translation>典型应用的显示方式</translation>
     </message>
     <message>
         <source>Larger picture</source>
@@ -12488,7 +12927,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Starts clients in a recipe: a lock, an election, a barrier, a queue and so on</source>
-        <translation>让客户端参加一个典型用法：锁、选举、屏障、队列等</translation>
+        <translation>让客户端参加一个典型应用：锁、选举、屏障、队列等</translation>
     </message>
     <message>
         <source>More</source>
@@ -12600,7 +13039,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>To where the last link was followed (Alt+Left)</source>
-        <translation>回到上次点击链接的地方（Alt+Left）</translation>
+        <translation>回到上次单击链接的地方（Alt+Left）</translation>
     </message>
     <message>
         <source>Find (Ctrl+F)</source>
@@ -12817,7 +13256,7 @@ S%1 多一次</translation>
     <name>zab::SealDialog</name>
     <message>
         <source>New run with rules switched off</source>
-        <translation>关闭一些规则的新运行</translation>
+        <translation>关闭部分规则并新建运行</translation>
     </message>
     <message>
         <source>the scenario of the present run: %1</source>
@@ -12853,7 +13292,7 @@ S%1 多一次</translation>
     <message>
         <source>Without it: %1
 %2</source>
-        <translation>没有它时：%1
+        <translation>关闭后：%1
 %2</translation>
     </message>
 </context>
@@ -12983,7 +13422,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>as in %1: %2</source>
-        <translation>如 %1：%2</translation>
+        <translation>%1 的缺陷：%2</translation>
     </message>
 </context>
 <context>
@@ -12998,23 +13437,23 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>%1: click to inspect, right click to crash or freeze, drag to move</source>
-        <translation>%1：点击查看，右键崩溃或冻结，拖动移位</translation>
+        <translation>%1：单击查看，右键崩溃或冻结，拖动移位</translation>
     </message>
     <message>
         <source>%1: click to inspect, right click to cut or slow down</source>
-        <translation>%1：点击查看，右键切断或变慢</translation>
+        <translation>%1：单击查看，右键切断或变慢</translation>
     </message>
     <message>
         <source>%1: click to inspect, right click to drop, delay or deliver</source>
-        <translation>%1：点击查看，右键丢弃、延迟或送达</translation>
+        <translation>%1：单击查看，右键丢弃、延迟或送达</translation>
     </message>
     <message>
         <source>%1: click to see why</source>
-        <translation>%1：点击查看原因</translation>
+        <translation>%1：单击查看原因</translation>
     </message>
     <message>
         <source>%1: click to inspect</source>
-        <translation>%1：点击查看</translation>
+        <translation>%1：单击查看</translation>
     </message>
     <message>
         <source>All servers are on one side: nothing will be cut</source>
@@ -13122,7 +13561,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Duplicate</source>
-        <translation>重复</translation>
+        <translation>复制一份</translation>
     </message>
     <message>
         <source>Delay by</source>
@@ -13218,15 +13657,15 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>The session ends at once, and its ephemeral znodes with it</source>
-        <translation>会话立即结束，它的临时 znode 随之消失</translation>
+        <translation>会话立即结束，它的临时节点随之消失</translation>
     </message>
     <message>
         <source>Its connection ends; its session lives on at the servers until it expires, and its ephemeral znodes with it</source>
-        <translation>它的连接随之断开；会话在服务器上保留到过期，它的临时 znode 也是</translation>
+        <translation>它的连接随之断开；会话在服务器上保留到过期，它的临时节点也是</translation>
     </message>
     <message>
         <source>%1: click to see how the client last fared with it</source>
-        <translation>%1：单击查看客户端上次与它交往的结果</translation>
+        <translation>%1：单击查看客户端上次连接它的结果</translation>
     </message>
     <message>
         <source>A cut between that server and another one cuts the client off from the other one too</source>
@@ -13234,11 +13673,11 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>nowhere: nothing is cut</source>
-        <translation>都不在：什么也不切断</translation>
+        <translation>不在任何服务器旁：什么也不切断</translation>
     </message>
     <message>
         <source>Its part in a recipe</source>
-        <translation>它在典型用法中的角色</translation>
+        <translation>它在典型应用中的角色</translation>
     </message>
     <message>
         <source>Goes to the waiter whose request, transaction or znode this is</source>
@@ -13250,7 +13689,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>dead</source>
-        <translation>已死</translation>
+        <translation>已崩溃</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -13283,7 +13722,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>%1: click to see what it means; the lamp of the property that it guards lights up</source>
-        <translation>%1：点击查看它的含义；它守护的性质的灯会亮起</translation>
+        <translation>%1：单击查看它的含义；它守护的性质的灯会亮起</translation>
     </message>
     <message>
         <source>Disk: its files</source>
@@ -13488,7 +13927,7 @@ version %3，由 %4 创建，由 %5 修改</translation>
     </message>
     <message>
         <source>container</source>
-        <translation>容器节点</translation>
+        <translation>容器</translation>
     </message>
 </context>
 </TS>

@@ -16,13 +16,13 @@ QString say(const char* text) { return QCoreApplication::translate("Cap", text);
 QString joined(const std::vector<std::string>& words) {
     QStringList all;
     for (const std::string& w : words) all << QString::fromStdString(w);
-    return all.join(QStringLiteral(", "));
+    return listText(all);
 }
 
 QString seconds(SimTime t) { return say(QT_TRANSLATE_NOOP("Cap", "%1 s")).arg(QString::number(static_cast<double>(t.us) / 1e6, 'f', 1)); }
 
 QString percent(std::int64_t part, std::int64_t whole) {
-    return whole == 0 ? QStringLiteral("–") : QStringLiteral("%1 %").arg(QString::number(100.0 * static_cast<double>(part) / static_cast<double>(whole), 'f', 1));
+    return whole == 0 ? QStringLiteral("–") : QCoreApplication::translate("Narration", "%1 %").arg(QString::number(100.0 * static_cast<double>(part) / static_cast<double>(whole), 'f', 1));
 }
 
 }  // namespace
@@ -105,7 +105,7 @@ QVariant CapOutcomeModel::headerData(int section, Qt::Orientation orientation, i
         QT_TRANSLATE_NOOP("Cap", "Fresh"), QT_TRANSLATE_NOOP("Cap", "Stale"), QT_TRANSLATE_NOOP("Cap", "Refused"), QT_TRANSLATE_NOOP("Cap", "Retried"),
         QT_TRANSLATE_NOOP("Cap", "Median age"), QT_TRANSLATE_NOOP("Cap", "Oldest")};
     static constexpr const char* tips[] = {
-        QT_TRANSLATE_NOOP("Cap", "The servers that are connected with where the client stands"), QT_TRANSLATE_NOOP("Cap", "Who was asked"),
+        QT_TRANSLATE_NOOP("Cap", "The servers that are connected with the client's place"), QT_TRANSLATE_NOOP("Cap", "Who was asked"),
         QT_TRANSLATE_NOOP("Cap", "How many lookups there were"), QT_TRANSLATE_NOOP("Cap", "How many of them were answered"),
         QT_TRANSLATE_NOOP("Cap", "The answer named just the instances that live and can be reached from there"),
         QT_TRANSLATE_NOOP("Cap", "The answer named one that is gone or cannot be reached, or lacked one"),
@@ -130,7 +130,7 @@ void CapContentModel::show(const CapView& view, SimTime now) {
         servers.push_back(actorText(s.id));
         std::size_t r = 0;
         if (view.eureka) {
-            const QString renews = say(QT_TRANSLATE_NOOP("Cap", "%1 of >%2")).arg(s.renewsLastMinute).arg(s.threshold);
+            const QString renews = say(QT_TRANSLATE_NOOP("Cap", "%1, needs >%2")).arg(s.renewsLastMinute).arg(s.threshold);
             const QString state = say(s.selfPreserving ? QT_TRANSLATE_NOOP("Cap", "on, %1") : QT_TRANSLATE_NOOP("Cap", "off, %1")).arg(renews);
             rows[r++].cells.push_back({s.eureka ? state : say(QT_TRANSLATE_NOOP("Cap", "down")),
                                        say(QT_TRANSLATE_NOOP("Cap", "Renewals in the last minute, and how many more than which are needed")), s.selfPreserving});
@@ -184,7 +184,7 @@ QVariant CapContentModel::data(const QModelIndex& index, int role) const {
 
 QVariant CapContentModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (role == Qt::TextAlignmentRole) return QVariant::fromValue(Qt::Alignment(Qt::AlignLeft | Qt::AlignVCenter));
-    if (role == Qt::ToolTipRole && orientation == Qt::Horizontal) return say(QT_TRANSLATE_NOOP("Cap", "What stands at this server: whether its ZooKeeper tree has the znode of the instance, and how long its Eureka keeps the lease without a renewal"));
+    if (role == Qt::ToolTipRole && orientation == Qt::Horizontal) return say(QT_TRANSLATE_NOOP("Cap", "What this server has: whether its ZooKeeper tree has the znode of the instance, and how long its Eureka keeps the lease without a renewal"));
     if (role != Qt::DisplayRole || section < 0) return {};
     if (orientation == Qt::Horizontal) return section < columnCount() ? m_servers[static_cast<std::size_t>(section)] : QVariant();
     return section < rowCount() ? m_rows[static_cast<std::size_t>(section)].name : QVariant();

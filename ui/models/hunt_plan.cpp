@@ -118,7 +118,7 @@ ExplorePlan usualExplore(EnumSet<Seal> broken) {
 
 QString chaosAdvice(EnumSet<Seal> broken, int servers) {
     if (!broken.has(Seal::QuorumMajority) || servers % 2 == 0) return {};
-    return HuntText::tr("Of %1 servers no number is exactly half: without quorum-majority take 4.").arg(servers);
+    return HuntText::tr("%1 servers have no exact half: to switch quorum-majority off, take 4.").arg(servers);
 }
 
 QString exploreAdvice(EnumSet<Seal> broken) {
@@ -129,10 +129,10 @@ QString exploreAdvice(EnumSet<Seal> broken) {
     }
     QStringList lines;
     if (!live.empty())
-        lines << HuntText::tr("Whether everything comes right in the end only chaos judges: take it to see what %1 is good for.").arg(sealNames(live).join(QStringLiteral(", ")));
+        lines << HuntText::tr("Only Chaos checks that the ensemble recovers: use it to see what %1 is good for.").arg(listText(sealNames(live)));
     if (!large.empty())
         lines << HuntText::tr("What %1 is good for shows when leaders change, too far for a search that a class can wait for: chaos comes to it in seconds.")
-                     .arg(sealNames(large).join(QStringLiteral(", ")));
+                     .arg(listText(sealNames(large)));
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -194,10 +194,10 @@ QString underRules(const Hunt& hunt, const QString& end) {
     const auto* chaos = std::get_if<ChaosOptions>(&hunt);
     const Variants& variants = chaos ? chaos->variants : std::get<Exploration>(hunt).script.scenario.ensemble.variants;
     const QStringList defects = defectNames(variants.defects);
-    const QString off = sealNames(variants.broken).join(QStringLiteral(", "));
-    if (!off.isEmpty() && !defects.isEmpty()) return HuntText::tr("Without %1, with %2: %3").arg(off, defects.join(QStringLiteral(", ")), end);
+    const QString off = listText(sealNames(variants.broken));
+    if (!off.isEmpty() && !defects.isEmpty()) return HuntText::tr("Without %1, with %2: %3").arg(off, listText(defects), end);
     if (!off.isEmpty()) return HuntText::tr("Without %1: %2").arg(off, end);
-    if (!defects.isEmpty()) return HuntText::tr("With %1: %2").arg(defects.join(QStringLiteral(", ")), end);
+    if (!defects.isEmpty()) return HuntText::tr("With %1: %2").arg(listText(defects), end);
     return HuntText::tr("With all rules: %1").arg(end);
 }
 
@@ -233,7 +233,7 @@ QString huntEnd(const Hunt& hunt, const HuntReport& report, double seconds, doub
 
 QString huntCoverage(const HuntReport& report) {
     if (report.end == HuntReport::End::Running || report.rulesHit.empty()) return {};
-    return HuntText::tr("%1 of %2 rules of the protocol have decided something: which not?")
+    return HuntText::tr("%1 of %2 protocol rules were used. Which were not?")
         .arg(number(std::count_if(report.rulesHit.begin(), report.rulesHit.end(), [](RuleId r) { return Coverage::isProtocol(r); })), number(protocolRules().size()));
 }
 
@@ -243,7 +243,7 @@ QStringList rulesNeverHit(const HuntReport& report) {
         if (std::find(report.rulesHit.begin(), report.rulesHit.end(), id) != report.rulesHit.end()) continue;
         const RuleInfo& rule = ruleInfo(id);
         const QStringList anything(static_cast<qsizetype>(rule.operands.size()), QStringLiteral("…"));
-        never << QStringLiteral("%1: %2").arg(QString::fromUtf8(rule.id.data(), static_cast<qsizetype>(rule.id.size())),
+        never << HuntText::tr("%1: %2").arg(QString::fromUtf8(rule.id.data(), static_cast<qsizetype>(rule.id.size())),
                                               filled(QCoreApplication::translate("Rule", rule.sentence), anything));
     }
     return never;

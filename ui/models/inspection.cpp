@@ -6,6 +6,7 @@
 
 #include "engine/zab/rules.h"
 #include "ui/text/eureka_words.h"
+#include "ui/text/event_text.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -32,7 +33,7 @@ QString lifeText(ServerLife life) {
 QString serverList(const std::vector<ServerId>& servers) {
     QStringList names;
     for (const ServerId s : servers) names << actorText(s);
-    return names.isEmpty() ? tr("nobody") : names.join(QStringLiteral(", "));
+    return names.isEmpty() ? tr("nobody") : listText(names);
 }
 
 Inspection::Link linkTo(EventId id, const Trace& trace) {
@@ -138,7 +139,7 @@ void addHistory(Inspection& i, const ServerView& s) {
         if (c.auth.empty()) continue;
         QStringList ids;
         for (const std::string& id : c.auth) ids << QString::fromStdString(id);
-        i.facts.emplace_back(tr("%1 has proved to be").arg(actorText(c.client)), ids.join(QStringLiteral(", ")));
+        i.facts.emplace_back(tr("%1 has proved to be").arg(actorText(c.client)), listText(ids));
     }
 }
 
@@ -188,7 +189,7 @@ Inspection inspectPacket(const Selection& s, const Trace& trace, const ClusterVi
         // It has arrived meanwhile: what remains of it is the event of its sending.
         return s.event >= 0 ? inspectEvent(s.event, trace) : i;
     }
-    i.badge = QString::fromUtf8(messageName(p->type));
+    i.badge = messageText(p->type);
     i.title = tr("%1 → %2").arg(actorText(p->from), actorText(p->to));
     addEvent(i, p->event, trace);
     const bool queued = p->departs > cluster.now;
@@ -236,13 +237,13 @@ QString number(std::int64_t n) { return QString::number(n); }
 QString callList(std::int64_t size, const std::vector<ClientCallView>& calls) {
     QStringList words;
     for (const ClientCallView& c : calls) words << QStringLiteral("#%1 %2 %3").arg(c.xid).arg(QString::fromStdString(c.op), QString::fromStdString(c.path)).trimmed() + (c.async ? QStringLiteral(" async") : QString());
-    return size == 0 ? tr("empty") : QStringLiteral("%1: %2").arg(number(size), words.join(QStringLiteral(", ")));
+    return size == 0 ? tr("empty") : tr("%1: %2").arg(number(size), listText(words));
 }
 
 QString watcherWords(const std::vector<std::string>& watchers) {
     QStringList names;
     for (const std::string& w : watchers) names << (w.empty() ? tr("default watcher") : QStringLiteral("\"%1\"").arg(QString::fromStdString(w)));
-    return names.join(QStringLiteral(", "));
+    return listText(names);
 }
 
 /// "NodeDataChanged /a", with its watchers if there are others than the default watcher; "#5 getData /a OK".
@@ -250,7 +251,7 @@ QString eventWords(const ClientEventView& e) {
     const QString words = QString::fromStdString(e.type + " " + e.subject);
     if (e.xid != 0) return QStringLiteral("#%1 %2 %3").arg(e.xid).arg(words, QString::fromStdString(e.error));
     const bool plain = e.watchers.empty() || (e.watchers.size() == 1 && e.watchers.front().empty());
-    return plain ? words : QStringLiteral("%1 (%2)").arg(words, watcherWords(e.watchers));
+    return plain ? words : tr("%1 (%2)").arg(words, watcherWords(e.watchers));
 }
 
 /// "/a, /b (default watcher, "w1")".
@@ -261,7 +262,7 @@ QString watchList(const ClientView& c, ClientWatchView::Kind kind) {
         const bool plain = w.watchers.size() == 1 && w.watchers.front().empty();
         words << QString::fromStdString(w.path) + (plain ? QString() : QStringLiteral(" (%1)").arg(watcherWords(w.watchers)));
     }
-    return words.isEmpty() ? tr("none") : words.join(QStringLiteral(", "));
+    return words.isEmpty() ? tr("none") : listText(words);
 }
 
 /// "S3 S1 S2", where the one in brackets is that of the connection.
@@ -283,11 +284,11 @@ void addThreads(Inspection& i, const ClientView& c) {
     if (c.nextServer && c.alive) i.facts.emplace_back(tr("SendThread: sleeps"), tr("until %1, then tries %2").arg(timeText(c.retryAt), actorText(c.nextServer)));
     QStringList auth;
     for (const std::string& a : c.auth) auth << QString::fromStdString(a);
-    if (!auth.isEmpty()) i.facts.emplace_back(tr("SendThread: says on every connection"), tr("%1, with xid -4").arg(auth.join(QStringLiteral(", "))));
+    if (!auth.isEmpty()) i.facts.emplace_back(tr("SendThread: says on every connection"), tr("%1, with xid -4").arg(listText(auth)));
     i.facts.emplace_back(tr("EventThread: calls"), c.calling ? tr("%1, until %2").arg(eventWords(c.callback), timeText(c.callbackUntil)) : tr("nobody"));
     QStringList waiting;
     for (const ClientEventView& e : c.waiting) waiting << eventWords(e);
-    i.facts.emplace_back(tr("EventThread: waiting events"), c.waitingSize == 0 ? tr("none") : QStringLiteral("%1: %2").arg(number(c.waitingSize), waiting.join(QStringLiteral(", "))));
+    i.facts.emplace_back(tr("EventThread: waiting events"), c.waitingSize == 0 ? tr("none") : tr("%1: %2").arg(number(c.waitingSize), listText(waiting)));
     if (c.callbackTime.us > 0) i.facts.emplace_back(tr("EventThread: a callback takes"), durationText(c.callbackTime));
     if (c.oldThreads > 0) i.facts.emplace_back(tr("EventThread: of earlier handles, still calling"), number(c.oldThreads));
     using Kind = ClientWatchView::Kind;
@@ -305,7 +306,7 @@ Inspection inspectClient(ClientId id, const Trace& trace, const ClusterView& clu
     if (c == cluster.clients.end()) return i;
     i.badge = actorText(id);
     i.title = !c->alive ? tr("client, dead") : c->expired ? tr("client, session expired") : c->connected ? tr("client of %1").arg(actorText(c->server)) : tr("client, not connected");
-    if (c->at) i.facts.emplace_back(tr("Stands beside"), tr("%1, and is cut off with it").arg(actorText(c->at)));
+    if (c->at) i.facts.emplace_back(tr("Placed beside"), tr("%1, and is cut off with it").arg(actorText(c->at)));
     if (!c->cutFrom.empty()) {
         QStringList servers;
         for (const ServerId s : c->cutFrom) servers << actorText(s);

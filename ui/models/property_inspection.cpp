@@ -24,7 +24,7 @@ struct InspectedText {
 void addGuarded(Inspection& i, std::string_view id) {
     const auto property = propertyByName(id);
     if (!property) return;
-    i.facts.emplace_back(InspectedText::tr("Property that falls"), QStringLiteral("%1: %2").arg(propertyName(*property), propertySentence(*property)));
+    i.facts.emplace_back(InspectedText::tr("Violated property"), InspectedText::tr("%1: %2").arg(propertyName(*property), propertySentence(*property)));
     i.also.push_back({InspectedText::tr("Property %1").arg(propertyName(*property)), Selection::ofProperty(std::string(id))});
 }
 
@@ -74,7 +74,7 @@ bool addDemand(Inspection& i, EventId overdue, const Trace& trace) {
         i.facts.emplace_back(InspectedText::tr("Demanded"), InspectedText::tr("at event %1, %2, to come true within %3").arg(at).arg(timeText(e.time), durationText(usec(e.args[1]))));
         i.facts.emplace_back(InspectedText::tr("Overdue since"), timeText(e.time + usec(e.args[1])));
         i.also.push_back({InspectedText::tr("The demand, event %1").arg(at), Selection::ofEvent(at)});
-        i.also.push_back({InspectedText::tr("The first event behind its time, %1").arg(overdue), Selection::ofEvent(overdue)});
+        i.also.push_back({InspectedText::tr("The first event after its time, %1").arg(overdue), Selection::ofEvent(overdue)});
         return true;
     }
     return false;
@@ -83,7 +83,7 @@ bool addDemand(Inspection& i, EventId overdue, const Trace& trace) {
 QString releases(const std::vector<Release>& list) {
     QStringList words;
     for (const Release& r : list) words << releaseText(r);
-    return words.isEmpty() ? InspectedText::tr("in no release yet") : words.join(QStringLiteral(", "));
+    return words.isEmpty() ? InspectedText::tr("in no release yet") : listText(words);
 }
 
 }  // namespace
@@ -144,7 +144,7 @@ Inspection inspectVariant(const std::string& name, const Trace& trace) {
         i.why = defectTitle(*defect);
         i.section = QStringLiteral("12");
         if (isHere) addDifference(i, difference->second);
-        if (info.breaks.empty()) i.facts.emplace_back(InspectedText::tr("Property that falls"), InspectedText::tr("none by this bug alone"));
+        if (info.breaks.empty()) i.facts.emplace_back(InspectedText::tr("Violated property"), InspectedText::tr("none by this bug alone"));
         else addGuarded(i, info.breaks);
         i.facts.emplace_back(InspectedText::tr("Since"), releases(info.since));
         i.facts.emplace_back(InspectedText::tr("Fixed in"), releases(info.fixed));

@@ -43,7 +43,7 @@ QString lampsSummary(const std::vector<PropertyLamp>& lamps) {
     for (const PropertyLamp& lamp : lamps)
         if (!lamp.holds()) violated << propertyName(lamp.property);
     if (violated.isEmpty()) return PropertyModel::tr("%1 properties hold").arg(lamps.size());
-    return PropertyModel::tr("violated: %1").arg(violated.join(QStringLiteral(", ")));
+    return PropertyModel::tr("violated: %1").arg(listText(violated));
 }
 
 QString lampSentence(const PropertyLamp& lamp) {

@@ -168,7 +168,7 @@ void addPackets(Inspection& i, const RecipeView& r, const RecipePartView& part, 
         if (ofTransaction) known[{p.type, p.zxid}] = mine;
         if (!mine) continue;
         const QString where = p.held || p.departs > cluster.now ? tr("in the queue %1 → %2: %3") : tr("on the way %1 → %2: %3");
-        const QString what = QString::fromUtf8(messageName(p.type).data(), static_cast<qsizetype>(messageName(p.type).size()));
+        const QString what = messageText(p.type);
         i.also.push_back({where.arg(actorText(p.from), actorText(p.to), p.zxid.value ? what + QLatin1Char(' ') + zxidText(p.zxid) : what), Selection::ofPacket(p.sequence, p.event)});
         ++shown;
     }

@@ -44,7 +44,7 @@ QString eurekaSentence(const CapServerView& server) {
                                                     : EurekaText::tr("self-preservation is off: %1 renewals in the last minute, more than %2 are needed"))
                                  .arg(server.renewsLastMinute)
                                  .arg(server.threshold);
-    return QStringList{EurekaText::tr("up"), leasesWord(static_cast<int>(server.leases.size())), renewals}.join(QStringLiteral(", "));
+    return QStringList{EurekaText::tr("up"), leasesWord(static_cast<int>(server.leases.size())), renewals}.join(EurekaText::tr(", "));
 }
 
 QStringList leaseLines(const CapServerView& server, SimTime now, std::size_t most) {

@@ -94,7 +94,7 @@ QString expand(const QString& pattern, const Event& e, const Trace& trace, const
         if (key == QLatin1Char('A')) out += actorText(e.actor);
         else if (key == QLatin1Char('P')) out += actorText(e.peer);
         else if (key == QLatin1Char('M')) out += packetText(e);
-        else if (key == QLatin1Char('N')) out += view(messageName(e.message));
+        else if (key == QLatin1Char('N')) out += messageText(e.message);
         else if (key == QLatin1Char('T')) addWord(out, ownText(e, trace));
         else if (key == QLatin1Char('V')) out += violatedText(e, trace);
         else if (key.isDigit()) out += operands.value(key.digitValue() - 1);
@@ -102,6 +102,14 @@ QString expand(const QString& pattern, const Event& e, const Trace& trace, const
     }
     return out;
 }
+
+/// The names of packets that are plain words. All others are names in ZooKeeper's source, the same in every language.
+constexpr const char* kPacketWords[] = {
+    QT_TRANSLATE_NOOP("Packet", "request"), QT_TRANSLATE_NOOP("Packet", "reply"), QT_TRANSLATE_NOOP("Packet", "register"),
+    QT_TRANSLATE_NOOP("Packet", "renew"), QT_TRANSLATE_NOOP("Packet", "cancel"), QT_TRANSLATE_NOOP("Packet", "fetch"),
+    QT_TRANSLATE_NOOP("Packet", "batch"), QT_TRANSLATE_NOOP("Packet", "response"), QT_TRANSLATE_NOOP("Packet", "reset"),
+    QT_TRANSLATE_NOOP("Packet", "call"), QT_TRANSLATE_NOOP("Packet", "answer"),
+};
 
 }  // namespace
 
@@ -189,6 +197,15 @@ QStringList operandTexts(const Event& event) {
     }
     return out;
 }
+
+QString messageText(MessageType type) {
+    const std::string_view name = messageName(type);
+    for (const char* word : kPacketWords)
+        if (name == word) return QCoreApplication::translate("Packet", word);
+    return view(name);
+}
+
+QString listText(const QStringList& names) { return names.join(QCoreApplication::translate("Command", ", ", "between the names of servers")); }
 
 QString kindName(EventKind kind) { return QCoreApplication::translate("EventKind", kindTexts(kind).name); }
 

@@ -26,12 +26,16 @@ QString kindName(EventKind kind);
 
 /// An operand as shown: zxid "2.8", server "S3", session "0x1000…", micros with a unit, protocol words untranslated.
 QString operandText(std::int64_t value, OperandType type);
+/// The type of a packet: "PROPOSAL"; "reply" in the language of the moment.
+QString messageText(MessageType type);
 /// "S3", "C1"; "the lab" in the language of the moment.
 QString actorText(ActorId actor);
 /// A duration with a fitting unit: "500 µs", "2 ms", "1.5 s".
 QString durationText(SimTime duration);
 /// A moment of virtual time: "4.218 300 s".
 QString timeText(SimTime time);
+/// Names in a row, with the comma that the language has for that: "S2, S3".
+QString listText(const QStringList& names);
 
 /// `pattern` with %1..%9 replaced in one pass, so that an operand that holds a '%' cannot be taken for a placeholder.
 QString filled(const QString& pattern, const QStringList& operands);

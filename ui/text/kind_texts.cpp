@@ -60,7 +60,7 @@ constexpr KindTexts kTexts[] = {
     {K::FsyncDone, QT_TRANSLATE_NOOP("EventKind", "fsync done"), QT_TRANSLATE_NOOP("Narration", "on disk up to %1"),
      QT_TRANSLATE_NOOP("Narration", "The log of %A is on disk up to %1."), QT_TRANSLATE_NOOP("Narration", "%A has finished an fsync")},
     {K::SnapshotStarted, QT_TRANSLATE_NOOP("EventKind", "snapshot started"), QT_TRANSLATE_NOOP("Narration", "snapshot at %1 begins"),
-     QT_TRANSLATE_NOOP("Narration", "%A begins a snapshot at %1 and goes on applying meanwhile."), nullptr},
+     QT_TRANSLATE_NOOP("Narration", "%A begins a snapshot at %1 and goes on applying while the snapshot is written."), nullptr},
     {K::SnapshotTaken, QT_TRANSLATE_NOOP("EventKind", "snapshot taken"), QT_TRANSLATE_NOOP("Narration", "snapshot %1 written"),
      QT_TRANSLATE_NOOP("Narration", "%A has written snapshot %1; its content reaches up to %3."), nullptr},
     {K::SnapshotLoaded, QT_TRANSLATE_NOOP("EventKind", "snapshot loaded"), QT_TRANSLATE_NOOP("Narration", "snapshot %1 loaded"),
@@ -84,8 +84,8 @@ constexpr KindTexts kTexts[] = {
      QT_TRANSLATE_NOOP("Narration", "%A votes for %1 now: zxid %2, epoch %3, round %4."), QT_TRANSLATE_NOOP("Narration", "%A changes its vote")},
     {K::VoteRecorded, QT_TRANSLATE_NOOP("EventKind", "vote recorded"), QT_TRANSLATE_NOOP("Narration", "%P votes for %1"),
      QT_TRANSLATE_NOOP("Narration", "%A notes that %P (%5) votes for %1 with zxid %2 in round %4."), QT_TRANSLATE_NOOP("Narration", "%A notes the vote of %P")},
-    {K::VoteTallied, QT_TRANSLATE_NOOP("EventKind", "votes counted"), QT_TRANSLATE_NOOP("Narration", "%1 has %2 votes, needs %3"),
-     QT_TRANSLATE_NOOP("Narration", "%A counts %2 votes for %1; %3 are needed."), QT_TRANSLATE_NOOP("Narration", "%A counts the votes")},
+    {K::VoteTallied, QT_TRANSLATE_NOOP("EventKind", "votes counted"), QT_TRANSLATE_NOOP("Narration", "votes for %1: %2 so far, %3 needed"),
+     QT_TRANSLATE_NOOP("Narration", "%A counts the votes for %1: %2 so far, %3 needed."), QT_TRANSLATE_NOOP("Narration", "%A counts the votes")},
     {K::LeaderElected, QT_TRANSLATE_NOOP("EventKind", "leader elected"), QT_TRANSLATE_NOOP("Narration", "%1 is elected"),
      QT_TRANSLATE_NOOP("Narration", "%A has decided: %1 is the leader (zxid %2, epoch %3, round %4)."), QT_TRANSLATE_NOOP("Narration", "%A has decided")},
 
@@ -105,13 +105,13 @@ constexpr KindTexts kTexts[] = {
      QT_TRANSLATE_NOOP("Narration", "%A is up to date and serves clients in epoch %1."), QT_TRANSLATE_NOOP("Narration", "%A serves clients")},
     {K::ProposalMade, QT_TRANSLATE_NOOP("EventKind", "proposal made"), QT_TRANSLATE_NOOP("Narration", "proposes %1"),
      QT_TRANSLATE_NOOP("Narration", "%A proposes transaction %1."), QT_TRANSLATE_NOOP("Narration", "%A proposes a transaction")},
-    {K::AckCounted, QT_TRANSLATE_NOOP("EventKind", "acknowledgement counted"), QT_TRANSLATE_NOOP("Narration", "ACK %1 of %P: %2 of %3"),
-     QT_TRANSLATE_NOOP("Narration", "%A counts the acknowledgement of %P for %1: %2 of %3 needed."), QT_TRANSLATE_NOOP("Narration", "%A counts the acknowledgement of %P")},
+    {K::AckCounted, QT_TRANSLATE_NOOP("EventKind", "ACK counted"), QT_TRANSLATE_NOOP("Narration", "ACK %1 from %P: %2 so far, %3 needed"),
+     QT_TRANSLATE_NOOP("Narration", "%A counts the ACK from %P for %1: %2 so far, %3 needed."), QT_TRANSLATE_NOOP("Narration", "%A counts the ACK from %P")},
     {K::Committed, QT_TRANSLATE_NOOP("EventKind", "committed"), QT_TRANSLATE_NOOP("Narration", "%1 committed"),
      QT_TRANSLATE_NOOP("Narration", "%A commits %1."), QT_TRANSLATE_NOOP("Narration", "%A commits")},
     {K::TxnApplied, QT_TRANSLATE_NOOP("EventKind", "transaction applied"), QT_TRANSLATE_NOOP("Narration", "%1 applied"),
      QT_TRANSLATE_NOOP("Narration", "%A applies %1 to its tree."), QT_TRANSLATE_NOOP("Narration", "%A applies a transaction")},
-    {K::QuorumLost, QT_TRANSLATE_NOOP("EventKind", "quorum lost"), QT_TRANSLATE_NOOP("Narration", "quorum lost: %2 of %3"),
+    {K::QuorumLost, QT_TRANSLATE_NOOP("EventKind", "quorum lost"), QT_TRANSLATE_NOOP("Narration", "quorum lost: %2 left, %3 needed"),
      QT_TRANSLATE_NOOP("Narration", "%A has lost its quorum: %2 left, %3 are needed."), QT_TRANSLATE_NOOP("Narration", "%A has lost its quorum")},
 
     {K::SessionOpened, QT_TRANSLATE_NOOP("EventKind", "session opened"), QT_TRANSLATE_NOOP("Narration", "session %1 opened"),
@@ -158,10 +158,10 @@ constexpr KindTexts kTexts[] = {
      QT_TRANSLATE_NOOP("Narration", "The callback of %A for %3 %T has ended; entries that still wait: %5."), QT_TRANSLATE_NOOP("Narration", "A callback of %A ends")},
     {K::ClientSessionExpired, QT_TRANSLATE_NOOP("EventKind", "client's session expired"), QT_TRANSLATE_NOOP("Narration", "session %1 has expired"),
      QT_TRANSLATE_NOOP("Narration", "%A learns that its session %1 has expired."), QT_TRANSLATE_NOOP("Narration", "%A learns that its session has expired")},
-    {K::ClientFrozen, QT_TRANSLATE_NOOP("EventKind", "client frozen"), QT_TRANSLATE_NOOP("Narration", "stands still"),
-     QT_TRANSLATE_NOOP("Narration", "%A stands still, as in a long pause of its garbage collector: its packets wait in the socket, and nobody is told."), nullptr},
-    {K::ClientThawed, QT_TRANSLATE_NOOP("EventKind", "client goes on"), QT_TRANSLATE_NOOP("Narration", "goes on"),
-     QT_TRANSLATE_NOOP("Narration", "%A goes on where it stood, as if no time had passed."), nullptr},
+    {K::ClientFrozen, QT_TRANSLATE_NOOP("EventKind", "client frozen"), QT_TRANSLATE_NOOP("Narration", "frozen"),
+     QT_TRANSLATE_NOOP("Narration", "%A is frozen, as in a long pause of its garbage collector: its packets wait in the socket, and nobody is told."), nullptr},
+    {K::ClientThawed, QT_TRANSLATE_NOOP("EventKind", "client thawed"), QT_TRANSLATE_NOOP("Narration", "goes on"),
+     QT_TRANSLATE_NOOP("Narration", "%A goes on where it was frozen, as if no time had passed."), nullptr},
 
     {K::RecipeAsked, QT_TRANSLATE_NOOP("EventKind", "recipe begins"), QT_TRANSLATE_NOOP("Narration", "takes part in %T"),
      QT_TRANSLATE_NOOP("Narration", "%A takes part in %T from now on."), QT_TRANSLATE_NOOP("Narration", "%A takes part in a recipe")},
@@ -173,8 +173,8 @@ constexpr KindTexts kTexts[] = {
      QT_TRANSLATE_NOOP("Narration", "%A has %T from now on, with number %2 and fencing token %3."), QT_TRANSLATE_NOOP("Narration", "It is the turn of %A")},
     {K::RecipeUnsure, QT_TRANSLATE_NOOP("EventKind", "recipe unsure"), QT_TRANSLATE_NOOP("Narration", "does not know whether it still has %T"),
      QT_TRANSLATE_NOOP("Narration", "%A does not know any more whether it still has %T."), QT_TRANSLATE_NOOP("Narration", "%A is not sure any more")},
-    {K::RecipeReleased, QT_TRANSLATE_NOOP("EventKind", "recipe gives back"), QT_TRANSLATE_NOOP("Narration", "gives %T back"),
-     QT_TRANSLATE_NOOP("Narration", "%A gives %T back."), QT_TRANSLATE_NOOP("Narration", "%A gives back what it had")},
+    {K::RecipeReleased, QT_TRANSLATE_NOOP("EventKind", "recipe releases"), QT_TRANSLATE_NOOP("Narration", "gives %T back"),
+     QT_TRANSLATE_NOOP("Narration", "%A gives %T back."), QT_TRANSLATE_NOOP("Narration", "%A releases its place")},
     {K::RecipeLost, QT_TRANSLATE_NOOP("EventKind", "recipe lost"), QT_TRANSLATE_NOOP("Narration", "has lost %T"),
      QT_TRANSLATE_NOOP("Narration", "%A has lost %T with its session %1."), QT_TRANSLATE_NOOP("Narration", "%A has lost its place")},
     {K::RecipeEnded, QT_TRANSLATE_NOOP("EventKind", "recipe ends"), QT_TRANSLATE_NOOP("Narration", "takes no part in %T any more"),
@@ -190,8 +190,8 @@ constexpr KindTexts kTexts[] = {
     {K::Ignored, QT_TRANSLATE_NOOP("EventKind", "ignored"), QT_TRANSLATE_NOOP("Narration", "ignored"), QT_TRANSLATE_NOOP("Narration", "%A ignores it."),
      QT_TRANSLATE_NOOP("Narration", "%A ignores it")},
 
-    {K::ClientStands, QT_TRANSLATE_NOOP("EventKind", "client stands"), QT_TRANSLATE_NOOP("Narration", "stands at %P"),
-     QT_TRANSLATE_NOOP("Narration", "%A stands beside %P: it is cut off together with that machine."), nullptr},
+    {K::ClientStands, QT_TRANSLATE_NOOP("EventKind", "client placed"), QT_TRANSLATE_NOOP("Narration", "placed at %P"),
+     QT_TRANSLATE_NOOP("Narration", "%A is placed beside %P: it is cut off together with that machine."), nullptr},
     {K::ServiceProvided, QT_TRANSLATE_NOOP("EventKind", "instance provided"), QT_TRANSLATE_NOOP("Narration", "provides %T"),
      QT_TRANSLATE_NOOP("Narration", "%A provides an instance of a service: %T."), nullptr},
     {K::ServiceEnded, QT_TRANSLATE_NOOP("EventKind", "instance gone"), QT_TRANSLATE_NOOP("Narration", "provides %T no more"),
@@ -235,8 +235,6 @@ consteval bool inOrder() {
 }
 static_assert(inOrder(), "the table follows EventKind");
 
-QString plain(const Event& e) { return QString::fromLatin1(messageName(e.message).data(), static_cast<qsizetype>(messageName(e.message).size())); }
-
 }  // namespace
 
 const KindTexts& kindTexts(EventKind kind) {
@@ -254,7 +252,7 @@ QString packetText(const Event& e) {
         case MessageType::FollowerInfo:
         case MessageType::ObserverInfo:
         case MessageType::LeaderInfo:
-            return QCoreApplication::translate("Narration", "%1 epoch %2").arg(plain(e)).arg(Zxid{e.args[0]}.epoch());
+            return QCoreApplication::translate("Narration", "%1 epoch %2").arg(messageText(e.message)).arg(Zxid{e.args[0]}.epoch());
         case MessageType::AckEpoch:
         case MessageType::Diff:
         case MessageType::Trunc:
@@ -263,7 +261,7 @@ QString packetText(const Event& e) {
         case MessageType::Proposal:
         case MessageType::Ack:
         case MessageType::Commit:
-        case MessageType::Inform: return QStringLiteral("%1 %2").arg(plain(e), zxid);
+        case MessageType::Inform: return QStringLiteral("%1 %2").arg(messageText(e.message), zxid);
         case MessageType::None: return QCoreApplication::translate("Narration", "a packet");
         case MessageType::UpToDate:
         case MessageType::Request:
@@ -289,7 +287,7 @@ QString packetText(const Event& e) {
         case MessageType::ServiceAnswer:
         case MessageType::Count_: break;
     }
-    return plain(e);
+    return messageText(e.message);
 }
 
 }  // namespace zab

@@ -94,7 +94,7 @@ QString recipePartSentence(const RecipeView& recipe, const RecipePartView& part)
     if (part.number >= 0) words << RecipeText::tr("number %1").arg(part.number);
     if (part.token.value) words << RecipeText::tr("token %1").arg(operandText(part.token.value, OperandType::Zxid));
     if (!part.detail.empty()) words << QString::fromStdString(part.detail);
-    return words.join(QStringLiteral(", "));
+    return words.join(RecipeText::tr(", "));
 }
 
 bool isOutdated(const RecipeView& recipe, const RecipePartView& part) {

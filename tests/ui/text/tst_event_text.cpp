@@ -4,6 +4,7 @@
 #include "ui/text/event_text.h"
 #include "ui/text/kind_texts.h"
 
+#include <QTranslator>
 #include <QtTest>
 
 using namespace zab;
@@ -17,6 +18,7 @@ private slots:
     void everyKindReads_data();
     void everyKindReads();
     void packets();
+    void chineseLeavesOnlyTheNamesOfTheSource();
     void numbersAndUnits();
     void oneIsNotMany();
     void anOperandWithAPercentSignStaysAsItIs();
@@ -139,6 +141,12 @@ void TestEventText::everyKindReads() {
     decided.args = {2, 3, 0, 0, 0, 0};
     QVERIFY(narrate(decided, trace).contains(QStringLiteral("Not counted: a vote of round 2, and this is round 3.")));
     QVERIFY(!narrate(decided, trace).contains(QLatin1Char('%')));
+}
+
+void TestEventText::chineseLeavesOnlyTheNamesOfTheSource() {
+    QTranslator chinese;
+    QVERIFY(chinese.load(":/i18n/zablab_zh_CN.qm") && QCoreApplication::installTranslator(&chinese));
+    QCOMPARE(listText({messageText(MessageType::Proposal), messageText(MessageType::ClientRequest)}), QString::fromUtf8("PROPOSAL、请求"));
 }
 
 void TestEventText::packets() {
@@ -267,5 +275,5 @@ void TestEventText::noSessionIsNotCalledNone() {
     QVERIFY(ruleSentence(e).contains(QStringLiteral("0x1000")));
 }
 
-QTEST_APPLESS_MAIN(TestEventText)
+QTEST_GUILESS_MAIN(TestEventText)
 #include "tst_event_text.moc"

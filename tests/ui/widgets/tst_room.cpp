@@ -117,7 +117,7 @@ void TestRoom::itFitsASmallScreen() {
     for (const char* language : {"en", "zh_CN"}) {
         m_look.setLanguage(QLatin1String(language));
         for (const auto& [file, panel] : {std::pair(":/exhibits/rule-fsync-before-ack.lab", ""), std::pair(":/exhibits/rule-leader-needs-quorum.lab", "property"),
-                                          std::pair(":/lessons/07-locks.lab", "recipe"), std::pair(":/scenarios/cap-partition.lab", "cap")}) {
+                                          std::pair(":/lessons/16-lock-chain.lab", "recipe"), std::pair(":/scenarios/cap-partition.lab", "cap")}) {
             QVERIFY(openFile(QLatin1String(file), 3));
             // Folded panels leave the room to the stage; asked for, each of them fits.
             if (!*panel) QVERIFY(m_window->stage().height() > screen.height() / 2 && m_window->stage().width() > screen.width() / 2);
@@ -309,13 +309,13 @@ void TestRoom::theNarrationIsNotOld() {
 }
 
 void TestRoom::theNarrationTellsTheCommand() {
-    QVERIFY(openFile(QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/07-locks.lab"), 5));
+    QVERIFY(openFile(QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/06-one-queue-each.lab"), 4));
     const QString told = m_window->narration().sentence();
-    QVERIFY2(told.contains(QLatin1String("C3")) && !told.contains(QLatin1String("turn of C2")), qPrintable(told));
+    QVERIFY2(told.contains(QLatin1String("cut")) && !told.contains(QLatin1String("/a")), qPrintable(told));
 }
 
 void TestRoom::theNarrationIsCutWithDots() {
-    QVERIFY(openFile(QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/07-locks.lab"), 4));
+    QVERIFY(openFile(QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/16-lock-chain.lab"), 3));
     int cut = 0;
     for (const int width : {1366, 1200, 1100}) {
         m_window->resize(width, 768);
