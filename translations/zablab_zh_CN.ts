@@ -185,6 +185,612 @@
     </message>
 </context>
 <context>
+    <name>Caption</name>
+    <message>
+        <source>Two servers have led the same epoch at once.</source>
+        <translation>两台服务器曾同时领导同一个 epoch。</translation>
+    </message>
+    <message>
+        <source>One epoch has had two leaders.</source>
+        <translation>一个 epoch 有过两个 leader。</translation>
+    </message>
+    <message>
+        <source>The histories of two servers have diverged.</source>
+        <translation>两台服务器的历史出现了分歧。</translation>
+    </message>
+    <message>
+        <source>A server has applied a write that nobody made.</source>
+        <translation>一台服务器上出现了谁也没发起过的写入。</translation>
+    </message>
+    <message>
+        <source>Two servers have each applied a write that the other lacked.</source>
+        <translation>两台服务器各执行了一次对方没有的写入。</translation>
+    </message>
+    <message>
+        <source>Two servers have disagreed about what came before a write.</source>
+        <translation>同一次写入之前的历史，两台服务器不一致。</translation>
+    </message>
+    <message>
+        <source>A server has skipped a write, or swapped two.</source>
+        <translation>一台服务器漏掉了写入，或颠倒了顺序。</translation>
+    </message>
+    <message>
+        <source>An old leader&apos;s write has come after a new leader&apos;s.</source>
+        <translation>旧 leader 的写入排到了新 leader 的写入后面。</translation>
+    </message>
+    <message>
+        <source>A leader has begun without some older writes.</source>
+        <translation>一个 leader 还缺旧的写入，就开始工作了。</translation>
+    </message>
+    <message>
+        <source>A follower&apos;s history has differed from its leader&apos;s.</source>
+        <translation>一个 follower 的历史与它的 leader 出现了分歧。</translation>
+    </message>
+    <message>
+        <source>A new leader has not gone on where the old one ended.</source>
+        <translation>新 leader 没有接上旧 leader 的写入。</translation>
+    </message>
+    <message>
+        <source>A leader has lacked a write that was already done.</source>
+        <translation>一个 leader 缺了一次已经完成的写入。</translation>
+    </message>
+    <message>
+        <source>A server has had to forget a write that was done.</source>
+        <translation>一台服务器被迫丢弃了已经完成的写入。</translation>
+    </message>
+    <message>
+        <source>Two clients have had the same lock at once.</source>
+        <translation>两个客户端曾同时持有同一把锁。</translation>
+    </message>
+    <message>
+        <source>A later holder of the lock has got a smaller token.</source>
+        <translation>后来的锁持有者拿到了更小的令牌。</translation>
+    </message>
+    <message>
+        <source>An old holder of the lock has still written.</source>
+        <translation>旧的锁持有者仍然写入成功了。</translation>
+    </message>
+    <message>
+        <source>A write took effect before its call or after its reply.</source>
+        <translation>一次写入没有在调用与应答之间生效。</translation>
+    </message>
+    <message>
+        <source>A client was answered in the wrong order.</source>
+        <translation>一个客户端收到应答的顺序错了。</translation>
+    </message>
+    <message>
+        <source>A client has seen older data after newer data.</source>
+        <translation>一个客户端看到的数据倒退了。</translation>
+    </message>
+    <message>
+        <source>A client saw a change before its watch fired.</source>
+        <translation>一个客户端没收到通知，就先看到了变化。</translation>
+    </message>
+    <message>
+        <source>A watch that fires once has fired twice.</source>
+        <translation>一次性监听通知了两次。</translation>
+    </message>
+    <message>
+        <source>A session has ended without the leader.</source>
+        <translation>一个会话没有经过 leader 就结束了。</translation>
+    </message>
+    <message>
+        <source>The same writes have left two servers with different data.</source>
+        <translation>写入相同，两台服务器的数据却不同。</translation>
+    </message>
+    <message>
+        <source>Enough servers were healthy, and nobody came to lead.</source>
+        <translation>过半服务器正常，却没有选出 leader。</translation>
+    </message>
+    <message>
+        <source>Enough servers were healthy, and a write did not get done.</source>
+        <translation>过半服务器正常，写入却没有完成。</translation>
+    </message>
+    <message>
+        <source>Enough servers were healthy, and their data still differed.</source>
+        <translation>过半服务器正常，数据却仍不相同。</translation>
+    </message>
+    <message>
+        <source>%1 leads with %2 of %3. Half should not be enough.</source>
+        <translation>%1 只凭 %3中的 %2 台就当了 leader，其实没有过半。</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2, though its own data is newer.</source>
+        <translation>%1 的数据比 %2 的新，却投给了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has counted a vote from an earlier election.</source>
+        <translation>%1 把较旧轮次的选票也算进去了。</translation>
+    </message>
+    <message>
+        <source>%1 has sent an ACK for a write that is not on its disk.</source>
+        <translation>写入还没落盘，%1 就发出了 ACK。</translation>
+    </message>
+    <message>
+        <source>%1 has forgotten which epoch it promised.</source>
+        <translation>%1 忘了自己承诺过哪个 epoch。</translation>
+    </message>
+    <message>
+        <source>%1 answers clients, though it was not brought up to date.</source>
+        <translation>%1 还没同步数据，就开始应答了。</translation>
+    </message>
+    <message>
+        <source>%1 keeps a write that its leader does not have.</source>
+        <translation>%1 留着 leader 没有的写入。</translation>
+    </message>
+    <message>
+        <source>A later write is done, an earlier one still waits.</source>
+        <translation>后面的写入完成了，前面的还在等。</translation>
+    </message>
+    <message>
+        <source>A later packet has overtaken an earlier one.</source>
+        <translation>后发的数据包反而先到了。</translation>
+    </message>
+    <message>
+        <source>%1 was not told of a write.</source>
+        <translation>有一次写入没有发给 %1。</translation>
+    </message>
+    <message>
+        <source>%1 answers clients before a quorum has confirmed its data.</source>
+        <translation>还没有过半服务器确认同步，%1 就开始应答了。</translation>
+    </message>
+    <message>
+        <source>%1 has no quorum and does not step down.</source>
+        <translation>%1 没有过半支持，却不退位。</translation>
+    </message>
+    <message>
+        <source>%1 has seen more than %2 knows, and reads there.</source>
+        <translation>%1 见过的数据比 %2 的新，却在 %2 上读取。</translation>
+    </message>
+    <message>
+        <source>%1 has ended a session that the leader still knows.</source>
+        <translation>%1 结束了一个会话，它在 leader 上仍有效。</translation>
+    </message>
+    <message>
+        <source>%1 shows a write that is not done yet.</source>
+        <translation>在 %1 上能读到一次还没完成的写入。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 disagree about which servers vote.</source>
+        <translation>哪些服务器有投票权，%1 和 %2 的配置不一致。</translation>
+    </message>
+    <message>
+        <source>Two servers think that they lead. Only %1 has a quorum.</source>
+        <translation>两台服务器都以为自己是 leader，但只有 %1 得到过半支持。</translation>
+    </message>
+    <message>
+        <source>%2 servers think that they lead. Only %1 has a quorum.</source>
+        <translation>%2 台服务器都以为自己是 leader，但只有 %1 得到过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen and does not know that %2 leads.</source>
+        <translation>%1 被冻结了，不知道 leader 已换成 %2。</translation>
+    </message>
+    <message>
+        <source>Two servers think that they lead. Neither has a quorum.</source>
+        <translation>两台服务器都以为自己是 leader，但都没有过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 servers think that they lead. None has a quorum.</source>
+        <translation>%1 台服务器都以为自己是 leader，但都没有过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 thinks that it leads, but its next write has no quorum.</source>
+        <translation>%1 以为自己是 leader，但这次写入没有过半确认。</translation>
+    </message>
+    <message>
+        <source>%1 thinks that it leads, but it has no quorum.</source>
+        <translation>%1 以为自己是 leader，其实没有过半支持。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen. %2 still follow it.</source>
+        <translation>%1 被冻结了，%2 还在跟随它。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen. %2 still follows it.</source>
+        <translation>%1 被冻结了，%2 还在跟随它。</translation>
+    </message>
+    <message>
+        <source>%1 is down. %2 have not noticed it yet.</source>
+        <translation>%1 已经停机，%2 还没有察觉。</translation>
+    </message>
+    <message>
+        <source>%1 is down. %2 has not noticed it yet.</source>
+        <translation>%1 已经停机，%2 还没有察觉。</translation>
+    </message>
+    <message>
+        <source>%1 no longer leads. %2 have not noticed it yet.</source>
+        <translation>%1 已不再是 leader，%2 还没有察觉。</translation>
+    </message>
+    <message>
+        <source>%1 no longer leads. %2 has not noticed it yet.</source>
+        <translation>%1 已不再是 leader，%2 还没有察觉。</translation>
+    </message>
+    <message>
+        <source>%1 has crashed, but without a leader its session cannot end.</source>
+        <translation>%1 已崩溃，但没有 leader，它的会话无法结束。</translation>
+    </message>
+    <message>
+        <source>No server works. Nobody can answer a client.</source>
+        <translation>没有服务器在工作，客户端得不到应答。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 work. Nobody can lead without %3.</source>
+        <translation>%2中只有 %1 台在工作，不到 %3 台就选不出 leader。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 works. Nobody can lead without %3.</source>
+        <translation>%2中只有 %1 台在工作，不到 %3 台就选不出 leader。</translation>
+    </message>
+    <message>
+        <source>Too few servers work. Nobody can lead without a quorum.</source>
+        <translation>在工作的服务器未过半，选不出 leader。</translation>
+    </message>
+    <message>
+        <source>The network is cut: nowhere are %1 of %2 together.</source>
+        <translation>网络分区：%2，哪里都凑不齐 %1 台。</translation>
+    </message>
+    <message>
+        <source>The network is cut: nowhere is a quorum together.</source>
+        <translation>网络分区：哪一边都未过半。</translation>
+    </message>
+    <message>
+        <source>%2 want to follow %1, but %1 is down.</source>
+        <translation>%2 想跟随 %1，但 %1 已停机。</translation>
+    </message>
+    <message>
+        <source>%2 wants to follow %1, but %1 is down.</source>
+        <translation>%2 想跟随 %1，但 %1 已停机。</translation>
+    </message>
+    <message>
+        <source>%2 want to follow %1, but %1 is frozen.</source>
+        <translation>%2 想跟随 %1，但 %1 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%2 wants to follow %1, but %1 is frozen.</source>
+        <translation>%2 想跟随 %1，但 %1 被冻结了。</translation>
+    </message>
+    <message>
+        <source>%2 want to follow %1, but cannot reach it.</source>
+        <translation>%2 想跟随 %1，却连不上它。</translation>
+    </message>
+    <message>
+        <source>%2 wants to follow %1, but cannot reach it.</source>
+        <translation>%2 想跟随 %1，却连不上它。</translation>
+    </message>
+    <message>
+        <source>%1 was elected, but too few servers follow it.</source>
+        <translation>%1 当选了，但跟随它的服务器不够多。</translation>
+    </message>
+    <message>
+        <source>%1 was elected. First a quorum has to accept its new epoch.</source>
+        <translation>%1 当选了，它先要让过半服务器接受新的 epoch。</translation>
+    </message>
+    <message>
+        <source>%1 was elected. First it brings the others up to date.</source>
+        <translation>%1 当选了，它先让其他服务器跟上自己。</translation>
+    </message>
+    <message>
+        <source>A quorum votes for %1 and waits a moment for a better vote.</source>
+        <translation>过半服务器投给 %1，再等一下，看有没有更好的选票。</translation>
+    </message>
+    <message>
+        <source>%1 is ahead in the election: %2 of %3 vote for it.</source>
+        <translation>%1 在选举中领先：%3中有 %2 台投给它。</translation>
+    </message>
+    <message>
+        <source>No vote is on its way. Servers wait before they ask again.</source>
+        <translation>路上没有选票，服务器过一会儿再发。</translation>
+    </message>
+    <message>
+        <source>%1 are looking for a leader.</source>
+        <translation>%1 正在寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 is looking for a leader.</source>
+        <translation>%1 正在寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 think that they have the lock. Only %2 has it.</source>
+        <translation>%1 和 %2 都以为自己持有锁，其实只有 %2 持有。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 think that they have the job. Only %2 has it.</source>
+        <translation>%1 和 %2 都以为自己在任，其实只有 %2 在任。</translation>
+    </message>
+    <message>
+        <source>%1 has crashed and still has the lock.</source>
+        <translation>%1 已崩溃，锁却还在它手里。</translation>
+    </message>
+    <message>
+        <source>%1 has crashed and still has the job.</source>
+        <translation>%1 已崩溃，却还占着位子。</translation>
+    </message>
+    <message>
+        <source>%1 has the lock and is frozen. %2 has to wait.</source>
+        <translation>%1 持有锁却被冻结了，%2 只好等。</translation>
+    </message>
+    <message>
+        <source>%1 has the job and is frozen. %2 has to wait.</source>
+        <translation>%1 在任却被冻结了，%2 只好等。</translation>
+    </message>
+    <message>
+        <source>%1 does not know whether it still has the lock.</source>
+        <translation>%1 不知道锁还是不是自己的。</translation>
+    </message>
+    <message>
+        <source>%1 does not know whether it still has the job.</source>
+        <translation>%1 不知道自己是否还在任。</translation>
+    </message>
+    <message>
+        <source>%1 cannot write: its disk is full.</source>
+        <translation>%1 的磁盘满了，写不进去。</translation>
+    </message>
+    <message>
+        <source>A write waits for the slow disk of %1.</source>
+        <translation>有一次写入在等 %1 的慢磁盘。</translation>
+    </message>
+    <message>
+        <source>A write waits, because %1 have slow disks.</source>
+        <translation>%1 的磁盘都很慢，有一次写入只好等。</translation>
+    </message>
+    <message>
+        <source>A write waits for an ACK from %1.</source>
+        <translation>有一次写入在等 %1 的 ACK。</translation>
+    </message>
+    <message>
+        <source>A write waits for ACKs: %1 so far, %2 needed.</source>
+        <translation>有一次写入在等 ACK：已有 %1 个，需要 %2 个。</translation>
+    </message>
+    <message>
+        <source>%1 got no answer, but its write was done.</source>
+        <translation>%1 没有收到应答，但它的写入已经执行。</translation>
+    </message>
+    <message>
+        <source>%1 does not know whether its write was done.</source>
+        <translation>%1 不知道自己的写入有没有执行。</translation>
+    </message>
+    <message>
+        <source>%1 has a write that the leader %2 does not have.</source>
+        <translation>%1 上有一次写入，leader %2 却没有。</translation>
+    </message>
+    <message>
+        <source>%1 has seen more than %2 knows. %2 does not let it in.</source>
+        <translation>%1 见过的数据比 %2 的新，%2 拒绝它的连接。</translation>
+    </message>
+    <message>
+        <source>%1 gets an answer from Eureka, none from ZooKeeper.</source>
+        <translation>Eureka 应答了 %1，ZooKeeper 没有。</translation>
+    </message>
+    <message>
+        <source>Eureka still names %1, which is gone.</source>
+        <translation>%1 已经不在了，Eureka 还列着它。</translation>
+    </message>
+    <message>
+        <source>%2 has changed. %1 watches it and has not heard yet.</source>
+        <translation>%2 已经变了，%1 在监听它，却还没有收到通知。</translation>
+    </message>
+    <message>
+        <source>%1 still answers clients, but its data is old.</source>
+        <translation>%1 还在应答客户端，但它的数据是旧的。</translation>
+    </message>
+    <message>
+        <source>%1 does not start: a record on its disk is damaged.</source>
+        <translation>%1 无法启动：磁盘上有一条记录损坏。</translation>
+    </message>
+    <message>
+        <source>%1 does not start: a part of its data is missing.</source>
+        <translation>%1 无法启动：磁盘上的数据不完整。</translation>
+    </message>
+    <message>
+        <source>%1 does not start: its disk contradicts itself.</source>
+        <translation>%1 无法启动：磁盘上的数据自相矛盾。</translation>
+    </message>
+    <message>
+        <source>%1 does not start: its zoo.cfg is not valid.</source>
+        <translation>%1 无法启动：它的 zoo.cfg 有误。</translation>
+    </message>
+    <message>
+        <source>%1 has shut itself down. Its disk is full.</source>
+        <translation>%1 的磁盘满了，它已自行退出。</translation>
+    </message>
+    <message>
+        <source>%1 has shut itself down after an error.</source>
+        <translation>%1 出错后自行退出了。</translation>
+    </message>
+    <message>
+        <source>%1 gets a copy of everything from %2.</source>
+        <translation>%1 正在从 %2 接收全部数据。</translation>
+    </message>
+    <message>
+        <source>%1 has to forget a write that %2 does not have.</source>
+        <translation>%1 必须丢弃 %2 没有的写入。</translation>
+    </message>
+    <message>
+        <source>%1 gets the writes that it has missed.</source>
+        <translation>%1 正在补上错过的写入。</translation>
+    </message>
+    <message>
+        <source>%1 cannot join: its link to the leader %2 is cut.</source>
+        <translation>%1 无法加入：它到 leader %2 的链路断了。</translation>
+    </message>
+    <message>
+        <source>%1 does not join: it hears too few of the others.</source>
+        <translation>%1 没有加入：它能连上的服务器太少。</translation>
+    </message>
+    <message>
+        <source>%1 are cut off from %2 and have not noticed.</source>
+        <translation>%1 与 leader %2 断开了，自己还没察觉。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off from the leader %2 and has not noticed.</source>
+        <translation>%1 与 leader %2 断开了，自己还没察觉。</translation>
+    </message>
+    <message>
+        <source>%1 finds no server that answers.</source>
+        <translation>%1 找不到能应答的服务器。</translation>
+    </message>
+    <message>
+        <source>%1 are cut off. The others go on without them.</source>
+        <translation>%1 被隔开了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off. The others go on without it.</source>
+        <translation>%1 被隔开了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 are cut off. A quorum goes on without them.</source>
+        <translation>%1 被隔开了，仍有过半服务器在工作。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off. A quorum goes on without it.</source>
+        <translation>%1 被隔开了，仍有过半服务器在工作。</translation>
+    </message>
+    <message>
+        <source>%2 leads. %1 have not joined it yet.</source>
+        <translation>%2 是 leader，%1 还没有加入。</translation>
+    </message>
+    <message>
+        <source>%2 leads. %1 has not joined it yet.</source>
+        <translation>%2 是 leader，%1 还没有加入。</translation>
+    </message>
+    <message>
+        <source>The session of %1 is over. %1 does not know it yet.</source>
+        <translation>%1 的会话已经结束，它自己还不知道。</translation>
+    </message>
+    <message>
+        <source>%1 has crashed, but its znode %2 is still there.</source>
+        <translation>%1 已崩溃，但它的 znode %2 还在。</translation>
+    </message>
+    <message>
+        <source>%1 has crashed, but its session still lives.</source>
+        <translation>%1 已崩溃，但它的会话还在。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen, but its session still lives.</source>
+        <translation>%1 被冻结了，但它的会话还在。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off, but its session still lives.</source>
+        <translation>%1 的网络断了，但它的会话还在。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off from its server %2 and has not noticed.</source>
+        <translation>%1 与它的服务器 %2 断开了，自己还没察觉。</translation>
+    </message>
+    <message>
+        <source>One callback keeps %1 busy. %2 more events wait.</source>
+        <translation>%1 的回调还没执行完，还有 %2 个事件在等。</translation>
+    </message>
+    <message>
+        <source>One callback keeps %1 busy. %2 more event waits.</source>
+        <translation>%1 的回调还没执行完，还有 %2 个事件在等。</translation>
+    </message>
+    <message>
+        <source>The write is done, though %1 is still writing it.</source>
+        <translation>%1 还在写盘，但这次写入已经完成。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 has reported a write that it has not stored.</source>
+        <translation>%1 的磁盘谎称已经写入，其实没有落盘。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 work. One more failure, and nobody can lead.</source>
+        <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 works. If it fails, nobody can lead.</source>
+        <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
+    </message>
+    <message>
+        <source>%1 are down. The others go on without them.</source>
+        <translation>%1 停机了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 is down. The others go on without it.</source>
+        <translation>%1 停机了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 are frozen. The others go on without them.</source>
+        <translation>%1 被冻结了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen. The others go on without it.</source>
+        <translation>%1 被冻结了，其他服务器照常工作。</translation>
+    </message>
+    <message>
+        <source>%1 do not work. The others go on without them.</source>
+        <translation>%1 不在工作，其他服务器照常运行。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are cut apart, but both reach the leader %3.</source>
+        <translation>%1 和 %2 之间的链路断了，但都连得上 leader %3。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 is full, but no write waits for it now.</source>
+        <translation>%1 的磁盘满了，不过眼下没有写入在等它。</translation>
+    </message>
+    <message>
+        <source>%1 have slow disks, but no write waits now.</source>
+        <translation>%1 的磁盘很慢，不过眼下没有写入在等。</translation>
+    </message>
+    <message>
+        <source>%1 has a slow disk, but no write waits now.</source>
+        <translation>%1 的磁盘很慢，不过眼下没有写入在等。</translation>
+    </message>
+    <message>
+        <source>The link %1-%2 is slow, but no write waits now.</source>
+        <translation>链路 %1-%2 很慢，不过眼下没有写入在等。</translation>
+    </message>
+    <message>
+        <source>The link %1-%2 loses packets, but no write waits now.</source>
+        <translation>链路 %1-%2 会丢包，不过眼下没有写入在等。</translation>
+    </message>
+    <message>
+        <source>All %1 servers have the same data. %2 leads.</source>
+        <translation>%1 台服务器的数据完全相同，%2 是 leader。</translation>
+    </message>
+    <message>
+        <source>%1 is the only server. If it fails, nobody answers.</source>
+        <translation>只有 %1 一台服务器，它一停机，客户端就得不到应答。</translation>
+    </message>
+</context>
+<context>
+    <name>CaptionName</name>
+    <message>
+        <source>%1 servers</source>
+        <translation>%1 台服务器</translation>
+    </message>
+    <message>
+        <source>%1 voters</source>
+        <translation>%1 台投票服务器</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1, %2 or %3</source>
+        <translation>%1、%2 或 %3</translation>
+    </message>
+    <message>
+        <source>%1, %2 and %3</source>
+        <translation>%1、%2 和 %3</translation>
+    </message>
+    <message>
+        <source>one of %1 servers</source>
+        <translation>%1 台服务器之一</translation>
+    </message>
+    <message>
+        <source>%1 Rule off: %2</source>
+        <translation>%1已关闭规则：%2</translation>
+    </message>
+</context>
+<context>
     <name>Command</name>
     <message>
         <source>, </source>

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A caption in the language of the moment.
+#pragma once
+
+#include "engine/caption/caption.h"
+
+#include <QString>
+
+namespace zab {
+
+/// Plain text: a path in it is a user's.
+QString captionText(const Caption& caption);
+
+}  // namespace zab
