@@ -2867,20 +2867,12 @@
         <translation>计数器用完：新的 epoch 开始</translation>
     </message>
     <message>
-        <source>The next write would need the last number, which is never used: the leader steps down so that a new epoch begins.</source>
-        <translation>下一次写入将要用到最后一个编号，而它从不使用：leader 退位，让新的 epoch 开始。</translation>
-    </message>
-    <message>
         <source>S1 was writing 1.5 when the power went: half a record is no record, it is skipped. S2 has a wrong checksum in the middle: it refuses to start. S4 claims to be in an epoch that it never promised: it refuses, too.</source>
         <translation>断电时 S1 正在写 1.5：半条记录不算记录，跳过。S2 中间有一处校验和不符：拒绝启动。S4 自称处于一个它从未承诺过的 epoch：也拒绝启动。</translation>
     </message>
     <message>
         <source>Three of five are left, and agree.</source>
         <translation>五台还剩三台，它们达成一致。</translation>
-    </message>
-    <message>
-        <source>S1 is older than everything in the leader&apos;s memory. The leader reads on in its log on disk.</source>
-        <translation>S1 比 leader 内存中的一切都旧。leader 改从磁盘上的事务日志接着读。</translation>
     </message>
     <message>
         <source>Four servers need three for a quorum. Split in the middle, no side has three: nobody can lead.</source>
@@ -2895,16 +2887,8 @@
         <translation>S1 停机期间提交了 800 次写入。leader 的内存只记得最近 500 次。</translation>
     </message>
     <message>
-        <source>What S1 lacks begins before the oldest transaction in the leader&apos;s memory, and reading the log on disk is switched off here. So S1 receives the whole tree.</source>
-        <translation>S1 缺少的事务早于 leader 内存中最旧的事务，而这里关闭了读取磁盘日志。所以 S1 收到整棵 znode 树。</translation>
-    </message>
-    <message>
         <source>S3 freezes, like a process in a long pause. Its followers wait for syncLimit, then they look for a new leader.</source>
         <translation>S3 冻结，就像进程长时间停顿。它的 follower 等满 syncLimit，然后寻找新的 leader。</translation>
-    </message>
-    <message>
-        <source>S3 wakes up and still believes that it leads epoch 1. Nobody listens; soon it finds out and follows.</source>
-        <translation>S3 醒来，还以为自己领导着 epoch 1。没有谁听它的；它很快就明白了，成为 follower。</translation>
     </message>
     <message>
         <source>A quorum needs a majority within a majority of the groups.</source>
@@ -2925,14 +2909,6 @@
     <message>
         <source>S2 has the longest log, up to 1.9, but S1 and S3 took part in epoch 2. What S2 has more was never committed.</source>
         <translation>S2 的事务日志最长，到 1.9，但 S1 和 S3 参加过 epoch 2。S2 多出来的从未提交。</translation>
-    </message>
-    <message>
-        <source>S2 must forget 1.3 to 1.9: the new leader cuts its log back.</source>
-        <translation>S2 必须忘掉 1.3 到 1.9：新的 leader 截断它的事务日志。</translation>
-    </message>
-    <message>
-        <source>Three of five elect S3. Then S3 dies, and the two that are left look for a leader in their second round, without a quorum.</source>
-        <translation>五台中的三台选出 S3。随后 S3 崩溃，剩下的两台在第二轮寻找 leader，但不过半。</translation>
     </message>
     <message>
         <source>S5 starts. Its first round is number 1: the others do not count its vote, they tell it theirs. S5 jumps to their round and forgets what it has heard.</source>
@@ -2987,20 +2963,8 @@
         <translation>这一次，S3 回来之前新的 leader 已有写入。</translation>
     </message>
     <message>
-        <source>S3&apos;s last transaction is unknown to the leader, and the next one the leader has is of another epoch: the log cannot be cut, S3 receives everything.</source>
-        <translation>leader 不认识 S3 的最后一个事务，而 leader 的下一个事务属于另一个 epoch：事务日志不能截断，S3 收到全部内容。</translation>
-    </message>
-    <message>
         <source>S3 is alone with its next proposal and loses power.</source>
         <translation>S3 的下一个提议只有它自己有，这时它断电了。</translation>
-    </message>
-    <message>
-        <source>S3 comes back. Its log goes one further than the leader&apos;s: TRUNC cuts it back to the last common transaction.</source>
-        <translation>S3 回来了。它的事务日志比 leader 多一个事务：TRUNC 把它截断到最后一个共同的事务。</translation>
-    </message>
-    <message>
-        <source>A one-way cut: the other way falls silent as well</source>
-        <translation>单向切断：另一个方向也会沉默</translation>
     </message>
     <message>
         <source>Nothing from S1 reaches the others any more, not even that it has received their packets. So these stop as well, after a moment, and both sides give the connection up.</source>
@@ -3035,16 +2999,8 @@
         <translation>两台都断电。另外三台已过半，选出 S3；凡是提交过的，它们都有。</translation>
     </message>
     <message>
-        <source>S4 and S5 come back with the proposal in their logs. They are cut back to what the leader has.</source>
-        <translation>S4 和 S5 回来，事务日志里还有那个提议。它们被截断到与 leader 一致。</translation>
-    </message>
-    <message>
         <source>S5 is cut off from S1, S2 and S3. Its next proposal reaches S4 only: two of five, not committed.</source>
         <translation>S5 与 S1、S2、S3 隔开。它的下一个提议只到了 S4：五台中的两台，没有提交。</translation>
-    </message>
-    <message>
-        <source>S5 loses power, and all four that are left notice at the same time. S4 has the newest zxid, so it wins the election, and what stands in its log becomes committed.</source>
-        <translation>S5 断电，剩下的四台同时察觉。S4 的 zxid 最新，所以它赢得选举，它事务日志里的提议随之提交。</translation>
     </message>
     <message>
         <source>Sequential znodes count all children ever made</source>
@@ -3055,10 +3011,6 @@
         <translation>这个编号不是顺序节点的个数：父节点下每创建一个子节点，它都加一。</translation>
     </message>
     <message>
-        <source>C1&apos;s process dies. That closes its connection, not its session: its ephemeral stays.</source>
-        <translation>C1 的进程崩溃了。这会关闭它的连接，但不会关闭它的会话：它的临时节点仍在。</translation>
-    </message>
-    <message>
         <source>Only when the leader has heard nothing for the whole timeout does it close the session, by a transaction like any other.</source>
         <translation>leader 要等满整个超时时间都没有消息，才关闭会话，而且像别的修改一样用一个事务来关闭。</translation>
     </message>
@@ -3067,28 +3019,12 @@
         <translation>S1 停机期间，另外两台提交了三次写入。</translation>
     </message>
     <message>
-        <source>S1 returns. The leader still has everything in memory that S1 lacks and sends just that.</source>
-        <translation>S1 回来了。S1 缺少的，leader 内存里都还有，就只发送这些。</translation>
-    </message>
-    <message>
         <source>From now on an fsync of S1 takes two seconds.</source>
         <translation>从现在起，S1 的一次 fsync 要两秒。</translation>
     </message>
     <message>
-        <source>S1 has the proposal in its log, but not on disk: it has not acknowledged. Its late word changes nothing.</source>
-        <translation>S1 的事务日志里有这个提议，但还没落盘，所以它没有确认。它迟到的确认不改变什么。</translation>
-    </message>
-    <message>
         <source>The leader&apos;s disk is slow: the ACKs of two followers are enough</source>
         <translation>leader 的磁盘很慢：两个 follower 的 ACK 就够了</translation>
-    </message>
-    <message>
-        <source>The leader&apos;s own fsync takes two seconds now. It does not wait for itself: two acknowledgements of followers are a quorum.</source>
-        <translation>leader 自己的 fsync 现在要两秒。它不等自己：两个 follower 的确认就过半了。</translation>
-    </message>
-    <message>
-        <source>The leader&apos;s own ack comes two seconds later, for a transaction that is committed already.</source>
-        <translation>leader 自己的 ACK 两秒后才来，而那个事务早已提交。</translation>
     </message>
     <message>
         <source>Nine servers split 3 | 3 | 3: five are needed</source>
@@ -3115,20 +3051,8 @@
         <translation>C1 得到了应答：写入已提交。C2 去问 S1，而 S1 还没听说这次提交：应答是旧的，但也是正确的。</translation>
     </message>
     <message>
-        <source>sync goes to the leader and comes back behind all commits that were there before it.</source>
-        <translation>sync 发到 leader，再排在此前所有提交之后回来。</translation>
-    </message>
-    <message>
         <source>Start-up all at once: the largest id wins</source>
         <translation>同时启动：id 最大的胜出</translation>
-    </message>
-    <message>
-        <source>Everybody votes for itself first. All histories are empty, so the ids decide, and every server ends up with a vote for S5.</source>
-        <translation>每台服务器先投自己。历史都是空的，所以由 id 决定，最后每台都投给 S5。</translation>
-    </message>
-    <message>
-        <source>The leader asks a quorum for its accepted epochs and takes the highest plus one: epoch 1.</source>
-        <translation>leader 向过半服务器询问 acceptedEpoch，取最大的加一：epoch 1。</translation>
     </message>
     <message>
         <source>Start-up one by one: the third server makes the quorum</source>
@@ -3183,14 +3107,6 @@
         <translation>一个迟迟不结束的回调会挡住它后面的所有事件</translation>
     </message>
     <message>
-        <source>Step 1 of 3: C1 reads /a and /b and asks for watches. With each answer it notes the path in its map of data watches.</source>
-        <translation>第 1 步（共 3 步）：C1 读取 /a 和 /b，并要求监听。每收到一个应答，它就把路径记入自己的数据监听表。</translation>
-    </message>
-    <message>
-        <source>C1&apos;s callbacks take 5 seconds from now on. C2 changes /a: step 2, the server triggers; step 3, C1&apos;s EventThread calls back.</source>
-        <translation>从现在起，C1 的每个回调要 5 秒。C2 修改 /a：第 2 步，服务器处理；第 3 步，C1 的 EventThread 回调。</translation>
-    </message>
-    <message>
         <source>C2 will change /b as well, while the callback for /a still runs. When does the watcher of C1 hear of it?</source>
         <translation>C2 也将修改 /b，而 /a 的回调还在执行。C1 的 Watcher 什么时候得知？</translation>
     </message>
@@ -3199,24 +3115,12 @@
         <translation>还没有：通知已经到达，但事件要等 EventThread。SendThread 照常工作：C1 去读取，已经会看到新数据。</translation>
     </message>
     <message>
-        <source>It pings, too, so the session lives. Then its server crashes: Disconnected and SyncConnected queue up behind /b.</source>
-        <translation>它也照常发 ping，所以会话还在。随后它的服务器崩溃：Disconnected 和 SyncConnected 排在 /b 后面。</translation>
-    </message>
-    <message>
-        <source>When the first callback ends, the others have their turn, in the order in which they came: /b first, 5 seconds late.</source>
-        <translation>第一个回调结束后，其余事件按到达的先后依次进行：先是 /b，晚了 5 秒。</translation>
-    </message>
-    <message>
         <source>With callbacks that take no time the queue empties at once.</source>
         <translation>回调不耗时间时，队列立刻清空。</translation>
     </message>
     <message>
         <source>A paused client wakes up and believes that nothing has happened</source>
         <translation>停顿的客户端醒来，以为什么都没发生</translation>
-    </message>
-    <message>
-        <source>C1 stands still: a long pause of its garbage collector. Its connection is up, the kernel still takes packets for it, but nobody pings.</source>
-        <translation>C1 被冻结了：一次长时间的垃圾回收停顿。连接还在，内核仍替它收包，但没有人发 ping。</translation>
     </message>
     <message>
         <source>After its timeout, and at most one and a half ticks more, the leader closes the session. The ephemeral goes, and C2 is told at once.</source>
@@ -3239,36 +3143,12 @@
         <translation>C1 的编号最小，当选 leader。宣布之前，它先确认那个 znode 属于自己当前的会话。</translation>
     </message>
     <message>
-        <source>The server of C1 dies. C1 cannot know whether its session lives: at once it does not lead any more. Nobody leads meanwhile.</source>
-        <translation>C1 所连的服务器崩溃了。C1 无法知道自己的会话是否还在：它立刻放弃 leader 身份。这段时间没有 leader。</translation>
-    </message>
-    <message>
         <source>Connected again in the same session, it reads the children and its own znode: it is still the lowest, and leads again.</source>
         <translation>在同一个会话里重新连上后，它读取子节点和自己的 znode：编号仍然最小，于是再次当选。</translation>
     </message>
     <message>
         <source>C1 resigns; the next in line leads.</source>
         <translation>C1 主动退出，队列中的下一个当选。</translation>
-    </message>
-    <message>
-        <source>Eight clients want the lock /locks/chain. Each creates an ephemeral sequential znode; the lowest number holds.</source>
-        <translation>八个客户端想要锁 /locks/chain。每个都创建一个临时顺序节点，编号最小的持有锁。</translation>
-    </message>
-    <message>
-        <source>The same again with the naive lock: all seven who wait watch the holder.</source>
-        <translation>再用朴素锁来一遍：等待的七个客户端全都监听持有者。</translation>
-    </message>
-    <message>
-        <source>C3&apos;s process dies, but not its session. Its znode stays until the leader finds that the session has expired; nobody in the line notices yet.</source>
-        <translation>C3 的进程崩溃了，会话却还在。它的 znode 会一直保留，直到 leader 发现会话已过期；队列里还没有谁察觉。</translation>
-    </message>
-    <message>
-        <source>The session of C3 expires, its znode goes, and C4, who watched it, is woken. It reads the children: C2 is before it now.</source>
-        <translation>C3 的会话过期，它的 znode 消失，监听它的 C4 被唤醒。C4 读取子节点：现在前面是 C2。</translation>
-    </message>
-    <message>
-        <source>C1 and C2 give back one after the other, and C4 has its turn.</source>
-        <translation>C1 和 C2 先后释放，轮到 C4。</translation>
     </message>
     <message>
         <source>A hundred clients take turns</source>
@@ -3279,20 +3159,12 @@
         <translation>一百个客户端请求同一把锁，每个持有 100 毫秒。每次释放只唤醒一个客户端。</translation>
     </message>
     <message>
-        <source>Some of them crash while they wait; the others go on as soon as the sessions of the dead have expired.</source>
-        <translation>其中几个在等待时崩溃；它们的会话一过期，其余的就继续轮流。</translation>
-    </message>
-    <message>
         <source>A paused holder wakes up late, and the fencing token stops it</source>
         <translation>暂停的持有者醒得太晚，被防护令牌（fencing token）拦下</translation>
     </message>
     <message>
         <source>C1 holds the lock and writes to the resource. With the write goes its fencing token, the zxid that created its znode.</source>
         <translation>C1 持有锁并向资源写入。写入时带上它的防护令牌，即创建它的 znode 的 zxid。</translation>
-    </message>
-    <message>
-        <source>A long pause: C1 stands still. It was about to write once more. The leader hears nothing of its session and lets it expire.</source>
-        <translation>一次长暂停：C1 被冻结了，它正要再写一次。leader 收不到这个会话的消息，判定它过期。</translation>
     </message>
     <message>
         <source>Now C2 holds the lock and writes, with a larger token. C1 does not know of it: it still believes that it holds.</source>
@@ -3307,20 +3179,12 @@
         <translation>如果不看令牌，迟到的写入就会得逞。</translation>
     </message>
     <message>
-        <source>C1 asks for a lock. Its create is carried out, but S1 dies before it can answer: the outcome is unknown.</source>
-        <translation>C1 请求一把锁。它的 create 已经执行，但 S1 在应答之前崩溃了：结果未知。</translation>
-    </message>
-    <message>
         <source>On its new connection C1 looks for the uuid in its name, finds its znode, and holds the lock. No second znode is made.</source>
         <translation>在新连接上，C1 按名字里的 uuid 查找，找到自己的 znode，持有锁。没有产生第二个 znode。</translation>
     </message>
     <message>
         <source>C2 took no name of its own. It creates again, and waits behind its own first znode, which nobody will ever delete.</source>
         <translation>C2 没有用自己独有的名字。它又创建一次，然后排在自己的第一个 znode 后面等待，而那个 znode 永远没有人会删除。</translation>
-    </message>
-    <message>
-        <source>C2 asks as well, reads the children and finds C1 before it. Before C2 can set its watch, C1 deletes its znode.</source>
-        <translation>C2 也来请求，读取子节点，发现前面是 C1。C2 还没来得及设置监听，C1 就删除了自己的 znode。</translation>
     </message>
     <message>
         <source>getData leaves no watch on a znode that is gone: NONODE, and C2 reads the children again. With exists it would wait for nobody.</source>
@@ -3347,10 +3211,6 @@
         <translation>写者等它前面紧挨着的读者；C4 和 C5 等的是写者，而不是彼此。</translation>
     </message>
     <message>
-        <source>The writer gives back. Both readers are woken by the one znode that they watched, and both hold.</source>
-        <translation>写者释放。两个读者被它们共同监听的那个 znode 唤醒，两个都持有。</translation>
-    </message>
-    <message>
         <source>An asynchronous reply waits its turn behind the events</source>
         <translation>异步应答排在事件之后等待</translation>
     </message>
@@ -3365,14 +3225,6 @@
     <message>
         <source>Were the synchronous call made within a callback, it would block the EventThread itself: its reply does not pass through the queue, but the thread that waits for it is the one that empties it.</source>
         <translation>如果同步调用是在回调里发出的，就会阻塞 EventThread 自己：它的应答不经过队列，但等待应答的正是清空队列的那个线程。</translation>
-    </message>
-    <message>
-        <source>Only when the watcher is done is the callback of the asynchronous call called. Meanwhile the SendThread pinged: the session lives.</source>
-        <translation>只有等 Watcher 执行完，异步调用的回调才会被调用。其间 SendThread 一直在 ping：会话还活着。</translation>
-    </message>
-    <message>
-        <source>Calls that are on their way when the connection breaks fail, and these replies stand in the queue before the event Disconnected.</source>
-        <translation>连接断开时还在途中的调用会失败，这些应答在队列里排在 Disconnected 事件之前。</translation>
     </message>
     <message>
         <source>C1 says who it is. The packet has xid -4: no call of the application has such a number, and nobody waits for the answer.</source>
@@ -3401,10 +3253,6 @@
     <message>
         <source>Only a boolean went over the wire. For the server the connection is the watcher, and it is registered once.</source>
         <translation>网络上只传了一个 boolean。对服务器来说连接就是 Watcher，只登记一次。</translation>
-    </message>
-    <message>
-        <source>One notification came, one entry stands in the queue of the EventThread, and its three watchers are called in turn, one second each.</source>
-        <translation>来了一次通知，EventThread 的队列里是一个条目，它的三个 Watcher 依次被调用，每个一秒。</translation>
     </message>
     <message>
         <source>A change of state finds every watcher, each once, however many paths it watches. No watch is used up by it.</source>
@@ -3443,10 +3291,6 @@
         <translation>现在 S1 与 leader 之间要 300 毫秒。C1 和 C2 都是 S1 的客户端。</translation>
     </message>
     <message>
-        <source>C2&apos;s read is answered at once, from S1&apos;s own tree: the old value. C1&apos;s read has to wait: C1&apos;s write stands before it in the queue of its session.</source>
-        <translation>C2 的读立刻由 S1 自己的树应答：旧值。C1 的读必须等待：在它会话的队列里，C1 的写排在前面。</translation>
-    </message>
-    <message>
         <source>The commit comes to S1, the write is answered, then the read behind it. C1 reads its own write, whatever server it asks.</source>
         <translation>提交到达 S1，先应答写，再应答它后面的读。不论问哪台服务器，C1 都读得到自己写的内容。</translation>
     </message>
@@ -3483,16 +3327,8 @@
         <translation>从现在起，每次尝试之前它随机休眠不到一秒，免得上千个客户端一拥而上。</translation>
     </message>
     <message>
-        <source>S1 and S2 come back and stand still: they take the connection and do not answer. After a third of the timeout C1 gives up on each.</source>
-        <translation>S1 和 S2 重新启动后就被冻结：它们接受连接，但不应答。C1 对每一台等到超时的三分之一就放弃。</translation>
-    </message>
-    <message>
         <source>A barrier is a znode. C1 puts it up; C2 and C3 wait while it exists.</source>
         <translation>屏障就是一个 znode。C1 创建它；只要它存在，C2 和 C3 就等待。</translation>
-    </message>
-    <message>
-        <source>C1 deletes it: both are woken and go on. Whoever comes later does not wait at all.</source>
-        <translation>C1 删除它：两个都被唤醒，继续前进。后来的根本不用等。</translation>
     </message>
     <message>
         <source>A double barrier: a computation begins when three are there. Two come first, and will wait for the znode ready.</source>
@@ -3501,10 +3337,6 @@
     <message>
         <source>The third one creates ready: all begin.</source>
         <translation>第三个创建 ready：大家开始。</translation>
-    </message>
-    <message>
-        <source>They end together, too. Whoever is done deletes its znode, but the lowest stays and waits for the others, and all wait for it.</source>
-        <translation>结束也要一起。做完的删除自己的 znode，但最小的那个留下等其他的，而大家都等它。</translation>
     </message>
     <message>
         <source>C2 and C4 follow a configuration. There is none yet: exists leaves a watch for its creation.</source>
@@ -3523,10 +3355,6 @@
         <translation>C1 和 C3 是一项服务的实例；C2 寻找它们。每个实例是一个带地址的临时节点。</translation>
     </message>
     <message>
-        <source>C3 dies. As long as its session lives, C2 finds an instance that does not answer.</source>
-        <translation>C3 崩溃了。只要它的会话还在，C2 找到的就是一个不会应答的实例。</translation>
-    </message>
-    <message>
         <source>C2 loses its server: it goes on with the list that it knew last, and reads again when it is back.</source>
         <translation>C2 失去了服务器：它继续使用最后知道的名单，回来后再重新读取。</translation>
     </message>
@@ -3543,16 +3371,8 @@
         <translation>C2 离开，其他成员被告知名单有变化。它们重新读取。</translation>
     </message>
     <message>
-        <source>C3 dies. Nobody notices before its session expires.</source>
-        <translation>C3 崩溃了。在它的会话过期之前没有人察觉。</translation>
-    </message>
-    <message>
         <source>Without a connection a member does not know how long the others see it. Back in time, it is still there.</source>
         <translation>没有连接时，成员不知道别人还能看到它多久。及时回来，它还在组里。</translation>
-    </message>
-    <message>
-        <source>A queue: whoever deletes the lowest has taken it</source>
-        <translation>队列：谁删除了最小的元素，谁就取走了它</translation>
     </message>
     <message>
         <source>C1 offers three elements: persistent sequential znodes, in the order in which they were offered.</source>
@@ -3567,22 +3387,6 @@
         <translation>C4 要三个。它取走最后一个，然后等下一个：读取子节点时留下了监听。</translation>
     </message>
     <message>
-        <source>An answer is lost with the connection: was the element added? Nothing in its name tells. Offered again, it stands there twice.</source>
-        <translation>应答随连接丢失：元素加进去了吗？名字里看不出来。再放一次，它就出现了两次。</translation>
-    </message>
-    <message>
-        <source>The leader crashes: a pause here, a next server there</source>
-        <translation>leader 崩溃：一边停顿，一边换下一台</translation>
-    </message>
-    <message>
-        <source>S3 leads ZooKeeper, and C3 asks the Eureka beside it. Both processes crash, and their connections close at once; C3 lives.</source>
-        <translation>S3 领导着 ZooKeeper，C3 问的是它旁边的 Eureka。两个进程都崩溃了，连接立即关闭；C3 还活着。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper: no leader, no service, for everybody. C4 stands in the majority, and is refused all the same until S1 and S2 have elected.</source>
-        <translation>ZooKeeper：没有 leader，就对谁都不服务。C4 虽然在多数派一边，也照样被拒绝，直到 S1 和 S2 选举完毕。</translation>
-    </message>
-    <message>
         <source>Eureka has nobody to elect. C3 notices at its next fetch or heartbeat, and asks the next server; nobody was refused.</source>
         <translation>Eureka 没有什么可选举的。C3 在下一次拉取或心跳时发现，就去问下一台服务器；没有人被拒绝。</translation>
     </message>
@@ -3591,52 +3395,20 @@
         <translation>机器回来了，内存是空的。Eureka 先从对等节点复制注册表，再开始统计续约。</translation>
     </message>
     <message>
-        <source>Four instances of one service, two on each side of the room. Each registers with ZooKeeper and with Eureka. C5 and C6 will look for it every second. To save time, every interval of Eureka is a third of the usual one.</source>
-        <translation>一个服务的四个实例，机房两边各两个。每个都在 ZooKeeper 和 Eureka 里注册。C5 和 C6 每秒查找一次。为了节省时间，Eureka 的每个间隔都是平时的三分之一。</translation>
-    </message>
-    <message>
-        <source>C5 also follows the list by watches, as the ServiceCache does: a third way to ask, answered from what it knew last.</source>
-        <translation>C5 还像 ServiceCache 那样用监听跟踪这份列表：这是第三种查询方式，用它最后知道的内容应答。</translation>
-    </message>
-    <message>
-        <source>The cut: S1 and S2 with whoever stands beside them on one side, S3, S4 and S5 on the other. And C3, over there, dies.</source>
-        <translation>网络分区：S1、S2 和位于它们旁边的客户端在一边，S3、S4、S5 在另一边。随后，那一边的 C3 崩溃了。</translation>
-    </message>
-    <message>
         <source>In the minority ZooKeeper has no quorum: no connection, no answer. C5 knows at least that it knows nothing.</source>
         <translation>在少数派一边，ZooKeeper 未过半：没有连接，没有应答。C5 至少知道自己什么也不知道。</translation>
-    </message>
-    <message>
-        <source>Eureka answers C5 all the same, from a cache at the client: instances that nobody can reach from here, and one that is dead. It tries them one after the other until one answers.</source>
-        <translation>Eureka 照样应答 C5，答案来自客户端的缓存：有些实例从这里谁也连不上，有一个已经崩溃了。它一个接一个地试，直到有一个应答。</translation>
     </message>
     <message>
         <source>In the majority ZooKeeper has let the sessions of C1, C2 and C3 expire: what it names is true again. Eureka waits for leases of 30 seconds that last twice as long.</source>
         <translation>在多数派一边，ZooKeeper 已经让 C1、C2、C3 的会话过期：它给出的又是真实的了。Eureka 还在等 30 秒的租约，而租约实际要两倍那么久。</translation>
     </message>
     <message>
-        <source>The network heals. Heartbeats are replicated; a peer that lacks the instance answers 404 and gets the whole registration. So both sides will agree again, and nobody has to decide anything.</source>
-        <translation>网络恢复。心跳会复制给对等节点；缺少该实例的节点应答 404，于是收到完整的注册信息。这样两边会重新一致，没有谁需要作决定。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper&apos;s clients over there learn that their sessions have expired. They begin new ones, and their recipes register again.</source>
-        <translation>那一侧的 ZooKeeper 客户端得知会话已过期。它们建立新会话，并由各自的典型应用（recipe）重新注册。</translation>
-    </message>
-    <message>
         <source>Eight instances renew six times a minute each: 48. Eureka also expects one that it does not know, nine in all, and wants more than 85 percent of 54: more than 45.</source>
         <translation>八个实例每分钟各续约六次：48 次。Eureka 还多期望一个它并不认识的，共九个，要多于 54 的 85%：多于 45 次。</translation>
     </message>
     <message>
-        <source>Half of them die at once. Are they dead, or is the network? Eureka cannot know, and prefers old instances to none: nothing is evicted any more.</source>
-        <translation>其中一半同时崩溃了。是它们崩溃了，还是网络断了？Eureka 无从得知，宁要旧实例也不要没有实例：什么都不再剔除。</translation>
-    </message>
-    <message>
         <source>ZooKeeper has let their sessions expire long ago, and names the four that live.</source>
         <translation>ZooKeeper 早就让它们的会话过期了，给出的是活着的四个。</translation>
-    </message>
-    <message>
-        <source>After a while the threshold is computed anew: from what is registered, and the dead are registered. They stay.</source>
-        <translation>过一会儿重新计算阈值：按已注册的实例计算，而崩溃的实例也还注册着，于是它们留了下来。</translation>
     </message>
     <message>
         <source>Two of them come back under their old addresses, and six new ones: enough renewals again. Leases may expire, but at most 15 percent of all instances at a time, picked at random.</source>
@@ -3656,15 +3428,11 @@
     </message>
     <message>
         <source>After the healing heartbeats meet newer registrations: 409 Conflict, with the newer one in the answer. The last write wins, and the other is lost without a word.</source>
-        <translation>恢复之后，心跳遇到更新的注册：409 Conflict，应答里带着更新的那个。最后写入者胜出，另一个一声不响地丢失。</translation>
+        <translation>恢复之后，心跳遇到更新的注册：409 Conflict，应答里带着更新的那个。最后写入者胜出，另一个被直接覆盖。</translation>
     </message>
     <message>
         <source>Nobody has made /locks yet. C1 asks for a lock: its create finds no parent, so the parents are made, as containers. Kazoo&apos;s are persistent.</source>
         <translation>还没有人创建 /locks。C1 请求锁：它的 create 找不到父节点，于是先创建父节点，类型是容器节点。kazoo 创建的则是持久节点。</translation>
-    </message>
-    <message>
-        <source>Both give back. Their parents have no child any more. Once in a minute the leader looks for empty containers, and asks itself to delete them.</source>
-        <translation>两者都释放了锁，它们的父节点已没有子节点。leader 每分钟查找一次空的容器节点，并向自己请求删除它们。</translation>
     </message>
     <message>
         <source>When it looked, /locks still had its child /locks/a. A minute later it has none. /held still has one, and /empty never had one: both stay.</source>
@@ -3687,32 +3455,12 @@
         <translation>但没有人确认这个关闭。另外两台选出了新的 leader，在它看来 C1 的旧会话还活着：znode 也还在。C1 有了新会话，在一个名字里找到自己的 uuid，便不再追问。</translation>
     </message>
     <message>
-        <source>C2 gives back, and C1 holds, by a znode of a session that nobody keeps alive.</source>
-        <translation>C2 释放锁，C1 持有锁，凭的却是一个没有人再维持的会话的 znode。</translation>
-    </message>
-    <message>
         <source>The old session expires. C3 watches C1&apos;s znode, sees it go, and holds the lock. C1 was told nothing: it believes that it holds as well. Only the fencing token tells them apart.</source>
         <translation>旧会话过期。C3 监听着 C1 的 znode，看到它消失，便持有了锁。C1 没有得到任何通知：它也相信自己持有锁。只有防护令牌能把两者区分开。</translation>
     </message>
     <message>
-        <source>The disks of S1 and S2 are slow now: S3 proposes what C1 wants, and waits for the first of them. Before that S1 dies.</source>
-        <translation>S1 和 S2 的磁盘现在很慢：S3 对 C1 的请求发出提议，等待其中先完成的一个。在此之前 S1 崩溃了。</translation>
-    </message>
-    <message>
-        <source>Then both are carried out. C1 finds two znodes with its uuid, keeps the one that it was told of and deletes the other. Or that one would stand in the way of everybody, of C1 as well.</source>
-        <translation>随后两次 create 都执行了。C1 发现两个带有自己 uuid 的 znode，保留收到应答的那个，删除另一个。否则它会挡住所有人，包括 C1 自己。</translation>
-    </message>
-    <message>
         <source>C1 holds one lock, C2 the other. All others ask for both: at the first everybody watches the one before it, at the second all watch the holder.</source>
         <translation>C1 持有一把锁，C2 持有另一把。其他客户端两把都要：第一把锁上每个人只监听前一个，第二把锁上所有人都监听持有者。</translation>
-    </message>
-    <message>
-        <source>C2 gives back, and 199 hear of it, read the children and watch again: all but one in vain.</source>
-        <translation>C2 释放锁，199 个客户端得到通知，各自读取子节点并重新监听：除了一个，其余都是徒劳。</translation>
-    </message>
-    <message>
-        <source>C1 gives back, and one client hears of it. Its turn is short, and so is the next one&apos;s: the lock goes through all two hundred.</source>
-        <translation>C1 释放锁，只有一个客户端得到通知。它持有得很短，下一个也是：锁依次经过全部两百个客户端。</translation>
     </message>
     <message>
         <source>C4 joins under the name of C1. There is such a znode, of another session: Curator puts the data of C4 into it and goes on.</source>
@@ -3899,24 +3647,12 @@
         <translation>新的 leader 从没听说过 1.1，而 C1 已被告知它完成了。COMMIT 表示过半服务器的磁盘上都有它；到那时才应用的，永远不会丢失。</translation>
     </message>
     <message>
-        <source>The line between S1 and S2 is slow, 700 ms. A vote comes when its sender has moved on long ago. The two are a quorum, and have 6 s to elect one of them.</source>
-        <translation>S1 和 S2 之间的线路很慢，要 700 毫秒。选票到达时，发送者早已往前走了。这两台已过半，有 6 秒时间从中选出一台。</translation>
-    </message>
-    <message>
-        <source>S1 has applied 1.2 without 1.1. Everything counts on the order: a COMMIT means the oldest proposal that waits, and NEWLEADER stands behind the whole history.</source>
-        <translation>S1 没有应用 1.1 就应用了 1.2。一切都依赖顺序：COMMIT 指的是等待中最早的提议，NEWLEADER 排在整个历史之后。</translation>
-    </message>
-    <message>
         <source>The same history without the bug: S3 led and had written 1.2 to its own disk only, when the power failed. S1 and S2 have 1.1; they come back first.</source>
         <translation>同一段历史，没有这个缺陷：断电时 S3 是 leader，1.2 只写进了它自己的磁盘。S1 和 S2 只有 1.1；它们先回来。</translation>
     </message>
     <message>
         <source>What happened: a server that was away during an election came back with one write too many, and kept it. S3 led and had written 1.2 to its own disk only, when the power failed. S1 and S2 have 1.1; they come back first.</source>
         <translation>当时发生了什么：选举时不在场的一台服务器带着多出来的一次写回来了，并且把它留了下来。断电时 S3 是 leader，1.2 只写进了它自己的磁盘。S1 和 S2 只有 1.1；它们先回来。</translation>
-    </message>
-    <message>
-        <source>Servers that have delivered the same transactions hold different trees: sameHistorySameTree is broken. The fix (3.5.5, 3.6.0): the snapshot is read and sent before NEWLEADER is queued, so whatever is newer than the snapshot stands behind NEWLEADER and goes to the log.</source>
-        <translation>交付了同样事务的服务器，树却不同：sameHistorySameTree 被破坏。修复（3.5.5、3.6.0）：先读出并发送快照，NEWLEADER 才入队，于是比快照新的一切都排在 NEWLEADER 后面，进入日志。</translation>
     </message>
     <message>
         <source>The same history without the bug: S1 was away when 1.2 was written; S2 is away now. S1 and S3 are a quorum, and have 3 s to come up.</source>
@@ -3937,10 +3673,6 @@
     <message>
         <source>S1 has 1.1 on its disk. Here that is enough: S1 has applied it and told C1 that it is done. But it is on one disk of three.</source>
         <translation>1.1 已在 S1 的磁盘上。在这里这就够了：S1 应用了它，并告诉 C1 已经完成。可是三块磁盘中只有一块上有它。</translation>
-    </message>
-    <message>
-        <source>The network of S1 has failed. S3 fell before 1.1 was on its disk; it starts again, and with S2 it is a quorum. Will the new leader know 1.1?</source>
-        <translation>S1 的网络断了。S3 在 1.1 落盘之前崩溃；它重新启动，与 S2 一起过半。新的 leader 会知道 1.1 吗？</translation>
     </message>
     <message>
         <source>C1 is connected to S1. Now the leader S3 is cut off, and does not notice it yet. S1 starts anew, and S2 with it: a quorum without S3.</source>
@@ -3971,20 +3703,8 @@
         <translation>leader 先看了 1.3，没有什么拦住它：1.2 被落在后面。有了这条规则，不论先看哪一个，1.3 都要等 1.2。</translation>
     </message>
     <message>
-        <source>S1 and S2 have heard of S3, which has the largest id, and have told each other: S3. These votes are still on their way. Now S3 falls.</source>
-        <translation>S1 和 S2 都收到了 id 最大的 S3 的选票，并互相告诉对方：选 S3。这些选票还在路上。现在 S3 崩溃。</translation>
-    </message>
-    <message>
-        <source>Here they count, and S3 beats everybody again, though it is dead. And the votes that say so will come in the third round. Can S1 and S2 ever agree on one of them?</source>
-        <translation>在这里它们照样计入，S3 又胜过所有人，尽管它已经崩溃。而投它的选票又会在第三轮到达。S1 和 S2 还能从自己当中选出一台吗？</translation>
-    </message>
-    <message>
         <source>There is no leader, though S1 and S2 are a quorum. With its round a vote says which election it was meant for, and one of an older round is ignored.</source>
         <translation>没有 leader，尽管 S1 和 S2 已过半。选票用轮次说明它属于哪一次选举，较旧轮次的选票会被忽略。</translation>
-    </message>
-    <message>
-        <source>S3 leads epoch 1. S1 has promised it and follows. Nothing has been written yet. Now the network of S3 fails, and S1 falls.</source>
-        <translation>S3 领导 epoch 1。S1 已承诺这个 epoch 并跟随它。还没有写过任何东西。现在 S3 的网络断开，S1 崩溃。</translation>
     </message>
     <message>
         <source>S1 starts again, and S2 with it. The last zxid of both is 0.0: they know nothing of an epoch 1. Which epoch will they begin?</source>
@@ -4039,18 +3759,6 @@
         <translation>网络恢复了。C1 的会话将是 2.1；三台服务器有 3 秒时间跟上。S3 跟得上吗？</translation>
     </message>
     <message>
-        <source>S3 has waited for followers all the time. It never learns of 2.1, and whoever writes to it waits for ever. A leader that has no quorum looks for a leader like everybody else.</source>
-        <translation>S3 一直在等 follower。它永远不会得知 2.1，向它写入的人会永远等下去。失去过半支持的 leader，要像其他服务器一样去寻找 leader。</translation>
-    </message>
-    <message>
-        <source>Here S3 serves at once, and a client can read what 1.2 has made. 1.2 is on its way to S1, but not there yet. Now the network of S3 fails, and S1 falls.</source>
-        <translation>在这里 S3 立即开始服务，客户端能读到 1.2 的结果。1.2 正发往 S1，但还没有到。现在 S3 的网络断开，S1 崩溃。</translation>
-    </message>
-    <message>
-        <source>S1 fell before anything had come. It starts again, and S2 with it: a quorum. Will their leader have what S3 has served?</source>
-        <translation>S1 在收到任何东西之前就崩溃了。它重新启动，S2 也一起启动：已过半。它们的 leader 会有 S3 已经提供过的内容吗？</translation>
-    </message>
-    <message>
         <source>The new leader, S2, lacks what the old one has served. Had a quorum acknowledged NEWLEADER first, S1 would have 1.2 on disk, and would lead with it.</source>
         <translation>新的 leader S2 缺少旧 leader 已经提供过的内容。如果过半服务器先确认了 NEWLEADER，1.2 就会在 S1 的磁盘上，S1 会带着它当 leader。</translation>
     </message>
@@ -4065,10 +3773,6 @@
     <message>
         <source>1.1 has passed S2 by: too late for its synchronization, too early for broadcast. S2 serves now, and will get what comes next: the session of C2, 1.2. What will it do with 1.2?</source>
         <translation>1.1 与 S2 错过了：对同步来说太晚，对广播来说太早。S2 现在已在服务，会收到下一个事务，即 C2 的会话 1.2。它会怎样处理 1.2？</translation>
-    </message>
-    <message>
-        <source>The network has fallen into two halves, and each of them has two votes. Can either of them elect a leader?</source>
-        <translation>网络分成了两半，每一半有两票。哪一半能选出 leader？</translation>
     </message>
     <message>
         <source>S2 and S4 have both been elected. Nobody hears both halves. Which epoch will each of the two take?</source>
@@ -4147,10 +3851,6 @@
         <translation>leader 从不使用最后一个编号：S3 退位了，大家从 epoch 2 重新开始，计数器归 0。C1 得知连接丢失，和任何一次更换 leader 时一样。现在 C1 在 epoch 2 里再写，C2 也写。</translation>
     </message>
     <message>
-        <source>Both writes are there, as 2.1 and 2.2. Now the leader dies, and S2 starts. Which epoch will the next leader take?</source>
-        <translation>两次写都成功了，是 2.1 和 2.2。现在 leader 崩溃，S2 启动。下一任 leader 会取哪个 epoch？</translation>
-    </message>
-    <message>
         <source>Epoch 3, one that nobody has used. C2 writes.</source>
         <translation>epoch 3，谁也没有用过。C2 写一次。</translation>
     </message>
@@ -4167,24 +3867,12 @@
         <translation>C1 写一次。它的 zxid 将是 1.3，最后一个编号。</translation>
     </message>
     <message>
-        <source>1.3 is committed, and the counter is full. C1 writes once more. Which zxid comes behind 1.3?</source>
-        <translation>1.3 已提交，计数器满了。C1 再写一次。1.3 后面是哪个 zxid？</translation>
-    </message>
-    <message>
-        <source>2.0: the counter has run over into the epoch. S3 and S1 have logged and acknowledged it, but a counter of 0 has always meant NEWLEADER, and that is never committed. C1 waits for an answer that nobody will give. Now C2 writes. Will it fare better?</source>
-        <translation>是 2.0：计数器溢出到了 epoch 里。S3 和 S1 都把它记入日志并确认了，可计数器为 0 一向表示 NEWLEADER，而它从不提交。C1 等着一个谁也不会给的应答。现在 C2 写一次。它会顺利一些吗？</translation>
-    </message>
-    <message>
-        <source>It does: C2&apos;s write is 2.1, and it is delivered, though 2.0 of the same leader is not. LocalPrimaryOrder is broken. Now the leader dies, and S2 starts. The promised epoch is still 1. Which epoch will the next leader take?</source>
-        <translation>顺利：C2 的写是 2.1，它被交付了，而同一个 leader 的 2.0 没有。LocalPrimaryOrder 被破坏。现在 leader 崩溃，S2 启动。承诺过的 epoch 仍是 1。下一任 leader 会取哪个 epoch？</translation>
-    </message>
-    <message>
         <source>Epoch 2. So its first transaction will be 2.1, a number that is in use already. C2 writes.</source>
         <translation>epoch 2。所以它的第一个事务将是 2.1，这个编号已经用过了。C2 写一次。</translation>
     </message>
     <message>
         <source>2.1 has been given away a second time, to another write: PrefixConsistency and Agreement are broken, too. The fix (3.3.5, 3.4.4, 3.5.0): the leader steps down before the counter is full, and the election brings a new epoch.</source>
-        <translation>2.1 被第二次用出，分给了另一个写操作：PrefixConsistency 和 Agreement 也被破坏。修复（3.3.5、3.4.4、3.5.0）：计数器用满之前 leader 退位，由选举带来新的 epoch。</translation>
+        <translation>2.1 被第二次用出，分给了另一个写操作：PrefixConsistency 和 Agreement 也被违反。修复（3.3.5、3.4.4、3.5.0）：计数器用满之前 leader 退位，由选举带来新的 epoch。</translation>
     </message>
     <message>
         <source>The same history without the bug. S2 and S3 start. C1 creates the ephemeral znode /alive, which will be 1.2; then S1 joins.</source>
@@ -4193,10 +3881,6 @@
     <message>
         <source>S1 has joined and has /alive, too. Now S1 loses power. While it is away, C1 closes its session; the closing will be 1.3, and takes /alive with it.</source>
         <translation>S1 加入了，也有了 /alive。现在 S1 断电。它不在的时候，C1 关闭会话；关闭将是 1.3，/alive 随之而去。</translation>
-    </message>
-    <message>
-        <source>1.3 is committed, and S1 is back with 1.2. The leader has sent DIFF, which says: this goes up to 1.3. Behind it comes 1.3 itself, but the connection will break between the two. What is the last zxid of S1 then?</source>
-        <translation>1.3 已提交，S1 带着 1.2 回来了。leader 发了 DIFF，意思是：这次到 1.3 为止。1.3 本身跟在后面，可连接将在两者之间断开。那时 S1 最后的 zxid 是多少？</translation>
     </message>
     <message>
         <source>S1 still has 1.2, and will say so when it joins again. What will the leader send?</source>
@@ -4223,12 +3907,8 @@
         <translation>因为 DIFF 这么说，S1 已把 1.3 记作自己最后的 zxid。1.3 本身并没有到它手里。S1 再次加入。leader 会发什么？</translation>
     </message>
     <message>
-        <source>S1 said that it has 1.3; so has the leader, and there was nothing to send. /alive stands on S1 still. Now the network of S2 fails, and S1 is the leader&apos;s only follower. C2 connects: its session will be 1.4.</source>
-        <translation>S1 说自己有 1.3；leader 也有，于是没有什么可发。/alive 仍在 S1 上。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。C2 连接上来：它的会话将是 1.4。</translation>
-    </message>
-    <message>
         <source>S1 has delivered 1.4 without ever having delivered 1.3: PrefixConsistency is broken. Now S2 comes back. Will /alive go?</source>
-        <translation>S1 交付了 1.4，却从未交付过 1.3：PrefixConsistency 被破坏。现在 S2 回来。/alive 会消失吗？</translation>
+        <translation>S1 交付了 1.4，却从未交付过 1.3：PrefixConsistency 被违反。现在 S2 回来。/alive 会消失吗？</translation>
     </message>
     <message>
         <source>No: nothing repairs it, /alive stays on S1. The fix (3.4.11, 3.5.4, 3.6.0): the header of a DIFF changes nothing; the last zxid moves with every transaction that has come.</source>
@@ -4243,16 +3923,8 @@
         <translation>S3 的日志到 1.2，树只到 1.1。S2 重新启动，S1 也来了：它们已过半，却从没听说过 1.2。</translation>
     </message>
     <message>
-        <source>S2 leads epoch 2 and has committed 2.1. Meanwhile S3 has given up leading. When a role ends, the tree takes over the end of the log: S3 says 1.2. Now its network is whole again. What will S2 send to it?</source>
-        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 不再领导。角色结束时，树会补上日志的末尾：S3 报出 1.2。现在它的网络恢复了。S2 会发什么给它？</translation>
-    </message>
-    <message>
         <source>S2 does not know 1.2 and has replaced everything, by a snapshot (SNAP) of 2.1. The log file of S3 keeps 1.2. Will it come back when S3 starts again?</source>
         <translation>S2 不认识 1.2，于是用 2.1 的快照（SNAP）全部换掉。S3 的日志文件里还留着 1.2。S3 重新启动时，它会回来吗？</translation>
-    </message>
-    <message>
-        <source>It did not: the snapshot is newer than 1.2, and a start begins behind it. The fix (3.4.12, 3.5.4, 3.6.0) is one step: when a role ends, the tree is brought to the end of the log before the server votes.</source>
-        <translation>没有回来：快照比 1.2 新，启动时从快照之后开始重放。修复（3.4.12、3.5.4、3.6.0）就是一步：角色结束时，服务器先把树推进到日志末尾，再去投票。</translation>
     </message>
     <message>
         <source>What happened: a znode that nobody had ever committed came back, on one server of three. S2 and S3 start. C1 connects; its session will be 1.1.</source>
@@ -4264,7 +3936,7 @@
     </message>
     <message>
         <source>S3 has replayed its log, and 1.2 with it. It follows with a history that its leader does not have: processConsistency is broken. The fix (3.4.12, 3.5.4, 3.6.0): when a role ends, the tree is brought to the end of the log before the server votes.</source>
-        <translation>S3 重放了日志，1.2 也跟着重放了。它跟随着 leader，历史里却有 leader 没有的东西：processConsistency 被破坏。修复（3.4.12、3.5.4、3.6.0）：角色结束时，服务器先把树推进到日志末尾，再去投票。</translation>
+        <translation>S3 重放了日志，1.2 也跟着重放了。它跟随着 leader，历史里却有 leader 没有的东西：processConsistency 被违反。修复（3.4.12、3.5.4、3.6.0）：角色结束时，服务器先把树推进到日志末尾，再去投票。</translation>
     </message>
     <message>
         <source>The same history without the bug. S1 and S3 start, and C1 writes /a = 1; that will be 1.2.</source>
@@ -4273,14 +3945,6 @@
     <message>
         <source>S3 leads with S1, and /a = 1 is committed. Now S2 starts empty and needs a snapshot.</source>
         <translation>S3 是 leader，S1 跟随它，/a = 1 已提交。现在 S2 从空白启动，需要一份快照。</translation>
-    </message>
-    <message>
-        <source>S3 reads the tree at once, with /a = 1, and NEWLEADER stands behind it. Now C1 writes /a = 2, then /a = 3. Which value will S2 have?</source>
-        <translation>S3 立刻读取树，其中 /a = 1，NEWLEADER 排在它后面。现在 C1 写 /a = 2，再写 /a = 3。S2 会得到哪个值？</translation>
-    </message>
-    <message>
-        <source>S2 was sent both, in order, behind the snapshot: /a = 3. Now it loses power and starts again.</source>
-        <translation>两次写都按顺序发给了 S2，排在快照后面：/a = 3。现在 S2 断电，再重新启动。</translation>
     </message>
     <message>
         <source>S2 has /a = 3, as before. Now comes the next write, 1.5.</source>
@@ -4299,14 +3963,6 @@
         <translation>S3 将为 S2 排入队列：/a = 2（1.3）、NEWLEADER、/a = 3（1.4）。到那时它才读取树，并抢在这一切之前发走。S2 会得到哪个值？</translation>
     </message>
     <message>
-        <source>S2 got the tree of 1.4, where /a = 3, and carried 1.3 out on top of it: /a = 2 again. At NEWLEADER it stored this as its snapshot of 1.4. It has not carried out 1.4 itself yet. Now it loses power and starts again.</source>
-        <translation>S2 拿到 1.4 的树，其中 /a = 3，又在上面执行了 1.3：/a 又成了 2。收到 NEWLEADER 时，它把这存成自己 1.4 的快照。1.4 本身它还没有执行。现在它断电，再重新启动。</translation>
-    </message>
-    <message>
-        <source>S2 said 1.4, as the leader does: an empty DIFF, and /a = 2 for good. Now comes the next write, 1.5; all will carry it out.</source>
-        <translation>S2 报出 1.4，与 leader 一样：DIFF 是空的，/a = 2 从此改不过来。现在来了下一次写 1.5；所有服务器都会执行它。</translation>
-    </message>
-    <message>
         <source>The same history without the bug: S3 alone has 1.2, the last write of an earlier leader. S1 and S3 start. The disks need 100 ms to write. When may S3 serve?</source>
         <translation>同一段历史，没有这个缺陷：只有 S3 有 1.2，那是先前一个 leader 最后的一次写。S1 和 S3 启动。磁盘写一次要 100 毫秒。S3 什么时候才可以提供服务？</translation>
     </message>
@@ -4323,16 +3979,12 @@
         <translation>S3 丢掉了 1.2，三台一致。修复（3.5.10、3.6.3、3.7.0，直到 3.8.5 和 3.9.2 才完整）：先写盘，再确认 NEWLEADER。在 3.9.3 之前，follower 仍然在树还不完整时就开始服务（3023）；单凭这一点不会丢失什么。</translation>
     </message>
     <message>
-        <source>What happened: clients could read what was gone after the next power failure. S3 alone has 1.2, the last write of an earlier leader. S1 and S3 start. Whoever leads with 1.2 must have it on a quorum before it serves.</source>
-        <translation>当时发生了什么：客户端读得到的东西，下一次断电之后就没有了。只有 S3 有 1.2，那是先前一个 leader 最后的一次写。S1 和 S3 启动。谁带着 1.2 当 leader，谁就得先让过半服务器都有它，再提供服务。</translation>
-    </message>
-    <message>
         <source>S1 has acknowledged NEWLEADER with 1.2 in memory only; the log comes after UPTODATE (3911). So S3 believes that a quorum has 1.2, and serves: a client can read /t-1-2 there. S1 serves, too, but its tree still lacks 1.2 (3023).</source>
         <translation>S1 只在内存里有 1.2 就确认了 NEWLEADER，日志留到 UPTODATE 之后再写（3911）。于是 S3 以为过半服务器都有 1.2，开始服务：客户端在它那里读得到 /t-1-2。S1 也在服务，可它的树还缺 1.2（3023）。</translation>
     </message>
     <message>
         <source>S1 leads, and lacks what the old leader has served: leaderLogCompleteness is broken. Now S3 comes back with 1.2.</source>
-        <translation>S1 当了 leader，却没有旧 leader 已经提供过的东西：leaderLogCompleteness 被破坏。现在 S3 带着 1.2 回来。</translation>
+        <translation>S1 当了 leader，却没有旧 leader 已经提供过的东西：leaderLogCompleteness 被违反。现在 S3 带着 1.2 回来。</translation>
     </message>
     <message>
         <source>The same history without the bug. S1 and S2 start; S3 will join them.</source>
@@ -4341,10 +3993,6 @@
     <message>
         <source>Now C1 writes without a pause, and the disks need a second for each write: there is always one that is proposed and not committed yet. S3 joins, and has 5 s to get what the others have. Will it manage?</source>
         <translation>现在 C1 不停地写，磁盘每写一次要一秒：总有一次写已经提议、还没有提交。S3 加入，有 5 秒时间赶上别人。它赶得上吗？</translation>
-    </message>
-    <message>
-        <source>At NEWLEADER S3 wrote everything. The COMMIT that came before UPTODATE was only noted, and carried out when S3 served. So it was in with the first attempt.</source>
-        <translation>收到 NEWLEADER 时 S3 把一切写盘。UPTODATE 之前到来的 COMMIT 只先记下，等 S3 开始服务才执行。所以它第一次就加入成功。</translation>
     </message>
     <message>
         <source>All three hold the same tree. The fix (3.9.3): what is committed and what is still under way are kept apart.</source>
@@ -4356,7 +4004,7 @@
     </message>
     <message>
         <source>S3 was sent the writes under way, then NEWLEADER. It wrote them all and emptied the list of waiting proposals. Then, before UPTODATE, came the COMMIT of one: S3 did not find it, failed, and began again, time after time. treesConverge is broken. When will S3 get in?</source>
-        <translation>S3 收到了在途的写操作，然后是 NEWLEADER。它把它们全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到它，失败，从头再来，一次又一次。treesConverge 被破坏。S3 什么时候才能加入成功？</translation>
+        <translation>S3 收到了在途的写操作，然后是 NEWLEADER。它把它们全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到它，失败，从头再来，一次又一次。treesConverge 被违反。S3 什么时候才能加入成功？</translation>
     </message>
     <message>
         <source>Only when the client had finished did S3 get in. 3.8.6, the newest of its branch, has this bug still. The fix (3.9.3): what is committed and what is still under way are kept apart, and a COMMIT before UPTODATE is only noted.</source>
@@ -4392,7 +4040,7 @@
     </message>
     <message>
         <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is broken, and leaderLogCompleteness, too: S1 leads without what was committed. Now S3 comes back.</source>
-        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被破坏，leaderLogCompleteness 也被破坏：S1 没有已提交的事务，却当了 leader。现在 S3 回来。</translation>
+        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。现在 S3 回来。</translation>
     </message>
     <message>
         <source>S3 has lost 2.1 as well. A current epoch vouches for the history that belongs to it. The fix (3.8.5, 3.9.2): write what the leader sent, then currentEpoch, then acknowledge NEWLEADER.</source>
@@ -4428,7 +4076,7 @@
     </message>
     <message>
         <source>S3 took the first ACK for that of NEWLEADER, found the wrong zxid in it, and did not count it. So a quorum is up, but no leader is established, and C1 finds no server. leaderElected is broken. How long will that last?</source>
-        <translation>S3 把第一个 ACK 当成 NEWLEADER 的 ACK，发现 zxid 不对，不算数。于是过半服务器在运行，却没有 leader 正式就任，C1 也找不到服务器。leaderElected 被破坏。这会持续多久？</translation>
+        <translation>S3 把第一个 ACK 当成 NEWLEADER 的 ACK，发现 zxid 不对，不算数。于是过半服务器在运行，却没有 leader 正式就任，C1 也找不到服务器。leaderElected 被违反。这会持续多久？</translation>
     </message>
     <message>
         <source>Until initLimit (20 s) was over. In the next round S1 had 1.2 already, so no ACK could come first, and S3 serves now. The fix (3.8.5, 3.9.2): one thread, and the ACK of NEWLEADER goes first.</source>
@@ -4507,10 +4155,6 @@
         <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 5，正确的那一种：日志、currentEpoch、确认 NEWLEADER、UPTODATE、确认 2.1。</translation>
     </message>
     <message>
-        <source>Nothing is lost and nothing hangs: whoever says that it follows an epoch has the history of that epoch on its disk. That is what leaderLogCompleteness rests on.</source>
-        <translation>什么也不丢，什么也不卡：谁说自己跟随某个 epoch，谁的磁盘上就有那个 epoch 的历史。leaderLogCompleteness 靠的就是这一点。</translation>
-    </message>
-    <message>
         <source>Both have elected S3, and nobody can reach it. So a second round begins: each votes for itself. Then the votes of the first round will arrive. Should they count?</source>
         <translation>两台都选了 S3，却谁也连不上它。于是第二轮开始，各投自己一票。随后第一轮的选票才会到达。它们该不该计入？</translation>
     </message>
@@ -4519,12 +4163,8 @@
         <translation>S3 两次都当选，却从没有 leader 正式就任，没有谁提供服务。所以先比较最新的 epoch，再比较最新的 zxid：选出一台别人能够跟随的服务器。</translation>
     </message>
     <message>
-        <source>S2 leads epoch 2 and has committed 2.1. Meanwhile S3 has given up leading. It has kept its tree, and votes with 1.1, what the tree knows; of 1.2 in its log it says not a word. Now its network is whole again. What will S2 send to it?</source>
-        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 不再领导。它保留了自己的树，投票时报出树知道的 1.1；日志里的 1.2 只字未提。现在它的网络恢复了。S2 会发什么给它？</translation>
-    </message>
-    <message>
         <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is broken, and leaderLogCompleteness, too: S1 leads without what was committed. Some time later S3 comes back.</source>
-        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被破坏，leaderLogCompleteness 也被破坏：S1 没有已提交的事务，却当了 leader。过一段时间 S3 回来。</translation>
+        <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。过一段时间 S3 回来。</translation>
     </message>
     <message>
         <source>2.1 is on two disks, and C1 was told so. Now S2 loses power, and S3 its quorum. S1 comes, with 1.1 only; S3 will send it 2.1 and NEWLEADER. Order 3 (ZOOKEEPER-4643): currentEpoch, the log, the ACK of NEWLEADER. The ACK waits for the disk, the epoch does not. Is that enough?</source>
@@ -4535,12 +4175,8 @@
         <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 4（ZOOKEEPER-4685）：日志、确认 2.1、currentEpoch、确认 NEWLEADER。（在 3.8.4 里 currentEpoch 最先写。）会丢什么吗？</translation>
     </message>
     <message>
-        <source>Nothing is lost in this order. But a quorum was up and had no leader in time: that is what leaderElected forbids. The exhibit of ZOOKEEPER-4685 shows how it falls.</source>
-        <translation>这种顺序什么也不会丢。但是已经过半，却没有及时选出 leader：这正是 leaderElected 所禁止的，ZOOKEEPER-4685 的展品里可以看到它怎样被破坏。</translation>
-    </message>
-    <message>
         <source>S2 has sent a DIFF: 1.2 lies between its oldest and its newest zxid, and before 3.3.4 nothing more was asked. So S3 keeps 1.2, which its leader does not have: processConsistency and PrefixConsistency are broken. The fix (3.3.4, 3.4.0): the leader looks for 1.2 itself; if it is not there, the learner must lose it.</source>
-        <translation>S2 发了 DIFF：1.2 在它最旧和最新的 zxid 之间，而 3.3.4 之前只问到这里为止。于是 S3 保留了 leader 没有的 1.2：processConsistency 和 PrefixConsistency 被破坏。修复（3.3.4、3.4.0）：leader 要找 1.2 本身；找不到，learner 就得丢掉它。</translation>
+        <translation>S2 发了 DIFF：1.2 在它最旧和最新的 zxid 之间，而 3.3.4 之前只问到这里为止。于是 S3 保留了 leader 没有的 1.2：processConsistency 和 PrefixConsistency 被违反。修复（3.3.4、3.4.0）：leader 要找 1.2 本身；找不到，learner 就得丢掉它。</translation>
     </message>
     <message>
         <source>S3 had to throw 1.2 away, which clients could read there before. The fix (3.5.10, 3.6.3, 3.7.0, in full only 3.8.5 and 3.9.2): first write, then acknowledge NEWLEADER. Before 3.9.3 a follower still serves before its tree is complete (3023); that loses nothing by itself.</source>
@@ -4611,10 +4247,6 @@
         <translation>C1 在会话超时时间的三分之二内什么也没有听到，于是放弃了一台运行正常的服务器。它的写入结果如何，它不知道：CONNECTIONLOSS。</translation>
     </message>
     <message>
-        <source>The write is carried out all the same, and the session lives: its pings were read, though not answered.</source>
-        <translation>写入仍然执行了，会话也还在：它的 ping 虽然没有得到应答，但服务器已经收到。</translation>
-    </message>
-    <message>
         <source>One server alone: what does a read wait for?</source>
         <translation>只有一台服务器：读请求要等什么？</translation>
     </message>
@@ -4623,16 +4255,8 @@
         <translation>配置中只有一台服务器时，它以 standalone 方式运行：没有投票，也没有选举，读完磁盘就开始服务。</translation>
     </message>
     <message>
-        <source>Its requests stand in one line, that of the thread that writes the log. The disk is slow now. C1 writes, and C2 only reads: how long will C2 wait?</source>
-        <translation>它的所有请求排成一队，由写日志的那个线程处理。现在磁盘很慢。C1 写入，C2 只读：C2 要等多久？</translation>
-    </message>
-    <message>
         <source>In an ensemble C2 would have its answer by now: there a read waits only behind writes of its own session.</source>
         <translation>如果是多台服务器的集群，C2 此时早已得到应答：在那里，读取只排在本会话自己的写请求后面。</translation>
-    </message>
-    <message>
-        <source>Pings stand in the same line. The disk hangs, C1 writes once more, and C2 hears nothing either.</source>
-        <translation>ping 也排在同一队里。磁盘卡住，C1 再写一次，C2 也什么都听不到。</translation>
     </message>
     <message>
         <source>C1 comes back at S2 and looks for its uuid among the children. The create is proposed, but not committed: nothing is there. So C1 creates again. At the leader the search would have waited behind the first create.</source>
@@ -4641,10 +4265,6 @@
     <message>
         <source>In two minutes each side of Eureka will forget what does not renew there: two registries that disagree, and both answer. That takes self-preservation off, as here; by default both would keep everything.</source>
         <translation>两分钟后，Eureka 的每一侧都会忘掉不向那里续约的实例：两个不一致的注册表，各自作答。这需要像这里一样关闭自我保护；默认情况下两边都会保留一切。</translation>
-    </message>
-    <message>
-        <source>Nobody is running. C1 tries the servers of its list one after the other, S2 first. As long as no connection has come about it sleeps only 100 ms between them, to clean up.</source>
-        <translation>没有服务器在运行。C1 依次尝试列表中的服务器，先是 S2。在还没有建立过连接之前，它在两次尝试之间只休眠 100 毫秒，用来清理。</translation>
     </message>
     <message>
         <source>ack-outlives-trunc fixed: no commit before a quorum has the write</source>
@@ -4688,7 +4308,7 @@
     </message>
     <message>
         <source>They lead and follow without 1.2: leaderLogCompleteness is broken, and /x is lost. Now S3 comes back.</source>
-        <translation>它们一个当 leader，一个跟随，都没有 1.2：leaderLogCompleteness 被破坏，/x 丢了。现在 S3 回来。</translation>
+        <translation>它们一个当 leader，一个跟随，都没有 1.2：leaderLogCompleteness 被违反，/x 丢了。现在 S3 回来。</translation>
     </message>
     <message>
         <source>S3 had to cut 1.2 off, too. ZooKeeper has no fix up to 3.9.5.</source>
@@ -4724,7 +4344,7 @@
     </message>
     <message>
         <source>With epoch 3 and 1.1: the tree had not got 2.1 yet, and nobody looked into the log. S1 leads by its epoch, and S2 had to cut 2.1 off: committedLogDurability is broken. Now S3 comes back.</source>
-        <translation>拿 epoch 3 和 1.1：树上还没有 2.1，也没有谁去看日志。S1 凭 epoch 当上 leader，S2 只好截掉 2.1：committedLogDurability 被破坏。现在 S3 回来。</translation>
+        <translation>拿 epoch 3 和 1.1：树上还没有 2.1，也没有谁去看日志。S1 凭 epoch 当上 leader，S2 只好截掉 2.1：committedLogDurability 被违反。现在 S3 回来。</translation>
     </message>
     <message>
         <source>S3 has lost 2.1 as well. The fix (3.9.3): what was committed is applied before the epoch is written.</source>
@@ -4743,10 +4363,6 @@
         <translation>S3 当选。新 leader 先把自己的树写成快照，1.2 就在里面。S1 还没有听说 1.2，两台又都断电了。S1 和 S2 启动。</translation>
     </message>
     <message>
-        <source>S2 is elected, and 1.1 is all that it has. Now S3 comes back and says 1.2. S2 will send TRUNC: cut your log behind 1.1. Is 1.2 gone then?</source>
-        <translation>S2 当选，它只有 1.1。现在 S3 回来，报告 1.2。S2 会发送 TRUNC：把日志截到 1.1。这样 1.2 就没有了吗？</translation>
-    </message>
-    <message>
         <source>Yes: S3 has removed the snapshot that held more than 1.1 and read an older one. ZooKeeper has no fix up to 3.9.5; this one is ZabLab&apos;s own.</source>
         <translation>没有了：S3 删掉了内容超过 1.1 的快照，改读更旧的一份。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
     </message>
@@ -4760,7 +4376,7 @@
     </message>
     <message>
         <source>From the log, yes. But then S3 reads its newest snapshot, and 1.2 is in there. S3 follows with a history that its leader does not have: processConsistency is broken. ZooKeeper has no fix up to 3.9.5.</source>
-        <translation>日志里没有了。可是 S3 接着读取最新的快照，1.2 就在里面。S3 跟随着 leader，历史里却有 leader 没有的东西：processConsistency 被破坏。ZooKeeper 直到 3.9.5 都没有修复。</translation>
+        <translation>日志里没有了。可是 S3 接着读取最新的快照，1.2 就在里面。S3 跟随着 leader，历史里却有 leader 没有的东西：processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-2846 fixed: every server has the committed writes, and only these</source>
@@ -4775,14 +4391,6 @@
         <translation>S2 是 leader。S3 有 1.2，而 S2 不知道它，所以 S2 发送了快照，里面是 1.1 和 2.1。C1 连接到 S2；它的会话将是 3.1。</translation>
     </message>
     <message>
-        <source>S3 has 1.1, 2.1 and 3.1, as S2 has. Now S2 fails, and S1 comes, with 1.1 only. S3 will lead; it looks into its log for what S1 lacks. What stands there?</source>
-        <translation>S3 有 1.1、2.1 和 3.1，与 S2 一样。现在 S2 出故障，S1 来了，只有 1.1。S3 将成为 leader；它到自己的日志里去找 S1 缺少的内容。那里写着什么？</translation>
-    </message>
-    <message>
-        <source>Only 3.1: S3 has begun its log anew behind the snapshot. That does not reach back to 1.1, so S1 was sent a snapshot, too. ZooKeeper has no fix up to 3.9.5; this one is ZabLab&apos;s own.</source>
-        <translation>只有 3.1：快照之后，S3 让日志重新开始。它回不到 1.1，所以 S1 收到的也是快照。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
-    </message>
-    <message>
         <source>ZOOKEEPER-2846 in 3.8.6: a server gets an uncommitted write and lacks a committed one</source>
         <translation>3.8.6 里的 ZOOKEEPER-2846：一台服务器得到未提交的写操作，却缺少已提交的</translation>
     </message>
@@ -4792,7 +4400,7 @@
     </message>
     <message>
         <source>1.2 and 3.1. 1.2 was never committed, and 2.1 came with the snapshot, not through the log. S1 has delivered 1.2 and will never see 2.1: PrefixConsistency is broken. ZooKeeper has no fix up to 3.9.5; with snapshotSizeFactor=-1 a leader does not read its log for others.</source>
-        <translation>1.2 和 3.1。1.2 从未提交，而 2.1 是随快照来的，没有经过日志。S1 交付了 1.2，却永远见不到 2.1：PrefixConsistency 被破坏。ZooKeeper 直到 3.9.5 都没有修复；设置 snapshotSizeFactor=-1，leader 就不会拿日志去同步别人。</translation>
+        <translation>1.2 和 3.1。1.2 从未提交，而 2.1 是随快照来的，没有经过日志。S1 交付了 1.2，却永远见不到 2.1：PrefixConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复；设置 snapshotSizeFactor=-1，leader 就不会拿日志去同步别人。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4712 fixed: all servers have the same znodes</source>
@@ -4831,10 +4439,6 @@
         <translation>拿 1.2，而且立刻就投：它不等磁盘。选票里没有 1.3，而上一个角色的线程还会把它写下来。</translation>
     </message>
     <message>
-        <source>Its log says 1.1, 1.2, 1.3, 2.1: /lost stands on S1 alone, and processConsistency is broken. The fix (3.9.3): the role ends only when its disk is done.</source>
-        <translation>它的日志是 1.1、1.2、1.3、2.1：/lost 只在 S1 上，processConsistency 被破坏。修复（3.9.3）：磁盘写完，角色才结束。</translation>
-    </message>
-    <message>
         <source>ZOOKEEPER-5094 fixed: the committed write is on every server</source>
         <translation>ZOOKEEPER-5094 修复后：每台服务器都有这个已提交的写操作</translation>
     </message>
@@ -4863,12 +4467,8 @@
         <translation>当时发生了什么：一台服务器把只在内存里的内容当成自己已有的，下次启动时就丢了。这些磁盘来自更早的一次事故：S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
     </message>
     <message>
-        <source>1.3 in memory, 1.1 on disk. S1 keeps its tree and will say 1.3. S3 has nothing to add, and the next write, 2.1, goes into the log of S1 right behind 1.1. Then S1 loses power and starts again.</source>
-        <translation>内存里是 1.3，磁盘上是 1.1。S1 保留它的树，会报告 1.3。S3 没有什么要补的，下一次写 2.1 在 S1 的日志里紧跟在 1.1 后面。然后 S1 断电，再重新启动。</translation>
-    </message>
-    <message>
         <source>Its log says 1.1, 2.1. S3 compares the last zxid only, and has nothing to send: S1 follows without 1.3, and processConsistency is broken. ZooKeeper has no fix up to 3.9.5.</source>
-        <translation>它的日志是 1.1、2.1。S3 只比较最后的 zxid，没有什么要发送：S1 没有 1.3 就跟随了，processConsistency 被破坏。ZooKeeper 直到 3.9.5 都没有修复。</translation>
+        <translation>它的日志是 1.1、2.1。S3 只比较最后的 zxid，没有什么要发送：S1 没有 1.3 就跟随了，processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
     </message>
     <message>
         <source>A disk without room</source>
@@ -4967,14 +4567,6 @@
         <translation>能：S5 和 S2 都在领导，而没有切断任何链路。两边将各自提交对方永远不会得知的内容。若每次只增加一台，任意两个过半集合都会有共同的服务器。</translation>
     </message>
     <message>
-        <source>Now the disk of S3, the leader, fills up. Before anybody writes, it looks for a leader once more. Who will lead then?</source>
-        <translation>现在 leader S3 的磁盘满了。在有人写入之前，它又寻找一次 leader。之后谁会领导？</translation>
-    </message>
-    <message>
-        <source>S3 stepped down and was elected once more. But a new leader writes a snapshot first: there was no room, and its process ended. S2 leads now. Somebody makes room on S3; this time it has to be started.</source>
-        <translation>S3 退位后再次当选。但新的 leader 首先要写快照：没有空间，它的进程就结束了。现在由 S2 领导。有人为 S3 腾出空间；这一次必须重新启动它。</translation>
-    </message>
-    <message>
         <source>A plain read leaves a one-shot watch beside the persistent one, which stays: it hears of both changes. Before 3.9 it was gone after the first (ZOOKEEPER-4466).</source>
         <translation>普通读在持久监听旁边留下一个一次性监听，持久的那个不受影响：两次变化它都听到。3.9 之前，它在第一次之后就没了（ZOOKEEPER-4466）。</translation>
     </message>
@@ -4983,20 +4575,12 @@
         <translation>发生了什么：一台服务器的磁盘满了片刻，它自己恢复了，却永远丢了一个事务。所有服务器启动。</translation>
     </message>
     <message>
-        <source>The disk of S1 is full now, and C1 connects: its session is 1.1.</source>
-        <translation>现在 S1 的磁盘满了，C1 连接：它的会话是 1.1。</translation>
-    </message>
-    <message>
         <source>S1 could not write 1.1, and a moment later there is room again. C1 creates /a, which will be 1.2. But S2 and S3 have written 1.1, so it is committed. What does S1 do with the COMMIT?</source>
         <translation>S1 写不下 1.1，片刻之后又有空间了。C1 创建 /a，它将是 1.2。但 S2 和 S3 已经写下 1.1，所以它已提交。S1 会拿这个 COMMIT 怎么办？</translation>
     </message>
     <message>
-        <source>It applies 1.1 to its tree, and then gives up its role. It keeps that tree and says that it has 1.1, so S3 sends only 1.2, and that goes into its log. Then S1 ends and starts again.</source>
-        <translation>它把 1.1 应用到自己的树上，然后放弃角色。它保留这棵树，说自己有 1.1，所以 S3 只发送 1.2，并进入它的日志。然后 S1 退出并重新启动。</translation>
-    </message>
-    <message>
         <source>Its log holds 1.2 alone: S1 follows without 1.1, and processConsistency is broken. ZooKeeper has no fix up to 3.9.5.</source>
-        <translation>它的日志里只有 1.2：S1 缺了 1.1 却仍在跟随，processConsistency 被破坏。直到 3.9.5 都没有版本修复它。</translation>
+        <translation>它的日志里只有 1.2：S1 缺了 1.1 却仍在跟随，processConsistency 被违反。直到 3.9.5 都没有版本修复它。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4882 in 3.8.6: a committed write is missing on one server</source>
@@ -5005,10 +4589,6 @@
     <message>
         <source>The same history without the bug. All servers start.</source>
         <translation>同样的历史，没有这个缺陷。所有服务器启动。</translation>
-    </message>
-    <message>
-        <source>It applies 1.1 to its tree, and then gives up its role. But 1.1 is not on its disk: it reads the tree from there again, and says that it has nothing, so S3 sends 1.1 and 1.2. Then S1 ends and starts again.</source>
-        <translation>它把 1.1 应用到自己的树上，然后放弃角色。但 1.1 不在它的磁盘上：它从磁盘重新读入树，说自己什么也没有，所以 S3 发送 1.1 和 1.2。然后 S1 退出并重新启动。</translation>
     </message>
     <message>
         <source>S1 has 1.1 and 1.2, as all the others. The fix (so far only in the main branch): a tree that is ahead of the log is read from disk again.</source>
@@ -5029,10 +4609,6 @@
     <message>
         <source>Nothing: 1.2 is in its tree and its log, but not in the committedLog, and from that a DIFF is made. S1 follows without 1.2. Now C1 connects, and its session is the next transaction.</source>
         <translation>什么也不发：1.2 在它的树和日志里，却不在 committedLog 里，而 DIFF 正是由它做成的。S1 缺了 1.2 却仍在跟随。现在 C1 连接，它的会话是下一个事务。</translation>
-    </message>
-    <message>
-        <source>S1 has delivered it right behind 1.1, and PrefixConsistency is broken. The fix (3.9.4): what a synchronization brings is kept in the committedLog as well.</source>
-        <translation>S1 在 1.1 之后直接交付了它，PrefixConsistency 被破坏。修复（3.9.4）：同步带来的事务也保留在 committedLog 里。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4925 in 3.9.3: a server never gets a committed write</source>
@@ -5065,10 +4641,6 @@
     <message>
         <source>S2 leads, and has sent to S3 first TRUNC to 1.1, then 1.3. C1 has connected: its session is 2.1. Now S2 loses power and S4 starts, with 1.1 alone. S3 will lead. What will it send to S4?</source>
         <translation>S2 是 leader，先给 S3 发了截断到 1.1 的 TRUNC，然后是 1.3。C1 已连接：它的会话是 2.1。现在 S2 断电，只有 1.1 的 S4 启动。S3 将当 leader。它会给 S4 发什么？</translation>
-    </message>
-    <message>
-        <source>Only 2.1: from the committedLog of S3 a DIFF is made, and what came behind TRUNC is not in it. S4 has delivered 2.1 right behind 1.1, and PrefixConsistency is broken. The fix (3.9.4): what a synchronization brings is kept there as well.</source>
-        <translation>只有 2.1：DIFF 由 S3 的 committedLog 做成，而 TRUNC 之后到来的不在其中。S4 在 1.1 之后直接交付了 2.1，PrefixConsistency 被破坏。修复（3.9.4）：同步带来的事务也保留在那里。</translation>
     </message>
     <message>
         <source>trunc-leaves-gap fixed: every server gets the write</source>
@@ -5839,14 +5411,6 @@
         <translation>羊群效应：释放锁会唤醒谁？</translation>
     </message>
     <message>
-        <source>C1 releases the lock. Only C2 watched that znode: one notification, one read, and C2 has the lock.</source>
-        <translation>C1 释放锁。只有 C2 监听着那个 znode：一个通知，读一次子节点，就轮到 C2。</translation>
-    </message>
-    <message>
-        <source>C1 releases the lock. Seven clients wake up and read the children, six of them in vain. Those six watch the next holder.</source>
-        <translation>C1 释放锁：七个同时被唤醒，七个都去读，其中六个白读一场，又在下一个持有者上重新设置监听。</translation>
-    </message>
-    <message>
         <source>Containers: who deletes the parents of a lock?</source>
         <translation>容器节点：谁来删除锁的父节点？</translation>
     </message>
@@ -5902,16 +5466,452 @@
         <source>A follower&apos;s disk is slow: the commit does not wait for it</source>
         <translation>follower 的磁盘慢：不等它就提交</translation>
     </message>
+    <message>
+        <source>The network of S1 has failed. S3 crashed before 1.1 was on its disk; it starts again, and with S2 it is a quorum. Will the new leader know 1.1?</source>
+        <translation>S1 的网络断了。S3 在 1.1 落盘之前崩溃；它重新启动，与 S2 一起过半。新的 leader 会知道 1.1 吗？</translation>
+    </message>
+    <message>
+        <source>The link between S1 and S2 is slow, 700 ms. A vote comes when its sender has moved on long ago. The two are a quorum, and have 6 s to elect one of them.</source>
+        <translation>S1 和 S2 之间的线路很慢，要 700 毫秒。选票到达时，发送者早已往前走了。这两台已过半，有 6 秒时间从中选出一台。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 have heard of S3, which has the largest id, and have told each other: S3. These votes are still on their way. Now S3 crashes.</source>
+        <translation>S1 和 S2 都收到了 id 最大的 S3 的选票，并互相告诉对方：选 S3。这些选票还在路上。现在 S3 崩溃。</translation>
+    </message>
+    <message>
+        <source>Here they count, and S3 beats everybody again, though it is down. And the votes that say so will come in the third round. Can S1 and S2 ever agree on one of them?</source>
+        <translation>在这里它们照样计入，S3 又胜过所有人，尽管它已经崩溃。而投它的选票又会在第三轮到达。S1 和 S2 还能从自己当中选出一台吗？</translation>
+    </message>
+    <message>
+        <source>S3 leads epoch 1. S1 has promised it and follows. Nothing has been written yet. Now the network of S3 fails, and S1 crashes.</source>
+        <translation>S3 领导 epoch 1。S1 已承诺这个 epoch 并跟随它。还没有写过任何东西。现在 S3 的网络断开，S1 崩溃。</translation>
+    </message>
+    <message>
+        <source>S1 has applied 1.2 without 1.1. Everything counts on the order: a COMMIT means the oldest proposal that waits, and NEWLEADER comes after the whole history.</source>
+        <translation>S1 没有应用 1.1 就应用了 1.2。一切都依赖顺序：COMMIT 指的是等待中最早的提议，NEWLEADER 排在整个历史之后。</translation>
+    </message>
+    <message>
+        <source>S3 has waited for followers all the time. It never learns of 2.1, and a client that writes to it waits for ever. A leader that has no quorum looks for a leader like everybody else.</source>
+        <translation>S3 一直在等 follower。它永远不会得知 2.1，向它写入的人会永远等下去。失去过半支持的 leader，要像其他服务器一样去寻找 leader。</translation>
+    </message>
+    <message>
+        <source>Here S3 serves at once, and a client can read what 1.2 has made. 1.2 is on its way to S1, but not there yet. Now the network of S3 fails, and S1 crashes.</source>
+        <translation>在这里 S3 立即开始服务，客户端能读到 1.2 的结果。1.2 正发往 S1，但还没有到。现在 S3 的网络断开，S1 崩溃。</translation>
+    </message>
+    <message>
+        <source>S1 crashed before anything had come. It starts again, and S2 with it: a quorum. Will their leader have what S3 has served?</source>
+        <translation>S1 在收到任何东西之前就崩溃了。它重新启动，S2 也一起启动：已过半。它们的 leader 会有 S3 已经提供过的内容吗？</translation>
+    </message>
+    <message>
+        <source>The network has split into two halves, and each of them has two votes. Can either of them elect a leader?</source>
+        <translation>网络分成了两半，每一半有两票。哪一半能选出 leader？</translation>
+    </message>
+    <message>
+        <source>Only 2.1: from the committedLog of S3 a DIFF is made, and what came after TRUNC is not in it. S4 has delivered 2.1 right after 1.1, and PrefixConsistency is broken. The fix (3.9.4): what a synchronization brings is kept there as well.</source>
+        <translation>只有 2.1：DIFF 由 S3 的 committedLog 做成，而 TRUNC 之后到来的不在其中。S4 在 1.1 之后直接交付了 2.1，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也保留在那里。</translation>
+    </message>
+    <message>
+        <source>Both writes are there, as 2.1 and 2.2. Now the leader crashes, and S2 starts. Which epoch will the next leader take?</source>
+        <translation>两次写都成功了，是 2.1 和 2.2。现在 leader 崩溃，S2 启动。下一任 leader 会取哪个 epoch？</translation>
+    </message>
+    <message>
+        <source>1.3 is committed, and the counter is full. C1 writes once more. Which zxid comes after 1.3?</source>
+        <translation>1.3 已提交，计数器满了。C1 再写一次。1.3 后面是哪个 zxid？</translation>
+    </message>
+    <message>
+        <source>2.0: the counter has overflowed into the epoch. S3 and S1 have logged and acknowledged it, but a counter of 0 has always meant NEWLEADER, and that is never committed. C1 waits for an answer that nobody will give. Now C2 writes. Will it fare better?</source>
+        <translation>是 2.0：计数器溢出到了 epoch 里。S3 和 S1 都把它记入日志并确认了，可计数器为 0 一向表示 NEWLEADER，而它从不提交。C1 等着一个谁也不会给的应答。现在 C2 写一次。它会顺利一些吗？</translation>
+    </message>
+    <message>
+        <source>It does: C2&apos;s write is 2.1, and it is delivered, though 2.0 of the same leader is not. LocalPrimaryOrder is broken. Now the leader crashes, and S2 starts. The promised epoch is still 1. Which epoch will the next leader take?</source>
+        <translation>顺利：C2 的写是 2.1，它被交付了，而同一个 leader 的 2.0 没有。LocalPrimaryOrder 被违反。现在 leader 崩溃，S2 启动。承诺过的 epoch 仍是 1。下一任 leader 会取哪个 epoch？</translation>
+    </message>
+    <message>
+        <source>S2 is elected, and 1.1 is all that it has. Now S3 comes back and says 1.2. S2 will send TRUNC: cut your log after 1.1. Is 1.2 gone then?</source>
+        <translation>S2 当选，它只有 1.1。现在 S3 回来，报告 1.2。S2 会发送 TRUNC：把日志截到 1.1。这样 1.2 就没有了吗？</translation>
+    </message>
+    <message>
+        <source>1.3 is committed, and S1 is back with 1.2. The leader has sent DIFF, which says: this goes up to 1.3. After it comes 1.3 itself, but the connection will break between the two. What is the last zxid of S1 then?</source>
+        <translation>1.3 已提交，S1 带着 1.2 回来了。leader 发了 DIFF，意思是：这次到 1.3 为止。1.3 本身跟在后面，可连接将在两者之间断开。那时 S1 最后的 zxid 是多少？</translation>
+    </message>
+    <message>
+        <source>S1 said that it has 1.3; so has the leader, and there was nothing to send. /alive is still on S1. Now the network of S2 fails, and S1 is the leader&apos;s only follower. C2 connects: its session will be 1.4.</source>
+        <translation>S1 说自己有 1.3；leader 也有，于是没有什么可发。/alive 仍在 S1 上。现在 S2 的网络断开，S1 成了 leader 唯一的 follower。C2 连接上来：它的会话将是 1.4。</translation>
+    </message>
+    <message>
+        <source>S2 leads epoch 2 and has committed 2.1. By now S3 has given up leading. When a role ends, the tree takes over the end of the log: S3 says 1.2. Now its network is whole again. What will S2 send to it?</source>
+        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 不再领导。角色结束时，树会补上日志的末尾：S3 报出 1.2。现在它的网络恢复了。S2 会发什么给它？</translation>
+    </message>
+    <message>
+        <source>It did not: the snapshot is newer than 1.2, and a start begins after it. The fix (3.4.12, 3.5.4, 3.6.0) is one step: when a role ends, the tree is brought to the end of the log before the server votes.</source>
+        <translation>没有回来：快照比 1.2 新，启动时从快照之后开始重放。修复（3.4.12、3.5.4、3.6.0）就是一步：角色结束时，服务器先把树推进到日志末尾，再去投票。</translation>
+    </message>
+    <message>
+        <source>S2 leads epoch 2 and has committed 2.1. By now S3 has given up leading. It has kept its tree, and votes with 1.1, what the tree knows; of 1.2 in its log it says not a word. Now its network is whole again. What will S2 send to it?</source>
+        <translation>S2 是 epoch 2 的 leader，已经提交 2.1。这期间 S3 不再领导。它保留了自己的树，投票时报出树知道的 1.1；日志里的 1.2 只字未提。现在它的网络恢复了。S2 会发什么给它？</translation>
+    </message>
+    <message>
+        <source>S3 has 1.1, 2.1 and 3.1, as S2 has. Now S2 fails, and S1 comes, with 1.1 only. S3 will lead; it looks into its log for what S1 lacks. What will it find there?</source>
+        <translation>S3 有 1.1、2.1 和 3.1，与 S2 一样。现在 S2 出故障，S1 来了，只有 1.1。S3 将成为 leader；它到自己的日志里去找 S1 缺少的内容。那里写着什么？</translation>
+    </message>
+    <message>
+        <source>Only 3.1: S3 has begun its log anew after the snapshot. That does not reach back to 1.1, so S1 was sent a snapshot, too. ZooKeeper has no fix up to 3.9.5; this one is ZabLab&apos;s own.</source>
+        <translation>只有 3.1：快照之后，S3 让日志重新开始。它回不到 1.1，所以 S1 收到的也是快照。ZooKeeper 直到 3.9.5 都没有修复；这个修复是 ZabLab 自己的。</translation>
+    </message>
+    <message>
+        <source>S3 reads the tree at once, with /a = 1, and NEWLEADER comes after it. Now C1 writes /a = 2, then /a = 3. Which value will S2 have?</source>
+        <translation>S3 立刻读取树，其中 /a = 1，NEWLEADER 排在它后面。现在 C1 写 /a = 2，再写 /a = 3。S2 会得到哪个值？</translation>
+    </message>
+    <message>
+        <source>S2 was sent both, in order, after the snapshot: /a = 3. Now it loses power and starts again.</source>
+        <translation>两次写都按顺序发给了 S2，排在快照后面：/a = 3。现在 S2 断电，再重新启动。</translation>
+    </message>
+    <message>
+        <source>S2 got the tree of 1.4, where /a = 3, and applied 1.3 on top of it: /a = 2 again. At NEWLEADER it stored this as its snapshot of 1.4. It has not applied 1.4 itself yet. Now it loses power and starts again.</source>
+        <translation>S2 拿到 1.4 的树，其中 /a = 3，又在上面执行了 1.3：/a 又成了 2。收到 NEWLEADER 时，它把这存成自己 1.4 的快照。1.4 本身它还没有执行。现在它断电，再重新启动。</translation>
+    </message>
+    <message>
+        <source>S2 said 1.4, as the leader does: an empty DIFF, and /a = 2 for good. Now comes the next write, 1.5; all will apply it.</source>
+        <translation>S2 报出 1.4，与 leader 一样：DIFF 是空的，/a = 2 从此改不过来。现在来了下一次写 1.5；所有服务器都会执行它。</translation>
+    </message>
+    <message>
+        <source>Servers that have delivered the same transactions hold different trees: sameHistorySameTree is broken. The fix (3.5.5, 3.6.0): the snapshot is read and sent before NEWLEADER is queued, so whatever is newer than the snapshot comes after NEWLEADER and goes to the log.</source>
+        <translation>交付了同样事务的服务器，树却不同：sameHistorySameTree 被违反。修复（3.5.5、3.6.0）：先读出并发送快照，NEWLEADER 才入队，于是比快照新的一切都排在 NEWLEADER 后面，进入日志。</translation>
+    </message>
+    <message>
+        <source>What happened: clients could read what was gone after the next power failure. S3 alone has 1.2, the last write of an earlier leader. S1 and S3 start. A server that leads with 1.2 must have it on a quorum before it serves.</source>
+        <translation>当时发生了什么：客户端读得到的东西，下一次断电之后就没有了。只有 S3 有 1.2，那是先前一个 leader 最后的一次写。S1 和 S3 启动。谁带着 1.2 当 leader，谁就得先让过半服务器都有它，再提供服务。</translation>
+    </message>
+    <message>
+        <source>At NEWLEADER S3 wrote everything. The COMMIT that came before UPTODATE was only noted, and applied when S3 served. So it was in with the first attempt.</source>
+        <translation>收到 NEWLEADER 时 S3 把一切写盘。UPTODATE 之前到来的 COMMIT 只先记下，等 S3 开始服务才执行。所以它第一次就加入成功。</translation>
+    </message>
+    <message>
+        <source>Its log says 1.1, 1.2, 1.3, 2.1: /lost is on S1 alone, and processConsistency is broken. The fix (3.9.3): the role ends only when its disk is done.</source>
+        <translation>它的日志是 1.1、1.2、1.3、2.1：/lost 只在 S1 上，processConsistency 被违反。修复（3.9.3）：磁盘写完，角色才结束。</translation>
+    </message>
+    <message>
+        <source>Nothing is lost in this order. But a quorum was up and had no leader in time: that is what leaderElected forbids. The exhibit of ZOOKEEPER-4685 shows how it is violated.</source>
+        <translation>这种顺序什么也不会丢。但是已经过半，却没有及时选出 leader：这正是 leaderElected 所禁止的，ZOOKEEPER-4685 的展品里可以看到它怎样被违反。</translation>
+    </message>
+    <message>
+        <source>Nothing is lost and nothing hangs: a server that says that it follows an epoch has the history of that epoch on its disk. That is what leaderLogCompleteness rests on.</source>
+        <translation>什么也不丢，什么也不卡：谁说自己跟随某个 epoch，谁的磁盘上就有那个 epoch 的历史。leaderLogCompleteness 靠的就是这一点。</translation>
+    </message>
+    <message>
+        <source>The disk of S1 is full now, and C1 connects: its session will be 1.1.</source>
+        <translation>现在 S1 的磁盘满了，C1 连接：它的会话将是 1.1。</translation>
+    </message>
+    <message>
+        <source>It applies 1.1 to its tree, and then gives up its role. But 1.1 is not on its disk: it reads the tree from there again, and says that it has nothing, so S3 will send 1.1 and 1.2. Then S1 ends and starts again.</source>
+        <translation>它把 1.1 应用到自己的树上，然后放弃角色。但 1.1 不在它的磁盘上：它从磁盘重新读入树，说自己什么也没有，所以 S3 将发送 1.1 和 1.2。然后 S1 退出并重新启动。</translation>
+    </message>
+    <message>
+        <source>It applies 1.1 to its tree, and then gives up its role. It keeps that tree and says that it has 1.1, so S3 will send only 1.2, and that goes into its log. Then S1 ends and starts again.</source>
+        <translation>它把 1.1 应用到自己的树上，然后放弃角色。它保留这棵树，说自己有 1.1，所以 S3 将只发送 1.2，并进入它的日志。然后 S1 退出并重新启动。</translation>
+    </message>
+    <message>
+        <source>S1 has delivered it right after 1.1, and PrefixConsistency is broken. The fix (3.9.4): what a synchronization brings is kept in the committedLog as well.</source>
+        <translation>S1 在 1.1 之后直接交付了它，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也保留在 committedLog 里。</translation>
+    </message>
+    <message>
+        <source>1.3 in memory, 1.1 on disk. S1 keeps its tree and will say 1.3. S3 has nothing to add, and the next write, 2.1, goes into the log of S1 right after 1.1. Then S1 loses power and starts again.</source>
+        <translation>内存里是 1.3，磁盘上是 1.1。S1 保留它的树，会报告 1.3。S3 没有什么要补的，下一次写 2.1 在 S1 的日志里紧跟在 1.1 后面。然后 S1 断电，再重新启动。</translation>
+    </message>
+    <message>
+        <source>Only when the watcher is done is the callback of the asynchronous call called. The SendThread has pinged all the time: the session lives.</source>
+        <translation>只有等 Watcher 执行完，异步调用的回调才会被调用。其间 SendThread 一直在 ping：会话还活着。</translation>
+    </message>
+    <message>
+        <source>Calls that are on their way when the connection breaks fail, and these replies are in the queue before the event Disconnected.</source>
+        <translation>连接断开时还在途中的调用会失败，这些应答在队列里排在 Disconnected 事件之前。</translation>
+    </message>
+    <message>
+        <source>C1 deletes it: both are woken and go on. A client that comes later does not wait at all.</source>
+        <translation>C1 删除它：两个都被唤醒，继续前进。后来的根本不用等。</translation>
+    </message>
+    <message>
+        <source>They end together, too. A client that is done deletes its znode, but the lowest stays and waits for the others, and all wait for it.</source>
+        <translation>结束也要一起。做完的删除自己的 znode，但最小的那个留下等其他的，而大家都等它。</translation>
+    </message>
+    <message>
+        <source>Step 1 of 3: C1 will read /a and /b and ask for watches. With each answer it will note the path in its map of data watches.</source>
+        <translation>第 1 步（共 3 步）：C1 将读取 /a 和 /b，并要求监听。每收到一个应答，它就把路径记入自己的数据监听表。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s callbacks take 5 seconds from now on. Next C2 changes /a: step 2, the server will trigger; step 3, C1&apos;s EventThread will call back.</source>
+        <translation>从现在起，C1 的每个回调要 5 秒。接下来 C2 修改 /a：第 2 步，服务器处理；第 3 步，C1 的 EventThread 回调。</translation>
+    </message>
+    <message>
+        <source>It pings, too, so the session lives. Next its server crashes: Disconnected and SyncConnected will queue up behind /b.</source>
+        <translation>它也照常发 ping，所以会话还在。接下来它的服务器崩溃：Disconnected 和 SyncConnected 将排在 /b 后面。</translation>
+    </message>
+    <message>
+        <source>When the first callback ends, the others will have their turn, in the order in which they came: /b first, 5 seconds late.</source>
+        <translation>第一个回调结束后，其余事件将按到达的先后依次进行：先是 /b，晚了 5 秒。</translation>
+    </message>
+    <message>
+        <source>The leader crashes: what do clients of ZooKeeper and Eureka notice?</source>
+        <translation>leader 崩溃：ZooKeeper 和 Eureka 的客户端会察觉什么？</translation>
+    </message>
+    <message>
+        <source>S3 led ZooKeeper, and C3 asked the Eureka beside it. Both processes have crashed, and their connections close at once; C3 lives.</source>
+        <translation>S3 原是 ZooKeeper 的 leader，C3 问的是它旁边的 Eureka。两个进程都崩溃了，连接立即关闭；C3 还活着。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper: no leader, no service, for everybody. C4 is in the majority, and is refused all the same until S1 and S2 have elected.</source>
+        <translation>ZooKeeper：没有 leader，就对谁都不服务。C4 虽然在多数派一边，也照样被拒绝，直到 S1 和 S2 选举完毕。</translation>
+    </message>
+    <message>
+        <source>Four instances of one service, two on each side of the room. Each will register with ZooKeeper and with Eureka. C5 and C6 will look for it every second. To save time, every interval of Eureka is a third of the usual one.</source>
+        <translation>一个服务的四个实例，机房两边各两个。每个都将在 ZooKeeper 和 Eureka 里注册。C5 和 C6 将每秒查找一次。为了节省时间，Eureka 的每个间隔都是平时的三分之一。</translation>
+    </message>
+    <message>
+        <source>C5 will also follow the list by watches, as the ServiceCache does: a third way to ask, answered from what it knew last.</source>
+        <translation>C5 还将像 ServiceCache 那样用监听跟踪这份列表：这是第三种查询方式，用它最后知道的内容应答。</translation>
+    </message>
+    <message>
+        <source>Next comes a partition: S1 and S2 with the clients beside them on one side, S3, S4 and S5 on the other. And C3, over there, will crash.</source>
+        <translation>接下来是网络分区：S1、S2 和位于它们旁边的客户端在一边，S3、S4、S5 在另一边。随后，那一边的 C3 将崩溃。</translation>
+    </message>
+    <message>
+        <source>Eureka answers C5 all the same, from a cache at the client: instances that nobody can reach from here, and one that has crashed. It tries them one after the other until one answers.</source>
+        <translation>Eureka 照样应答 C5，答案来自客户端的缓存：有些实例从这里谁也连不上，有一个已经崩溃了。它一个接一个地试，直到有一个应答。</translation>
+    </message>
+    <message>
+        <source>Next the network heals. Heartbeats are replicated; a peer that lacks the instance answers 404 and gets the whole registration. So both sides will agree again, and nobody has to decide anything.</source>
+        <translation>接下来网络恢复。心跳会复制给对等节点；缺少该实例的节点应答 404，于是收到完整的注册信息。这样两边会重新一致，没有谁需要作决定。</translation>
+    </message>
+    <message>
+        <source>The ZooKeeper sessions of the minority have expired. Its clients need new sessions, in which their recipes register again.</source>
+        <translation>少数派一边的 ZooKeeper 会话已过期。那里的客户端需要建立新会话，并由各自的典型应用（recipe）重新注册。</translation>
+    </message>
+    <message>
+        <source>Half of them crash at once. Eureka cannot tell that from a network failure, and prefers old instances to none: nothing is evicted any more.</source>
+        <translation>其中一半同时崩溃了。Eureka 分不清这是崩溃还是网络故障，宁要旧实例也不要没有实例：什么都不再剔除。</translation>
+    </message>
+    <message>
+        <source>After a while the threshold is computed anew: from what is registered, and the crashed instances are registered. They stay.</source>
+        <translation>过一会儿重新计算阈值：按已注册的实例计算，而崩溃的实例也还注册着，于是它们留了下来。</translation>
+    </message>
+    <message>
+        <source>C3 crashes. As long as its session lives, C2 finds an instance that does not answer.</source>
+        <translation>C3 崩溃了。只要它的会话还在，C2 找到的就是一个不会应答的实例。</translation>
+    </message>
+    <message>
+        <source>The next write would need the last number, which is never used: the leader will step down so that a new epoch begins.</source>
+        <translation>下一次写入将要用到最后一个编号，而它从不使用：leader 将退位，让新的 epoch 开始。</translation>
+    </message>
+    <message>
+        <source>Now the disk of S3, the leader, fills up. Before anybody writes, S3 will look for a leader once more. Who will lead then?</source>
+        <translation>现在 leader S3 的磁盘满了。在有人写入之前，它将再寻找一次 leader。之后谁是 leader？</translation>
+    </message>
+    <message>
+        <source>S3 stepped down and was elected once more. But a new leader writes a snapshot first: there was no room, and its process ended. S2 leads now. Next somebody makes room on S3; this time it has to be started.</source>
+        <translation>S3 退位后再次当选。但新的 leader 首先要写快照：没有空间，它的进程就结束了。现在由 S2 领导。接下来有人为 S3 腾出空间；这一次必须重新启动它。</translation>
+    </message>
+    <message>
+        <source>S1 is older than everything in the leader&apos;s memory. When S1 starts, the leader will read on in its log on disk.</source>
+        <translation>S1 比 leader 内存中的一切都旧。S1 启动后，leader 将改从磁盘上的事务日志接着读。</translation>
+    </message>
+    <message>
+        <source>What S1 lacks begins before the oldest transaction in the leader&apos;s memory, and reading the log on disk is switched off here. So S1 will receive the whole tree.</source>
+        <translation>S1 缺少的事务早于 leader 内存中最旧的事务，而这里关闭了读取磁盘日志。所以 S1 将收到整棵 znode 树。</translation>
+    </message>
+    <message>
+        <source>S3 wakes up and still believes that it leads epoch 1. Nobody listens; soon it will find out and follow.</source>
+        <translation>S3 醒来，还以为自己领导着 epoch 1。没有谁听它的；它很快就会发现，成为 follower。</translation>
+    </message>
+    <message>
+        <source>C3 crashes. Nobody notices before its session expires.</source>
+        <translation>C3 崩溃了。在它的会话过期之前没有人察觉。</translation>
+    </message>
+    <message>
+        <source>S2 must forget 1.3 to 1.9: the new leader has sent TRUNC to cut its log back.</source>
+        <translation>S2 必须忘掉 1.3 到 1.9：新的 leader 已发出 TRUNC，截断它的事务日志。</translation>
+    </message>
+    <message>
+        <source>Three of five elect S3. Then S3 crashes, and the two that are left look for a leader in their second round, without a quorum.</source>
+        <translation>五台中的三台选出 S3。随后 S3 崩溃，剩下的两台在第二轮寻找 leader，但不过半。</translation>
+    </message>
+    <message>
+        <source>The server of C1 crashes. C1 cannot know whether its session lives: at once it does not lead any more. Nobody leads until C1 is back.</source>
+        <translation>C1 所连的服务器崩溃了。C1 无法知道自己的会话是否还在：它立刻放弃 leader 身份。这段时间没有 leader。</translation>
+    </message>
+    <message>
+        <source>Eight clients want the lock /locks/chain. Each will create an ephemeral sequential znode; the lowest number gets the lock.</source>
+        <translation>八个客户端想要锁 /locks/chain。每个都将创建一个临时顺序节点，编号最小的持有锁。</translation>
+    </message>
+    <message>
+        <source>Next C1 releases the lock. Only C2 watches that znode: one notification, one read, and C2 will have the lock.</source>
+        <translation>接下来 C1 释放锁。只有 C2 监听着那个 znode：一个通知，读一次子节点，就会轮到 C2。</translation>
+    </message>
+    <message>
+        <source>Next the same with the naive lock: all seven who wait will watch the holder.</source>
+        <translation>接下来再用朴素锁来一遍：等待的七个客户端将全都监听持有者。</translation>
+    </message>
+    <message>
+        <source>Next C1 releases the lock. Seven clients will wake up and read the children, six of them in vain. Those six will watch the next holder.</source>
+        <translation>接下来 C1 释放锁：七个将同时被唤醒，七个都去读，其中六个白读一场，又在下一个持有者上重新设置监听。</translation>
+    </message>
+    <message>
+        <source>Both have released their locks. Their parents have no child any more. Once in a minute the leader looks for empty containers, and asks itself to delete them.</source>
+        <translation>两者都释放了锁，它们的父节点已没有子节点。leader 每分钟查找一次空的容器节点，并向自己请求删除它们。</translation>
+    </message>
+    <message>
+        <source>Next C3 crashes, but its session lives on. Its znode will stay until the leader finds that the session has expired; nobody in the line will notice before.</source>
+        <translation>接下来 C3 崩溃，会话却还在。它的 znode 会一直保留，直到 leader 发现会话已过期；在此之前队列里谁也不会察觉。</translation>
+    </message>
+    <message>
+        <source>When the session of C3 expires, its znode will go. C4, which watches that znode, will wake up, read the children and find C2 before it.</source>
+        <translation>C3 的会话过期时，它的 znode 将消失，监听它的 C4 被唤醒。C4 会读取子节点，发现前面是 C2。</translation>
+    </message>
+    <message>
+        <source>Next C1 and C2 release the lock one after the other, and C4 will have its turn.</source>
+        <translation>接下来 C1 和 C2 先后释放锁，就会轮到 C4。</translation>
+    </message>
+    <message>
+        <source>Some of them crash while they wait; the others go on as soon as those sessions have expired.</source>
+        <translation>其中几个在等待时崩溃；它们的会话一过期，其余的就继续轮流。</translation>
+    </message>
+    <message>
+        <source>C2 releases the lock, and C1 holds, by a znode of a session that nobody keeps alive.</source>
+        <translation>C2 释放锁，C1 持有锁，凭的却是一个没有人再维持的会话的 znode。</translation>
+    </message>
+    <message>
+        <source>The disks of S1 and S2 are slow now: S3 proposes what C1 wants, and waits for the first of them. Before that S1 crashes.</source>
+        <translation>S1 和 S2 的磁盘现在很慢：S3 对 C1 的请求发出提议，等待其中先完成的一个。在此之前 S1 崩溃了。</translation>
+    </message>
+    <message>
+        <source>Then both are applied. C1 finds two znodes with its uuid, keeps the one that it was told of and deletes the other. Or that one would be in the way of everybody, of C1 as well.</source>
+        <translation>随后两次 create 都执行了。C1 发现两个带有自己 uuid 的 znode，保留收到应答的那个，删除另一个。否则它会挡住所有人，包括 C1 自己。</translation>
+    </message>
+    <message>
+        <source>A long pause: C1 is frozen. It was about to write once more. The leader hears nothing of its session and lets it expire.</source>
+        <translation>一次长暂停：C1 被冻结了，它正要再写一次。leader 收不到这个会话的消息，判定它过期。</translation>
+    </message>
+    <message>
+        <source>C2 releases the lock, and 199 hear of it, read the children and watch again: all but one in vain.</source>
+        <translation>C2 释放锁，199 个客户端得到通知，各自读取子节点并重新监听：除了一个，其余都白读一场。</translation>
+    </message>
+    <message>
+        <source>C1 asks for a lock. Its create is applied, but S1 crashes before it can answer: the outcome is unknown.</source>
+        <translation>C1 请求一把锁。它的 create 已经执行，但 S1 在应答之前崩溃了：结果未知。</translation>
+    </message>
+    <message>
+        <source>C2 will ask as well, read the children and find C1 before it. Before C2 can set its watch, C1 will delete its znode.</source>
+        <translation>C2 也将请求锁，读取子节点，发现前面是 C1。C2 还没来得及设置监听，C1 就会删除自己的 znode。</translation>
+    </message>
+    <message>
+        <source>One notification came, one entry is in the queue of the EventThread, and its three watchers are called in turn, one second each.</source>
+        <translation>来了一次通知，EventThread 的队列里是一个条目，它的三个 Watcher 依次被调用，每个一秒。</translation>
+    </message>
+    <message>
+        <source>S3&apos;s last transaction is unknown to the leader, and the next one the leader has is of another epoch: the log cannot be cut, S3 will receive everything.</source>
+        <translation>leader 不认识 S3 的最后一个事务，而 leader 的下一个事务属于另一个 epoch：事务日志不能截断，S3 将收到全部内容。</translation>
+    </message>
+    <message>
+        <source>Next S3 comes back. Its log goes one further than the leader&apos;s: TRUNC will cut it back to the last common transaction.</source>
+        <translation>接下来 S3 回来。它的事务日志比 leader 多一个事务：TRUNC 将把它截断到最后一个共同的事务。</translation>
+    </message>
+    <message>
+        <source>A one-way cut: the other way crashes silent as well</source>
+        <translation>单向切断：另一个方向也会沉默</translation>
+    </message>
+    <message>
+        <source>C1 is frozen: a long pause of its garbage collector. Its connection is up, the kernel still takes packets for it, but nobody pings.</source>
+        <translation>C1 被冻结了：一次长时间的垃圾回收停顿。连接还在，内核仍替它收包，但没有人发 ping。</translation>
+    </message>
+    <message>
+        <source>The write is applied all the same, and the session lives: its pings were read, though not answered.</source>
+        <translation>写入仍然执行了，会话也还在：它的 ping 虽然没有得到应答，但服务器已经收到。</translation>
+    </message>
+    <message>
+        <source>Next S4 and S5 come back with the proposal in their logs. Their logs will be cut back to what the leader has.</source>
+        <translation>接下来 S4 和 S5 回来，事务日志里还有那个提议。日志将被截断到与 leader 一致。</translation>
+    </message>
+    <message>
+        <source>S5 loses power, and all four that are left notice at the same time. S4 has the newest zxid, so it wins the election, and what is in its log becomes committed.</source>
+        <translation>S5 断电，剩下的四台同时察觉。S4 的 zxid 最新，所以它赢得选举，它事务日志里的提议随之提交。</translation>
+    </message>
+    <message>
+        <source>A queue: the client that deletes the lowest znode has taken it</source>
+        <translation>队列：谁删除了最小的元素，谁就取走了它</translation>
+    </message>
+    <message>
+        <source>An answer is lost with the connection: was the element added? Nothing in its name tells. Offered again, it is there twice.</source>
+        <translation>应答随连接丢失：元素加进去了吗？名字里看不出来。再放一次，它就出现了两次。</translation>
+    </message>
+    <message>
+        <source>The writer releases the lock. Both readers are woken by the one znode that they watched, and both hold.</source>
+        <translation>写者释放。两个读者被它们共同监听的那个 znode 唤醒，两个都持有。</translation>
+    </message>
+    <message>
+        <source>C2&apos;s read is answered at once, from S1&apos;s own tree: the old value. C1&apos;s read has to wait: C1&apos;s write is before it in the queue of its session.</source>
+        <translation>C2 的读立刻由 S1 自己的树应答：旧值。C1 的读必须等待：在它会话的队列里，C1 的写排在前面。</translation>
+    </message>
+    <message>
+        <source>Nobody is running. C1 will try the servers of its list one after the other, S2 first. As long as no connection has come about it sleeps only 100 ms between them, to clean up.</source>
+        <translation>没有服务器在运行。C1 将依次尝试列表中的服务器，先是 S2。在还没有建立过连接之前，它在两次尝试之间只休眠 100 毫秒，用来清理。</translation>
+    </message>
+    <message>
+        <source>Next S1 and S2 come back and freeze: they will take the connection and not answer. After a third of the timeout C1 will give up on each.</source>
+        <translation>接下来 S1 和 S2 重新启动后就被冻结：它们会接受连接，但不应答。C1 对每一台等到超时的三分之一就放弃。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s process crashes. That closes its connection, not its session: its ephemeral stays.</source>
+        <translation>C1 的进程崩溃了。这会关闭它的连接，但不会关闭它的会话：它的临时节点仍在。</translation>
+    </message>
+    <message>
+        <source>Next S1 returns. The leader still has everything in memory that S1 lacks and will send just that.</source>
+        <translation>接下来 S1 回来。S1 缺少的，leader 内存里都还有，将只发送这些。</translation>
+    </message>
+    <message>
+        <source>Its requests wait in one line, that of the thread that writes the log. The disk is slow now. Next C1 writes, and C2 only reads: how long will C2 wait?</source>
+        <translation>它的所有请求排成一队，由写日志的那个线程处理。现在磁盘很慢。接下来 C1 写入，C2 只读：C2 要等多久？</translation>
+    </message>
+    <message>
+        <source>Pings wait in the same line. The disk hangs, C1 writes once more, and C2 hears nothing either.</source>
+        <translation>ping 也排在同一队里。磁盘卡住，C1 再写一次，C2 也什么都听不到。</translation>
+    </message>
+    <message>
+        <source>S1 has the proposal in its log, but not on disk: it has not acknowledged. Its late ACK will change nothing.</source>
+        <translation>S1 的事务日志里有这个提议，但还没落盘，所以它没有确认。它迟到的确认不会改变什么。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s own fsync takes two seconds now. It does not wait for itself: two ACKs from followers are a quorum.</source>
+        <translation>leader 自己的 fsync 现在要两秒。它不等自己：两个 follower 的确认就过半了。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s own ACK comes two seconds later, for a transaction that is committed already.</source>
+        <translation>leader 自己的 ACK 两秒后才来，而那个事务早已提交。</translation>
+    </message>
+    <message>
+        <source>sync goes to the leader and comes back after all commits that were there before it.</source>
+        <translation>sync 发到 leader，再排在此前所有提交之后回来。</translation>
+    </message>
+    <message>
+        <source>Every server will vote for itself first. All histories are empty, so the ids decide, and every server will end up with a vote for S5.</source>
+        <translation>每台服务器将先投自己。历史都是空的，所以由 id 决定，最后每台都会投给 S5。</translation>
+    </message>
+    <message>
+        <source>The leader has asked a quorum for its accepted epochs and taken the highest plus one: epoch 1.</source>
+        <translation>leader 已向过半服务器询问 acceptedEpoch，取最大的加一：epoch 1。</translation>
+    </message>
+    <message>
+        <source>C1 releases the lock, and one client hears of it. Its turn is short, and so is the next one&apos;s: the lock will go through all two hundred.</source>
+        <translation>C1 释放锁，只有一个客户端得到通知。它持有得很短，下一个也是：锁将依次经过全部两百个客户端。</translation>
+    </message>
 </context>
 <context>
     <name>Narration</name>
     <message>
         <source>%1 µs</source>
-        <translation>%1 µs</translation>
+        <translation>%1&#xa0;µs</translation>
     </message>
     <message>
         <source>%1 ms</source>
-        <translation>%1 ms</translation>
+        <translation>%1&#xa0;ms</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -6722,10 +6722,6 @@
         <translation>得知 %T：%2</translation>
     </message>
     <message>
-        <source>%A learns what is new at %T; entries now: %2.</source>
-        <translation>%A 得知 %T 的新情况；现在的条目数：%2。</translation>
-    </message>
-    <message>
         <source>%A learns something new</source>
         <translation>%A 得知新情况</translation>
     </message>
@@ -7032,6 +7028,10 @@
     <message>
         <source>%1 %</source>
         <translation>%1%</translation>
+    </message>
+    <message>
+        <source>%A learns what is new at %T.</source>
+        <translation>%A 得知 %T 的新情况。</translation>
     </message>
 </context>
 <context>
@@ -9152,7 +9152,7 @@
     </message>
     <message>
         <source>%1 is no voter: not counted. The answer is this server&apos;s standing vote, for %2.</source>
-        <translation>%1 没有投票权，不计票。本服务器回复自己现有的选票：投给 %2。</translation>
+        <translation>%1 没有投票权，不计票。本服务器以自己现有的选票应答：投给 %2。</translation>
     </message>
     <message>
         <source>No answer for %2, limit %3: kazoo gives up on this server.</source>
@@ -9609,11 +9609,11 @@
     </message>
     <message>
         <source>%1 µs</source>
-        <translation>%1 µs</translation>
+        <translation>%1&#xa0;µs</translation>
     </message>
     <message>
         <source>%1 ms</source>
-        <translation>%1 ms</translation>
+        <translation>%1&#xa0;ms</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -14111,7 +14111,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>%1 ms</source>
-        <translation>%1 ms</translation>
+        <translation>%1&#xa0;ms</translation>
     </message>
     <message>
         <source>Cut %1 off from all others</source>

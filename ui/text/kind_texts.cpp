@@ -180,7 +180,7 @@ constexpr KindTexts kTexts[] = {
     {K::RecipeEnded, QT_TRANSLATE_NOOP("EventKind", "recipe ends"), QT_TRANSLATE_NOOP("Narration", "takes no part in %T any more"),
      QT_TRANSLATE_NOOP("Narration", "%A takes no part in %T any more."), QT_TRANSLATE_NOOP("Narration", "%A takes no part any more")},
     {K::RecipeLearned, QT_TRANSLATE_NOOP("EventKind", "recipe learns"), QT_TRANSLATE_NOOP("Narration", "learns of %T: %2"),
-     QT_TRANSLATE_NOOP("Narration", "%A learns what is new at %T; entries now: %2."), QT_TRANSLATE_NOOP("Narration", "%A learns something new")},
+     QT_TRANSLATE_NOOP("Narration", "%A learns what is new at %T."), QT_TRANSLATE_NOOP("Narration", "%A learns something new")},
     {K::ResourceRequested, QT_TRANSLATE_NOOP("EventKind", "resource is asked"), QT_TRANSLATE_NOOP("Narration", "writes to the resource of %T with token %1"),
      QT_TRANSLATE_NOOP("Narration", "%A writes to the resource that %T protects, with token %1."), QT_TRANSLATE_NOOP("Narration", "%A writes to the resource")},
     {K::ResourceAnswered, QT_TRANSLATE_NOOP("EventKind", "resource decides"), QT_TRANSLATE_NOOP("Narration", "resource of %T: token %1 against %2"),

@@ -79,6 +79,20 @@ private slots:
         }
     }
 
+    void aLessonAnswersItsQuestionsAndEndsOnASentence_data() { backIsTheWayThatForwardWas_data(); }
+    void aLessonAnswersItsQuestionsAndEndsOnASentence() {
+        QFETCH(QString, name);
+        const Script script = lesson(name);
+        QString shape;  // ? a question, . a sentence, - something happens
+        for (const Statement& statement : script.statements) {
+            const Say* text = textOf(statement);
+            if (text) QVERIFY2(text->text.size() <= (text->asks ? 115U : 125U), text->text.c_str());  // more is not read from the last row
+            if (!std::holds_alternative<Expect>(statement.what)) shape += !text ? '-' : text->asks ? '?' : '.';
+        }
+        QVERIFY2(shape.contains('?') && shape.endsWith('.'), qPrintable(shape));
+        QCOMPARE(shape.count(QRegularExpression("\\?-+\\.")), shape.count('?'));
+    }
+
     void noStepPassesPingsWithNothingBehindThem() {
         for (const StepSize size : kSizes) {
             PlayedRun run(scriptOf(std::string(kQuestion) + "C1 connect S1\nrun 3s\n"));

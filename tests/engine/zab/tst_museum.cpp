@@ -32,7 +32,7 @@ QStringList commandsOf(const QString& text) {
     for (const QString& line : text.split(QLatin1Char('\n'))) {
         const QString word = line.section(QLatin1Char(' '), 0, 0);
         if (word.isEmpty() || word.startsWith(QLatin1Char('#'))) continue;
-        if (!QStringList{QStringLiteral("title"), QStringLiteral("as"), QStringLiteral("say"), QStringLiteral("expect")}.contains(word)) commands << line;
+        if (!QStringList{"title", "as", "say", "ask", "expect"}.contains(word)) commands << line;
     }
     return commands;
 }
@@ -186,7 +186,7 @@ private slots:
                 QVERIFY2(moved, qPrintable(QStringLiteral("nothing has happened since the last sentence: ") + text));
                 const QString early = toldTooEarly(text, lab.checker().violations());
                 QVERIFY2(early.isEmpty(), qPrintable(QStringLiteral("%1 holds yet: %2").arg(early, text)));
-                asked |= lab.checker().violations().empty() && text.contains(QLatin1Char('?'));
+                asked |= lab.checker().violations().empty() && say->asks;
                 moved = false;
             } else if (!std::holds_alternative<Expect>(next.what)) {
                 moved = true;
