@@ -48,7 +48,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOption({QStringLiteral("screenshot"), Text::tr("Save one picture of the window as PNG and end."), QStringLiteral("PNG")});
     parser.addOption({QStringLiteral("size"), Text::tr("Size of the window for pictures, such as 1920x1080."), QStringLiteral("WxH"), QStringLiteral("1920x1080")});
     parser.addOption({QStringLiteral("at"), Text::tr("Open, or picture, after that many steps of the run; 'violation': where the first property is violated."), QStringLiteral("STEP"), QStringLiteral("0")});
-    parser.addOption({QStringLiteral("beat"), Text::tr("Picture after that many beats of the lesson."), QStringLiteral("BEAT"), QStringLiteral("0")});
+    parser.addOption({QStringLiteral("beat"), Text::tr("Picture after that many texts of the lesson."), QStringLiteral("BEAT"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("open"), Text::tr("Open the cards of these clients, such as C1,C2."), QStringLiteral("CLIENTS")});
     parser.addOption({QStringLiteral("panel"), Text::tr("Bring this panel to the front: event, property, console, plot, recipe or cap."), QStringLiteral("PANEL")});
     parser.addOption({QStringLiteral("projector"), Text::tr("Start in projector mode.")});

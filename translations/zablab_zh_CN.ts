@@ -3471,10 +3471,6 @@
         <translation>C1 离开并删除了这个 znode。C4 监听着它，于是重新创建：现在它是 C4 自己的了。</translation>
     </message>
     <message>
-        <source>ZooKeeper and Eureka under a cut of your own</source>
-        <translation>ZooKeeper 与 Eureka：自己选择网络分区</translation>
-    </message>
-    <message>
         <source>Both registries know all instances, and every consumer looks for the service. Now choose who is cut off.</source>
         <translation>两个注册中心都知道全部实例，每个消费者都在查找这个服务。现在请选择切断哪些服务器。</translation>
     </message>
@@ -5902,6 +5898,10 @@
         <source>C1 releases the lock, and one client hears of it. Its turn is short, and so is the next one&apos;s: the lock will go through all two hundred.</source>
         <translation>C1 释放锁，只有一个客户端得到通知。它持有得很短，下一个也是：锁将依次经过全部两百个客户端。</translation>
     </message>
+    <message>
+        <source>ZooKeeper and Eureka: choose who is cut off</source>
+        <translation>ZooKeeper 与 Eureka：自己选择网络分区</translation>
+    </message>
 </context>
 <context>
     <name>Narration</name>
@@ -7065,10 +7065,6 @@
         <translation>图片中窗口的大小，例如 1920x1080。</translation>
     </message>
     <message>
-        <source>Picture after that many beats of the lesson.</source>
-        <translation>讲解这么多句之后截图。</translation>
-    </message>
-    <message>
         <source>Start in projector mode.</source>
         <translation>以投影模式启动。</translation>
     </message>
@@ -7139,6 +7135,10 @@
     <message>
         <source>--bench takes a number from %1 to %2, not &apos;%3&apos;.</source>
         <translation>--bench 应为从 %1 到 %2 的数，而不是“%3”。</translation>
+    </message>
+    <message>
+        <source>Picture after that many texts of the lesson.</source>
+        <translation>讲解这么多句之后截图。</translation>
     </message>
 </context>
 <context>
@@ -10648,10 +10648,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>精确后退一步</translation>
     </message>
     <message>
-        <source>Alt+1 … Alt+6</source>
-        <translation>Alt+1 … Alt+6</translation>
-    </message>
-    <message>
         <source>Home</source>
         <translation>Home</translation>
     </message>
@@ -10682,14 +10678,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>blank the screen</source>
         <translation>遮住屏幕</translation>
-    </message>
-    <message>
-        <source>Ctrl+1 … Ctrl+9</source>
-        <translation>Ctrl+1 … Ctrl+9</translation>
-    </message>
-    <message>
-        <source>open a lesson</source>
-        <translation>打开课程</translation>
     </message>
     <message>
         <source>Ctrl+O, Ctrl+S</source>
@@ -10728,10 +10716,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>演示区中按 Tab 和方向键</translation>
     </message>
     <message>
-        <source>A whole ZooKeeper ensemble in slow motion: every vote, packet, fsync, acknowledgement and commit can be seen, stepped through, broken and taken back.</source>
-        <translation>用慢动作运行整个 ZooKeeper 集群：每张选票、每个数据包、每次 fsync、确认和提交都看得见，可以逐步查看、制造故障，也可以退回重来。</translation>
-    </message>
-    <message>
         <source>Free software under the GNU General Public License, version 3 or later.</source>
         <translation>自由软件，依据 GNU 通用公共许可证第 3 版或更高版本发布。</translation>
     </message>
@@ -10750,10 +10734,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>not in the tree of %1</source>
         <translation>不在 %1 的树中</translation>
-    </message>
-    <message>
-        <source>step size: event, packet, vote round, phase, commit, lesson beat</source>
-        <translation>步长：事件、数据包、投票轮次、阶段、提交、讲解</translation>
     </message>
     <message>
         <source>F2</source>
@@ -10948,10 +10928,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>客户端 %1 及其会话</translation>
     </message>
     <message>
-        <source>go from thing to thing; Enter opens its menu, or a client</source>
-        <translation>在对象之间移动；Enter 打开其菜单，或打开客户端</translation>
-    </message>
-    <message>
         <source>Arrow keys in the picture of a recipe</source>
         <translation>典型应用图中的方向键</translation>
     </message>
@@ -11124,10 +11100,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>内存是以 M 或 G 为单位的数，例如 512M 或 2G，而不是“%1”。</translation>
     </message>
     <message>
-        <source>Ctrl+F</source>
-        <translation>Ctrl+F</translation>
-    </message>
-    <message>
         <source>look for a violation, in many runs or in all of a small ensemble</source>
         <translation>在许多次运行或一个小集群的所有运行中寻找违反</translation>
     </message>
@@ -11298,6 +11270,113 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Alt+1 … Alt+7</source>
+        <translation>Alt+1 … Alt+7</translation>
+    </message>
+    <message>
+        <source>step size: event, packet, vote change, phase, commit, lesson text, key moment</source>
+        <translation>步长：事件、数据包、改票、阶段、提交、讲解、关键时刻</translation>
+    </message>
+    <message>
+        <source>L, Shift+L</source>
+        <translation>L、Shift+L</translation>
+    </message>
+    <message>
+        <source>back to the lesson, back to your own run</source>
+        <translation>回到课程、回到自己的运行</translation>
+    </message>
+    <message>
+        <source>Ctrl+0, Ctrl+1 … Ctrl+9</source>
+        <translation>Ctrl+0、Ctrl+1 … Ctrl+9</translation>
+    </message>
+    <message>
+        <source>open the introduction, or the lesson with that number</source>
+        <translation>打开导论，或对应编号的课程</translation>
+    </message>
+    <message>
+        <source>Ctrl+Page Down, Ctrl+Page Up</source>
+        <translation>Ctrl+Page Down、Ctrl+Page Up</translation>
+    </message>
+    <message>
+        <source>next lesson, previous lesson</source>
+        <translation>下一课、上一课</translation>
+    </message>
+    <message>
+        <source>Ctrl+Shift+P</source>
+        <translation>Ctrl+Shift+P</translation>
+    </message>
+    <message>
+        <source>partition without a mouse</source>
+        <translation>不用鼠标进行网络分区</translation>
+    </message>
+    <message>
+        <source>Ctrl+Shift+F</source>
+        <translation>Ctrl+Shift+F</translation>
+    </message>
+    <message>
+        <source>Ctrl++ and Ctrl+−</source>
+        <translation>Ctrl++ 和 Ctrl+−</translation>
+    </message>
+    <message>
+        <source>larger text, smaller text</source>
+        <translation>放大文字、缩小文字</translation>
+    </message>
+    <message>
+        <source>Alt+T, Alt+W, Alt+E, Alt+P</source>
+        <translation>Alt+T、Alt+W、Alt+E、Alt+P</translation>
+    </message>
+    <message>
+        <source>go to a panel: znode tree, why did this happen, events, properties</source>
+        <translation>转到面板：znode 树、为什么会这样、事件、性质</translation>
+    </message>
+    <message>
+        <source>Alt+C, Alt+O, Alt+I, Alt+B</source>
+        <translation>Alt+C、Alt+O、Alt+I、Alt+B</translation>
+    </message>
+    <message>
+        <source>go to a panel: console, live plots, recipes, CAP bench</source>
+        <translation>转到面板：控制台、实时曲线、典型应用、CAP 实验台</translation>
+    </message>
+    <message>
+        <source>F6, Shift+F6</source>
+        <translation>F6、Shift+F6</translation>
+    </message>
+    <message>
+        <source>next bar or panel, previous one</source>
+        <translation>下一个、上一个工具栏或面板</translation>
+    </message>
+    <message>
+        <source>Tab, Shift+Tab</source>
+        <translation>Tab、Shift+Tab</translation>
+    </message>
+    <message>
+        <source>next control, previous one; Space or Enter presses a button</source>
+        <translation>下一个、上一个控件；空格键或回车键按下按钮</translation>
+    </message>
+    <message>
+        <source>Esc</source>
+        <translation>Esc</translation>
+    </message>
+    <message>
+        <source>back to the stage, with nothing selected</source>
+        <translation>回到演示区，并取消选择</translation>
+    </message>
+    <message>
+        <source>select one thing after another; Enter opens its menu, or a client</source>
+        <translation>逐个选择对象；回车键打开它的菜单，或展开客户端</translation>
+    </message>
+    <message>
+        <source>A whole ZooKeeper ensemble in slow motion: every vote, packet, fsync, ACK and commit can be seen, stepped through, broken and taken back.</source>
+        <translation>用慢动作运行整个 ZooKeeper 集群：每张选票、每个数据包、每次 fsync、确认和提交都看得见，可以逐步查看、制造故障，也可以退回重来。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::Announcer</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -11507,14 +11586,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation> 秒</translation>
     </message>
     <message>
-        <source>So many clients provide the service. New ones stand at both ends of the row of servers in turn; the newest leave first.</source>
-        <translation>提供该服务的客户端数。新增的轮流放在这排服务器的两端；减少时先去掉最新的。</translation>
-    </message>
-    <message>
-        <source>So many clients look it up. New ones stand at both ends of the row of servers in turn; the newest leave first.</source>
-        <translation>查找该服务的客户端数。新增的轮流放在这排服务器的两端；减少时先去掉最新的。</translation>
-    </message>
-    <message>
         <source>How often every consumer asks all registries</source>
         <translation>每个消费者多久向所有注册中心查询一次</translation>
     </message>
@@ -11529,6 +11600,14 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>A new run of the bench with an ensemble of another size</source>
         <translation>以另一种集群规模新建一次实验台运行</translation>
+    </message>
+    <message>
+        <source>How many clients provide the service. New ones join at the left and the right end in turn; the newest leave first.</source>
+        <translation>提供该服务的客户端数。新增的轮流放在这排服务器的两端；减少时先去掉最新的。</translation>
+    </message>
+    <message>
+        <source>How many clients look it up. New ones join at the left and the right end in turn; the newest leave first.</source>
+        <translation>查找该服务的客户端数。新增的轮流放在这排服务器的两端；减少时先去掉最新的。</translation>
     </message>
 </context>
 <context>
@@ -11707,20 +11786,12 @@ The language of .lab files is described in resources/LANGUAGE.md.
 <context>
     <name>zab::ContestDialog</name>
     <message>
-        <source>Start a contest</source>
-        <translation>开始竞争</translation>
-    </message>
-    <message>
         <source>Leader election</source>
         <translation>leader 选举</translation>
     </message>
     <message>
         <source> ms</source>
         <translation> 毫秒</translation>
-    </message>
-    <message>
-        <source>until it is told to give back</source>
-        <translation>直到被要求释放</translation>
     </message>
     <message>
         <source>Recipe</source>
@@ -11815,10 +11886,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>每个放入的元素数</translation>
     </message>
     <message>
-        <source>Whoever waits watches</source>
-        <translation>等待者监听</translation>
-    </message>
-    <message>
         <source>Readers before each writer</source>
         <translation>每个写者之前的读者数</translation>
     </message>
@@ -11851,16 +11918,8 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>客户端</translation>
     </message>
     <message>
-        <source>Of these put elements in</source>
-        <translation>其中放入元素的</translation>
-    </message>
-    <message>
         <source>Of these provide it</source>
         <translation>其中提供服务的</translation>
-    </message>
-    <message>
-        <source>Takes of each other</source>
-        <translation>其余每个取几次</translation>
     </message>
     <message>
         <source>Data at first</source>
@@ -11890,6 +11949,26 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>the first client makes the znode</source>
         <translation>由第一个客户端创建 znode</translation>
     </message>
+    <message>
+        <source>Start a recipe</source>
+        <translation>启动典型应用</translation>
+    </message>
+    <message>
+        <source>until it is told to release</source>
+        <translation>直到被要求释放</translation>
+    </message>
+    <message>
+        <source>Waiting clients watch</source>
+        <translation>等待者监听</translation>
+    </message>
+    <message>
+        <source>Clients that put elements in</source>
+        <translation>其中放入元素的</translation>
+    </message>
+    <message>
+        <source>Elements taken by each of the others</source>
+        <translation>其余每个取几次</translation>
+    </message>
 </context>
 <context>
     <name>zab::DockTabs</name>
@@ -11900,6 +11979,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
     </message>
 </context>
 <context>
@@ -12287,10 +12370,6 @@ S%1 多一次</translation>
 <context>
     <name>zab::ExplorePage</name>
     <message>
-        <source>Every order in which the inputs of a small ensemble can come, and on each way so many of these faults as well.</source>
-        <translation>一个小集群的输入可能到来的每一种次序，每条路径上还有至多这么多故障。</translation>
-    </message>
-    <message>
         <source>Begin with</source>
         <translation>开始于</translation>
     </message>
@@ -12327,72 +12406,36 @@ S%1 多一次</translation>
         <translation>写入</translation>
     </message>
     <message>
-        <source>How many znodes the clients create on a way</source>
-        <translation>一条路径上客户端创建多少个 znode</translation>
-    </message>
-    <message>
         <source>Reads</source>
         <translation>读取</translation>
-    </message>
-    <message>
-        <source>How often a client asks for the children of the root on a way</source>
-        <translation>一条路径上客户端读取多少次根的子节点</translation>
     </message>
     <message>
         <source>Crashes</source>
         <translation>崩溃</translation>
     </message>
     <message>
-        <source>How many servers crash on a way, with and without losing what is not on disk yet</source>
-        <translation>一条路径上多少台服务器崩溃，尚未落盘的内容可能丢失，也可能不丢</translation>
-    </message>
-    <message>
         <source>Restarts</source>
         <translation>重启</translation>
-    </message>
-    <message>
-        <source>How many crashed servers start again on a way</source>
-        <translation>一条路径上多少台崩溃的服务器重新启动</translation>
     </message>
     <message>
         <source>Timeouts</source>
         <translation>超时</translation>
     </message>
     <message>
-        <source>How many timers run out on a way that are not part of every election, such as that of a ping</source>
-        <translation>一条路径上多少个不属于每次选举的定时器到期，例如 ping 的定时器</translation>
-    </message>
-    <message>
         <source>Cuts</source>
         <translation>切断</translation>
-    </message>
-    <message>
-        <source>How many links, or servers, are cut off on a way</source>
-        <translation>一条路径上切断多少条链路或隔离多少台服务器</translation>
     </message>
     <message>
         <source>Heals</source>
         <translation>恢复</translation>
     </message>
     <message>
-        <source>How often all that is cut is joined again on a way</source>
-        <translation>一条路径上多少次把切断的全部接通</translation>
-    </message>
-    <message>
         <source>Drops</source>
         <translation>丢包</translation>
     </message>
     <message>
-        <source>How many packets are lost on a way, and their connections with them</source>
-        <translation>一条路径上丢失多少个数据包，其连接也随之断开</translation>
-    </message>
-    <message>
         <source>Leaders</source>
         <translation>leader</translation>
-    </message>
-    <message>
-        <source>How many leaders are elected on a way at most; elections make the search many times larger</source>
-        <translation>一条路径上最多选出多少任 leader；选举使搜索大许多倍</translation>
     </message>
     <message>
         <source>Thousand states</source>
@@ -12409,6 +12452,46 @@ S%1 多一次</translation>
     <message>
         <source>the same, and one server is still down</source>
         <translation>同上，但还有一台服务器没有启动</translation>
+    </message>
+    <message>
+        <source>Tries every order in which a small ensemble can get its inputs, with up to these numbers of faults in each run.</source>
+        <translation>一个小集群的输入可能到来的每一种次序，每次运行中还有至多这么多故障。</translation>
+    </message>
+    <message>
+        <source>How many znodes the clients create in one run</source>
+        <translation>一次运行中客户端创建多少个 znode</translation>
+    </message>
+    <message>
+        <source>How often a client asks for the children of the root in one run</source>
+        <translation>一次运行中客户端读取多少次根的子节点</translation>
+    </message>
+    <message>
+        <source>How many servers crash in one run, with and without losing what is not on disk yet</source>
+        <translation>一次运行中多少台服务器崩溃，尚未落盘的内容可能丢失，也可能不丢</translation>
+    </message>
+    <message>
+        <source>How many crashed servers start again in one run</source>
+        <translation>一次运行中多少台崩溃的服务器重新启动</translation>
+    </message>
+    <message>
+        <source>How many timers run out in one run, beyond those of every election: that of a ping, for example</source>
+        <translation>一次运行中多少个不属于每次选举的定时器到期，例如 ping 的定时器</translation>
+    </message>
+    <message>
+        <source>How many links, or servers, are cut off in one run</source>
+        <translation>一次运行中切断多少条链路或隔离多少台服务器</translation>
+    </message>
+    <message>
+        <source>How often all that is cut is joined again in one run</source>
+        <translation>一次运行中多少次把切断的全部接通</translation>
+    </message>
+    <message>
+        <source>How many packets are lost in one run, and their connections with them</source>
+        <translation>一次运行中丢失多少个数据包，其连接也随之断开</translation>
+    </message>
+    <message>
+        <source>How many leaders are elected in one run at most; elections make the search many times larger</source>
+        <translation>一次运行中最多选出多少任 leader；选举使搜索大许多倍</translation>
     </message>
 </context>
 <context>
@@ -12498,10 +12581,6 @@ S%1 多一次</translation>
         <translation>从磁盘重新启动 %1</translation>
     </message>
     <message>
-        <source>Freezes %1 like a long garbage collection, or lets it go on</source>
-        <translation>像长时间垃圾回收那样冻结 %1，或让它继续</translation>
-    </message>
-    <message>
         <source>%1 gives up its leader and looks for one</source>
         <translation>%1 放弃现在的 leader，重新寻找</translation>
     </message>
@@ -12566,7 +12645,11 @@ S%1 多一次</translation>
         <translation>复制数据包</translation>
     </message>
     <message>
-        <source>Deliver packet next</source>
+        <source>Freezes %1 like a long garbage collection, or thaws it</source>
+        <translation>像长时间垃圾回收那样冻结 %1，或将它解冻</translation>
+    </message>
+    <message>
+        <source>Deliver packet first</source>
         <translation>优先送达</translation>
     </message>
 </context>
@@ -12659,14 +12742,6 @@ S%1 多一次</translation>
         <translation>%1 及另外 %2 条</translation>
     </message>
     <message>
-        <source>Rules that have decided nothing</source>
-        <translation>没有起过作用的规则</translation>
-    </message>
-    <message>
-        <source>It is being cancelled…</source>
-        <translation>正在取消…</translation>
-    </message>
-    <message>
         <source>Rules switched off, bugs</source>
         <translation>关闭的规则与缺陷</translation>
     </message>
@@ -12681,6 +12756,14 @@ S%1 多一次</translation>
     <message>
         <source>Bugs that a release had</source>
         <translation>某个版本的缺陷</translation>
+    </message>
+    <message>
+        <source>Cancelling…</source>
+        <translation>正在取消…</translation>
+    </message>
+    <message>
+        <source>Rules never used</source>
+        <translation>没有起过作用的规则</translation>
     </message>
 </context>
 <context>
@@ -12904,10 +12987,10 @@ S%1 多一次</translation>
     </message>
 </context>
 <context>
-    <name>zab::MainMenu</name>
+    <name>zab::LessonMenu</name>
     <message>
-        <source>none yet</source>
-        <translation>还没有</translation>
+        <source>&amp;Lessons</source>
+        <translation>课程(&amp;L)</translation>
     </message>
     <message>
         <source>%1. %2</source>
@@ -12916,6 +12999,21 @@ S%1 多一次</translation>
     <message>
         <source>Opens the lesson, paused at its beginning</source>
         <translation>打开课程，停在开头</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Previous lesson</source>
+        <translation>上一课</translation>
+    </message>
+</context>
+<context>
+    <name>zab::MainMenu</name>
+    <message>
+        <source>none yet</source>
+        <translation>还没有</translation>
     </message>
     <message>
         <source>&amp;File</source>
@@ -12936,10 +13034,6 @@ S%1 多一次</translation>
     <message>
         <source>F&amp;aults</source>
         <translation>故障(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Lessons</source>
-        <translation>课程(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;View</source>
@@ -13010,10 +13104,6 @@ S%1 多一次</translation>
         <translation>关于 ZabLab</translation>
     </message>
     <message>
-        <source>As the system</source>
-        <translation>跟随系统</translation>
-    </message>
-    <message>
         <source>Light</source>
         <translation>浅色</translation>
     </message>
@@ -13032,18 +13122,6 @@ S%1 多一次</translation>
     <message>
         <source>What the colours and signs on the stage mean</source>
         <translation>演示区上的颜色和标记表示什么</translation>
-    </message>
-    <message>
-        <source>To its part in a recipe</source>
-        <translation>转到它在典型应用中的角色</translation>
-    </message>
-    <message>
-        <source>From a packet, a queue cell, an acknowledgement, a session or a znode to the waiter that it belongs to</source>
-        <translation>从数据包、队列格子、确认、会话或 znode 到它所属的等待者</translation>
-    </message>
-    <message>
-        <source>Rules switched off</source>
-        <translation>关闭的规则</translation>
     </message>
     <message>
         <source>Real ZooKeeper bugs</source>
@@ -13074,10 +13152,6 @@ S%1 多一次</translation>
         <translation>寻找违反性质的运行…</translation>
     </message>
     <message>
-        <source>Searches many runs, or all of a small ensemble, for one that violates a property (Ctrl+F)</source>
-        <translation>在许多次运行中，或在一个小集群的所有运行中，寻找违反性质的一次（Ctrl+F）</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -13092,6 +13166,66 @@ S%1 多一次</translation>
     <message>
         <source>&amp;Scenarios</source>
         <translation>场景(&amp;S)</translation>
+    </message>
+    <message>
+        <source>What each rule is good for</source>
+        <translation>每条规则有什么用</translation>
+    </message>
+    <message>
+        <source>Text size: %1%</source>
+        <translation>文字大小：%1%</translation>
+    </message>
+    <message>
+        <source>Go to</source>
+        <translation>转到</translation>
+    </message>
+    <message>
+        <source>Show panels</source>
+        <translation>显示面板</translation>
+    </message>
+    <message>
+        <source>Show in its recipe</source>
+        <translation>在典型应用中显示</translation>
+    </message>
+    <message>
+        <source>From a packet, a queue cell, an ACK, a session or a znode to the waiting client that it belongs to</source>
+        <translation>从数据包、队列格子、确认、会话或 znode 到它所属的等待者</translation>
+    </message>
+    <message>
+        <source>Next bar or panel</source>
+        <translation>下一个工具栏或面板</translation>
+    </message>
+    <message>
+        <source>Previous bar or panel</source>
+        <translation>上一个工具栏或面板</translation>
+    </message>
+    <message>
+        <source>Larger text</source>
+        <translation>放大文字</translation>
+    </message>
+    <message>
+        <source>Smaller text</source>
+        <translation>缩小文字</translation>
+    </message>
+    <message>
+        <source>Normal text size</source>
+        <translation>默认文字大小</translation>
+    </message>
+    <message>
+        <source>Start a recipe…</source>
+        <translation>启动典型应用…</translation>
+    </message>
+    <message>
+        <source>Starts clients in a recipe: a lock, an election, a barrier, a queue and so on</source>
+        <translation>让客户端参加一个典型用法：锁、选举、屏障、队列等</translation>
+    </message>
+    <message>
+        <source>Searches many runs, or all of a small ensemble, for one that violates a property (Ctrl+Shift+F)</source>
+        <translation>在许多次运行中，或在一个小集群的所有运行中，寻找违反性质的一次（Ctrl+Shift+F）</translation>
+    </message>
+    <message>
+        <source>Same as the system</source>
+        <translation>跟随系统</translation>
     </message>
 </context>
 <context>
@@ -13173,8 +13307,8 @@ S%1 多一次</translation>
         <translation>性质</translation>
     </message>
     <message>
-        <source>Look for a violation (Ctrl+F): %1</source>
-        <translation>寻找违反性质的运行（Ctrl+F）：%1</translation>
+        <source>Look for a violation (Ctrl+Shift+F): %1</source>
+        <translation>寻找违反性质的运行（Ctrl+Shift+F）：%1</translation>
     </message>
 </context>
 <context>
@@ -13392,10 +13526,6 @@ S%1 多一次</translation>
         <translation>%1 崩溃</translation>
     </message>
     <message>
-        <source>Let %1 go on</source>
-        <translation>让 %1 继续</translation>
-    </message>
-    <message>
         <source>Freeze %1, as a long garbage collection does</source>
         <translation>冻结 %1，如同长时间的垃圾回收</translation>
     </message>
@@ -13418,6 +13548,10 @@ S%1 多一次</translation>
     <message>
         <source>%1: column %2: %3</source>
         <translation>%1：第 %2 列：%3</translation>
+    </message>
+    <message>
+        <source>Thaw %1</source>
+        <translation>解冻 %1</translation>
     </message>
 </context>
 <context>
@@ -13504,10 +13638,6 @@ S%1 多一次</translation>
         <translation>并排比较</translation>
     </message>
     <message>
-        <source>Contest…</source>
-        <translation>竞争…</translation>
-    </message>
-    <message>
         <source>Recipes of the run</source>
         <translation>本次运行的典型应用</translation>
     </message>
@@ -13542,6 +13672,10 @@ S%1 多一次</translation>
     <message>
         <source>Everything that can be done here, and the size of the picture</source>
         <translation>这里能做的一切，以及图的大小</translation>
+    </message>
+    <message>
+        <source>Start a recipe…</source>
+        <translation>启动典型应用…</translation>
     </message>
 </context>
 <context>
@@ -14270,10 +14404,6 @@ S%1 多一次</translation>
         <translation>它的连接随之断开；会话在服务器上保留到过期，它的临时节点也是</translation>
     </message>
     <message>
-        <source>%1: click to see how the client last fared with it</source>
-        <translation>%1：单击查看客户端上次连接它的结果</translation>
-    </message>
-    <message>
         <source>A cut between that server and another one cuts the client off from the other one too</source>
         <translation>切断这台服务器与另一台的链路，客户端也就到不了另一台</translation>
     </message>
@@ -14421,6 +14551,10 @@ S%1 多一次</translation>
     <message>
         <source>by a crash: the servers wait for the timeout</source>
         <translation>因崩溃：服务器等待会话超时</translation>
+    </message>
+    <message>
+        <source>%1: click to see how the client&apos;s last attempt there ended</source>
+        <translation>%1：单击查看客户端上次连接它的结果</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,8 @@
 #include <QEvent>
 #include <QStyleFactory>
 
+#include <algorithm>
+
 namespace zab {
 
 Appearance::Appearance(QObject* parent) : QObject(parent), m_systemDark(systemIsDark()), m_theme(Theme::light()) {
@@ -39,12 +41,19 @@ void Appearance::setProjector(bool on) {
     apply();
 }
 
+void Appearance::setTextPercent(int percent) {
+    percent = std::clamp(percent, kNormalText, kLargestText);
+    if (percent == textPercent()) return;
+    (m_projector ? m_projectorText : m_deskText) = percent;
+    apply();
+}
+
 void Appearance::apply() {
     const bool dark = m_mode == Mode::Dark || (m_mode == Mode::System && m_systemDark);
-    m_theme = dark ? Theme::dark(m_projector) : Theme::light(m_projector);
+    m_theme = (dark ? Theme::dark(m_projector) : Theme::light(m_projector)).withTextScale(textPercent() / 100.0);
     QApplication::setPalette(m_theme.palette());
     // The texts around the stage keep their size in projector mode: they are hidden there.
-    QApplication::setFont(Theme::light().font(FontRole::Body));
+    QApplication::setFont(Theme::light().font(FontRole::Body, m_deskText / 100.0));
     qApp->setStyleSheet(styleSheet(m_theme));
     emit themeChanged();
 }

@@ -260,8 +260,8 @@ void CapControls::retranslate() {
     m_consumersLabel->setText(tr("Consumers"));
     m_intervalLabel->setText(tr("Lookups every"));
     m_interval->setSuffix(tr(" s"));
-    m_providers->setToolTip(tr("So many clients provide the service. New ones stand at both ends of the row of servers in turn; the newest leave first."));
-    m_consumers->setToolTip(tr("So many clients look it up. New ones stand at both ends of the row of servers in turn; the newest leave first."));
+    m_providers->setToolTip(tr("How many clients provide the service. New ones join at the left and the right end in turn; the newest leave first."));
+    m_consumers->setToolTip(tr("How many clients look it up. New ones join at the left and the right end in turn; the newest leave first."));
     m_interval->setToolTip(tr("How often every consumer asks all registries"));
     m_providers->setAccessibleName(m_providersLabel->text());
     m_consumers->setAccessibleName(m_consumersLabel->text());

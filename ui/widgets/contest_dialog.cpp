@@ -31,7 +31,7 @@ ContestDialog::ContestDialog(const Workbench& bench, const RecipeView* shown, QW
       m_elements(number(1, 20, 3)), m_needed(number(1, kMostClients, 8)), m_hold(number(0, 3600000, 0)), m_turns(number(1, 1000, 1)), m_protected(new QCheckBox),
       m_prepare(new QCheckBox), m_goOn(new QCheckBox), m_countLabel(new QLabel), m_giversLabel(new QLabel), m_turnsLabel(new QLabel), m_textLabel(new QLabel),
       m_lines(new QLabel), m_problem(new QLabel), m_buttons(new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel)) {
-    setWindowTitle(tr("Start a contest"));
+    setWindowTitle(tr("Start a recipe"));
     addRows();
     auto* column = new QVBoxLayout(this);
     column->addLayout(m_form);
@@ -81,7 +81,7 @@ void ContestDialog::addRows() {
     m_library->addItems({tr("as Curator makes them"), tr("as kazoo makes them")});
     m_first->setPrefix(QStringLiteral("C"));
     m_hold->setSuffix(tr(" ms"));
-    m_hold->setSpecialValueText(tr("until it is told to give back"));
+    m_hold->setSpecialValueText(tr("until it is told to release"));
     m_hold->setSingleStep(50);
     m_protected->setText(tr("after a lost answer it looks for its znode first (protected)"));
     m_protected->setChecked(true);
@@ -103,7 +103,7 @@ void ContestDialog::addRows() {
     m_first->setAccessibleName(tr("First client"));
     m_form->addRow(m_giversLabel, m_givers);
     row(tr("Elements of each"), m_elements);
-    row(tr("Whoever waits watches"), m_watches);
+    row(tr("Waiting clients watch"), m_watches);
     row(tr("Readers before each writer"), m_readers);
     row(tr("Opens when there are"), m_needed);
     m_form->addRow(m_textLabel, m_text);
@@ -149,8 +149,8 @@ void ContestDialog::takeKind() {
     m_form->setRowVisible(m_turnsLabel, isLock(kind) || queue);
     m_form->setRowVisible(m_prepare, barrier || config);
     m_countLabel->setText(isLock(kind) ? tr("Contenders") : kind == RecipeKind::Group ? tr("Members") : tr("Clients"));
-    m_giversLabel->setText(queue ? tr("Of these put elements in") : tr("Of these provide it"));
-    m_turnsLabel->setText(queue ? tr("Takes of each other") : tr("Turns of each"));
+    m_giversLabel->setText(queue ? tr("Clients that put elements in") : tr("Of these provide it"));
+    m_turnsLabel->setText(queue ? tr("Elements taken by each of the others") : tr("Turns of each"));
     m_textLabel->setText(config ? tr("Data at first") : service ? tr("Address") : tr("Name"));
     m_text->setText(config ? QStringLiteral("timeout=30") : QString());
     m_text->setPlaceholderText(config ? QString() : service ? tr("each its own host") : tr("each its own"));

@@ -74,7 +74,7 @@ void DockLayout::setGaps() {
     }
 }
 
-bool DockLayout::isSmall() const { return m_window.width() < kDocksFit.width() || m_window.height() < kDocksFit.height(); }
+bool DockLayout::isSmall() const { return room().width() < kDocksFit.width() || room().height() < kDocksFit.height(); }
 
 bool DockLayout::isInFront(const QDockWidget* dock) { return dock->isVisible() && !dock->visibleRegion().isEmpty(); }
 
@@ -105,9 +105,24 @@ void DockLayout::fold() {
 
 void DockLayout::fit() {
     if (isSmall()) fold();
-    const bool wide = m_window.width() >= kLarge.width();
-    m_window.resizeDocks({at(Qt::LeftDockWidgetArea).front(), at(Qt::RightDockWidgetArea).front()}, {wide ? 236 : 204, wide ? 330 : isSmall() ? 288 : 262}, Qt::Horizontal);
-    m_window.resizeDocks({at(Qt::BottomDockWidgetArea).front()}, {m_window.height() >= kLarge.height() ? 236 : 194}, Qt::Vertical);
+    const auto scaled = [this](int pixels) { return std::min(qRound(pixels * m_textScale), m_window.width() / 3); };
+    const bool wide = room().width() >= kLarge.width();
+    m_window.resizeDocks({at(Qt::LeftDockWidgetArea).front(), at(Qt::RightDockWidgetArea).front()}, {scaled(wide ? 236 : 204), scaled(wide ? 330 : isSmall() ? 288 : 262)}, Qt::Horizontal);
+    m_window.resizeDocks({at(Qt::BottomDockWidgetArea).front()}, {scaled(room().height() >= kLarge.height() ? 236 : 194)}, Qt::Vertical);
+}
+
+void DockLayout::setTextScale(double scale) {
+    if (scale == m_textScale) return;
+    const bool wasSmall = isSmall();
+    m_textScale = scale;
+    if (!m_window.isVisible()) return;   // the layout of the last time is still to come
+    if (isSmall() != wasSmall) place();
+    fit();
+}
+
+void DockLayout::showAlone(const QDockWidget* dock) {
+    for (QDockWidget* each : m_docks) each->setVisible(each == dock);
+    m_tabs.setUntitled(dock);
 }
 
 void DockLayout::bringForward(QDockWidget* dock) {

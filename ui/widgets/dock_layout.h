@@ -24,8 +24,12 @@ public:
     /// The sizes of the panels that the window has room for. In a small one the panels fold away, for the stage is for the back row:
     /// the tree shares the place of the inspector, and those below come when they are asked for.
     void fit();
+    /// Larger letters need wider panels, and make the window a small one sooner.
+    void setTextScale(double scale);
     /// A tab to the front. Opens it only if all are folded away: otherwise a person has closed it.
     void bringForward(QDockWidget* dock);
+    /// That one without its title, and no other; null: none.
+    void showAlone(const QDockWidget* dock);
     /// It is seen, not only its tab.
     static bool isInFront(const QDockWidget* dock);
     /// The window is too small for everything at once.
@@ -35,6 +39,8 @@ public:
 
 private:
     std::vector<QDockWidget*> at(Qt::DockWidgetArea area) const;
+    /// The size of a window that has as much room for letters of the normal size.
+    QSize room() const { return m_window.size() / m_textScale; }
     void fold();
     void onChange();
     void setGaps();
@@ -43,6 +49,7 @@ private:
     DockTabs m_tabs;
     std::vector<QDockWidget*> m_docks;
     std::vector<Qt::DockWidgetArea> m_areas;   ///< theirs, one by one
+    double m_textScale = 1;
     bool m_folded = false;                     ///< when last looked at
 };
 

@@ -16,10 +16,16 @@ namespace zab {
 void DockTabs::add(QDockWidget* dock) {
     m_docks << dock;
     connect(dock, &QDockWidget::topLevelChanged, this, &DockTabs::later);
+    connect(dock, &QDockWidget::windowTitleChanged, this, &DockTabs::later);
     connect(dock, &QDockWidget::dockLocationChanged, this, &DockTabs::later);
     connect(dock, &QDockWidget::visibilityChanged, this, &DockTabs::update);   // at once: for a moment with both the window would grow
     connect(dock, &QDockWidget::visibilityChanged, this, &DockTabs::later);
     later();
+}
+
+void DockTabs::setUntitled(const QDockWidget* dock) {
+    m_untitled = dock;
+    update();
 }
 
 // The window tells of a change before its layout is done.
@@ -35,14 +41,16 @@ void DockTabs::update() {
         const QList<QDockWidget*> others = m_window->tabifiedDockWidgets(dock);
         const bool isTab = !dock->isFloating() && std::any_of(others.begin(), others.end(), [](const QDockWidget* o) { return !o->isHidden(); });
         QWidget* bar = dock->titleBarWidget();
-        if (isTab && !bar) {
+        const bool titled = !isTab && dock != m_untitled;
+        if (!titled && !bar) {
             dock->setTitleBarWidget(new QWidget(dock));
-        } else if (!isTab && bar) {
+        } else if (titled && bar) {
             dock->setTitleBarWidget(nullptr);
             bar->deleteLater();
         }
     }
     for (QTabBar* bar : m_window->findChildren<QTabBar*>(Qt::FindDirectChildrenOnly)) {
+        if (bar->accessibleName() != tr("Panels")) bar->setAccessibleName(tr("Panels"));
         bar->removeEventFilter(this);
         bar->installEventFilter(this);
     }

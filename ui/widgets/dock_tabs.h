@@ -18,6 +18,8 @@ class DockTabs final : public QObject {
 public:
     explicit DockTabs(QMainWindow* window) : QObject(nullptr), m_window(window) {}
     void add(QDockWidget* dock);
+    /// This one needs no title although it is no tab; null: all do.
+    void setUntitled(const QDockWidget* dock);
 
 signals:
     /// A dock has come, gone or moved; the window has made room for it.
@@ -33,6 +35,7 @@ private:
 
     QMainWindow* m_window;
     QList<QDockWidget*> m_docks;
+    const QDockWidget* m_untitled = nullptr;
     bool m_pending = false;
 };
 

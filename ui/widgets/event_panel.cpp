@@ -80,6 +80,13 @@ EventPanel::EventPanel(const Workbench& bench, QWidget* parent)
     retranslate();
 }
 
+void EventPanel::fitToLetters() {
+    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 7);
+    QHeaderView* header = m_table->horizontalHeader();
+    header->resizeSection(EventListModel::Time, m_table->fontMetrics().horizontalAdvance(QStringLiteral("000.000 000 s")) + 18);
+    header->resizeSection(EventListModel::Where, m_table->fontMetrics().horizontalAdvance(QStringLiteral("the lab")) + 18);
+}
+
 void EventPanel::build() {
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
@@ -99,22 +106,20 @@ void EventPanel::build() {
     m_table->setShowGrid(false);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setTabKeyNavigation(false);
     m_table->setWordWrap(false);
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 7);
     QHeaderView* header = m_table->horizontalHeader();
     header->setHighlightSections(false);
     header->setStretchLastSection(true);
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    header->resizeSection(EventListModel::Time, m_table->fontMetrics().horizontalAdvance(QStringLiteral("000.000 000 s")) + 18);
-    header->resizeSection(EventListModel::Where, m_table->fontMetrics().horizontalAdvance(QStringLiteral("the lab")) + 18);
+    fitToLetters();
+    connect(&m_bench.appearance, &Appearance::themeChanged, this, &EventPanel::fitToLetters);
     m_table->setMinimumHeight(60);
 
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& current) {
-        // Only a person's choice: rows that vanish by stepping back move the current row by themselves.
-        if (current.isValid() && m_table->hasFocus()) m_bench.lens.select(Selection::ofEvent(m_model.eventAt(current.row())));
+        // Only a person's choice: rows that vanish by stepping back move the current row by themselves, and so does Tab.
+        if (m_table->hasFocus() && m_table->selectionModel()->isSelected(current)) m_bench.lens.select(Selection::ofEvent(m_model.eventAt(current.row())));
     });
     connect(m_table, &QTableView::clicked, this, [this](const QModelIndex& index) { m_bench.lens.select(Selection::ofEvent(m_model.eventAt(index.row()))); });
     connect(m_table, &QTableView::activated, this, [this](const QModelIndex& index) {

@@ -29,6 +29,7 @@ protected:
 
 private:
     void build();
+    void fitToLetters();
     void connectFeed();
     void retranslate();
     void fillServers();

@@ -66,7 +66,7 @@ void ExplorePage::followBase() {
 }
 
 void ExplorePage::showHint() {
-    m_hint->setText(withAdvice(tr("Every order in which the inputs of a small ensemble can come, and on each way so many of these faults as well."), exploreAdvice(m_broken)));
+    m_hint->setText(withAdvice(tr("Tries every order in which a small ensemble can get its inputs, with up to these numbers of faults in each run."), exploreAdvice(m_broken)));
 }
 
 void ExplorePage::retranslate() {
@@ -85,15 +85,15 @@ void ExplorePage::retranslate() {
     m_order->setCurrentIndex(order);
     const auto name = [this](const char* budget, const QString& text, const QString& meaning) { NumberGrid::setName(m_budgets.at(budget), text, meaning); };
     NumberGrid::setName(m_servers, tr("Servers"), tr("How many servers the ensemble has; each one more makes the search many times larger"));
-    name("writes", tr("Writes"), tr("How many znodes the clients create on a way"));
-    name("reads", tr("Reads"), tr("How often a client asks for the children of the root on a way"));
-    name("crashes", tr("Crashes"), tr("How many servers crash on a way, with and without losing what is not on disk yet"));
-    name("restarts", tr("Restarts"), tr("How many crashed servers start again on a way"));
-    name("timeouts", tr("Timeouts"), tr("How many timers run out on a way that are not part of every election, such as that of a ping"));
-    name("cuts", tr("Cuts"), tr("How many links, or servers, are cut off on a way"));
-    name("heals", tr("Heals"), tr("How often all that is cut is joined again on a way"));
-    name("drops", tr("Drops"), tr("How many packets are lost on a way, and their connections with them"));
-    name("elections", tr("Leaders"), tr("How many leaders are elected on a way at most; elections make the search many times larger"));
+    name("writes", tr("Writes"), tr("How many znodes the clients create in one run"));
+    name("reads", tr("Reads"), tr("How often a client asks for the children of the root in one run"));
+    name("crashes", tr("Crashes"), tr("How many servers crash in one run, with and without losing what is not on disk yet"));
+    name("restarts", tr("Restarts"), tr("How many crashed servers start again in one run"));
+    name("timeouts", tr("Timeouts"), tr("How many timers run out in one run, beyond those of every election: that of a ping, for example"));
+    name("cuts", tr("Cuts"), tr("How many links, or servers, are cut off in one run"));
+    name("heals", tr("Heals"), tr("How often all that is cut is joined again in one run"));
+    name("drops", tr("Drops"), tr("How many packets are lost in one run, and their connections with them"));
+    name("elections", tr("Leaders"), tr("How many leaders are elected in one run at most; elections make the search many times larger"));
     NumberGrid::setName(m_thousands, tr("Thousand states"), tr("After so many different states the search ends, even if there are more"));
     m_budgets.at("elections")->setSpecialValueText(tr("any number"));
     showHint();

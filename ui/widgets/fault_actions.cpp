@@ -43,6 +43,7 @@ FaultActions::FaultActions(const Workbench& bench, QWidget* window)
     restart->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_R));
     cut->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_L));
     partition->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_P));
+    sides->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_P));
     healAll->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_H));
     drop->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_D));
     partition->setCheckable(true);
@@ -83,7 +84,10 @@ void FaultActions::connectActions() {
     connect(deliver, &QAction::triggered, this, [this] { onPacket([](std::uint64_t p) { return Command{DeliverNext{p}}; }); });
 }
 
-void FaultActions::execute(const Command& command) { m_bench.client.execute(command); }
+void FaultActions::execute(const Command& command) {
+    m_place = {};   // no menu had to ask
+    m_bench.client.execute(command);
+}
 
 std::optional<ServerId> FaultActions::selectedServer(const ServerTest& fits) const {
     const Selection& s = m_bench.lens.selection();
@@ -96,7 +100,9 @@ std::optional<ServerId> FaultActions::selectedServer(const ServerTest& fits) con
 void FaultActions::popUp(QMenu* menu) {
     menu->setAttribute(Qt::WA_DeleteOnClose);
     if (menu->actions().isEmpty()) menu->addAction(tr("nothing of the kind at this moment"))->setEnabled(false);
-    menu->popup(m_place.isNull() ? QCursor::pos() : m_place);
+    // After a key the pointer may be anywhere, also on a screen that the class does not see.
+    if (m_place.isNull()) m_place = m_window->geometry().contains(QCursor::pos()) ? QCursor::pos() : m_window->geometry().center();
+    menu->popup(m_place);
     m_place = {};
 }
 
@@ -160,7 +166,7 @@ void FaultActions::update() {
     crash->setStatusTip(closed(tr("Crashes %1; what was not fsynced is lost").arg(server)));
     crashKeep->setStatusTip(closed(tr("Crashes %1; what was written but not fsynced survives").arg(server)));
     restart->setStatusTip(closed(tr("Starts %1 again from its disk").arg(server)));
-    freeze->setStatusTip(closed(tr("Freezes %1 like a long garbage collection, or lets it go on").arg(server)));
+    freeze->setStatusTip(closed(tr("Freezes %1 like a long garbage collection, or thaws it").arg(server)));
     timeout->setStatusTip(closed(tr("%1 gives up its leader and looks for one").arg(server)));
     cut->setStatusTip(s.kind == Selection::Kind::Link ? tr("Cuts or heals the link %1 – %2").arg(actorText(s.server), actorText(s.other)) : tr("Cuts or heals a link that you choose"));
     partition->setStatusTip(tr("Then drag a line across the stage: servers on different sides cannot talk"));
@@ -190,7 +196,7 @@ void FaultActions::retranslate() {
     drop->setText(tr("Drop packet"));
     delay->setText(tr("Delay packet"));
     duplicate->setText(tr("Duplicate packet"));
-    deliver->setText(tr("Deliver packet next"));
+    deliver->setText(tr("Deliver packet first"));
     update();
 }
 

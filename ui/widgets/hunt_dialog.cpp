@@ -192,7 +192,7 @@ void HuntDialog::showReport() {
     const bool on = m_client.isOn(), begun = on || report.end != HuntReport::End::Running;
     m_findings.setFindings(report.findings);
     m_progress->setText(begun ? huntProgress(m_hunt, report, m_client.seconds()) : QString());
-    m_end->setText(m_client.isCancelling() ? tr("It is being cancelled…") : endText());
+    m_end->setText(m_client.isCancelling() ? tr("Cancelling…") : endText());
     const QString covered = on ? QString() : huntCoverage(report);
     m_coverage->setText(covered);
     m_coverage->setVisible(!covered.isEmpty());
@@ -214,7 +214,7 @@ void HuntDialog::showReport() {
 void HuntDialog::showNeverHit() {
     auto* dialog = new QDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Rules that have decided nothing"));
+    dialog->setWindowTitle(tr("Rules never used"));
     auto* list = new QPlainTextEdit(rulesNeverHit(m_client.report()).join(QLatin1Char('\n')));
     list->setReadOnly(true);
     list->setTabChangesFocus(true);

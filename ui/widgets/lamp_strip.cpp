@@ -165,10 +165,9 @@ void LampStrip::moveFocus(int by) {
 bool LampStrip::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride) return QWidget::eventFilter(watched, event);
     const int key = static_cast<QKeyEvent*>(event)->key();
-    if (key != Qt::Key_Left && key != Qt::Key_Right && key != Qt::Key_Return && key != Qt::Key_Enter) return QWidget::eventFilter(watched, event);
+    if (key != Qt::Key_Left && key != Qt::Key_Right) return QWidget::eventFilter(watched, event);
     if (event->type() == QEvent::KeyPress) {
-        if (key == Qt::Key_Left || key == Qt::Key_Right) moveFocus(key == Qt::Key_Left ? -1 : 1);
-        else static_cast<LampButton*>(watched)->click();
+        moveFocus(key == Qt::Key_Left ? -1 : 1);
     } else {
         event->accept();   // with the focus here the arrows walk along the lamps instead of through the run
     }

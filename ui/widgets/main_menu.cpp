@@ -7,11 +7,13 @@
 #include "ui/widgets/calm_menu.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/fault_actions.h"
+#include "ui/widgets/lesson_menu.h"
 #include "ui/widgets/run_actions.h"
 #include "ui/widgets/tick_menu.h"
 #include "ui/widgets/what_if.h"
 
 #include <QCoreApplication>
+#include <QDockWidget>
 #include <QFileInfo>
 #include <QMainWindow>
 #include <QMenu>
@@ -22,6 +24,7 @@ namespace zab {
 MainMenu::MainMenu(const Workbench& bench, QMainWindow& window, Documents& documents, RunActions& run, FaultActions& faults, WhatIf& whatIf)
     : QObject(&window), m_bench(bench), m_window(window), m_documents(documents), m_run(run), m_faults(faults), m_whatIf(whatIf) {
     makeActions();
+    makeTextSizes();
     makeMenus();
     retranslate();
     showState();
@@ -30,20 +33,23 @@ MainMenu::MainMenu(const Workbench& bench, QMainWindow& window, Documents& docum
 }
 
 void MainMenu::makeActions() {
-    for (QAction** a : {&open, &save, &quit, &projector, &blank, &toRecipe, &resetLayout, &resetStage, &pings, &keys, &legend, &reference, &about, &breakSeals, &hunt, &atViolation}) *a = new QAction(this);
+    for (QAction** a : {&open, &save, &quit, &projector, &blank, &toRecipe, &resetLayout, &resetStage, &pings, &keys, &legend, &reference, &about, &breakSeals, &hunt, &startRecipe, &nextPart, &previousPart, &atViolation}) *a = new QAction(this);
     open->setShortcut(QKeySequence::Open);
     save->setShortcut(QKeySequence::Save);
     quit->setShortcut(QKeySequence::Quit);
     quit->setMenuRole(QAction::QuitRole);
     about->setMenuRole(QAction::AboutRole);
-    projector->setShortcut(Qt::Key_F5);
+    projector->setShortcuts({QKeySequence(Qt::Key_F5), QKeySequence(Qt::SHIFT | Qt::Key_F5)});   // a clicker sends either
+    projector->setAutoRepeat(false);
     projector->setCheckable(true);
     blank->setShortcuts({QKeySequence(Qt::Key_B), QKeySequence(Qt::Key_Period)});
     blank->setCheckable(true);
     blank->setAutoRepeat(false);
     pings->setCheckable(true);
     toRecipe->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_J));
-    hunt->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_F));
+    hunt->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_F));
+    nextPart->setShortcut(Qt::Key_F6);
+    previousPart->setShortcut(QKeySequence(Qt::SHIFT | Qt::Key_F6));
     atViolation->setCheckable(true);
     keys->setShortcut(Qt::Key_F1);
     legend->setShortcut(Qt::Key_F2);
@@ -63,6 +69,16 @@ void MainMenu::makeActions() {
         a->setData(QString::fromLatin1(code));
     }
     connect(languages, &QActionGroup::triggered, this, [this](QAction* a) { m_bench.appearance.setLanguage(a->data().toString()); });
+}
+
+void MainMenu::makeTextSizes() {
+    for (QAction** a : {&largerText, &smallerText, &normalText}) *a = new QAction(this);
+    largerText->setShortcuts({QKeySequence(Qt::CTRL | Qt::Key_Plus), QKeySequence(Qt::CTRL | Qt::Key_Equal)});
+    smallerText->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_Minus));
+    Appearance* look = &m_bench.appearance;
+    connect(largerText, &QAction::triggered, look, [look] { look->setTextPercent(look->textPercent() + Appearance::kTextStep); });
+    connect(smallerText, &QAction::triggered, look, [look] { look->setTextPercent(look->textPercent() - Appearance::kTextStep); });
+    connect(normalText, &QAction::triggered, look, [look] { look->setTextPercent(Appearance::kNormalText); });
 }
 
 void MainMenu::makeMenus() {
@@ -85,22 +101,29 @@ void MainMenu::makeMenus() {
     m_runMenu->addActions(m_run.pacings->actions());
     m_runMenu->addAction(m_run.readingPauses);
     m_runMenu->addSeparator();
-    m_runMenu->addActions({breakSeals, hunt});
+    m_runMenu->addActions({startRecipe, breakSeals, hunt});
     m_faultMenu = bar->addMenu(QString());
     m_faultMenu->addActions({m_faults.crash, m_faults.crashKeep, m_faults.restart, m_faults.freeze, m_faults.timeout});
     m_faultMenu->addSeparator();
     m_faultMenu->addActions({m_faults.cut, m_faults.partition, m_faults.sides, m_faults.healAll});
     m_faultMenu->addSeparator();
     m_faultMenu->addActions({m_faults.drop, m_faults.delay, m_faults.duplicate, m_faults.deliver});
-    m_lessonMenu = bar->addMenu(QString());
+    m_lessonMenu = new LessonMenu(m_documents, m_window);
+    bar->addMenu(m_lessonMenu);
     m_scenarioMenu = bar->addMenu(QString());   // on the bar: its titles are long, and a menu that finds no room beside its parent covers it
     for (QMenu** menu : {&m_ruleMenu, &m_museumMenu}) *menu = new TickMenu(m_scenarioMenu);   // where an exhibit opens is ticked first
     m_viewMenu = bar->addMenu(QString());
     m_viewMenu->addActions({projector, blank});
     m_viewMenu->addSeparator();
-    m_dockPlace = m_viewMenu->addSeparator();
+    m_goMenu = m_viewMenu->addMenu(QString());
+    m_goMenu->addActions({nextPart, previousPart});
+    m_goMenu->addSeparator();
+    m_panelMenu = m_viewMenu->addMenu(QString());
+    m_viewMenu->addSeparator();
     m_viewMenu->addActions({toRecipe, pings, resetStage, resetLayout});
     m_viewMenu->addSeparator();
+    m_textMenu = m_viewMenu->addMenu(QString());
+    m_textMenu->addActions({largerText, smallerText, normalText});
     m_themeMenu = m_viewMenu->addMenu(QString());
     m_themeMenu->addActions(themes->actions());
     m_languageMenu = m_viewMenu->addMenu(QString());
@@ -110,13 +133,16 @@ void MainMenu::makeMenus() {
     connect(m_recentMenu, &QMenu::aboutToShow, this, &MainMenu::fillRecent);
     // Without a menu bar (projector mode) the keys go on working: the window owns the actions too.
     m_window.addActions({open, save, quit, projector, blank, keys, legend, reference, toRecipe, breakSeals, hunt, m_run.play, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation, m_run.faster, m_run.slower});
-    m_window.addActions({m_whatIf.toLesson, m_whatIf.toOwn});
+    m_window.addActions({m_whatIf.toLesson, m_whatIf.toOwn, nextPart, previousPart, largerText, smallerText});
     m_window.addActions(m_run.sizes->actions());
-    m_window.addActions({m_faults.crash, m_faults.restart, m_faults.cut, m_faults.partition, m_faults.healAll, m_faults.drop});
+    m_window.addActions({m_faults.crash, m_faults.restart, m_faults.cut, m_faults.partition, m_faults.sides, m_faults.healAll, m_faults.drop});
 }
 
-void MainMenu::setDockActions(const std::vector<QAction*>& actions) {
-    for (QAction* a : actions) m_viewMenu->insertAction(m_dockPlace, a);
+QAction* MainMenu::addPanel(QDockWidget& dock, const QKeySequence& key) {
+    m_panelMenu->addAction(dock.toggleViewAction());
+    QAction* go = m_goMenu->addAction(dock.windowTitle(), key);
+    connect(&dock, &QWidget::windowTitleChanged, go, &QAction::setText);
+    return go;
 }
 
 void MainMenu::fillRecent() {
@@ -127,18 +153,6 @@ void MainMenu::fillRecent() {
         connect(a, &QAction::triggered, this, [this, path] { emit fileWanted(path); });
     }
     if (m_recentMenu->isEmpty()) m_recentMenu->addAction(tr("none yet"))->setEnabled(false);
-}
-
-void MainMenu::fillLessons() {
-    m_lessonMenu->clear();
-    int number = 0;
-    for (const Documents::Lesson& lesson : m_documents.lessons()) {
-        const QString title = QCoreApplication::translate("Lesson", lesson.title.toUtf8().constData());
-        QAction* a = m_lessonMenu->addAction(tr("%1. %2").arg(++number).arg(title));
-        if (number <= 9) a->setShortcut(QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_0 + number)));
-        a->setStatusTip(tr("Opens the lesson, paused at its beginning"));
-        connect(a, &QAction::triggered, this, [this, path = lesson.path] { emit fileWanted(path); });
-    }
 }
 
 /// A menu for each topic: all in one are more than a screen holds.
@@ -156,7 +170,7 @@ void MainMenu::fillScenarios() {
     }
     m_scenarioMenu->addSeparator();
     m_scenarioMenu->addMenu(m_ruleMenu);
-    m_ruleMenu->setTitle(tr("Rules switched off"));
+    m_ruleMenu->setTitle(tr("What each rule is good for"));
     fillExhibits(*m_ruleMenu, m_documents.rules());
     m_scenarioMenu->addMenu(m_museumMenu);
     m_museumMenu->setTitle(tr("Real ZooKeeper bugs"));
@@ -196,6 +210,10 @@ void MainMenu::showState() {
     for (QAction* a : themes->actions()) a->setChecked(a->data().toInt() == static_cast<int>(m_bench.appearance.mode()));
     for (QAction* a : languages->actions()) a->setChecked(a->data().toString() == m_bench.appearance.language());
     projector->setChecked(m_bench.appearance.projector());
+    const int percent = m_bench.appearance.textPercent();
+    m_textMenu->setTitle(tr("Text size: %1%").arg(percent));
+    largerText->setEnabled(percent < Appearance::kLargestText);
+    for (QAction* a : {smallerText, normalText}) a->setEnabled(percent > Appearance::kNormalText);
 }
 
 void MainMenu::retranslate() {
@@ -204,9 +222,10 @@ void MainMenu::retranslate() {
     m_runMenu->setTitle(tr("&Run"));
     m_stepMenu->setTitle(tr("Step size"));
     m_faultMenu->setTitle(tr("F&aults"));
-    m_lessonMenu->setTitle(tr("&Lessons"));
     m_scenarioMenu->setTitle(tr("&Scenarios"));
     m_viewMenu->setTitle(tr("&View"));
+    m_goMenu->setTitle(tr("Go to"));
+    m_panelMenu->setTitle(tr("Show panels"));
     m_themeMenu->setTitle(tr("Theme"));
     m_languageMenu->setTitle(QStringLiteral("Language / 语言"));
     m_helpMenu->setTitle(tr("&Help"));
@@ -219,15 +238,22 @@ void MainMenu::retranslate() {
     projector->setStatusTip(tr("Only the stage, the narration and the step button, in large letters (F5)"));
     blank->setText(tr("Blank the screen"));
     blank->setStatusTip(tr("Covers the window until a key is pressed (B or the full stop)"));
-    toRecipe->setText(tr("To its part in a recipe"));
-    toRecipe->setStatusTip(tr("From a packet, a queue cell, an acknowledgement, a session or a znode to the waiter that it belongs to"));
+    toRecipe->setText(tr("Show in its recipe"));
+    toRecipe->setStatusTip(tr("From a packet, a queue cell, an ACK, a session or a znode to the waiting client that it belongs to"));
     resetLayout->setText(tr("Reset the window's layout"));
     resetStage->setText(tr("Put servers back to their places"));
     pings->setText(tr("Show pings"));
+    nextPart->setText(tr("Next bar or panel"));
+    previousPart->setText(tr("Previous bar or panel"));
+    largerText->setText(tr("Larger text"));
+    smallerText->setText(tr("Smaller text"));
+    normalText->setText(tr("Normal text size"));
+    startRecipe->setText(tr("Start a recipe…"));
+    startRecipe->setStatusTip(tr("Starts clients in a recipe: a lock, an election, a barrier, a queue and so on"));
     breakSeals->setText(tr("New run with rules switched off…"));
     breakSeals->setStatusTip(tr("Chooses rules of the protocol that a new run does without"));
     hunt->setText(tr("Look for a violation…"));
-    hunt->setStatusTip(tr("Searches many runs, or all of a small ensemble, for one that violates a property (Ctrl+F)"));
+    hunt->setStatusTip(tr("Searches many runs, or all of a small ensemble, for one that violates a property (Ctrl+Shift+F)"));
     atViolation->setText(tr("Open where the property is violated"));
     atViolation->setStatusTip(tr("Ticked: an exhibit is played at once to the decisive event, and paused there"));
     keys->setText(tr("Keys"));
@@ -236,9 +262,9 @@ void MainMenu::retranslate() {
     reference->setText(tr("How ZooKeeper works"));
     reference->setStatusTip(tr("The page that rules and lessons cite by section (F3)"));
     about->setText(tr("About ZabLab"));
-    const QString modes[] = {tr("As the system"), tr("Light"), tr("Dark")};
+    const QString modes[] = {tr("Same as the system"), tr("Light"), tr("Dark")};
     for (QAction* a : themes->actions()) a->setText(modes[a->data().toInt()]);
-    fillLessons();
+    m_lessonMenu->retranslate();
     fillScenarios();
 }
 

@@ -11,12 +11,14 @@
 
 #include <vector>
 
+class QDockWidget;
 class QMainWindow;
 class QMenu;
 
 namespace zab {
 
 class FaultActions;
+class LessonMenu;
 class RunActions;
 class WhatIf;
 
@@ -27,12 +29,12 @@ public:
     MainMenu(const Workbench& bench, QMainWindow& window, Documents& documents, RunActions& run, FaultActions& faults, WhatIf& whatIf);
 
     QAction *open, *save, *quit, *projector, *blank, *toRecipe, *resetLayout, *resetStage, *pings, *keys, *legend, *reference, *about;
-    QAction *breakSeals, *hunt;
+    QAction *breakSeals, *hunt, *startRecipe, *nextPart, *previousPart, *largerText, *smallerText, *normalText;
     QAction* atViolation;   ///< ticked: an exhibit opens where its property falls
     QActionGroup *themes, *languages;
 
-    /// Actions that show and hide the docks, in the View menu.
-    void setDockActions(const std::vector<QAction*>& actions);
+    /// Lists a panel in the View menu, to be shown and hidden. Returns the action that asks to go there.
+    QAction* addPanel(QDockWidget& dock, const QKeySequence& key);
     void retranslate();
     /// Ticks what is so: theme, language, projector.
     void showState();
@@ -43,9 +45,9 @@ signals:
 
 private:
     void makeActions();
+    void makeTextSizes();
     void makeMenus();
     void fillRecent();
-    void fillLessons();
     void fillScenarios();
     static QString defectOf(const QString& path);
     void fillExhibits(QMenu& menu, const std::vector<Documents::Lesson>& exhibits);
@@ -56,9 +58,10 @@ private:
     RunActions& m_run;
     FaultActions& m_faults;
     WhatIf& m_whatIf;
-    QMenu *m_fileMenu, *m_recentMenu, *m_runMenu, *m_stepMenu, *m_faultMenu, *m_lessonMenu, *m_scenarioMenu, *m_ruleMenu, *m_museumMenu, *m_viewMenu, *m_themeMenu, *m_languageMenu, *m_helpMenu;
+    QMenu *m_fileMenu, *m_recentMenu, *m_runMenu, *m_stepMenu, *m_faultMenu, *m_scenarioMenu, *m_ruleMenu, *m_museumMenu, *m_viewMenu, *m_themeMenu, *m_languageMenu, *m_helpMenu;
+    QMenu *m_goMenu, *m_panelMenu, *m_textMenu;
+    LessonMenu* m_lessonMenu;
     std::vector<QMenu*> m_topicMenus;
-    QAction* m_dockPlace = nullptr;
 };
 
 }  // namespace zab

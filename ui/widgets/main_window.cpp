@@ -3,6 +3,7 @@
 
 #include "ui/models/recipe_inspection.h"
 #include "ui/text/engine_text.h"
+#include "ui/widgets/announcer.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/blank_cover.h"
 #include "ui/widgets/busy_strip.h"
@@ -13,46 +14,37 @@
 #include "ui/widgets/event_panel.h"
 #include "ui/widgets/fault_actions.h"
 #include "ui/widgets/fault_bar.h"
-#include "ui/widgets/help_texts.h"
-#include "ui/widgets/hunt_dialog.h"
 #include "ui/widgets/inspector_panel.h"
+#include "ui/widgets/keyboard.h"
 #include "ui/widgets/legend_dialog.h"
 #include "ui/widgets/lamp_strip.h"
 #include "ui/widgets/main_menu.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/narration_strip.h"
 #include "ui/widgets/plot_panel.h"
+#include "ui/widgets/projector.h"
 #include "ui/widgets/property_panel.h"
 #include "ui/widgets/recipe_canvas.h"
 #include "ui/widgets/recipe_panel.h"
-#include "ui/widgets/reference_window.h"
 #include "ui/widgets/run_actions.h"
 #include "ui/widgets/run_bar.h"
-#include "ui/widgets/seal_dialog.h"
 #include "ui/widgets/stage_controller.h"
 #include "ui/widgets/stage_view.h"
 #include "ui/widgets/status_line.h"
 #include "ui/widgets/tree_panel.h"
 #include "ui/widgets/what_if.h"
 
-#include <QAbstractItemView>
 #include <QApplication>
-#include <QDialogButtonBox>
+#include <QDir>
 #include <QDockWidget>
 #include <QDragEnterEvent>
-#include <QFileDialog>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QMenuBar>
 #include <QMimeData>
-#include <QPushButton>
 #include <QScreen>
-#include <QScrollBar>
 #include <QSettings>
 #include <QStatusBar>
 #include <QStyle>
-#include <QTabBar>
-#include <QTextBrowser>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -77,19 +69,20 @@ MainWindow::MainWindow(Appearance& appearance)
     makeBars();
     makeDocks();
     m_menu = new MainMenu(m_bench, *this, *m_documents, *m_run, *m_faults, *m_whatIf);
-    std::vector<QAction*> toggles;
-    for (const QDockWidget* dock : m_docks.all()) toggles.push_back(dock->toggleViewAction());
-    m_menu->setDockActions(toggles);
     m_cover = new BlankCover(this);
     m_lamps = new LampStrip(m_bench, m_properties->model());
     statusBar()->addPermanentWidget(m_lamps);
+    m_projector = new Projector(m_bench, *this, m_docks, m_recipeDock, m_capDock);
+    m_announcer = new Announcer(m_bench, *m_narration, this);
+    m_keyboard = new Keyboard(*this, *m_stage, appearance);
     connectParts();
     connectMenu();
+    connectKeys();
     retranslate();
     m_stage->setFocus();
 }
 
-MainWindow::~MainWindow() = default;
+MainWindow::~MainWindow() { delete m_keyboard; }   // it hears of every event, also of those of a window that is half gone
 
 void MainWindow::makeCentre() {
     auto* centre = new QWidget;
@@ -142,6 +135,9 @@ void MainWindow::makeDocks() {
     m_recipeDock = m_docks.add("recipeDock", m_recipes, Qt::BottomDockWidgetArea);
     m_capDock = m_docks.add("capDock", m_cap, Qt::BottomDockWidgetArea);
     m_docks.place();
+    connect(&m_appearance, &Appearance::themeChanged, this, [this] {
+        if (!m_appearance.projector()) m_docks.setTextScale(m_appearance.theme().textScale());
+    });
 }
 
 void MainWindow::connectParts() {
@@ -160,6 +156,7 @@ void MainWindow::connectParts() {
     connect(&m_lens, &Lens::changed, this, [this](Lens::Changes what) {
         if ((what & Lens::SelectionChange) && m_lens.selection().kind == Selection::Kind::RecipePart && !m_appearance.projector()) showPanel(QStringLiteral("recipe"));
     });
+    connect(m_projector, &Projector::recipeWanted, m_recipes, &RecipePanel::showRecipe);
     connect(m_recipes, &RecipePanel::hinted, this, [this](const QString& text) { statusBar()->showMessage(text); });
     connect(m_recipes, &RecipePanel::problem, this, &MainWindow::showProblem);
     connect(m_faults, &FaultActions::partitionModeRequested, m_stage, &StageView::setPartitionMode);
@@ -177,7 +174,7 @@ void MainWindow::connectParts() {
     connect(m_documents, &Documents::opened, m_messages, &MessageBar::clear);
     connect(m_documents, &Documents::opened, this, [this] {
         m_recipesSeen = false;
-        if (m_client.scenario().eureka.on) m_docks.bringForward(m_capDock);
+        if (m_client.scenario().eureka.on && !m_appearance.projector()) m_docks.bringForward(m_capDock);
     });
     connect(&m_feed, &TraceFeed::viewChanged, this, &MainWindow::showFirstRecipe);
     connect(m_documents, &Documents::opened, m_stage, &StageView::closeClients);   // those of another run
@@ -185,10 +182,9 @@ void MainWindow::connectParts() {
     connect(m_documents, &Documents::failed, this, [this](const QString& sentence) {
         m_messages->clear();   // one file at a time
         m_messages->say(sentence);
+        m_announcer->say(sentence);
     });
     connect(m_documents, &Documents::saved, this, [this](const QString& path) { statusBar()->showMessage(tr("Saved as %1").arg(QDir::toNativeSeparators(path)), 6000); });
-    // In a list or a tree the arrow keys and Home belong to it while it has the focus; a clicker's keys never do.
-    for (QAbstractItemView* view : findChildren<QAbstractItemView*>()) view->installEventFilter(this);
 }
 
 void MainWindow::connectMenu() {
@@ -203,6 +199,10 @@ void MainWindow::connectMenu() {
         if (m_documents->open(path)) toExpectedViolation();
     });
     connect(m_menu->hunt, &QAction::triggered, this, &MainWindow::openHunt);
+    connect(m_menu->startRecipe, &QAction::triggered, this, [this] {
+        if (!m_appearance.projector()) showPanel(QStringLiteral("recipe"));
+        m_recipes->openContest();
+    });
     connect(m_menu->breakSeals, &QAction::triggered, this, &MainWindow::breakSeals);
     connect(m_cap, &CapPanel::scenarioWanted, this, &MainWindow::openFile);
     connect(m_cap, &CapPanel::benchWanted, this, [this](const Script& script) {
@@ -224,6 +224,24 @@ void MainWindow::connectMenu() {
     connect(m_menu->about, &QAction::triggered, this, &MainWindow::showAbout);
     connect(m_menu->reference, &QAction::triggered, this, [this] { openReference({}); });
     connect(m_inspector, &InspectorPanel::sectionWanted, this, &MainWindow::openReference);
+}
+
+void MainWindow::connectKeys() {
+    const std::pair<QDockWidget*, Qt::Key> panels[] = {{m_treeDock, Qt::Key_T},    {m_inspectorDock, Qt::Key_W}, {m_eventDock, Qt::Key_E},  {m_propertyDock, Qt::Key_P},
+                                                       {m_consoleDock, Qt::Key_C}, {m_plotDock, Qt::Key_O},      {m_recipeDock, Qt::Key_I}, {m_capDock, Qt::Key_B}};
+    for (const auto& panel : panels) {
+        QDockWidget* dock = panel.first;
+        connect(m_menu->addPanel(*dock, QKeySequence(Qt::ALT | panel.second)), &QAction::triggered, this, [this, dock] {
+            dock->show();
+            dock->raise();
+            m_keyboard->enter(dock);
+        });
+        connect(dock, &QDockWidget::visibilityChanged, m_keyboard, [this, dock](bool seen) {
+            if (!seen && dock->isAncestorOf(focusWidget())) m_stage->setFocus();   // nobody types into what is not seen
+        });
+    }
+    connect(m_menu->nextPart, &QAction::triggered, this, [this] { m_keyboard->toNextPart(true); });
+    connect(m_menu->previousPart, &QAction::triggered, this, [this] { m_keyboard->toNextPart(false); });
 }
 
 void MainWindow::retranslate() {
@@ -263,6 +281,7 @@ void MainWindow::onNotice(const Notice& notice) {
 
 void MainWindow::showProblem(const QString& sentence) {
     m_problem->setText(sentence);
+    m_announcer->say(sentence);
 }
 
 void MainWindow::openFile(const QString& path) { m_documents->open(path); }
@@ -273,56 +292,18 @@ void MainWindow::toExpectedViolation() {
     if (!expected.empty()) m_client.toViolation(expected.front());
 }
 
-void MainWindow::openByDialog() {
-    auto* dialog = new QFileDialog(this, tr("Open script or run"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setNameFilters({tr("Lab scripts (*.lab)"), tr("All files (*)")});
-    dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::openFile);
-    dialog->open();
-}
-
-void MainWindow::saveByDialog() {
-    auto* dialog = new QFileDialog(this, tr("Save run as"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("lab"));
-    dialog->setNameFilters({tr("Lab scripts (*.lab)")});
-    connect(dialog, &QFileDialog::fileSelected, m_documents, &Documents::save);
-    dialog->open();
-}
-
 /// The first recipe of a run brings its picture to the front, unless the person looks at something of their own choice.
 void MainWindow::showFirstRecipe() {
     if (m_recipesSeen || m_feed.view()->recipes.empty()) return;
     m_recipesSeen = true;
+    if (m_appearance.projector()) return;
     if (!m_client.scenario().eureka.on && (m_docks.isFolded() || DockLayout::isInFront(m_eventDock))) m_docks.bringForward(m_recipeDock);
 }
 
 void MainWindow::setProjector(bool on) {
-    if (on == m_appearance.projector()) return;
-    if (on) {
-        m_beforeProjector = saveState(kLayoutVersion);
-        m_statesBeforeProjector = windowState() & ~Qt::WindowFullScreen;
-    }
-    // What a lesson about recipes or registries is about stays: its picture, if it is what is looked at.
-    const auto stays = [&](const QDockWidget* dock) { return !on || ((dock == m_recipeDock || dock == m_capDock) && DockLayout::isInFront(dock)); };
-    std::vector<std::pair<QDockWidget*, bool>> docks;
-    for (QDockWidget* dock : m_docks.all()) docks.emplace_back(dock, stays(dock));
-    for (const auto& [dock, visible] : docks) dock->setVisible(visible);
-    m_runBar->setVisible(!on);
-    m_faultBar->setVisible(!on);
-    menuBar()->setVisible(!on);
-    statusBar()->setVisible(!on);
-    // Back to what it was: a maximized window is maximized again.
-    if (on) showFullScreen();
-    else setWindowState(m_statesBeforeProjector);
-    m_appearance.setProjector(on);
-    if (on)
-        for (const auto& [dock, visible] : docks)
-            if (visible) resizeDocks({dock}, {height() * 2 / 5}, Qt::Vertical);
-    if (!on) restoreState(m_beforeProjector, kLayoutVersion);
-    m_stage->setFocus();
+    m_stage->setFocus();   // first: a control that is hidden would pass the focus on as Tab does
+    m_savedDocks.clear();   // the full screen may have the size that they wait for
+    m_projector->setOn(on);
 }
 
 bool MainWindow::showPanel(const QString& name) {
@@ -347,6 +328,7 @@ void MainWindow::showPart() {
 
 void MainWindow::restoreLayout() {
     QSettings settings;
+    m_appearance.setTextPercent(settings.value(QStringLiteral("window/textPercent"), 100).toInt());
     const QByteArray geometry = settings.value(QStringLiteral("window/geometry")).toByteArray();
     if (geometry.isEmpty() || !restoreGeometry(geometry)) {
         resize(screen()->availableSize() * 0.92);              // the docks get their sizes before the window is maximized
@@ -380,6 +362,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     settings.setValue(QStringLiteral("window/size"), size());
     settings.setValue(QStringLiteral("window/docks"), saveState(kLayoutVersion));
     settings.setValue(QStringLiteral("window/theme"), static_cast<int>(m_appearance.mode()));
+    settings.setValue(QStringLiteral("window/textPercent"), m_appearance.textPercent());
     settings.setValue(QStringLiteral("window/language"), m_appearance.language());
     QMainWindow::closeEvent(event);
 }
@@ -416,75 +399,6 @@ void MainWindow::keyPressEvent(QKeyEvent* event) {
     QMainWindow::keyPressEvent(event);
 }
 
-bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::ShortcutOverride && qobject_cast<QAbstractItemView*>(watched)) {
-        const auto* key = static_cast<QKeyEvent*>(event);
-        const bool tree = watched->inherits("QTreeView");
-        switch (key->key()) {
-            case Qt::Key_Left:
-            case Qt::Key_Right: if (!tree) break; [[fallthrough]];
-            case Qt::Key_Home: event->accept(); break;
-            default: break;
-        }
-    }
-    return QMainWindow::eventFilter(watched, event);
-}
-
-void MainWindow::breakSeals() {
-    auto* dialog = new SealDialog(m_client.script(), m_documents->title(), this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &SealDialog::chosen, this, [this](const SealPlan& plan) { m_documents->open(scriptWithout(plan, m_client.script())); });
-    dialog->open();
-}
-
-/// One for as long as the window lives: what was found stays, and a hunt goes on while the dialog is closed.
-void MainWindow::openHunt() {
-    if (!m_hunt) {
-        m_hunt = new HuntDialog(this);
-        connect(m_hunt, &HuntDialog::wanted, this, [this](const Script& script) {
-            m_documents->open(script);
-            toExpectedViolation();
-        });
-        connect(&m_hunt->client(), &HuntClient::ended, this, [this] {
-            if (!m_hunt->isVisible()) statusBar()->showMessage(tr("Look for a violation (Ctrl+F): %1").arg(m_hunt->endText()), 15000);
-        });
-    }
-    if (!m_hunt->client().isOn()) {
-        m_hunt->setPresent(m_client.script(), m_documents->title());
-        m_hunt->setBroken(m_client.scenario().ensemble.variants.broken);
-    }
-    m_hunt->show();
-    m_hunt->raise();
-    m_hunt->activateWindow();
-}
-
-void MainWindow::showKeys() { showText(tr("Keys"), keysText()); }
-void MainWindow::showAbout() { showText(tr("About ZabLab"), aboutText()); }
-
-void MainWindow::openReference(const QString& section) {
-    if (!m_reference) m_reference = new ReferenceWindow(m_appearance, this);
-    m_reference->open(section);
-}
-
-/// As high as the text where the screen is; else it scrolls.
-void MainWindow::showText(const QString& title, const QString& html) {
-    auto* dialog = new QDialog(this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(title);
-    auto* text = new QTextBrowser;
-    text->setOpenExternalLinks(true);
-    text->setHtml(html);
-    text->setAccessibleName(title);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
-    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    auto* column = new QVBoxLayout(dialog);
-    column->addWidget(text);
-    column->addWidget(buttons);
-    text->document()->setTextWidth(fontMetrics().averageCharWidth() * 80);
-    const QSize wanted = text->document()->size().toSize() + QSize(text->verticalScrollBar()->sizeHint().width() + 30, buttons->sizeHint().height() + 40);
-    dialog->resize(wanted.boundedTo(screen()->availableSize() - QSize(16, 48)));   // for the frame
-    dialog->open();
-    buttons->button(QDialogButtonBox::Close)->setFocus();
-}
+bool MainWindow::focusNextPrevChild(bool next) { return m_keyboard && m_keyboard->toNextControl(next); }
 
 }  // namespace zab

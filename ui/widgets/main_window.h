@@ -15,6 +15,7 @@ class QDockWidget;
 
 namespace zab {
 
+class Announcer;
 class Appearance;
 class BlankCover;
 class ConsolePanel;
@@ -25,11 +26,13 @@ class FaultActions;
 class FaultBar;
 class HuntDialog;
 class InspectorPanel;
+class Keyboard;
 class LampStrip;
 class MainMenu;
 class MessageBar;
 class NarrationStrip;
 class PlotPanel;
+class Projector;
 class PropertyPanel;
 class RecipePanel;
 class ReferenceWindow;
@@ -65,7 +68,7 @@ public:
     const Workbench& bench() const { return m_bench; }
     Lens& lens() { return m_lens; }
 
-    /// Window size and docks of the last time; the program asks for it, tests do not.
+    /// Window size, text size and docks of the last time; the program asks for it, tests do not.
     void restoreLayout();
     void showFirstRecipe();
     void setProjector(bool on);
@@ -82,7 +85,7 @@ protected:
     void dragEnterEvent(QDragEnterEvent* event) override;
     void dropEvent(QDropEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override;
+    bool focusNextPrevChild(bool next) override;
 
 private:
     void makeCentre();
@@ -90,6 +93,7 @@ private:
     void makeDocks();
     void connectParts();
     void connectMenu();
+    void connectKeys();
     void retranslate();
     void showTitle();
     void onNotice(const Notice& notice);
@@ -135,11 +139,12 @@ private:
     ReferenceWindow* m_reference = nullptr;   ///< so is this
     MainMenu* m_menu;
     BlankCover* m_cover;
+    Projector* m_projector;
+    Announcer* m_announcer;
+    Keyboard* m_keyboard = nullptr;
     DockLayout m_docks{*this};
     QDockWidget *m_treeDock, *m_inspectorDock, *m_eventDock, *m_consoleDock, *m_plotDock, *m_recipeDock, *m_capDock, *m_propertyDock;
     ElidedLabel* m_problem;
-    QByteArray m_beforeProjector;
-    Qt::WindowStates m_statesBeforeProjector;
     bool m_recipesSeen = false;  ///< the run has had a recipe
     QByteArray m_savedDocks;     ///< of the last time, until the window has the size of the last time
     QSize m_savedSize;

@@ -53,7 +53,6 @@ void PlotPanel::build() {
         cell.name = new QLabel;
         cell.name->setObjectName(QStringLiteral("soft"));
         cell.value = new QLabel;
-        cell.value->setFont(m_bench.appearance.theme().font(FontRole::Strong, 1.1));
         cell.plot = new QCustomPlot;
         cell.plot->setMinimumSize(90, 44);
         cell.plot->setSelectionTolerance(0);
@@ -89,6 +88,7 @@ void PlotPanel::setLines(int servers) {
 void PlotPanel::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
     for (Cell& cell : m_cells) {
+        cell.value->setFont(theme.font(FontRole::Strong, 1.1));
         QCustomPlot* p = cell.plot;
         applyThemeTo(*p, theme);
         for (int g = 0; g < p->graphCount(); ++g) {

@@ -144,7 +144,7 @@ void RecipeActs::update(const std::string& path, const RecipeView* recipe, Clien
     byActor(TakeAway, RecipeKind::Barrier, "", tr("%1 takes the barrier away"));
     byActor(Lookup, RecipeKind::Service, "", tr("%1 looks up the service and calls an instance"));
     show(Crash, true, alive, tr("Crash %1").arg(who));
-    show(Freeze, true, alive, frozen ? tr("Let %1 go on").arg(who) : tr("Freeze %1, as a long garbage collection does").arg(who));
+    show(Freeze, true, alive, frozen ? tr("Thaw %1").arg(who) : tr("Freeze %1, as a long garbage collection does").arg(who));
     show(Expire, true, (alive || dead) && part->session, frozen || dead ? tr("Go on fast until the session of %1 has expired").arg(who) : tr("Freeze %1 and go on fast until its session has expired").arg(who));
     m_actions[Freeze]->setIcon(themedIcon(frozen ? QStringLiteral("thaw") : QStringLiteral("freeze"), m_bench.appearance.theme()));
 }

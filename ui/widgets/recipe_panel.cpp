@@ -37,7 +37,6 @@ QTableView* makeTable(QAbstractItemModel* model) {
     auto* view = new QTableView;
     view->setModel(model);
     view->verticalHeader()->hide();
-    view->verticalHeader()->setDefaultSectionSize(22);
     view->setSelectionBehavior(QAbstractItemView::SelectRows);
     view->setSelectionMode(QAbstractItemView::SingleSelection);
     view->setEditTriggers(QAbstractItemView::NoEditTriggers);
@@ -284,6 +283,7 @@ void RecipePanel::openContest() {
 void RecipePanel::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
     m_acts.applyTheme();
+    for (QTableView* table : {m_listView, m_partView}) table->verticalHeader()->setDefaultSectionSize(QFontMetrics(theme.font(FontRole::Body)).height() + 6);
     m_canvas->setTheme(theme);
     m_plots->setTheme(theme);
     m_comparison->setTheme(theme);
@@ -294,7 +294,7 @@ void RecipePanel::applyTheme() {
 void RecipePanel::retranslate() {
     const QString pages[] = {tr("Who waits for whom"), tr("Table"), tr("Turns"), tr("Side by side")};
     for (int i = 0; i < PageCount; ++i) m_tabs->setTabText(i, pages[i]);
-    m_contest->setText(tr("Contest…"));
+    m_contest->setText(tr("Start a recipe…"));
     m_contest->setToolTip(tr("Starts clients in a recipe: a lock, an election, a barrier, a queue and so on"));
     m_more->setText(tr("More"));
     m_more->setToolTip(tr("Everything that can be done here, and the size of the picture"));

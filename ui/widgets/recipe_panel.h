@@ -42,6 +42,8 @@ public:
     void showPage(Page page);
     /// The client that the buttons are about: the selected part's, else the first one that holds, else the first.
     ClientId subject() const;
+    /// Asks for a plan, and starts it.
+    void openContest();
     /// Carries out the lines of the plan.
     void startContest(const ContestPlan& plan);
 
@@ -69,7 +71,6 @@ private:
     void choose(const HitTarget& target);
     const RecipeView* recipe() const;
     const RecipePartView* partOf(ClientId client) const;
-    void openContest();
 
     Workbench m_bench;
     RecipeListModel m_list;

@@ -39,7 +39,6 @@ RecipePlots::RecipePlots(QWidget* parent) : QWidget(parent), m_table(new QTableV
     }
     m_table->setModel(&m_model);
     m_table->verticalHeader()->hide();
-    m_table->verticalHeader()->setDefaultSectionSize(22);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_table->setMinimumWidth(160);
@@ -69,6 +68,7 @@ void RecipePlots::setRecipe(const RecipeView& recipe) {
 }
 
 void RecipePlots::setTheme(const Theme& theme) {
+    m_table->verticalHeader()->setDefaultSectionSize(QFontMetrics(theme.font(FontRole::Body)).height() + 6);
     for (std::size_t i = 0; i < PlotCount; ++i) {
         QCustomPlot* p = m_plots[i];
         applyThemeTo(*p, theme);

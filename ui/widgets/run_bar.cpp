@@ -36,7 +36,10 @@ RunBar::RunBar(const Workbench& bench, RunActions& actions, QWidget* parent)
 }
 
 void RunBar::build() {
-    for (QAction* a : {m_actions.reset, m_actions.stepBack, m_actions.play, m_actions.stepForward}) addAction(a);
+    for (QAction* a : {m_actions.reset, m_actions.stepBack, m_actions.play, m_actions.stepForward}) {
+        addAction(a);
+        widgetForAction(a)->setFocusPolicy(Qt::TabFocus);
+    }
     widgetForAction(m_actions.play)->setObjectName(QStringLiteral("play"));
     auto* sizes = new QMenu(this);
     sizes->addActions(m_actions.sizes->actions());

@@ -31,7 +31,7 @@ public:
         d.announce(thing);
     }
     void showMenu(const ShapeGroup& thing, const QPoint& globalPos) override {
-        StageViewAccess::of(*m_view).select(thing.target);
+        StageViewAccess::of(*m_view).choose(thing.target);
         if (QMenu* menu = m_view->menuFor(thing.target)) {
             menu->setAttribute(Qt::WA_DeleteOnClose);
             menu->popup(globalPos);

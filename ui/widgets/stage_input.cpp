@@ -13,6 +13,15 @@
 #include <cmath>
 
 namespace zab {
+namespace {
+
+/// Where a menu of that width leaves the card to be read.
+QPoint besideCard(const QRect& card, int width, const QRect& window) {
+    constexpr int kClear = 8;
+    return {card.right() + kClear + width <= window.right() ? card.right() + kClear : card.left() - kClear - width, card.top()};
+}
+
+}  // namespace
 
 const ServerView* StageView::Private::server(ServerId id) const {
     if (!view) return nullptr;
@@ -51,7 +60,7 @@ QString StageView::Private::hint(const ShapeGroup* group) const {
         case HitKind::ClientThread: return StageView::tr("%1: click to inspect, right click for what can be done, Esc to close").arg(group->name);
         case HitKind::ClientClose: return StageView::tr("%1 (Esc)").arg(group->name);
         case HitKind::ClientWatch: return StageView::tr("%1: click to follow its three steps").arg(group->name);
-        case HitKind::ClientHost: return StageView::tr("%1: click to see how the client last fared with it").arg(group->name);
+        case HitKind::ClientHost: return StageView::tr("%1: click to see how the client's last attempt there ended").arg(group->name);
         default: return StageView::tr("%1: click to inspect").arg(group->name);
     }
 }
@@ -85,6 +94,11 @@ void StageView::Private::select(const HitTarget& target) {
     if (options.selected == target) return;
     options.selected = target;
     changed();
+}
+
+void StageView::Private::choose(const HitTarget& target) {
+    select(target);
+    emit q->targetClicked(target);
 }
 
 void StageView::Private::toggleClient(ClientId client) {
@@ -216,9 +230,7 @@ void StageView::mouseReleaseEvent(QMouseEvent* e) {
     const ShapeGroup* group = d->scene.at(e->position());
     if (!group || !(group->target == d->pressed)) {
         if (group || d->pressed) return;
-        d->select({});
-        emit targetClicked({});
-        return;
+        return d->choose({});
     }
     const ShapeGroup clicked = *group;
     d->select(clicked.target);
@@ -238,10 +250,12 @@ void StageView::contextMenuEvent(QContextMenuEvent* e) {
     const ShapeGroup* group = byMouse ? d->scene.at(e->pos()) : d->scene.find(d->options.selected);
     const HitTarget target = group ? group->target : HitTarget{};
     const QPoint at = byMouse || !group ? e->globalPos() : mapToGlobal(group->path.isEmpty() ? group->bounds.center().toPoint() : group->path[group->path.size() / 2].toPoint());
-    d->select(target);
+    const CardPlace* place = target.kind == HitKind::Server ? d->layout.card(target.server) : nullptr;
+    const QRect card = place ? place->card.toRect().translated(mapToGlobal(QPoint())) : QRect();
+    d->choose(target);
     if (QMenu* menu = menuFor(target)) {
         menu->setAttribute(Qt::WA_DeleteOnClose);
-        menu->popup(at);
+        menu->popup(card.isNull() ? at : besideCard(card, menu->sizeHint().width(), window()->geometry()));
     }
 }
 
@@ -291,26 +305,31 @@ std::vector<const ShapeGroup*> StageView::Private::stops() const {
     return result;
 }
 
+void StageView::Private::putFrameOn(const ShapeGroup& group) {
+    const HitTarget target = group.target;   // the picture is made anew
+    emit q->hinted(hint(&group) + QStringLiteral(" · ") + group.state);
+    keyboard = true;
+    choose(target);
+    if (target.kind == HitKind::Server) emit q->serverClicked(target.server);
+    tellStageFocus(*q, target);
+    q->update();
+}
+
 bool StageView::Private::moveFocus(bool forward) {
     if (!view) return false;
     rebuild();
     const auto all = stops();
     if (all.empty()) return false;
     auto it = std::find_if(all.begin(), all.end(), [&](const ShapeGroup* g) { return g->target == options.selected; });
-    HitTarget target;
-    if (!keyboard || it == all.end()) target = (forward ? all.front() : all.back())->target;
-    else if (forward ? it + 1 == all.end() : it == all.begin()) {
+    if (it == all.end()) {
+        putFrameOn(*(forward ? all.front() : all.back()));
+    } else if (forward ? it + 1 == all.end() : it == all.begin()) {
         keyboard = false;   // past the end: the next widget
-        q->update();
-        return false;
-    } else target = (*(forward ? it + 1 : it - 1))->target;
-    keyboard = true;
-    select(target);
-    rebuild();
-    if (const ShapeGroup* group = scene.find(target)) emit q->hinted(hint(group) + QStringLiteral(" · ") + group->state);
-    tellStageFocus(*q, target);
-    q->update();
-    return true;
+        choose({});
+    } else {
+        putFrameOn(**(forward ? it + 1 : it - 1));
+    }
+    return keyboard;
 }
 
 void StageView::Private::moveFocus(QPointF direction) {
@@ -330,11 +349,7 @@ void StageView::Private::moveFocus(QPointF direction) {
             best = group;
         }
     }
-    if (!best) return;
-    const HitTarget target = best->target;
-    select(target);
-    rebuild();
-    tellStageFocus(*q, target);
+    if (best) putFrameOn(*best);
 }
 
 bool StageView::focusNextPrevChild(bool next) {
@@ -351,11 +366,10 @@ void StageView::keyPressEvent(QKeyEvent* e) {
             } else if (const ClientId client = d->options.selected.client; client && d->layout.openedCard(client)) {
                 d->keyboard = false;
                 closeClient(client);
-                d->select({});
-                emit targetClicked({});
+                d->choose({});
             } else if (framed) {
                 d->keyboard = false;
-                d->select({});
+                d->choose({});
             } else {
                 break;
             }
@@ -382,8 +396,11 @@ void StageView::keyPressEvent(QKeyEvent* e) {
 void StageView::focusInEvent(QFocusEvent* e) {
     QWidget::focusInEvent(e);
     if (e->reason() == Qt::TabFocusReason || e->reason() == Qt::BacktabFocusReason) {
-        d->keyboard = false;
+        d->select({});   // from the first thing, or the last
         d->moveFocus(e->reason() == Qt::TabFocusReason);
+    } else if (e->reason() == Qt::ShortcutFocusReason) {
+        if (const ShapeGroup* chosen = d->options.selected ? scene().find(d->options.selected) : nullptr) d->putFrameOn(*chosen);
+        else d->moveFocus(true);
     }
 }
 

@@ -71,6 +71,7 @@ struct StageView::Private {
     void toggleClient(ClientId client);
     bool pressesSelected();                  ///< Enter on a client or a part of it: as a click; false: it opens a menu
     void select(const HitTarget& target);
+    void choose(const HitTarget& target);    ///< selects it for the whole window, and presses nothing
 
     void sides(const QLineF& line, std::vector<ServerId>& left, std::vector<ServerId>& right) const;
     void finishLine();
@@ -78,6 +79,7 @@ struct StageView::Private {
 
     /// What Tab walks through, in reading order.
     std::vector<const ShapeGroup*> stops() const;
+    void putFrameOn(const ShapeGroup& group);
     bool moveFocus(bool next);
     void moveFocus(QPointF direction);
 

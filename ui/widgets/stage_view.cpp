@@ -60,6 +60,7 @@ std::vector<QRect> withWholePictures(std::vector<QRect> areas, const Extents& sh
 }  // namespace
 
 StageView::StageView(QWidget* parent) : QWidget(parent), d(std::make_unique<Private>(this)) {
+    installStageAccess();   // first: a name makes Qt ask what this widget is, and it keeps the answer
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_OpaquePaintEvent);
@@ -67,7 +68,6 @@ StageView::StageView(QWidget* parent) : QWidget(parent), d(std::make_unique<Priv
     d->frame.setTimerType(Qt::PreciseTimer);
     d->frame.setInterval(16);
     connect(&d->frame, &QTimer::timeout, this, [this] { d->tick(); });
-    installStageAccess();
 }
 
 StageView::~StageView() = default;

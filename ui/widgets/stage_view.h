@@ -79,6 +79,7 @@ signals:
     /// Show the part in a recipe that it belongs to.
     void recipeRequested(const zab::HitTarget& target);
     /// Every click on a thing (also emitted with kind None for a click on the empty stage), then one of the next ones.
+    /// Also when the keyboard's frame or a menu chooses a thing: the window has one selection.
     void targetClicked(const zab::HitTarget& target);
     void serverClicked(zab::ServerId server);
     void packetClicked(quint64 sequence, zab::EventId sent);
@@ -95,6 +96,8 @@ signals:
     void hinted(const QString& text);
     /// The pointer is over this thing now; none when it leaves.
     void pointedAt(const zab::HitTarget& target);
+    /// The menu of a server or a client is still empty: what is added now comes first.
+    void menuBegun(QMenu* menu, zab::ActorId of);
     void serversMoved();
     void openedClientsChanged();
 

@@ -479,7 +479,7 @@ void TestHuntFlow::theMuseumHasAMenuForEachDefect() {
 void TestHuntFlow::whereAnExhibitOpensIsTickedInItsMenu() {
     QMenu* menu = nullptr;
     for (QMenu* m : m_window->findChildren<QMenu*>())
-        if (m->title() == QStringLiteral("Rules switched off")) menu = m;
+        if (m->title() == QStringLiteral("What each rule is good for")) menu = m;
     QVERIFY(menu && menu->actions().size() > 2);
     menu->popup(m_window->mapToGlobal(QPoint(20, 20)));
     menu->setActiveAction(menu->actions()[0]);

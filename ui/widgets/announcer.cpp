@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/announcer.h"
+
+#include "ui/bridge/trace_feed.h"
+#include "ui/text/event_text.h"
+#include "ui/widgets/narration_strip.h"
+
+#include <QAccessibleWidget>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+constexpr EventId kAnnouncedEvents = 400;  ///< a decision before these is not what a step has come to
+
+QAccessibleInterface* accessOfAnnouncer(const QString&, QObject* object) {
+    auto* announcer = qobject_cast<Announcer*>(object);
+    return announcer ? new QAccessibleWidget(announcer, QAccessible::Notification) : nullptr;
+}
+
+}  // namespace
+
+Announcer::Announcer(const Workbench& bench, const NarrationStrip& narration, QWidget* window) : QWidget(window), m_bench(bench), m_narration(narration) {
+    QAccessible::installFactory(accessOfAnnouncer);
+    setFixedSize(1, 1);
+    setAttribute(Qt::WA_TransparentForMouseEvents);
+    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_heard = 0; });
+    connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_heard = std::min(m_heard, size); });
+    connect(&bench.feed, &TraceFeed::batchArrived, this, &Announcer::tellNews);
+}
+
+/// Qt 6.4 has no event for an announcement. On Linux readers speak a notification that appears, on Windows an alert.
+void Announcer::say(const QString& words) {
+    setAccessibleName(words);
+    for (const QAccessible::Event kind : {QAccessible::ObjectShow, QAccessible::Alert}) {
+        QAccessibleEvent event(this, kind);
+        QAccessible::updateAccessibility(&event);
+    }
+}
+
+/// Speech is slower than play: while the run moves, only violations and the lesson's texts are told.
+void Announcer::tellNews() {
+    const Trace& trace = m_bench.feed.trace();
+    const Progress& progress = m_bench.feed.progress();
+    if (m_bench.feed.waits() && !progress.playing) return;  // in the middle of a step
+    QStringList news = newViolations();
+    if ((!progress.playing || progress.beat != m_text) && m_narration.headline() != m_headline) {
+        m_headline = m_narration.headline();
+        news << m_headline;
+    }
+    if (!progress.playing && !progress.asks) news << newDecision();  // nothing gives an answer away
+    m_heard = trace.size();
+    m_text = progress.beat;
+    news.removeAll(QString());
+    if (news.isEmpty()) return;
+    news.removeDuplicates();
+    say(news.join(QLatin1Char('\n')));
+}
+
+QStringList Announcer::newViolations() const {
+    const Trace& trace = m_bench.feed.trace();
+    EventId first = trace.size();  // hardly any frame has one, and then no event is read
+    for (const PropertyView& property : m_bench.feed.view()->properties)
+        if (property.violated >= m_heard) first = std::min(first, property.violated);
+    QStringList told;
+    for (EventId id = std::max(first, trace.firstKept()); id < trace.size(); ++id)
+        if (trace.at(id).kind == EventKind::Violation) told << narrate(trace.at(id), trace);
+    return told;
+}
+
+QString Announcer::newDecision() const {
+    const Trace& trace = m_bench.feed.trace();
+    for (EventId id = trace.size() - 1; id >= std::max({m_heard, trace.firstKept(), trace.size() - kAnnouncedEvents}); --id)
+        if (const Event& e = trace.at(id); e.rule != RuleId::None && !isNoise(e)) return tr("%1: %2").arg(actorText(e.actor), ruleSentence(e));
+    return {};
+}
+
+}  // namespace zab

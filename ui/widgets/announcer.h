@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tells a screen reader what the eye would catch, wherever the focus is: a violation, a new text, a decision, a refusal.
+#pragma once
+
+#include "engine/base/types.h"
+#include "ui/widgets/workbench.h"
+
+#include <QWidget>
+
+namespace zab {
+
+class NarrationStrip;
+
+/// Takes no room. To a screen reader it is a notification whose name is what was said last.
+class Announcer : public QWidget {
+    Q_OBJECT
+
+public:
+    Announcer(const Workbench& bench, const NarrationStrip& narration, QWidget* window);
+
+    void say(const QString& words);
+
+private:
+    void tellNews();
+    QStringList newViolations() const;
+    QString newDecision() const;
+
+    Workbench m_bench;
+    const NarrationStrip& m_narration;
+    EventId m_heard = 0;  ///< events before this one are no news
+    int m_text = 0;       ///< of the lesson's texts so many were told
+    QString m_headline;
+};
+
+}  // namespace zab

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The dialogs and the other windows that the main window opens.
+#include "ui/widgets/documents.h"
+#include "ui/widgets/help_texts.h"
+#include "ui/widgets/hunt_dialog.h"
+#include "ui/widgets/main_window.h"
+#include "ui/widgets/reference_window.h"
+#include "ui/widgets/run_actions.h"
+#include "ui/widgets/seal_dialog.h"
+
+#include <QDialogButtonBox>
+#include <QFileDialog>
+#include <QPushButton>
+#include <QScreen>
+#include <QScrollBar>
+#include <QShortcut>
+#include <QStatusBar>
+#include <QTextBrowser>
+#include <QVBoxLayout>
+
+namespace zab {
+
+void MainWindow::openByDialog() {
+    auto* dialog = new QFileDialog(this, tr("Open script or run"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setNameFilters({tr("Lab scripts (*.lab)"), tr("All files (*)")});
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::openFile);
+    dialog->open();
+}
+
+void MainWindow::saveByDialog() {
+    auto* dialog = new QFileDialog(this, tr("Save run as"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(QStringLiteral("lab"));
+    dialog->setNameFilters({tr("Lab scripts (*.lab)")});
+    connect(dialog, &QFileDialog::fileSelected, m_documents, &Documents::save);
+    dialog->open();
+}
+
+void MainWindow::breakSeals() {
+    auto* dialog = new SealDialog(m_client.script(), m_documents->title(), this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &SealDialog::chosen, this, [this](const SealPlan& plan) { m_documents->open(scriptWithout(plan, m_client.script())); });
+    dialog->open();
+}
+
+/// One for as long as the window lives: what was found stays, and a hunt goes on while the dialog is closed.
+void MainWindow::openHunt() {
+    if (!m_hunt) {
+        m_hunt = new HuntDialog(this);
+        // It stays open beside what it has found, and keeps the focus.
+        new QShortcut(Qt::Key_PageDown, m_hunt, m_run->stepForward, &QAction::trigger);
+        new QShortcut(Qt::Key_PageUp, m_hunt, m_run->stepBack, &QAction::trigger);
+        connect(m_hunt, &HuntDialog::wanted, this, [this](const Script& script) {
+            m_documents->open(script);
+            toExpectedViolation();
+        });
+        connect(&m_hunt->client(), &HuntClient::ended, this, [this] {
+            if (!m_hunt->isVisible()) statusBar()->showMessage(tr("Look for a violation (Ctrl+Shift+F): %1").arg(m_hunt->endText()), 15000);
+        });
+    }
+    if (!m_hunt->client().isOn()) {
+        m_hunt->setPresent(m_client.script(), m_documents->title());
+        m_hunt->setBroken(m_client.scenario().ensemble.variants.broken);
+    }
+    m_hunt->show();
+    m_hunt->raise();
+    m_hunt->activateWindow();
+}
+
+void MainWindow::showKeys() { showText(tr("Keys"), keysText()); }
+void MainWindow::showAbout() { showText(tr("About ZabLab"), aboutText()); }
+
+void MainWindow::openReference(const QString& section) {
+    if (!m_reference) m_reference = new ReferenceWindow(m_appearance, this);
+    m_reference->open(section);
+}
+
+/// As high as the text where the screen is; else it scrolls.
+void MainWindow::showText(const QString& title, const QString& html) {
+    auto* dialog = new QDialog(this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(title);
+    auto* text = new QTextBrowser;
+    text->setOpenExternalLinks(true);
+    text->setHtml(html);
+    text->setAccessibleName(title);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    auto* column = new QVBoxLayout(dialog);
+    column->addWidget(text);
+    column->addWidget(buttons);
+    text->document()->setTextWidth(fontMetrics().averageCharWidth() * 80);
+    const QSize wanted = text->document()->size().toSize() + QSize(text->verticalScrollBar()->sizeHint().width() + 30, buttons->sizeHint().height() + 40);
+    dialog->resize(wanted.boundedTo(screen()->availableSize() - QSize(16, 48)));  // for the frame
+    dialog->open();
+    buttons->button(QDialogButtonBox::Close)->setFocus();
+}
+
+}  // namespace zab

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Projector mode: the stage, the narration and the one picture that the run needs. The desk comes back as it was left.
+#pragma once
+
+#include "ui/widgets/workbench.h"
+
+#include <QByteArray>
+#include <QObject>
+
+#include <cstddef>
+#include <string>
+
+class QDockWidget;
+class QMainWindow;
+
+namespace zab {
+
+class DockLayout;
+
+class Projector : public QObject {
+    Q_OBJECT
+
+public:
+    /// `recipes` and `cap` are the pictures that a run may need.
+    Projector(const Workbench& bench, QMainWindow& window, DockLayout& docks, QDockWidget* recipes, QDockWidget* cap);
+
+    void setOn(bool on);
+
+signals:
+    /// The class is to see this one: the projector has no list to choose from.
+    void recipeWanted(const std::string& path);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void begin();
+    void end();
+    void onOpened();
+    void onView();
+    void showPicture();
+    void sizePicture();
+    void showNewestRecipe();
+
+    Workbench m_bench;
+    QMainWindow& m_window;
+    DockLayout& m_docks;
+    QDockWidget *m_recipes, *m_cap;
+    QDockWidget* m_picture = nullptr;        ///< what the run needs; null: the stage tells all
+    QDockWidget* m_pictureAtDesk = nullptr;  ///< the same when the desk was left
+    std::size_t m_recipeCount = 0;
+    QByteArray m_desk;
+    Qt::WindowStates m_deskStates;
+};
+
+}  // namespace zab
