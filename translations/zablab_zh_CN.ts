@@ -11371,6 +11371,46 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>A whole ZooKeeper ensemble in slow motion: every vote, packet, fsync, ACK and commit can be seen, stepped through, broken and taken back.</source>
         <translation>用慢动作运行整个 ZooKeeper 集群：每张选票、每个数据包、每次 fsync、确认和提交都看得见，可以逐步查看、制造故障，也可以退回重来。</translation>
     </message>
+    <message>
+        <source>Ctrl+N</source>
+        <translation>Ctrl+N</translation>
+    </message>
+    <message>
+        <source>a new ensemble of your own</source>
+        <translation>新建自己的集群</translation>
+    </message>
+    <message>
+        <source>Ctrl+F</source>
+        <translation>Ctrl+F</translation>
+    </message>
+    <message>
+        <source>search lessons, scenarios, actions, servers, znodes and events</source>
+        <translation>搜索课程、场景、操作、服务器、znode 和事件</translation>
+    </message>
+    <message>
+        <source>C, W, R</source>
+        <translation>C、W、R</translation>
+    </message>
+    <message>
+        <source>connect a client, write, read at what is selected</source>
+        <translation>在所选对象处连接客户端、写入、读取</translation>
+    </message>
+    <message>
+        <source>Ctrl+Enter</source>
+        <translation>Ctrl+Enter</translation>
+    </message>
+    <message>
+        <source>accept the offer below the stage</source>
+        <translation>接受演示区下方的建议</translation>
+    </message>
+    <message>
+        <source>Enter on a znode</source>
+        <translation>在 znode 上按回车键</translation>
+    </message>
+    <message>
+        <source>open its menu</source>
+        <translation>打开它的菜单</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -11918,10 +11958,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>客户端</translation>
     </message>
     <message>
-        <source>Of these provide it</source>
-        <translation>其中提供服务的</translation>
-    </message>
-    <message>
         <source>Data at first</source>
         <translation>最初的数据</translation>
     </message>
@@ -11968,6 +12004,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Elements taken by each of the others</source>
         <translation>其余每个取几次</translation>
+    </message>
+    <message>
+        <source>Clients that provide it</source>
+        <translation>提供服务的客户端数</translation>
     </message>
 </context>
 <context>

@@ -149,7 +149,7 @@ void ContestDialog::takeKind() {
     m_form->setRowVisible(m_turnsLabel, isLock(kind) || queue);
     m_form->setRowVisible(m_prepare, barrier || config);
     m_countLabel->setText(isLock(kind) ? tr("Contenders") : kind == RecipeKind::Group ? tr("Members") : tr("Clients"));
-    m_giversLabel->setText(queue ? tr("Clients that put elements in") : tr("Of these provide it"));
+    m_giversLabel->setText(queue ? tr("Clients that put elements in") : tr("Clients that provide it"));
     m_turnsLabel->setText(queue ? tr("Elements taken by each of the others") : tr("Turns of each"));
     m_textLabel->setText(config ? tr("Data at first") : service ? tr("Address") : tr("Name"));
     m_text->setText(config ? QStringLiteral("timeout=30") : QString());

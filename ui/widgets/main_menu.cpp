@@ -4,10 +4,12 @@
 #include "engine/zab/variants.h"
 #include "ui/text/property_words.h"
 #include "ui/widgets/appearance.h"
+#include "ui/widgets/call_actions.h"
 #include "ui/widgets/calm_menu.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/fault_actions.h"
 #include "ui/widgets/lesson_menu.h"
+#include "ui/widgets/own_tools.h"
 #include "ui/widgets/run_actions.h"
 #include "ui/widgets/tick_menu.h"
 #include "ui/widgets/what_if.h"
@@ -143,6 +145,12 @@ QAction* MainMenu::addPanel(QDockWidget& dock, const QKeySequence& key) {
     QAction* go = m_goMenu->addAction(dock.windowTitle(), key);
     connect(&dock, &QWidget::windowTitleChanged, go, &QAction::setText);
     return go;
+}
+
+void MainMenu::addOwnTools(const OwnTools& own) {
+    m_fileMenu->insertActions(open, {own.newEnsemble, own.search});
+    m_fileMenu->insertSeparator(open);
+    m_window.menuBar()->insertMenu(m_faultMenu->menuAction(), own.calls);
 }
 
 void MainMenu::fillRecent() {

@@ -19,6 +19,7 @@ namespace zab {
 
 class FaultActions;
 class LessonMenu;
+class OwnTools;
 class RunActions;
 class WhatIf;
 
@@ -35,6 +36,7 @@ public:
 
     /// Lists a panel in the View menu, to be shown and hidden. Returns the action that asks to go there.
     QAction* addPanel(QDockWidget& dock, const QKeySequence& key);
+    void addOwnTools(const OwnTools& own);
     void retranslate();
     /// Ticks what is so: theme, language, projector.
     void showState();

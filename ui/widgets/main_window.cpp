@@ -4,9 +4,11 @@
 #include "ui/models/recipe_inspection.h"
 #include "ui/text/engine_text.h"
 #include "ui/widgets/announcer.h"
+#include "ui/widgets/answer_bar.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/blank_cover.h"
 #include "ui/widgets/busy_strip.h"
+#include "ui/widgets/call_actions.h"
 #include "ui/widgets/cap_panel.h"
 #include "ui/widgets/console_panel.h"
 #include "ui/widgets/documents.h"
@@ -21,6 +23,7 @@
 #include "ui/widgets/main_menu.h"
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/narration_strip.h"
+#include "ui/widgets/own_tools.h"
 #include "ui/widgets/plot_panel.h"
 #include "ui/widgets/projector.h"
 #include "ui/widgets/property_panel.h"
@@ -74,6 +77,7 @@ MainWindow::MainWindow(Appearance& appearance)
     statusBar()->addPermanentWidget(m_lamps);
     m_projector = new Projector(m_bench, *this, m_docks, m_recipeDock, m_capDock);
     m_announcer = new Announcer(m_bench, *m_narration, this);
+    addOwnTools();
     m_keyboard = new Keyboard(*this, *m_stage, appearance);
     connectParts();
     connectMenu();
@@ -138,6 +142,18 @@ void MainWindow::makeDocks() {
     connect(&m_appearance, &Appearance::themeChanged, this, [this] {
         if (!m_appearance.projector()) m_docks.setTextScale(m_appearance.theme().textScale());
     });
+}
+
+void MainWindow::addOwnTools() {
+    auto* own = new OwnTools(*this, *m_tree);
+    auto* column = static_cast<QVBoxLayout*>(centralWidget()->layout());
+    column->insertWidget(column->indexOf(m_narration), own->answers);
+    m_menu->addOwnTools(*own);
+    m_faultBar->addSeparator();
+    m_faultBar->addAction(own->newEnsemble);
+    m_faultBar->widgetForAction(own->newEnsemble)->setFocusPolicy(Qt::TabFocus);
+    connect(m_stage, &StageView::menuBegun, own->calls, &CallActions::fillFor);
+    connect(own->answers, &AnswerBar::said, m_announcer, &Announcer::say);
 }
 
 void MainWindow::connectParts() {

@@ -91,6 +91,7 @@ private:
     void makeCentre();
     void makeBars();
     void makeDocks();
+    void addOwnTools();
     void connectParts();
     void connectMenu();
     void connectKeys();

@@ -73,16 +73,16 @@ void TestContestFlow::everyRecipeIsStartedByTheDialog_data() {
     QTest::addColumn<QString>("path");
     QTest::addColumn<QStringList>("fields");
     QTest::addColumn<int>("holding");
-    const QStringList lock{"Whoever waits watches", "Znodes", "after a lost answer it looks for its znode first (protected)", "Each holds it", "Turns of each", "Contenders"};
+    const QStringList lock{"Waiting clients watch", "Znodes", "after a lost answer it looks for its znode first (protected)", "Each holds it", "Turns of each", "Contenders"};
     QTest::newRow("lock") << int(RecipeKind::Lock) << "/locks/a" << lock << 1;
     QTest::newRow("read/write lock") << int(RecipeKind::ReadWriteLock) << "/locks/table" << (lock.mid(1) << "Readers before each writer") << -1;   // as they come: one writer or some readers
     QTest::newRow("election") << int(RecipeKind::Election) << "/election" << lock.mid(1) << 1;
     QTest::newRow("barrier") << int(RecipeKind::Barrier) << "/barrier" << QStringList{"the first client puts the barrier up", "Clients"} << 0;
     QTest::newRow("double barrier") << int(RecipeKind::DoubleBarrier) << "/room" << QStringList{"Opens when there are", "Clients"} << 8;
-    QTest::newRow("queue") << int(RecipeKind::Queue) << "/queue" << QStringList{"Of these put elements in", "Elements of each", "Takes of each other", "Znodes"} << 0;
+    QTest::newRow("queue") << int(RecipeKind::Queue) << "/queue" << QStringList{"Clients that put elements in", "Elements of each", "Elements taken by each of the others", "Znodes"} << 0;
     QTest::newRow("group") << int(RecipeKind::Group) << "/group" << QStringList{"Name", "Members"} << 8;
     QTest::newRow("configuration") << int(RecipeKind::Config) << "/config" << QStringList{"Data at first", "the first client makes the znode"} << 8;
-    QTest::newRow("service") << int(RecipeKind::Service) << "/services/orders" << QStringList{"Of these provide it", "Address"} << 8;
+    QTest::newRow("service") << int(RecipeKind::Service) << "/services/orders" << QStringList{"Clients that provide it", "Address"} << 8;
 }
 
 void TestContestFlow::everyRecipeIsStartedByTheDialog() {
@@ -96,7 +96,7 @@ void TestContestFlow::everyRecipeIsStartedByTheDialog() {
     ContestDialog* dialog = openDialog();
     field<QComboBox>(dialog, "Recipe")->setCurrentIndex(kind);
     for (const QString& name : fields) QVERIFY2(field<QWidget>(dialog, qPrintable(name)), qPrintable(name));
-    if (kind != int(RecipeKind::Lock)) QVERIFY(!field<QWidget>(dialog, "Whoever waits watches"));
+    if (kind != int(RecipeKind::Lock)) QVERIFY(!field<QWidget>(dialog, "Waiting clients watch"));
     QCOMPARE(field<QLineEdit>(dialog, "Path")->text(), path);
     QTest::mouseClick(dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok), Qt::LeftButton);
     settle();
