@@ -897,10 +897,6 @@
         <translation>讲师制造网络分区：%1。</translation>
     </message>
     <message>
-        <source>The lecturer changes the link between %1 and %2.</source>
-        <translation>讲师调整 %1 与 %2 之间的链路。</translation>
-    </message>
-    <message>
         <source>The lecturer changes all links of %1.</source>
         <translation>讲师调整 %1 的所有链路。</translation>
     </message>
@@ -999,6 +995,46 @@
     <message>
         <source>network partitioned</source>
         <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>every server</source>
+        <translation>每台服务器</translation>
+    </message>
+    <message>
+        <source>The lecturer changes the link between %1 and %2: a packet takes %3.</source>
+        <translation>讲师调整 %1 与 %2 之间的链路：延迟为 %3。</translation>
+    </message>
+    <message>
+        <source>%1 joins the election %2.</source>
+        <translation>%1 参加选举 %2。</translation>
+    </message>
+    <message>
+        <source>%1 asks for the lock %2.</source>
+        <translation>%1 申请锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 releases the lock %2.</source>
+        <translation>%1 释放锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 wants to use what the lock %2 protects.</source>
+        <translation>%1 要使用锁 %2 保护的资源。</translation>
+    </message>
+    <message>
+        <source>%1 looks up %2.</source>
+        <translation>%1 查找 %2。</translation>
+    </message>
+    <message>
+        <source>Each callback of %1 takes %2 from now on.</source>
+        <translation>从现在起，%1 的每次回调耗时 %2。</translation>
+    </message>
+    <message>
+        <source>%1 asks whether %2 exists, and sets a watch.</source>
+        <translation>%1 查询 %2 是否存在，并注册监听。</translation>
+    </message>
+    <message>
+        <source>%1 asks whether %2 exists.</source>
+        <translation>%1 查询 %2 是否存在。</translation>
     </message>
 </context>
 <context>
@@ -4675,10 +4711,6 @@
         <translation>过半服务器已与 S5 同步，S5 正式成为 leader。</translation>
     </message>
     <message>
-        <source>C1 writes /app. How many of the five disks must have the write before it is committed?</source>
-        <translation>C1 要写入 /app。五块磁盘中要有几块写完，才能提交？</translation>
-    </message>
-    <message>
         <source>Three disks have acknowledged the write: committed. The leader does not wait for the other two.</source>
         <translation>三块磁盘已确认，写入提交。leader 不等另外两块。</translation>
     </message>
@@ -5901,6 +5933,93 @@
     <message>
         <source>ZooKeeper and Eureka: choose who is cut off</source>
         <translation>ZooKeeper 与 Eureka：自己选择网络分区</translation>
+    </message>
+    <message>
+        <source>C1 writes /app. Must all five disks have the write before it is committed?</source>
+        <translation>C1 要写入 /app。必须五块磁盘都写完才能提交吗？</translation>
+    </message>
+</context>
+<context>
+    <name>Milestone</name>
+    <message>
+        <source>%1 has begun to look for a leader.</source>
+        <translation>%1 开始寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 has jumped to election round %2.</source>
+        <translation>%1 跳到了第 %2 轮选举。</translation>
+    </message>
+    <message>
+        <source>%1 has changed its vote to %2.</source>
+        <translation>%1 改投了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has won the election.</source>
+        <translation>%1 赢得了选举。</translation>
+    </message>
+    <message>
+        <source>%1 has chosen %2 as its leader.</source>
+        <translation>%1 认定 %2 为 leader。</translation>
+    </message>
+    <message>
+        <source>%1 has begun to synchronize %2, by %3.</source>
+        <translation>%1 开始用 %3 同步 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has become the leader of epoch %2.</source>
+        <translation>%1 成为 epoch %2 的 leader。</translation>
+    </message>
+    <message>
+        <source>%1 has lost its quorum and steps down.</source>
+        <translation>%1 失去过半支持，退位了。</translation>
+    </message>
+    <message>
+        <source>%1 has proposed write %2.</source>
+        <translation>%1 发出了提议 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has committed write %2.</source>
+        <translation>%1 提交了写入 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has found that a session has expired.</source>
+        <translation>%1 发现有一个会话已过期。</translation>
+    </message>
+    <message>
+        <source>%1 has connected to %2.</source>
+        <translation>%1 连上了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 could not connect to %2.</source>
+        <translation>%1 没能连上 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has learned that its session has expired.</source>
+        <translation>%1 得知自己的会话已过期。</translation>
+    </message>
+    <message>
+        <source>A watch has notified %1: %2.</source>
+        <translation>%1 收到了监听通知：%2。</translation>
+    </message>
+    <message>
+        <source>%1 has got its turn at %2.</source>
+        <translation>%2 轮到 %1 了。</translation>
+    </message>
+    <message>
+        <source>%1 has to wait at %2.</source>
+        <translation>%1 要在 %2 等待。</translation>
+    </message>
+    <message>
+        <source>%1 has lost its place at %2.</source>
+        <translation>%1 失去了在 %2 的位置。</translation>
+    </message>
+    <message>
+        <source>%1 has got no answer, only CONNECTIONLOSS.</source>
+        <translation>%1 没有等到应答，只得到 CONNECTIONLOSS。</translation>
+    </message>
+    <message>
+        <source>%1 has its answer: %2.</source>
+        <translation>%1 收到了应答：%2。</translation>
     </message>
 </context>
 <context>
@@ -13375,6 +13494,10 @@ S%1 多一次</translation>
     <message>
         <source>text %1/%2</source>
         <translation>讲解 %1/%2</translation>
+    </message>
+    <message>
+        <source>The question was: %1</source>
+        <translation>刚才的问题：%1</translation>
     </message>
 </context>
 <context>

@@ -19,6 +19,8 @@ public:
     /// Not while it is empty().
     PlayedRun& shown() const { return *m_shown->run; }
     int shownId() const { return m_shown->info.id; }
+    /// The opened script is shown, and it tells something.
+    bool isInLesson() const { return shownId() == BranchInfo::kLesson && shown().player.says() > 0; }
 
     /// Another lesson: all else is forgotten.
     void open(Script script);
@@ -40,7 +42,6 @@ private:
         BranchInfo info;
         std::unique_ptr<PlayedRun> run;
     };
-    bool isInLesson() const { return shownId() == BranchInfo::kLesson && shown().player.says() > 0; }
     void add(std::unique_ptr<PlayedRun> run);
 
     std::list<Branch> m_all;

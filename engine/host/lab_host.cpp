@@ -23,6 +23,8 @@ void giveBackMemory() {
 
 constexpr std::chrono::milliseconds kSlice{16};
 constexpr std::int64_t kWorkUs = 11000;          ///< of each slice; the rest is for requests and for the hand-over
+constexpr std::int64_t kMilestoneUs = 1000000;   ///< to read what has just happened
+constexpr double kWatchedRate = 10;              ///< inputs a second that a person can follow
 constexpr int kDropMs = 1000;
 constexpr std::int64_t kShowEveryUs = 100000;    ///< a request that takes long shows how far it is
 
@@ -271,6 +273,12 @@ void LabHost::playVirtualTime() {
     }
 }
 
+/// A lesson is played so slowly that a class follows it.
+bool LabHost::isWatched() const {
+    const Pacing& pacing = m_pacer.pacing();
+    return m_readingPauses && !pacing.unlimited && pacing.rate <= kWatchedRate && m_branches.isInLesson();
+}
+
 void LabHost::playEvents() {
     QElapsedTimer work;
     work.start();
@@ -280,6 +288,10 @@ void LabHost::playEvents() {
         const Unit unit = player().next();
         if (!goOn(unit)) return;
         if (lab().trace().size() > before) m_pacer.fired(isAllNoise(lab().trace(), before));
+        if (isWatched() && endsStep(StepSize::Milestone, lab().trace(), before, lab().trace().size())) {
+            m_readUntilUs = m_clock.nsecsElapsed() / 1000 + kMilestoneUs;
+            return;
+        }
         if ((++sinceLook & 15) == 0 && work.nsecsElapsed() / 1000 > kWorkUs) return;
     }
     // Between two units the clock glides towards the next one, so that packets are seen to travel.

@@ -65,6 +65,7 @@ private:
     void playFor(std::int64_t wallUs);
     void playVirtualTime();
     void playEvents();
+    bool isWatched() const;
     /// Asked in the middle of a request that takes long: shows how far it is; true if it shall end here.
     bool interrupted();
     /// What a unit means for play. False: no more units in this slice.

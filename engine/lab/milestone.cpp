@@ -27,18 +27,16 @@ News newsOf(const Event& e) {
         case QuorumLost:
         case SessionExpired: return News::Always;
         case StateChanged: return e.args[0] == static_cast<std::int64_t>(ServerState::Looking) ? News::Once : News::Never;
+        case SyncPlanned: return e.args[0] != static_cast<std::int64_t>(SyncMode::Diff) || e.args[2] < e.args[4] ? News::Once : News::Never;  // it lacks something
         case RoundJumped:
         case VoteChanged:
         case LeaderElected:
-        case EpochDecided:
-        case SyncPlanned:
         case ClientConnected:
         case ClientDisconnected:
         case ClientRefused:
         case ClientWatchEvent:
         case RecipeWaits:
-        case RecipeLearned:
-        case LookupDone: return News::Once;
+        case RecipeLearned: return News::Once;
         case ServerExited:
         case ServerRefused:
         case LogTruncated:
@@ -52,8 +50,7 @@ News newsOf(const Event& e) {
         case ClientReply: return News::OfAnswers;
         default: break;
     }
-    const bool ofVariant = e.rule != RuleId::None && ruleInfo(e.rule).group >= RuleGroup::SwitchedOff;
-    return ofVariant || e.rule == RuleId::ElectionQuorumWaits ? News::Once : News::Never;
+    return e.rule != RuleId::None && ruleInfo(e.rule).group >= RuleGroup::SwitchedOff ? News::Once : News::Never;
 }
 
 /// With the earlier event it has been told already.

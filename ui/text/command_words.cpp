@@ -39,7 +39,7 @@ struct Sentence {
     QString operator()(const ForceTimeout& c) const { return CommandText::tr("The lecturer forces a timeout on %1.").arg(actorText(c.server)); }
     QString operator()(const SetFsync& c) const {
         return (c.part == DiskPart::DataDir ? CommandText::tr("The lecturer changes the disk of %1: an epoch file or a snapshot takes %2 now.") : CommandText::tr("The lecturer changes the disk of %1: an fsync of the log takes %2 now."))
-            .arg(actorText(c.server), durationText(c.latency));
+            .arg(c.server ? actorText(c.server) : CommandText::tr("every server"), durationText(c.latency));
     }
     QString operator()(const WipeDisk& c) const {
         if (c.part == DiskPart::All) return CommandText::tr("The lecturer deletes all files of %1.").arg(actorText(c.server));
@@ -74,7 +74,7 @@ struct Sentence {
         return CommandText::tr("The lecturer partitions the network: %1.").arg(sides.join(QStringLiteral(" | ")));
     }
     QString operator()(const SetLink& c) const {
-        return c.b ? CommandText::tr("The lecturer changes the link between %1 and %2.").arg(actorText(c.a), actorText(c.b)) : CommandText::tr("The lecturer changes all links of %1.").arg(actorText(c.a));
+        return c.b ? CommandText::tr("The lecturer changes the link between %1 and %2: a packet takes %3.").arg(actorText(c.a), actorText(c.b), durationText(c.latency)) : CommandText::tr("The lecturer changes all links of %1.").arg(actorText(c.a));
     }
     // Packets
     QString operator()(const DropPacket&) const { return CommandText::tr("The lecturer drops a packet."); }
@@ -88,6 +88,17 @@ struct Sentence {
     QString operator()(const CloseClient& c) const { return CommandText::tr("The lecturer closes the session of %1.").arg(names(c.client, c.last)); }
     QString operator()(const CrashClient& c) const { return CommandText::tr("The lecturer crashes %1.").arg(names(c.client, c.last)); }
     QString operator()(const FreezeClient& c) const { return (c.frozen ? CommandText::tr("The lecturer freezes %1.") : CommandText::tr("The lecturer thaws %1.")).arg(actorText(c.client)); }
+    QString operator()(const StartRecipe& c) const {
+        const QStringList words{names(c.client, c.last), QString::fromStdString(c.options.path)};
+        if (c.options.kind == RecipeKind::Election) return filled(CommandText::tr("%1 joins the election %2."), words);
+        return c.options.kind == RecipeKind::Lock ? filled(CommandText::tr("%1 asks for the lock %2."), words) : QString();
+    }
+    QString operator()(const LeaveRecipe& c) const {
+        return c.end == RecipeEnd::Release ? CommandText::tr("%1 releases the lock %2.").arg(names(c.client, c.last), QString::fromStdString(c.path)) : QString();
+    }
+    QString operator()(const UseResource& c) const { return CommandText::tr("%1 wants to use what the lock %2 protects.").arg(names(c.client, c.last), QString::fromStdString(c.path)); }
+    QString operator()(const LookupService& c) const { return c.every.us == 0 ? QString() : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path)); }
+    QString operator()(const SetCallbackTime& c) const { return CommandText::tr("Each callback of %1 takes %2 from now on.").arg(actorText(c.client), durationText(c.takes)); }
     QString operator()(const ClientCall& c) const {
         const Request& r = c.request;
         const QStringList words{actorText(c.client), QString::fromStdString(r.path), QString::fromStdString(r.data)};
@@ -96,6 +107,7 @@ struct Sentence {
             case OpCode::SetData: return filled(CommandText::tr("%1 asks to set %2 to “%3”."), words);
             case OpCode::Delete: return filled(CommandText::tr("%1 asks to delete %2."), words);
             case OpCode::GetData: return filled(r.watch ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."), words);
+            case OpCode::Exists: return filled(r.watch ? CommandText::tr("%1 asks whether %2 exists, and sets a watch.") : CommandText::tr("%1 asks whether %2 exists."), words);
             case OpCode::Sync: return filled(CommandText::tr("%1 sends sync."), words);
             default: return {};
         }

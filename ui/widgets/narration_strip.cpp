@@ -6,6 +6,7 @@
 #include "ui/models/narration.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/text/milestone_words.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/what_if.h"
@@ -74,7 +75,8 @@ QString NarrationStrip::headlineOf(const Narration& n) const {
     const Trace& trace = m_bench.feed.trace();
     if (n.text && (isInLesson() || n.text->id + 1 == trace.size())) return narrate(*n.text, trace);
     if (!isInLesson() && trace.size() > 0) return {};
-    if (const Event* e = n.milestone ? n.milestone : n.question) return narrate(*e, trace);
+    if (n.milestone) return milestoneSentence(*n.milestone, trace);
+    if (n.question) return narrate(*n.question, trace);
     return trace.size() > 0 ? QString() : QCoreApplication::translate("Lesson", m_bench.client.script().title.c_str());
 }
 
@@ -85,17 +87,18 @@ QString NarrationStrip::sentenceOf(const Narration& n) const {
     if (trace.size() == 0) return tr("Press → for one step, Space to play.");
     if (progress.asks) return tr("What do you think? Press → to see.");
     if (isInLesson() && n.text && progress.beat == progress.beats && progress.nextBeat.empty()) return tr("The lesson ends here. Click a server to try a fault of your own.");
-    if (isInLesson() && n.question && n.milestone) return narrate(*n.question, trace);
-    return n.latest && !(isInLesson() && n.latest == n.milestone) ? narrate(*n.latest, trace) : QString();
+    if (isInLesson() && n.question && n.milestone) return tr("The question was: %1").arg(narrate(*n.question, trace));
+    if (!n.latest || (n.text && m_bench.appearance.projector())) return {};   // the class reads one thing at a time
+    return narrate(*n.latest, trace);
 }
 
 void NarrationStrip::show() {
     const Progress& progress = m_bench.feed.progress();
     const Narration n = narrationOf(m_bench.feed.trace());
-    m_sentence->setText(sentenceOf(n));
+    const QString text = headlineOf(n), sentence = sentenceOf(n);
+    m_sentence->setText(sentence == text ? QString() : sentence);
     m_progress->setText(tr("text %1/%2").arg(progress.beat).arg(progress.beats));
     m_progress->setVisible(isInLesson());
-    const QString text = headlineOf(n);
     if (text == headline()) return;
     m_headline->setText(text);
     fit();

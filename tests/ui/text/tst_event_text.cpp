@@ -236,7 +236,7 @@ void TestEventText::whatTheLecturerDoesIsASentence_data() {
     row("free S1", "The lecturer makes room on the disk of S1.");
     row("zoo.cfg S1 voters S1 S2", "The lecturer changes the zoo.cfg of S1. Its voters: S1, S2.");
     row("C1 create /a", "C1 asks to create /a.");
-    row("C1 exists /a", "The lecturer: C1 exists /a");   // in ZooKeeper's own words
+    row("C1 children /a", "The lecturer: C1 children /a");   // in ZooKeeper's own words
 }
 
 void TestEventText::whatTheLecturerDoesIsASentence() {

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/text/milestone_words.h"
+
+#include "engine/tree/request.h"
+#include "ui/text/event_text.h"
+
+#include <QCoreApplication>
+
+namespace zab {
+namespace {
+
+struct MilestoneText {
+    Q_DECLARE_TR_FUNCTIONS(Milestone)
+
+public:
+    static QString ofServer(const Event& e);
+    static QString ofClient(const Event& e, const QString& path);
+};
+
+QString MilestoneText::ofServer(const Event& e) {
+    const QString who = actorText(e.actor), server = operandText(e.args[0], OperandType::Server), zxid = operandText(e.args[0], OperandType::Zxid);
+    switch (e.kind) {
+        case EventKind::StateChanged: return tr("%1 has begun to look for a leader.").arg(who);
+        case EventKind::RoundJumped: return tr("%1 has jumped to election round %2.").arg(who).arg(e.args[0]);
+        case EventKind::VoteChanged: return tr("%1 has changed its vote to %2.").arg(who, server);
+        case EventKind::LeaderElected: return who == server ? tr("%1 has won the election.").arg(who) : tr("%1 has chosen %2 as its leader.").arg(who, server);
+        case EventKind::SyncPlanned: return tr("%1 has begun to synchronize %2, by %3.").arg(who, actorText(e.peer), operandText(e.args[0], OperandType::SyncMode));
+        case EventKind::LeaderEstablished: return tr("%1 has become the leader of epoch %2.").arg(who).arg(e.args[0]);
+        case EventKind::QuorumLost: return tr("%1 has lost its quorum and steps down.").arg(who);
+        case EventKind::ProposalMade: return tr("%1 has proposed write %2.").arg(who, zxid);
+        case EventKind::Committed: return tr("%1 has committed write %2.").arg(who, zxid);
+        case EventKind::SessionExpired: return tr("%1 has found that a session has expired.").arg(who);
+        default: return {};
+    }
+}
+
+QString MilestoneText::ofClient(const Event& e, const QString& path) {
+    const QString who = actorText(e.actor);
+    switch (e.kind) {
+        case EventKind::ClientConnected: return tr("%1 has connected to %2.").arg(who, actorText(e.peer));
+        case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer));
+        case EventKind::ClientSessionExpired: return tr("%1 has learned that its session has expired.").arg(who);
+        case EventKind::ClientWatchEvent: return tr("A watch has notified %1: %2.").arg(who, operandText(e.args[1], OperandType::Watch));
+        case EventKind::RecipeAcquired: return tr("%1 has got its turn at %2.").arg(who, path);
+        case EventKind::RecipeWaits: return tr("%1 has to wait at %2.").arg(who, path);
+        case EventKind::RecipeLost: return tr("%1 has lost its place at %2.").arg(who, path);
+        case EventKind::ClientReply:
+            if (e.args[3] == static_cast<std::int64_t>(ErrorCode::ConnectionLoss)) return tr("%1 has got no answer, only CONNECTIONLOSS.").arg(who);
+            return tr("%1 has its answer: %2.").arg(who, operandText(e.args[3], OperandType::Error));
+        default: return {};
+    }
+}
+
+}  // namespace
+
+QString milestoneSentence(const Event& event, const Trace& trace) {
+    const QString sentence = event.actor.isServer() ? MilestoneText::ofServer(event) : MilestoneText::ofClient(event, QString::fromStdString(trace.text(event.text)));
+    return sentence.isEmpty() ? narrate(event, trace) : sentence;
+}
+
+}  // namespace zab
