@@ -136,12 +136,14 @@ void SafetyChecker::established(const Event& e) {
     Server& s = server(e);
     const Epoch epoch = e.args[0];
     const ServerId self = e.actor.server();
+    const bool standalone = e.peer == e.actor;   // nobody has elected it, and the epoch is not its own
     for (const Server& other : m_servers)
         if (&other != &s && epoch != 0 && other.established == epoch) report(Property::Leadership1, e.id);   // 0: of a server alone
     for (const auto& [old, leader] : m_leaders)
-        if (old == epoch && leader != self) report(Property::Leadership2, e.id);
+        if (old == epoch && leader != self && !standalone) report(Property::Leadership2, e.id);
     // A server alone goes on in the epoch in which its log ends: what was lost with its process was told to nobody, and its numbers come again.
-    if (Broadcasts* own = broadcasts(epoch); own && own->primary == self) {
+    if (Broadcasts* own = broadcasts(epoch); own && (standalone || own->primary == self)) {
+        own->primary = self;
         const std::int64_t kept = zxidOf(e, 1).epoch() == epoch ? zxidOf(e, 1).counter() + 1 - own->firstCounter : 0;
         own->payloads.cut(std::clamp(kept, own->payloads.begin(), own->payloads.end()));
     }

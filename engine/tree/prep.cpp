@@ -130,8 +130,8 @@ TxnBody Prep::prepareSetData(const DataTree& tree, SessionId session, Zxid zxid,
     const PathRef ref(request.path);
     Record node = recordOf(tree, ref);
     if (!node.exists) return errorBody(ErrorCode::NoNode);
-    if (request.version != -1 && request.version != node.version) return errorBody(ErrorCode::BadVersion);
     if (request.after >= 0) node.version = std::max(node.version, request.after);
+    if (request.version != -1 && request.version != node.version) return errorBody(ErrorCode::BadVersion);
 
     node.version = nextVersion(node.version);
     keep(ref, zxid, node);

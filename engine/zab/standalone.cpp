@@ -14,7 +14,7 @@ void Replica::runAlone(Step& s) {
     s.out.decided(RuleId::StandaloneServes, {m_self.value});
     s.out.note(EventKind::StateChanged, {static_cast<std::int64_t>(ServerState::Leading), m_self.value});
     setPhase(s, Phase::Broadcast);
-    s.out.note(EventKind::LeaderEstablished, {l.epoch, m_contentZxid.value, static_cast<std::int64_t>(m_history)});
+    s.out.note(EventKind::LeaderEstablished, {l.epoch, m_contentZxid.value, static_cast<std::int64_t>(m_history)}, m_self);   // its only peer is itself
     m_serving = true;
     s.app.startServing(ServerState::Leading);
 }
