@@ -1083,28 +1083,8 @@
         <translation>归来的服务器保留了新 leader 没有的事务。</translation>
     </message>
     <message>
-        <source>The counter of the zxid runs over into the epoch.</source>
-        <translation>zxid 的计数器溢出到 epoch 里。</translation>
-    </message>
-    <message>
-        <source>A follower believes that it has what was only announced to it.</source>
-        <translation>follower 以为自己已有那些只是预告给它的事务。</translation>
-    </message>
-    <message>
-        <source>A server votes with its memory while its log holds more.</source>
-        <translation>服务器按 znode 树的 zxid 投票，而它的日志里有更多事务。</translation>
-    </message>
-    <message>
-        <source>A snapshot on the way holds more than the packets behind it know of.</source>
-        <translation>正在传送的快照里，已经有后面的数据包还不知道的事务。</translation>
-    </message>
-    <message>
         <source>A follower acknowledges NEWLEADER before it has written what came with it.</source>
         <translation>follower 还没写完随 NEWLEADER 而来的事务，就确认了 NEWLEADER。</translation>
-    </message>
-    <message>
-        <source>COMMIT between NEWLEADER and UPTODATE ends the synchronization.</source>
-        <translation>NEWLEADER 与 UPTODATE 之间的 COMMIT 会中断同步。</translation>
     </message>
     <message>
         <source>A follower writes the new epoch before the transactions.</source>
@@ -1143,10 +1123,6 @@
         <translation>follower 已在寻找新 leader，上一个角色却还在写日志。</translation>
     </message>
     <message>
-        <source>What came behind TRUNC is only in memory, and counts as if it were on disk.</source>
-        <translation>TRUNC 之后到来的内容只在内存里，却被当成已经落盘。</translation>
-    </message>
-    <message>
         <source>A proposal that TRUNC has cut away still counts as acknowledged.</source>
         <translation>已被 TRUNC 截掉的提议仍然算作已确认。</translation>
     </message>
@@ -1171,7 +1147,31 @@
         <translation>随同步到来的事务不在 committedLog 里。</translation>
     </message>
     <message>
-        <source>What came behind TRUNC is missing in the committedLog.</source>
+        <source>The zxid counter overflows into the epoch.</source>
+        <translation>zxid 的计数器溢出到 epoch 里。</translation>
+    </message>
+    <message>
+        <source>A follower claims to have transactions that were only announced.</source>
+        <translation>follower 以为自己已有那些只是预告给它的事务。</translation>
+    </message>
+    <message>
+        <source>A server votes with the zxid of its tree, although its log goes further.</source>
+        <translation>服务器按 znode 树的 zxid 投票，而它的日志里有更多事务。</translation>
+    </message>
+    <message>
+        <source>A snapshot is newer than the packets that follow it.</source>
+        <translation>正在传送的快照里，已经有后面的数据包还不知道的事务。</translation>
+    </message>
+    <message>
+        <source>A COMMIT between NEWLEADER and UPTODATE makes the synchronization fail.</source>
+        <translation>NEWLEADER 与 UPTODATE 之间的 COMMIT 会中断同步。</translation>
+    </message>
+    <message>
+        <source>What came after TRUNC is only in memory, and counts as if it were on disk.</source>
+        <translation>TRUNC 之后到来的内容只在内存里，却被当成已经落盘。</translation>
+    </message>
+    <message>
+        <source>What came after TRUNC is missing in the committedLog.</source>
         <translation>TRUNC 之后到来的事务不在 committedLog 里。</translation>
     </message>
 </context>
@@ -9377,10 +9377,6 @@
         <translation>半数投票者就算过半。</translation>
     </message>
     <message>
-        <source>A vote compares the epoch before the zxid before the id.</source>
-        <translation>比较选票时，先比 epoch，再比 zxid，最后比服务器 id（myid）。</translation>
-    </message>
-    <message>
         <source>The larger id wins, whatever its history.</source>
         <translation>id 较大者获胜，不管它的历史如何。</translation>
     </message>
@@ -9409,20 +9405,12 @@
         <translation>新 leader 先让 follower 同步，follower 才提供服务。</translation>
     </message>
     <message>
-        <source>What the leader does not have is cut off from the follower&apos;s log.</source>
-        <translation>leader 没有的事务，会从 follower 的日志中截掉。</translation>
-    </message>
-    <message>
         <source>The follower keeps what the leader does not have.</source>
         <translation>follower 保留 leader 没有的事务。</translation>
     </message>
     <message>
         <source>The leader commits in the order of zxids.</source>
         <translation>leader 按 zxid 的顺序提交。</translation>
-    </message>
-    <message>
-        <source>The leader commits whatever has a quorum of acknowledgements first.</source>
-        <translation>提议一得到过半确认，leader 就提交，哪怕更早的提议还没提交。</translation>
     </message>
     <message>
         <source>A connection delivers packets in the order in which they were sent.</source>
@@ -9453,14 +9441,6 @@
         <translation>没有人跟随的 leader 继续领导。</translation>
     </message>
     <message>
-        <source>A client that is ahead of the server is refused.</source>
-        <translation>客户端见过的 zxid 比服务器的大，就会被拒绝。</translation>
-    </message>
-    <message>
-        <source>A server takes every client, even one that has seen more.</source>
-        <translation>服务器接受任何客户端，哪怕客户端见过更大的 zxid。</translation>
-    </message>
-    <message>
         <source>Only the leader ends a session, by a transaction.</source>
         <translation>只有 leader 能结束会话，而且要通过事务。</translation>
     </message>
@@ -9487,6 +9467,26 @@
     <message>
         <source>The leader serves as soon as a quorum has acknowledged its epoch.</source>
         <translation>过半服务器一确认新 epoch，leader 就开始服务。</translation>
+    </message>
+    <message>
+        <source>Votes are compared by epoch, then by zxid, then by id.</source>
+        <translation>比较选票时，先比 epoch，再比 zxid，最后比服务器 id（myid）。</translation>
+    </message>
+    <message>
+        <source>A follower cuts from its log whatever its leader does not have.</source>
+        <translation>leader 没有的事务，会从 follower 的日志中截掉。</translation>
+    </message>
+    <message>
+        <source>The leader commits a proposal as soon as it has a quorum, even before older ones.</source>
+        <translation>提议一得到过半确认，leader 就提交，哪怕更早的提议还没提交。</translation>
+    </message>
+    <message>
+        <source>A server refuses a client that has seen newer data.</source>
+        <translation>客户端见过的 zxid 比服务器的大，就会被拒绝。</translation>
+    </message>
+    <message>
+        <source>A server accepts every client, even one that has seen newer data.</source>
+        <translation>服务器接受任何客户端，哪怕客户端见过更大的 zxid。</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/base/phrase.h"
+#include "engine/caption/caption.h"
 #include "engine/lab/cluster_view.h"
 #include "engine/trace/trace.h"
 
@@ -60,6 +61,7 @@ struct Progress {
     std::string nextBeat;       ///< the source of the statement that comes next, empty at the end
     std::string goal;           ///< the run-until of a person that play is on its way to, as a .lab line
     bool asks = false;          ///< it stands at a question
+    std::optional<Caption> caption;     ///< of the state, where no lesson speaks
     BranchInfo branch;          ///< the one that is shown
     std::vector<BranchInfo> branches;   ///< all, the lesson first
     bool operator==(const Progress&) const = default;

@@ -104,6 +104,7 @@ void LabHost::begin(std::uint64_t run) {
     player().dropGoal();
     m_broken = m_stopAtGoal = false;
     m_whole = true;
+    m_captioner = {};
     m_run = run;
     m_notices.clear();
     QTimer::singleShot(kDropMs, this, giveBackMemory);   // by then the window has dropped the old run as well
@@ -373,6 +374,7 @@ void LabHost::handOver() {
     for (Phrase& note : player().takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
     batch.notices = std::exchange(m_notices, {});
     batch.progress = progress();
+    if (!m_branches.isInLesson()) batch.progress.caption = m_captioner.update(lab(), *batch.view, m_playing, m_lastHandOverUs);
     batch.answered = m_answered;
     if (m_slot.put(std::move(batch))) emit batchReady();
 }

@@ -2,6 +2,7 @@
 // Lives in the engine thread and owns the Lab. Requests come as queued calls, batches go out through the slot.
 #pragma once
 
+#include "engine/caption/captioner.h"
 #include "engine/host/batch.h"
 #include "engine/host/branches.h"
 #include "engine/host/loopback_network.h"
@@ -92,6 +93,7 @@ private:
     bool m_changed = false;           ///< something has happened since the last hand-over
     std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
     Branches m_branches;
+    Captioner m_captioner;
     std::uint64_t m_run = 0;
     std::vector<Notice> m_notices;
     std::atomic<std::uint64_t> m_cancelled{0};

@@ -4,6 +4,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/narration.h"
+#include "ui/text/caption_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/text/milestone_words.h"
@@ -74,10 +75,10 @@ bool NarrationStrip::isInLesson() const {
 QString NarrationStrip::headlineOf(const Narration& n) const {
     const Trace& trace = m_bench.feed.trace();
     if (n.text && (isInLesson() || n.text->id + 1 == trace.size())) return narrate(*n.text, trace);
-    if (!isInLesson() && trace.size() > 0) return {};
+    if (trace.size() == 0) return QCoreApplication::translate("Lesson", m_bench.client.script().title.c_str());
+    if (const std::optional<Caption>& caption = m_bench.feed.progress().caption) return captionText(*caption);
     if (n.milestone) return milestoneSentence(*n.milestone, trace);
-    if (n.question) return narrate(*n.question, trace);
-    return trace.size() > 0 ? QString() : QCoreApplication::translate("Lesson", m_bench.client.script().title.c_str());
+    return n.question && isInLesson() ? narrate(*n.question, trace) : QString();
 }
 
 QString NarrationStrip::sentenceOf(const Narration& n) const {

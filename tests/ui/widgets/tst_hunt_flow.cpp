@@ -471,7 +471,7 @@ void TestHuntFlow::theMuseumHasAMenuForEachDefect() {
     }
     QCOMPARE(exhibits, m_window->documents().museum().size());
     QVERIFY(titles.size() >= 10 && museum->actions().size() <= 24);
-    QVERIFY2(titles.contains(QStringLiteral("ZOOKEEPER-2845: A server votes with its memory while its log holds more.")), qPrintable(titles.join('\n')));
+    QVERIFY2(titles.contains(QStringLiteral("ZOOKEEPER-2845: A server votes with the zxid of its tree, although its log goes further.")), qPrintable(titles.join('\n')));
     QCOMPARE(museum->findChildren<QMenu*>().size(), titles.size());
 }
 

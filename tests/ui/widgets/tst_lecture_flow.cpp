@@ -76,6 +76,16 @@ private slots:
         QCOMPARE(digest(), own);
     }
 
+    void aCaptionTellsTheStateOfAFutureOfOnesOwn() {
+        toTheCrash();
+        for (const int server : {3, 4, 5}) m_window->client().execute(CrashServer{ServerId{server}});
+        for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
+        QVERIFY2(headline().startsWith("Only 2 of 5"), qPrintable(headline()));
+        m_window->client().execute(StartServers{{ServerId{3}}});
+        rest();
+        QVERIFY(!headline().startsWith("Only 2"));
+    }
+
     void theSpeedIsAPlainNumber() {
         m_window->runActions().setPacing({Pacing::Mode::Events, 1500});
         QCOMPARE(m_window->runActions().speedText(), "1500 events/s");
