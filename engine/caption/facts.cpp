@@ -100,11 +100,13 @@ SyncMode Facts::planFor(ServerId s) const {
     return known ? known->mode : SyncMode::None;
 }
 
-// A write that was acknowledged before the cut can still be committed after it.
+// A write that was acknowledged before the cut can still be committed after it, and so can one whose ACK a one-way cut will let through.
 bool Facts::isAlone(const ServerView& crowned) const {
     ServerSet help = followersOf(crowned.id) + crowned.id;
     if (!lacksQuorum(help)) return false;
     for (const ProposalView& p : crowned.outstanding) help = help + setOf(p.acks);
+    const auto owesAck = [&](const ServerView& s) { return s.leader == crowned.id && replica(s.id).fsyncing() && !lab.world().line(s.id, crowned.id).cut; };
+    help = help + those(up - help, owesAck);
     for (const PacketView& p : view.packets)
         if (p.type == MessageType::Ack && p.to == ActorId(crowned.id) && !p.held) help.add(p.from.server());
     return lacksQuorum(help);
@@ -117,6 +119,10 @@ bool Facts::canGather() const {
 Zxid Facts::inherited() const {
     const Event* e = lab.trace().lastMoment(EventKind::LeaderEstablished, view.events);
     return e && e->actor == ActorId(leader->id) ? Zxid{e->args[1]} : std::get<Leading>(replica(leader->id).role()).startZxid;
+}
+
+bool Facts::lacksData(const ServerView& s) const {
+    return s.lastProcessed < leader->lastCommitted && replica(s.id).history() != replica(leader->id).history() && s.tree.digest() != leader->tree.digest();
 }
 
 bool Facts::hasSurplus(const ServerView& s) const { return s.diskLast.epoch() < leader->currentEpoch && s.diskLast > inherited(); }

@@ -5,6 +5,7 @@
 #include "engine/caption/caption.h"
 #include "engine/lab/lab.h"
 
+#include <algorithm>
 #include <bit>
 #include <cstdint>
 #include <vector>
@@ -61,18 +62,21 @@ struct Facts {
     bool lives(SessionId session) const { return leader->tree.sessionTimeout(session).has_value(); }
     SyncMode planFor(ServerId s) const;          ///< how it brings that server up to date, or has
     Zxid inherited() const;                      ///< the last transaction that it has of older epochs
+    bool lacksData(const ServerView& s) const;   ///< it is behind by transactions that have changed a znode
     bool hasSurplus(const ServerView& s) const;  ///< its log ends with a later one of those epochs
 
     /// No command has been given since that event.
     bool isNews(EventId event) const;
-    static constexpr int kLookBack = 512;  ///< events of one actor, records of one log: of older ones nothing is said
+    // What a frame can afford to read: of what lies beyond, nothing is said.
+    static constexpr int kLookBack = 512;  ///< records of a log, children of a znode
+    static constexpr EventId kEventsInSight = 8192;
     /// The newest such event of that actor; nullptr if none is in sight.
     template <class Is>
     const Event* newest(ActorId actor, Is isIt) const {
         const Trace& trace = lab.trace();
-        EventId id = trace.size();
-        for (int i = 0; i < kLookBack && (id = trace.lastOf(actor, id)) != kNoEvent; ++i)
-            if (isIt(trace.at(id))) return &trace.at(id);
+        const EventId oldest = std::max(trace.firstKept(), trace.size() - kEventsInSight);
+        for (EventId id = trace.size(); id-- > oldest;)
+            if (const Event& e = trace.at(id); e.actor == actor && isIt(e)) return &e;
         return nullptr;
     }
 

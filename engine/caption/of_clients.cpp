@@ -13,7 +13,7 @@ bool changesZnode(OpCode op) { return op == OpCode::Create || op == OpCode::Crea
 /// The CONNECTIONLOSS with which its last call, a write, has ended. The doubt lasts for ever and would hide all that is done later: so it is
 /// told only until the first command under a leader.
 const Event* lostReply(const Facts& f, const Client& c) {
-    if (!c.isAlive() || c.outstanding() > 0 || !changesZnode(c.lastCall().op) || c.lastReply().error != ErrorCode::ConnectionLoss) return nullptr;
+    if (!c.isAlive() || c.outstanding() > 0 || !changesZnode(c.lastCall().op) || c.answered() != c.lastCall().op || c.lastReply().error != ErrorCode::ConnectionLoss) return nullptr;
     const Event* reply = f.newest(c.id(), [](const Event& e) { return e.kind == EventKind::ClientReply; });
     if (!reply || !f.leader || f.isNews(reply->id)) return reply;
     const Event* established = f.lab.trace().lastMoment(EventKind::LeaderEstablished, f.view.events);

@@ -50,7 +50,7 @@ Said catchUpTrunc(const Facts& f) { return tellOfFirst(CaptionId::CatchUpTrunc, 
 
 Said catchUpDiff(const Facts& f) {
     if (!f.config->variants.holds(Seal::SyncBeforeServe)) return {};
-    const auto missed = [&](const ServerView& s) { return s.lastProcessed < f.leader->lastProcessed && s.tree.digest() != f.leader->tree.digest(); };
+    const auto missed = [&](const ServerView& s) { return f.lacksData(s); };
     return tellOfFirst(CaptionId::CatchUpDiff, f.those(catchingUp(f, SyncMode::Diff), missed));
 }
 

@@ -12,7 +12,7 @@ ServerSet slowlyWriting(const Facts& f, Zxid zxid) {
     return f.those(f.team, [&](const ServerView& s) {
         const Replica& r = f.replica(s.id);
         const auto unsynced = static_cast<std::int64_t>(r.disk().log.unsynced());
-        if (!hasSlowDisk(s)) return false;
+        if (!hasSlowDisk(s) || !r.fsyncing()) return false;
         return unsynced > 0 ? s.lastLogged.value - unsynced < zxid.value : !r.syncQueue().empty() && r.syncQueue().front()->zxid <= zxid;
     });
 }
@@ -54,7 +54,7 @@ Said writeLeftBehind(const Facts& f) {
 }
 
 Said oldReads(const Facts& f) {
-    const auto isOld = [&](const ServerView& s) { return s.sessions > 0 && s.lastProcessed < f.leader->lastCommitted && s.tree.digest() != f.leader->tree.digest(); };
+    const auto isOld = [&](const ServerView& s) { return s.sessions > 0 && f.lacksData(s); };
     return tellOfFirst(CaptionId::OldReads, f.those(f.serving, isOld));
 }
 

@@ -4,6 +4,7 @@
 
 #include "engine/base/prng.h"
 #include "engine/base/types.h"
+#include "engine/zab/variants.h"
 
 #include <initializer_list>
 #include <string>
@@ -20,7 +21,7 @@ public:
         std::string text = "servers " + std::to_string(m_servers) + "\nseed " + std::to_string(m_seed) + "\nsession-timeout 6s\n";
         if (m_servers > 3) text += pick({"", "", "", "observers S1\n"});
         text += pick({"", "sync-limit 2\n"});
-        if (m_seed % 20 == 7) text += "without leader-needs-quorum\n";
+        if (m_seed % 7 == 0) text += "without " + std::string(sealInfo(static_cast<Seal>(m_random.below(static_cast<int>(Seal::Count_)))).id) + "\n";
         if (m_seed % 10 == 9) text += "eureka\nset eurekaFetch 2s\nset eurekaCache 2s\n";
         text += pick({"start all\nrun 1s\nC1 connect S?\nC2 connect S?\nC3 at S2\nC3 connect S2\nC1 create /a\nrun 1s\nC2 get /a watch\n"});
         if (m_seed % 10 == 9) return text + "C1 provide /s \"a:80\"\nC3 lookup /s every 2s\nrun 6s\n";

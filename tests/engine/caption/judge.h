@@ -19,7 +19,7 @@ public:
     /// Of this moment. A sentence that nobody judges is false.
     bool isTrue() const {
         if (m_said.id < HalfLeads) return m_lab.checker().isViolated(static_cast<Property>(m_said.id));
-        if (m_said.id <= ShowsUncommitted) return !m_lab.world().config().variants.holds(static_cast<Seal>(static_cast<int>(m_said.id) - static_cast<int>(HalfLeads)));
+        if (m_said.id <= ShowsUncommitted) return wasDecidedWithout(static_cast<int>(m_said.id) - static_cast<int>(HalfLeads));
         for (const auto part : {&Judge::ofLeaders, &Judge::ofWrites, &Judge::ofServers, &Judge::ofClients})
             if (const Verdict verdict = (this->*part)()) return *verdict;
         return false;
@@ -59,6 +59,13 @@ private:
     using Verdict = std::optional<bool>;
     using OfServer = std::function<bool(ServerId)>;
     using OfEvent = std::function<bool(const Event&)>;
+
+    /// Captions, seals and the decisions without a rule have the same order.
+    bool wasDecidedWithout(int seal) const {
+        const auto rule = static_cast<RuleId>(static_cast<int>(RuleId::WithoutQuorumMajority) + seal);
+        const auto isIt = [&](const Event& e) { return e.rule == rule; };
+        return !config().variants.holds(static_cast<Seal>(seal)) && (m_said.id == HalfLeads ? number(1) * 2 == voters(2) : last(isIt) != nullptr);
+    }
 
     Verdict ofLeaders() const {
         const int crowns = count([&](ServerId s) { return crowned(s); });
@@ -108,7 +115,7 @@ private:
             case FullDiskIdle: return full(server(0)) && !write;
             case SlowDiskMatters:
             case SlowDisksMatter: return write && each(0, [&](ServerId s) { return slow(s) && !write->acks.has(s) && log(s).lastSynced() < write->txn->zxid; });
-            case WriteWaits: return write && each(0, [&](ServerId a) { return !write->acks.has(a) && quorum([&](ServerId s) { return s == a || write->acks.has(s); }); });
+            case WriteWaits: return write && each(0, [&](ServerId a) { return !write->acks.has(a) && isQuorum(config(), those([&](ServerId s) { return s == a || write->acks.has(s); })); });
             case WriteCounts: return write && write->acks.count() == number(0) && number(0) < number(1);
             case WriteLeftBehind: return server(1) == leader() && (hasLostData() || !last([&](const Event& e) { return e.kind == EventKind::Committed && e.args[0] == log(server(0)).last().value; }));
             case OldReads: return serves(server(0)) && replica(server(0)).history() != replica(leader()).history();
@@ -172,7 +179,7 @@ private:
             case JobFrozenHolder: return process.frozen && isFirstInLine(0) && is(1, RecipeState::Waiting);
             case LockUnsureHolder:
             case JobUnsureHolder: return own(EventKind::RecipeUnsure) && !is(0, RecipeState::Holding);
-            case DoneWithoutAnswer: return wasDone(*own(EventKind::ClientRequest));
+            case DoneWithoutAnswer: return wasDone(*own(EventKind::ClientReply));
             case NoAnswer: return own(EventKind::ClientReply)->args[3] == static_cast<int>(ErrorCode::ConnectionLoss) && isWrite(c.answered());
             case ClientAhead: return c.lastZxid() > replica(server(1)).lastProcessed() && c.state() != Client::State::Connected;
             case RegistriesDiffer: return own(EventKind::LookupRefused) && own(EventKind::LookupAnswered);
@@ -244,7 +251,9 @@ private:
     }
     bool isFirstInLine(std::size_t i) const {
         const auto place = [](const std::string& name) { return name.substr(name.size() - 10); };
-        return std::ranges::any_of(data().ephemeralsOf(clientHost(i).client.lastSession()), [&](const std::string& znode) {
+        const Event* made = last([&](const Event& e) { return e.kind == EventKind::RecipeCreated && e.actor == actor(i); });
+        const Client& c = clientHost(i).client;
+        return std::ranges::any_of(data().ephemeralsOf(made && c.state() != Client::State::Dead ? SessionId{made->args[0]} : c.lastSession()), [&](const std::string& znode) {
             const auto isEarlier = [&](const std::string& other) { return place(other) < place(znode); };
             return znode.rfind('/') > 0 && !znode.starts_with("/s/") && std::ranges::none_of(data().children(znode.substr(0, znode.rfind('/'))), isEarlier);
         });
@@ -259,10 +268,9 @@ private:
             if (isIt(m_lab.trace().at(id))) return &m_lab.trace().at(id);
         return nullptr;
     }
-    bool wasDone(const Event& request) const {
-        const SessionId session = clientHost(0).client.lastSession();
-        const Event* made = last([&](const Event& e) { return e.kind == EventKind::ProposalMade && e.args[3] == session.value && e.args[4] == request.args[1]; });
-        if (!made || made->id < request.id || last([&](const Event& e) { return e.rule == RuleId::RequestFails && e.id == made->id - 1; })) return false;
+    bool wasDone(const Event& reply) const {
+        const Event* made = last([&](const Event& e) { return e.kind == EventKind::ProposalMade && e.args[3] == reply.args[0] && e.args[4] == reply.args[1]; });
+        if (!made || last([&](const Event& e) { return e.rule == RuleId::RequestFails && e.id == made->id - 1; })) return false;
         return last([&](const Event& e) { return (e.kind == EventKind::TxnApplied || e.kind == EventKind::TxnReplayed) && e.actor == ActorId(leader()) && e.args[0] == made->args[0]; }) != nullptr;
     }
     std::optional<Event> next(const OfEvent& isIt, SimTime within = sec(5)) const {
