@@ -14596,30 +14596,6 @@ S%1 多一次</translation>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Read %1</source>
-        <translation>读取 %1</translation>
-    </message>
-    <message>
-        <source>Read…</source>
-        <translation>读取…</translation>
-    </message>
-    <message>
-        <source>Write to %1…</source>
-        <translation>写入 %1…</translation>
-    </message>
-    <message>
-        <source>Write…</source>
-        <translation>写入…</translation>
-    </message>
-    <message>
-        <source>Sync %1</source>
-        <translation>sync %1</translation>
-    </message>
-    <message>
-        <source>Sync…</source>
-        <translation>sync…</translation>
-    </message>
-    <message>
         <source>%1: click to see what it means; the lamp of the property that it guards lights up</source>
         <translation>%1：单击查看它的含义；它守护的性质的灯会亮起</translation>
     </message>

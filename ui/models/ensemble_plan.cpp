@@ -36,6 +36,7 @@ Script EnsemblePlan::script() const {
     out << "\nstart all\nrun until quiet";
     for (int c = 0; c < clients; ++c) out << "\nC" << c + 1 << " connect S" << c % servers + 1;
     if (clients > 0) out << "\nrun until quiet";
+    if (running) out << "\nrun 5500ms";  // between two rounds of pings, when the decisions of the start have left the stage
     if (running) out << "\nsay \"" << QT_TRANSLATE_NOOP("Lesson", "Your ensemble is ready. Right-click a server to connect a client, write, read or break something.") << '"';
     return std::get<Script>(parseScript(text.toStdString(), "ensemble.lab"));
 }

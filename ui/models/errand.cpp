@@ -41,9 +41,10 @@ void Errand::follow(const Trace& trace, const ClusterView& view) {
         if (!m_request || e.kind != EventKind::ClientReply || e.args[1] != m_request->args[1]) continue;
         m_reply = e;
         m_path = trace.text(e.text);
-        // The trace holds no data. A znode that has not changed since the zxid of the reply holds what was read.
+        // The trace holds no data. A znode that has not changed since the zxid of the reply holds what was read; so does a client that has made no call since.
         const Znode* znode = znodeAtServer(view, e.peer.server(), m_path);
         m_read = znode && znode->mzxid.value <= e.args[4] ? std::optional(znode->data) : std::nullopt;
+        if (const ClientView* c = clientIn(view, call->client); c && c->lastXid == e.args[1] && c->read.path == m_path) m_read = c->read.value;
     }
 }
 

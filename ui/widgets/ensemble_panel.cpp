@@ -24,8 +24,7 @@ QString ensembleSheet(const Theme& theme) {
                "QLabel#heading { font-weight: 600; } QLabel#quorum { color: %6; }"
                "QPushButton { border: 2px solid %7; padding: 4px 0; } QPushButton:checked { background: %1; color: %2; border-color: %1; }"
                "QPushButton[picture=\"true\"] { text-align: bottom; } QPushButton[picture=\"true\"]:checked { background: %5; color: %3; }"
-               "QPushButton#use { background: %3; color: %4; font-weight: 600; padding: 8px 0; }"
-               "QPushButton:focus { border: 2px dashed %3; } QPushButton#use:focus { border-color: %4; }")
+               "QPushButton#use { background: %3; color: %4; font-weight: 600; padding: 8px 0; }")
         .arg(ink(Ink::Accent), ink(Ink::OnAccent), ink(Ink::Text), ink(Ink::Surface), ink(Ink::Raised), ink(Ink::LeadingText), ink(Ink::Border));
 }
 
@@ -105,9 +104,9 @@ void EnsemblePanel::place() {
     constexpr int kAround = 8;
     setRoomFont(*this, m_bench.appearance.theme(), m_window, ensembleSheet(m_bench.appearance.theme()));
     QWidget* centre = m_window.centralWidget();
-    const int edge = centre->x() + centre->width(), right = m_window.width() - kAround;
-    const int left = std::min(edge + kAround, right - std::max(m_form->minimumSizeHint().width(), 17 * m_form->fontInfo().pixelSize()) - 5 * kAround);
     const bool hasStatus = m_window.statusBar()->isVisible();
+    const int edge = centre->x() + centre->width(), right = m_window.width() - (hasStatus ? 2 : kAround);  // over the buttons of the dock as well
+    const int left = std::min(edge + kAround, right - std::max(m_form->minimumSizeHint().width(), 17 * m_form->fontInfo().pixelSize()) - 5 * kAround);
     const int top = centre->y() + (hasStatus ? 2 : kAround), bottom = hasStatus ? m_window.statusBar()->y() : m_window.height() - kAround;
     setGeometry(left, top, right - left, bottom - top);
     centre->setContentsMargins(0, 0, std::min(edge + kAround, m_window.width()) - left, 0);

@@ -17,7 +17,7 @@ OwnTools::OwnTools(MainWindow& window, TreePanel& tree)
     search->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_F));
     window.addAction(search);
     connect(search, &QAction::triggered, this, [&window] {
-        auto* dialog = new SearchDialog(window.bench(), window.documents(), window);
+        auto* dialog = new SearchDialog(window);
         connect(dialog, &SearchDialog::panelWanted, &window, &MainWindow::showPanel);
         dialog->open();
     });

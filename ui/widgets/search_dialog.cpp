@@ -5,7 +5,9 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/appearance.h"
+#include "ui/widgets/main_window.h"
 #include "ui/widgets/room_font.h"
+#include "ui/widgets/stage_view.h"
 
 #include <QFileInfo>
 #include <QHeaderView>
@@ -20,18 +22,18 @@
 
 namespace zab {
 
-SearchDialog::SearchDialog(const Workbench& bench, Documents& documents, QMainWindow& window)
-    : QDialog(&window), m_bench(bench), m_documents(documents), m_input(new QLineEdit), m_list(new QTreeWidget), m_state(new QLabel) {
+SearchDialog::SearchDialog(MainWindow& window)
+    : QDialog(&window), m_bench(window.bench()), m_documents(window.documents()), m_stage(window.stage()), m_input(new QLineEdit), m_list(new QTreeWidget), m_state(new QLabel) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Search"));
     build();
-    setRoomFont(*this, bench.appearance.theme(), window, QStringLiteral("QTreeView::item { padding: 2px 8px; }"));
-    resize(window.size() * (bench.appearance.projector() ? 0.88 : 0.7));
+    setRoomFont(*this, m_bench.appearance.theme(), window, QStringLiteral("QTreeView::item { padding: 2px 8px; }"));
+    resize(window.size() * (m_bench.appearance.projector() ? 0.88 : 0.7));
     addActors();
-    addScripts(tr("Lesson"), documents.lessons());
-    addScripts(tr("Scenario"), documents.scenarios());
-    addScripts(tr("Exhibit"), documents.rules());
-    addScripts(tr("Exhibit"), documents.museum());
+    addScripts(tr("Lesson"), m_documents.lessons());
+    addScripts(tr("Scenario"), m_documents.scenarios());
+    addScripts(tr("Exhibit"), m_documents.rules());
+    addScripts(tr("Exhibit"), m_documents.museum());
     addMenu(window.menuBar()->actions(), {});
     search();
 }
@@ -71,15 +73,31 @@ void SearchDialog::addActors() {
     for (const ClientView& c : m_bench.feed.view()->clients) add(tr("Client"), c.id, QString::fromStdString(c.state), Selection::ofClient(c.id));
 }
 
+/// The entries that name their server: "Crash S3". Only on demand: drawing the icons of fifteen menus takes long.
+void SearchDialog::addServerMenus() {
+    const QString typed = m_input->text().normalized(QString::NormalizationForm_KC);
+    for (const ServerView& s : m_bench.feed.view()->servers) {
+        if (!typed.contains(actorText(s.id), Qt::CaseInsensitive) || !m_named.insert(s.id.value).second) continue;
+        HitTarget target;
+        target.kind = HitKind::Server;
+        target.server = s.id;
+        QMenu* menu = m_stage.menuFor(target);
+        if (!menu) return;
+        connect(this, &QObject::destroyed, menu, &QObject::deleteLater);
+        for (QAction* action : menu->actions())
+            if (action->text().contains(actorText(s.id))) addMenu({action}, {});
+    }
+}
+
 void SearchDialog::addScripts(const QString& kind, const std::vector<Documents::Lesson>& scripts) {
     const auto translated = [](const QString& text) { return QCoreApplication::translate("Lesson", text.toUtf8().constData()); };
-    int number = 0;
     for (const Documents::Lesson& script : scripts) {
         m_titles << translated(script.title);
         QStringList more{QFileInfo(script.path).completeBaseName()};
         if (script.topic < Documents::topics()) more << Documents::topicTitle(script.topic);
         for (const QString& text : script.texts) more << translated(text);
-        const QString title = &scripts == &m_documents.lessons() ? tr("%1. %2").arg(++number).arg(m_titles.last()) : m_titles.last();
+        const auto number = &scripts == &m_documents.lessons() ? &script - scripts.data() : 0;  // the introduction has none
+        const QString title = number > 0 ? tr("%1. %2").arg(number).arg(m_titles.last()) : m_titles.last();
         m_entries.push_back({kind, title, {}, more.join(QLatin1Char('\n')), [this, path = script.path] { m_documents.open(path); }});
     }
 }
@@ -87,7 +105,7 @@ void SearchDialog::addScripts(const QString& kind, const std::vector<Documents::
 void SearchDialog::addMenu(const QList<QAction*>& actions, const QString& path) {
     static const QRegularExpression mnemonic(QStringLiteral("\\(&\\w\\)|&(?!&)"));
     for (QAction* action : actions) {
-        const QString text = path + action->text().remove(mnemonic);
+        const QString text = path + action->text().section(QLatin1Char('\t'), 0, 0).remove(mnemonic);
         if (action->menu()) addMenu(action->menu()->actions(), text + QStringLiteral(" › "));
         if (action->menu() || action->isSeparator() || !action->isVisible()) continue;
         if (std::any_of(m_titles.cbegin(), m_titles.cend(), [&](const QString& title) { return text.endsWith(title); })) continue;
@@ -103,6 +121,7 @@ void SearchDialog::search() {
     m_list->clear();
     m_takes.clear();
     m_byName = 0;
+    addServerMenus();
     const SearchWords words(m_input->text(), m_bench.appearance.language());
     for (const Entry& entry : m_entries) {
         const QString name = QStringList{entry.kind, entry.text, entry.key}.join(QLatin1Char('\n'));

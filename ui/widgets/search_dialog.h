@@ -8,23 +8,26 @@
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
-#include <QMainWindow>
 #include <QTimer>
 #include <QTreeWidget>
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace zab {
+
+class MainWindow;
+class StageView;
 
 /// Made for one search: it deletes itself.
 class SearchDialog : public QDialog {
     Q_OBJECT
 
 public:
-    /// The actions are those of the window's menu bar, whether that is shown or not.
-    SearchDialog(const Workbench& bench, Documents& documents, QMainWindow& window);
+    /// The actions are those of the window's menu bar, whether that is shown or not, and of the menu of a server that is named.
+    explicit SearchDialog(MainWindow& window);
 
     bool isSearching() const { return m_slices.isActive(); }
 
@@ -43,6 +46,7 @@ private:
     };
     void build();
     void addActors();
+    void addServerMenus();
     void addScripts(const QString& kind, const std::vector<Documents::Lesson>& scripts);
     void addMenu(const QList<QAction*>& actions, const QString& path);
     void search();
@@ -53,6 +57,8 @@ private:
 
     Workbench m_bench;
     Documents& m_documents;
+    StageView& m_stage;
+    std::set<int> m_named;  ///< servers whose menus are among the entries
     QLineEdit* m_input;
     QTreeWidget* m_list;
     QLabel* m_state;

@@ -37,7 +37,6 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
     connect(&bench.appearance, &Appearance::themeChanged, this, [this] { m_stage.setTheme(m_bench.appearance.theme()); });
     connect(&bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
         if (!(what & Lens::SelectionChange)) return;
-        m_stage.setZnode(m_bench.lens.selection().kind == Selection::Kind::Znode ? m_bench.lens.selection().path : std::string());
         // A part of a card that stands for what is selected keeps its frame.
         if (const Selection& s = m_bench.lens.selection(); s.kind == Selection::Kind::None || selectionOf(m_stage.selection()) != s) m_stage.setSelection(targetOf(s));
     });

@@ -3,7 +3,7 @@
 #include "ui/scene/client_places.h"
 #include "ui/scene/stage_words.h"
 #include "ui/theme/icons.h"
-#include "ui/widgets/call_dialog.h"
+#include "ui/widgets/room_font.h"
 #include "ui/widgets/stage_private.h"
 
 #include <QInputDialog>
@@ -99,6 +99,7 @@ void StageView::Private::fillZooCfgMenu(QMenu* menu, const ServerView& s) {
 void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
     const QString id = serverWord(s.id);
     const bool up = s.life == ServerLife::Up || s.life == ServerLife::Frozen;
+    emit q->menuBegun(menu, s.id);
     if (up) {
         add(menu, "crash", StageView::tr("Crash %1").arg(id), CrashServer{s.id, false})->setStatusTip(StageView::tr("What was not fsynced is lost"));
         add(menu, "crash-keep", StageView::tr("Crash %1, keep unsynced data").arg(id), CrashServer{s.id, true})
@@ -172,12 +173,10 @@ void StageView::Private::fillPacketMenu(QMenu* menu, const PacketView& p) {
 void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     const auto it = std::find_if(view->clients.begin(), view->clients.end(), [&](const ClientView& c) { return c.id == client; });
     if (it == view->clients.end()) return;
+    emit q->menuBegun(menu, client);
     const bool open = layout.openedCard(client) != nullptr;
     QAction* card = menu->addAction(themedIcon(QStringLiteral("inspect"), theme), open ? StageView::tr("Close its card") : StageView::tr("Open: its threads, queues and watches"));
     QObject::connect(card, &QAction::triggered, q, [this, client] { toggleClient(client); });
-    menu->addSeparator();
-    fillCallMenu(menu, *it);
-    menu->addSeparator();
     QMenu* move = menu->addMenu(themedIcon(QStringLiteral("client"), theme), it->connected ? StageView::tr("Move to another server") : StageView::tr("Connect to"));
     for (const ServerView& s : view->servers) addTick(move, serverWord(s.id), ConnectClient{client, s.id, {}}, it->connected && it->server == s.id);
     QMenu* beside = menu->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Placed beside"));
@@ -200,40 +199,6 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     add(menu, "close", StageView::tr("Close the session"), CloseClient{client})->setStatusTip(StageView::tr("The session ends at once, and its ephemeral znodes with it"));
     add(menu, "crash", StageView::tr("Crash the client"), CrashClient{client})
         ->setStatusTip(StageView::tr("Its connection ends; its session lives on at the servers until it expires, and its ephemeral znodes with it"));
-}
-
-void StageView::Private::fillCallMenu(QMenu* menu, const ClientView& client) {
-    struct Entry {
-        OpCode op;
-        const char* icon;
-        QString of, ask;
-    };
-    const QString path = QString::fromStdString(znode);
-    const Entry entries[] = {{OpCode::GetData, "tree", StageView::tr("Read %1").arg(path), StageView::tr("Read…")},
-                             {OpCode::SetData, "disk", StageView::tr("Write to %1…").arg(path), StageView::tr("Write…")},
-                             {OpCode::Sync, "deliver", StageView::tr("Sync %1").arg(path), StageView::tr("Sync…")}};
-    for (const Entry& entry : entries) {
-        // A selected znode is meant; only what it does not tell is asked for.
-        const bool known = !znode.empty();
-        QAction* action = menu->addAction(themedIcon(QString::fromLatin1(entry.icon), theme), known ? entry.of : entry.ask);
-        action->setEnabled(client.alive && !client.expired);
-        QObject::connect(action, &QAction::triggered, q, [this, known, op = entry.op, id = client.id, path = znode] {
-            ClientCall call{id, {}, {}};
-            call.request.op = op;
-            call.request.path = path;
-            if (known && op != OpCode::SetData) {
-                lastPath = path;
-                emit q->commandRequested(call);
-                return;
-            }
-            auto* dialog = new CallDialog(id, op, known ? path : lastPath, q);
-            QObject::connect(dialog, &CallDialog::chosen, q, [this](const ClientCall& chosen) {
-                lastPath = chosen.request.path;
-                emit q->commandRequested(chosen);
-            });
-            dialog->open();
-        });
-    }
 }
 
 void StageView::Private::fillPileMenu(QMenu* menu, ServerId server) {
@@ -271,6 +236,7 @@ void StageView::Private::fillStageMenu(QMenu* menu) {
 QMenu* StageView::menuFor(const HitTarget& target) {
     if (!d->view) return nullptr;
     auto* menu = new QMenu(this);
+    setRoomFont(*menu, d->theme, *window());
     switch (target.kind) {
         case HitKind::None:
         case HitKind::Stage: d->fillStageMenu(menu); return menu;
