@@ -75,6 +75,7 @@ CallActions::CallActions(const Workbench& bench, AnswerBar& answers, QWidget& st
 }
 
 void CallActions::fillFor(QMenu* menu, ActorId actor) {
+    if (actor == ActorId()) return;
     if (actor.isServer()) {
         fillForServer(menu, actor.server());
     } else {

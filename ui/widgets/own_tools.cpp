@@ -21,6 +21,11 @@ OwnTools::OwnTools(MainWindow& window, TreePanel& tree)
         connect(dialog, &SearchDialog::panelWanted, &window, &MainWindow::showPanel);
         dialog->open();
     });
+    connect(&window.stage(), &StageView::menuBegun, this, [this](QMenu* menu, ActorId of) {  // the projector has no menu bar
+        if (of != ActorId()) return;
+        menu->addActions({newEnsemble, search});
+        menu->addSeparator();
+    });
     connect(&tree, &TreePanel::menuBegun, calls, &CallActions::fillForZnode);
     connect(&window.bench().appearance, &Appearance::languageChanged, this, &OwnTools::retranslate);
     retranslate();

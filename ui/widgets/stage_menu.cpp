@@ -220,6 +220,7 @@ void StageView::Private::fillPileMenu(QMenu* menu, ServerId server) {
 }
 
 void StageView::Private::fillStageMenu(QMenu* menu) {
+    emit q->menuBegun(menu, {});   // of nobody
     QAction* partition = menu->addAction(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Partition: draw a line"));
     QObject::connect(partition, &QAction::triggered, q, [this] { q->setPartitionMode(true); });
     add(menu, "heal-all", StageView::tr("Heal all links"), HealAll{});

@@ -218,9 +218,10 @@ private:
         rest();
     }
     void buildThree() {
-        part<EnsemblePanel>()->action->trigger();
+        choose({}, qUtf8Printable(part<EnsemblePanel>()->action->text()));
         click("servers3");
         click("use");
+        activate();
     }
     void clickEntry(const char* text) {
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
