@@ -7619,10 +7619,6 @@
         <translation>%1 对 %2</translation>
     </message>
     <message>
-        <source>Resource behind %1</source>
-        <translation>%1 背后的资源</translation>
-    </message>
-    <message>
         <source>newest token %1</source>
         <translation>最新令牌 %1</translation>
     </message>
@@ -7815,10 +7811,6 @@
         <translation>屏障</translation>
     </message>
     <message>
-        <source>%1 is there: whoever comes waits</source>
-        <translation>%1 存在：来的都要等</translation>
-    </message>
-    <message>
         <source>%1 is not there: nobody waits</source>
         <translation>%1 不存在：谁也不用等</translation>
     </message>
@@ -7957,6 +7949,14 @@
     <message>
         <source>believes</source>
         <translation>自以为</translation>
+    </message>
+    <message>
+        <source>%1 is there: a client that comes waits</source>
+        <translation>%1 存在：新来的客户端都要等待</translation>
+    </message>
+    <message>
+        <source>Resource protected by %1</source>
+        <translation>%1 保护的资源</translation>
     </message>
 </context>
 <context>
@@ -9508,10 +9508,6 @@
         <translation>提议 %1</translation>
     </message>
     <message>
-        <source>%1 of %2 acknowledgements needed</source>
-        <translation>已有 %1 个确认，需要 %2 个</translation>
-    </message>
-    <message>
         <source>%1/%2</source>
         <translation>%1/%2</translation>
     </message>
@@ -9522,10 +9518,6 @@
     <message>
         <source>waits</source>
         <translation>等待</translation>
-    </message>
-    <message>
-        <source>ack of %1 for %2</source>
-        <translation>%1 对 %2 的确认</translation>
     </message>
     <message>
         <source>counted</source>
@@ -9542,10 +9534,6 @@
     <message>
         <source>Outstanding proposals</source>
         <translation>待提交提议</translation>
-    </message>
-    <message>
-        <source>+%1 younger</source>
-        <translation>另有 %1 个更新的</translation>
     </message>
     <message>
         <source>vote of %1 heard by %2</source>
@@ -9584,10 +9572,6 @@
         <translation>%2 票中得 %1 票，需 %3 票</translation>
     </message>
     <message>
-        <source>; it has a quorum and waits 200 ms for something better</source>
-        <translation>；已过半，再等 200 ms，看有没有更好的选票</translation>
-    </message>
-    <message>
         <source>vote of %1</source>
         <translation>%1 的选票</translation>
     </message>
@@ -9614,14 +9598,6 @@
     <message>
         <source>promised</source>
         <translation>已承诺</translation>
-    </message>
-    <message>
-        <source>NEWLEADER ack</source>
-        <translation>NEWLEADER</translation>
-    </message>
-    <message>
-        <source>forwarding to</source>
-        <translation>转发给</translation>
     </message>
     <message>
         <source>disk keeps</source>
@@ -9713,10 +9689,6 @@
     <message>
         <source>rounds %1 to %2</source>
         <translation>第 %1 至 %2 轮</translation>
-    </message>
-    <message>
-        <source>quorum %1 of %2</source>
-        <translation>过半需 %1/%2</translation>
     </message>
     <message>
         <source>leader %1</source>
@@ -9852,10 +9824,6 @@
     <message>
         <source>Vote for %1 of round %2.</source>
         <translation>第 %2 轮投给 %1 的选票。</translation>
-    </message>
-    <message>
-        <source>The receiver is in a newer round: it will not count.</source>
-        <translation>接收方在更新的轮次：这张选票不会计票。</translation>
     </message>
     <message>
         <source>observer</source>
@@ -10018,10 +9986,6 @@
         <translation>%1 的回调：%2</translation>
     </message>
     <message>
-        <source>runs until %1; what comes meanwhile waits</source>
-        <translation>执行到 %1；其间到来的都要等待</translation>
-    </message>
-    <message>
         <source>until %1</source>
         <translation>到 %1</translation>
     </message>
@@ -10154,10 +10118,6 @@
         </translation>
     </message>
     <message>
-        <source>stands; watchers: %1</source>
-        <translation>有效；Watcher：%1</translation>
-    </message>
-    <message>
         <source>default</source>
         <comment>watcher</comment>
         <translation>默认</translation>
@@ -10169,10 +10129,6 @@
     <message>
         <source>%1 (%2 not shown), and the default watcher</source>
         <translation>%1 个（%2 个未显示），另有默认 Watcher</translation>
-    </message>
-    <message>
-        <source>stands beside %1 and is cut off with it</source>
-        <translation>在 %1 旁边，随它一起被切断</translation>
     </message>
     <message>
         <source>its session has expired</source>
@@ -10294,6 +10250,189 @@
         <source>disk</source>
         <comment>it waits for that</comment>
         <translation>等磁盘</translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <comment>has read</comment>
+        <translation>读到 %1</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>没有应答</translation>
+    </message>
+    <message>
+        <source>no answer yet</source>
+        <translation>尚无应答</translation>
+    </message>
+    <message>
+        <source>no instance</source>
+        <translation>没有实例</translation>
+    </message>
+    <message>
+        <source>reached %1</source>
+        <translation>已连上 %1</translation>
+    </message>
+    <message>
+        <source>calling %1 …</source>
+        <translation>正在调用 %1 …</translation>
+    </message>
+    <message>
+        <source>silent for %1 s</source>
+        <translation>已 %1 秒没有消息</translation>
+    </message>
+    <message>
+        <source>what %1 knows</source>
+        <translation>%1 知道的内容</translation>
+    </message>
+    <message>
+        <source>disk %1</source>
+        <comment>a duration</comment>
+        <translation>磁盘 %1</translation>
+    </message>
+    <message>
+        <source>void: SNAP has brought a history without it</source>
+        <translation>已作废：SNAP 带来的历史中没有这个事务</translation>
+    </message>
+    <message>
+        <source>ACKs: %1 so far, %2 needed</source>
+        <translation>已有 %1 个确认，需要 %2 个</translation>
+    </message>
+    <message>
+        <source>committed; ACKs: %1, %2 needed</source>
+        <translation>已提交；%1 个确认，需要 %2 个</translation>
+    </message>
+    <message>
+        <source>ACK from %1 for %2</source>
+        <translation>%1 对 %2 的确认</translation>
+    </message>
+    <message>
+        <source>not needed for the quorum</source>
+        <translation>没有它也已过半</translation>
+    </message>
+    <message>
+        <source>Last commit</source>
+        <translation>最近一次提交</translation>
+    </message>
+    <message>
+        <source>+%1 newer</source>
+        <translation>另有 %1 个更新的</translation>
+    </message>
+    <message>
+        <source>; that is a quorum, and a better vote still has 200 ms to arrive</source>
+        <translation>；已过半，再等 200 ms，看有没有更好的选票</translation>
+    </message>
+    <message>
+        <source>sends to %1</source>
+        <translation>发送给 %1</translation>
+    </message>
+    <message>
+        <source>learners: %1</source>
+        <translation>learner：%1 个</translation>
+    </message>
+    <message>
+        <source>epoch %1 → %2</source>
+        <translation>epoch %1 → %2</translation>
+    </message>
+    <message>
+        <source>NEWLEADER ACK</source>
+        <translation>NEWLEADER</translation>
+    </message>
+    <message>
+        <source>synced</source>
+        <translation>已同步</translation>
+    </message>
+    <message>
+        <source>cannot join: %1</source>
+        <translation>无法加入：%1</translation>
+    </message>
+    <message>
+        <source>watch %1</source>
+        <translation>监听 %1</translation>
+    </message>
+    <message>
+        <source>ephemeral</source>
+        <translation>临时节点</translation>
+    </message>
+    <message>
+        <source>owner %1</source>
+        <translation>属于 %1</translation>
+    </message>
+    <message>
+        <source>in log: %1</source>
+        <translation>日志：%1</translation>
+    </message>
+    <message>
+        <source>no %1</source>
+        <comment>a znode</comment>
+        <translation>没有 %1</translation>
+    </message>
+    <message>
+        <source>znode %1 at %2</source>
+        <translation>%2 上的 znode %1</translation>
+    </message>
+    <message>
+        <source>runs until %1; other events wait until then</source>
+        <translation>执行到 %1；其间到来的事件都要等待</translation>
+    </message>
+    <message>
+        <source>stays; watchers: %1</source>
+        <translation>有效；Watcher：%1</translation>
+    </message>
+    <message>
+        <source>%1 is elected but frozen</source>
+        <translation>%1 已当选，但被冻结</translation>
+    </message>
+    <message>
+        <source>%1 is stepping down</source>
+        <translation>%1 正在退位</translation>
+    </message>
+    <message>
+        <source>%1 is elected, waits for its disk</source>
+        <translation>%1 已当选，等待磁盘</translation>
+    </message>
+    <message>
+        <source>%1 is elected, waits for a quorum</source>
+        <translation>%1 已当选，等待过半确认</translation>
+    </message>
+    <message>
+        <source>quorum = %1 of %2</source>
+        <translation>过半需 %1/%2</translation>
+    </message>
+    <message>
+        <source>%1 is frozen</source>
+        <translation>%1 已冻结</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已停机</translation>
+    </message>
+    <message>
+        <source>cut off from %1</source>
+        <translation>与 %1 不通</translation>
+    </message>
+    <message>
+        <source>%1 not in zoo.cfg</source>
+        <translation>zoo.cfg 中没有 %1</translation>
+    </message>
+    <message>
+        <source>promised epoch %1</source>
+        <translation>已承诺 epoch %1</translation>
+    </message>
+    <message>
+        <source>hears %1, needs %2</source>
+        <translation>连通 %1 台，需 %2 台</translation>
+    </message>
+    <message>
+        <source>The receiver is in a newer round and will not count this vote.</source>
+        <translation>接收方在更新的轮次：这张选票不会计票。</translation>
+    </message>
+    <message>
+        <source>slow disk: an fsync takes %1</source>
+        <translation>慢磁盘：一次 fsync 需要 %1</translation>
+    </message>
+    <message>
+        <source>is beside %1 and is cut off with it</source>
+        <translation>在 %1 旁边，随它一起被切断</translation>
     </message>
 </context>
 <context>
@@ -13033,10 +13172,6 @@ S%1 多一次</translation>
         <translation>只学习已提交的事务，没有投票权</translation>
     </message>
     <message>
-        <source>does not run; below stands what its disk keeps</source>
-        <translation>没有运行；下方是磁盘上留下的内容</translation>
-    </message>
-    <message>
         <source>A transaction in its log</source>
         <translation>日志中的事务</translation>
     </message>
@@ -13109,16 +13244,8 @@ S%1 多一次</translation>
         <translation>实心：投给同一个 leader；空环：投给别的</translation>
     </message>
     <message>
-        <source>who has acknowledged a proposal</source>
-        <translation>谁已确认该提议</translation>
-    </message>
-    <message>
         <source>a watch of an opened client: 1 it registers, 2 the server triggers, 3 it calls back</source>
         <translation>已打开客户端的监听：1 注册，2 服务器处理，3 回调</translation>
-    </message>
-    <message>
-        <source>a client with a thick edge stands beside that server: it is cut off with it, whoever serves it</source>
-        <translation>带粗边的客户端与那台服务器位于一处：无论由谁服务，都随那台服务器一起被切断</translation>
     </message>
     <message>
         <source>the Eureka server beside it: up, with so many leases</source>
@@ -13143,6 +13270,34 @@ S%1 多一次</translation>
     <message>
         <source>at the lower edge of the window: a property that holds, and one that is violated</source>
         <translation>窗口下边缘：一条成立的性质，一条被违反的性质</translation>
+    </message>
+    <message>
+        <source>not running; below: what is on its disk</source>
+        <translation>没有运行；下方是磁盘上留下的内容</translation>
+    </message>
+    <message>
+        <source>ELECTION, DISCOVERY, SYNCHRONIZATION: recovery; BROADCAST: normal work</source>
+        <translation>ELECTION、DISCOVERY、SYNCHRONIZATION：崩溃恢复；BROADCAST：消息广播</translation>
+    </message>
+    <message>
+        <source>a slow disk, and how long an fsync takes</source>
+        <translation>慢磁盘，以及一次 fsync 所需的时间</translation>
+    </message>
+    <message>
+        <source>a PROPOSAL with its COMMIT right after it</source>
+        <translation>PROPOSAL 和紧随其后的 COMMIT</translation>
+    </message>
+    <message>
+        <source>the ACKs for a proposal; with ✓: the quorum that committed it</source>
+        <translation>对提议的确认；带 ✓：使它得以提交的过半确认</translation>
+    </message>
+    <message>
+        <source>a client with a thick edge is beside that server and is cut off with it, whichever server it uses</source>
+        <translation>带粗边的客户端与那台服务器位于一处：无论由谁服务，都随那台服务器一起被切断</translation>
+    </message>
+    <message>
+        <source>in a server&apos;s card: what its tree holds, grey while it does not serve; beside a client: what it has read</source>
+        <translation>在服务器卡片中：它的树里的值，不提供服务时为灰色；在客户端旁：它读到的值</translation>
     </message>
 </context>
 <context>
@@ -13732,8 +13887,12 @@ S%1 多一次</translation>
         <translation>%1。单击查看事务</translation>
     </message>
     <message>
-        <source>No recipe is played here yet. Start a contest, or type a line such as: C1 lock /locks/a</source>
-        <translation>这里还没有典型应用。开始一场竞争，或输入一行，例如：C1 lock /locks/a</translation>
+        <source>No client has asked yet.</source>
+        <translation>还没有客户端发出请求。</translation>
+    </message>
+    <message>
+        <source>No recipe is running yet. Start one, or type a line such as: C1 lock /locks/a</source>
+        <translation>还没有运行典型应用。请启动一个，或输入一行，例如：C1 lock /locks/a</translation>
     </message>
 </context>
 <context>
@@ -14316,16 +14475,16 @@ S%1 多一次</translation>
         <translation>%1 的判定</translation>
     </message>
     <message>
-        <source>%1 ignores it</source>
-        <translation>%1 忽略它</translation>
-    </message>
-    <message>
         <source>switched off: %1</source>
         <translation>已关闭：%1</translation>
     </message>
     <message>
         <source>as in %1: %2</source>
         <translation>%1 的缺陷：%2</translation>
+    </message>
+    <message>
+        <source>%1: ignored</source>
+        <translation>%1：已忽略</translation>
     </message>
 </context>
 <context>

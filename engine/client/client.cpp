@@ -163,6 +163,10 @@ void Client::finish(SimTime now, const Call& c, Reply reply, Effects& out) {
         m_events.queueReply(now, m_session, path, {c.body->xid, q.op, reply.error}, out);
         armCallbacks(out);
     }
+    if (q.op == OpCode::GetData && (reply.error == ErrorCode::Ok || reply.error == ErrorCode::NoNode)) {
+        m_lastRead = reply;
+        m_lastRead.path = q.path;
+    }
     m_lastReply = std::move(reply);
 }
 

@@ -79,6 +79,8 @@ public:
     std::int64_t done() const { return m_done; }
     const Request& lastCall() const { return m_lastCall; }
     const Reply& lastReply() const { return m_lastReply; }
+    const Reply& lastRead() const { return m_lastRead; }        ///< the last getData that a server has answered, with its path
+    const Load& load() const { return m_load; }
     OpCode answered() const { return m_answered; }              ///< what the last reply is the answer to
     SessionId lastSession() const { return m_lastSession; }     ///< the present one, or the one that it had last
     bool hasReply() const { return m_done > 0; }
@@ -181,7 +183,7 @@ private:
     Load m_load;
     std::int64_t m_done = 0;
     Request m_lastCall;
-    Reply m_lastReply;
+    Reply m_lastReply, m_lastRead;
     OpCode m_answered = OpCode::None;
     SessionId m_lastSession;
 };

@@ -51,7 +51,7 @@ void ClientWatches::addTo(StateDigest& d) const {
 void Client::addTo(StateDigest& d) const {
     const auto& [id, servers, state, random, hosts, primed, server, next, connection, session, usual, wanted, negotiated, lastZxid, lastHeard, lastSend,
                  due, wakeAt, callbackAt, cleanups, nextXid, lastXid, writtenXid, outgoing, pending, closing, auth, defects, watches, events, oldEvents, recipes, recipeTimer, stopped, pingOutstanding, retryDelay, suspended, load, done,
-                 lastCall, lastReply, answered, lastSession] = *this;
+                 lastCall, lastReply, lastRead, answered, lastSession] = *this;
     ZAB_CHECK(recipes.empty());
     d.add(id, servers, state, random, hosts, primed, server, next, connection, session, usual.us, wanted.us, negotiated.us, lastZxid);
     d.add(cleanups, nextXid, lastXid, writtenXid);
@@ -65,7 +65,7 @@ void Client::addTo(StateDigest& d) const {
     (void)stopped, (void)pingOutstanding;   // only with recipes
     (void)lastHeard, (void)lastSend, (void)due, (void)wakeAt, (void)callbackAt, (void)recipeTimer, (void)retryDelay, (void)suspended;   // time
     (void)defects;   // the same in all states
-    (void)lastCall, (void)lastReply, (void)answered;                                                 // for those who look on
+    (void)lastCall, (void)lastReply, (void)lastRead, (void)answered;                                 // for those who look on
 }
 
 }  // namespace zab

@@ -3,6 +3,8 @@
 #include "engine/lab/cluster_view.h"
 
 #include "engine/check/safety.h"
+#include "engine/lab/past_view.h"
+#include "engine/server/payloads.h"
 #include "engine/world/world.h"
 
 #include <algorithm>
@@ -12,6 +14,8 @@ namespace zab {
 namespace {
 
 constexpr std::size_t kLogCells = 12;
+constexpr std::size_t kAnswerBytes = 120;   // more than any stage has room for
+constexpr SimTime kSlowDisk = msec(100);    // slow even where all disks are like that
 
 VoteView voteView(const Vote& v) { return {v.leader, v.zxid, v.peerEpoch, v.round}; }
 
@@ -21,13 +25,19 @@ std::vector<ServerId> members(ServerSet set) {
     return all;
 }
 
+LogCell logCellOf(const Txn& txn, LogLook look) {
+    const auto* change = dynamic_cast<const TreePayload*>(txn.payload.get());
+    return {txn.zxid, look, false, change && change->body.type != OpCode::Error ? change->body.path : std::string()};
+}
+
 void showLog(ServerView& v, const Host& h) {
     const Replica& r = h.server.replica();
     const TxnLog& log = r.disk().log;
     std::size_t unsynced = log.unsynced();
     std::vector<LogCell> newest;   // newest first
+    newest.reserve(kLogCells);
     const auto& queue = r.syncQueue();
-    for (auto it = queue.rbegin(); it != queue.rend() && newest.size() < kLogCells; ++it) newest.push_back({(*it)->zxid, LogLook::Queued});
+    for (auto it = queue.rbegin(); it != queue.rend() && newest.size() < kLogCells; ++it) newest.push_back(logCellOf(**it, LogLook::Queued));
     for (auto file = log.files().rbegin(); file != log.files().rend(); ++file) {
         for (std::size_t i = file->readable(); i > 0; --i) {
             if (newest.size() >= kLogCells) break;
@@ -39,10 +49,11 @@ void showLog(ServerView& v, const Host& h) {
                 if (z <= v.lastProcessed) look = LogLook::Applied;
             }
             if (unsynced > 0) --unsynced;
-            newest.push_back({z, look});
+            newest.push_back(logCellOf(*file->records[i - 1], look));
         }
     }
-    v.log.assign(newest.rbegin(), newest.rend());
+    std::reverse(newest.begin(), newest.end());
+    v.log = std::move(newest);
     v.lastLogged = v.diskLast = log.last();
     v.lastSynced = log.lastSynced();
     if (const SnapshotFile* file = r.disk().newestValidSnapshot()) v.diskSnapshot = file->name;
@@ -50,6 +61,7 @@ void showLog(ServerView& v, const Host& h) {
 }
 
 void showRole(ServerView& v, const Replica& r, const EnsembleConfig& config) {
+    v.resigning = std::holds_alternative<Ending>(r.role());
     if (const auto* l = std::get_if<Looking>(&r.role())) {
         v.vote = voteView(l->proposal);
         v.vote.round = r.round();
@@ -61,6 +73,7 @@ void showRole(ServerView& v, const Replica& r, const EnsembleConfig& config) {
             v.tally += sameVote(h.vote, own) ? 1 : 0;
         }
     } else if (const auto* lead = std::get_if<Leading>(&r.role())) {
+        v.resigning = lead->closing;
         v.epochCandidate = lead->epoch;
         v.epochReported = members(lead->connecting);
         v.epochAcked = members(lead->electing);
@@ -142,6 +155,7 @@ ServerView serverView(const World& world, ServerId id) {
     v.sessions = h.server.connectionCount();
     v.lastDecision = h.lastDecision;
     v.fsyncLatency = h.dataLogDir.fsync;
+    if (const SimTime worst = std::max(h.dataLogDir.fsync, h.dataDir.fsync); worst > world.scenario().disk.fsync || worst >= kSlowDisk) v.slowDisk = worst;
     v.dataDirFull = r.disk().dataDirFull;
     v.dataLogDirFull = r.disk().dataLogDirFull;
     const auto* learning = std::get_if<Learning>(&r.role());
@@ -299,6 +313,22 @@ void showThreads(ClientView& view, const Client& c) {
     showWatches(view, c.watches());
 }
 
+AnswerView answerView(OpCode op, const std::string& path, const Reply& reply) {
+    AnswerView answer{op, reply.path.empty() ? path : reply.path, reply.error, reply.data.substr(0, kAnswerBytes)};
+    for (const std::string& child : reply.children) {
+        if (answer.value.size() >= kAnswerBytes) break;
+        answer.value += answer.value.empty() ? child : ", " + child;
+    }
+    return answer;
+}
+
+void showAnswers(ClientView& view, const Client& c) {
+    view.loading = c.load().outstanding > 0 && (c.load().total == 0 || c.load().sent < c.load().total);
+    // Calls are answered in their order: with none open, the last answer is that of the last call.
+    if (c.hasReply() && c.outstanding() == 0 && c.answered() == c.lastCall().op) view.answer = answerView(c.answered(), c.lastCall().path, c.lastReply());
+    if (!c.lastRead().path.empty()) view.read = answerView(OpCode::GetData, {}, c.lastRead());
+}
+
 void showClients(ClusterView& v, const World& world) {
     for (const auto& host : world.clients()) {
         const Client& c = host->client;
@@ -323,6 +353,7 @@ void showClients(ClusterView& v, const World& world) {
         view.socketSize = std::count_if(host->arrived.begin(), host->arrived.end(), [](const PendingInput& in) { return in.kind == InputKind::Packet; });
         view.toldSize = static_cast<std::int64_t>(host->told.size());
         showThreads(view, c);
+        showAnswers(view, c);
         v.clients.push_back(std::move(view));
     }
 }
@@ -384,6 +415,8 @@ ClusterView buildView(const World& world, const Trace& trace, const SafetyChecke
     showPackets(v, world);
     showLinks(v, world);
     showClients(v, world);
+    showPast(v, world, trace);
+    for (ServerView& s : v.servers) s.knowsLeader = !v.leader || world.configOf(s.id).isVoter(v.leader);
     for (std::size_t i = 0; i < static_cast<std::size_t>(Property::Count_); ++i) {
         PropertyView p;
         p.id = std::string(propertyInfo(static_cast<Property>(i)).id);

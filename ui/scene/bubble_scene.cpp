@@ -53,6 +53,7 @@ BoxPlacer placerFor(const StageScene& scene, const ClusterView& view, const Stag
     }
     for (const ShapeGroup& g : scene.packets)
         if (g.target.kind == HitKind::QueueCell) placer.keepOut(g.bounds, 4 * s);
+    for (const QRectF& answer : scene.answers) placer.keepOut(answer, 4 * s);
     for (const LinkView& link : view.links)
         if (const QRectF note = notePlace(link, layout, draw); !note.isEmpty()) placer.keepOut(note, 3 * s);
     for (const LinkView& link : view.links)
@@ -73,7 +74,7 @@ BoxPlacer placerFor(const StageScene& scene, const ClusterView& view, const Stag
 
 /// What a tongue must not run over: cards, clients, queue cells.
 std::vector<QRectF> solids(const StageScene& scene, const StageLayout& layout, const ClientPlaces& clients) {
-    std::vector<QRectF> all;
+    std::vector<QRectF> all = scene.answers;
     for (const OpenedPlace& place : layout.opened) all.push_back(place.card);
     for (const CardPlace& place : layout.cards) all.push_back(place.card);
     for (const auto& [id, place] : clients) all.push_back(place.chip);
@@ -229,7 +230,7 @@ void addBubbles(StageScene& scene, const ClusterView& view, const StageLayout& l
     for (const ShapeGroup& g : scene.packets)
         if (g.target.kind == HitKind::Packet) clear.keepOut(g.bounds, 2 * s);
     // Small cards must not make the sentence unreadable: bubbles keep a size of their own.
-    const ShapeBuilder words(draw.theme(), std::max({std::min(s, 1.25), backRowPixels(draw.theme(), layout.size) / 13, 0.82}));
+    const ShapeBuilder words(draw.theme(), std::max({std::min(s, 1.25), backRowScale(draw.theme()), 0.82}));
     const ShapeBuilder smaller(draw.theme(), std::max(words.scale() * 0.75, 0.82));   // where the newest one would not be said at all
     for (const StageDecision& decision : options.decisions) {
         const QRectF anchor = anchorOf(decision, layout, clients);
@@ -243,7 +244,7 @@ void addBubbles(StageScene& scene, const ClusterView& view, const StageLayout& l
         if (place.box.isEmpty() && newest) place = newPlace(clear, words, decision, anchor, 3 * reach);
         if (place.box.isEmpty() && newest) place = newPlace(placer(), words, decision, anchor, reach);
         const bool small = place.box.isEmpty() && newest;
-        if (small) place = newPlace(placer(), smaller, decision, anchor, reach);
+        if (small) place = newPlace(placer(), smaller, decision, anchor, scene.answers.empty() ? reach : 3 * reach);
         if (place.box.isEmpty()) continue;
         addBubble(scene, decision, place.text, tongue(place.box, anchor, solid, words.scale()), place.box, small ? smaller : words, options);
         clear.keepOut(place.box, 6 * s);

@@ -16,11 +16,16 @@ std::vector<ServerId> votersOf(const ClusterView& view) {
     return ids;
 }
 
+const ProposalView* freshQuorum(const ServerView& leader) {
+    const bool fresh = leader.decided && (leader.outstanding.empty() || leader.outstanding.front().reason < leader.decided->reason);
+    return fresh ? &*leader.decided : nullptr;
+}
+
 void addLamps(std::vector<ShapeGroup>& groups, const ShapeBuilder& draw, const QRectF& row, const std::vector<Lamp>& lamps,
               double belowHeight) {
     if (lamps.empty()) return;
     const double n = static_cast<double>(lamps.size()), pitch = std::min((row.height() - belowHeight) * 1.24, row.width() / n);
-    const double side = std::min(pitch * 0.86, row.height() - belowHeight);
+    const double side = std::min(pitch * 0.9, row.height() - belowHeight);
     const double top = row.top() + (row.height() - belowHeight - side) / 2;
     double x = row.left();
     for (const Lamp& lamp : lamps) {
@@ -64,6 +69,13 @@ void drawLogCell(ShapeGroup& g, const ShapeBuilder& draw, const QRectF& r, const
     const double radius = std::min(3.0, r.width() / 4), width = std::clamp(1.5 * draw.scale(), 1.0, 2.4);
     const QRectF body = r.adjusted(width / 2, width / 2, -width / 2, -width / 2);
     QColor text = theme.color(Ink::Text), ground = none;
+    if (cell.voided) {
+        draw.rect(g, body, radius, none, theme.color(Ink::Down), width).dash = {2, 1.5};
+        draw.line(g, {body.bottomLeft(), body.topRight()}, theme.color(Ink::Down), width);
+        draw.labelAt(g, r, word, {FontRole::SmallStrong, theme.color(Ink::TextSoft), ground, Qt::AlignCenter}, pixels);
+        return;
+    }
+    const double above = draw.least() > 0 ? 0.8 : 0.67;   // the bar of what is committed
     switch (cell.look) {
         case LogLook::Queued: draw.rect(g, body, radius, none, theme.color(Ink::LineStrong), width).dash = {2, 2}; break;
         case LogLook::Appended: {
@@ -75,7 +87,7 @@ void drawLogCell(ShapeGroup& g, const ShapeBuilder& draw, const QRectF& r, const
         case LogLook::Fsynced: draw.rect(g, body, radius, none, ink, width); break;
         case LogLook::Committed:
             draw.rect(g, body, radius, none, ink, width);
-            draw.rect(g, QRectF(body.left(), body.top() + body.height() * 0.66, body.width(), body.height() * 0.34), radius * 0.6, ink);
+            draw.rect(g, QRectF(body.left(), body.top() + body.height() * above, body.width(), body.height() * (1 - above)), radius * 0.6, ink);
             break;
         case LogLook::Applied:
             draw.rect(g, body, radius, ink, ink, width);
@@ -83,7 +95,7 @@ void drawLogCell(ShapeGroup& g, const ShapeBuilder& draw, const QRectF& r, const
             ground = ink;
             break;
     }
-    const QRectF box = cell.look == LogLook::Committed ? QRectF(r.left(), r.top(), r.width(), r.height() * 0.68) : r;
+    const QRectF box = cell.look == LogLook::Committed ? QRectF(r.left(), r.top(), r.width(), r.height() * above) : r;
     draw.labelAt(g, box, word, {FontRole::SmallStrong, text, ground, Qt::AlignCenter}, pixels);
 }
 
@@ -96,8 +108,8 @@ struct LogStrip {
 };
 
 /// A number that nobody can read is worth nothing: rather smaller letters, and then fewer cells.
-LogStrip fittingStrip(const std::vector<LogCell>& log, std::size_t cells, const QRectF& row) {
-    const int wanted = std::max(7, static_cast<int>(row.height() * 0.52)), least = std::max(7, static_cast<int>(wanted * 0.8));
+LogStrip fittingStrip(const std::vector<LogCell>& log, std::size_t cells, const QRectF& row, int floor) {
+    const int wanted = std::max(floor, static_cast<int>(row.height() * 0.52)), least = std::max(floor, static_cast<int>(wanted * 0.8));
     const auto widthOf = [&](const QString& word, int pixels) {
         return std::max(row.height() * 0.72, textWidth(FontRole::SmallStrong, pixels, word) + std::max(4.0, row.height() * 0.3));
     };
@@ -124,11 +136,31 @@ LogStrip fittingStrip(const std::vector<LogCell>& log, std::size_t cells, const 
     return {log.size() - 1, least, std::move(words), std::move(widths.back())};
 }
 
+/// At the right end of the row; returns the width that it takes.
+double addSlowDisk(std::vector<ShapeGroup>& groups, const CardContext& c, const QRectF& row) {
+    const ShapeBuilder& draw = c.draw;
+    const SimTime takes = c.server.slowDisk;
+    const double side = std::min(row.height(), 14 * draw.scale()), pad = 3 * draw.scale();
+    const QString time = takes < sec(1) ? durationWord(takes) : StageText::tr("%1 s").arg(static_cast<double>(takes.us) / 1e6, 0, 'g', 4);
+    const QString word = draw.firstFitting(FontRole::SmallStrong, row.width() * 0.62 - side - 3 * pad, {StageText::tr("disk %1", "a duration").arg(time), time, QString()});
+    ShapeGroup& g = groups.emplace_back();
+    g.target = {HitKind::Server, c.server.id};
+    const double width = side + 3 * pad + textWidth(FontRole::SmallStrong, draw.pixels(FontRole::SmallStrong), word);
+    const QRectF box(row.right() - width, row.top(), width, row.height());
+    const QColor fill = draw.ink(Ink::Looking), on = draw.ink(Ink::OnLooking);
+    draw.rect(g, box, pad, fill);
+    draw.icon(g, QRectF(box.left() + pad, box.center().y() - side / 2, side, side), QStringLiteral("timeout"), on);
+    draw.label(g, box.adjusted(side + 2 * pad, 0, 0, 0), word, {FontRole::SmallStrong, on, fill});
+    return width + pad;
+}
+
 }  // namespace
 
-void addLogStrip(std::vector<ShapeGroup>& groups, const CardContext& c, const QRectF& row, int cells) {
+void addLogStrip(std::vector<ShapeGroup>& groups, const CardContext& c, QRectF row, int cells) {
     const ShapeBuilder& draw = c.draw;
     const std::vector<LogCell>& log = c.server.log;
+    if (c.server.slowDisk.us > 0) row.setWidth(row.width() - addSlowDisk(groups, c, row));
+    if (row.height() < draw.least()) return;
     if (log.empty()) {
         ShapeGroup g;
         g.target = {HitKind::Server, c.server.id};
@@ -137,7 +169,7 @@ void addLogStrip(std::vector<ShapeGroup>& groups, const CardContext& c, const QR
         groups.push_back(std::move(g));
         return;
     }
-    const LogStrip strip = fittingStrip(log, static_cast<std::size_t>(cells), row);
+    const LogStrip strip = fittingStrip(log, static_cast<std::size_t>(cells), row, std::max(7, draw.least()));
     double x = row.left();
     for (std::size_t i = strip.first; i < log.size(); ++i) {
         const LogCell& cell = log[i];
@@ -148,7 +180,7 @@ void addLogStrip(std::vector<ShapeGroup>& groups, const CardContext& c, const QR
         g.bounds = QRectF(x, row.top(), width, row.height());
         if (draw.words()) {
             g.name = StageText::tr("transaction %1 in the log of %2").arg(zxidWord(cell.zxid), serverWord(c.server.id));
-            g.state = logLookWord(cell.look);
+            g.state = cell.voided ? StageText::tr("void: SNAP has brought a history without it") : logLookWord(cell.look);
         }
         drawLogCell(g, draw, QRectF(x, row.top(), width - std::max(1.5, row.height() * 0.1), row.height()), cell, strip.words[i], strip.pixels);
         groups.push_back(std::move(g));
@@ -170,34 +202,38 @@ void addProposalRow(std::vector<ShapeGroup>& groups, const CardContext& c, const
     g.target.event = proposal.reason;
     g.bounds = row;
     g.name = StageText::tr("proposal %1").arg(zxidWord(proposal.zxid));
-    g.state = StageText::tr("%1 of %2 acknowledgements needed").arg(count).arg(proposal.needed);
+    g.state = StageText::tr("ACKs: %1 so far, %2 needed").arg(count).arg(proposal.needed);
     const double wanted = textWidth(FontRole::MonoStrong, draw.pixels(FontRole::MonoStrong), zxidWord(proposal.zxid)) + 7 * s;
-    const double least = std::min(50 * s, row.width() * 0.26);
-    const double head = std::clamp(wanted, least, std::max(least, row.width() * 0.36)), tail = std::min(54 * s, row.width() * 0.25);
+    const double least = c.place.panel.isEmpty() ? 0 : 50 * s;   // in a panel the lamps of all rows are in columns
+    const double head = std::clamp(wanted, least, std::max(least, row.width() * 0.36)), tail = std::clamp(row.width() * 0.24, 38 * s, 54 * s);
     draw.label(g, QRectF(row.left(), row.top(), head, row.height()), zxidWord(proposal.zxid),
                {FontRole::MonoStrong, draw.ink(Ink::Text), ground});
-    const bool oldest = !c.server.outstanding.empty() && c.server.outstanding.front().zxid == proposal.zxid;
+    const bool done = c.server.decided && c.server.decided->zxid == proposal.zxid;
+    if (done) g.state = StageText::tr("committed; ACKs: %1, %2 needed").arg(count).arg(proposal.needed);
+    const bool oldest = done || (!c.server.outstanding.empty() && c.server.outstanding.front().zxid == proposal.zxid);
     const QString word = missing > 0  ? StageText::tr("%1/%2").arg(count).arg(proposal.needed)
+                         : done       ? StageText::tr("%1/%2 ✓").arg(count).arg(proposal.needed)
                          : oldest     ? StageText::tr("commit")
                                       : StageText::tr("waits");
     draw.label(g, QRectF(row.right() - tail, row.top(), tail, row.height()), word,
                {missing > 0 ? FontRole::Body : FontRole::Strong, draw.ink(missing > 0 || !oldest ? Ink::TextSoft : Ink::LeadingText), ground,
                 Qt::AlignRight | Qt::AlignVCenter});
-    const double lampHeight = std::min(17.5 * s, row.height() * 0.86), n = static_cast<double>(std::max<std::size_t>(1, voters.size()));
-    const double bar = 42 * s, room = row.width() - head - tail - 6 * s, natural = lampHeight * 1.24 * n;
+    const double lampHeight = std::min(17.5 * s, row.height()), n = static_cast<double>(std::max<std::size_t>(1, voters.size()));
+    const double bar = (least > 0 ? 42 : 30) * s, room = row.width() - head - tail, natural = lampHeight * 1.24 * n;
     const bool withBar = room >= natural + bar;   // the word says the same where there is no room
     const double width = std::min(room, natural), top = row.center().y() - lampHeight / 2;
     if (withBar)
         addQuorumBar(g, draw, QRectF(row.left() + head + width + 5 * s, row.center().y() - 3 * s, bar - 10 * s, 6 * s), count, proposal.needed,
                      static_cast<int>(voters.size()), draw.ink(missing > 0 ? Ink::LineStrong : Ink::Ack));
     groups.push_back(std::move(g));
+    if (width / n < draw.least() * 1.1) return;   // lamps without numbers: the count says more
 
     std::vector<Lamp> lamps;
     for (ServerId id : voters) {
         const bool on = acked(id);
         Lamp lamp{id, on ? draw.ink(Ink::Ack) : ground, draw.ink(on ? Ink::Ack : Ink::LineStrong), draw.ink(on ? Ink::OnAck : Ink::TextSoft), {},
-                  {HitKind::AckLamp, c.server.id, id}, StageText::tr("ack of %1 for %2").arg(serverWord(id), zxidWord(proposal.zxid)),
-                  on ? StageText::tr("counted") : StageText::tr("not yet")};
+                  {HitKind::AckLamp, c.server.id, id}, StageText::tr("ACK from %1 for %2").arg(serverWord(id), zxidWord(proposal.zxid)),
+                  on ? StageText::tr("counted") : done ? StageText::tr("not needed for the quorum") : StageText::tr("not yet")};
         lamp.target.zxid = proposal.zxid;
         lamp.target.event = proposal.reason;
         lamps.push_back(std::move(lamp));
@@ -210,7 +246,7 @@ void addProposalPanel(std::vector<ShapeGroup>& groups, const CardContext& c) {
     const double s = draw.scale();
     QRectF box = c.place.panel;
     if (c.server.outstanding.empty()) {   // a low box beside the card says "none" as well as a high one
-        const double low = std::min(box.height(), 54 * s);
+        const double low = std::min(box.height(), 58 * s);
         if (box.center().y() < c.place.card.top()) box.setTop(box.bottom() - low);
         else box.setHeight(low);
     }
@@ -226,20 +262,22 @@ void addProposalPanel(std::vector<ShapeGroup>& groups, const CardContext& c) {
     draw.rect(g, box, 7 * s, ground, edge, 1.2 * s);
     const QRectF inner = box.adjusted(11 * s, 6 * s, -11 * s, -6 * s);
     const auto total = c.server.outstanding.size();
-    draw.label(g, QRectF(inner.left(), inner.top(), inner.width() * 0.8, 18 * s), StageText::tr("Outstanding proposals"),
+    const ProposalView* decided = freshQuorum(c.server);
+    draw.label(g, QRectF(inner.left(), inner.top(), inner.width() * 0.8, 18 * s), total == 0 && decided ? StageText::tr("Last commit") : StageText::tr("Outstanding proposals"),
                {FontRole::Strong, draw.ink(Ink::Text), ground});
-    draw.label(g, QRectF(inner.right() - inner.width() * 0.2, inner.top(), inner.width() * 0.2, 18 * s), QString::number(total),
+    draw.label(g, QRectF(inner.right() - inner.width() * 0.2, inner.top(), inner.width() * 0.2, 18 * s), total > 0 ? QString::number(total) : QString(),
                {FontRole::MonoStrong, draw.ink(Ink::TextSoft), ground, Qt::AlignRight | Qt::AlignVCenter});
-    const double rowHeight = 26 * s, top = inner.top() + 20 * s;
+    const double rowHeight = 26 * s, top = inner.top() + 20 * s + (decided ? rowHeight : 0);
     const auto room = static_cast<std::size_t>((inner.bottom() - top + 1) / rowHeight);
     const std::size_t shown = total > room ? room - 1 : total;
-    if (total == 0)
+    if (total == 0 && !decided)
         draw.label(g, QRectF(inner.left(), top, inner.width(), rowHeight), StageText::tr("none: no proposal is waiting"),
                    {FontRole::Small, draw.ink(Ink::TextSoft), ground});
     if (shown < total)
         draw.label(g, QRectF(inner.left(), top + static_cast<double>(shown) * rowHeight, inner.width(), rowHeight * 0.8),
-                   StageText::tr("+%1 younger").arg(total - shown), {FontRole::Small, draw.ink(Ink::TextSoft), ground});
+                   StageText::tr("+%1 newer").arg(total - shown), {FontRole::Small, draw.ink(Ink::TextSoft), ground});
     groups.push_back(std::move(g));
+    if (decided) addProposalRow(groups, c, *decided, QRectF(inner.left(), top - rowHeight, inner.width(), rowHeight), ground);
     for (std::size_t i = 0; i < shown; ++i)
         addProposalRow(groups, c, c.server.outstanding[i], QRectF(inner.left(), top + static_cast<double>(i) * rowHeight, inner.width(), rowHeight), ground);
 }

@@ -61,7 +61,7 @@ void drawHeader(const Pen& p, const QRectF& card, double height) {
     bar.squareBottom = true;
     if (c.server.life == ServerLife::Frozen) bar.hatch = QColor(255, 255, 255, 60);
     const bool mini = c.layout.level == CardLevel::Mini;
-    const int idPixels = static_cast<int>(std::max(9.0, (mini ? 16 : 20) * s)), statePixels = static_cast<int>(std::max(8.0, (mini ? 12 : 13.5) * s));
+    const int idPixels = std::max({9, c.draw.least(), static_cast<int>((mini ? 16 : 20) * s)}), statePixels = static_cast<int>(std::max(8.0, (mini ? 12 : 13.5) * s));
     const double pad = (mini ? 7 : 11) * s, icon = std::min(height * 0.62, 17 * s);
     const double idWidth = textWidth(FontRole::Id, idPixels, serverWord(c.server.id)) + 2;
     c.draw.labelAt(p.g, QRectF(head.left() + pad, head.top(), idWidth, height), serverWord(c.server.id),
@@ -133,11 +133,11 @@ void drawTally(const Pen& p, const QRectF& row, bool words) {
     g.bounds = row;
     g.name = StageText::tr("tally of %1 for %2").arg(serverWord(c.server.id), serverWord(c.server.vote.leader));
     g.state = StageText::tr("%1 of %2 votes, needs %3").arg(c.server.tally).arg(all).arg(c.server.needed);
-    if (c.server.finalizing) g.state += StageText::tr("; it has a quorum and waits 200 ms for something better");
+    if (c.server.finalizing) g.state += StageText::tr("; that is a quorum, and a better vote still has 200 ms to arrive");
     const double want = textWidth(FontRole::SmallStrong, c.draw.pixels(FontRole::SmallStrong), text) + 2;
     const double tail = std::min(want, row.width() * 0.72), bar = std::clamp(8 * s, 4.0, 14.0);
-    addQuorumBar(g, c.draw, QRectF(row.left(), row.center().y() - bar / 2, row.width() - tail - 9 * s, bar), c.server.tally, c.server.needed, all,
-                 c.draw.ink(won ? Ink::Leading : Ink::Looking));
+    if (const double width = row.width() - tail - 9 * s; width > bar)
+        addQuorumBar(g, c.draw, QRectF(row.left(), row.center().y() - bar / 2, width, bar), c.server.tally, c.server.needed, all, c.draw.ink(won ? Ink::Leading : Ink::Looking));
     c.draw.label(g, QRectF(row.right() - tail, row.top(), tail, row.height()), text,
                  {FontRole::SmallStrong, c.draw.ink(won ? Ink::LeadingText : Ink::Text), p.ground(), Qt::AlignRight | Qt::AlignVCenter});
     p.groups.push_back(std::move(g));
@@ -178,7 +178,7 @@ void drawBarrier(const Pen& p, const QRectF& row, const QString& label, const st
                          {HitKind::Barrier, c.server.id, id}, StageText::tr("%1: %2").arg(label, serverWord(id)),
                          on ? StageText::tr("counted") : StageText::tr("not yet")});
     }
-    const double side = std::min(row.height(), 16 * c.draw.scale());
+    const double side = std::min(row.height(), 17.5 * c.draw.scale());
     addLamps(p.groups, c.draw, QRectF(row.left() + head, row.center().y() - side / 2, row.width() - head, side), lamps, 0);
 }
 
@@ -186,6 +186,30 @@ void drawBarrier(const Pen& p, const QRectF& row, const QString& label, const st
 void drawProgress(const Pen& p, const QRectF& row) {
     p.pair(row, StageText::tr("on disk %1").arg(zxidWord(p.c.server.lastSynced)), FontRole::Small, Ink::TextSoft,
            StageText::tr("committed %1").arg(zxidWord(p.c.server.lastCommitted)), FontRole::Small, Ink::TextSoft, 0.56);
+}
+
+/// In words: lamps would be taken for ACKs.
+void drawForwarding(const Pen& p, const QRectF& row) {
+    QStringList names;
+    for (const ServerId id : p.c.server.synced) names << serverWord(id);
+    if (names.isEmpty()) return;
+    const QString all = StageText::tr("sends to %1").arg(names.join(QLatin1Char(' '))), count = StageText::tr("learners: %1").arg(names.size());
+    p.draw().label(p.g, row, p.draw().firstFitting(FontRole::Small, row.width(), {all, count}), {FontRole::Small, p.draw().ink(Ink::TextSoft), p.ground()});
+}
+
+bool hasLampsInCard(const CardContext& c) { return c.place.panel.isEmpty() && (c.server.decided || !c.server.outstanding.empty()); }
+
+QString epochIn(const Pen& p, const QRectF& row) {
+    const ServerView& s = p.c.server;
+    if (s.acceptedEpoch == s.currentEpoch) return epochWord(s);
+    return p.draw().firstFitting(FontRole::Small, row.width() * 0.6, {epochWord(s), StageText::tr("epoch %1 → %2").arg(s.currentEpoch).arg(s.acceptedEpoch)});
+}
+
+/// Of "SYNCHRONIZATION · DIFF" the end tells more.
+QString phaseIn(const Pen& p, const QRectF& row) {
+    const QString word = phaseWord(p.c.server);
+    if (p.c.server.phase == Phase::Broadcast) return word;
+    return p.draw().firstFitting(FontRole::SmallStrong, row.width() - 6, {word, word.section(QStringLiteral(" · "), -1)});
 }
 
 void drawLeading(const Pen& p, Rows& rows, std::size_t lines) {
@@ -196,20 +220,34 @@ void drawLeading(const Pen& p, Rows& rows, std::size_t lines) {
         return;
     }
     if (server.phase == Phase::Synchronization) {
-        drawBarrier(p, rows.next(18), StageText::tr("NEWLEADER ack"), server.newLeaderAcked, Ink::Ack, Ink::OnAck);
-        if (lines > 1) drawBarrier(p, rows.next(18), StageText::tr("forwarding to"), server.synced, Ink::Proposal, Ink::OnProposal);
+        drawBarrier(p, rows.next(18), lines > 1 ? StageText::tr("NEWLEADER ACK") : StageText::tr("synced"), server.newLeaderAcked, Ink::Ack, Ink::OnAck);
+        if (lines > 1) drawForwarding(p, rows.next(18));
         return;
     }
     // Without room for a panel the oldest proposals stand in the card.
-    const std::size_t folded = p.c.place.panel.isEmpty() ? std::min(lines, server.outstanding.size()) : 0;
-    for (std::size_t i = 0; i < folded; ++i) addProposalRow(p.groups, p.c, server.outstanding[i], rows.next(lines > 1 ? 17 : 18, 1), p.ground());
+    const bool inCard = p.c.place.panel.isEmpty();
+    const ProposalView* decided = inCard ? freshQuorum(server) : nullptr;
+    const std::size_t room = decided ? lines - 1 : lines, folded = inCard ? std::min(room, server.outstanding.size()) : 0;
+    const auto add = [&](const ProposalView& proposal) { addProposalRow(p.groups, p.c, proposal, rows.next(lines > 1 ? 17 : 18, 1), p.ground()); };
+    if (decided) add(*decided);
+    for (std::size_t i = 0; i < folded; ++i) add(server.outstanding[i]);
     if (lines < 2) return;
-    if (folded < 2) drawBarrier(p, rows.next(18, 2), StageText::tr("forwarding to"), server.synced, Ink::Proposal, Ink::OnProposal);
+    if (folded < room) drawForwarding(p, rows.next(18, 2));
     if (server.outstanding.size() > folded && folded > 0)
-        p.pair(rows.next(14), StageText::tr("+%1 younger").arg(server.outstanding.size() - folded), FontRole::Small, Ink::TextSoft,
+        p.pair(rows.next(14), StageText::tr("+%1 newer").arg(server.outstanding.size() - folded), FontRole::Small, Ink::TextSoft,
                StageText::tr("committed %1").arg(zxidWord(server.lastCommitted)), FontRole::Small, Ink::TextSoft, 0.56);
     else
         drawProgress(p, rows.next(14));
+}
+
+/// Why it cannot join, in place of what else the row would tell; false if nothing is in its way.
+bool drawObstacle(const Pen& p, const QRectF& row) {
+    const QString why = obstacleWord(p.c.view, p.c.server);
+    if (why.isEmpty()) return false;
+    const QString whole = StageText::tr("cannot join: %1").arg(why);
+    p.draw().label(p.g, row, p.draw().firstFitting(FontRole::SmallStrong, row.width(), {whole, why}), {FontRole::SmallStrong, p.draw().ink(Ink::DownText), p.ground()});
+    if (p.draw().words()) p.g.state += QStringLiteral(", ") + whole;
+    return true;
 }
 
 QString reasonWord(const CardContext& c) {
@@ -228,7 +266,7 @@ void drawDown(const Pen& p, Rows& rows) {
     if (c.layout.level == CardLevel::Mini) return;
     const QString reason = c.server.life == ServerLife::Down ? QString() : reasonWord(c);
     p.pair(rows.next(full ? 18 : 15, 2), QString(), FontRole::Small, Ink::TextSoft, epochWord(c.server), FontRole::Body, Ink::Text, 1.0);
-    if (reason.isEmpty() && full && !c.server.log.empty()) addLogStrip(p.groups, c, rows.next(26));
+    if (reason.isEmpty() && !c.server.log.empty()) addLogStrip(p.groups, c, rows.next(full ? 26 : 19));
     const QRectF rest = rows.rest();
     const int pixels = c.draw.pixels(FontRole::Small);
     const double height = lineHeight(FontRole::Small, pixels);
@@ -251,7 +289,7 @@ void drawFull(const Pen& p, Rows& rows) {
                differ ? Ink::SyncText : Ink::TextSoft);
         drawVote(p, rows.next(17, 3));
         drawVoteLamps(p, rows.next(33, 1), 11 * p.draw().scale());
-        drawTally(p, rows.next(17, 4), true);
+        if (const QRectF row = rows.next(17, 4); !drawObstacle(p, row)) drawTally(p, row, true);
         addLogStrip(p.groups, p.c, rows.next(15));
         return;
     }
@@ -265,7 +303,7 @@ void drawFull(const Pen& p, Rows& rows) {
     const QString serving = server.serving ? StageText::tr("serves clients") : StageText::tr("not serving yet");
     p.pair(rows.next(18, 2), server.leader ? StageText::tr("follows %1").arg(serverWord(server.leader)) : QString(), FontRole::Strong,
            Ink::Text, serving, FontRole::Small, server.serving ? Ink::TextSoft : Ink::LookingText, 0.55);
-    drawProgress(p, rows.next(17));
+    if (const QRectF row = rows.next(17); !drawObstacle(p, row)) drawProgress(p, row);
 }
 
 void drawCompact(const Pen& p, Rows& rows) {
@@ -273,21 +311,35 @@ void drawCompact(const Pen& p, Rows& rows) {
     if (server.state == ServerState::Looking) {
         p.pair(rows.next(17, 2), StageText::tr("→ %1  %2").arg(serverWord(server.vote.leader), zxidWord(server.vote.zxid)), FontRole::MonoStrong,
                Ink::LookingText, StageText::tr("round %1").arg(server.round), FontRole::Small, Ink::TextSoft);
-        drawVoteLamps(p, rows.next(17, 3), 0);
-        drawTally(p, rows.next(15), false);
+        // The log decides the election: it has a row where lamps and tally can share one.
+        const bool shared = p.c.view.voters <= 5;
+        if (shared) addLogStrip(p.groups, p.c, rows.next(19, 2));
+        else drawVoteLamps(p, rows.next(18, 3), 0);
+        const QRectF row = rows.next(18);
+        if (drawObstacle(p, row)) return;
+        const double lamps = shared ? p.c.view.voters * 20 * p.draw().scale() : 0;
+        if (shared) drawVoteLamps(p, QRectF(row.left(), row.top(), lamps, row.height()), 0);
+        drawTally(p, row.adjusted(lamps * 1.03, 0, 0, 0), false);
         return;
     }
-    p.pair(rows.next(17, 2), zxidWord(server.lastProcessed), FontRole::MonoStrong, Ink::Text, epochWord(server), FontRole::Small, Ink::TextSoft, 0.6);
-    addLogStrip(p.groups, p.c, rows.next(17, 4));
-    if (server.state == ServerState::Leading && (server.phase != Phase::Broadcast || (p.c.place.panel.isEmpty() && !server.outstanding.empty())))
-        return drawLeading(p, rows, 1);
-    p.pair(rows.next(16), phaseWord(server), FontRole::SmallStrong, server.phase == Phase::Broadcast ? Ink::TextSoft : Ink::SyncText,
+    const QRectF first = rows.next(17, 2);
+    p.pair(first, zxidWord(server.lastProcessed), FontRole::MonoStrong, Ink::Text, epochIn(p, first), FontRole::Small, Ink::TextSoft);
+    addLogStrip(p.groups, p.c, rows.next(19, 2));
+    if (server.state == ServerState::Leading && (server.phase != Phase::Broadcast || hasLampsInCard(p.c))) return drawLeading(p, rows, 1);
+    const QRectF row = rows.next(18);
+    if (drawObstacle(p, row)) return;
+    p.pair(row, phaseIn(p, row), FontRole::SmallStrong, server.phase == Phase::Broadcast ? Ink::TextSoft : Ink::SyncText,
            server.sessions > 0 ? sessionsWord(server.sessions) : QString(), FontRole::Small, Ink::TextSoft, 0.42);
 }
 
 void drawMini(const Pen& p, Rows& rows) {
     const ServerView& server = p.c.server;
     const QRectF row = rows.next(19);
+    if (drawObstacle(p, row)) return;
+    if (hasLampsInCard(p.c) && p.c.view.voters <= 5 && server.slowDisk.us == 0) {
+        const ProposalView* decided = freshQuorum(server);
+        return addProposalRow(p.groups, p.c, decided ? *decided : server.outstanding.front(), row, p.ground());
+    }
     const double half = row.width() * 0.5;
     if (server.state == ServerState::Looking) {
         p.draw().label(p.g, QRectF(row.left(), row.top(), half * 0.84, row.height()),
@@ -298,11 +350,12 @@ void drawMini(const Pen& p, Rows& rows) {
     p.draw().label(p.g, QRectF(row.left(), row.top(), half * 0.94, row.height()), zxidWord(server.lastProcessed),
                    {FontRole::MonoStrong, p.draw().ink(Ink::Text), p.ground()});
     if (server.phase != Phase::Broadcast) {
-        p.draw().label(p.g, QRectF(row.left() + half, row.top(), half, row.height()), phaseWord(server),
+        p.draw().label(p.g, QRectF(row.left() + half, row.top(), half, row.height()), phaseIn(p, row.adjusted(half, 0, 0, 0)),
                        {FontRole::SmallStrong, p.draw().ink(Ink::SyncText), p.ground(), Qt::AlignRight | Qt::AlignVCenter});
         return;
     }
-    addLogStrip(p.groups, p.c, QRectF(row.left() + half, row.center().y() - 7 * p.draw().scale(), half, 14 * p.draw().scale()), 5);
+    const double height = p.draw().least() > 0 ? row.height() : 14 * p.draw().scale();
+    addLogStrip(p.groups, p.c, QRectF(row.left() + half, row.center().y() - height / 2, half, height), 5);
 }
 
 }  // namespace
@@ -330,7 +383,7 @@ void addCard(std::vector<ShapeGroup>& groups, const CardContext& c) {
     std::vector<ShapeGroup> inner;
     const Pen pen{c, inner, g};
     drawHeader(pen, card, head);
-    Rows rows(QRectF(card.left(), card.top() + head, card.width(), card.height() - head - c.place.eureka.height()), s);
+    Rows rows(QRectF(card.left(), card.top() + head, card.width(), card.height() - head - c.place.values.height() - c.place.eureka.height()), s);
     if (down) drawDown(pen, rows);
     else if (c.layout.level == CardLevel::Full) drawFull(pen, rows);
     else if (c.layout.level == CardLevel::Compact) drawCompact(pen, rows);
@@ -345,6 +398,7 @@ void addCard(std::vector<ShapeGroup>& groups, const CardContext& c) {
     }
     groups.push_back(std::move(g));
     groups.insert(groups.end(), std::make_move_iterator(inner.begin()), std::make_move_iterator(inner.end()));
+    addValues(groups, c);
     addEureka(groups, c);
 }
 

@@ -21,6 +21,8 @@ struct CardContext {
 void addCard(std::vector<ShapeGroup>& groups, const CardContext& c);
 /// The strip at the bottom of the card: the Eureka server that stands beside the ZooKeeper server; nothing where the run has none.
 void addEureka(std::vector<ShapeGroup>& groups, const CardContext& c);
+/// What the server holds at each of StageOptions::paths.
+void addValues(std::vector<ShapeGroup>& groups, const CardContext& c);
 /// The outstanding proposals of a leader, in the room that the layout keeps for them beside its card.
 void addProposalPanel(std::vector<ShapeGroup>& groups, const CardContext& c);
 
@@ -37,10 +39,12 @@ struct Lamp {
 void addLamps(std::vector<ShapeGroup>& groups, const ShapeBuilder& draw, const QRectF& row, const std::vector<Lamp>& lamps, double belowHeight);
 /// A bar with a mark at the quorum.
 void addQuorumBar(ShapeGroup& g, const ShapeBuilder& draw, const QRectF& bar, int count, int needed, int all, const QColor& fill);
-/// The newest `cells` transactions of the log, the newest on the right.
-void addLogStrip(std::vector<ShapeGroup>& groups, const CardContext& c, const QRectF& row, int cells = 12);
+/// The newest `cells` transactions of the log, the newest on the right; after them an hourglass, if the disk is slow.
+void addLogStrip(std::vector<ShapeGroup>& groups, const CardContext& c, QRectF row, int cells = 12);
 /// One row of a proposal: zxid, lamps, what is missing.
 void addProposalRow(std::vector<ShapeGroup>& groups, const CardContext& c, const ProposalView& proposal, const QRectF& row, const QColor& ground);
+/// The proposal that was committed last, until something happens to the next one; else nullptr.
+const ProposalView* freshQuorum(const ServerView& leader);
 std::vector<ServerId> votersOf(const ClusterView& view);
 
 }  // namespace zab

@@ -229,14 +229,16 @@ void ClientCardPen::callback(const QRectF& row) {
                                     : StageText::tr("%1: %2, %3 of %4", "an event, the watcher that is called").arg(what, called).arg(at + 1).arg(watchers.size());
     }
     g.name = StageText::tr("callback of %1: %2").arg(clientWord(m_id), what);
-    g.state = StageText::tr("runs until %1; what comes meanwhile waits").arg(momentWord(m_client->callbackUntil));
+    g.state = StageText::tr("runs until %1; other events wait until then").arg(momentWord(m_client->callbackUntil));
     const QColor fill = m_draw.ink(Ink::Looking), on = m_draw.ink(Ink::OnLooking);
     m_draw.rect(g, g.bounds, 3 * m_s, fill);
     const QString until = StageText::tr("until %1").arg(momentWord(m_client->callbackUntil));
     const double tail = std::min(row.width() * 0.5, textWidth(FontRole::SmallStrong, m_draw.pixels(FontRole::SmallStrong), until) + 8 * m_s);
     const QRectF text = g.bounds.adjusted(5 * m_s, 0, -5 * m_s, 0);
     m_draw.label(g, QRectF(text.right() - tail, text.top(), tail, text.height()), until, {FontRole::SmallStrong, on, fill, Qt::AlignRight | Qt::AlignVCenter});
-    m_draw.label(g, QRectF(text.left(), text.top(), text.width() - tail - 4 * m_s, text.height()), QStringLiteral("▶ ") + what, {FontRole::Small, on, fill});
+    const QRectF room = text.adjusted(0, 0, -tail - 4 * m_s, 0);
+    if (m_draw.least() > 0) what = m_draw.firstFitting(FontRole::Small, room.width() - 16 * m_s, {what, QString::fromStdString(m_client->callback.subject)});
+    m_draw.label(g, room, QStringLiteral("▶ ") + what, {FontRole::Small, on, fill});
     ring(g, g.bounds);
     m_groups.push_back(std::move(g));
 }

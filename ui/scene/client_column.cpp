@@ -16,7 +16,7 @@ constexpr double kColumn = 276, kColumnGap = 10, kColumnHead = 30, kLeast = 240,
 
 void layoutOpened(StageLayout& layout, const Theme& theme, const StageOptions& options) {
     if (options.opened.empty()) return;
-    const double s = theme.projector() ? layout.size.height() / 40 / 13 : std::clamp(layout.size.height() / 640, 0.82, 1.25);
+    const double s = std::max(backRowScale(theme) * 1.1, std::clamp(layout.size.height() / 640, 0.82, 1.25));
     const double width = std::min(kColumn * s, layout.field.width() * 0.42), gap = kColumnGap * s;
     layout.openedScale = s;
     const QRectF column = layout.column = QRectF(layout.field.right() - width, layout.field.top(), width, layout.field.height());

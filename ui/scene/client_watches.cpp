@@ -106,7 +106,7 @@ void ClientCardPen::watchRow(const QRectF& row, const ClientWatchLine& line, boo
     g.bounds = QRectF(row.left(), row.top(), row.width() - lamps, row.height());
     g.name = StageText::tr("%1 watch of %2 on %3").arg(kindWord(line.watch.kind), clientWord(m_id), QString::fromStdString(line.watch.path));
     const int pixels = m_draw.pixels(FontRole::Small);
-    g.state = line.stands ? StageText::tr("stands; watchers: %1").arg(watchersWord(line.watchers, FontRole::Small, pixels, 1e6)) : StageText::tr("used up");
+    g.state = line.stands ? StageText::tr("stays; watchers: %1").arg(watchersWord(line.watchers, FontRole::Small, pixels, 1e6)) : StageText::tr("used up");
     if (chosen) m_draw.rect(g, row.adjusted(-4 * m_s, 0, 4 * m_s, 0), 4 * m_s, m_draw.ink(Ink::Highlight));
     const QColor on = m_draw.ink(chosen ? Ink::Highlight : Ink::Surface);
     const double kind = 58 * m_s;

@@ -50,7 +50,7 @@ void addEureka(std::vector<ShapeGroup>& groups, const CardContext& c) {
         box.hatchStep = 8 * s;
     }
     draw.line(g, {body.topLeft(), body.topRight()}, draw.ink(Ink::LineStrong), std::max(1.0, 1.2 * s));
-    const QRectF row = strip.adjusted(11 * s, 1.5 * s, -11 * s, -edge);
+    const QRectF row = draw.least() > 0 ? strip.adjusted(8 * s, 0, -8 * s, 0) : strip.adjusted(11 * s, 1.5 * s, -11 * s, -edge);
     const int pixels = draw.pixels(FontRole::SmallStrong);
     const QString name = QStringLiteral("Eureka");
     const double head = std::min(row.width() * 0.6, textWidth(FontRole::SmallStrong, pixels, name) + 2);

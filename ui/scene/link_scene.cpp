@@ -89,6 +89,10 @@ QRectF notePlace(const LinkView& link, const StageLayout& layout, const ShapeBui
     QRectF r(0, 0, textWidth(FontRole::SmallStrong, pixels, text) + 8 * s, lineHeight(FontRole::SmallStrong, pixels));
     const Middle m = middleOf(path, 40 * s);
     r.moveCenter(m.at);
+    if (draw.least() > 0 && std::abs(m.along.x()) < 0.9) {   // a pill that may not shrink would be a dot beside it
+        const QRectF beside = r.translated((m.at.x() < layout.field.center().x() ? -1 : 1) * (r.width() / 2 + stage_size::kPillWidth * s), 0);
+        if (std::ranges::none_of(layout.cards, [&](const CardPlace& c) { return c.card.intersects(beside) || c.panel.intersects(beside); })) return beside;
+    }
     if (std::abs(m.along.x()) < 0.75) return r;   // packets pass it quickly
     // On a level link they would fly over its words most of the way: it stands beside both lanes, on the outer side if it can.
     const double aside = (stage_size::kPillHeight + 3) * s + r.height() / 2, outer = m.at.y() < layout.field.center().y() ? -1 : 1;

@@ -37,7 +37,7 @@ struct Stage {
     StageScene& scene;
     std::vector<QRectF> cells;       ///< occupied queue places
     std::vector<Flight> flights;
-    std::vector<QRectF> notes;       ///< what links say of themselves
+    std::vector<QRectF> notes;       ///< what links say of themselves, and the answers of clients
     std::size_t firstOfClients = 0;  ///< in scene.packets, of those that stay beside their server
 };
 
@@ -52,7 +52,7 @@ bool waits(const PacketView& packet, SimTime now) {
 }
 
 int pillPixels(const Stage& stage) {
-    return std::max(7, static_cast<int>(std::lround(11.5 * stage.draw.scale())));
+    return std::max({7, stage.draw.least(), static_cast<int>(std::lround(11.5 * stage.draw.scale()))});
 }
 
 QSizeF pillSize(const Stage& stage, const QString& text) {
@@ -96,12 +96,11 @@ void paintBody(Stage& stage, ShapeGroup& g, const PacketView& packet, const QRec
     if (pixels >= 7) draw.labelAt(g, r.adjusted(left, 0, -right, 0), text, {FontRole::MonoStrong, ink, fill, Qt::AlignCenter}, pixels);
 }
 
-QString cellWord(const PacketView& packet, double width, int pixels) {
+QString cellWord(const PacketView& packet, double width, int smallest) {
     const QString word = packetShortWord(packet);
-    if (textWidth(FontRole::MonoStrong, pixels, word) <= width) return word;
-    if (textWidth(FontRole::MonoStrong, std::max(7, static_cast<int>(pixels * 0.8)), word) <= width) return word;
+    if (textWidth(FontRole::MonoStrong, smallest, word) <= width) return word;
     const QString counter = packet.zxid.counter() > 0 ? QString::number(packet.zxid.counter()) : word.left(1);
-    return textWidth(FontRole::MonoStrong, std::max(7, static_cast<int>(pixels * 0.8)), counter) <= width ? counter : QString();
+    return textWidth(FontRole::MonoStrong, smallest, counter) <= width ? counter : QString();
 }
 
 /// How many cells of a lane are used: not those that would hide the scissors of a cut link.
@@ -121,7 +120,7 @@ void addQueue(Stage& stage, const Lane& lane, const std::vector<const PacketView
         g.bounds = r;
         const bool rest = i + 1 == shown && queue.size() > shown;
         const int pixels = std::min(pillPixels(stage), static_cast<int>(r.height() * 0.6));
-        const QString text = rest ? QStringLiteral("+%1").arg(queue.size() - shown + 1) : cellWord(packet, r.width() - 3, pixels);
+        const QString text = rest ? QStringLiteral("+%1").arg(queue.size() - shown + 1) : cellWord(packet, r.width() - 3, std::max({7, stage.draw.least(), pixels * 4 / 5}));
         paintBody(stage, g, packet, r, std::min(3.5 * stage.draw.scale(), r.height() / 3), text, pixels);
         if (rest && stage.draw.words()) g.tip = StageText::tr("%n more packets wait in this queue", nullptr, static_cast<int>(queue.size() - shown + 1));
         if (stage.draw.words()) g.state += StageText::tr(" Place %1 of %2 in the queue.").arg(i + 1).arg(queue.size());
@@ -194,6 +193,21 @@ double fitting(const Stage& stage, const Flight& flight, const std::vector<QRect
     return factor;
 }
 
+/// Adds to a pill's word what flies right after it, and returns how small it has to be. Where letters may not shrink, words do.
+double wordAndFit(const Stage& stage, Flight& flight, const std::vector<QRectF>& before) {
+    const auto fit = [&](const QString& text) {
+        flight.text = text;
+        flight.size = pillSize(stage, text);
+        return fitting(stage, flight, before);
+    };
+    const QString word = flight.text, more = flight.behind.empty() ? QString() : QStringLiteral(" +%1").arg(flight.behind.size());
+    // A COMMIT that travels with its PROPOSAL is what the class waits for.
+    const bool commits = flight.behind.size() == 1 && flight.behind.front()->type == MessageType::Commit && flight.behind.front()->zxid == flight.packet->zxid;
+    if (commits && fit(QStringLiteral("P+") + packetWord(*flight.behind.front())) >= 1) return 1;
+    const double factor = more.isEmpty() ? fitting(stage, flight, before) : fit(word + more);
+    return factor < 1 && stage.draw.least() > 0 ? fit(packetShortWord(*flight.packet) + more) : factor;
+}
+
 /// An arrow at the end that goes first, turned to where the packet goes: a still picture tells it too.
 void addArrow(Stage& stage, ShapeGroup& g, const PacketView& packet, const QRectF& r, QPointF heading, double room) {
     const double size = std::min(room * 0.46, r.height() * 0.30);
@@ -208,7 +222,7 @@ void addArrow(Stage& stage, ShapeGroup& g, const PacketView& packet, const QRect
 void addPill(Stage& stage, const Flight& flight, double factor) {
     const double s = stage.draw.scale();
     // Too small for its text: a dot of its colour.
-    const bool dot = factor * pillPixels(stage) < 6.5;
+    const bool dot = factor * pillPixels(stage) < 6.5 || (stage.draw.least() > 0 && (factor < 1 || flight.size.height() < stage.draw.least()));
     const double dotSide = std::min(flight.size.width(), flight.size.height()) * std::max(kLeastDot, factor);
     const QSizeF size = dot ? QSizeF(dotSide, dotSide) : flight.size * factor;
     QRectF r(QPointF(), size);
@@ -222,14 +236,10 @@ void addPill(Stage& stage, const Flight& flight, double factor) {
         const double shift = 2.6 * s * factor * static_cast<double>(i);
         stage.draw.rect(g, r.translated(-u * shift), r.height() / 2, theme.packet(flight.behind[i - 1]->type), theme.color(Ink::Surface), 1);
     }
-    QString text = flight.text;
-    if (!flight.behind.empty()) {
-        text += QStringLiteral(" +%1").arg(flight.behind.size());
-        if (stage.draw.words()) g.tip += packetLines(flight.behind);
-    }
+    if (stage.draw.words()) g.tip += packetLines(flight.behind);
     const double room = dot ? 0 : kArrowRoom * s * factor;
     const bool leftwards = u.x() < 0;
-    paintBody(stage, g, *flight.packet, r, r.height() / 2, text, dot ? 0 : static_cast<int>(pillPixels(stage) * factor + 0.5), leftwards ? room + 1.5 : 1.5,
+    paintBody(stage, g, *flight.packet, r, r.height() / 2, flight.text, dot ? 0 : static_cast<int>(pillPixels(stage) * factor + 0.5), leftwards ? room + 1.5 : 1.5,
               leftwards ? 1.5 : room + 1.5);
     if (!dot) addArrow(stage, g, *flight.packet, r, u, room);
     stage.scene.packets.push_back(std::move(g));
@@ -304,7 +314,7 @@ void addClientPacket(Stage& stage, const PacketView& packet) {
     if (packet.type == MessageType::ClientReply) flight.text = StageText::tr("reply");
     const int pixels = std::max(7, static_cast<int>(std::lround(9 * s)));
     const double room = sideways ? lane.length() * 0.86 : 20 * s;
-    if (textWidth(FontRole::MonoStrong, pixels, flight.text) > room - 3) flight.text.clear();
+    if (pixels < stage.draw.least() || textWidth(FontRole::MonoStrong, pixels, flight.text) > room - 3) flight.text.clear();
     flight.size = {std::min(flight.text.isEmpty() ? 11.6 * s : textWidth(FontRole::MonoStrong, pixels, flight.text) + 7 * s, room), 11.6 * s};
     const double half = (sideways ? flight.size.width() : flight.size.height()) / 2 + 1.5;
     const double d = half + std::max(0.0, lane.length() - 2 * half) * (waits(packet, stage.now) ? 0 : progress(packet, stage.now));
@@ -345,7 +355,7 @@ void addPackets(StageScene& scene, const ClusterView& view, const StageLayout& l
     scene.packets.clear();
     scene.packets.reserve(view.packets.size());
     scene.moves = false;
-    Stage stage{view, layout, clients, draw, options, now, scene, {}, {}, {}, 0};
+    Stage stage{view, layout, clients, draw, options, now, scene, {}, {}, scene.answers, 0};
     std::map<std::pair<int, int>, std::vector<const PacketView*>> lanes;
     for (const PacketView& packet : view.packets) {
         if (!isShown(packet, options)) continue;
@@ -385,8 +395,7 @@ void addPackets(StageScene& scene, const ClusterView& view, const StageLayout& l
     std::vector<QRectF> before;
     std::vector<std::pair<double, const Flight*>> sized;
     for (Flight& flight : stage.flights) {
-        if (!flight.behind.empty()) flight.size.rwidth() += textWidth(FontRole::MonoStrong, pillPixels(stage), QStringLiteral(" +9"));
-        const double factor = std::min(1.0, fitting(stage, flight, before));
+        const double factor = wordAndFit(stage, flight, before);
         if (factor <= 0) continue;
         QRectF box(QPointF(), flight.size * factor);
         box.moveCenter(flight.center);

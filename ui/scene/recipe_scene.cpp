@@ -30,11 +30,14 @@ struct Grid {
     }
 };
 
-Grid gridOf(bool full, double width, double s) {
+/// Of a part that is not told in full. In letters for the last row it is wider, and where there are few, wide enough for whole words.
+double briefWidth(const RecipeView& recipe, const Theme& theme) { return theme.leastPixels() == 0 ? 96 : recipe.parts.size() > 8 ? 120 : 180; }
+
+Grid gridOf(bool full, double brief, double width, double s) {
     Grid g;
     g.s = s;
     g.full = full;
-    g.part = (g.full ? QSizeF(186, 78) : QSizeF(96, 42)) * s;
+    g.part = (g.full ? QSizeF(186, 78) : QSizeF(brief, 42)) * s;
     g.gapX = (g.full ? 40 : 22) * s;
     g.gapY = (g.full ? 26 : 16) * s;
     g.left = kMargin * s;
@@ -77,13 +80,14 @@ class Picture {
 public:
     Picture(const RecipeView& recipe, const ClusterView& view, const RecipeSlots& places, const Theme& theme, const RecipeSceneOptions& options)
         : m_recipe(recipe), m_view(view), m_places(places), m_options(options), m_draw(theme, options.scale), m_s(options.scale),
-          m_grid(gridOf(options.full, options.width, options.scale)) {}
+          m_grid(gridOf(options.full, briefWidth(recipe, theme), options.width, options.scale)) {}
 
     StageScene build();
 
 private:
     void resource();
     void chain();
+    void placeOthersUntitled(double lineBottom);
     void groups();
     void title(int group, int count, const QRectF& box);
     Grid tight(double left, double width) const;
@@ -134,7 +138,7 @@ void Picture::resource() {
     g.target.kind = HitKind::RecipeResource;
     g.target.path = m_recipe.path;
     g.bounds = QRectF(kMargin * m_s, m_top, m_options.width - 2 * kMargin * m_s, 30 * m_s);
-    g.name = RecipeText::tr("Resource behind %1").arg(QString::fromStdString(m_recipe.path));
+    g.name = RecipeText::tr("Resource protected by %1").arg(QString::fromStdString(m_recipe.path));
     QStringList words{RecipeText::tr("newest token %1").arg(zxidWord(m_recipe.highestToken)), RecipeText::tr("writes accepted %1").arg(m_recipe.accepted),
                       RecipeText::tr("rejected %1").arg(m_recipe.rejected)};
     if (m_recipe.lastWriter) words << RecipeText::tr("last written by %1").arg(clientWord(m_recipe.lastWriter));
@@ -164,7 +168,9 @@ void Picture::chain() {
     }
     const int others = m_places.size(1);
     m_top = bottom + (others > 0 && bottom > m_top ? m_grid.gapY * 0.5 : 0);
-    if (others > 0) {
+    if (others > 0 && m_draw.theme().projector()) {
+        placeOthersUntitled(bottom);
+    } else if (others > 0) {
         const double width = m_options.width - 2 * kMargin * m_s;
         title(1, static_cast<int>(std::count_if(m_places.places().begin(), m_places.places().end(), [](const RecipePlace& p) { return p.group == 1; })),
               {kMargin * m_s, m_top, width, 22 * m_s});
@@ -178,6 +184,20 @@ void Picture::chain() {
     }
     arrows();
     for (std::size_t i = 0; i < m_recipe.parts.size(); ++i) part(i);
+}
+
+/// Nobody scrolls a projector: those who are not in line are at the far end of its last row, or else right below it.
+void Picture::placeOthersUntitled(double lineBottom) {
+    const int others = m_places.size(1), columns = m_grid.columns;
+    int last = -1;
+    for (const RecipePlace& place : m_places.places())
+        if (place.group == 0) last = std::max(last, place.place);
+    const bool beside = last >= 0 && last % columns + others < columns;
+    const double top = beside ? lineBottom - m_grid.part.height() : m_top;
+    for (std::size_t i = 0; i < m_recipe.parts.size(); ++i)
+        if (const RecipePlace& place = m_places.places()[i]; place.group == 1)
+            m_cards[i] = drawn(target(HitKind::RecipePart, m_recipe.parts[i]), m_grid.at(place.place / columns, columns - 1 - place.place % columns, top));
+    m_top = m_grid.at((others - 1) / columns, 0, top).bottom();
 }
 
 void Picture::arrows() {
@@ -338,8 +358,9 @@ void Picture::part(std::size_t index) {
     const FontRole idRole = m_grid.full ? FontRole::State : FontRole::SmallStrong;
     const double used = m_draw.label(g, row, clientWord(p.client), {idRole, on, fill, Qt::AlignLeft | Qt::AlignVCenter, true});
     QString word = recipePartWord(m_recipe, p);
-    if (!m_grid.full && isOutdated(m_recipe, p)) word = RecipeText::tr("believes");   // for the rest there is no room
-    if (p.state == RecipeState::Waiting && p.waitsFor && m_grid.full) word = RecipeText::tr("waits for %1").arg(clientWord(p.waitsFor));
+    const bool roomy = m_grid.full || card.width() > 150 * m_s;
+    if (!m_grid.full && isOutdated(m_recipe, p)) word = m_draw.firstFitting(FontRole::Small, row.width() - used - 6 * m_s, {word, RecipeText::tr("believes")});
+    if (p.state == RecipeState::Waiting && p.waitsFor && roomy) word = RecipeText::tr("waits for %1").arg(clientWord(p.waitsFor));
     if (!p.role.empty() && isChain(m_recipe.kind)) word = recipeRoleWord(p.role) + QStringLiteral(" · ") + word;
     m_draw.label(g, row.adjusted(used + 6 * m_s, 0, 0, 0), word, {FontRole::Small, on, fill, Qt::AlignRight | Qt::AlignVCenter});
     const bool selected = m_options.selected.client == p.client && m_options.selected.kind == HitKind::RecipePart, hovered = m_options.hovered == g.target;
@@ -353,7 +374,8 @@ void Picture::part(std::size_t index) {
     const QRectF wide(card.left() + 6 * m_s, low.top(), card.width() - 12 * m_s, low.height());
     const QString number = p.number >= 0 ? QStringLiteral("#%1").arg(p.number) : QString::fromStdString(p.detail);
     const double left = m_draw.label(g, wide, number, {FontRole::Small, on, fill});
-    if (p.token.value) m_draw.label(g, wide.adjusted(left + 4 * m_s, 0, 0, 0), zxidWord(p.token), {FontRole::Small, on, fill, Qt::AlignRight | Qt::AlignVCenter});
+    const QString token = roomy ? RecipeText::tr("token %1").arg(zxidWord(p.token)) : zxidWord(p.token);
+    if (p.token.value) m_draw.label(g, wide.adjusted(left + 4 * m_s, 0, 0, 0), token, {FontRole::Small, on, fill, Qt::AlignRight | Qt::AlignVCenter});
     m_groups.push_back(std::move(g));
 }
 

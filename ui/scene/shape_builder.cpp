@@ -22,7 +22,11 @@ Shape& addShape(ShapeGroup& g, ShapeKind kind) {
 }  // namespace
 
 int ShapeBuilder::pixels(FontRole role) const {
-    return std::max(kLeastPixels, static_cast<int>(std::lround(m_theme.fontPixels(role) * m_scale)));
+    return std::max({kLeastPixels, least(), static_cast<int>(std::lround(m_theme.fontPixels(role) * m_scale))});
+}
+
+QString ShapeBuilder::firstFitting(FontRole role, double width, std::initializer_list<QString> ways) const {
+    return *std::find_if(ways.begin(), ways.end() - 1, [&](const QString& way) { return textWidth(role, pixels(role), way) <= width; });
 }
 
 Shape& ShapeBuilder::rect(ShapeGroup& g, const QRectF& r, double radius, const QColor& fill, const QColor& stroke, double width) const {
@@ -64,8 +68,9 @@ double ShapeBuilder::label(ShapeGroup& g, const QRectF& box, const QString& text
 
 double ShapeBuilder::labelAt(ShapeGroup& g, const QRectF& box, const QString& text, const TextStyle& style, int pixels) const {
     if (text.isEmpty() || box.width() < 3) return 0;
-    const int least = style.important ? kLeastPixels : std::max(kLeastPixels, static_cast<int>(pixels * 0.78));
-    const FittedText fitted = fitText(style.role, pixels, std::min(least, pixels), text, box.width());
+    const int smallest = style.important ? kLeastPixels : std::max(kLeastPixels, static_cast<int>(pixels * 0.78));
+    const FittedText fitted = fitText(style.role, std::max(pixels, least()), std::max(std::min(smallest, pixels), least()), text, box.width());
+    if (least() > 0 && !style.important && (fitted.elided || box.height() < least() * 0.95)) return 0;
     if (fitted.text.isEmpty() || (fitted.elided && fitted.text.size() < 2)) return 0;
     Shape& shape = addShape(g, ShapeKind::Label);
     shape.rect = box;

@@ -4,6 +4,8 @@
 
 #include "ui/scene/shapes.h"
 
+#include <initializer_list>
+
 namespace zab {
 
 /// How a label is written. `on` is what it stands on.
@@ -22,13 +24,16 @@ public:
     double scale() const { return m_scale; }
     bool words() const { return m_words; }   ///< a group gets its name, its state and its tooltip (StageOptions::words)
     int pixels(FontRole role) const;
+    int least() const { return m_theme.leastPixels(); }
+    /// The first of these ways to say one thing for which there is room; else the last.
+    QString firstFitting(FontRole role, double width, std::initializer_list<QString> ways) const;
     const QColor& ink(Ink ink) const { return m_theme.color(ink); }
 
     Shape& rect(ShapeGroup& g, const QRectF& r, double radius, const QColor& fill, const QColor& stroke = {}, double width = 1) const;
     Shape& ellipse(ShapeGroup& g, const QRectF& r, const QColor& fill, const QColor& stroke = {}, double width = 1) const;
     Shape& line(ShapeGroup& g, const QPolygonF& points, const QColor& stroke, double width, const QVector<qreal>& dash = {}) const;
     Shape& icon(ShapeGroup& g, const QRectF& r, const QString& name, const QColor& color) const;
-    /// Returns the width that the text takes; nothing is drawn in a box that is too narrow for a letter.
+    /// Returns the width that the text takes; nothing is drawn in a box that is too narrow for a letter, or for the text at least().
     double label(ShapeGroup& g, const QRectF& box, const QString& text, const TextStyle& style) const;
     /// The same at a given size in pixels.
     double labelAt(ShapeGroup& g, const QRectF& box, const QString& text, const TextStyle& style, int pixels) const;

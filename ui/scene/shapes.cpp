@@ -100,7 +100,7 @@ const ShapeGroup* StageScene::at(QPointF p) const {
 const ShapeGroup* StageScene::find(const HitTarget& target) const {
     for (const auto* layer : {&bubbles, &packets, &still})
         for (const ShapeGroup& g : *layer)
-            if (g.target == target) return &g;
+            if (g.target == target || (target.kind == HitKind::Client && g.target.kind == target.kind && g.target.client == target.client)) return &g;   // whichever server it has now
     return nullptr;
 }
 

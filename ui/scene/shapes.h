@@ -54,6 +54,8 @@ enum class HitKind {
     Queue,  ///< the panel of a leader's outstanding proposals
     Eureka, ///< the Eureka server beside a ZooKeeper server
     Property, Variant,   ///< a violated property; a rule that is switched off, or a defect
+    Value,   ///< what a server holds at a znode
+    Answer,  ///< what a client was told
     // An opened client
     ClientCard, ClientClose, ClientThread, ClientCall, ClientHost, ClientAuth, ClientEvent, ClientCallback, ClientWatch, WatchStep,
     // A recipe
@@ -69,7 +71,7 @@ struct HitTarget {
     Zxid zxid{};                   ///< LogCell, Proposal, AckLamp
     ClientId client{};
     EventId event = kNoEvent;      ///< Decision; Packet: its PacketSent event; Proposal: the last decision about it; WatchStep: what happened
-    std::string path{};            ///< ClientWatch, WatchStep: kind and path of the watch; Property, Variant: its name
+    std::string path{};            ///< ClientWatch, WatchStep: kind and path of the watch; Property, Variant: its name; Value: the znode
     bool operator==(const HitTarget&) const = default;
     explicit operator bool() const { return kind != HitKind::None; }
 };
@@ -98,6 +100,7 @@ struct StageScene {
     std::size_t ground = 0;            ///< so many of them, the first ones, lie under all cards and seldom change
     std::vector<ShapeGroup> packets;   ///< queue cells and packets in flight: move with time
     std::vector<ShapeGroup> bubbles;   ///< decisions
+    std::vector<QRectF> answers;       ///< where the answers of clients are written: nothing is to cover them
     bool moves = false;                ///< something in flight: a later time gives another picture
 
     /// The topmost thing at that place; nullptr = empty stage.

@@ -54,9 +54,9 @@ bool apart(const QRectF& a, const QRectF& b, double gapX, double gapY) {
 }
 
 /// Cards on the largest ellipse that the field has room for; empty if they come too close at this scale.
-std::vector<CardPlace> tryPlaces(const ClusterView& view, const QRectF& field, CardLevel level, double threshold, double s, double readable) {
+std::vector<CardPlace> tryPlaces(const ClusterView& view, const QRectF& field, CardLevel level, QSizeF nominal, double threshold, double s, double readable) {
     const std::size_t n = view.servers.size();
-    const QSizeF size = stage_size::card(level, view.cap.eureka) * s;
+    const QSizeF size = nominal * s;
     std::vector<QPointF> unit(n);
     std::vector<CardPlace> places(n);
     double radiusX = n == 1 ? 0 : 1e9, top = 0, bottom = 0, above = 0, below = 0;
@@ -75,12 +75,15 @@ std::vector<CardPlace> tryPlaces(const ClusterView& view, const QRectF& field, C
     }
     if (radiusX < 0 || above + below > field.height()) return {};
     const double radiusY = bottom - top > 1e-6 ? (field.height() - above - below) / (bottom - top) : 0;
-    if (radiusY > 0) radiusX = std::min(radiusX, radiusY * 3.4);
+    if (radiusY > 0) radiusX = std::min(radiusX, std::max(radiusY * 3.4, size.width() * 1.8));
     const QPointF origin(field.center().x(), radiusY > 0 ? field.top() + above - top * radiusY : field.center().y());
     for (std::size_t i = 0; i < n; ++i) {
         const QPointF c = origin + QPointF(unit[i].x() * radiusX, unit[i].y() * radiusY);
         places[i].card = QRectF(c - QPointF(size.width() / 2, size.height() / 2), size);
         places[i].clientZone = zoneBeside(places[i].card, places[i].side, s);
+        // Beside the topmost of cards that have grown, two clients are enough: more would push its neighbours down, and fold all cards.
+        if (n >= 5 && unit[i].x() == 0 && places[i].side == ClientSide::Left && nominal != stage_size::card(level, view.cap.eureka))
+            places[i].clientZone.setHeight((2 * stage_size::kChipHeight + 4) * s);
         if (!field.adjusted(-0.5, -0.5, 0.5, 0.5).contains(places[i].card.united(places[i].clientZone))) return {};
         for (std::size_t j = 0; j < i; ++j) {
             const double tight = level == CardLevel::Full ? 1.0 : level == CardLevel::Compact ? 0.75 : 0.25;
@@ -94,7 +97,7 @@ std::vector<CardPlace> tryPlaces(const ClusterView& view, const QRectF& field, C
     return places;
 }
 
-Plan largest(const ClusterView& view, const QRectF& field, CardLevel level, double most, double readable) {
+Plan largest(const ClusterView& view, const QRectF& field, CardLevel level, QSizeF nominal, double most, double readable) {
     Plan best;
     best.level = level;
     double worth = 0;
@@ -102,7 +105,7 @@ Plan largest(const ClusterView& view, const QRectF& field, CardLevel level, doub
         double low = 0.02, high = most;
         for (int k = 0; k < 24; ++k) {
             const double s = k == 0 ? most : (low + high) / 2;
-            std::vector<CardPlace> places = tryPlaces(view, field, level, threshold, s, readable);
+            std::vector<CardPlace> places = tryPlaces(view, field, level, nominal, threshold, s, readable);
             if (places.empty()) {
                 high = s;
                 continue;
@@ -119,6 +122,25 @@ Plan largest(const ClusterView& view, const QRectF& field, CardLevel level, doub
         }
     }
     return best;
+}
+
+/// Rather fold a card than let its text become too small to read.
+Plan bestPlan(const ClusterView& view, const Theme& theme, const QRectF& field, std::size_t values) {
+    const double backRow = backRowScale(theme);
+    const double least = std::max(backRow * 0.92, view.servers.size() > 6 ? 0.8 : 0.70);
+    // What the last row does not need of a projector is room for packets and answers.
+    const double most = theme.projector() && backRow > 0 ? backRow * 1.06 : 1.5 * theme.textScale();
+    Plan plan;
+    for (CardLevel level : {CardLevel::Full, CardLevel::Compact, CardLevel::Mini}) {
+        if (level == CardLevel::Full && theme.projector()) continue;
+        const double wider = backRow > 0 ? 20 : 0;   // small letters are as large as the others then
+        const QSizeF nominal = stage_size::card(level, view.cap.eureka) + QSizeF(wider, static_cast<double>(values) * stage_size::kValueRow);
+        if (level == CardLevel::Compact && theme.projector() && field.height() < 2.2 * nominal.height() * backRow * 0.92) continue;   // above a panel
+        Plan next = largest(view, field, level, nominal, most, std::max(backRow, 0.74));
+        if (plan.cards.empty() || next.scale > plan.scale * 1.12) plan = std::move(next);
+        if (plan.scale >= least) break;
+    }
+    return plan;
 }
 
 /// Moves a dragged card to the nearest place where it covers no other one and stays inside.
@@ -212,12 +234,11 @@ double clearance(QPointF center, QSizeF size, const QRectF& obstacle) {
     return std::max(dx / (size.width() / 2), dy / (size.height() / 2));
 }
 
-double backRowPixels(const Theme& theme, QSizeF stage) {
-    return theme.projector() ? stage.height() / 30 : 0;
-}
+double backRowScale(const Theme& theme) { return theme.leastPixels() / theme.fontPixels(FontRole::Body); }
 
 QString layoutKey(const ClusterView& view, const Theme& theme, QSizeF size, const StageOptions& options) {
     QStringList parts{QString::number(size.width()), QString::number(size.height()), QString::number(theme.projector() ? 1 : 0)};
+    parts << QString::number(theme.leastPixels()) << QString::number(options.paths.size());
     if (view.cap.eureka) parts << QStringLiteral("eureka");
     for (const ServerView& server : view.servers) parts << QString::number(server.id.value);
     for (const auto& [id, place] : options.moved)
@@ -231,7 +252,7 @@ QString layoutKey(const ClusterView& view, const Theme& theme, QSizeF size, cons
 StageLayout layoutStage(const ClusterView& view, const Theme& theme, QSizeF size, const StageOptions& options) {
     StageLayout layout;
     layout.size = size;
-    const double headScale = theme.projector() ? std::max(0.78, backRowPixels(theme, size) / 13) : std::clamp(size.height() / 640, 0.78, 1.2);
+    const double headScale = std::max(backRowScale(theme) * 0.9, std::clamp(size.height() / 640, 0.78, 1.2));
     const double margin = std::clamp(size.width() * 0.012, 6.0, 18.0);
     layout.headline = QRectF(margin, margin * 0.6, std::max(1.0, size.width() - 2 * margin), 32 * headScale);
     double above = layout.headline.bottom() + 8 * headScale;
@@ -241,25 +262,20 @@ StageLayout layoutStage(const ClusterView& view, const Theme& theme, QSizeF size
     }
     layout.field = QRectF(margin, above, layout.headline.width(), std::max(1.0, size.height() - above - margin));
     layoutOpened(layout, theme, options);
-    // Rather fold a card than let its text become too small to read. From the back row: 1/40 of the height.
-    const double least = theme.projector() ? size.height() / 40 / 13 : view.servers.size() > 6 ? 0.8 : 0.70;
-    Plan plan;
-    for (CardLevel level : {CardLevel::Full, CardLevel::Compact, CardLevel::Mini}) {
-        Plan next = largest(view, layout.field, level, theme.projector() ? 2.6 : 1.5, theme.projector() ? least : 0.74);
-        if (plan.cards.empty() || next.scale > plan.scale * 1.12) plan = std::move(next);
-        if (plan.scale >= least) break;
-    }
+    Plan plan = bestPlan(view, theme, layout.field, options.paths.size());
     layout.scale = plan.scale;
     layout.level = plan.level;
     layout.cards = std::move(plan.cards);
     applyMoves(layout, options);
-    if (view.cap.eureka)
-        for (CardPlace& place : layout.cards) {
-            place.eureka = place.card;
-            place.eureka.setTop(place.card.bottom() - stage_size::eurekaStrip(layout.level) * layout.scale);
-        }
+    const double eureka = view.cap.eureka ? stage_size::eurekaStrip(layout.level) * layout.scale : 0;
+    const double values = static_cast<double>(options.paths.size()) * stage_size::kValueRow * layout.scale;
+    for (CardPlace& place : layout.cards) {
+        const QRectF& card = place.card;
+        if (eureka > 0) place.eureka = QRectF(card.left(), card.bottom() - eureka, card.width(), eureka);
+        place.values = QRectF(card.left(), card.bottom() - eureka - values, card.width(), values);
+    }
     layoutLinks(layout);
-    layoutPanels(layout);
+    if (!theme.projector() || options.paths.empty()) layoutPanels(layout);   // else that room is for the answers of clients
     return layout;
 }
 

@@ -25,6 +25,7 @@ struct CardPlace {
     ClientSide side = ClientSide::Left;
     QRectF clientZone;     ///< room for its clients and for what travels to them
     QRectF panel;          ///< room for its outstanding proposals should it lead; empty = they stand in the card
+    QRectF values;         ///< a row for each of StageOptions::paths, below the rows of the protocol
     QRectF eureka;         ///< the strip of its Eureka server, the lowest part of the card; empty = the run has none
 };
 
@@ -78,12 +79,13 @@ namespace stage_size {
 constexpr double kPillWidth = 66, kPillHeight = 21;
 constexpr double kCellWidth = 50, kCellHeight = 19;
 constexpr double kChipWidth = 38, kChipHeight = 24;
+constexpr double kValueRow = 19;
 QSizeF card(CardLevel level, bool eureka);
 double eurekaStrip(CardLevel level);   ///< its height
 }  // namespace stage_size
 
-/// The height of letters that the back row can read: a fortieth of the screen, of which the stage is about three quarters. 0 outside projector mode.
-double backRowPixels(const Theme& theme, QSizeF stage);
+/// The scale at which ordinary text is as high as Theme::leastPixels(); 0 where the theme demands nothing.
+double backRowScale(const Theme& theme);
 
 /// A string that changes exactly when the layout has to be made again.
 QString layoutKey(const ClusterView& view, const Theme& theme, QSizeF size, const StageOptions& options);

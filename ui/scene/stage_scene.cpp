@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scene/stage_scene.h"
 
+#include "ui/scene/answer_scene.h"
 #include "ui/scene/banner_scene.h"
 #include "ui/scene/bubble_scene.h"
 #include "ui/scene/card_scene.h"
@@ -28,6 +29,21 @@ Ink onPhaseInk(Phase phase) {
     return phase == Phase::Election ? Ink::OnLooking : phase == Phase::Broadcast ? Ink::OnLeading : Ink::OnSync;
 }
 
+/// A crown is worn from the election on, but a leader is established only with a quorum.
+QString leaderWord(const ClusterView& view) {
+    if (view.leader) return StageText::tr("leader %1").arg(serverWord(view.leader));
+    QStringList crowns;
+    for (const ServerView& server : view.servers) {
+        if (!isUp(server) || server.state != ServerState::Leading) continue;
+        const QString why = server.life == ServerLife::Frozen ? StageText::tr("%1 is elected but frozen")
+                            : server.resigning                ? StageText::tr("%1 is stepping down")
+                            : server.standsAtDisk             ? StageText::tr("%1 is elected, waits for its disk")
+                                                              : StageText::tr("%1 is elected, waits for a quorum");
+        crowns << why.arg(serverWord(server.id));
+    }
+    return crowns.isEmpty() ? StageText::tr("no leader") : crowns.join(QStringLiteral(" · "));
+}
+
 /// Where what is written ends.
 double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout, const Theme& theme) {
     const QRectF box = layout.headline;
@@ -46,7 +62,8 @@ double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, con
     draw.rect(g, pill, pill.height() / 2, theme.color(fill));
     draw.label(g, pill, phase, {FontRole::State, theme.color(allDown ? Ink::OnDown : onPhaseInk(view.phase)), theme.color(fill), Qt::AlignCenter, true});
     const QString text = headlineText(view);
-    const double used = draw.label(g, QRectF(pill.right() + 12 * s, box.top(), box.right() - pill.right() - 12 * s, box.height()), text,
+    const QRectF room(pill.right() + 12 * s, box.top(), box.right() - pill.right() - 12 * s, box.height());
+    const double used = draw.label(g, room, draw.firstFitting(FontRole::Strong, room.width(), {text, leaderWord(view)}),
                                    {FontRole::Title, theme.color(Ink::Text), theme.color(Ink::Surface)});
     const auto up = std::count_if(view.servers.begin(), view.servers.end(), [](const ServerView& s) { return isUp(s) && !s.observer; });
     const double left = pill.right() + used + 26 * s;
@@ -81,8 +98,8 @@ QString headlineText(const ClusterView& view) {
         if (most >= 0) parts << (least == most ? StageText::tr("round %1").arg(most) : StageText::tr("rounds %1 to %2").arg(least).arg(most));
         else if (view.epoch > 0) parts << StageText::tr("epoch %1").arg(view.epoch);
     }
-    if (view.voters > 0) parts << StageText::tr("quorum %1 of %2").arg(view.needed).arg(view.voters);
-    parts << (view.leader ? StageText::tr("leader %1").arg(serverWord(view.leader)) : StageText::tr("no leader"));
+    if (view.voters > 0) parts << StageText::tr("quorum = %1 of %2").arg(view.needed).arg(view.voters);
+    parts << leaderWord(view);
     return parts.join(QStringLiteral(" · "));
 }
 
@@ -106,6 +123,7 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
         const bool leads = isUp(server) && server.state == ServerState::Leading && server.phase == Phase::Broadcast;
         if (leads && !place->panel.isEmpty()) addProposalPanel(scene.still, context);
     }
+    addAnswers(scene, view, layout, clients, draw, options);
     addOpenedClients(scene.still, view, layout, theme, options);
     addPackets(scene, view, layout, clients, draw, now, options);
     addBubbles(scene, view, layout, clients, draw, options);

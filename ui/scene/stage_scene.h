@@ -16,7 +16,7 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
 void updatePackets(StageScene& scene, const ClusterView& view, const StageLayout& layout, const Theme& theme, SimTime now,
                    const StageOptions& options);
 
-/// The line above the stage: "epoch 2 · quorum 3 of 5 · leader S3".
+/// The line above the stage: "epoch 2 · quorum = 3 of 5 · leader S3".
 QString headlineText(const ClusterView& view);
 
 }  // namespace zab

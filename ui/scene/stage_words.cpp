@@ -2,6 +2,7 @@
 #include "ui/scene/stage_words.h"
 
 #include "engine/zab/rules.h"
+#include "ui/text/event_text.h"
 
 #include <QStringList>
 
@@ -124,6 +125,37 @@ QString logLookWord(LogLook look) {
     return {};
 }
 
+QString obstacleWord(const ClusterView& view, const ServerView& server) {
+    if (server.life != ServerLife::Up || server.serving || server.resigning) return {};
+    if (server.dataDirFull) return StageText::tr("disk full");
+    const bool looks = server.state == ServerState::Looking;
+    const auto leader = std::ranges::find(view.servers, looks ? view.leader : server.leader, &ServerView::id);
+    if (leader == view.servers.end() || leader->id == server.id) return {};
+    const auto reaches = [&](ServerId other) {
+        const auto ends = std::minmax(server.id, other);
+        return std::ranges::none_of(view.links, [&](const LinkView& l) { return l.a == ends.first && l.b == ends.second && (l.cutAB || l.cutBA); });
+    };
+    const QString name = serverWord(leader->id);
+    if (leader->life == ServerLife::Frozen) return StageText::tr("%1 is frozen").arg(name);
+    if (leader->life != ServerLife::Up) return StageText::tr("%1 is down").arg(name);
+    if (!reaches(leader->id)) return StageText::tr("cut off from %1").arg(name);
+    if (leader->id != view.leader) return {};
+    if (!server.knowsLeader) return StageText::tr("%1 not in zoo.cfg").arg(name);
+    if (server.acceptedEpoch > view.epoch) return StageText::tr("promised epoch %1").arg(server.acceptedEpoch);
+    // It joins on the word of a quorum (§2.4). With weights or groups a count does not tell.
+    if (!looks || std::ranges::any_of(view.servers, [](const ServerView& s) { return !s.observer && (s.weight != 1 || s.group != 0); })) return {};
+    const auto heard = std::ranges::count_if(view.servers, [&](const ServerView& s) { return s.id != server.id && !s.observer && s.life == ServerLife::Up && reaches(s.id); });
+    return heard < server.needed ? StageText::tr("hears %1, needs %2").arg(heard).arg(server.needed) : QString();
+}
+
+QString holdingWord(const std::string& path, const std::string& data) {
+    constexpr qsizetype kLetters = 24;
+    if (data.empty()) return QString::fromStdString(path);
+    QString value = QString::fromStdString(data.substr(0, 5 * kLetters)).simplified();
+    if (value.size() > kLetters) value = value.left(kLetters) + QStringLiteral("…");
+    return QString::fromStdString(path) + QStringLiteral(" = ") + value;
+}
+
 QString refusalWord(RuleId rule) {
     switch (rule) {
         case RuleId::SnapshotRefused:
@@ -158,6 +190,7 @@ QString packetWord(const PacketView& packet) {
         case MessageType::ClientWatchEvent: return StageText::tr("watch");
         default: break;
     }
+    if (packet.type >= MessageType::EurekaRegister) return messageText(packet.type);   // no words of ZooKeeper
     Word word;
     word << messageName(packet.type);
     if (carriesZxid(packet.type)) word << " " << packet.zxid;
@@ -204,7 +237,7 @@ QString packetState(const PacketView& packet, SimTime now) {
     else if (packet.departs > now) lines << StageText::tr("In the queue; leaves in %1.").arg(durationWord(packet.departs - now));
     else lines << StageText::tr("On its way; arrives in %1.").arg(durationWord({std::max<std::int64_t>(0, packet.due.us - now.us)}));
     if (packet.type == MessageType::Notification) lines << StageText::tr("Vote for %1 of round %2.").arg(serverWord(packet.voteLeader)).arg(packet.voteRound);
-    if (packet.stale) lines << StageText::tr("The receiver is in a newer round: it will not count.");
+    if (packet.stale) lines << StageText::tr("The receiver is in a newer round and will not count this vote.");
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -224,7 +257,8 @@ QString serverStateSentence(const ServerView& server) {
     } else {
         parts << StageText::tr("the disk keeps %1").arg(diskWord(server));
     }
-    return parts.join(QStringLiteral(", "));
+    if (server.slowDisk.us > 0) parts << StageText::tr("slow disk: an fsync takes %1").arg(durationWord(server.slowDisk));
+    return listText(parts);
 }
 
 QString linkStateSentence(const LinkView& link) {
@@ -237,7 +271,7 @@ QString linkStateSentence(const LinkView& link) {
     if (link.jitter.us > 0) parts << StageText::tr("jitter %1").arg(durationWord(link.jitter));
     if (link.lossPpm > 0) parts << StageText::tr("loses %1 %").arg(static_cast<double>(link.lossPpm) / 10000, 0, 'g', 3);
     if (link.duplicatePpm > 0) parts << StageText::tr("duplicates %1 %").arg(static_cast<double>(link.duplicatePpm) / 10000, 0, 'g', 3);
-    return parts.join(QStringLiteral(", "));
+    return listText(parts);
 }
 
 QString clientCutWord(const ClientView& client) {
@@ -256,12 +290,12 @@ QString clientStateSentence(const ClientView& client) {
     else parts << StageText::tr("not connected");
     if (client.frozen) parts.prepend(StageText::tr("frozen"));
     if (const QString cut = clientCutWord(client); !cut.isEmpty()) parts << cut;
-    if (client.at) parts << StageText::tr("stands beside %1 and is cut off with it").arg(serverWord(client.at));
+    if (client.at) parts << StageText::tr("is beside %1 and is cut off with it").arg(serverWord(client.at));
     parts << StageText::tr("has seen %1").arg(zxidWord(client.lastZxid));
     if (client.outstanding > 0) parts << StageText::tr("replies it waits for: %1").arg(client.outstanding);
     if (!client.lastCall.empty()) parts << QString::fromStdString(client.lastCall);
     if (!client.lastReply.empty()) parts << QString::fromStdString(client.lastReply);
-    return parts.join(QStringLiteral(", "));
+    return listText(parts);
 }
 
 }  // namespace zab

@@ -24,6 +24,10 @@ QString phaseWord(const ServerView& server);           ///< "SYNCHRONIZATION · 
 QString epochWord(const ServerView& server);           ///< "epoch 2", or both where they differ
 QString diskWord(const ServerView& server);            ///< what the disk keeps: "1.40 – 1.42"
 QString logLookWord(LogLook look);
+/// Why a server that runs cannot join the leader: "cut off from S3"; empty if it serves, or nothing is in its way.
+QString obstacleWord(const ClusterView& view, const ServerView& server);
+/// A znode with the beginning of its data, in one line: "/price = 10".
+QString holdingWord(const std::string& path, const std::string& data);
 QString refusalWord(RuleId rule);                      ///< why a process refused to start or ended: "disk full"; empty for other rules
 
 QString packetWord(const PacketView& packet);          ///< "PROPOSAL 2.6"

@@ -142,6 +142,7 @@ FittedText fitText(FontRole role, int pixels, int minPixels, const QString& text
 }
 
 QString fitMiddle(FontRole role, int pixels, const QString& text, double width) {
+    if (textWidth(role, pixels, text) <= width) return text;   // a look-up, where eliding would shape it anew
     return measured(role, std::max(1, pixels)).metrics.elidedText(text, Qt::ElideMiddle, std::max(0.0, width));
 }
 

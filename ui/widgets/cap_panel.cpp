@@ -50,6 +50,12 @@ QPixmap keyMark(const Layer& layer, const Theme& theme, double ratio) {
     return mark;
 }
 
+QFont tableFont(const Theme& theme, const QWidget& widget) {
+    QFont font = theme.font(FontRole::Body);
+    font.setPixelSize(std::max(font.pixelSize(), theme.onScreen(widget.window()->height()).leastPixels()));
+    return font;
+}
+
 double secondsOf(SimTime t) { return static_cast<double>(t.us) / 1e6; }
 
 }  // namespace
@@ -208,9 +214,10 @@ void CapPanel::connectControls() {
     connect(clients, &QTableView::clicked, this, choose);
     connect(clients, &QTableView::activated, this, choose);
     auto* contents = qobject_cast<QTableView*>(m_tables->widget(1));
-    connect(contents, &QTableView::clicked, this, [this](const QModelIndex& index) {
-        if (index.isValid()) m_bench.lens.select(Selection::ofServer(ServerId{index.column() + 1}));
-    });
+    for (const auto chosen : {&QTableView::clicked, &QTableView::activated})
+        connect(contents, chosen, this, [this](const QModelIndex& index) {
+            if (index.isValid()) m_bench.lens.select(Selection::ofServer(ServerId{index.column() + 1}));
+        });
 }
 
 // --- what is shown --------------------------------------------------------------------------------------------------------------
@@ -226,6 +233,9 @@ void CapPanel::refresh() {
     if (!view.cap.eureka) return;
     m_controls->show(view);
     m_outcomes.show(view.cap);
+    // In large letters there is no room for the last two columns, the ages.
+    for (const int fromEnd : {1, 2})
+        qobject_cast<QTableView*>(m_tables->widget(0))->setColumnHidden(m_outcomes.columnCount({}) - fromEnd, m_bench.appearance.projector());
     m_contents.show(view.cap, view.now);
     m_clients.show(view.cap);
     showSides(view.cap);
@@ -285,14 +295,20 @@ void CapPanel::plot(const CapView& view) {
 
 void CapPanel::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
+    if (theme.projector() && !m_controls->isHidden()) {   // the projector begins: what was open before is not the lesson's
+        m_tables->setCurrentIndex(0);
+        m_side->setCurrentIndex(0);
+        m_chosen.clear();
+    }
     m_controls->setVisible(!theme.projector());
     m_side->setVisible(!theme.projector());
     m_sideTitle->setVisible(theme.projector());
-    const QFont font = projectorFont(theme, *this);
+    const QFont font = tableFont(theme, *this);
     for (int i = 0; i < 3; ++i) {
         auto* table = qobject_cast<QTableView*>(m_tables->widget(i));
         table->setFont(font);
         setHeaderFont(*table->horizontalHeader(), font, theme);
+        setHeaderFont(*table->verticalHeader(), font, theme);
         table->verticalHeader()->setDefaultSectionSize(QFontMetrics(font).height() + 6);
     }
     for (QLabel* label : m_plotNames) label->setFont(font);
@@ -302,6 +318,8 @@ void CapPanel::applyTheme() {
     m_tables->tabBar()->setFont(font);
     for (QCustomPlot* p : m_plots) {
         applyThemeTo(*p, theme);
+        if (theme.projector()) p->xAxis->setTickLabelFont(font);
+        p->yAxis->setTickLabels(!theme.projector());   // the table has the numbers
         for (std::size_t l = 0; l < std::size(kLayers); ++l) {
             auto* bars = static_cast<QCPBars*>(p->plottable(static_cast<int>(l)));
             bars->setPen(QPen(theme.color(kLayers[l].ink), 1));
@@ -348,7 +366,7 @@ void CapPanel::changeEvent(QEvent* event) {
 }
 
 void CapPanel::resizeEvent(QResizeEvent* event) {
-    if (m_bench.appearance.projector() && m_keyTitle->font() != projectorFont(m_bench.appearance.theme(), *this)) applyTheme();
+    if (m_bench.appearance.projector() && m_keyTitle->font() != tableFont(m_bench.appearance.theme(), *this)) applyTheme();
     placePlots();
     fitTables();
     Card::resizeEvent(event);
@@ -356,6 +374,7 @@ void CapPanel::resizeEvent(QResizeEvent* event) {
 
 void CapPanel::showEvent(QShowEvent* event) {
     Card::showEvent(event);
+    if (m_bench.appearance.projector()) applyTheme();   // the style sheet takes fonts back when it first meets a table
     refresh();
 }
 

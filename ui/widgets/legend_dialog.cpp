@@ -38,7 +38,8 @@ QPixmap picture(const QSize& size, double ratio, Draw draw) {
 
 }  // namespace
 
-LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent), m_theme(theme), m_grid(new QGridLayout) {
+// The signs have one size, whatever the size of the letters is.
+LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent), m_theme(theme.isDark() ? Theme::dark() : Theme::light()), m_grid(new QGridLayout) {
     setWindowTitle(tr("Legend"));
     setAttribute(Qt::WA_DeleteOnClose);
     auto* column = new QVBoxLayout(this);
@@ -46,6 +47,7 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent
     page->setLayout(m_grid);
     m_grid->setContentsMargins(0, 0, 0, 0);
     auto* scroll = new QScrollArea;   // a small screen, or large letters
+    scroll->setAccessibleName(windowTitle());
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -72,7 +74,9 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent
 
 void LegendDialog::addHeading(const QString& text) {
     auto* label = new QLabel(text);
-    label->setFont(m_theme.font(FontRole::Strong));
+    QFont strong = font();
+    strong.setWeight(QFont::DemiBold);
+    label->setFont(strong);
     label->setContentsMargins(0, m_row ? 10 : 0, 0, 2);
     m_grid->addWidget(label, m_row++, m_column, 1, 2);
 }
@@ -107,7 +111,8 @@ void LegendDialog::addStates() {
     addRow(pill(QStringLiteral("FOLLOWING"), Ink::Following, Ink::OnFollowing), tr("follows a leader, votes and acknowledges"));
     addRow(pill(QStringLiteral("LEADING"), Ink::Leading, Ink::OnLeading), tr("leads, or is elected and about to; wears a crown"));
     addRow(pill(QStringLiteral("OBSERVING"), Ink::Observing, Ink::OnObserving), tr("learns what is committed, has no vote"));
-    addRow(pill(StageText::tr("DOWN"), Ink::Down, Ink::OnDown), tr("does not run; below stands what its disk keeps"));
+    addRow(pill(StageText::tr("DOWN"), Ink::Down, Ink::OnDown), tr("not running; below: what is on its disk"));
+    addRow(pill(QStringLiteral("DISCOVERY"), Ink::Sync, Ink::OnSync), tr("ELECTION, DISCOVERY, SYNCHRONIZATION: recovery; BROADCAST: normal work"));
     const auto eureka = [&](bool preserving) {
         return picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
             ClusterView view;
@@ -137,18 +142,23 @@ void LegendDialog::addLog() {
                                                  {LogLook::Fsynced, tr("on disk: fsync has returned, so it may be acknowledged")},
                                                  {LogLook::Committed, tr("committed: a quorum has it on disk")},
                                                  {LogLook::Applied, tr("applied: clients of this server see it")}};
-    for (const auto& [look, text] : looks) {
-        const QPixmap sign = picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&, look = look](std::vector<ShapeGroup>& groups) {
+    const auto strip = [&](const LogCell& cell, SimTime slowDisk = {}) {
+        return picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
             const ClusterView view;
             ServerView server;
-            server.log = {{Zxid::make(1, 7), look}};
+            server.log = {cell};
+            server.slowDisk = slowDisk;
             const CardPlace place;
             const StageLayout layout;
             const StageOptions options;
-            addLogStrip(groups, {view, server, place, layout, options, ShapeBuilder(m_theme, 1)}, QRectF(kSignWidth / 2.0 - 13, 1, 26, 22), 1);
+            const double width = slowDisk.us > 0 ? 110 : 26;
+            addLogStrip(groups, {view, server, place, layout, options, ShapeBuilder(m_theme, 1)}, QRectF((kSignWidth - width) / 2, 1, width, 22), 1);
         });
-        addRow(sign, text);
-    }
+    };
+    const Zxid zxid = Zxid::make(1, 7);
+    for (const auto& [look, text] : looks) addRow(strip({zxid, look}), text);
+    addRow(strip({zxid, LogLook::Fsynced, true}), StageText::tr("void: SNAP has brought a history without it"));
+    addRow(strip({zxid, LogLook::Appended}, sec(2)), tr("a slow disk, and how long an fsync takes"));
 }
 
 void LegendDialog::addProperties() {
@@ -184,6 +194,7 @@ void LegendDialog::addPackets() {
     addRow(pill(QStringLiteral("PROPOSAL 1.7"), Ink::Proposal, Ink::OnProposal), tr("a transaction to be logged"));
     addRow(pill(QStringLiteral("ACK 1.7"), Ink::Ack, Ink::OnAck), tr("\"it is on my disk\""));
     addRow(pill(QStringLiteral("COMMIT 1.7"), Ink::Commit, Ink::OnCommit), tr("\"apply it\""));
+    addRow(pill(QStringLiteral("P+COMMIT 1.7"), Ink::Proposal, Ink::OnProposal), tr("a PROPOSAL with its COMMIT right after it"));
     addRow(pill(QStringLiteral("PING"), Ink::Ping, Ink::OnPing), tr("pings and the ends of connections"));
     addRow(pill(QStringLiteral("REQUEST"), Ink::Client, Ink::OnClient), tr("what clients ask for, and the answers"));
 }
@@ -202,7 +213,7 @@ void LegendDialog::addLamps() {
         });
     };
     addRow(lamps(Ink::Vote, Ink::OnVote), tr("filled: votes for the same leader; a ring: for another"));
-    addRow(lamps(Ink::Ack, Ink::OnAck), tr("who has acknowledged a proposal"));
+    addRow(lamps(Ink::Ack, Ink::OnAck), tr("the ACKs for a proposal; with ✓: the quorum that committed it"));
     const QPixmap steps = picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
         std::vector<Lamp> row;
         for (int step = 1; step <= 3; ++step)
@@ -220,7 +231,8 @@ void LegendDialog::addLamps() {
         draw.rect(g, QRectF(chip.right() - 2, chip.top() + 3, 4, chip.height() - 6), 2, edge);
         draw.label(g, chip, QStringLiteral("C1"), {FontRole::SmallStrong, edge, fill, Qt::AlignCenter});
     });
-    addRow(beside, tr("a client with a thick edge stands beside that server: it is cut off with it, whoever serves it"));
+    addRow(beside, tr("a client with a thick edge is beside that server and is cut off with it, whichever server it uses"));
+    addRow(pill(QStringLiteral("/price = 10"), Ink::Client, Ink::OnClient), tr("in a server's card: what its tree holds, grey while it does not serve; beside a client: what it has read"));
 }
 
 }  // namespace zab

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/recipe_canvas.h"
 
+#include "ui/scene/stage_layout.h"
 #include "ui/text/recipe_words.h"
+#include "ui/widgets/plot_style.h"
 #include "ui/widgets/scene_access.h"
 
 #include <QContextMenuEvent>
@@ -17,7 +19,6 @@ namespace zab {
 
 namespace {
 constexpr int kGlideMs = 260;
-constexpr double kProjectorScale = 2.2;   ///< its small texts are a fortieth of a screen of 1080 lines
 constexpr int kSmallestZoom = -3, kLargestZoom = 5;
 
 /// The picture for screen readers: what stands in it from top to bottom, then who waits for whom.
@@ -58,6 +59,7 @@ QRectF between(const QRectF& from, const QRectF& to, double way) {
 }  // namespace
 
 RecipeCanvas::RecipeCanvas(QWidget* parent) : QAbstractScrollArea(parent) {
+    installSceneAccess("zab::RecipeCanvas", [](QWidget* w) -> std::unique_ptr<ReadableScene> { return std::make_unique<ReadableRecipe>(qobject_cast<RecipeCanvas*>(w)); });
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setMouseTracking(true);
@@ -69,7 +71,6 @@ RecipeCanvas::RecipeCanvas(QWidget* parent) : QAbstractScrollArea(parent) {
     m_glide.setEndValue(1.0);
     m_glide.setEasingCurve(QEasingCurve::InOutQuad);
     m_painter.setKeepsRects(true);
-    installSceneAccess("zab::RecipeCanvas", [](QWidget* w) -> std::unique_ptr<ReadableScene> { return std::make_unique<ReadableRecipe>(qobject_cast<RecipeCanvas*>(w)); });
     connect(&m_glide, &QVariantAnimation::valueChanged, this, [this](const QVariant& value) { glide(value.toDouble()); });
 }
 
@@ -101,7 +102,7 @@ void RecipeCanvas::zoom(int steps) {
     // Between the small parts and the large ones is one step; beyond that everything is scaled.
     if (steps > 0 && !m_options.full) m_options.full = true;
     else if (steps < 0 && m_options.full && m_zoom <= 0) m_options.full = false;
-    else m_zoom = std::clamp(m_zoom + steps, kSmallestZoom, kLargestZoom);
+    else m_zoom = std::clamp(m_zoom + steps, m_theme.projector() || m_theme.leastPixels() > 0 ? 0 : kSmallestZoom, kLargestZoom);
     m_zoomed = true;
     m_fitting = false;
     rebuild();
@@ -147,9 +148,9 @@ void RecipeCanvas::rebuild() {
         m_slots.update(*r);
         // The room of the scroll bar is kept free, so that nothing moves when it comes or goes.
         m_options.width = std::max(120, width() - verticalScrollBar()->sizeHint().width());
-        m_options.scale = (m_theme.projector() ? kProjectorScale : 1) * std::pow(1.15, m_zoom);
+        m_options.scale = std::max(m_theme.textScale(), backRowScale(m_theme.onScreen(window()->height()))) * std::pow(1.15, m_zoom);
         if (!m_zoomed) {
-            const bool fits = fitsInFull(*r, m_slots, m_options, viewport()->height());
+            const bool fits = !m_theme.projector() && fitsInFull(*r, m_slots, m_options, viewport()->height());
             m_options.full = fits && (m_options.full || m_fitting);
         }
         m_fitting = false;
@@ -161,7 +162,7 @@ void RecipeCanvas::rebuild() {
 
 void RecipeCanvas::build() {
     const RecipeView* r = recipe();
-    StageScene scene = r ? buildRecipe(*r, *m_view, m_slots, m_theme, m_options) : StageScene();
+    StageScene scene = r ? buildRecipe(*r, *m_view, m_slots, m_theme.onScreen(window()->height()), m_options) : StageScene();
     std::swap(m_scene, scene);
     if (m_scene.still.empty() || scene.still.empty()) return viewport()->update();
     for (const QRectF& area : changedAreas(scene.still, m_scene.still))
@@ -229,11 +230,12 @@ QString RecipeCanvas::hint(const ShapeGroup& group) const {
     }
 }
 
-/// While the picture has the focus the arrow keys walk through it and not through the run.
+/// While the picture has the focus the arrow keys walk through it and not through the run, and it alone is made larger.
 bool RecipeCanvas::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride) {
         const int key = static_cast<QKeyEvent*>(event)->key();
-        if (key == Qt::Key_Left || key == Qt::Key_Right || key == Qt::Key_Up || key == Qt::Key_Down) {
+        const bool zooms = (static_cast<QKeyEvent*>(event)->modifiers() & Qt::ControlModifier) && (key == Qt::Key_Plus || key == Qt::Key_Equal || key == Qt::Key_Minus);
+        if (zooms || key == Qt::Key_Left || key == Qt::Key_Right || key == Qt::Key_Up || key == Qt::Key_Down) {
             event->accept();
             return true;
         }
@@ -249,8 +251,9 @@ void RecipeCanvas::paintEvent(QPaintEvent* event) {
     p.setRenderHint(QPainter::SmoothPixmapTransform);
     if (m_scene.still.empty()) {
         p.setPen(m_theme.color(Ink::TextSoft));
-        p.setFont(m_theme.font(FontRole::Body));
-        p.drawText(viewport()->rect().adjusted(16, 8, -16, -8), Qt::AlignCenter | Qt::TextWordWrap, tr("No recipe is played here yet. Start a contest, or type a line such as: C1 lock /locks/a"));
+        p.setFont(projectorFont(m_theme, *this));
+        const QString text = m_theme.projector() ? tr("No client has asked yet.") : tr("No recipe is running yet. Start one, or type a line such as: C1 lock /locks/a");
+        p.drawText(viewport()->rect().adjusted(16, 8, -16, -8), Qt::AlignCenter | Qt::TextWordWrap, text);
         return;
     }
     const double y = verticalScrollBar()->value();
@@ -339,7 +342,7 @@ void RecipeCanvas::keyPressEvent(QKeyEvent* event) {
     const bool control = event->modifiers() & Qt::ControlModifier;
     if (control && (event->key() == Qt::Key_Plus || event->key() == Qt::Key_Equal)) return zoom(1);
     if (control && event->key() == Qt::Key_Minus) return zoom(-1);
-    if (control && event->key() == Qt::Key_0) return fit();
+    if (event->key() == Qt::Key_0) return fit();
     switch (event->key()) {
         case Qt::Key_Left: return moveSelection(-1);
         case Qt::Key_Right: return moveSelection(1);

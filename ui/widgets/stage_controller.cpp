@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/stage_controller.h"
 
+#include "engine/script/script.h"
 #include "engine/zab/rules.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
@@ -10,6 +11,8 @@
 #include "ui/text/property_words.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/stage_view.h"
+
+#include <QEvent>
 
 #include <algorithm>
 #include <map>
@@ -22,6 +25,7 @@ namespace {
 constexpr SimTime kNews = msec(60);
 constexpr EventId kNewsEvents = 40;
 constexpr std::size_t kMostBubbles = 3;
+constexpr std::ptrdiff_t kMostShownPaths = 4;   ///< each is a row of every card
 constexpr EventId kStepEvents = 300;        ///< hardly any step has more
 constexpr EventId kRequestWindow = 50000;   ///< a call that waits was made not long ago
 
@@ -34,9 +38,17 @@ bool isInput(EventKind kind) {
 
 StageController::StageController(const Workbench& bench, StageView& stage, QObject* parent) : QObject(parent), m_bench(bench), m_stage(stage) {
     connect(&bench.feed, &TraceFeed::viewChanged, this, &StageController::showView);
-    connect(&bench.appearance, &Appearance::themeChanged, this, [this] { m_stage.setTheme(m_bench.appearance.theme()); });
+    connect(&bench.appearance, &Appearance::themeChanged, this, &StageController::showTheme);
+    connect(&bench.feed, &TraceFeed::noticed, this, &StageController::followCall);
+    connect(&bench.client, &LabClient::runOpened, this, [this] {
+        m_followed.clear();
+        m_begins = true;
+    });
     connect(&bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
         if (!(what & Lens::SelectionChange)) return;
+        if (m_bench.lens.selection().kind == Selection::Kind::Znode) m_followed = m_bench.lens.selection().path;
+        showPaths();
+        if (m_chosen == std::pair(m_stage.selection(), m_bench.lens.selection())) return;
         // A part of a card that stands for what is selected keeps its frame.
         if (const Selection& s = m_bench.lens.selection(); s.kind == Selection::Kind::None || selectionOf(m_stage.selection()) != s) m_stage.setSelection(targetOf(s));
     });
@@ -57,7 +69,33 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
     });
     connect(&stage, &StageView::serverClicked, this, [this](ServerId s) { m_bench.lens.setTreeServer(s); });
     connect(&stage, &StageView::hinted, this, &StageController::hinted);
-    m_stage.setTheme(m_bench.appearance.theme());
+    stage.installEventFilter(this);
+    showTheme();
+}
+
+/// On a projector the window is the screen.
+void StageController::showTheme() { m_stage.setTheme(m_bench.appearance.theme().onScreen(m_stage.window()->height())); }
+
+bool StageController::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize && m_bench.appearance.projector()) showTheme();
+    return QObject::eventFilter(watched, event);
+}
+
+void StageController::followCall(const Notice& notice) {
+    if (notice.kind != Notice::Kind::Done) return;
+    const auto parsed = parseLine(english(notice.text), m_bench.client.scenario());
+    const auto* statement = std::get_if<Statement>(&parsed);
+    const auto* call = statement ? std::get_if<ClientCall>(std::get_if<Command>(&statement->what)) : nullptr;
+    if (!call || !isValidPath(call->request.path) || isSequential(call->request.mode)) return;   // that one gets another name
+    m_followed = call->request.path;
+    showPaths();
+}
+
+void StageController::showPaths() {
+    const std::vector<std::string>& shown = m_bench.client.scenario().shown.paths;
+    std::vector<std::string> paths(shown.begin(), shown.begin() + std::min(std::ssize(shown), kMostShownPaths));
+    if (!m_followed.empty() && std::ranges::count(paths, m_followed) == 0) paths.push_back(m_followed);
+    m_stage.setPaths(std::move(paths));
 }
 
 Selection StageController::selectionOf(const HitTarget& t) {
@@ -78,6 +116,7 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::LogCell:
         case HitKind::Proposal:
         case HitKind::AckLamp: return Selection::ofProposal(t.server, t.zxid);
+        case HitKind::Answer:
         case HitKind::Client:
         case HitKind::ClientCard:
         case HitKind::ClientThread:
@@ -97,6 +136,7 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::RecipeArrow: return Selection::ofRecipePart(t.client, t.path);
         case HitKind::Property: return Selection::ofProperty(t.path);
         case HitKind::Variant: return Selection::ofVariant(t.path);
+        case HitKind::Value:
         case HitKind::RecipeZnode: return Selection::ofZnode(t.server, t.path);
         case HitKind::RecipeResource:
         case HitKind::RecipeTitle: return {};
@@ -146,6 +186,9 @@ void StageController::showVariants() {
 }
 
 void StageController::showView() {
+    if (std::exchange(m_begins, false))
+        for (const ClientId client : m_bench.client.scenario().shown.clients) m_stage.openClient(client);
+    showPaths();
     showVariants();
     showReasons();
     showDecisions();
@@ -157,6 +200,7 @@ void StageController::onClick(const HitTarget& t) {
     const EventId request = t.kind == HitKind::ClientCall ? requestOf(t.client, t.sequence) : kNoEvent;
     if (t.kind == HitKind::ClientClose) m_bench.lens.select({});
     else m_bench.lens.select(request == kNoEvent ? selectionOf(t) : Selection::ofEvent(request));
+    m_chosen = {t, m_bench.lens.selection()};
 }
 
 EventId StageController::requestOf(ClientId client, std::uint64_t xid) const {
@@ -210,7 +254,7 @@ void StageController::showDecisions() {
         const Event& e = trace.at(id);
         const QString title = isOfEureka(e)                  ? deciderText(e)
                               : e.kind == EventKind::Decided ? tr("%1 decides").arg(actorText(e.actor))
-                              : e.kind == EventKind::Ignored ? tr("%1 ignores it").arg(actorText(e.actor))
+                              : e.kind == EventKind::Ignored ? tr("%1: ignored").arg(actorText(e.actor))
                                                              : tr("%1: %2").arg(actorText(e.actor), kindName(e.kind));
         decisions.push_back({e.actor.server(), id, title, ruleSentence(e), e.actor.client()});
     }

@@ -2,16 +2,20 @@
 // Between the stage and the rest of the window: views and decisions in, clicks and commands out.
 #pragma once
 
+#include "ui/lens/lens.h"
 #include "ui/models/client_story.h"
 #include "ui/scene/shapes.h"
 #include "ui/widgets/workbench.h"
 
 #include <QObject>
 
+#include <string>
+#include <utility>
+
 namespace zab {
 
 class StageView;
-struct Selection;
+struct Notice;
 
 class StageController : public QObject {
     Q_OBJECT
@@ -33,7 +37,14 @@ signals:
     /// What is selected now is to be shown as a part of its recipe.
     void recipeWanted();
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
+    void showTheme();
+    void showPaths();
+    /// The znode of a call that a person has made is shown at every server.
+    void followCall(const Notice& notice);
     void showView();
     void showStories();
     void onClick(const HitTarget& target);
@@ -48,6 +59,9 @@ private:
     Workbench m_bench;
     StageView& m_stage;
     ClientStories m_stories;
+    std::string m_followed;                     ///< the znode that a person has selected, read or written last
+    bool m_begins = true;                       ///< no view of this run has been shown yet
+    std::pair<HitTarget, Selection> m_chosen;   ///< what was chosen on the stage last, and what it stands for
 };
 
 }  // namespace zab

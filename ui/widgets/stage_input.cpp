@@ -295,10 +295,10 @@ std::vector<const ShapeGroup*> StageView::Private::stops() const {
             if (std::find(kinds.begin(), kinds.end(), g.target.kind) != kinds.end() && !g.name.isEmpty()) result.push_back(&g);
     };
     add(scene.still, {HitKind::Variant, HitKind::Property});
-    add(scene.still, {HitKind::Server, HitKind::Proposal});
+    add(scene.still, {HitKind::Server, HitKind::Value, HitKind::Proposal});
     add(scene.bubbles, {HitKind::Decision});
     add(scene.packets, {HitKind::Packet, HitKind::QueueCell});
-    add(scene.still, {HitKind::Client, HitKind::ClientPile});
+    add(scene.still, {HitKind::Client, HitKind::Answer, HitKind::ClientPile});
     add(scene.still, {HitKind::ClientCard, HitKind::ClientClose, HitKind::ClientThread, HitKind::ClientCall, HitKind::ClientHost, HitKind::ClientAuth, HitKind::ClientEvent, HitKind::ClientCallback,
                       HitKind::ClientWatch, HitKind::WatchStep});
     add(scene.still, {HitKind::Link});

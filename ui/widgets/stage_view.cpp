@@ -163,6 +163,12 @@ void StageView::setVariants(std::vector<StageVariant> variants) {
     d->changed();
 }
 
+void StageView::setPaths(std::vector<std::string> paths) {
+    if (d->options.paths == paths) return;
+    d->options.paths = std::move(paths);
+    d->changed();
+}
+
 void StageView::setStories(std::map<int, ClientStory> stories) {
     if (d->options.stories == stories) return;
     d->options.stories = std::move(stories);

@@ -35,6 +35,7 @@ public:
     void setReasons(std::map<int, QString> reasons);
     /// The broken seals of the run.
     void setVariants(std::vector<StageVariant> variants);
+    void setPaths(std::vector<std::string> paths);   ///< see StageOptions::paths
     /// What the trace tells of the opened clients, by id.
     void setStories(std::map<int, ClientStory> stories);
     /// Clients whose cards are open, in the order of opening.

@@ -126,10 +126,10 @@ void TestBanner::lettersReachTheBackRow() {
     // The stage of a screen of 1366x768 and of one of 1920x1080 in projector mode.
     for (const auto& [size, screen] : {std::pair(QSizeF(1350, 562), 768.0), std::pair(QSizeF(1900, 800), 1080.0)})
         for (const int seals : {0, 1}) {
-            const StageScene scene = buildStage(violating(3, 1), Theme::light(true), size, {}, without(seals));
+            const StageScene scene = buildStage(violating(3, 1), Theme::light(true).onScreen(static_cast<int>(screen)), size, {}, without(seals));
             for (const ShapeGroup* chip : chips(scene))
                 for (const Shape& s : chip->shapes)
-                    if (s.kind == ShapeKind::Label) QVERIFY2(std::ceil(s.fontPixels) * 40 >= screen - 20, qPrintable(QString::number(s.fontPixels)));
+                    if (s.kind == ShapeKind::Label) QVERIFY2(std::ceil(s.fontPixels) * 40 >= screen, qPrintable(QString::number(s.fontPixels)));
         }
 }
 

@@ -124,7 +124,7 @@ void TestBubbles::wordsReachTheBackRow() {
     view.packets.clear();
     StageOptions options;
     options.decisions.push_back({{3}, 89, QStringLiteral("S3: committed"), QStringLiteral("1.1: 2 acknowledgements, 2 needed: COMMIT goes out."), {}});
-    const StageScene scene = buildStage(view, Theme::light(true), {1350, 562}, view.now, options);   // of a screen of 768 lines
+    const StageScene scene = buildStage(view, Theme::light(true).onScreen(768), {1350, 562}, view.now, options);   // of a screen of 768 lines
     QVERIFY(!scene.bubbles.empty());
     for (const ShapeGroup& bubble : scene.bubbles)
         for (const Shape& s : bubble.shapes)

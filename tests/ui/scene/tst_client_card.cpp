@@ -129,7 +129,7 @@ void TestClientCard::coversNothing() {
     QFETCH(bool, dark);
     QFETCH(bool, projector);
     const ClusterView view = sampleView(servers);
-    const StageScene scene = buildStage(view, dark ? Theme::dark(projector) : Theme::light(projector), size, view.now, opened(view, cards));
+    const StageScene scene = buildStage(view, (dark ? Theme::dark(projector) : Theme::light(projector)).onScreen(1080), size, view.now, opened(view, cards));
     std::vector<QRectF> boxes, others;
     int serverCards = 0;
     for (const auto* layer : {&scene.still, &scene.packets, &scene.bubbles})
@@ -155,7 +155,7 @@ void TestClientCard::everythingCanBeRead() {
     QFETCH(bool, dark);
     QFETCH(bool, projector);
     const ClusterView view = sampleView(servers);
-    const StageScene scene = buildStage(view, dark ? Theme::dark(projector) : Theme::light(projector), size, view.now, opened(view, cards));
+    const StageScene scene = buildStage(view, (dark ? Theme::dark(projector) : Theme::light(projector)).onScreen(1080), size, view.now, opened(view, cards));
     std::map<int, QRectF> whole;
     for (const ShapeGroup& g : scene.still)
         if (g.target.kind == HitKind::ClientCard) whole[g.target.client.value] = g.bounds;

@@ -73,7 +73,7 @@ void TestClientPlaces::standsThereWhoeverServesIt() {
         view.clients[0].connected = server != 0;
         QCOMPARE(place(), before);
     }
-    QVERIFY(chipOf(buildStage(view, Theme::light(), {1340, 640}, view.now, {}), {1})->state.contains(QStringLiteral("stands beside S2")));
+    QVERIFY(chipOf(buildStage(view, Theme::light(), {1340, 640}, view.now, {}), {1})->state.contains(QStringLiteral("is beside S2")));
 }
 
 void TestClientPlaces::theWireGoesToWhoServes() {

@@ -110,7 +110,7 @@ void TestStageScene::nothingOverlaps() {
     QFETCH(int, kind);
     QFETCH(bool, projector);
     const ClusterView view = viewOf(kind, n);
-    const StageScene scene = buildStage(view, Theme::light(projector), size, view.now, speaking(view));
+    const StageScene scene = buildStage(view, Theme::light(projector).onScreen(1080), size, view.now, speaking(view));
     const QRectF stage(QPointF(), size);
     const auto cards = boxes(scene.still, HitKind::Server), chips = boxes(scene.still, HitKind::Client), panels = boxes(scene.still, HitKind::Queue);
     const auto cells = boxes(scene.packets, HitKind::QueueCell), pills = boxes(scene.packets, HitKind::Packet);
@@ -151,7 +151,7 @@ void TestStageScene::textsStayInTheirCards() {
     QFETCH(int, kind);
     QFETCH(bool, projector);
     const ClusterView view = viewOf(kind, n);
-    const StageScene scene = buildStage(view, Theme::light(projector), size, view.now, StageOptions());
+    const StageScene scene = buildStage(view, Theme::light(projector).onScreen(1080), size, view.now, StageOptions());
     int ids = 0, states = 0;
     for (const ShapeGroup& g : scene.still) {
         const ShapeGroup* card = nullptr;
