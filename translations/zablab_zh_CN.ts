@@ -8431,7 +8431,7 @@
     </message>
     <message>
         <source>Step 2 of 3: the server sends %2 (no data) to session %1 and forgets the watch.</source>
-        <translation>第 2 步（共 3 步），服务器处理 Watcher：把 %2（不带数据）发给会话 %1，并清除这个监听。</translation>
+        <translation>第 2 步（共 3 步）：服务器向会话 %1 发送 %2（无数据），清除监听。</translation>
     </message>
     <message>
         <source>%2 uses up the client&apos;s data and exist watches here. Ahead in the queue: %3.</source>
@@ -13531,7 +13531,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>Starts clients in a recipe: a lock, an election, a barrier, a queue and so on</source>
-        <translation>让客户端参加一个典型用法：锁、选举、屏障、队列等</translation>
+        <translation>让客户端参加一个典型应用：锁、选举、屏障、队列等</translation>
     </message>
     <message>
         <source>Searches many runs, or all of a small ensemble, for one that violates a property (Ctrl+Shift+F)</source>

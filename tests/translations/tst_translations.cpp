@@ -73,6 +73,16 @@ QString listed(const QStringList& problems) {
     return '\n' + problems.mid(0, 40).join('\n') + QString("\n%1 in all").arg(problems.size());  // the texts have %1 of their own
 }
 
+/// The words in backquotes in that column of the table, as alternatives of a pattern.
+QString neverIn(const QString& table, int column) {
+    QStringList words;
+    for (const QString& row : table.split('\n')) {
+        const QStringList parts = row.section('|', column, column).split('`');
+        for (qsizetype i = 1; i < parts.size(); i += 2) words << parts[i];
+    }
+    return words.join('|');
+}
+
 const QString kFolder = ZAB_SOURCE_DIR "/translations";
 
 }  // namespace
@@ -134,17 +144,28 @@ private slots:
         QVERIFY(compared > 50);
     }
 
-    /// One Chinese word for one thing, and Chinese marks and no blanks between Chinese words.
+    /// The table of terms in translations/README.md holds.
+    void oneWordForOneThing() {
+        QFile guide(kFolder + "/README.md");
+        QVERIFY(guide.open(QIODevice::ReadOnly));
+        const QString table = QString::fromUtf8(guide.readAll());
+        const QRegularExpression english("\\b(" + neverIn(table, 2) + ")\\b(?!-)"), chinese(neverIn(table, 4));
+        const auto isWrong = [&](QString text) { return text.remove("fsync-before-ack").remove("ACK").toLower().contains(english); };
+        QVERIFY(isWrong("Whoever leads") && !isWrong("ACKs: 1 so far") && QString::fromUtf8("旧的领导者").contains(chinese));
+        QStringList problems;
+        for (const Entry& entry : readEntries(kFolder + "/zablab_zh_CN.ts")) {
+            if (isWrong(entry.source)) problems << entry.name();
+            problems << entry.translations.filter(chinese);
+        }
+        QVERIFY2(problems.isEmpty(), qPrintable("a word that translations/README.md replaces:" + listed(problems)));
+    }
+
+    /// No English left over, Chinese marks, and no blanks between Chinese words.
     void chineseIsOneHand() {
         const struct {
             const char* pattern;
             const char* better;
         } rules[] = {
-            {"监视", "a watch is 监听"},
-            {"响应", "a reply is 应答"},
-            {"提案", "a proposal is 提议"},
-            {"法定人数", "a quorum is 过半"},
-            {"副本", "a replica in the literature; copied files are 备份"},
             {" — ", "the Chinese dash is ——"},
             {" watch(es)?( |，|。|：|$)", "a watch is 监听"},
             {"\\bwatcher\\b", "Watcher, as in Java"},
