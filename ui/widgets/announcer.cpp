@@ -50,9 +50,10 @@ void Announcer::tellNews() {
         news << m_headline;
     }
     if (!progress.playing && !progress.asks) news << newDecision();  // nothing gives an answer away
+    news.removeAll(QString());
+    if (news.isEmpty() && !progress.playing && trace.size() > m_heard) news << m_narration.sentence();  // no key is answered by silence
     m_heard = trace.size();
     m_text = progress.beat;
-    news.removeAll(QString());
     if (news.isEmpty()) return;
     news.removeDuplicates();
     say(news.join(QLatin1Char('\n')));

@@ -141,7 +141,7 @@ void Keyboard::onFocusIn(QWidget& control, const QFocusEvent& event) {
     m_ring->show();
     // The arrows begin at the rows that are seen, not at the first of a million.
     if (auto* list = qobject_cast<QAbstractItemView*>(&control); list && list->selectionModel() && !list->currentIndex().isValid())
-        list->selectionModel()->setCurrentIndex(list->indexAt({1, 1}), QItemSelectionModel::NoUpdate);
+        list->selectionModel()->setCurrentIndex(list->indexAt({1, list->viewport()->height() / 2}), QItemSelectionModel::NoUpdate);
 }
 
 bool Keyboard::eventFilter(QObject* watched, QEvent* event) {

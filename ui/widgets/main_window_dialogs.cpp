@@ -96,7 +96,8 @@ void MainWindow::showText(const QString& title, const QString& html) {
     const QSize wanted = text->document()->size().toSize() + QSize(text->verticalScrollBar()->sizeHint().width() + 30, buttons->sizeHint().height() + 40);
     dialog->resize(wanted.boundedTo(screen()->availableSize() - QSize(16, 48)));  // for the frame
     dialog->open();
-    buttons->button(QDialogButtonBox::Close)->setFocus();
+    buttons->button(QDialogButtonBox::Close)->setDefault(true);
+    text->setFocus();  // the arrows scroll
 }
 
 }  // namespace zab

@@ -169,8 +169,11 @@ void tellSceneFocus(QWidget& widget, const HitTarget& target) {
     if (!QAccessible::isActive()) return;
     auto* access = dynamic_cast<SceneAccess*>(QAccessible::queryAccessibleInterface(&widget));
     if (!access) return;
-    QAccessibleEvent event(access->thing(target), QAccessible::Focus);
-    QAccessible::updateAccessibility(&event);
+    // A reader remembers the state that the thing had at its last visit.
+    for (const QAccessible::Event kind : {QAccessible::DescriptionChanged, QAccessible::Focus}) {
+        QAccessibleEvent event(access->thing(target), kind);
+        QAccessible::updateAccessibility(&event);
+    }
 }
 
 }  // namespace zab

@@ -55,7 +55,7 @@ QAbstractItemView::item { border: 0 solid transparent; padding: 1px 4px; }
 QAbstractItemView::item:selected { background: {highlight}; color: {text}; }
 QHeaderView { background: {surface}; }
 QHeaderView::section { background: {surface}; color: {soft}; border: 0; border-bottom: 1px solid {border}; padding: 4px 6px; font-weight: 400; }
-QCheckBox { spacing: 7px; }
+QCheckBox { spacing: 7px; padding: 3px 5px; outline: 0; }
 QCheckBox::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 4px; background: {raised}; }
 QCheckBox::indicator:checked { background: {accent}; border-color: {accent}; image: url(:/icons/{tick}.svg); }
 QListView::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 4px; background: {raised}; }

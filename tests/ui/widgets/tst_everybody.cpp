@@ -76,6 +76,18 @@ private slots:
         QCOMPARE(life(1), ServerLife::Down);
     }
 
+    void theFrameGoesThroughAnOpenedClient() {
+        play(kServing + "C1 create /a\n");
+        m_window->stage().openClient(ClientId{1});
+        for (int i = 0; i < 80 && m_window->stage().hasFocus(); ++i) {
+            press("Tab");
+            const HitTarget framed = m_window->stage().selection();
+            QTest::qWait(25);  // the rest of the window has heard of it
+            QVERIFY(m_window->stage().selection() == framed);
+        }
+        QVERIFY(!m_window->stage().hasFocus());
+    }
+
     void tabReachesAllThatIsSeenAndNothingElse() {
         QVERIFY(m_window->documents().open(":/scenarios/cap-partition.lab"));
         for (int i = 0; i < 2; ++i) nextText();
@@ -292,6 +304,7 @@ private:
     /// It has a name and a frame, and leaves the clicker its keys.
     void checkControl(QWidget& control) {
         m_framed << &control;
+        QVERIFY2(!spokenName(&control).isEmpty(), told(&control));
         if (&control == &m_window->stage()) return;
         QVERIFY2(control.grab().toImage().pixelColor(control.width() / 2, 1) == m_look.theme().color(Ink::Accent), told(&control));
         if (control.window() != m_window.get() && !control.window()->inherits("zab::HuntDialog")) return;
