@@ -4719,10 +4719,6 @@
         <translation>第二次写入目前只有一个 ACK，这时 leader 崩溃。这次写入会丢吗？</translation>
     </message>
     <message>
-        <source>The write is kept: it had reached the disk of S4, the new leader. C1 only knows that its connection broke.</source>
-        <translation>写入还在：它已写到新 leader S4 的磁盘上。C1 只知道连接断了。</translation>
-    </message>
-    <message>
         <source>S5 starts again, and it has the largest id. Who leads then?</source>
         <translation>myid 最大的 S5 重新启动后，谁是 leader？</translation>
     </message>
@@ -5937,6 +5933,10 @@
     <message>
         <source>C1 writes /app. Must all five disks have the write before it is committed?</source>
         <translation>C1 要写入 /app。必须五块磁盘都写完才能提交吗？</translation>
+    </message>
+    <message>
+        <source>The write is kept: it had reached S4, the new leader. C1 only knows that its connection broke.</source>
+        <translation>写入还在：它已到达新 leader S4。C1 只知道连接断了。</translation>
     </message>
 </context>
 <context>
@@ -9364,6 +9364,10 @@
     <message>
         <source>This program does not listen to the state of its connection. Its lock object says that it has the lock until the program releases it: it writes, with its fencing token %1.</source>
         <translation>这个程序不监听连接状态。在它释放锁之前，锁对象一直说它持有锁：它带着防护令牌 %1 写入。</translation>
+    </message>
+    <message>
+        <source>The request has %1 bytes, jute.maxbuffer allows %2: the connection is closed.</source>
+        <translation>请求有 %1 字节，超过 jute.maxbuffer 的 %2：关闭连接。</translation>
     </message>
 </context>
 <context>

@@ -27,7 +27,7 @@ std::string linkName(ActorId a, ActorId b) { return b != ActorId() ? name(a) + "
 
 /// A path stands without quotes where the lexer would read it as one word.
 std::string pathText(const std::string& path) {
-    const bool plain = !path.empty() && path[0] == '/' && path.back() != ',' &&
+    const bool plain = !path.empty() && path[0] == '/' && path.back() != ',' && path.back() != ';' &&
                        std::all_of(path.begin(), path.end(), [](char c) { return c > 0x20 && c < 0x7f && c != '"' && c != '|' && c != '(' && c != ')'; });
     return plain ? path : quoted(path);
 }

@@ -97,10 +97,10 @@ private:
     bool endsPath() const {
         const bool single = m_char == '\'' || (m_char >= 0x2018 && m_char <= 0x201a);
         if (!closersOf(m_char).empty() && !single) return true;
-        if (m_char < 0x80 && m_plain != ',') return isSign(m_plain);
-        const bool punctuates = m_plain == ',' || (m_char >= 0x80 && (m_plain == ';' || m_plain == ':' || m_plain == '.' || m_plain == '!'));
+        if (m_char < 0x80 && m_plain != ',' && m_plain != ';') return isSign(m_plain);
+        const bool punctuates = m_plain == ',' || m_plain == ';' || (m_char >= 0x80 && (m_plain == ':' || m_plain == '.' || m_plain == '!'));
         const char after = plainBehind();
-        return punctuates && (after == '"' || after == ' ') && !(m_ofSavedRun && m_char == ',');   // a lab has written such names without quotes
+        return punctuates && (after == '"' || after == ' ') && !(m_ofSavedRun && m_char < 0x80);   // a lab has written such names without quotes
     }
 
     void word(std::string& text) {

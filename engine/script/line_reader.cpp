@@ -39,7 +39,7 @@ namespace {
 
 /// A comma or the like behind a path is no part of it, unless another one followed: without quotes it would be lost the next time.
 bool losesItsEnd(const std::string& word) {
-    if (!word.starts_with('/') || (word.back() != ',' && static_cast<unsigned char>(word.back()) < 0x80)) return false;
+    if (!word.starts_with('/') || (word.back() != ',' && word.back() != ';' && static_cast<unsigned char>(word.back()) < 0x80)) return false;
     std::string_view line = word;
     return takeLine(line).front().text != word;
 }

@@ -51,11 +51,12 @@ void parseOne(LineReader& line, int lineNumber, std::vector<Statement>& out) {
         const std::string source = at.count == 0 ? "run to " + script::secondsText(at.time) : script::momentText(at.time, std::max<std::int64_t>(at.count, 0), at.mark);
         out.push_back({lineNumber, source, at, column});
     }
+    const bool crashesAll = line.isWord("crash") && line.isWord("all", 1);
     for (LineReader& one : line.oneForEach()) {
         std::string source = one.text();
         auto what = parseStatement(one);
         one.expectEnd();
-        out.push_back({lineNumber, std::move(source), std::move(what), column});
+        out.push_back({lineNumber, std::move(source), std::move(what), column, crashesAll});
     }
 }
 

@@ -66,6 +66,7 @@ struct Statement {
     std::string source;              ///< what it says, in the plain form of every word; parseLine reads it again
     std::variant<Command, RunUntil, StepBy, Expect> what;
     int column = 1;                  ///< of its first word
+    bool ifRunning = false;          ///< one of "crash all": nothing is wrong if that server is down
 };
 
 struct Script {

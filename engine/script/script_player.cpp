@@ -147,7 +147,7 @@ Unit ScriptPlayer::runStatement() {
         for (Mark& m : m_marks) m.kept = m.kept && m.step <= m_lab->step();
     m_frontier = 0;
     moveFrontier();
-    if (!problem.empty()) {
+    if (!problem.empty() && !statement.ifRunning) {
         if (!std::holds_alternative<Command>(statement.what) || !m_saved.leavesOut(statement, problem, *m_lab)) return fail(problem, expectationFailed);
         m_marks.back().kept = true;
     }

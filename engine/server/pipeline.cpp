@@ -5,6 +5,14 @@
 #include <algorithm>
 
 namespace zab {
+namespace {
+
+constexpr std::int64_t kMaxBuffer = 0xfffff;   // jute.maxbuffer
+
+/// Of a request that carries data: its header, path and data with their lengths, and a version, or the open ACL and the flags.
+std::int64_t bytesOnTheWire(const Request& r) { return 8 + 4 + std::ssize(r.path) + 4 + std::ssize(r.data) + (r.op == OpCode::SetData ? 4 : 27 + 4); }
+
+}  // namespace
 
 void Server::Step::packet(Connection& c, const Message& m) {
     if (std::holds_alternative<Disconnect>(m)) return close(c.client, false);
@@ -16,6 +24,10 @@ void Server::Step::packet(Connection& c, const Message& m) {
 }
 
 void Server::Step::call(Connection& c, std::shared_ptr<const ClientCallBody> body) {
+    if (const std::int64_t bytes = bytesOnTheWire(body->request); bytes > kMaxBuffer) {
+        m_out.decided(RuleId::RequestTooLarge, {bytes, kMaxBuffer}, c.client);
+        return close(c.client, true);
+    }
     m_out.noteText(EventKind::RequestReceived, body->request.path,
                    {c.session.value, body->xid, static_cast<std::int64_t>(body->request.op)}, c.client);
     if (body->xid > 0) pauseIfTooMuch(c);

@@ -253,7 +253,7 @@ private slots:
         }
     }
     void aRunThatIsTooBigEndsWithASentence() {
-        const QString file = write("servers 3\nstart all\nrun until leader\nC1 connect S3\nrun 1s\nC1 load outstanding 60 bytes 1048575\nrun 1000000s\n");
+        const QString file = write("servers 3\nstart all\nrun until leader\nC1 connect S3\nrun 1s\nC1 load outstanding 60 bytes 1048000\nrun 1000000s\n");
         const Result r = shell("ulimit -v 700000; \"$ZAB\" run " + file + " --quiet");
         QCOMPARE(r.exitCode, 2);
         QCOMPARE(r.err, QString("zab: There is not enough memory for this run.\n"));

@@ -145,7 +145,7 @@ private slots:
     }
     void aRunThatWouldFillTheMemoryEndsWithASentence() {
         Lab* lab = nullptr;
-        QCOMPARE(play("servers 1\nfsync 10us jitter 0us\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 60 bytes 1048575\nrun 1000000s\n", lab),
+        QCOMPARE(play("servers 1\nfsync 10us jitter 0us\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 60 bytes 1048000\nrun 1000000s\n", lab),
                  QString("error: t.lab:8:1: the log of a server holds at most 512 MB in the lab: the run ends here"));
     }
     void soManyEventsMayTakeAnyTime() {
