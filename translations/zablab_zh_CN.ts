@@ -1036,6 +1036,18 @@
         <source>%1 asks whether %2 exists.</source>
         <translation>%1 查询 %2 是否存在。</translation>
     </message>
+    <message>
+        <source>%1 connects</source>
+        <translation>%1 连接</translation>
+    </message>
+    <message>
+        <source>%1 writes</source>
+        <translation>%1 写入</translation>
+    </message>
+    <message>
+        <source>%1 reads</source>
+        <translation>%1 读取</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -3903,7 +3915,7 @@
         <translation>epoch 2。所以它的第一个事务将是 2.1，这个编号已经用过了。C2 写一次。</translation>
     </message>
     <message>
-        <source>2.1 has been given away a second time, to another write: PrefixConsistency and Agreement are broken, too. The fix (3.3.5, 3.4.4, 3.5.0): the leader steps down before the counter is full, and the election brings a new epoch.</source>
+        <source>2.1 has been given away a second time, to another write: PrefixConsistency and Agreement are violated, too. The fix (3.3.5, 3.4.4, 3.5.0): the leader steps down before the counter is full, and the election brings a new epoch.</source>
         <translation>2.1 被第二次用出，分给了另一个写操作：PrefixConsistency 和 Agreement 也被违反。修复（3.3.5、3.4.4、3.5.0）：计数器用满之前 leader 退位，由选举带来新的 epoch。</translation>
     </message>
     <message>
@@ -3939,10 +3951,6 @@
         <translation>因为 DIFF 这么说，S1 已把 1.3 记作自己最后的 zxid。1.3 本身并没有到它手里。S1 再次加入。leader 会发什么？</translation>
     </message>
     <message>
-        <source>S1 has delivered 1.4 without ever having delivered 1.3: PrefixConsistency is broken. Now S2 comes back. Will /alive go?</source>
-        <translation>S1 交付了 1.4，却从未交付过 1.3：PrefixConsistency 被违反。现在 S2 回来。/alive 会消失吗？</translation>
-    </message>
-    <message>
         <source>No: nothing repairs it, /alive stays on S1. The fix (3.4.11, 3.5.4, 3.6.0): the header of a DIFF changes nothing; the last zxid moves with every transaction that has come.</source>
         <translation>不会：没有什么能修好它，/alive 一直留在 S1 上。修复（3.4.11、3.5.4、3.6.0）：DIFF 的包头不改变任何东西；最后的 zxid 随每个真正到达的事务前移。</translation>
     </message>
@@ -3967,7 +3975,7 @@
         <translation>发了 1.1 以后的内容，即 DIFF。各台的树一致，可是没有谁把 1.2 从 S3 的日志里截掉。现在 S3 重新启动。</translation>
     </message>
     <message>
-        <source>S3 has replayed its log, and 1.2 with it. It follows with a history that its leader does not have: processConsistency is broken. The fix (3.4.12, 3.5.4, 3.6.0): when a role ends, the tree is brought to the end of the log before the server votes.</source>
+        <source>S3 has replayed its log, and 1.2 with it. It follows with a history that its leader does not have: processConsistency is violated. The fix (3.4.12, 3.5.4, 3.6.0): when a role ends, the tree is brought to the end of the log before the server votes.</source>
         <translation>S3 重放了日志，1.2 也跟着重放了。它跟随着 leader，历史里却有 leader 没有的东西：processConsistency 被违反。修复（3.4.12、3.5.4、3.6.0）：角色结束时，服务器先把树推进到日志末尾，再去投票。</translation>
     </message>
     <message>
@@ -4015,7 +4023,7 @@
         <translation>S1 只在内存里有 1.2 就确认了 NEWLEADER，日志留到 UPTODATE 之后再写（3911）。于是 S3 以为过半服务器都有 1.2，开始服务：客户端在它那里读得到 /t-1-2。S1 也在服务，可它的树还缺 1.2（3023）。</translation>
     </message>
     <message>
-        <source>S1 leads, and lacks what the old leader has served: leaderLogCompleteness is broken. Now S3 comes back with 1.2.</source>
+        <source>S1 leads, and lacks what the old leader has served: leaderLogCompleteness is violated. Now S3 comes back with 1.2.</source>
         <translation>S1 当了 leader，却没有旧 leader 已经提供过的东西：leaderLogCompleteness 被违反。现在 S3 带着 1.2 回来。</translation>
     </message>
     <message>
@@ -4033,10 +4041,6 @@
     <message>
         <source>What happened: a server could not come back into a busy ensemble. It joined, failed with a null pointer, joined again, for as long as clients were writing. S1 and S2 start; S3 will join them.</source>
         <translation>当时发生了什么：一台服务器回不到忙碌的集群里。它加入，遇到空指针失败，再加入，客户端写多久就反复多久。S1 和 S2 启动；S3 随后加入。</translation>
-    </message>
-    <message>
-        <source>S3 was sent the writes under way, then NEWLEADER. It wrote them all and emptied the list of waiting proposals. Then, before UPTODATE, came the COMMIT of one: S3 did not find it, failed, and began again, time after time. treesConverge is broken. When will S3 get in?</source>
-        <translation>S3 收到了在途的写操作，然后是 NEWLEADER。它把它们全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到它，失败，从头再来，一次又一次。treesConverge 被违反。S3 什么时候才能加入成功？</translation>
     </message>
     <message>
         <source>Only when the client had finished did S3 get in. 3.8.6, the newest of its branch, has this bug still. The fix (3.9.3): what is committed and what is still under way are kept apart, and a COMMIT before UPTODATE is only noted.</source>
@@ -4071,7 +4075,7 @@
         <translation>S1 断电，2.1 也随之丢失；S3 的网络断了。S1 和 S2 启动：S1 的磁盘上是 epoch 3 和 1.1，S2 的是 epoch 2 和 2.1。谁会当 leader？</translation>
     </message>
     <message>
-        <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is broken, and leaderLogCompleteness, too: S1 leads without what was committed. Now S3 comes back.</source>
+        <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is violated, and leaderLogCompleteness, too: S1 leads without what was committed. Now S3 comes back.</source>
         <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。现在 S3 回来。</translation>
     </message>
     <message>
@@ -4105,10 +4109,6 @@
     <message>
         <source>S1 follows S3, which will send it 1.2 and NEWLEADER. Two threads are at work in S1: one writes the log and acknowledges 1.2, the other acknowledges NEWLEADER. Here the first one is faster. Does that matter?</source>
         <translation>S1 跟随 S3，S3 会把 1.2 和 NEWLEADER 发给它。S1 里面有两个线程在工作：一个写日志并确认 1.2，另一个确认 NEWLEADER。这里第一个更快。这要紧吗？</translation>
-    </message>
-    <message>
-        <source>S3 took the first ACK for that of NEWLEADER, found the wrong zxid in it, and did not count it. So a quorum is up, but no leader is established, and C1 finds no server. leaderElected is broken. How long will that last?</source>
-        <translation>S3 把第一个 ACK 当成 NEWLEADER 的 ACK，发现 zxid 不对，不算数。于是过半服务器在运行，却没有 leader 正式就任，C1 也找不到服务器。leaderElected 被违反。这会持续多久？</translation>
     </message>
     <message>
         <source>Until initLimit (20 s) was over. In the next round S1 had 1.2 already, so no ACK could come first, and S3 serves now. The fix (3.8.5, 3.9.2): one thread, and the ACK of NEWLEADER goes first.</source>
@@ -4195,7 +4195,7 @@
         <translation>S3 两次都当选，却从没有 leader 正式就任，没有谁提供服务。所以先比较最新的 epoch，再比较最新的 zxid：选出一台别人能够跟随的服务器。</translation>
     </message>
     <message>
-        <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is broken, and leaderLogCompleteness, too: S1 leads without what was committed. Some time later S3 comes back.</source>
+        <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is violated, and leaderLogCompleteness, too: S1 leads without what was committed. Some time later S3 comes back.</source>
         <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。过一段时间 S3 回来。</translation>
     </message>
     <message>
@@ -4207,7 +4207,7 @@
         <translation>S2 和 S3 的磁盘上都有 2.1，C1 也得到了应答。现在 S2 断电，S3 失去过半支持。S1 来了，只有 1.1；S3 会把 2.1 和 NEWLEADER 发给它。顺序 4（ZOOKEEPER-4685）：日志、确认 2.1、currentEpoch、确认 NEWLEADER。（在 3.8.4 里 currentEpoch 最先写。）会丢什么吗？</translation>
     </message>
     <message>
-        <source>S2 has sent a DIFF: 1.2 lies between its oldest and its newest zxid, and before 3.3.4 nothing more was asked. So S3 keeps 1.2, which its leader does not have: processConsistency and PrefixConsistency are broken. The fix (3.3.4, 3.4.0): the leader looks for 1.2 itself; if it is not there, the learner must lose it.</source>
+        <source>S2 has sent a DIFF: 1.2 lies between its oldest and its newest zxid, and before 3.3.4 nothing more was asked. So S3 keeps 1.2, which its leader does not have: processConsistency and PrefixConsistency are violated. The fix (3.3.4, 3.4.0): the leader looks for 1.2 itself; if it is not there, the learner must lose it.</source>
         <translation>S2 发了 DIFF：1.2 在它最旧和最新的 zxid 之间，而 3.3.4 之前只问到这里为止。于是 S3 保留了 leader 没有的 1.2：processConsistency 和 PrefixConsistency 被违反。修复（3.3.4、3.4.0）：leader 要找 1.2 本身；找不到，learner 就得丢掉它。</translation>
     </message>
     <message>
@@ -4339,7 +4339,7 @@
         <translation>算：加上 S3 自己的 ACK，1.2 已过半。它被提交，C1 也得到了应答。可是只有 S3 的磁盘上有它：S2 还在重新写。现在全部断电；S1 和 S2 启动。</translation>
     </message>
     <message>
-        <source>They lead and follow without 1.2: leaderLogCompleteness is broken, and /x is lost. Now S3 comes back.</source>
+        <source>They lead and follow without 1.2: leaderLogCompleteness is violated, and /x is lost. Now S3 comes back.</source>
         <translation>它们一个当 leader，一个跟随，都没有 1.2：leaderLogCompleteness 被违反，/x 丢了。现在 S3 回来。</translation>
     </message>
     <message>
@@ -4375,7 +4375,7 @@
         <translation>可能发生什么：一次写已在三块磁盘中的两块上，客户端也得到了应答，却被截掉了。S2 和 S3 启动；S1 不启动。大家都有 1.1。C1 连接上来；它的会话将是 2.1。</translation>
     </message>
     <message>
-        <source>With epoch 3 and 1.1: the tree had not got 2.1 yet, and nobody looked into the log. S1 leads by its epoch, and S2 had to cut 2.1 off: committedLogDurability is broken. Now S3 comes back.</source>
+        <source>With epoch 3 and 1.1: the tree had not got 2.1 yet, and nobody looked into the log. S1 leads by its epoch, and S2 had to cut 2.1 off: committedLogDurability is violated. Now S3 comes back.</source>
         <translation>拿 epoch 3 和 1.1：树上还没有 2.1，也没有谁去看日志。S1 凭 epoch 当上 leader，S2 只好截掉 2.1：committedLogDurability 被违反。现在 S3 回来。</translation>
     </message>
     <message>
@@ -4407,7 +4407,7 @@
         <translation>当时发生了什么：一次从未提交过的写又回来了，只在三台服务器中的一台上，尽管它的 leader 让它截掉了这次写。断电时 S3 是 leader，1.2 只写进了它自己的磁盘。S1 和 S2 有 1.1。S1 和 S3 启动。</translation>
     </message>
     <message>
-        <source>From the log, yes. But then S3 reads its newest snapshot, and 1.2 is in there. S3 follows with a history that its leader does not have: processConsistency is broken. ZooKeeper has no fix up to 3.9.5.</source>
+        <source>From the log, yes. But then S3 reads its newest snapshot, and 1.2 is in there. S3 follows with a history that its leader does not have: processConsistency is violated. ZooKeeper has no fix up to 3.9.5.</source>
         <translation>日志里没有了。可是 S3 接着读取最新的快照，1.2 就在里面。S3 跟随着 leader，历史里却有 leader 没有的东西：processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
     </message>
     <message>
@@ -4431,7 +4431,7 @@
         <translation>当时发生了什么：一台服务器收到了从未提交过的一次写，却没有收到提交过的另一次。S3 的日志以 1.2 结尾，别的服务器都没有它；S2 的日志以 2.1 结尾。S2 和 S3 启动。</translation>
     </message>
     <message>
-        <source>1.2 and 3.1. 1.2 was never committed, and 2.1 came with the snapshot, not through the log. S1 has delivered 1.2 and will never see 2.1: PrefixConsistency is broken. ZooKeeper has no fix up to 3.9.5; with snapshotSizeFactor=-1 a leader does not read its log for others.</source>
+        <source>1.2 and 3.1. 1.2 was never committed, and 2.1 came with the snapshot, not through the log. S1 has delivered 1.2 and will never see 2.1: PrefixConsistency is violated. ZooKeeper has no fix up to 3.9.5; with snapshotSizeFactor=-1 a leader does not read its log for others.</source>
         <translation>1.2 和 3.1。1.2 从未提交，而 2.1 是随快照来的，没有经过日志。S1 交付了 1.2，却永远见不到 2.1：PrefixConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复；设置 snapshotSizeFactor=-1，leader 就不会拿日志去同步别人。</translation>
     </message>
     <message>
@@ -4499,7 +4499,7 @@
         <translation>当时发生了什么：一台服务器把只在内存里的内容当成自己已有的，下次启动时就丢了。这些磁盘来自更早的一次事故：S1 有 1.2 没有 1.3，S2 和 S3 有 1.3 没有 1.2。S2 和 S3 启动，然后是 S1。</translation>
     </message>
     <message>
-        <source>Its log says 1.1, 2.1. S3 compares the last zxid only, and has nothing to send: S1 follows without 1.3, and processConsistency is broken. ZooKeeper has no fix up to 3.9.5.</source>
+        <source>Its log says 1.1, 2.1. S3 compares the last zxid only, and has nothing to send: S1 follows without 1.3, and processConsistency is violated. ZooKeeper has no fix up to 3.9.5.</source>
         <translation>它的日志是 1.1、2.1。S3 只比较最后的 zxid，没有什么要发送：S1 没有 1.3 就跟随了，processConsistency 被违反。ZooKeeper 直到 3.9.5 都没有修复。</translation>
     </message>
     <message>
@@ -4611,7 +4611,7 @@
         <translation>S1 写不下 1.1，片刻之后又有空间了。C1 创建 /a，它将是 1.2。但 S2 和 S3 已经写下 1.1，所以它已提交。S1 会拿这个 COMMIT 怎么办？</translation>
     </message>
     <message>
-        <source>Its log holds 1.2 alone: S1 follows without 1.1, and processConsistency is broken. ZooKeeper has no fix up to 3.9.5.</source>
+        <source>Its log holds 1.2 alone: S1 follows without 1.1, and processConsistency is violated. ZooKeeper has no fix up to 3.9.5.</source>
         <translation>它的日志里只有 1.2：S1 缺了 1.1 却仍在跟随，processConsistency 被违反。直到 3.9.5 都没有版本修复它。</translation>
     </message>
     <message>
@@ -4907,10 +4907,6 @@
         <translation>接下来 C1 创建 /a。leader 提交的那一刻，三棵 znode 树中有几棵有 /a？</translation>
     </message>
     <message>
-        <source>One: the leader&apos;s. The followers have the write in their logs, and will apply it when COMMIT arrives.</source>
-        <translation>一棵：leader 的。follower 的事务日志里已有这次写入，但要等 COMMIT 到达才应用。</translation>
-    </message>
-    <message>
         <source>All three trees hold /a now. And the link between S3 and S1 has just been cut.</source>
         <translation>现在三棵树都有了 /a。S3 与 S1 之间的链路刚刚被切断。</translation>
     </message>
@@ -5011,10 +5007,6 @@
         <translation>C1 饿了，接下来再发一次同样的请求：create /pizza。应答会是什么？</translation>
     </message>
     <message>
-        <source>NODEEXISTS: the first order was done. After a lost connection a client has to check before it tries again.</source>
-        <translation>NODEEXISTS：第一份订单已经执行。连接丢失后，客户端应当先查看，再重试。</translation>
-    </message>
-    <message>
         <source>S3 is back. C1 has ordered a cola from the leader S2, but S2 is cut off: this order is on one disk.</source>
         <translation>S3 回来了。C1 向 leader S2 订了一杯可乐，但 S2 已被隔开：这份订单只在一块磁盘上。</translation>
     </message>
@@ -5025,10 +5017,6 @@
     <message>
         <source>Lost: the new leader S3 never had it. C1 has heard the same as before, CONNECTIONLOSS.</source>
         <translation>丢失：新 leader S3 从未收到它。C1 收到的和上次一样，还是 CONNECTIONLOSS。</translation>
-    </message>
-    <message>
-        <source>A write that was answered with OK stays. Without an answer the next leader&apos;s log decides, and the client has to check.</source>
-        <translation>应答为 OK 的写入一定保留。没有应答时，结果取决于下一任 leader 的日志，客户端必须自己查看。</translation>
     </message>
     <message>
         <source>Two leaders at once: whose write stays?</source>
@@ -5129,10 +5117,6 @@
     <message>
         <source>C2 has found a server in its list that has 1.5, and has read 20 again.</source>
         <translation>C2 在服务器列表里找到了一台已有 1.5 的，读到的仍是 20。</translation>
-    </message>
-    <message>
-        <source>All servers apply the same writes in the same order. A client may be behind the others, but it never goes back.</source>
-        <translation>所有服务器按同样的顺序应用同样的写入。客户端可能比别人落后，但看到的状态绝不会倒退。</translation>
     </message>
     <message>
         <source>What ends a session?</source>
@@ -5331,10 +5315,6 @@
         <translation>在多数派一边，两个注册中心都应答了 C4。ZooKeeper 只给出 C4 能连上的 shop3，Eureka 仍给出两家。</translation>
     </message>
     <message>
-        <source>In a partition ZooKeeper stays consistent, and its minority stops. Eureka stays available, and may be wrong.</source>
-        <translation>网络分区时，ZooKeeper 保证一致性（CP），少数派停止服务；Eureka 保证可用性（AP），但可能答错。</translation>
-    </message>
-    <message>
         <source>To find a shop, an old list is better than none. For a lock it would be a disaster.</source>
         <translation>查找商店时，旧名单总比没有强。换成锁，这就是灾难。</translation>
     </message>
@@ -5531,7 +5511,7 @@
         <translation>网络分成了两半，每一半有两票。哪一半能选出 leader？</translation>
     </message>
     <message>
-        <source>Only 2.1: from the committedLog of S3 a DIFF is made, and what came after TRUNC is not in it. S4 has delivered 2.1 right after 1.1, and PrefixConsistency is broken. The fix (3.9.4): what a synchronization brings is kept there as well.</source>
+        <source>Only 2.1: from the committedLog of S3 a DIFF is made, and what came after TRUNC is not in it. S4 has delivered 2.1 right after 1.1, and PrefixConsistency is violated. The fix (3.9.4): what a synchronization brings is kept there as well.</source>
         <translation>只有 2.1：DIFF 由 S3 的 committedLog 做成，而 TRUNC 之后到来的不在其中。S4 在 1.1 之后直接交付了 2.1，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也保留在那里。</translation>
     </message>
     <message>
@@ -5545,10 +5525,6 @@
     <message>
         <source>2.0: the counter has overflowed into the epoch. S3 and S1 have logged and acknowledged it, but a counter of 0 has always meant NEWLEADER, and that is never committed. C1 waits for an answer that nobody will give. Now C2 writes. Will it fare better?</source>
         <translation>是 2.0：计数器溢出到了 epoch 里。S3 和 S1 都把它记入日志并确认了，可计数器为 0 一向表示 NEWLEADER，而它从不提交。C1 等着一个谁也不会给的应答。现在 C2 写一次。它会顺利一些吗？</translation>
-    </message>
-    <message>
-        <source>It does: C2&apos;s write is 2.1, and it is delivered, though 2.0 of the same leader is not. LocalPrimaryOrder is broken. Now the leader crashes, and S2 starts. The promised epoch is still 1. Which epoch will the next leader take?</source>
-        <translation>顺利：C2 的写是 2.1，它被交付了，而同一个 leader 的 2.0 没有。LocalPrimaryOrder 被违反。现在 leader 崩溃，S2 启动。承诺过的 epoch 仍是 1。下一任 leader 会取哪个 epoch？</translation>
     </message>
     <message>
         <source>S2 is elected, and 1.1 is all that it has. Now S3 comes back and says 1.2. S2 will send TRUNC: cut your log after 1.1. Is 1.2 gone then?</source>
@@ -5599,7 +5575,7 @@
         <translation>S2 报出 1.4，与 leader 一样：DIFF 是空的，/a = 2 从此改不过来。现在来了下一次写 1.5；所有服务器都会执行它。</translation>
     </message>
     <message>
-        <source>Servers that have delivered the same transactions hold different trees: sameHistorySameTree is broken. The fix (3.5.5, 3.6.0): the snapshot is read and sent before NEWLEADER is queued, so whatever is newer than the snapshot comes after NEWLEADER and goes to the log.</source>
+        <source>Servers that have delivered the same transactions hold different trees: sameHistorySameTree is violated. The fix (3.5.5, 3.6.0): the snapshot is read and sent before NEWLEADER is queued, so whatever is newer than the snapshot comes after NEWLEADER and goes to the log.</source>
         <translation>交付了同样事务的服务器，树却不同：sameHistorySameTree 被违反。修复（3.5.5、3.6.0）：先读出并发送快照，NEWLEADER 才入队，于是比快照新的一切都排在 NEWLEADER 后面，进入日志。</translation>
     </message>
     <message>
@@ -5611,7 +5587,7 @@
         <translation>收到 NEWLEADER 时 S3 把一切写盘。UPTODATE 之前到来的 COMMIT 只先记下，等 S3 开始服务才执行。所以它第一次就加入成功。</translation>
     </message>
     <message>
-        <source>Its log says 1.1, 1.2, 1.3, 2.1: /lost is on S1 alone, and processConsistency is broken. The fix (3.9.3): the role ends only when its disk is done.</source>
+        <source>Its log says 1.1, 1.2, 1.3, 2.1: /lost is on S1 alone, and processConsistency is violated. The fix (3.9.3): the role ends only when its disk is done.</source>
         <translation>它的日志是 1.1、1.2、1.3、2.1：/lost 只在 S1 上，processConsistency 被违反。修复（3.9.3）：磁盘写完，角色才结束。</translation>
     </message>
     <message>
@@ -5635,7 +5611,7 @@
         <translation>它把 1.1 应用到自己的树上，然后放弃角色。它保留这棵树，说自己有 1.1，所以 S3 将只发送 1.2，并进入它的日志。然后 S1 退出并重新启动。</translation>
     </message>
     <message>
-        <source>S1 has delivered it right after 1.1, and PrefixConsistency is broken. The fix (3.9.4): what a synchronization brings is kept in the committedLog as well.</source>
+        <source>S1 has delivered it right after 1.1, and PrefixConsistency is violated. The fix (3.9.4): what a synchronization brings is kept in the committedLog as well.</source>
         <translation>S1 在 1.1 之后直接交付了它，PrefixConsistency 被违反。修复（3.9.4）：同步带来的事务也保留在 committedLog 里。</translation>
     </message>
     <message>
@@ -5937,6 +5913,54 @@
     <message>
         <source>The write is kept: it had reached S4, the new leader. C1 only knows that its connection broke.</source>
         <translation>写入还在：它已到达新 leader S4。C1 只知道连接断了。</translation>
+    </message>
+    <message>
+        <source>It does: C2&apos;s write is 2.1, and it is delivered, though 2.0 of the same leader is not. LocalPrimaryOrder is broken. Now the leader crashes, and S2 starts. The promised epoch is still 1. Which epoch will the next leader take?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>S1 has delivered 1.4 without ever having delivered 1.3: PrefixConsistency is broken. Now S2 comes back. Will /alive go?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>S3 was sent the writes under way, then NEWLEADER. It wrote them all and emptied the list of waiting proposals. Then, before UPTODATE, came the COMMIT of one: S3 did not find it, failed, and began again, time after time. treesConverge is broken. When will S3 get in?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>S3 took the first ACK for that of NEWLEADER, found the wrong zxid in it, and did not count it. So a quorum is up, but no leader is established, and C1 finds no server. leaderElected is broken. How long will that last?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One: the leader&apos;s. A quorum has the write in its logs, but a follower applies it only when COMMIT arrives.</source>
+        <translation>只有 leader 的那一棵。过半服务器已写入日志，但 follower 要等 COMMIT 到达才应用。</translation>
+    </message>
+    <message>
+        <source>NODEEXISTS: the first order was done. After a lost connection a client has to sync and read before it tries again.</source>
+        <translation>NODEEXISTS：第一次下单已经生效。连接断开后，客户端要先 sync 再读取，然后才能重试。</translation>
+    </message>
+    <message>
+        <source>A write that was answered with OK stays. Without an answer it may be kept or lost: the client has to sync and read.</source>
+        <translation>得到 OK 应答的写入不会丢。没有应答的写入可能保留，也可能丢失：客户端要先 sync 再读取。</translation>
+    </message>
+    <message>
+        <source>All servers apply the same writes in the same order. A client may be behind, but in one session it never goes back.</source>
+        <translation>所有服务器按同一顺序应用写入。客户端可能落后，但在同一个会话中不会倒退。</translation>
+    </message>
+    <message>
+        <source>Since ZooKeeper 3.6, addWatch sets a watch that is not used up. Its notifications have no data either.</source>
+        <translation>从 ZooKeeper 3.6 起，addWatch 可以注册持久监听，但它的通知同样不带数据。</translation>
+    </message>
+    <message>
+        <source>The customers here ask ZooKeeper anew each time. Of Eureka&apos;s list they keep a copy.</source>
+        <translation>这里的顾客每次都重新询问 ZooKeeper，而 Eureka 的列表会缓存在本地。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper stays consistent: its minority stops once it notices the partition. Eureka stays available, and may be wrong.</source>
+        <translation>ZooKeeper 保证一致：少数一侧察觉网络分区后就停止服务。Eureka 保证可用，但可能答错。</translation>
+    </message>
+    <message>
+        <source>A ZooKeeper client can keep a copy, too, as Curator does. Then it has an answer, and may be just as wrong.</source>
+        <translation>ZooKeeper 客户端也可以缓存列表，Curator 就是这样。这时它也有答案，但同样可能答错。</translation>
     </message>
 </context>
 <context>

@@ -124,6 +124,12 @@ struct Deed {
     QString operator()(const FreezeServer& c) const { return (c.frozen ? CommandText::tr("%1 frozen") : CommandText::tr("%1 thawed")).arg(actorText(c.server)); }
     QString operator()(const CutLink& c) const { return CommandText::tr("%1 cut off").arg(ends(c.a, c.b)); }
     QString operator()(const HealLink& c) const { return CommandText::tr("%1 healed").arg(ends(c.a, c.b)); }
+    QString operator()(const ConnectClient& c) const { return CommandText::tr("%1 connects").arg(names(c.client, c.last)); }
+    QString operator()(const ClientCall& c) const {
+        const OpCode op = c.request.op;
+        if (op == OpCode::Create || op == OpCode::SetData || op == OpCode::Delete) return CommandText::tr("%1 writes").arg(actorText(c.client));
+        return op == OpCode::GetData || op == OpCode::Exists || op == OpCode::GetChildren ? CommandText::tr("%1 reads").arg(actorText(c.client)) : QString();
+    }
     QString operator()(const HealAll&) const { return CommandText::tr("all links healed"); }
     QString operator()(const Partition&) const { return CommandText::tr("network partitioned"); }
     template <class Other>
