@@ -53,7 +53,7 @@
     </message>
     <message>
         <source>Median age</source>
-        <translation>陈旧时长中位数</translation>
+        <translation>过时时长中位数</translation>
     </message>
     <message>
         <source>Oldest</source>
@@ -89,7 +89,7 @@
     </message>
     <message>
         <source>Of the stale answers: how old the oldest mistake was</source>
-        <translation>陈旧应答中：最老的错误有多久</translation>
+        <translation>过时应答中：最老的错误有多久</translation>
     </message>
     <message>
         <source>The oldest mistake in any answer</source>
@@ -4711,10 +4711,6 @@
         <translation>过半服务器已与 S5 同步，S5 正式成为 leader。</translation>
     </message>
     <message>
-        <source>Three disks have acknowledged the write: committed. The leader does not wait for the other two.</source>
-        <translation>三块磁盘已确认，写入提交。leader 不等另外两块。</translation>
-    </message>
-    <message>
         <source>The second write has one ACK so far, and now the leader crashes. Is the write lost?</source>
         <translation>第二次写入目前只有一个 ACK，这时 leader 崩溃。这次写入会丢吗？</translation>
     </message>
@@ -5907,28 +5903,8 @@
         <translation>ZooKeeper 与 Eureka：自己选择网络分区</translation>
     </message>
     <message>
-        <source>C1 writes /app. Must all five disks have the write before it is committed?</source>
-        <translation>C1 要写入 /app。必须五块磁盘都写完才能提交吗？</translation>
-    </message>
-    <message>
         <source>The write is kept: it had reached S4, the new leader. C1 only knows that its connection broke.</source>
         <translation>写入还在：它已到达新 leader S4。C1 只知道连接断了。</translation>
-    </message>
-    <message>
-        <source>It does: C2&apos;s write is 2.1, and it is delivered, though 2.0 of the same leader is not. LocalPrimaryOrder is broken. Now the leader crashes, and S2 starts. The promised epoch is still 1. Which epoch will the next leader take?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>S1 has delivered 1.4 without ever having delivered 1.3: PrefixConsistency is broken. Now S2 comes back. Will /alive go?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>S3 was sent the writes under way, then NEWLEADER. It wrote them all and emptied the list of waiting proposals. Then, before UPTODATE, came the COMMIT of one: S3 did not find it, failed, and began again, time after time. treesConverge is broken. When will S3 get in?</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>S3 took the first ACK for that of NEWLEADER, found the wrong zxid in it, and did not count it. So a quorum is up, but no leader is established, and C1 finds no server. leaderElected is broken. How long will that last?</source>
-        <translation type="unfinished"></translation>
     </message>
     <message>
         <source>One: the leader&apos;s. A quorum has the write in its logs, but a follower applies it only when COMMIT arrives.</source>
@@ -5961,6 +5937,30 @@
     <message>
         <source>A ZooKeeper client can keep a copy, too, as Curator does. Then it has an answer, and may be just as wrong.</source>
         <translation>ZooKeeper 客户端也可以缓存列表，Curator 就是这样。这时它也有答案，但同样可能答错。</translation>
+    </message>
+    <message>
+        <source>It does: C2&apos;s write is 2.1, and it is delivered, though 2.0 of the same leader is not. LocalPrimaryOrder is violated. Now the leader crashes, and S2 starts. The promised epoch is still 1. Which epoch will the next leader take?</source>
+        <translation>顺利：C2 的写是 2.1，它被交付了，而同一个 leader 的 2.0 没有。LocalPrimaryOrder 被违反。现在 leader 崩溃，S2 启动。承诺过的 epoch 仍是 1。下一任 leader 会取哪个 epoch？</translation>
+    </message>
+    <message>
+        <source>S1 has delivered 1.4 without ever having delivered 1.3: PrefixConsistency is violated. Now S2 comes back. Will /alive go?</source>
+        <translation>S1 交付了 1.4，却从未交付过 1.3：PrefixConsistency 被违反。现在 S2 回来。/alive 会消失吗？</translation>
+    </message>
+    <message>
+        <source>S3 was sent the writes under way, then NEWLEADER. It wrote them all and emptied the list of waiting proposals. Then, before UPTODATE, came the COMMIT of one: S3 did not find it, failed, and began again, time after time. treesConverge is violated. When will S3 get in?</source>
+        <translation>S3 收到了在途的写操作，然后是 NEWLEADER。它把它们全部写盘，并清空等待中的提议列表。随后在 UPTODATE 之前，其中一个的 COMMIT 到来：S3 找不到它，失败，从头再来，一次又一次。treesConverge 被违反。S3 什么时候才能加入成功？</translation>
+    </message>
+    <message>
+        <source>S3 took the first ACK for that of NEWLEADER, found the wrong zxid in it, and did not count it. So a quorum is up, but no leader is established, and C1 finds no server. leaderElected is violated. How long will that last?</source>
+        <translation>S3 把第一个 ACK 当成 NEWLEADER 的 ACK，发现 zxid 不对，不算数。于是过半服务器在运行，却没有 leader 正式就任，C1 也找不到服务器。leaderElected 被违反。这会持续多久？</translation>
+    </message>
+    <message>
+        <source>Next C1 writes /app. Will the leader wait for the slowest disk before it commits?</source>
+        <translation>接下来 C1 写入 /app。leader 会等最慢的磁盘写完再提交吗？</translation>
+    </message>
+    <message>
+        <source>No. Three disks have acknowledged the write: committed. The leader does not wait for the other two.</source>
+        <translation>不会。三块磁盘已确认，写入提交。leader 不等另外两块。</translation>
     </message>
 </context>
 <context>
@@ -11976,7 +11976,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>stale</source>
-        <translation>陈旧</translation>
+        <translation>过时</translation>
     </message>
     <message>
         <source>refused</source>

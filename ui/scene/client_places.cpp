@@ -128,7 +128,7 @@ bool wasTold(const ClientView& c, const ClusterView& view) {
 
 }  // namespace
 
-ClientPlaces placeClients(const ClusterView& view, const StageLayout& layout, const StageOptions& options) {
+ClientPlaces placeClients(const ClusterView& view, const StageLayout& layout) {
     ClientPlaces places;
     std::map<int, std::vector<int>> atServer;
     for (const ClientView& client : view.clients) {

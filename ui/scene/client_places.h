@@ -18,7 +18,7 @@ struct ClientPlace {
 };
 using ClientPlaces = std::map<int, ClientPlace>;   ///< by client id
 
-ClientPlaces placeClients(const ClusterView& view, const StageLayout& layout, const StageOptions& options);
+ClientPlaces placeClients(const ClusterView& view, const StageLayout& layout);
 void addClients(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout, const ClientPlaces& places,
                 const ShapeBuilder& draw, const StageOptions& options);
 

@@ -112,7 +112,7 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
     addBanner(scene.still, view, layout, theme, options, end);
     for (const LinkView& link : view.links) addLink(scene.still, view, link, layout, draw, options);
     scene.ground = scene.still.size();
-    const ClientPlaces clients = placeClients(view, layout, options);
+    const ClientPlaces clients = placeClients(view, layout);
     addOpenedWires(scene.still, layout, clients, draw);
     addClients(scene.still, view, layout, clients, draw, options);
     for (const ServerView& server : view.servers) {
@@ -132,7 +132,7 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
 
 void updatePackets(StageScene& scene, const ClusterView& view, const StageLayout& layout, const Theme& theme, SimTime now,
                    const StageOptions& options) {
-    addPackets(scene, view, layout, placeClients(view, layout, options), builder(layout, theme, options), now, options);
+    addPackets(scene, view, layout, placeClients(view, layout), builder(layout, theme, options), now, options);
 }
 
 StageScene buildStage(const ClusterView& view, const Theme& theme, QSizeF size, SimTime now, const StageOptions& options) {

@@ -12,6 +12,7 @@ QString Language::ofSystem() { return QLocale::system().language() == QLocale::C
 bool Language::exists(const QString& language) { return language == QLatin1String("en") || language == QLatin1String("zh_CN"); }
 
 void Language::use(const QString& language) {
+    QLocale::setDefault(language == ofSystem() ? QLocale::system() : QLocale(language));   // dates and sizes in a file dialog
     QCoreApplication::removeTranslator(&m_own);
     QCoreApplication::removeTranslator(&m_qt);
     if (m_qt.load(QLocale(language), QStringLiteral("qtbase"), QStringLiteral("_"), QLibraryInfo::path(QLibraryInfo::TranslationsPath)))

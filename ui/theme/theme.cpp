@@ -78,11 +78,11 @@ struct FontSpec {
     bool mono;
 };
 constexpr FontSpec kFonts[] = {
-    {FontRole::Title, 16, QFont::DemiBold, false}, {FontRole::Id, 20, QFont::Bold, false},
+    {FontRole::Title, 16, QFont::Bold, false}, {FontRole::Id, 20, QFont::Bold, false},
     {FontRole::State, 13.5, QFont::Bold, false},   {FontRole::Body, 13, QFont::Normal, false},
-    {FontRole::Strong, 13, QFont::DemiBold, false}, {FontRole::Mono, 13, QFont::Normal, true},
+    {FontRole::Strong, 13, QFont::Bold, false}, {FontRole::Mono, 13, QFont::Normal, true},
     {FontRole::MonoStrong, 13.5, QFont::Bold, true}, {FontRole::Small, 11, QFont::Normal, false},
-    {FontRole::SmallStrong, 11, QFont::DemiBold, false},
+    {FontRole::SmallStrong, 11, QFont::Bold, false},
 };
 static_assert(std::size(kFonts) == static_cast<std::size_t>(FontRole::Count_), "every role has its font, in order");
 

@@ -51,7 +51,7 @@ InspectorPanel::InspectorPanel(const Workbench& bench, QWidget* parent)
     m_title->setWordWrap(true);
     m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);   // a long word must not widen the panel
     QFont strong = m_title->font();
-    strong.setWeight(QFont::DemiBold);
+    strong.setWeight(QFont::Bold);
     m_title->setFont(strong);
     m_head->addWidget(m_badge, 0, Qt::AlignLeft);
     m_head->addWidget(m_when);

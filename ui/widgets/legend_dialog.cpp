@@ -75,7 +75,7 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent
 void LegendDialog::addHeading(const QString& text) {
     auto* label = new QLabel(text);
     QFont strong = font();
-    strong.setWeight(QFont::DemiBold);
+    strong.setWeight(QFont::Bold);
     label->setFont(strong);
     label->setContentsMargins(0, m_row ? 10 : 0, 0, 2);
     m_grid->addWidget(label, m_row++, m_column, 1, 2);

@@ -202,7 +202,7 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
 }
 
 void StageView::Private::fillPileMenu(QMenu* menu, ServerId server) {
-    for (const auto& [id, place] : placeClients(*view, layout, options)) {
+    for (const auto& [id, place] : placeClients(*view, layout)) {
         if (!place.folded || place.home != server) continue;
         const auto it = std::find_if(view->clients.begin(), view->clients.end(), [id = id](const ClientView& c) { return c.id.value == id; });
         const QString state = it->state.empty() ? StageView::tr("dead") : QString::fromStdString(it->state);

@@ -66,11 +66,11 @@ Played play(const QString& text, const QString& name) {
     return p;
 }
 
-/// The property that a sentence calls broken though it holds.
+/// The property that a sentence calls violated though it holds.
 QString toldTooEarly(const QString& text, const std::vector<ViolationFound>& violations) {
     static const QRegularExpression ends(QStringLiteral("[.:;?] "));
     for (const QString& sentence : text.split(ends)) {
-        if (!sentence.contains(QStringLiteral("broken"))) continue;
+        if (!sentence.contains(QStringLiteral("violated"))) continue;
         for (int i = 0; i < static_cast<int>(Property::Count_); ++i) {
             const QString id = QString::fromUtf8(propertyInfo(static_cast<Property>(i)).id.data());
             const bool fallen = std::any_of(violations.begin(), violations.end(), [&](const ViolationFound& v) { return static_cast<int>(v.property) == i; });
@@ -168,7 +168,7 @@ private slots:
         QCOMPARE(second.trace().digest(), first.trace().digest());
         QCOMPARE(second.checker().violations(), first.checker().violations());
     }
-    // A class is asked before a property falls, and told that it is broken only afterwards; and each time there is something new to look at.
+    // A class is asked before a property falls, and told that it is violated only afterwards; and each time there is something new to look at.
     void tellsWhatHasHappened_data() { playsTheSameAgain_data(); }
     void tellsWhatHasHappened() {
         QFETCH(QString, name);

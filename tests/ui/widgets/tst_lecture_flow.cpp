@@ -22,7 +22,7 @@ private slots:
 
     void playStopsAtEveryQuestionHoweverFast() {
         for (int pass = 0; pass < 2; ++pass) {
-            for (const char* end : {"will lead?", "is committed?", "write lost?", "leads then?"}) {
+            for (const char* end : {"will lead?", "it commits?", "write lost?", "leads then?"}) {
                 press(Qt::Key_Space);
                 QVERIFY2(headline().endsWith(end), qPrintable(headline()));
                 QVERIFY(m_window->stage().scene().bubbles.empty());
