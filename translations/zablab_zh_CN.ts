@@ -37,7 +37,7 @@
     </message>
     <message>
         <source>Fresh</source>
-        <translation>新鲜</translation>
+        <translation>最新</translation>
     </message>
     <message>
         <source>Stale</source>
@@ -172,7 +172,7 @@
         <translation>租约 %1</translation>
     </message>
     <message>
-        <source>The servers that are connected with the client&apos;s place</source>
+        <source>The servers that the client can reach</source>
         <translation>与客户端所在位置连通的服务器</translation>
     </message>
     <message>
@@ -204,7 +204,7 @@
     </message>
     <message>
         <source>Two servers have each applied a write that the other lacked.</source>
-        <translation>两台服务器各执行了一次对方没有的写入。</translation>
+        <translation>两台服务器各应用了一次对方没有的写入。</translation>
     </message>
     <message>
         <source>Two servers have disagreed about what came before a write.</source>
@@ -223,15 +223,15 @@
         <translation>一个 leader 还缺旧的写入，就开始工作了。</translation>
     </message>
     <message>
-        <source>A follower&apos;s history has differed from its leader&apos;s.</source>
+        <source>A follower&apos;s history differed from its leader&apos;s.</source>
         <translation>一个 follower 的历史与它的 leader 出现了分歧。</translation>
     </message>
     <message>
-        <source>A new leader has not gone on where the old one ended.</source>
+        <source>A new leader did not continue where the old one stopped.</source>
         <translation>新 leader 没有接上旧 leader 的写入。</translation>
     </message>
     <message>
-        <source>A leader has lacked a write that was already done.</source>
+        <source>A leader lacked a write that was already done.</source>
         <translation>一个 leader 缺了一次已经完成的写入。</translation>
     </message>
     <message>
@@ -239,15 +239,15 @@
         <translation>一台服务器被迫丢弃了已经完成的写入。</translation>
     </message>
     <message>
-        <source>Two clients have had the same lock at once.</source>
+        <source>Two clients held the same lock at once.</source>
         <translation>两个客户端曾同时持有同一把锁。</translation>
     </message>
     <message>
-        <source>A later holder of the lock has got a smaller token.</source>
+        <source>A later lock holder got a smaller token.</source>
         <translation>后来的锁持有者拿到了更小的令牌。</translation>
     </message>
     <message>
-        <source>An old holder of the lock has still written.</source>
+        <source>A write from a former lock holder was accepted.</source>
         <translation>旧的锁持有者仍然写入成功了。</translation>
     </message>
     <message>
@@ -255,7 +255,7 @@
         <translation>一次写入没有在调用与应答之间生效。</translation>
     </message>
     <message>
-        <source>A client was answered in the wrong order.</source>
+        <source>A client got its replies in the wrong order.</source>
         <translation>一个客户端收到应答的顺序错了。</translation>
     </message>
     <message>
@@ -267,11 +267,11 @@
         <translation>一个客户端没收到通知，就先看到了变化。</translation>
     </message>
     <message>
-        <source>A watch that fires once has fired twice.</source>
+        <source>A one-time watch fired twice.</source>
         <translation>一次性监听通知了两次。</translation>
     </message>
     <message>
-        <source>A session has ended without the leader.</source>
+        <source>A session ended without the leader closing it.</source>
         <translation>一个会话没有经过 leader 就结束了。</translation>
     </message>
     <message>
@@ -279,15 +279,15 @@
         <translation>写入相同，两台服务器的数据却不同。</translation>
     </message>
     <message>
-        <source>Enough servers were healthy, and nobody came to lead.</source>
+        <source>Enough servers were healthy, but none became leader.</source>
         <translation>过半服务器正常，却没有选出 leader。</translation>
     </message>
     <message>
-        <source>Enough servers were healthy, and a write did not get done.</source>
+        <source>Enough servers were healthy, but a write was not done.</source>
         <translation>过半服务器正常，写入却没有完成。</translation>
     </message>
     <message>
-        <source>Enough servers were healthy, and their data still differed.</source>
+        <source>Enough servers were healthy, but their data still differed.</source>
         <translation>过半服务器正常，数据却仍不相同。</translation>
     </message>
     <message>
@@ -295,11 +295,11 @@
         <translation>%1 只凭 %3中的 %2 台就当了 leader，其实没有过半。</translation>
     </message>
     <message>
-        <source>%1 votes for %2, though its own data is newer.</source>
+        <source>%1 has newer data than %2, yet votes for %2.</source>
         <translation>%1 的数据比 %2 的新，却投给了 %2。</translation>
     </message>
     <message>
-        <source>%1 has counted a vote from an earlier election.</source>
+        <source>%1 has counted a vote from an earlier round.</source>
         <translation>%1 把较旧轮次的选票也算进去了。</translation>
     </message>
     <message>
@@ -319,7 +319,7 @@
         <translation>%1 留着 leader 没有的写入。</translation>
     </message>
     <message>
-        <source>A later write is done, an earlier one still waits.</source>
+        <source>A later write is done while an earlier one still waits.</source>
         <translation>后面的写入完成了，前面的还在等。</translation>
     </message>
     <message>
@@ -339,11 +339,11 @@
         <translation>%1 没有过半支持，却不退位。</translation>
     </message>
     <message>
-        <source>%1 has seen more than %2 knows, and reads there.</source>
+        <source>%1 reads at %2, though %1 has seen newer data.</source>
         <translation>%1 见过的数据比 %2 的新，却在 %2 上读取。</translation>
     </message>
     <message>
-        <source>%1 has ended a session that the leader still knows.</source>
+        <source>%1 has ended a session that is still alive at the leader.</source>
         <translation>%1 结束了一个会话，它在 leader 上仍有效。</translation>
     </message>
     <message>
@@ -375,7 +375,7 @@
         <translation>%1 台服务器都以为自己是 leader，但都没有过半支持。</translation>
     </message>
     <message>
-        <source>%1 thinks that it leads, but its next write has no quorum.</source>
+        <source>%1 thinks that it leads, but its pending write has no quorum.</source>
         <translation>%1 以为自己是 leader，但这次写入没有过半确认。</translation>
     </message>
     <message>
@@ -391,19 +391,19 @@
         <translation>%1 被冻结了，%2 还在跟随它。</translation>
     </message>
     <message>
-        <source>%1 is down. %2 have not noticed it yet.</source>
+        <source>%1 is down. %2 have not noticed yet.</source>
         <translation>%1 已经停机，%2 还没有察觉。</translation>
     </message>
     <message>
-        <source>%1 is down. %2 has not noticed it yet.</source>
+        <source>%1 is down. %2 has not noticed yet.</source>
         <translation>%1 已经停机，%2 还没有察觉。</translation>
     </message>
     <message>
-        <source>%1 no longer leads. %2 have not noticed it yet.</source>
+        <source>%1 no longer leads. %2 have not noticed yet.</source>
         <translation>%1 已不再是 leader，%2 还没有察觉。</translation>
     </message>
     <message>
-        <source>%1 no longer leads. %2 has not noticed it yet.</source>
+        <source>%1 no longer leads. %2 has not noticed yet.</source>
         <translation>%1 已不再是 leader，%2 还没有察觉。</translation>
     </message>
     <message>
@@ -411,27 +411,27 @@
         <translation>%1 已崩溃，但没有 leader，它的会话无法结束。</translation>
     </message>
     <message>
-        <source>No server works. Nobody can answer a client.</source>
+        <source>No server is working. Clients get no answer.</source>
         <translation>没有服务器在工作，客户端得不到应答。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 work. Nobody can lead without %3.</source>
+        <source>Only %1 of %2 are working. A leader needs %3.</source>
         <translation>%2中只有 %1 台在工作，不到 %3 台就选不出 leader。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 works. Nobody can lead without %3.</source>
+        <source>Only %1 of %2 is working. A leader needs %3.</source>
         <translation>%2中只有 %1 台在工作，不到 %3 台就选不出 leader。</translation>
     </message>
     <message>
-        <source>Too few servers work. Nobody can lead without a quorum.</source>
+        <source>Too few servers are working. A leader needs a quorum.</source>
         <translation>在工作的服务器未过半，选不出 leader。</translation>
     </message>
     <message>
-        <source>The network is cut: nowhere are %1 of %2 together.</source>
-        <translation>网络分区：%2，哪里都凑不齐 %1 台。</translation>
+        <source>The network is partitioned: no side has %1 of %2.</source>
+        <translation>网络分区：%2中，哪一边都凑不齐 %1 台。</translation>
     </message>
     <message>
-        <source>The network is cut: nowhere is a quorum together.</source>
+        <source>The network is partitioned: no side has a quorum.</source>
         <translation>网络分区：哪一边都未过半。</translation>
     </message>
     <message>
@@ -468,7 +468,7 @@
     </message>
     <message>
         <source>%1 was elected. First it brings the others up to date.</source>
-        <translation>%1 当选了，它先让其他服务器跟上自己。</translation>
+        <translation>%1 当选了，它先要把数据同步给其他服务器。</translation>
     </message>
     <message>
         <source>A quorum votes for %1 and waits a moment for a better vote.</source>
@@ -480,7 +480,7 @@
     </message>
     <message>
         <source>No vote is on its way. Servers wait before they ask again.</source>
-        <translation>路上没有选票，服务器过一会儿再发。</translation>
+        <translation>目前没有选票在途中，服务器稍后会重发。</translation>
     </message>
     <message>
         <source>%1 are looking for a leader.</source>
@@ -495,32 +495,32 @@
         <translation>%1 和 %2 都以为自己持有锁，其实只有 %2 持有。</translation>
     </message>
     <message>
-        <source>%1 and %2 think that they have the job. Only %2 has it.</source>
-        <translation>%1 和 %2 都以为自己在任，其实只有 %2 在任。</translation>
+        <source>%1 and %2 think that they lead the clients. Only %2 does.</source>
+        <translation>%1 和 %2 都以为自己是客户端的 leader，其实只有 %2 是。</translation>
     </message>
     <message>
         <source>%1 has crashed and still has the lock.</source>
         <translation>%1 已崩溃，锁却还在它手里。</translation>
     </message>
     <message>
-        <source>%1 has crashed and still has the job.</source>
-        <translation>%1 已崩溃，却还占着位子。</translation>
+        <source>%1 has crashed and is still the clients&apos; leader.</source>
+        <translation>%1 已崩溃，却仍是客户端的 leader。</translation>
     </message>
     <message>
         <source>%1 has the lock and is frozen. %2 has to wait.</source>
         <translation>%1 持有锁却被冻结了，%2 只好等。</translation>
     </message>
     <message>
-        <source>%1 has the job and is frozen. %2 has to wait.</source>
-        <translation>%1 在任却被冻结了，%2 只好等。</translation>
+        <source>%1 leads the clients and is frozen. %2 has to wait.</source>
+        <translation>%1 是客户端的 leader，却被冻结了，%2 只能等待。</translation>
     </message>
     <message>
         <source>%1 does not know whether it still has the lock.</source>
         <translation>%1 不知道锁还是不是自己的。</translation>
     </message>
     <message>
-        <source>%1 does not know whether it still has the job.</source>
-        <translation>%1 不知道自己是否还在任。</translation>
+        <source>%1 does not know whether it still leads the clients.</source>
+        <translation>%1 不知道自己是否仍是客户端的 leader。</translation>
     </message>
     <message>
         <source>%1 cannot write: its disk is full.</source>
@@ -555,7 +555,7 @@
         <translation>%1 上有一次写入，leader %2 却没有。</translation>
     </message>
     <message>
-        <source>%1 has seen more than %2 knows. %2 does not let it in.</source>
+        <source>%2 refuses %1: the client has seen newer data.</source>
         <translation>%1 见过的数据比 %2 的新，%2 拒绝它的连接。</translation>
     </message>
     <message>
@@ -563,7 +563,7 @@
         <translation>Eureka 应答了 %1，ZooKeeper 没有。</translation>
     </message>
     <message>
-        <source>Eureka still names %1, which is gone.</source>
+        <source>Eureka still lists %1, which is gone.</source>
         <translation>%1 已经不在了，Eureka 还列着它。</translation>
     </message>
     <message>
@@ -579,7 +579,7 @@
         <translation>%1 无法启动：磁盘上有一条记录损坏。</translation>
     </message>
     <message>
-        <source>%1 does not start: a part of its data is missing.</source>
+        <source>%1 does not start: part of its data is missing.</source>
         <translation>%1 无法启动：磁盘上的数据不完整。</translation>
     </message>
     <message>
@@ -600,7 +600,7 @@
     </message>
     <message>
         <source>%1 gets a copy of everything from %2.</source>
-        <translation>%1 正在从 %2 接收全部数据。</translation>
+        <translation>%1 正在从 %2 全量同步数据。</translation>
     </message>
     <message>
         <source>%1 has to forget a write that %2 does not have.</source>
@@ -615,7 +615,7 @@
         <translation>%1 无法加入：它到 leader %2 的链路断了。</translation>
     </message>
     <message>
-        <source>%1 does not join: it hears too few of the others.</source>
+        <source>%1 cannot join: it hears too few of the others.</source>
         <translation>%1 没有加入：它能连上的服务器太少。</translation>
     </message>
     <message>
@@ -655,7 +655,7 @@
         <translation>%2 是 leader，%1 还没有加入。</translation>
     </message>
     <message>
-        <source>The session of %1 is over. %1 does not know it yet.</source>
+        <source>The session of %1 has ended. %1 does not know yet.</source>
         <translation>%1 的会话已经结束，它自己还不知道。</translation>
     </message>
     <message>
@@ -687,7 +687,7 @@
         <translation>%1 的回调还没执行完，还有 %2 个事件在等。</translation>
     </message>
     <message>
-        <source>The write is done, though %1 is still writing it.</source>
+        <source>The write is done, though it is not on %1&apos;s disk yet.</source>
         <translation>%1 还在写盘，但这次写入已经完成。</translation>
     </message>
     <message>
@@ -695,11 +695,11 @@
         <translation>%1 的磁盘谎称已经写入，其实没有落盘。</translation>
     </message>
     <message>
-        <source>%1 of %2 work. One more failure, and nobody can lead.</source>
+        <source>%1 of %2 are working. One more failure, and nobody can lead.</source>
         <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
     </message>
     <message>
-        <source>%1 of %2 works. If it fails, nobody can lead.</source>
+        <source>%1 of %2 is working. If it fails, nobody can lead.</source>
         <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
     </message>
     <message>
@@ -719,11 +719,11 @@
         <translation>%1 被冻结了，其他服务器照常工作。</translation>
     </message>
     <message>
-        <source>%1 do not work. The others go on without them.</source>
-        <translation>%1 不在工作，其他服务器照常运行。</translation>
+        <source>%1 are not working. The others go on without them.</source>
+        <translation>%1 已停止工作，其他服务器照常工作。</translation>
     </message>
     <message>
-        <source>%1 and %2 are cut apart, but both reach the leader %3.</source>
+        <source>The link %1-%2 is cut, but both reach the leader %3.</source>
         <translation>%1 和 %2 之间的链路断了，但都连得上 leader %3。</translation>
     </message>
     <message>
@@ -1048,6 +1048,14 @@
         <source>%1 reads</source>
         <translation>%1 读取</translation>
     </message>
+    <message>
+        <source>%1 registers as a provider of %2.</source>
+        <translation>%1 注册为 %2 的提供者。</translation>
+    </message>
+    <message>
+        <source>The lecturer places %1 beside %2.</source>
+        <translation>讲师把 %1 放在 %2 旁边。</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -1183,7 +1191,7 @@
         <translation>TRUNC 之后到来的内容只在内存里，却被当成已经落盘。</translation>
     </message>
     <message>
-        <source>What came after TRUNC is missing in the committedLog.</source>
+        <source>What came after TRUNC is missing from the committedLog.</source>
         <translation>TRUNC 之后到来的事务不在 committedLog 里。</translation>
     </message>
 </context>
@@ -3404,7 +3412,7 @@
     </message>
     <message>
         <source>C2 loses its server: it goes on with the list that it knew last, and reads again when it is back.</source>
-        <translation>C2 失去了服务器：它继续使用最后知道的名单，回来后再重新读取。</translation>
+        <translation>C2 失去了服务器：它继续使用最后知道的列表，回来后再重新读取。</translation>
     </message>
     <message>
         <source>Group membership: a name stays as long as its session</source>
@@ -3412,11 +3420,11 @@
     </message>
     <message>
         <source>Three clients join a group. Each has an ephemeral znode in it and watches the list of all.</source>
-        <translation>三个客户端加入一个组。每个在组里有一个临时节点，并监听全体名单。</translation>
+        <translation>三个客户端加入一个组。每个在组里有一个临时节点，并监听全体列表。</translation>
     </message>
     <message>
         <source>C2 leaves, and the others are told that the list has changed. They read it again.</source>
-        <translation>C2 离开，其他成员被告知名单有变化。它们重新读取。</translation>
+        <translation>C2 离开，其他成员被告知列表有变化。它们重新读取。</translation>
     </message>
     <message>
         <source>Without a connection a member does not know how long the others see it. Back in time, it is still there.</source>
@@ -3915,7 +3923,7 @@
         <translation>epoch 2。所以它的第一个事务将是 2.1，这个编号已经用过了。C2 写一次。</translation>
     </message>
     <message>
-        <source>2.1 has been given away a second time, to another write: PrefixConsistency and Agreement are violated, too. The fix (3.3.5, 3.4.4, 3.5.0): the leader steps down before the counter is full, and the election brings a new epoch.</source>
+        <source>2.1 has been assigned a second time, to another write: PrefixConsistency and Agreement are violated, too. The fix (3.3.5, 3.4.4, 3.5.0): the leader steps down before the counter is full, and the election brings a new epoch.</source>
         <translation>2.1 被第二次用出，分给了另一个写操作：PrefixConsistency 和 Agreement 也被违反。修复（3.3.5、3.4.4、3.5.0）：计数器用满之前 leader 退位，由选举带来新的 epoch。</translation>
     </message>
     <message>
@@ -4075,7 +4083,7 @@
         <translation>S1 断电，2.1 也随之丢失；S3 的网络断了。S1 和 S2 启动：S1 的磁盘上是 epoch 3 和 1.1，S2 的是 epoch 2 和 2.1。谁会当 leader？</translation>
     </message>
     <message>
-        <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is violated, and leaderLogCompleteness, too: S1 leads without what was committed. Now S3 comes back.</source>
+        <source>The epoch is compared first: S1 leads, and S2 had to drop 2.1, a write already confirmed to C1. committedLogDurability is violated, and leaderLogCompleteness, too: S1 leads without what was committed. Now S3 comes back.</source>
         <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。现在 S3 回来。</translation>
     </message>
     <message>
@@ -4195,7 +4203,7 @@
         <translation>S3 两次都当选，却从没有 leader 正式就任，没有谁提供服务。所以先比较最新的 epoch，再比较最新的 zxid：选出一台别人能够跟随的服务器。</translation>
     </message>
     <message>
-        <source>The epoch is compared first: S1 leads, and S2 had to cut 2.1 off, of which C1 was told. committedLogDurability is violated, and leaderLogCompleteness, too: S1 leads without what was committed. Some time later S3 comes back.</source>
+        <source>The epoch is compared first: S1 leads, and S2 had to drop 2.1, a write already confirmed to C1. committedLogDurability is violated, and leaderLogCompleteness, too: S1 leads without what was committed. Some time later S3 comes back.</source>
         <translation>先比较 epoch：S1 当了 leader，S2 只得截掉 2.1，而 C1 已经得到过应答。committedLogDurability 被违反，leaderLogCompleteness 也被违反：S1 没有已提交的事务，却当了 leader。过一段时间 S3 回来。</translation>
     </message>
     <message>
@@ -4588,11 +4596,11 @@
     </message>
     <message>
         <source>The old servers get the new list, one after the other. S3 is the first, and goes down. S1 and S2 will elect a leader: for them two of three are enough.</source>
-        <translation>旧的几台依次换上新名单。S3 是第一台，先停机。S1 和 S2 会选出 leader：对它们来说，三台中有两台就够了。</translation>
+        <translation>旧的几台依次换上新列表。S3 是第一台，先停机。S1 和 S2 会选出 leader：对它们来说，三台中有两台就够了。</translation>
     </message>
     <message>
         <source>S2 leads now. S3 will come back with the new list: S3, S4 and S5 are three of five. Can they elect a leader, too?</source>
-        <translation>现在由 S2 领导。S3 将带着新名单回来：S3、S4 和 S5 是五台中的三台。它们也能选出 leader 吗？</translation>
+        <translation>现在由 S2 领导。S3 将带着新列表回来：S3、S4 和 S5 是五台中的三台。它们也能选出 leader 吗？</translation>
     </message>
     <message>
         <source>They can: S5 leads as well as S2, and no link was cut. Each will commit what the other never learns. With one server more at a time, any two majorities would have a server in common.</source>
@@ -4704,7 +4712,7 @@
     </message>
     <message>
         <source>S5 chooses epoch 1: larger than any that its quorum has promised.</source>
-        <translation>S5 选定 epoch 1：比这过半服务器承诺过的都大。</translation>
+        <translation>S5 选定 epoch 1：比支持它的过半服务器承诺过的 epoch 都大。</translation>
     </message>
     <message>
         <source>A quorum has the history of S5. Now S5 leads.</source>
@@ -4804,10 +4812,10 @@
     </message>
     <message>
         <source>Does the newest round win the election?</source>
-        <translation>轮次最新的会在选举中胜出吗？</translation>
+        <translation>轮次最大的服务器一定当选吗？</translation>
     </message>
     <message>
-        <source>S1 and S2 both vote for S2, in round 1. A round is one attempt to elect, and every process begins with round 1.</source>
+        <source>S1 and S2 both vote for S2, in round 1. A round is one attempt at an election; every process begins in round 1.</source>
         <translation>S1 和 S2 在第 1 轮都投给 S2。一轮就是一次选举尝试；每个进程的轮次（逻辑时钟）都从 1 开始。</translation>
     </message>
     <message>
@@ -4819,15 +4827,15 @@
         <translation>接下来 S3 启动：第 1 轮，日志到 1.5。S2 在第 2 轮，日志到 1.2。谁会当选？</translation>
     </message>
     <message>
-        <source>S3 leads. Its vote of round 1 did not count, so S3 moved to round 2 and voted again. There its newer zxid won.</source>
-        <translation>S3 当选。它第 1 轮的选票不计票，于是它跳到第 2 轮重新投票，凭更新的 zxid 胜出。</translation>
+        <source>S3 leads. Its vote from round 1 did not count, so S3 moved to round 2 and voted again. There its newer zxid won.</source>
+        <translation>S3 当选。它第 1 轮的选票不算数，于是它跳到第 2 轮重新投票，凭较大的 zxid 胜出。</translation>
     </message>
     <message>
         <source>A round only says which votes belong together. A server forgets its round when its process ends.</source>
         <translation>轮次只说明哪些选票属于同一次选举。进程一结束，服务器就忘掉轮次。</translation>
     </message>
     <message>
-        <source>The epoch is another number: each new leader gets a higher one, which stays on disk. S3 leads in epoch 2.</source>
+        <source>The epoch is a different number: each new leader gets a higher one, which stays on disk. S3 leads in epoch 2.</source>
         <translation>epoch 是另一个数：每个新 leader 都得到更大的 epoch，并保存在磁盘上。S3 是 epoch 2 的 leader。</translation>
     </message>
     <message>
@@ -4836,7 +4844,7 @@
     </message>
     <message>
         <source>Each write has a number, its zxid: the leader&apos;s epoch and a counter. C1&apos;s session was 1.1, its last write 1.5.</source>
-        <translation>每次写入都有编号，即 zxid：leader 的 epoch 加一个计数器。C1 建立会话是 1.1，最后一次写入是 1.5。</translation>
+        <translation>每次写入都有编号，即 zxid，由 leader 的 epoch 和计数器组成。C1 建立会话是 1.1，最后一次写入是 1.5。</translation>
     </message>
     <message>
         <source>The leader has crashed, and S2 has taken over. Nothing has been written since.</source>
@@ -4872,14 +4880,14 @@
     </message>
     <message>
         <source>Only milliseconds. Two disks of three have the write: a quorum. The leader has committed, and C1 has its answer.</source>
-        <translation>只要十几毫秒。三块磁盘中两块已写完，已过半。leader 已经提交，C1 得到了应答。</translation>
+        <translation>只要十几毫秒。三块磁盘中有两块写完就过半了：leader 已提交，C1 得到了应答。</translation>
     </message>
     <message>
         <source>S1 has the write on disk now, too. Its late ACK has changed nothing.</source>
         <translation>现在 S1 也已落盘。它迟到的 ACK 没有改变任何结果。</translation>
     </message>
     <message>
-        <source>Now the leader&apos;s disk is as slow. Next C1 creates /b. Is the write committed as soon as S2&apos;s ACK arrives?</source>
+        <source>Now the leader&apos;s disk is slow, too. Next C1 creates /b. Is the write committed as soon as S2&apos;s ACK arrives?</source>
         <translation>现在 leader 的磁盘也一样慢。接下来 C1 创建 /b。S2 的 ACK 一到，写入就提交了吗？</translation>
     </message>
     <message>
@@ -4919,7 +4927,7 @@
         <translation>链路已恢复，S1 依次应用了 /b、/c、/d。S1 虽然晚了，却从未出现有 /c 而没有 /b 的情况。</translation>
     </message>
     <message>
-        <source>Is a fourth server worth its money?</source>
+        <source>Is a fourth server worth the money?</source>
         <translation>第四台服务器值得买吗？</translation>
     </message>
     <message>
@@ -4935,7 +4943,7 @@
         <translation>要 1 秒。ACK：已有 2 个，需要 3 个。如果只有三台服务器，两块快磁盘就够了。</translation>
     </message>
     <message>
-        <source>The write is committed, and all disks are fast again. The fourth server has brought no speed.</source>
+        <source>The write is committed, and all disks are fast again. The fourth server made nothing faster.</source>
         <translation>写入已提交，磁盘也都恢复了正常。第四台服务器没有让写入变快。</translation>
     </message>
     <message>
@@ -4964,15 +4972,15 @@
     </message>
     <message>
         <source>The payment is kept. S1 has won the election by its newer zxid, and has sent the write to S2.</source>
-        <translation>付款还在。S1 凭更新的 zxid 当选，并把这次写入同步给了 S2。</translation>
+        <translation>付款还在。S1 凭较大的 zxid 当选，并把这次写入同步给了 S2。</translation>
     </message>
     <message>
-        <source>That was no luck. A commit needs two of three servers, and so does an election: at least one server is in both.</source>
+        <source>That was not luck. A commit needs two of three servers, and so does an election: at least one server is in both.</source>
         <translation>这不是运气。提交需要三台中的两台，选举也一样：两者至少有一台重合。</translation>
     </message>
     <message>
-        <source>That server votes for no history older than its own. So a new leader never has to ask around for what was committed.</source>
-        <translation>那台服务器不会投给比自己旧的历史。所以新 leader 不必向别的服务器收集已提交的事务。</translation>
+        <source>The server in both never votes for a history older than its own. So a new leader already has every committed write.</source>
+        <translation>那台服务器不会投给历史比自己旧的服务器。所以新 leader 不必再去收集已提交的事务。</translation>
     </message>
     <message>
         <source>S3 is back and follows S1. The payment is on all three servers.</source>
@@ -5016,7 +5024,7 @@
     </message>
     <message>
         <source>Two leaders at once: whose write stays?</source>
-        <translation>同时有两个 leader：谁的写入算数？</translation>
+        <translation>脑裂：同时有两个 leader，谁的写入算数？</translation>
     </message>
     <message>
         <source>A partition: the leader S3 and client C1 on one side, S1, S2 and client C2 on the other. Nobody has noticed yet.</source>
@@ -5035,8 +5043,8 @@
         <translation>只有 /right。没有过半确认，leader 什么也提交不了，而 S3 只能写自己这一块磁盘。</translation>
     </message>
     <message>
-        <source>S3 has missed its followers at last, and has stepped down. Its log holds /left, which nobody else has.</source>
-        <translation>S3 终于发现 follower 都已失联，于是退位。它的事务日志里有 /left，别的服务器都没有。</translation>
+        <source>S3 has finally noticed that it has no quorum, and has stepped down. Its log holds /left, which nobody else has.</source>
+        <translation>S3 终于发现自己没有过半支持，于是退位。它的事务日志里有 /left，别的服务器都没有。</translation>
     </message>
     <message>
         <source>Next the network heals. S3 has the largest id and a write of its own. What becomes of /left?</source>
@@ -5047,7 +5055,7 @@
         <translation>/left 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
     </message>
     <message>
-        <source>The protocol promises both: what was committed is never lost, and what was discarded never comes back.</source>
+        <source>The protocol makes two promises: what was committed is never lost, and what was discarded never comes back.</source>
         <translation>协议有两条保证：已提交的不会丢失，已丢弃的不会再出现。</translation>
     </message>
     <message>
@@ -5064,7 +5072,7 @@
     </message>
     <message>
         <source>C2 has read 10. S1 answered from its own tree and asked nobody: that is why reads are fast, and why they may be old.</source>
-        <translation>C2 读到了 10。S1 直接用本地数据应答，不询问其他服务器：所以读得快，也所以可能读到旧值。</translation>
+        <translation>C2 读到了 10。S1 直接用本地数据应答，不询问其他服务器：因此读得快，但也可能读到旧值。</translation>
     </message>
     <message>
         <source>C2 wants a newer value. It can send a sync before it reads: a request that goes to the leader and back.</source>
@@ -5107,7 +5115,7 @@
         <translation>C3 只见过 1.4。接下来它转连 S2，而 S2 已到 1.5。S2 会接受 C3 吗？</translation>
     </message>
     <message>
-        <source>Yes. To see newer data is no step back. A server refuses a client that is ahead, not one that is behind.</source>
+        <source>Yes. Seeing newer data is not a step back. A server refuses a client that is ahead, not one that is behind.</source>
         <translation>会。看到较新的数据不是倒退。服务器拒绝的是 zxid 比自己大的客户端，而不是比自己小的。</translation>
     </message>
     <message>
@@ -5123,7 +5131,7 @@
         <translation>C1 有一个超时时间为 6 秒的会话，还有一个临时节点 /here：会话在，它就在。</translation>
     </message>
     <message>
-        <source>Next S3 crashes: the leader, and the server of C1. Is /here still there when a new leader serves?</source>
+        <source>Next S3 crashes. It is the leader and C1&apos;s server. Is /here still there when a new leader serves?</source>
         <translation>接下来 S3 崩溃：它既是 leader，也是 C1 所连的服务器。新 leader 开始服务时，/here 还在吗？</translation>
     </message>
     <message>
@@ -5151,7 +5159,7 @@
         <translation>只有 leader 能结束会话：要么客户端请求关闭，要么客户端太久没有消息。</translation>
     </message>
     <message>
-        <source>What does a watch tell, and how often?</source>
+        <source>What does a watch report, and how often?</source>
         <translation>监听会通知什么，通知几次？</translation>
     </message>
     <message>
@@ -5203,7 +5211,7 @@
         <translation>接下来 /b 也发生变化。一秒后，C1 对 /b 的 Watcher 被回调了吗？</translation>
     </message>
     <message>
-        <source>No. The notification has arrived, but it waits in the queue: the only EventThread still works on /a.</source>
+        <source>No. The notification has arrived, but it waits in the queue: the one EventThread is still busy with /a.</source>
         <translation>没有。通知已经到达，但还在队列里等待：唯一的 EventThread 还在处理 /a。</translation>
     </message>
     <message>
@@ -5215,12 +5223,12 @@
         <translation>能，SendThread 是空闲的。C1 已读到 /b 的新值，而 /b 的 Watcher 还没有被回调。</translation>
     </message>
     <message>
-        <source>The first callback has ended, and that for /b has begun, 5 seconds late. Leave slow work to another thread.</source>
+        <source>The first callback has ended, and the one for /b has begun, 5 seconds late. Leave slow work to another thread.</source>
         <translation>第一个回调结束了，/b 的回调这才开始，晚了 5 秒。耗时的工作应当交给别的线程。</translation>
     </message>
     <message>
         <source>A lock is released: who wakes up?</source>
-        <translation>释放一把锁，会唤醒谁？</translation>
+        <translation>分布式锁：释放时会唤醒谁？</translation>
     </message>
     <message>
         <source>Four clients want one lock. Each has created an ephemeral sequential znode. C1 has the lowest number, and so the lock.</source>
@@ -5235,7 +5243,7 @@
         <translation>一个。每个客户端只监听自己前面的那个节点，即使有一千个在等，也没有羊群效应。</translation>
     </message>
     <message>
-        <source>C2 has the lock. C3 watches the znode of C2, and C4 that of C3.</source>
+        <source>C2 has the lock. C3 watches C2&apos;s znode, and C4 watches C3&apos;s.</source>
         <translation>C2 持有锁。C3 监听 C2 的节点，C4 监听 C3 的节点。</translation>
     </message>
     <message>
@@ -5252,14 +5260,14 @@
     </message>
     <message>
         <source>Can two clients hold one lock?</source>
-        <translation>一把锁会同时有两个持有者吗？</translation>
+        <translation>分布式锁会同时有两个持有者吗？</translation>
     </message>
     <message>
-        <source>C1 has the lock of a printer, C2 waits. C1 has printed a page, with its fencing token: a number that grows with each holder.</source>
+        <source>C1 has the lock on a printer; C2 waits. C1 has printed a page, with its fencing token: a number that grows with each holder.</source>
         <translation>C1 持有打印机的锁，C2 在等待。C1 打印了一页，并附上防护令牌（fencing token）：每换一个持有者，它就变大。</translation>
     </message>
     <message>
-        <source>Next C1 freezes for 10 seconds; its session timeout is 6. Who believes then that it has the lock?</source>
+        <source>Next C1 freezes for 10 seconds; its session timeout is 6. Who will then think that it has the lock?</source>
         <translation>接下来 C1 被冻结 10 秒，而它的会话超时时间是 6 秒。那时谁认为自己持有锁？</translation>
     </message>
     <message>
@@ -5284,7 +5292,7 @@
     </message>
     <message>
         <source>No answer, or perhaps a wrong one?</source>
-        <translation>不应答，还是可能答错？</translation>
+        <translation>CAP：宁可不应答，还是宁可答错？</translation>
     </message>
     <message>
         <source>Three rooms, each with a ZooKeeper and a Eureka server. Both registries know two shops: shop1 at S1, shop3 at S3.</source>
@@ -5295,8 +5303,8 @@
         <translation>接下来 S1 的机房被隔开。12 秒后，那里的顾客 C2 查找商店。哪个注册中心会应答？</translation>
     </message>
     <message>
-        <source>Only Eureka, from the copy that C2 has fetched. ZooKeeper does not serve here: one server of three is no quorum.</source>
-        <translation>只有 Eureka，用的是 C2 先前拉取的名单。ZooKeeper 在这一边不再服务：三台中只有一台，未过半。</translation>
+        <source>Only Eureka, from the copy that C2 has fetched. ZooKeeper does not serve here: one server of three is not a quorum.</source>
+        <translation>只有 Eureka，用的是 C2 先前拉取的列表。ZooKeeper 在这一边不再服务：三台中只有一台，未过半。</translation>
     </message>
     <message>
         <source>Eureka has named both shops, and C2 is calling shop3, on the other side. Will C2 get to a shop?</source>
@@ -5304,7 +5312,7 @@
     </message>
     <message>
         <source>Yes. C2 called shop3 in vain, and then shop1. A list that is partly wrong can still lead to a shop.</source>
-        <translation>能。C2 调用 shop3 失败后，改为调用 shop1。名单即使有一部分是错的，也可能找到商店。</translation>
+        <translation>能。C2 调用 shop3 失败后，改为调用 shop1。即使列表有一部分是错的，C2 也可能找到商店。</translation>
     </message>
     <message>
         <source>On the larger side both registries have answered C4. ZooKeeper names only shop3, which C4 can reach. Eureka still names both.</source>
@@ -5312,7 +5320,7 @@
     </message>
     <message>
         <source>To find a shop, an old list is better than none. For a lock it would be a disaster.</source>
-        <translation>查找商店时，旧名单总比没有强。换成锁，这就是灾难。</translation>
+        <translation>查找商店时，旧列表总比没有强。换成锁，这就是灾难。</translation>
     </message>
     <message>
         <source>Which comes first: the notification or the new data?</source>
@@ -5487,7 +5495,7 @@
         <translation>S3 领导 epoch 1。S1 已承诺这个 epoch 并跟随它。还没有写过任何东西。现在 S3 的网络断开，S1 崩溃。</translation>
     </message>
     <message>
-        <source>S1 has applied 1.2 without 1.1. Everything counts on the order: a COMMIT means the oldest proposal that waits, and NEWLEADER comes after the whole history.</source>
+        <source>S1 has applied 1.2 without 1.1. Everything depends on the order: a COMMIT means the oldest proposal that waits, and NEWLEADER comes after the whole history.</source>
         <translation>S1 没有应用 1.1 就应用了 1.2。一切都依赖顺序：COMMIT 指的是等待中最早的提议，NEWLEADER 排在整个历史之后。</translation>
     </message>
     <message>
@@ -5579,7 +5587,7 @@
         <translation>当时发生了什么：客户端读得到的东西，下一次断电之后就没有了。只有 S3 有 1.2，那是先前一个 leader 最后的一次写。S1 和 S3 启动。谁带着 1.2 当 leader，谁就得先让过半服务器都有它，再提供服务。</translation>
     </message>
     <message>
-        <source>At NEWLEADER S3 wrote everything. The COMMIT that came before UPTODATE was only noted, and applied when S3 served. So it was in with the first attempt.</source>
+        <source>At NEWLEADER S3 wrote everything. The COMMIT that came before UPTODATE was only noted, and applied when S3 served. So S3 joined at the first attempt.</source>
         <translation>收到 NEWLEADER 时 S3 把一切写盘。UPTODATE 之前到来的 COMMIT 只先记下，等 S3 开始服务才执行。所以它第一次就加入成功。</translation>
     </message>
     <message>
@@ -5599,11 +5607,11 @@
         <translation>现在 S1 的磁盘满了，C1 连接：它的会话将是 1.1。</translation>
     </message>
     <message>
-        <source>It applies 1.1 to its tree, and then gives up its role. But 1.1 is not on its disk: it reads the tree from there again, and says that it has nothing, so S3 will send 1.1 and 1.2. Then S1 ends and starts again.</source>
+        <source>It applies 1.1 to its tree, and then gives up its role. But 1.1 is not on its disk: it reads the tree from there again, and says that it has nothing, so S3 will send 1.1 and 1.2. Then S1 restarts.</source>
         <translation>它把 1.1 应用到自己的树上，然后放弃角色。但 1.1 不在它的磁盘上：它从磁盘重新读入树，说自己什么也没有，所以 S3 将发送 1.1 和 1.2。然后 S1 退出并重新启动。</translation>
     </message>
     <message>
-        <source>It applies 1.1 to its tree, and then gives up its role. It keeps that tree and says that it has 1.1, so S3 will send only 1.2, and that goes into its log. Then S1 ends and starts again.</source>
+        <source>It applies 1.1 to its tree, and then gives up its role. It keeps that tree and says that it has 1.1, so S3 will send only 1.2, and that goes into its log. Then S1 restarts.</source>
         <translation>它把 1.1 应用到自己的树上，然后放弃角色。它保留这棵树，说自己有 1.1，所以 S3 将只发送 1.2，并进入它的日志。然后 S1 退出并重新启动。</translation>
     </message>
     <message>
@@ -5655,7 +5663,7 @@
         <translation>S3 原是 ZooKeeper 的 leader，C3 问的是它旁边的 Eureka。两个进程都崩溃了，连接立即关闭；C3 还活着。</translation>
     </message>
     <message>
-        <source>ZooKeeper: no leader, no service, for everybody. C4 is in the majority, and is refused all the same until S1 and S2 have elected.</source>
+        <source>ZooKeeper: no leader, no service, for everybody. C4 is in the majority, and is refused all the same until S1 and S2 have elected a leader.</source>
         <translation>ZooKeeper：没有 leader，就对谁都不服务。C4 虽然在多数派一边，也照样被拒绝，直到 S1 和 S2 选举完毕。</translation>
     </message>
     <message>
@@ -5731,7 +5739,7 @@
         <translation>五台中的三台选出 S3。随后 S3 崩溃，剩下的两台在第二轮寻找 leader，但不过半。</translation>
     </message>
     <message>
-        <source>The server of C1 crashes. C1 cannot know whether its session lives: at once it does not lead any more. Nobody leads until C1 is back.</source>
+        <source>The server of C1 crashes. C1 cannot know whether its session lives: it stops leading at once. Nobody leads until C1 is back.</source>
         <translation>C1 所连的服务器崩溃了。C1 无法知道自己的会话是否还在：它立刻放弃 leader 身份。这段时间没有 leader。</translation>
     </message>
     <message>
@@ -5751,7 +5759,7 @@
         <translation>接下来 C1 释放锁：七个将同时被唤醒，七个都去读，其中六个白读一场，又在下一个持有者上重新设置监听。</translation>
     </message>
     <message>
-        <source>Both have released their locks. Their parents have no child any more. Once in a minute the leader looks for empty containers, and asks itself to delete them.</source>
+        <source>Both have released their locks. Their parents have no child any more. Once a minute the leader looks for empty containers, and asks itself to delete them.</source>
         <translation>两者都释放了锁，它们的父节点已没有子节点。leader 每分钟查找一次空的容器节点，并向自己请求删除它们。</translation>
     </message>
     <message>
@@ -5771,7 +5779,7 @@
         <translation>其中几个在等待时崩溃；它们的会话一过期，其余的就继续轮流。</translation>
     </message>
     <message>
-        <source>C2 releases the lock, and C1 holds, by a znode of a session that nobody keeps alive.</source>
+        <source>C2 releases the lock, and C1 gets it, through a znode of a session that nobody keeps alive.</source>
         <translation>C2 释放锁，C1 持有锁，凭的却是一个没有人再维持的会话的 znode。</translation>
     </message>
     <message>
@@ -5779,7 +5787,7 @@
         <translation>S1 和 S2 的磁盘现在很慢：S3 对 C1 的请求发出提议，等待其中先完成的一个。在此之前 S1 崩溃了。</translation>
     </message>
     <message>
-        <source>Then both are applied. C1 finds two znodes with its uuid, keeps the one that it was told of and deletes the other. Or that one would be in the way of everybody, of C1 as well.</source>
+        <source>Then both are applied. C1 finds two znodes with its uuid, keeps the one that it was told of and deletes the other. Otherwise the extra znode would block everybody, including C1.</source>
         <translation>随后两次 create 都执行了。C1 发现两个带有自己 uuid 的 znode，保留收到应答的那个，删除另一个。否则它会挡住所有人，包括 C1 自己。</translation>
     </message>
     <message>
@@ -5811,7 +5819,7 @@
         <translation>接下来 S3 回来。它的事务日志比 leader 多一个事务：TRUNC 将把它截断到最后一个共同的事务。</translation>
     </message>
     <message>
-        <source>A one-way cut: the other way crashes silent as well</source>
+        <source>A one-way cut: the other direction goes silent, too</source>
         <translation>单向切断：另一个方向也会沉默</translation>
     </message>
     <message>
@@ -5920,19 +5928,19 @@
     </message>
     <message>
         <source>All servers apply the same writes in the same order. A client may be behind, but in one session it never goes back.</source>
-        <translation>所有服务器按同一顺序应用写入。客户端可能落后，但在同一个会话中不会倒退。</translation>
+        <translation>顺序一致性：所有服务器按同一顺序应用写入。客户端可能落后，但在同一个会话中不会倒退。</translation>
     </message>
     <message>
         <source>Since ZooKeeper 3.6, addWatch sets a watch that is not used up. Its notifications have no data either.</source>
         <translation>从 ZooKeeper 3.6 起，addWatch 可以注册持久监听，但它的通知同样不带数据。</translation>
     </message>
     <message>
-        <source>The customers here ask ZooKeeper anew each time. Of Eureka&apos;s list they keep a copy.</source>
+        <source>The customers here ask ZooKeeper every time, but keep a copy of Eureka&apos;s list.</source>
         <translation>这里的顾客每次都重新询问 ZooKeeper，而 Eureka 的列表会缓存在本地。</translation>
     </message>
     <message>
         <source>ZooKeeper stays consistent: its minority stops once it notices the partition. Eureka stays available, and may be wrong.</source>
-        <translation>ZooKeeper 保证一致：少数一侧察觉网络分区后就停止服务。Eureka 保证可用，但可能答错。</translation>
+        <translation>ZooKeeper 保证一致：少数派察觉网络分区后就停止服务。Eureka 保证可用，但可能答错。</translation>
     </message>
     <message>
         <source>A ZooKeeper client can keep a copy, too, as Curator does. Then it has an answer, and may be just as wrong.</source>
@@ -5955,8 +5963,8 @@
         <translation>S3 把第一个 ACK 当成 NEWLEADER 的 ACK，发现 zxid 不对，不算数。于是过半服务器在运行，却没有 leader 正式就任，C1 也找不到服务器。leaderElected 被违反。这会持续多久？</translation>
     </message>
     <message>
-        <source>Next C1 writes /app. Will the leader wait for the slowest disk before it commits?</source>
-        <translation>接下来 C1 写入 /app。leader 会等最慢的磁盘写完再提交吗？</translation>
+        <source>Next C1 creates /app. Will the leader wait for the slowest disk before it commits?</source>
+        <translation>接下来 C1 创建 /app。leader 会等最慢的磁盘写完才提交吗？</translation>
     </message>
     <message>
         <source>No. Three disks have acknowledged the write: committed. The leader does not wait for the other two.</source>
@@ -5986,7 +5994,7 @@
         <translation>%1 认定 %2 为 leader。</translation>
     </message>
     <message>
-        <source>%1 has begun to synchronize %2, by %3.</source>
+        <source>%1 has begun to synchronize %2 using %3.</source>
         <translation>%1 开始用 %3 同步 %2。</translation>
     </message>
     <message>
@@ -6027,7 +6035,7 @@
     </message>
     <message>
         <source>%1 has got its turn at %2.</source>
-        <translation>%2 轮到 %1 了。</translation>
+        <translation>%1 在 %2 排到了。</translation>
     </message>
     <message>
         <source>%1 has to wait at %2.</source>
@@ -6038,12 +6046,20 @@
         <translation>%1 失去了在 %2 的位置。</translation>
     </message>
     <message>
-        <source>%1 has got no answer, only CONNECTIONLOSS.</source>
+        <source>%1 got no answer, only CONNECTIONLOSS.</source>
         <translation>%1 没有等到应答，只得到 CONNECTIONLOSS。</translation>
     </message>
     <message>
-        <source>%1 has its answer: %2.</source>
-        <translation>%1 收到了应答：%2。</translation>
+        <source>The sync of %1 has come back.</source>
+        <translation>%1 的 sync 返回了。</translation>
+    </message>
+    <message>
+        <source>%1 has read %2 at %3.</source>
+        <translation>%1 在 %3 读取了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has the answer to %2 %3: %4.</source>
+        <translation>%1 收到了 %2 %3 的应答：%4。</translation>
     </message>
 </context>
 <context>
@@ -6110,7 +6126,7 @@
     </message>
     <message>
         <source>%A crashes. Records that were not fsynced and are lost: %1.</source>
-        <translation>%A 崩溃。%1 条没有 fsync 的记录丢失。</translation>
+        <translation>%A 崩溃。丢失未落盘的记录 %1 条。</translation>
     </message>
     <message>
         <source>%A crashes</source>
@@ -7557,7 +7573,7 @@
         <translation>被违反的性质</translation>
     </message>
     <message>
-        <source>The first event after its time, %1</source>
+        <source>The first event after the deadline, %1</source>
         <translation>到期后的第一个事件，%1</translation>
     </message>
     <message>
@@ -7975,12 +7991,20 @@
         <translation>自以为</translation>
     </message>
     <message>
-        <source>%1 is there: a client that comes waits</source>
+        <source>%1 exists: arriving clients wait</source>
         <translation>%1 存在：新来的客户端都要等待</translation>
     </message>
     <message>
         <source>Resource protected by %1</source>
         <translation>%1 保护的资源</translation>
+    </message>
+    <message>
+        <source>%1 is gone, but its znode is still first</source>
+        <translation>%1 已不在，但它的 znode 仍排在最前</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected and unsure</source>
+        <translation>%1 已断开，无法确定</translation>
     </message>
 </context>
 <context>
@@ -8046,8 +8070,8 @@
         <translation>投给 %1 的选票：已有 %2 张，需要 %3 张。</translation>
     </message>
     <message>
-        <source>Quorum for %1: %2 votes, %3 needed. A better vote still has 200 ms to arrive.</source>
-        <translation>%1 已过半：得 %2 票，需要 %3 票。再等 200 ms，看有没有更好的选票。</translation>
+        <source>Quorum for %1: %2 votes, %3 needed. The 200 ms wait for a better vote has begun.</source>
+        <translation>%1 得票过半：已有 %2 票，需要 %3 票。已开始 200 ms 的等待，看有无更好的选票。</translation>
     </message>
     <message>
         <source>A better vote came in time, for %1: the wait is over, and the election goes on.</source>
@@ -8207,11 +8231,11 @@
     </message>
     <message>
         <source>ACKs for %1: %2 so far, %3 needed.</source>
-        <translation>对 %1 的确认：已有 %2 个，需要 %3 个。</translation>
+        <translation>%1 的 ACK：已有 %2 个，需要 %3 个。</translation>
     </message>
     <message>
         <source>Quorum for %1: %2 ACKs, %3 needed. COMMIT goes out.</source>
-        <translation>%1 已得到过半确认：%2 个，需要 %3 个。发出 COMMIT。</translation>
+        <translation>%1 的 ACK 已过半：已有 %2 个，需要 %3 个。发出 COMMIT。</translation>
     </message>
     <message>
         <source>%1 has a quorum, but must wait: the older %2 is not committed yet.</source>
@@ -8227,7 +8251,7 @@
     </message>
     <message>
         <source>COMMIT %1 is next in line: it is applied to the tree.</source>
-        <translation>COMMIT %1 正好轮到：应用到 znode 树。</translation>
+        <translation>按顺序轮到 COMMIT %1：应用到 znode 树。</translation>
     </message>
     <message>
         <source>COMMIT %1 does not match the oldest logged proposal, %2.</source>
@@ -8327,7 +8351,7 @@
     </message>
     <message>
         <source>Answered from this server&apos;s own tree, as of %1.</source>
-        <translation>由本服务器自己的 znode 树应答，截至 %1。</translation>
+        <translation>直接用本地 znode 树应答，数据截至 %1。</translation>
     </message>
     <message>
         <source>Only the leader proposes writes: forwarded to %1.</source>
@@ -8459,15 +8483,15 @@
     </message>
     <message>
         <source>%2 uses up the client&apos;s data and exist watches here. Ahead in the queue: %3.</source>
-        <translation>%2 用掉客户端在这里的数据监听和 exist 监听。队列中排在前面的：%3。</translation>
+        <translation>%2 触发并移除客户端在此节点的数据监听和 exists 监听。队列中前面还有 %3 个事件。</translation>
     </message>
     <message>
         <source>%2 uses up the client&apos;s child watches here. Ahead in the queue: %3.</source>
-        <translation>%2 用掉客户端在这里的子节点监听。队列中排在前面的：%3。</translation>
+        <translation>%2 触发并移除客户端在此节点的子节点监听。队列中前面还有 %3 个事件。</translation>
     </message>
     <message>
         <source>%2 uses up all the client&apos;s watches here. Ahead in the queue: %3.</source>
-        <translation>%2 用掉客户端在这里的全部监听。队列中排在前面的：%3。</translation>
+        <translation>%2 触发并移除客户端在此节点的全部监听。队列中前面还有 %3 个事件。</translation>
     </message>
     <message>
         <source>%2 finds no watcher for the path any more: nobody is called back.</source>
@@ -9059,7 +9083,7 @@
     </message>
     <message>
         <source>The znode changed while session %1 was away: the server sends %2 at once, and the watch is used up.</source>
-        <translation>会话 %1 离开期间，znode 变了：服务器立即发送 %2，这个监听也就用掉了。</translation>
+        <translation>会话 %1 离开期间，znode 变了：服务器立即发送 %2，这个监听随即失效。</translation>
     </message>
     <message>
         <source>No vote heard for %1, and its own has reached nobody: only the connections are tried again. Next time after %2.</source>
@@ -9079,7 +9103,7 @@
     </message>
     <message>
         <source>Proposal %1, next in epoch %3, goes to the server&apos;s own disk and to any followers.</source>
-        <translation>提议 %1，epoch %3 中的下一个：写入自己的磁盘，也发给所有 follower（如果有）。</translation>
+        <translation>epoch %3 的新提议 %1：写入本机磁盘，并发给各 follower。</translation>
     </message>
     <message>
         <source>%1 is the only server in the configuration: it runs standalone, without elections and without a quorum.</source>
@@ -9231,7 +9255,7 @@
     </message>
     <message>
         <source>%1 is not listed in its own zoo.cfg.</source>
-        <translation>%1 不在自己的 zoo.cfg 的名单里。</translation>
+        <translation>%1 不在自己的 zoo.cfg 的列表里。</translation>
     </message>
     <message>
         <source>ZOOKEEPER-4882: the tree is at %1, the log ends at %2, and nobody will send what is missing there.</source>
@@ -9310,7 +9334,7 @@
         <translation>%1 不在待提交之列：忽略这个确认。</translation>
     </message>
     <message>
-        <source>%1 is no voter: its ACK of %2 does not count.</source>
+        <source>%1 is not a voter: its ACK of %2 does not count.</source>
         <translation>%1 没有投票权：它对 %2 的确认不计数。</translation>
     </message>
     <message>
@@ -9358,7 +9382,7 @@
         <translation>元素是否已加入不得而知，名字里也看不出来：于是再放一次，它可能出现两次。</translation>
     </message>
     <message>
-        <source>The delete of number %1 succeeded: nobody else can have taken this element. It is its element number %2.</source>
+        <source>The delete of number %1 succeeded: nobody else can have taken this element. Taken by this client so far: %2.</source>
         <translation>编号 %1 的 delete 已执行：别人不可能取走这个元素。这是它取到的第 %2 个元素。</translation>
     </message>
     <message>
@@ -10023,7 +10047,7 @@
     </message>
     <message>
         <source>used up</source>
-        <translation>已用掉</translation>
+        <translation>已失效</translation>
     </message>
     <message>
         <source>step %1 of 3, %2: %3 watch on %4</source>
@@ -10298,7 +10322,7 @@
     </message>
     <message>
         <source>reached %1</source>
-        <translation>已连上 %1</translation>
+        <translation>上次调通 %1</translation>
     </message>
     <message>
         <source>calling %1 …</source>
@@ -10318,7 +10342,7 @@
         <translation>磁盘 %1</translation>
     </message>
     <message>
-        <source>void: SNAP has brought a history without it</source>
+        <source>void: not in the history that SNAP brought</source>
         <translation>已作废：SNAP 带来的历史中没有这个事务</translation>
     </message>
     <message>
@@ -10424,7 +10448,7 @@
     </message>
     <message>
         <source>quorum = %1 of %2</source>
-        <translation>过半需 %1/%2</translation>
+        <translation>过半需 %1 台（共 %2 台）</translation>
     </message>
     <message>
         <source>%1 is frozen</source>
@@ -11650,7 +11674,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>回到演示区，并取消选择</translation>
     </message>
     <message>
-        <source>select one thing after another; Enter opens its menu, or a client</source>
+        <source>select one thing after another; Enter opens its menu, or opens a client</source>
         <translation>逐个选择对象；回车键打开它的菜单，或展开客户端</translation>
     </message>
     <message>
@@ -11814,8 +11838,12 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>直接运行到收到应答</translation>
     </message>
     <message>
-        <source>Without the tick, a paused run waits: follow the request step by step</source>
+        <source>When off, a paused run stays paused: follow the request step by step</source>
         <translation>不勾选时，运行保持暂停：可以逐步跟踪这个请求</translation>
+    </message>
+    <message>
+        <source>value %1</source>
+        <translation>值 %1</translation>
     </message>
 </context>
 <context>
@@ -11972,7 +12000,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>fresh</source>
-        <translation>新鲜</translation>
+        <translation>最新</translation>
     </message>
     <message>
         <source>stale</source>
@@ -11988,7 +12016,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Lookups over time (s):</source>
-        <translation>查找次数随时间（秒）：</translation>
+        <translation>各时段的查找次数（秒）：</translation>
     </message>
     <message>
         <source>Clients beside %1</source>
@@ -12097,11 +12125,11 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>不成立：%1</translation>
     </message>
     <message>
-        <source>Waits for the end of the run: %1</source>
-        <translation>等待运行结束：%1</translation>
+        <source>Queued until the &apos;run&apos; command ends: %1</source>
+        <translation>已排队，等 run 命令结束后执行：%1</translation>
     </message>
     <message>
-        <source>Not done, because the line before did not finish: %1</source>
+        <source>Skipped, because the previous line did not finish: %1</source>
         <translation>上一行没有完成，因此未执行：%1</translation>
     </message>
     <message>
@@ -12397,23 +12425,23 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>更多</translation>
     </message>
     <message>
-        <source>Standalone: it must not fail.</source>
+        <source>Standalone: no failure is tolerated.</source>
         <translation>单机模式：不能容忍故障。</translation>
     </message>
     <message>
-        <source>Quorum = %1 of %1: none may fail.</source>
-        <translation>过半需 %1/%1：不能容忍故障。</translation>
+        <source>Quorum = %1 of %1. Failures tolerated: 0</source>
+        <translation>共 %1 台，过半需 %1 台：不能容忍故障。</translation>
     </message>
     <message>
-        <source>Quorum = %1 of %2: %3 may fail.</source>
-        <translation>过半需 %1/%2：可容忍 %3 台故障。</translation>
+        <source>Quorum = %1 of %2. Failures tolerated: %3</source>
+        <translation>共 %2 台，过半需 %1 台：可容忍 %3 台故障。</translation>
     </message>
     <message>
-        <source>One client less (Shift+C)</source>
+        <source>One client fewer (Shift+C)</source>
         <translation>减少一个客户端（Shift+C）</translation>
     </message>
     <message>
-        <source>One observer less (Shift+O)</source>
+        <source>One observer fewer (Shift+O)</source>
         <translation>减少一台 observer（Shift+O）</translation>
     </message>
     <message>
@@ -12445,19 +12473,7 @@ five writes each</source>
 各有五次写入</translation>
     </message>
     <message>
-        <source>One is behind
-S%1 lacks two</source>
-        <translation>一台落后
-S%1 少两次</translation>
-    </message>
-    <message>
-        <source>One is ahead
-S%1 has one more</source>
-        <translation>一台领先
-S%1 多一次</translation>
-    </message>
-    <message>
-        <source>A second click takes the next server (Shift+D)</source>
+        <source>Click again for the next server (Shift+D)</source>
         <translation>再次单击换成下一台服务器（Shift+D）</translation>
     </message>
     <message>
@@ -12483,6 +12499,18 @@ S%1 多一次</translation>
     <message>
         <source>Back to where you were (Esc)</source>
         <translation>回到原处（Esc）</translation>
+    </message>
+    <message>
+        <source>One is behind
+S%1 lacks 2 writes</source>
+        <translation>一台落后
+S%1 少两次写入</translation>
+    </message>
+    <message>
+        <source>One is ahead
+S%1 has 1 write more</source>
+        <translation>一台超前
+S%1 多一次写入</translation>
     </message>
 </context>
 <context>
@@ -12556,7 +12584,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>%1 set a watch for the creation of %2.</source>
-        <translation>%1 为 %2 的创建注册了监听。</translation>
+        <translation>%1 注册了监听，等待 %2 被创建。</translation>
     </message>
     <message>
         <source>%1 read %2 at %3. The znode has changed since then.</source>
@@ -12571,7 +12599,7 @@ S%1 多一次</translation>
         <translation>%1 在 %3 上读取了 %2：“%4”。</translation>
     </message>
     <message>
-        <source>%3 answered the %5 of %1.</source>
+        <source>%3 answered %1&apos;s %5 request.</source>
         <translation>%3 应答了 %1 的 %5。</translation>
     </message>
     <message>
@@ -12583,7 +12611,7 @@ S%1 多一次</translation>
         <translation>%3 告知 %1：%2 不存在（%6）。</translation>
     </message>
     <message>
-        <source>%3 told %1 that %2 exists already (%6).</source>
+        <source>%3 told %1 that %2 already exists (%6).</source>
         <translation>%3 告知 %1：%2 已存在（%6）。</translation>
     </message>
     <message>
@@ -12591,7 +12619,7 @@ S%1 多一次</translation>
         <translation>%1 未能删除 %2：请先删除它的子节点（%6）。</translation>
     </message>
     <message>
-        <source>%1 could not create %2: an ephemeral znode has no children (%6).</source>
+        <source>%1 could not create %2: an ephemeral znode cannot have children (%6).</source>
         <translation>%1 未能创建 %2：临时节点不能有子节点（%6）。</translation>
     </message>
     <message>
@@ -12611,8 +12639,12 @@ S%1 多一次</translation>
         <translation>%2 是 ZooKeeper 自身的节点：%5 被拒绝（%6）。</translation>
     </message>
     <message>
-        <source>%1 was refused %5 %2 (%6).</source>
+        <source>%1&apos;s request %5 %2 was refused (%6).</source>
         <translation>%1 的 %5 %2 被拒绝（%6）。</translation>
+    </message>
+    <message>
+        <source>The lock %1: %2.</source>
+        <translation>锁 %1：%2。</translation>
     </message>
 </context>
 <context>
@@ -12689,8 +12721,8 @@ S%1 多一次</translation>
         <translation>事件</translation>
     </message>
     <message>
-        <source>Before %1 only commands, faults and leaders are listed. Double-click one to go there.</source>
-        <translation>%1 之前只列出命令、故障和 leader。双击即可回到那一刻。</translation>
+        <source>Before %1 only commands, faults and leaders are listed. Enter or a double click goes there.</source>
+        <translation>%1 之前只列出命令、故障和 leader。按 Enter 或双击即可回到那一刻。</translation>
     </message>
 </context>
 <context>
@@ -12808,7 +12840,7 @@ S%1 多一次</translation>
         <translation>一次运行中切断多少条链路或隔离多少台服务器</translation>
     </message>
     <message>
-        <source>How often all that is cut is joined again in one run</source>
+        <source>How often all links are healed in one run</source>
         <translation>一次运行中多少次把切断的全部接通</translation>
     </message>
     <message>
@@ -12872,7 +12904,7 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>First click a packet or a queue cell on the stage</source>
-        <translation>请先在演示区点选一个数据包或队列格子</translation>
+        <translation>请先在演示区单击一个数据包或队列格子</translation>
     </message>
     <message>
         <source>Drops the selected packet</source>
@@ -13096,7 +13128,7 @@ S%1 多一次</translation>
     <name>zab::InspectorPanel</name>
     <message>
         <source>Click anything on the stage or in a list</source>
-        <translation>请点选演示区或列表中的任何对象</translation>
+        <translation>请单击演示区或列表中的任何对象</translation>
     </message>
     <message>
         <source>event %1 · %2</source>
@@ -13562,7 +13594,7 @@ S%1 多一次</translation>
         <translation>让客户端参加一个典型应用：锁、选举、屏障、队列等</translation>
     </message>
     <message>
-        <source>Searches many runs, or all of a small ensemble, for one that violates a property (Ctrl+Shift+F)</source>
+        <source>Looks for a violated property in many runs, or in every run of a small ensemble (Ctrl+Shift+F)</source>
         <translation>在许多次运行中，或在一个小集群的所有运行中，寻找违反性质的一次（Ctrl+Shift+F）</translation>
     </message>
     <message>
@@ -13668,11 +13700,11 @@ S%1 多一次</translation>
     </message>
     <message>
         <source>What do you think? Press → to see.</source>
-        <translation>你怎么看？按 → 看结果。</translation>
+        <translation>你怎么看？按 → 继续。</translation>
     </message>
     <message>
-        <source>The lesson ends here. Click a server to try a fault of your own.</source>
-        <translation>本课到此结束。单击一台服务器，自己制造一个故障试试。</translation>
+        <source>The lesson ends here. Right-click a server to try a fault of your own.</source>
+        <translation>本课到此结束。右键单击一台服务器，自己制造一个故障试试。</translation>
     </message>
     <message>
         <source>text %1/%2</source>
@@ -14027,6 +14059,10 @@ S%1 多一次</translation>
         <source>Start a recipe…</source>
         <translation>启动典型应用…</translation>
     </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
 </context>
 <context>
     <name>zab::RecipePartModel</name>
@@ -14287,7 +14323,7 @@ S%1 多一次</translation>
         <translation>关键时刻</translation>
     </message>
     <message>
-        <source>the next thing that is worth a sentence</source>
+        <source>the next important event</source>
         <translation>下一个值得讲解的时刻</translation>
     </message>
     <message>
@@ -14461,8 +14497,8 @@ S%1 多一次</translation>
         <translation>正在搜索更早的事件…</translation>
     </message>
     <message>
-        <source>Nothing has all of these words. Try fewer.</source>
-        <translation>没有同时包含这些词的结果。请减少几个词。</translation>
+        <source>Nothing was found. Try other words, or fewer.</source>
+        <translation>没有找到结果。请换个词，或少用几个词。</translation>
     </message>
     <message>
         <source>At most %1 znodes and the newest %1 events are listed. Add a word to find others.</source>
@@ -14953,7 +14989,7 @@ S%1 多一次</translation>
         <translation>回到课程（L）</translation>
     </message>
     <message>
-        <source>Goes to the moment before this</source>
+        <source>Goes back to just before this action</source>
         <translation>回到这个操作之前</translation>
     </message>
 </context>

@@ -49,6 +49,7 @@ struct BranchInfo {
     EventId leftAt = kNoEvent;   ///< a future: so many events it shares with the lesson ...
     int text = 0;                ///< ... and so many of its texts
     std::vector<Deed> deeds;     ///< the newest, oldest first
+    std::string path;            ///< of the last call that a person has made
     bool operator==(const BranchInfo&) const = default;
 };
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/host/branches.h"
 
+#include "engine/tree/paths.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -24,17 +26,21 @@ void Branches::add(std::unique_ptr<PlayedRun> run) {
 }
 
 void Branches::open(Script script) {
-    m_all.clear();
-    m_nextId = BranchInfo::kLesson;
-    add(runOf(std::move(script)));
+    m_all.remove_if([](const Branch& b) { return b.info.id == BranchInfo::kLesson || b.run->lab.trace().known() > kShortRun; });
+    m_shown = m_all.insert(m_all.begin(), {BranchInfo(), runOf(std::move(script))});
+    m_shown->info.script = shown().player.sharedScript();
 }
 
-void Branches::openBeside(Script script) { add(runOf(std::move(script))); }
+void Branches::openBeside(Script script) {
+    if (empty()) open(std::move(script));
+    else add(runOf(std::move(script)));
+}
 
 void Branches::startOver() {
-    if (m_shown->info.leftAt != kNoEvent) m_shown = m_all.begin();
+    if (shownId() != BranchInfo::kLesson) return shown().player.seek(0);
     m_shown->run = runOf(*m_shown->info.script);
     m_shown->info.deeds.clear();
+    m_shown->info.path.clear();
 }
 
 bool Branches::show(int id, bool dropShown) {
@@ -62,6 +68,8 @@ Phrase Branches::execute(const Command& command) {
     if (Phrase why = shown().player.execute(command); !why.empty()) return why;
     BranchInfo& info = m_shown->info;
     if (events < info.leftAt) info.leftAt = events, info.text = shown().player.saysDone();
+    // A sequential znode gets another name.
+    if (const auto* call = std::get_if<ClientCall>(&command); call && isValidPath(call->request.path) && !isSequential(call->request.mode)) info.path = call->request.path;
     std::erase_if(info.deeds, [step](const BranchInfo::Deed& d) { return d.step >= step; });
     info.deeds.push_back({step, shown().lab.commands().back().line});
     if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin());

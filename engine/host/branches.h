@@ -13,7 +13,8 @@ namespace zab {
 
 class Branches {
 public:
-    static constexpr std::size_t kMost = 20;  ///< beside the lesson; the oldest goes
+    static constexpr std::size_t kMost = 20;       ///< beside the lesson; the oldest goes
+    static constexpr EventId kShortRun = 200'000;  ///< events: about 20 MB
 
     bool empty() const { return m_all.empty(); }
     /// Not while it is empty().
@@ -22,11 +23,11 @@ public:
     /// The opened script is shown, and it tells something.
     bool isInLesson() const { return shownId() == BranchInfo::kLesson && shown().player.says() > 0; }
 
-    /// Another lesson: all else is forgotten.
+    /// Another lesson in the place of the last one. Short runs of one's own stay; long ones give their memory back.
     void open(Script script);
     /// An ensemble of one's own; all else stays.
     void openBeside(Script script);
-    /// The script of what is shown, from its beginning. A future of one's own stays, and the lesson begins again.
+    /// To the beginning of what is shown. A run of one's own loses nothing by that: forward repeats it.
     void startOver();
     /// False if there is no such branch. With `dropShown` what was shown is forgotten, unless it is the lesson.
     bool show(int id, bool dropShown);
@@ -46,7 +47,7 @@ private:
 
     std::list<Branch> m_all;
     std::list<Branch>::iterator m_shown;
-    int m_nextId = BranchInfo::kLesson;
+    int m_nextId = BranchInfo::kLesson + 1;
 };
 
 }  // namespace zab

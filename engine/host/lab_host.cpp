@@ -369,6 +369,8 @@ void LabHost::handOver() {
     batch.trace = lab().trace();
     auto view = std::make_shared<ClusterView>(lab().view());
     view->playing = m_playing;
+    if (player().atQuestion())   // the lamps of the last write would give the next one away
+        for (ServerView& server : view->servers) server.decided.reset();
     view->run += m_run << 32U;   // each document is a run of its own, and so is what follows a change in the past
     batch.view = std::move(view);
     for (Phrase& note : player().takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));

@@ -44,8 +44,9 @@ void showLog(ServerView& v, const Host& h) {
             const Zxid z = file->records[i - 1]->zxid;
             LogLook look = LogLook::Fsynced;
             if (unsynced > 0) look = LogLook::Appended;
-            if (v.life == ServerLife::Up || v.life == ServerLife::Frozen) {
-                if (z <= v.lastCommitted && r.serving()) look = LogLook::Committed;
+            // The tree of a server that does not serve holds its whole log, committed or not, and no client sees it.
+            if ((v.life == ServerLife::Up || v.life == ServerLife::Frozen) && r.serving()) {
+                if (z <= v.lastCommitted) look = LogLook::Committed;
                 if (z <= v.lastProcessed) look = LogLook::Applied;
             }
             if (unsynced > 0) --unsynced;

@@ -242,7 +242,7 @@ void Lab::seek(std::int64_t step) {
 }
 
 std::int64_t Lab::stepOf(EventId event) const {
-    const bool ahead = event >= m_trace.known() && m_checkpoints.back()->events > m_trace.known();   // known once, and not computed again yet
+    const bool ahead = event >= m_trace.known() && (m_trace.firstKept() > 0 || m_checkpoints.back()->events > m_trace.known());   // known once, and not computed again yet
     if (!ahead && m_stepEvents.first() < m_stepEvents.end() && (m_stepEvents.first() == 0 || m_stepEvents[m_stepEvents.first()] <= event))
         return static_cast<std::int64_t>(m_stepEvents.partitionPoint([event](EventId before) { return before <= event; }));
     Lab there = *this;

@@ -4,6 +4,7 @@
 #include "engine/zab/rules.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace zab {
 namespace {
@@ -14,7 +15,7 @@ enum class News : std::uint8_t {
     Once,       ///< at whoever comes to it first
     OnceEach,   ///< once at each server or client
     OfAWrite,   ///< once, unless the write is only a part of connecting or of a recipe
-    OfAnswers,  ///< once at each client, unless a recipe has made the call
+    OfAnswers,  ///< once for each client and operation, unless a recipe has made the call
     Always,     ///< and all others are news again behind it
 };
 
@@ -57,8 +58,10 @@ News newsOf(const Event& e) {
 bool tellsAlready(const Event& earlier, const Event& e, News news) {
     const bool ofRecipe = earlier.kind >= EventKind::RecipeAsked && earlier.kind <= EventKind::RecipeLearned;
     if (news == News::OfAWrite && (ofRecipe || earlier.kind == EventKind::ClientConnecting)) return true;
-    if (news == News::OfAnswers && ofRecipe) return true;
+    if (news == News::OfAnswers && (ofRecipe || earlier.args[2] != e.args[2])) return ofRecipe;
     if (e.kind == EventKind::StateChanged && earlier.time == e.time && earlier.kind == EventKind::ServerStarted) return true;
+    const auto rank = [](const Event& vote) { return std::tuple(vote.args[2], vote.args[1], vote.args[0]); };
+    if (e.kind == EventKind::VoteChanged && rank(earlier) < rank(e)) return false;  // a better candidate is news
     const bool sameKind = earlier.kind == e.kind && newsOf(earlier) == news && (e.kind != EventKind::Decided || earlier.rule == e.rule);
     return sameKind && (earlier.actor == e.actor || (news != News::OnceEach && news != News::OfAnswers));
 }

@@ -82,6 +82,10 @@ void showRecentLookups(ClusterView& view, const World& world, const Trace& trace
     LookupView* last = nullptr;                                                      // a call does not name its lookup, but comes right after an event that does
     for (EventId id = std::max(trace.firstKept(), trace.size() - kWindow); id < trace.size(); ++id) {
         const Event& e = trace.at(id);
+        if (e.kind == EventKind::LinkCut || e.kind == EventKind::ClientCut || e.kind == EventKind::ServiceEnded) {  // what was reached may be out of reach now
+            std::erase_if(newest, [](const auto& entry) { return entry.second.second.done; });
+            last = nullptr;
+        }
         if (last && e.kind == EventKind::PacketSent && e.message == MessageType::ServiceCall && e.peer.isClient())
             if (const ServiceHost* host = world.service(e.peer.client()))
                 for (const auto& [path, instance] : host->provided)

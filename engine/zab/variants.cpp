@@ -85,7 +85,7 @@ const std::array<DefectInfo, static_cast<std::size_t>(Defect::Count_)>& defects(
         {"ZOOKEEPER-5094", QT_TRANSLATE_NOOP("Defect", "What came after TRUNC is only in memory, and counts as if it were on disk."), "processConsistency", {{3, 4, 10}, {3, 5, 3}}, {}, {RuleId::RoleEndKeepsMemory}},
         {"ack-outlives-trunc", QT_TRANSLATE_NOOP("Defect", "A proposal that TRUNC has cut away still counts as acknowledged."), "leaderLogCompleteness", {{3, 0, 0}}, {}, {RuleId::AckOutlivesTrunc}},
         {"vote-forgets-log", QT_TRANSLATE_NOOP("Defect", "A follower whose role ends before UPTODATE votes without what it has just written."), "committedLogDurability", {{3, 5, 10}, {3, 6, 3}, {3, 7, 0}}, {{3, 9, 3}}, {RuleId::RoleEndTooEarlyForLog}},
-        {"trunc-leaves-gap", QT_TRANSLATE_NOOP("Defect", "What came after TRUNC is missing in the committedLog."), "PrefixConsistency", {{3, 4, 10}, {3, 5, 3}}, {{3, 9, 4}}, {RuleId::TruncLeavesGap}},
+        {"trunc-leaves-gap", QT_TRANSLATE_NOOP("Defect", "What came after TRUNC is missing from the committedLog."), "PrefixConsistency", {{3, 4, 10}, {3, 5, 3}}, {{3, 9, 4}}, {RuleId::TruncLeavesGap}},
     }};
     return all;
 }

@@ -105,7 +105,7 @@ QVariant CapOutcomeModel::headerData(int section, Qt::Orientation orientation, i
         QT_TRANSLATE_NOOP("Cap", "Fresh"), QT_TRANSLATE_NOOP("Cap", "Stale"), QT_TRANSLATE_NOOP("Cap", "Refused"), QT_TRANSLATE_NOOP("Cap", "Retried"),
         QT_TRANSLATE_NOOP("Cap", "Median age"), QT_TRANSLATE_NOOP("Cap", "Oldest")};
     static constexpr const char* tips[] = {
-        QT_TRANSLATE_NOOP("Cap", "The servers that are connected with the client's place"), QT_TRANSLATE_NOOP("Cap", "Who was asked"),
+        QT_TRANSLATE_NOOP("Cap", "The servers that the client can reach"), QT_TRANSLATE_NOOP("Cap", "Who was asked"),
         QT_TRANSLATE_NOOP("Cap", "How many lookups there were"), QT_TRANSLATE_NOOP("Cap", "How many of them were answered"),
         QT_TRANSLATE_NOOP("Cap", "The answer named just the instances that live and can be reached from there"),
         QT_TRANSLATE_NOOP("Cap", "The answer named one that is gone or cannot be reached, or lacked one"),

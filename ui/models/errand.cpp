@@ -3,6 +3,7 @@
 
 #include "engine/tree/paths.h"
 #include "ui/text/event_text.h"
+#include "ui/text/recipe_words.h"
 
 #include <algorithm>
 #include <utility>
@@ -92,6 +93,8 @@ QString Errand::words(const ClusterView& view) const {
 QString Errand::lockWords(const ClusterView& view) const {
     const RecipeView* lock = lockIn(view);
     if (!lock) return tr("No client has the lock.");
+    const auto holders = std::count_if(lock->parts.begin(), lock->parts.end(), [](const RecipePartView& p) { return p.state == RecipeState::Holding; });
+    if (holders != 1) return tr("The lock %1: %2.").arg(briefData(lock->path), recipeSummary(*lock));
     const auto who = [lock](std::initializer_list<RecipeState> states) {
         QStringList names;
         for (const RecipePartView& part : lock->parts)
@@ -121,20 +124,20 @@ QString Errand::successWords(const Request& request) const {
         case OpCode::GetData:
             if (!m_read) return tr("%1 read %2 at %3. The znode has changed since then.");
             return m_read->empty() ? tr("%1 read %2 at %3: no data.") : tr("%1 read %2 at %3: “%4”.");
-        default: return tr("%3 answered the %5 of %1.");
+        default: return tr("%3 answered %1's %5 request.");
     }
 }
 
 QString Errand::failureWords(const Request& request) const {
     switch (error()) {
         case ErrorCode::NoNode: return request.op == OpCode::Create ? tr("%3 told %1 that the parent of %2 does not exist (%6).") : tr("%3 told %1 that %2 does not exist (%6).");
-        case ErrorCode::NodeExists: return tr("%3 told %1 that %2 exists already (%6).");
+        case ErrorCode::NodeExists: return tr("%3 told %1 that %2 already exists (%6).");
         case ErrorCode::NotEmpty: return tr("%1 could not delete %2: delete its children first (%6).");
-        case ErrorCode::NoChildrenForEphemerals: return tr("%1 could not create %2: an ephemeral znode has no children (%6).");
+        case ErrorCode::NoChildrenForEphemerals: return tr("%1 could not create %2: an ephemeral znode cannot have children (%6).");
         case ErrorCode::SessionExpired: return tr("The session of %1 has ended: connect the client again (%6).");
         case ErrorCode::ConnectionLoss:
             return isWrite(request.op) ? tr("%1 lost its connection and cannot know whether %2 was changed (%6).") : tr("%1 lost its connection before an answer came (%6).");
-        default: return isSpecialPath(request.path) ? tr("%2 belongs to ZooKeeper itself: %5 was refused (%6).") : tr("%1 was refused %5 %2 (%6).");
+        default: return isSpecialPath(request.path) ? tr("%2 belongs to ZooKeeper itself: %5 was refused (%6).") : tr("%1's request %5 %2 was refused (%6).");
     }
 }
 

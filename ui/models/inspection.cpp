@@ -127,7 +127,7 @@ void addHistory(Inspection& i, const ServerView& s) {
     i.facts.emplace_back(tr("currentEpoch"), QString::number(s.currentEpoch));
     i.facts.emplace_back(tr("Applied up to"), zxidText(s.lastProcessed));
     i.facts.emplace_back(tr("Logged up to"), zxidText(s.lastLogged));
-    i.facts.emplace_back(tr("On disk up to"), zxidText(s.lastSynced));
+    i.facts.emplace_back(tr("On disk up to"), zxidText(std::max(s.lastSynced, s.diskSnapshot)));
     if (s.diskLast.counter() > 0) i.facts.emplace_back(tr("Disk keeps"), tr("%1 to %2").arg(zxidText(s.diskFirst), zxidText(s.diskLast)));
     i.facts.emplace_back(tr("fsync takes"), durationText(s.fsyncLatency));
     if (s.dataDirFull) i.facts.emplace_back(QStringLiteral("dataDir"), tr("full: no snapshot and no epoch can be written"));

@@ -74,7 +74,7 @@ bool addDemand(Inspection& i, EventId overdue, const Trace& trace) {
         i.facts.emplace_back(InspectedText::tr("Demanded"), InspectedText::tr("at event %1, %2, to come true within %3").arg(at).arg(timeText(e.time), durationText(usec(e.args[1]))));
         i.facts.emplace_back(InspectedText::tr("Overdue since"), timeText(e.time + usec(e.args[1])));
         i.also.push_back({InspectedText::tr("The demand, event %1").arg(at), Selection::ofEvent(at)});
-        i.also.push_back({InspectedText::tr("The first event after its time, %1").arg(overdue), Selection::ofEvent(overdue)});
+        i.also.push_back({InspectedText::tr("The first event after the deadline, %1").arg(overdue), Selection::ofEvent(overdue)});
         return true;
     }
     return false;

@@ -42,7 +42,7 @@ void tellLookup(AnswerLines& lines, const LookupView& lookup) {
     const QString said = lookup.refused ? StageText::tr("no answer") : !lookup.answered       ? StageText::tr("no answer yet")
                                                                    : lookup.instances.empty() ? StageText::tr("no instance")
                                                                                               : QString::fromStdString(lookup.instances);
-    lines.push_back({registryTitle(lookup.registry) + QStringLiteral(": ") + said, FontRole::Body, lookup.refused ? Ink::DownText : Ink::Text});
+    lines.push_back({StageText::tr("%1: %2").arg(registryTitle(lookup.registry), said), FontRole::Body, lookup.refused ? Ink::DownText : Ink::Text});
     if (lookup.called.empty()) return;
     const QString call = lookup.done ? StageText::tr("reached %1") : StageText::tr("calling %1 …");
     lines.push_back({call.arg(QString::fromStdString(lookup.called)), FontRole::Strong, Ink::OnClient});

@@ -165,7 +165,8 @@ void addLogStrip(std::vector<ShapeGroup>& groups, const CardContext& c, QRectF r
         ShapeGroup g;
         g.target = {HitKind::Server, c.server.id};
         g.bounds = row;
-        draw.label(g, row, StageText::tr("log empty"), {FontRole::Small, draw.ink(Ink::TextSoft), draw.ink(Ink::Surface)});
+        const Zxid snapshot = c.server.diskSnapshot;   // after SNAP it is the whole history
+        draw.label(g, row, snapshot.counter() ? StageText::tr("snapshot %1").arg(zxidWord(snapshot)) : StageText::tr("log empty"), {FontRole::Small, draw.ink(Ink::TextSoft), draw.ink(Ink::Surface)});
         groups.push_back(std::move(g));
         return;
     }
@@ -180,7 +181,7 @@ void addLogStrip(std::vector<ShapeGroup>& groups, const CardContext& c, QRectF r
         g.bounds = QRectF(x, row.top(), width, row.height());
         if (draw.words()) {
             g.name = StageText::tr("transaction %1 in the log of %2").arg(zxidWord(cell.zxid), serverWord(c.server.id));
-            g.state = cell.voided ? StageText::tr("void: SNAP has brought a history without it") : logLookWord(cell.look);
+            g.state = cell.voided ? StageText::tr("void: not in the history that SNAP brought") : logLookWord(cell.look);
         }
         drawLogCell(g, draw, QRectF(x, row.top(), width - std::max(1.5, row.height() * 0.1), row.height()), cell, strip.words[i], strip.pixels);
         groups.push_back(std::move(g));

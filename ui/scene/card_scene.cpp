@@ -184,7 +184,7 @@ void drawBarrier(const Pen& p, const QRectF& row, const QString& label, const st
 
 /// How far its disk and its commits are: the two differ while proposals are on their way.
 void drawProgress(const Pen& p, const QRectF& row) {
-    p.pair(row, StageText::tr("on disk %1").arg(zxidWord(p.c.server.lastSynced)), FontRole::Small, Ink::TextSoft,
+    p.pair(row, StageText::tr("on disk %1").arg(zxidWord(std::max(p.c.server.lastSynced, p.c.server.diskSnapshot))), FontRole::Small, Ink::TextSoft,
            StageText::tr("committed %1").arg(zxidWord(p.c.server.lastCommitted)), FontRole::Small, Ink::TextSoft, 0.56);
 }
 

@@ -42,7 +42,7 @@ public:
         const Znode* znode = m_tree.find(m_recipe.path);
         switch (m_recipe.kind) {
             case RecipeKind::Barrier:
-                return bar(RecipeText::tr("Barrier"), znode ? RecipeText::tr("%1 is there: a client that comes waits").arg(path()) : RecipeText::tr("%1 is not there: nobody waits").arg(path()),
+                return bar(RecipeText::tr("Barrier"), znode ? RecipeText::tr("%1 exists: arriving clients wait").arg(path()) : RecipeText::tr("%1 is not there: nobody waits").arg(path()),
                            znode != nullptr);
             case RecipeKind::DoubleBarrier: {
                 const bool ready = m_tree.find(m_recipe.path + "/ready") != nullptr;

@@ -90,12 +90,14 @@ struct Sentence {
     QString operator()(const FreezeClient& c) const { return (c.frozen ? CommandText::tr("The lecturer freezes %1.") : CommandText::tr("The lecturer thaws %1.")).arg(actorText(c.client)); }
     QString operator()(const StartRecipe& c) const {
         const QStringList words{names(c.client, c.last), QString::fromStdString(c.options.path)};
+        if (c.options.role == RecipeRole::Provide) return filled(CommandText::tr("%1 registers as a provider of %2."), words);
         if (c.options.kind == RecipeKind::Election) return filled(CommandText::tr("%1 joins the election %2."), words);
         return c.options.kind == RecipeKind::Lock ? filled(CommandText::tr("%1 asks for the lock %2."), words) : QString();
     }
     QString operator()(const LeaveRecipe& c) const {
         return c.end == RecipeEnd::Release ? CommandText::tr("%1 releases the lock %2.").arg(names(c.client, c.last), QString::fromStdString(c.path)) : QString();
     }
+    QString operator()(const StandAt& c) const { return c.server ? CommandText::tr("The lecturer places %1 beside %2.").arg(actorText(c.client), actorText(c.server)) : QString(); }
     QString operator()(const UseResource& c) const { return CommandText::tr("%1 wants to use what the lock %2 protects.").arg(names(c.client, c.last), QString::fromStdString(c.path)); }
     QString operator()(const LookupService& c) const { return c.every.us == 0 ? QString() : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path)); }
     QString operator()(const SetCallbackTime& c) const { return CommandText::tr("Each callback of %1 takes %2 from now on.").arg(actorText(c.client), durationText(c.takes)); }

@@ -24,7 +24,7 @@ QString MilestoneText::ofServer(const Event& e) {
         case EventKind::RoundJumped: return tr("%1 has jumped to election round %2.").arg(who).arg(e.args[0]);
         case EventKind::VoteChanged: return tr("%1 has changed its vote to %2.").arg(who, server);
         case EventKind::LeaderElected: return who == server ? tr("%1 has won the election.").arg(who) : tr("%1 has chosen %2 as its leader.").arg(who, server);
-        case EventKind::SyncPlanned: return tr("%1 has begun to synchronize %2, by %3.").arg(who, actorText(e.peer), operandText(e.args[0], OperandType::SyncMode));
+        case EventKind::SyncPlanned: return tr("%1 has begun to synchronize %2 using %3.").arg(who, actorText(e.peer), operandText(e.args[0], OperandType::SyncMode));
         case EventKind::LeaderEstablished: return tr("%1 has become the leader of epoch %2.").arg(who).arg(e.args[0]);
         case EventKind::QuorumLost: return tr("%1 has lost its quorum and steps down.").arg(who);
         case EventKind::ProposalMade: return tr("%1 has proposed write %2.").arg(who, zxid);
@@ -45,8 +45,10 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
         case EventKind::RecipeWaits: return tr("%1 has to wait at %2.").arg(who, path);
         case EventKind::RecipeLost: return tr("%1 has lost its place at %2.").arg(who, path);
         case EventKind::ClientReply:
-            if (e.args[3] == static_cast<std::int64_t>(ErrorCode::ConnectionLoss)) return tr("%1 has got no answer, only CONNECTIONLOSS.").arg(who);
-            return tr("%1 has its answer: %2.").arg(who, operandText(e.args[3], OperandType::Error));
+            if (e.args[3] == static_cast<std::int64_t>(ErrorCode::ConnectionLoss)) return tr("%1 got no answer, only CONNECTIONLOSS.").arg(who);
+            if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::Sync)) return tr("The sync of %1 has come back.").arg(who);
+            if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::GetData)) return tr("%1 has read %2 at %3.").arg(who, path, actorText(e.peer));
+            return tr("%1 has the answer to %2 %3: %4.").arg(who, operandText(e.args[2], OperandType::Op), path, operandText(e.args[3], OperandType::Error));
         default: return {};
     }
 }

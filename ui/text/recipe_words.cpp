@@ -122,6 +122,11 @@ QString recipeSummary(const RecipeView& recipe) {
     const QString word = recipeStateWord(recipe.kind, RecipeState::Holding);
     const QString who = holders.join(QLatin1Char(' '));
     QStringList all{holding == 0 ? RecipeText::tr("nobody %1").arg(word) : holding == 1 ? RecipeText::tr("%1 %2").arg(who, word) : RecipeText::tr("%1: %2").arg(word, who)};
+    if (holding == 0 && recipe.kind <= RecipeKind::Election && !recipe.parts.empty() && !recipe.parts.front().znode.empty()) {
+        const RecipePartView& first = recipe.parts.front();   // nobody else gets a turn while its znode is there
+        if (first.state == RecipeState::Lost) all[0] = RecipeText::tr("%1 is gone, but its znode is still first").arg(actorText(first.client));
+        if (first.state == RecipeState::Unsure) all[0] = RecipeText::tr("%1 is disconnected and unsure").arg(actorText(first.client));
+    }
     for (const QString& b : believers) all << RecipeText::tr("%1 believes it holds").arg(b);
     all << RecipeText::tr("%1 waiting").arg(countOf(recipe, RecipeState::Waiting));
     return all.join(RecipeText::tr(", "));

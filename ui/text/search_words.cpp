@@ -60,8 +60,9 @@ bool hasWordStart(const QString& text, const QString& word) {
 SearchWords::SearchWords(const QString& typed, const QString& language) {
     static const std::vector<BothLanguages> texts = readBothLanguages();
     const std::size_t shown = language == QLatin1String("en") ? 0 : 1;
-    // A Chinese keyboard may give wide letters and blanks.
-    for (const QString& word : typed.normalized(QString::NormalizationForm_KC).toCaseFolded().simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
+    // A Chinese keyboard may give wide letters and blanks, and no blank in "leader选举".
+    static const QRegularExpression gap(QStringLiteral(R"( |(?<=\w)(?=\p{Han})|(?<=\p{Han})(?=\w))"));
+    for (const QString& word : typed.normalized(QString::NormalizationForm_KC).toCaseFolded().simplified().split(gap, Qt::SkipEmptyParts)) {
         m_words.push_back({word, {}});
         const auto has = [&](const QStringList& pieces) { return std::any_of(pieces.begin(), pieces.end(), [&](const QString& p) { return hasWordStart(p, word); }); };
         for (const BothLanguages& text : texts)

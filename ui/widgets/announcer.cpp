@@ -49,7 +49,7 @@ void Announcer::tellNews() {
         m_headline = m_narration.headline();
         news << m_headline;
     }
-    if (!progress.playing && !progress.asks) news << newDecision();  // nothing gives an answer away
+    if (!progress.playing && !progress.asks && m_heard > 0) news << newDecision();  // nothing gives an answer away, and a run that has just been opened has no news
     news.removeAll(QString());
     if (news.isEmpty() && !progress.playing && trace.size() > m_heard) news << m_narration.sentence();  // no key is answered by silence
     m_heard = trace.size();

@@ -105,7 +105,7 @@ void AnswerBar::showErrand() {
     emit said(words);
 }
 
-void AnswerBar::fitFont() { setRoomFont(*this, m_bench.appearance.theme(), *window(), QStringLiteral("QLabel { font-weight: 600; }")); }
+void AnswerBar::fitFont() { setRoomFont(*this, m_bench.appearance.theme(), *window(), QStringLiteral("QLabel { font-weight: 700; }")); }
 
 void AnswerBar::resizeEvent(QResizeEvent* event) {
     Card::resizeEvent(event);

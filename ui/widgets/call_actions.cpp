@@ -159,7 +159,7 @@ void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {
     request.watch = op == OpCode::Exists;
     request.path = znode.empty() ? m_path : znode;
     if (op == OpCode::Create) request.path = freeChildOf(tree, znode.empty() ? "/" : znode);
-    if (op == OpCode::Create || op == OpCode::SetData) request.data = "value " + std::to_string(m_writes + 1);
+    if (op == OpCode::Create || op == OpCode::SetData) request.data = tr("value %1").arg(m_writes + 1).toStdString();
     else if (!znode.empty()) return call(actor, request);
     auto* dialog = new CallDialog(clientFor(actor), op, request.path, &m_stage);
     dialog->offer(request.data, tree, *m_toAnswer);
@@ -184,7 +184,7 @@ void CallActions::retranslate() {
     int row = 0;
     for (const CallEntry& entry : kCallEntries) actions().at(++row)->setText(tr(entry.text));
     m_toAnswer->setText(tr("Run to the answer at once"));
-    m_toAnswer->setStatusTip(tr("Without the tick, a paused run waits: follow the request step by step"));
+    m_toAnswer->setStatusTip(tr("When off, a paused run stays paused: follow the request step by step"));
 }
 
 void CallActions::changeEvent(QEvent* event) {

@@ -76,7 +76,7 @@ void ConsolePanel::enter(const QString& text) {
     if (const QString before = reason(); !before.isEmpty()) print(before, Tone::Problem);
     m_reason->hide();
     m_waiting << text.split(lineEnds, Qt::SkipEmptyParts);
-    if (m_running && !m_waiting.isEmpty()) print(tr("Waits for the end of the run: %1").arg(text.simplified()), Tone::Answer);
+    if (m_running && !m_waiting.isEmpty()) print(tr("Queued until the 'run' command ends: %1").arg(text.simplified()), Tone::Answer);
     enterWaiting();
 }
 
@@ -95,7 +95,7 @@ void ConsolePanel::returnWaiting() {
     m_running = false;
     if (m_waiting.isEmpty()) return;
     const QStringList lines = std::exchange(m_waiting, {});
-    explain(tr("Not done, because the line before did not finish: %1").arg(lines.first()), lines.join(QLatin1Char('\n')));
+    explain(tr("Skipped, because the previous line did not finish: %1").arg(lines.first()), lines.join(QLatin1Char('\n')));
 }
 
 void ConsolePanel::onBatch() {

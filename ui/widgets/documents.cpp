@@ -66,6 +66,8 @@ std::vector<Documents::Lesson> Documents::scriptsIn(const QString& folder) {
         const auto* script = std::get_if<Script>(&parsed);
         found.push_back({info.filePath(), script && !script->title.empty() ? QString::fromStdString(script->title) : info.completeBaseName()});
         readTopic(text, found.back());
+        static const QRegularExpression keywords(QStringLiteral("^# Keywords: (.*)$"), QRegularExpression::MultilineOption);
+        found.back().texts << keywords.match(QString::fromUtf8(text)).captured(1);
         if (!script) continue;
         for (const Statement& statement : script->statements)
             if (const Say* said = textOf(statement)) found.back().texts << QString::fromStdString(said->text);

@@ -112,9 +112,9 @@ void EnsembleForm::addServers() {
     follow([this, more, quorum] {
         const int voters = m_plan.voters, needed = voters / 2 + 1;
         more->setText(voters > kDigitKeys ? QString::number(voters) : tr("more"));
-        if (voters == 1) quorum->setText(tr("Standalone: it must not fail."));
-        else if (voters == needed) quorum->setText(tr("Quorum = %1 of %1: none may fail.").arg(voters));
-        else quorum->setText(tr("Quorum = %1 of %2: %3 may fail.").arg(needed).arg(voters).arg(voters - needed));
+        if (voters == 1) quorum->setText(tr("Standalone: no failure is tolerated."));
+        else if (voters == needed) quorum->setText(tr("Quorum = %1 of %1. Failures tolerated: 0").arg(voters));
+        else quorum->setText(tr("Quorum = %1 of %2. Failures tolerated: %3").arg(needed).arg(voters).arg(voters - needed));
     });
 }
 
@@ -122,7 +122,7 @@ void EnsembleForm::addCounter(int row, int column, const QString& name, int Ense
     QPushButton* fewer = choice(new QPushButton(QChar(0x2212)), name + QLatin1Char('-'), [number](EnsemblePlan& p) { --(p.*number); });
     QPushButton* more = choice(new QPushButton(QChar(u'+')), name + QLatin1Char('+'), [number](EnsemblePlan& p) { ++(p.*number); });
     const bool ofClients = number == &EnsemblePlan::clients;
-    fewer->setToolTip(ofClients ? tr("One client less (Shift+C)") : tr("One observer less (Shift+O)"));
+    fewer->setToolTip(ofClients ? tr("One client fewer (Shift+C)") : tr("One observer fewer (Shift+O)"));
     more->setToolTip(ofClients ? tr("One more client (C)") : tr("One more observer (O)"));
     for (QPushButton* button : {fewer, more}) button->setAccessibleName(button->toolTip());
     auto* count = new QLabel;
@@ -136,7 +136,7 @@ void EnsembleForm::addCounter(int row, int column, const QString& name, int Ense
 void EnsembleForm::addDisks() {
     addHeading(m_grid->rowCount(), 0, kFormColumns, tr("On the disks"), tr("D: the next"));
     const int row = m_grid->rowCount();
-    const QString texts[] = {tr("Empty\na first start"), tr("Equal\nfive writes each"), tr("One is behind\nS%1 lacks two"), tr("One is ahead\nS%1 has one more")};
+    const QString texts[] = {tr("Empty\na first start"), tr("Equal\nfive writes each"), tr("One is behind\nS%1 lacks 2 writes"), tr("One is ahead\nS%1 has 1 write more")};
     for (int i = 0; i < EnsemblePlan::kKindsOfDisks; ++i) {
         const auto disks = static_cast<EnsemblePlan::Disks>(i);
         const bool hasOdd = disks >= EnsemblePlan::Disks::OneBehind;
@@ -145,7 +145,7 @@ void EnsembleForm::addDisks() {
             p.disks = disks;
         };
         QPushButton* button = choice(new DisksButton(m_plan, disks, m_theme), QStringLiteral("disks%1").arg(i), take, [this, disks] { return m_plan.disks == disks; });
-        if (hasOdd) button->setToolTip(tr("A second click takes the next server (Shift+D)"));
+        if (hasOdd) button->setToolTip(tr("Click again for the next server (Shift+D)"));
         follow([this, button, hasOdd, text = texts[i]] { button->setText(hasOdd ? text.arg(m_plan.odd) : text); });
         m_grid->addWidget(button, row + i / 2, i % 2 * kFormHalf, 1, kFormHalf);
     }

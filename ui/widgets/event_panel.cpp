@@ -196,7 +196,7 @@ void EventPanel::showCount() {
     m_count->setText(tr("%1 of %2 events").arg(locale.toString(m_model.rowCount()), locale.toString(static_cast<qlonglong>(trace.size()))));
     const bool hasOlder = trace.firstKept() > 0 && trace.has(trace.firstKept());
     m_older->setVisible(hasOlder);
-    if (hasOlder) m_older->setText(tr("Before %1 only commands, faults and leaders are listed. Double-click one to go there.").arg(timeText(trace.at(trace.firstKept()).time)));
+    if (hasOlder) m_older->setText(tr("Before %1 only commands, faults and leaders are listed. Enter or a double click goes there.").arg(timeText(trace.at(trace.firstKept()).time)));
 }
 
 void EventPanel::fillServers() {

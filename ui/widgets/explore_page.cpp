@@ -91,7 +91,7 @@ void ExplorePage::retranslate() {
     name("restarts", tr("Restarts"), tr("How many crashed servers start again in one run"));
     name("timeouts", tr("Timeouts"), tr("How many timers run out in one run, beyond those of every election: that of a ping, for example"));
     name("cuts", tr("Cuts"), tr("How many links, or servers, are cut off in one run"));
-    name("heals", tr("Heals"), tr("How often all that is cut is joined again in one run"));
+    name("heals", tr("Heals"), tr("How often all links are healed in one run"));
     name("drops", tr("Drops"), tr("How many packets are lost in one run, and their connections with them"));
     name("elections", tr("Leaders"), tr("How many leaders are elected in one run at most; elections make the search many times larger"));
     NumberGrid::setName(m_thousands, tr("Thousand states"), tr("After so many different states the search ends, even if there are more"));

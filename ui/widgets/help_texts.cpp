@@ -45,7 +45,7 @@ QString keysText() {
         {tr("F6, Shift+F6"), tr("next bar or panel, previous one")},
         {tr("Tab, Shift+Tab"), tr("next control, previous one; Space or Enter presses a button")},
         {tr("Esc"), tr("back to the stage, with nothing selected")},
-        {tr("Tab and arrow keys on the stage"), tr("select one thing after another; Enter opens its menu, or a client")},
+        {tr("Tab and arrow keys on the stage"), tr("select one thing after another; Enter opens its menu, or opens a client")},
         {tr("Arrow keys in the picture of a recipe"), tr("go from waiter to waiter")},
         {tr("Ctrl+wheel in the picture of a recipe"), tr("larger or smaller")},
     };

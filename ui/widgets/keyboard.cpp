@@ -155,7 +155,12 @@ bool Keyboard::eventFilter(QObject* watched, QEvent* event) {
         case QEvent::Resize:
             if (m_ring && m_ring->parentWidget() == &control) m_ring->resize(control.size());
             break;
-        case QEvent::ShortcutOverride: return settleShortcut(control, *static_cast<QKeyEvent*>(event));
+        case QEvent::ShortcutOverride:
+            // After a file dialog that closed with its completions open, Qt 6.4 takes no window for active, and tells nobody of the focus.
+            if (!QApplication::activeWindow() && QGuiApplication::focusWindow() == m_window.windowHandle()) {
+                QT_IGNORE_DEPRECATIONS(QApplication::setActiveWindow(&m_window);)
+            }
+            return settleShortcut(control, *static_cast<QKeyEvent*>(event));
         case QEvent::KeyPress: return pressByEnter(control, *static_cast<QKeyEvent*>(event));
         default: break;
     }

@@ -157,7 +157,7 @@ void LegendDialog::addLog() {
     };
     const Zxid zxid = Zxid::make(1, 7);
     for (const auto& [look, text] : looks) addRow(strip({zxid, look}), text);
-    addRow(strip({zxid, LogLook::Fsynced, true}), StageText::tr("void: SNAP has brought a history without it"));
+    addRow(strip({zxid, LogLook::Fsynced, true}), StageText::tr("void: not in the history that SNAP brought"));
     addRow(strip({zxid, LogLook::Appended}, sec(2)), tr("a slow disk, and how long an fsync takes"));
 }
 

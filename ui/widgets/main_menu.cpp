@@ -261,7 +261,7 @@ void MainMenu::retranslate() {
     breakSeals->setText(tr("New run with rules switched off…"));
     breakSeals->setStatusTip(tr("Chooses rules of the protocol that a new run does without"));
     hunt->setText(tr("Look for a violation…"));
-    hunt->setStatusTip(tr("Searches many runs, or all of a small ensemble, for one that violates a property (Ctrl+Shift+F)"));
+    hunt->setStatusTip(tr("Looks for a violated property in many runs, or in every run of a small ensemble (Ctrl+Shift+F)"));
     atViolation->setText(tr("Open where the property is violated"));
     atViolation->setStatusTip(tr("Ticked: an exhibit is played at once to the decisive event, and paused there"));
     keys->setText(tr("Keys"));

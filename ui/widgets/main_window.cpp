@@ -157,7 +157,11 @@ void MainWindow::addOwnTools() {
 }
 
 void MainWindow::connectParts() {
-    connect(m_stageController, &StageController::hinted, this, [this](const QString& text) { statusBar()->showMessage(text); });
+    const auto hint = [this](const QString& text) { statusBar()->showMessage(m_hint = text); };
+    connect(m_stageController, &StageController::hinted, this, hint);
+    connect(&m_feed, &TraceFeed::eventsAppended, this, [this] {   // a hint tells a state, which may be another one now
+        if (statusBar()->currentMessage() == std::exchange(m_hint, {})) statusBar()->clearMessage();
+    });
     connect(m_stageController, &StageController::inspectorWanted, this, [this] {
         m_inspectorDock->show();
         m_inspectorDock->raise();
@@ -173,7 +177,7 @@ void MainWindow::connectParts() {
         if ((what & Lens::SelectionChange) && m_lens.selection().kind == Selection::Kind::RecipePart && !m_appearance.projector()) showPanel(QStringLiteral("recipe"));
     });
     connect(m_projector, &Projector::recipeWanted, m_recipes, &RecipePanel::showRecipe);
-    connect(m_recipes, &RecipePanel::hinted, this, [this](const QString& text) { statusBar()->showMessage(text); });
+    connect(m_recipes, &RecipePanel::hinted, this, hint);
     connect(m_recipes, &RecipePanel::problem, this, &MainWindow::showProblem);
     connect(m_faults, &FaultActions::partitionModeRequested, m_stage, &StageView::setPartitionMode);
     connect(m_stage, &StageView::partitionModeChanged, m_faults->partition, &QAction::setChecked);

@@ -146,6 +146,7 @@ private:
     DockLayout m_docks{*this};
     QDockWidget *m_treeDock, *m_inspectorDock, *m_eventDock, *m_consoleDock, *m_plotDock, *m_recipeDock, *m_capDock, *m_propertyDock;
     ElidedLabel* m_problem;
+    QString m_hint;   ///< the last one in the status line
     bool m_recipesSeen = false;  ///< the run has had a recipe
     QByteArray m_savedDocks;     ///< of the last time, until the window has the size of the last time
     QSize m_savedSize;

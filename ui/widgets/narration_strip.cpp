@@ -17,6 +17,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QRegularExpression>
 #include <QToolButton>
 
 #include <algorithm>
@@ -26,11 +27,19 @@ namespace {
 
 bool isSmall(int windowHeight) { return windowHeight < 640; }   // where every line is taken from the stage
 
+/// Of a question with its setting, the question alone.
+QString lastSentenceOf(const QString& text) {
+    static const QRegularExpression end(QStringLiteral("\\. |\u3002"));
+    return text.section(end, -1, -1, QString::SectionSkipEmpty);
+}
+
+int heightOf(const QString& text, const QFont& font, int width) { return QFontMetrics(font).boundingRect(QRect(0, 0, std::max(200, width), 10000), Qt::TextWordWrap, text).height(); }
+
 }  // namespace
 
 NarrationStrip::NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* parent)
     : Card(parent), m_bench(bench), m_headline(new QLabel), m_sentence(new ElidedLabel(Qt::ElideRight)), m_progress(new QLabel), m_step(new QToolButton),
-      m_whatIf(whatIf), m_foot(new QWidget) {
+      m_whatIf(whatIf), m_head(new QHBoxLayout), m_foot(new QHBoxLayout) {
     m_headline->setWordWrap(true);
     for (QLabel* label : {m_headline, static_cast<QLabel*>(m_sentence)}) {
         label->setTextFormat(Qt::PlainText);
@@ -38,14 +47,19 @@ NarrationStrip::NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* 
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     }
     m_progress->setObjectName(QStringLiteral("soft"));
-    auto* row = new QHBoxLayout(m_foot);
-    row->setContentsMargins({});
-    row->addWidget(m_sentence, 1);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_whatIf, m_progress, m_step}) row->addWidget(part);
-    m_foot->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     column()->setSpacing(0);
-    column()->addWidget(m_headline);
-    column()->addWidget(m_foot);
+    for (QHBoxLayout* row : {m_head, m_foot}) {
+        auto* holder = new QWidget;   // nothing in a row makes the strip wider or higher
+        holder->setLayout(row);
+        holder->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        row->setContentsMargins({});
+        column()->addWidget(holder);
+    }
+    m_head->addWidget(m_headline, 1);
+    m_foot->addWidget(m_sentence, 1);
+    m_foot->addWidget(m_progress);
+    m_foot->addWidget(m_step);
+    m_headline->installEventFilter(this);
     m_margins = layout()->contentsMargins() - QMargins(0, 2, 0, 4);
     m_step->hide();
     m_step->setProperty("plain", true);
@@ -87,9 +101,9 @@ QString NarrationStrip::sentenceOf(const Narration& n) const {
     if (!m_notice.isEmpty()) return m_notice;
     if (trace.size() == 0) return tr("Press → for one step, Space to play.");
     if (progress.asks) return tr("What do you think? Press → to see.");
-    if (isInLesson() && n.text && progress.beat == progress.beats && progress.nextBeat.empty()) return tr("The lesson ends here. Click a server to try a fault of your own.");
-    if (isInLesson() && n.question && n.milestone) return tr("The question was: %1").arg(narrate(*n.question, trace));
-    if (!n.latest || (n.text && m_bench.appearance.projector())) return {};   // the class reads one thing at a time
+    if (isInLesson() && n.text && progress.beat == progress.beats && progress.nextBeat.empty()) return tr("The lesson ends here. Right-click a server to try a fault of your own.");
+    if (isInLesson() && n.question && n.milestone) return tr("The question was: %1").arg(lastSentenceOf(narrate(*n.question, trace)));
+    if (!n.latest || (n.text && (m_bench.appearance.projector() || n.latest->kind == EventKind::Ignored))) return {};   // the class reads one thing at a time
     return narrate(*n.latest, trace);
 }
 
@@ -106,29 +120,27 @@ void NarrationStrip::show() {
     emit headlineChanged(text);
 }
 
-int NarrationStrip::heightOf(const QString& text, const QFont& font) const {
-    const int room = contentsRect().marginsRemoved(layout()->contentsMargins()).width();
-    return QFontMetrics(font).boundingRect(QRect(0, 0, std::max(200, room), 10000), Qt::TextWordWrap, text).height();
-}
-
 void NarrationStrip::fit() {
     const bool asks = m_bench.feed.progress().asks;
     QFont font = asks ? m_askFont : m_sayFont;
-    while (font.pixelSize() > m_sentence->font().pixelSize() && heightOf(headline(), font) > m_headline->maximumHeight()) font.setPixelSize(font.pixelSize() - 1);
-    m_headline->setAlignment(Qt::AlignLeft | (heightOf(headline(), font) > m_headline->maximumHeight() ? Qt::AlignTop : Qt::AlignVCenter));
+    const auto overflows = [&] { return heightOf(headline(), font, m_headline->width()) > m_headline->maximumHeight(); };
+    while (font.pixelSize() > m_sentence->font().pixelSize() && overflows()) font.setPixelSize(font.pixelSize() - 1);
+    m_headline->setAlignment(Qt::AlignLeft | (overflows() ? Qt::AlignTop : Qt::AlignVCenter));
     const QString colour = asks ? QStringLiteral("color: %1").arg(m_bench.appearance.theme().color(Ink::Accent).name()) : QString();
     if (colour != m_headline->styleSheet()) m_headline->setStyleSheet(colour);
     m_headline->setFont(font);
 }
 
 void NarrationStrip::reserve() {
-    int height = heightOf(QStringLiteral("x\nx"), m_sentence->font());   // what has just happened may need two lines
+    const int room = contentsRect().marginsRemoved(layout()->contentsMargins()).width();
+    int height = heightOf(QStringLiteral("x\nx"), m_sentence->font(), room);   // what has just happened may need two lines
     for (const Statement& statement : m_bench.client.script().statements)
         if (const Say* text = textOf(statement))
-            height = std::max(height, heightOf(QCoreApplication::translate("Lesson", text->text.c_str()), text->asks ? m_askFont : m_sayFont));
-    m_headline->setFixedHeight(std::min(height, heightOf(QStringLiteral("x\nx\nx"), m_sayFont)));
-    m_foot->setFixedHeight(m_sentence->fontMetrics().height() + 8);   // with the frame of a button
-    m_whatIf->setLook(m_progress->font(), width() < 70 * m_progress->font().pixelSize());
+            height = std::max(height, heightOf(QCoreApplication::translate("Lesson", text->text.c_str()), text->asks ? m_askFont : m_sayFont, room));
+    m_headline->setFixedHeight(std::min(height, heightOf(QStringLiteral("x\nx\nx"), m_sayFont, room)));
+    m_head->parentWidget()->setFixedHeight(m_headline->maximumHeight());
+    m_foot->parentWidget()->setFixedHeight(m_sentence->fontMetrics().height() + 8);   // with the frame of a button
+    m_whatIf->setLook(m_progress->font(), width() < 90 * m_progress->font().pixelSize());
     fit();
 }
 
@@ -142,6 +154,8 @@ void NarrationStrip::applyTheme() {
     m_askFont = look.theme().font(FontRole::Title, small ? 1.0 : scale * 1.2);
     m_sentence->setFont(look.theme().font(FontRole::Body, look.projector() || small ? scale : 1.15));
     m_progress->setFont(look.theme().font(FontRole::Body, scale));
+    // A class needs the whole width for the caption, one person for the details.
+    if (QHBoxLayout* row = look.projector() ? m_foot : m_head; row->indexOf(m_whatIf) < 0) row->insertWidget(1, m_whatIf);
     m_step->setVisible(look.projector());
     m_step->setFont(look.theme().font(FontRole::Strong, scale));
     const int inset = look.projector() ? m_sentence->fontMetrics().height() / 2 : 0;
@@ -155,6 +169,11 @@ void NarrationStrip::resizeEvent(QResizeEvent* event) {
     const int height = window()->height();
     if (m_bench.appearance.projector() ? height != m_fontsFor : isSmall(height) != isSmall(m_fontsFor)) applyTheme();
     reserve();
+}
+
+bool NarrationStrip::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize) fit();
+    return Card::eventFilter(watched, event);
 }
 
 void NarrationStrip::changeEvent(QEvent* event) {

@@ -32,6 +32,7 @@ signals:
     void headlineChanged(const QString& headline);
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void changeEvent(QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
@@ -45,7 +46,6 @@ private:
     void reserve();
     /// The largest letters in which the headline has room.
     void fit();
-    int heightOf(const QString& text, const QFont& font) const;
 
     Workbench m_bench;
     QLabel* m_headline;
@@ -53,7 +53,7 @@ private:
     QLabel* m_progress;
     QToolButton* m_step;
     WhatIf* m_whatIf;
-    QWidget* m_foot;      ///< the row below the headline
+    QHBoxLayout *m_head, *m_foot;
     QMargins m_margins;   ///< of the card outside projector mode
     QFont m_sayFont, m_askFont;
     QString m_notice;     ///< why nothing has happened, until something does

@@ -130,7 +130,7 @@ void RecipeActs::update(const std::string& path, const RecipeView* recipe, Clien
         const QString word = endWord(*recipe, *part);
         end = word == QLatin1String("resign") ? tr("Resign") : word == QLatin1String("leave") ? tr("Leave") : word == QLatin1String("stop") ? tr("Stop") : tr("Release");
     }
-    if (takes && isChain(kind) && part->state != RecipeState::Holding && !frozen) end = tr("Give up waiting:");
+    if (takes && isChain(kind) && part->state != RecipeState::Holding && part->state != RecipeState::Unsure && !frozen) end = tr("Give up waiting:");
     show(End, true, takes, part ? QStringLiteral("%1 %2").arg(end, who) : end);
     show(Again, true, alive && !frozen && part->state == RecipeState::Done, tr("%1 asks again").arg(who));
     show(Use, isChain(kind), takes && isChain(kind) && part->token.value, tr("%1 writes to the resource with its token").arg(who));

@@ -189,7 +189,7 @@ void RecipePanel::update() {
     updateLists();
     const RecipeView empty;
     const RecipeView& shown = recipe() ? *recipe() : empty;
-    m_summary->setText(shown.path.empty() ? QString() : QStringLiteral("%1: %2").arg(QString::fromStdString(shown.path), recipeSummary(shown)));
+    m_summary->setText(shown.path.empty() ? QString() : tr("%1: %2").arg(QString::fromStdString(shown.path), recipeSummary(shown)));
     switch (m_pages->currentIndex()) {
         case Picture: m_canvas->setView(view, m_path); break;
         case Turns: m_plots->setRecipe(shown); break;

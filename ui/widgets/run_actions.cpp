@@ -151,7 +151,7 @@ void RunActions::retranslate() {
     const QString names[] = {tr("event"), tr("packet"), tr("vote change"), tr("phase"), tr("commit"), tr("lesson text"), tr("key moment")};
     const QString tips[] = {tr("the next thing that is due"), tr("the next packet that arrives"), tr("the next change of a vote"),
                             tr("the next change of a phase or state"), tr("the next commit"), tr("the next sentence of the lesson"),
-                            tr("the next thing that is worth a sentence")};
+                            tr("the next important event")};
     const auto at = static_cast<std::size_t>(m_size);
     reset->setText(tr("Back to the beginning"));
     stepBack->setText(tr("Step back"));

@@ -145,7 +145,7 @@ void SearchDialog::searchRun() {
         if (m_takes[row]) m_list->setCurrentItem(m_list->topLevelItem(row), 1);
     if (m_run && !m_run->isDone()) return m_state->setText(tr("Searching older events…"));
     m_slices.stop();
-    if (m_takes.empty()) m_state->setText(tr("Nothing has all of these words. Try fewer."));
+    if (m_takes.empty()) m_state->setText(tr("Nothing was found. Try other words, or fewer."));
     else if (m_run && m_run->isCut()) m_state->setText(tr("At most %1 znodes and the newest %1 events are listed. Add a word to find others.").arg(RunSearch::kMost));
     else m_state->setText(tr("↑ and ↓ choose, Enter opens, Esc closes."));
 }

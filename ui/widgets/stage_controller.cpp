@@ -39,9 +39,10 @@ bool isInput(EventKind kind) {
 StageController::StageController(const Workbench& bench, StageView& stage, QObject* parent) : QObject(parent), m_bench(bench), m_stage(stage) {
     connect(&bench.feed, &TraceFeed::viewChanged, this, &StageController::showView);
     connect(&bench.appearance, &Appearance::themeChanged, this, &StageController::showTheme);
-    connect(&bench.feed, &TraceFeed::noticed, this, &StageController::followCall);
+    connect(&bench.feed, &TraceFeed::batchArrived, this, &StageController::followCall);
     connect(&bench.client, &LabClient::runOpened, this, [this] {
         m_followed.clear();
+        m_called.clear();
         m_begins = true;
     });
     connect(&bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
@@ -81,13 +82,10 @@ bool StageController::eventFilter(QObject* watched, QEvent* event) {
     return QObject::eventFilter(watched, event);
 }
 
-void StageController::followCall(const Notice& notice) {
-    if (notice.kind != Notice::Kind::Done) return;
-    const auto parsed = parseLine(english(notice.text), m_bench.client.scenario());
-    const auto* statement = std::get_if<Statement>(&parsed);
-    const auto* call = statement ? std::get_if<ClientCall>(std::get_if<Command>(&statement->what)) : nullptr;
-    if (!call || !isValidPath(call->request.path) || isSequential(call->request.mode)) return;   // that one gets another name
-    m_followed = call->request.path;
+void StageController::followCall() {
+    const std::string& called = m_bench.feed.progress().branch.path;
+    if (called == m_called) return;
+    m_followed = m_called = called;
     showPaths();
 }
 
@@ -247,6 +245,8 @@ void StageController::showDecisions() {
     for (const ClientView& c : view.clients)
         if (const EventId id = decisionOf(m_stories.lastDecision(c.id)); id != kNoEvent) news.push_back(id);
     if (m_bench.feed.progress().asks) news.clear();   // nothing gives the answer away
+    if (const Event* command = trace.lastMoment(EventKind::Command, trace.size()))   // it may have made them false
+        std::erase_if(news, [&](EventId id) { return id < command->id && !isOfVariant(trace.at(id).rule); });
     std::sort(news.rbegin(), news.rend());
     if (news.size() > kMostBubbles) news.resize(kMostBubbles);
     std::vector<StageDecision> decisions;

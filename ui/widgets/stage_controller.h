@@ -15,7 +15,6 @@
 namespace zab {
 
 class StageView;
-struct Notice;
 
 class StageController : public QObject {
     Q_OBJECT
@@ -44,7 +43,7 @@ private:
     void showTheme();
     void showPaths();
     /// The znode of a call that a person has made is shown at every server.
-    void followCall(const Notice& notice);
+    void followCall();
     void showView();
     void showStories();
     void onClick(const HitTarget& target);
@@ -59,6 +58,7 @@ private:
     Workbench m_bench;
     StageView& m_stage;
     ClientStories m_stories;
+    std::string m_called;   ///< BranchInfo::path as it was last seen
     std::string m_followed;                     ///< the znode that a person has selected, read or written last
     bool m_begins = true;                       ///< no view of this run has been shown yet
     std::pair<HitTarget, Selection> m_chosen;   ///< what was chosen on the stage last, and what it stands for

@@ -7,6 +7,7 @@
 #include "ui/widgets/documents.h"
 
 #include <QAction>
+#include <QCoreApplication>
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -66,6 +67,7 @@ void WhatIf::fillFutures() {
     for (const BranchInfo& branch : m_bench.feed.progress().branches) {
         if (branch.id == BranchInfo::kLesson) continue;
         QStringList words{nameOf(branch)};
+        if (branch.leftAt != kNoEvent) words.prepend(QCoreApplication::translate("Lesson", branch.script->title.c_str()));
         for (const BranchInfo::Deed& deed : branch.deeds) words << deedWords(deed.line);
         QAction* a = futures->addAction(words.join(QStringLiteral(" · ")).replace(QLatin1Char('&'), QLatin1String("&&")));
         a->setCheckable(true);
@@ -92,7 +94,7 @@ void WhatIf::showState() {
     for (std::size_t i = 0; i < m_deeds.size(); ++i) {
         m_deeds[i]->setVisible(!m_brief && i < branch.deeds.size());
         if (i < branch.deeds.size()) m_deeds[i]->setText(deedWords(branch.deeds[i].line).replace(QLatin1Char('&'), QLatin1String("&&")));
-        m_deeds[i]->setToolTip(tr("Goes to the moment before this"));
+        m_deeds[i]->setToolTip(tr("Goes back to just before this action"));
     }
     setHidden(!isOwn);
     if (m_frame.property("whatIf").toBool() == isOwn) return;

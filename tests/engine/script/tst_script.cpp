@@ -265,7 +265,7 @@ private slots:
         row("servers 3\nset maxSessionTimeout 1s\nseed 4\nstart S1", "2:1: minSessionTimeout must not be above maxSessionTimeout");
         row("server.1=a:1:2\nserver.2=b:1:2\nserver.4=d:1:2\nstart all", "3:1: there is no server.3: the lab needs ids from 1 without a gap, so number the servers anew in the same order");
         for (const char* bad : {"server.1=a:2888", "server.1=a:2888:3888:observr", "server.1=a:2888:3888;2181:observer", "server.1=a:2888:2888"})
-            row(bad, "1:10: ZooKeeper refuses this: a server is host:port:port, with :observer or :participant behind it if wanted");
+            row(bad, "1:10: ZooKeeper refuses this: a server is host:port:port, with :observer or :participant after it if wanted");
         row("servers 3\nforceSync=no", "2:1: the lab plays only forceSync=yes: put # before this line to run with that");
         row("observerMasterPort=2191\nservers 3", "1:1: the lab has no setting 'observerMasterPort': put # before this line to run without it");
         row("server.1=zk1:2888:3888\nserver.16=zk2:2888:3888", "2:1: expected a server (server.1 to server.15), found 'server.16'");

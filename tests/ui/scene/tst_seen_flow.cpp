@@ -2,6 +2,7 @@
 // What is seen is the answer: the letters that the real window paints, on a desk and on a projector.
 #include "engine/script/script.h"
 #include "tests/ui/widgets/shown_window.h"
+#include "ui/text/recipe_words.h"
 #include "ui/widgets/cap_panel.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/recipe_canvas.h"
@@ -44,12 +45,12 @@ QStringList smallerThan(double pixels, const StageScene& scene) {
 const QMap<QString, QList<QStringList>> kNeeded{
     {"01-first-election", {{"^S1.*epoch 0"}, {"^S5.*LEADING.epoch 1"}, {"^S5.*1/3.1.2.3.4.5./app = hello"}}},
     {"01-largest-id", {{"^S1.*→ S1.*1/2"}, {"^S2.*LEADING", "^S3.*DOWN"}}},
-    {"02-newest-history", {{"^S1.*– 2.2", "^S2.*– 1.9", "^S3.*– 2.1"}}},
+    {"02-newest-history", {{"^S1.*– 2.2", "^S2.*– 1.9", "^S3.*– 2.1"}, {"^S2.*snapshot 2.2"}}},
     {"03-round-and-epoch", {{"^S2.*round 2.*1.2", "^S3.*– 1.5"}}},
     {"04-zxid", {{"^S1.*1.5", "^S2.*LEADING.*[|.]5"}}},
-    {"05-majority-of-disks", {{"^S1.*disk 2 s", "^S3.*✓.1.2.3"}, {"^S3.*disk 2 s"}}},
+    {"05-majority-of-disks", {{"^S1.*disk 2 s", "^S3(?!.*✓)"}, {"^S3.*disk 2 s"}}},
     {"06-one-queue-each", {{"^S1.*no /a", "^S2.*no /a", "^S3.*no /a"}}},
-    {"07-fourth-server", {{"^S4.*3/3 ✓.1.2.3.4"}}},
+    {"07-fourth-server", {{"^S4(?!.*✓)"}}},
     {"08-committed-survives", {{"^S1.*/paid.*in log", "^S2.*no /paid$"}}},
     {"09-no-answer", {{"^S1.*no /pizza.in log", "^S3.*1/2", "^-.*A(CK)? 1.2.*A(CK)? 1.2"}, {"^S2.*/pizza = one", "^C1.*CONNECTIONLOSS"}, {"^S2.*no /cola.in log"}}},
     {"10-two-crowns", {{"^S3.*LEADING.epoch 1", "^S2.*LEADING.epoch 2"}, {"^S3.*/left[^/]*in log", "^S2.*no /left./right"}}},
@@ -60,7 +61,7 @@ const QMap<QString, QList<QStringList>> kNeeded{
     {"15-two-threads", {{"^C1.*▶ /a"}, {"^C1.*pending.0.*waiting.1./b.*▶ /a"}}},
     {"16-lock-chain", {{"^C1.*holds", "^C4.*waits for C3"}}},
     {"17-sleeping-holder", {{"^C1.*holds"}, {"^C1.*believes.*token 1.6", "newest token 1.7"}}},
-    {"18-consistent-or-available", {{"^C2.*ZooKeeper: .*Eureka: shop"}, {"^C2.*no answer.*shop1:80 shop3:80.calling shop3"}}},
+    {"18-consistent-or-available", {{"^C2.*ZooKeeper: .*Eureka: shop"}, {"^C2.*no answer.*shop1:80 shop3:80.calling shop3", "\\A(?![\\s\\S]*reached shop1)"}}},
 };
 
 }  // namespace
@@ -112,6 +113,24 @@ private slots:
         QCOMPARE(named(HitKind::LogCell, "void"), lost);
         type({"crash S3"});
         QCOMPARE(named(HitKind::LogCell, "void"), lost);
+    }
+
+    void whatWasNeverCommittedDoesNotLookApplied() {
+        play(kServing + "cut S3\nC1 create /lost\nrun until S3 LOOKING\n");
+        QVERIFY(named(HitKind::LogCell, "").contains("transaction 1.3 in the log of S3"));
+        QCOMPARE(m_window->feed().view()->servers[2].log.back().look, LogLook::Fsynced);
+    }
+
+    void aFaultEndsOlderBubbles() {
+        play(kServing + "C1 create /a\nrun until commit\n");
+        QVERIFY(!m_window->stage().scene().bubbles.empty());
+        type({"cut S3"});
+        QVERIFY(m_window->stage().scene().bubbles.empty());
+    }
+
+    void aCrashedHolderIsNotNobody() {
+        play(kServing + "C1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nC1 crash\n");
+        QCOMPARE(recipeSummary(m_window->feed().view()->recipes.front()), "C1 is gone, but its znode is still first, 1 waiting");
     }
 
     void aServerThatCannotJoinSaysWhy() {

@@ -212,7 +212,7 @@ private slots:
         Screen s;
         s.paused();
         QCOMPARE(s.upon("cut S1-S2"), kPeace);
-        QCOMPARE(s.after(msec(500)), "S1 and S2 are cut apart, but both reach the leader S3.");
+        QCOMPARE(s.after(msec(500)), "The link S1-S2 is cut, but both reach the leader S3.");
         QCOMPARE(s.upon("heal all"), kPeace);
     }
 

@@ -74,6 +74,14 @@ private slots:
         QCOMPARE(view().servers[4].life, ServerLife::Down);
         press(Qt::Key_L, Qt::ShiftModifier);
         QCOMPARE(digest(), own);
+
+        const std::int64_t step = view().step;  // neither Home nor another lesson takes it away
+        press(Qt::Key_Home);
+        press(Qt::Key_2, Qt::ControlModifier);
+        press(Qt::Key_L, Qt::ShiftModifier);
+        m_window->client().seek(step);
+        rest();
+        QCOMPARE(digest(), own);
     }
 
     void aCaptionTellsTheStateOfAFutureOfOnesOwn() {

@@ -172,6 +172,8 @@ private slots:
             QVERIFY(m_window->documents().name().contains("2845"));
             find(english ? "课程 3." : "lesson 3.");
             QVERIFY(m_window->documents().name().startsWith("03"));
+            find(english ? "lesson脑裂" : "课程split brain");
+            QVERIFY(m_window->documents().name().startsWith("10"));
         }
     }
 
