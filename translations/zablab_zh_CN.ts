@@ -647,12 +647,12 @@
         <translation>%1 被隔开了，仍有过半服务器在工作。</translation>
     </message>
     <message>
-        <source>%2 leads. %1 have not joined it yet.</source>
-        <translation>%2 是 leader，%1 还没有加入。</translation>
+        <source>%2 leads. %1 do not serve under it yet.</source>
+        <translation>%2 是 leader，%1 还没有随它开始服务。</translation>
     </message>
     <message>
-        <source>%2 leads. %1 has not joined it yet.</source>
-        <translation>%2 是 leader，%1 还没有加入。</translation>
+        <source>%2 leads. %1 does not serve under it yet.</source>
+        <translation>%2 是 leader，%1 还没有随它开始服务。</translation>
     </message>
     <message>
         <source>The session of %1 has ended. %1 does not know yet.</source>
@@ -2657,7 +2657,7 @@
     </message>
     <message>
         <source>recipe succeeds</source>
-        <translation>典型应用：轮到自己</translation>
+        <translation>排到了</translation>
     </message>
     <message>
         <source>recipe unsure</source>
@@ -6633,8 +6633,8 @@
         <translation>在 %P 没有得到会话</translation>
     </message>
     <message>
-        <source>%A gets no session at %P.</source>
-        <translation>%A 在 %P 没有得到会话。</translation>
+        <source>%A cannot connect to %P.</source>
+        <translation>%A 没能连上 %P。</translation>
     </message>
     <message>
         <source>%A gets no session at %P</source>
@@ -8071,7 +8071,7 @@
     </message>
     <message>
         <source>Quorum for %1: %2 votes, %3 needed. The 200 ms wait for a better vote has begun.</source>
-        <translation>%1 得票过半：已有 %2 票，需要 %3 票。已开始 200 ms 的等待，看有无更好的选票。</translation>
+        <translation>%1 票数已够：已有 %2 票，需要 %3 票。已开始 200 ms 的等待，看有无更好的选票。</translation>
     </message>
     <message>
         <source>A better vote came in time, for %1: the wait is over, and the election goes on.</source>
@@ -8087,11 +8087,11 @@
     </message>
     <message>
         <source>%1 leads already: it says so itself, and a quorum follows it. No new election.</source>
-        <translation>%1 已经在领导：它自己这样说，而且过半服务器跟随它。不必重新选举。</translation>
+        <translation>%1 已经在领导：它自己这样说，跟随它的服务器也已够数。不必重新选举。</translation>
     </message>
     <message>
         <source>%1 leads already: it says so itself, and a quorum follows it. Joined in round %4.</source>
-        <translation>%1 已经在领导：它自己这样说，而且过半服务器跟随它。加入，并采用第 %4 轮。</translation>
+        <translation>%1 已经在领导：它自己这样说，跟随它的服务器也已够数。加入，并采用第 %4 轮。</translation>
     </message>
     <message>
         <source>A quorum says that %1 leads, but %1 itself has not said so: hearsay is not enough.</source>
@@ -8143,7 +8143,7 @@
     </message>
     <message>
         <source>Quorum for epoch %3: %1 ACKs, %2 needed. Synchronization begins.</source>
-        <translation>epoch %3 已得到过半确认：%1 个，需要 %2 个。数据同步开始。</translation>
+        <translation>epoch %3 的 ACK 已够：已有 %1 个，需要 %2 个。数据同步开始。</translation>
     </message>
     <message>
         <source>No quorum within initLimit (%1): back to LOOKING.</source>
@@ -8207,7 +8207,7 @@
     </message>
     <message>
         <source>Quorum for NEWLEADER: %1 ACKs, %2 needed. The leader of epoch %3 may serve.</source>
-        <translation>NEWLEADER 已得到过半确认：%1 个，需要 %2 个。epoch %3 的 leader 可以开始服务。</translation>
+        <translation>NEWLEADER 的 ACK 已够：已有 %1 个，需要 %2 个。epoch %3 的 leader 可以开始服务。</translation>
     </message>
     <message>
         <source>%1 acknowledged %2 instead of %3: not counted.</source>
@@ -8235,11 +8235,11 @@
     </message>
     <message>
         <source>Quorum for %1: %2 ACKs, %3 needed. COMMIT goes out.</source>
-        <translation>%1 的 ACK 已过半：已有 %2 个，需要 %3 个。发出 COMMIT。</translation>
+        <translation>%1 的 ACK 已够：已有 %2 个，需要 %3 个。发出 COMMIT。</translation>
     </message>
     <message>
         <source>%1 has a quorum, but must wait: the older %2 is not committed yet.</source>
-        <translation>%1 已过半，但必须等待：更早的 %2 还没有提交。</translation>
+        <translation>%1 的 ACK 已够，但必须等待：更早的 %2 还没有提交。</translation>
     </message>
     <message>
         <source>Not counted: the second ACK of %1 only answers UPTODATE.</source>
@@ -9095,7 +9095,7 @@
     </message>
     <message>
         <source>Wrote %1 transactions from the leader, then epoch %2. The ACK of NEWLEADER goes out.</source>
-        <translation>已写盘：leader 发来的事务（%1），然后是 epoch %2。确认 NEWLEADER。</translation>
+        <translation>先写入 leader 发来的 %1 个事务，再写入 epoch %2，然后确认 NEWLEADER。</translation>
     </message>
     <message>
         <source>UPTODATE: clients are served from now on. ACKs still to send: %1.</source>
@@ -9222,8 +9222,8 @@
         <translation>%1 投过本 leader 的票，现在又在寻找 leader。%2 内没有等到过半，超过了 leader.maxTimeToWaitForEpoch 允许的 %3：leader 放弃。</translation>
     </message>
     <message>
-        <source>%1 is the highest number that a Java int can hold. The next sequential znode gets it again.</source>
-        <translation>%1 是 Java 的 int 能表示的最大编号。下一个顺序节点又得到它。</translation>
+        <source>%1 is the highest Java int. The next znode gets it again, or a negative number while this create is outstanding.</source>
+        <translation>%1 是 Java int 的最大值。下一个顺序节点会再次得到它；若这次创建尚未提交，则得到负数。</translation>
     </message>
     <message>
         <source>%1 is the highest version that a Java int can hold. The next one is %2.</source>
@@ -10444,11 +10444,11 @@
     </message>
     <message>
         <source>%1 is elected, waits for a quorum</source>
-        <translation>%1 已当选，等待过半确认</translation>
+        <translation>%1 已当选，等待足够的确认</translation>
     </message>
     <message>
         <source>quorum = %1 of %2</source>
-        <translation>过半需 %1 台（共 %2 台）</translation>
+        <translation>需 %1 台同意（共 %2 台）</translation>
     </message>
     <message>
         <source>%1 is frozen</source>
@@ -10485,6 +10485,10 @@
     <message>
         <source>is beside %1 and is cut off with it</source>
         <translation>在 %1 旁边，随它一起被切断</translation>
+    </message>
+    <message>
+        <source>writing %1</source>
+        <translation>正在写 %1</translation>
     </message>
 </context>
 <context>
@@ -12502,13 +12506,13 @@ five writes each</source>
     </message>
     <message>
         <source>One is behind
-S%1 lacks 2 writes</source>
+S%1: −2 writes</source>
         <translation>一台落后
 S%1 少两次写入</translation>
     </message>
     <message>
         <source>One is ahead
-S%1 has 1 write more</source>
+S%1: +1 write</source>
         <translation>一台超前
 S%1 多一次写入</translation>
     </message>
@@ -13713,6 +13717,10 @@ S%1 多一次写入</translation>
     <message>
         <source>The question was: %1</source>
         <translation>刚才的问题：%1</translation>
+    </message>
+    <message>
+        <source>playing · text %1/%2</source>
+        <translation>播放中 · 讲解 %1/%2</translation>
     </message>
 </context>
 <context>

@@ -122,7 +122,7 @@ ZAB_CAPTION(CutOffUnnoticed, QT_TRANSLATE_NOOP("Caption", "%1 are cut off from %
 ZAB_CAPTION(ClientFindsNobody, QT_TRANSLATE_NOOP("Caption", "%1 finds no server that answers."))
 ZAB_CAPTION(CutOff, QT_TRANSLATE_NOOP("Caption", "%1 are cut off. The others go on without them."), QT_TRANSLATE_NOOP("Caption", "%1 is cut off. The others go on without it."))
 ZAB_CAPTION(CutOffFromQuorum, QT_TRANSLATE_NOOP("Caption", "%1 are cut off. A quorum goes on without them."), QT_TRANSLATE_NOOP("Caption", "%1 is cut off. A quorum goes on without it."))
-ZAB_CAPTION(NotJoined, QT_TRANSLATE_NOOP("Caption", "%2 leads. %1 have not joined it yet."), QT_TRANSLATE_NOOP("Caption", "%2 leads. %1 has not joined it yet."))
+ZAB_CAPTION(NotJoined, QT_TRANSLATE_NOOP("Caption", "%2 leads. %1 do not serve under it yet."), QT_TRANSLATE_NOOP("Caption", "%2 leads. %1 does not serve under it yet."))
 
 // Sessions and callbacks
 ZAB_CAPTION(SessionOverUntold, QT_TRANSLATE_NOOP("Caption", "The session of %1 has ended. %1 does not know yet."))

@@ -26,7 +26,7 @@ void Branches::add(std::unique_ptr<PlayedRun> run) {
 }
 
 void Branches::open(Script script) {
-    m_all.remove_if([](const Branch& b) { return b.info.id == BranchInfo::kLesson || b.run->lab.trace().known() > kShortRun; });
+    m_all.remove_if([](const Branch& b) { return b.info.id == BranchInfo::kLesson || b.run->player.frontier() > kShortRun; });
     m_shown = m_all.insert(m_all.begin(), {BranchInfo(), runOf(std::move(script))});
     m_shown->info.script = shown().player.sharedScript();
 }

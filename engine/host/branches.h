@@ -13,8 +13,8 @@ namespace zab {
 
 class Branches {
 public:
-    static constexpr std::size_t kMost = 20;       ///< beside the lesson; the oldest goes
-    static constexpr EventId kShortRun = 200'000;  ///< events: about 20 MB
+    static constexpr std::size_t kMost = 20;           ///< beside the lesson; the oldest goes
+    static constexpr std::int64_t kShortRun = 50'000;  ///< steps: about 200,000 events, 20 MB
 
     bool empty() const { return m_all.empty(); }
     /// Not while it is empty().

@@ -96,6 +96,8 @@ public:
     bool isPreparing() const;
     /// The script ends here for good; what was undone does not come again.
     void leave();
+    /// The furthest step that has been played.
+    std::int64_t frontier() const { return m_frontier; }
     /// Behind what was already played: going forward repeats it.
     bool isReplaying() const { return m_lab->step() < m_frontier; }
     /// The whole document: what was done so far at its exact steps, and what the script still has to do.

@@ -345,7 +345,7 @@ ZAB_RULE(MaterializeRecursiveToo, Defects, ZooKeeper("ZKWatchManager.addPersiste
 
 // --- What takes years, or a setting that hardly anybody knows ------------------------------------------------------------
 ZAB_RULE(LeaderQuitsWaiting, Discovery, ZooKeeper("Leader.reportLookingSid"), "3.3", QT_TRANSLATE_NOOP("Rule", "%1 has voted for this leader and looks for one again. No quorum has come within %2, more than leader.maxTimeToWaitForEpoch allows (%3): the leader gives up."), {"from", T::Server}, {"waited", T::Micros}, {"limit", T::Micros})
-ZAB_RULE(SequenceCounterEnds, Clients, ZooKeeper("DataTree.createNode"), "5.2", QT_TRANSLATE_NOOP("Rule", "%1 is the highest number that a Java int can hold. The next sequential znode gets it again."), {"number", T::Number}, {"next", T::Number})
+ZAB_RULE(SequenceCounterEnds, Clients, ZooKeeper("DataTree.createNode"), "5.2", QT_TRANSLATE_NOOP("Rule", "%1 is the highest Java int. The next znode gets it again, or a negative number while this create is outstanding."), {"number", T::Number}, {"next", T::Number})
 ZAB_RULE(VersionRunsOver, Clients, ZooKeeper("PrepRequestProcessor.checkAndIncVersion"), "5.1", QT_TRANSLATE_NOOP("Rule", "%1 is the highest version that a Java int can hold. The next one is %2."), {"version", T::Number}, {"next", T::Number})
 
 // --- A disk without room -------------------------------------------------------------------------------------------------

@@ -67,7 +67,8 @@ AnswerLines answerLinesOf(const ClientView& client, const ClusterView& view, con
     if (!lines.empty()) return lines;
     const auto shown = [&](const auto& a) { return std::ranges::count(options.paths, a.path) > 0; };
     if (client.alive) {
-        const bool told = !callsByItself(client, view);
+        const auto isOfService = [&](const RecipeView& r) { return r.kind == RecipeKind::Service && client.answer.path.starts_with(r.path); };
+        const bool told = !callsByItself(client, view) && std::ranges::none_of(view.recipes, isOfService);
         const bool reads = shown(client.read);
         const bool same = reads && client.answer.op == OpCode::GetData && client.answer.error == client.read.error;
         if (reads) tellAnswer(lines, client.read);

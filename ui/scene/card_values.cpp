@@ -29,7 +29,7 @@ QStringList remarksOnZnode(const CardContext& c, const std::string& path, const 
         remarks << (owner.isEmpty() ? StageText::tr("ephemeral") : StageText::tr("owner %1").arg(owner));
     }
     const auto cell = std::find_if(c.server.log.rbegin(), c.server.log.rend(), [&](const LogCell& l) { return l.path == path && !l.voided; });
-    if (cell != c.server.log.rend()) remarks << StageText::tr("in log: %1").arg(zxidWord(cell->zxid));
+    if (cell != c.server.log.rend()) remarks << (cell->zxid <= c.server.lastSynced ? StageText::tr("in log: %1") : StageText::tr("writing %1")).arg(zxidWord(cell->zxid));
     return remarks;
 }
 

@@ -129,7 +129,7 @@ QString obstacleWord(const ClusterView& view, const ServerView& server) {
     if (server.life != ServerLife::Up || server.serving || server.resigning) return {};
     if (server.dataDirFull) return StageText::tr("disk full");
     const bool looks = server.state == ServerState::Looking;
-    const auto votes = [](const ServerView& s) { return s.life == ServerLife::Up && !s.observer && s.state == ServerState::Looking; };
+    const auto votes = [](const ServerView& s) { return s.life == ServerLife::Up && !s.observer && !s.serving; };
     if (looks && std::ranges::count_if(view.servers, votes) >= server.needed) return {};   // they are enough to elect another leader
     const auto leader = std::ranges::find(view.servers, looks ? view.leader : server.leader, &ServerView::id);
     if (leader == view.servers.end() || leader->id == server.id) return {};

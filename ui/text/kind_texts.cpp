@@ -135,7 +135,7 @@ constexpr KindTexts kTexts[] = {
     {K::ClientConnected, QT_TRANSLATE_NOOP("EventKind", "client connected"), QT_TRANSLATE_NOOP("Narration", "connected to %P, session %1"),
      QT_TRANSLATE_NOOP("Narration", "%A is connected to %P with session %1, timeout %3 ms."), QT_TRANSLATE_NOOP("Narration", "%A is connected to %P")},
     {K::ClientRefused, QT_TRANSLATE_NOOP("EventKind", "client refused"), QT_TRANSLATE_NOOP("Narration", "no session at %P"),
-     QT_TRANSLATE_NOOP("Narration", "%A gets no session at %P."), QT_TRANSLATE_NOOP("Narration", "%A gets no session at %P")},
+     QT_TRANSLATE_NOOP("Narration", "%A cannot connect to %P."), QT_TRANSLATE_NOOP("Narration", "%A gets no session at %P")},
     {K::ClientDisconnected, QT_TRANSLATE_NOOP("EventKind", "client disconnected"), QT_TRANSLATE_NOOP("Narration", "disconnected from %P"),
      QT_TRANSLATE_NOOP("Narration", "%A has lost its connection to %P."), QT_TRANSLATE_NOOP("Narration", "%A has lost its connection to %P")},
     {K::ClientRequest, QT_TRANSLATE_NOOP("EventKind", "client asks"), QT_TRANSLATE_NOOP("Narration", "%3 %T"),

@@ -136,7 +136,7 @@ void EnsembleForm::addCounter(int row, int column, const QString& name, int Ense
 void EnsembleForm::addDisks() {
     addHeading(m_grid->rowCount(), 0, kFormColumns, tr("On the disks"), tr("D: the next"));
     const int row = m_grid->rowCount();
-    const QString texts[] = {tr("Empty\na first start"), tr("Equal\nfive writes each"), tr("One is behind\nS%1 lacks 2 writes"), tr("One is ahead\nS%1 has 1 write more")};
+    const QString texts[] = {tr("Empty\na first start"), tr("Equal\nfive writes each"), tr("One is behind\nS%1: −2 writes"), tr("One is ahead\nS%1: +1 write")};
     for (int i = 0; i < EnsemblePlan::kKindsOfDisks; ++i) {
         const auto disks = static_cast<EnsemblePlan::Disks>(i);
         const bool hasOdd = disks >= EnsemblePlan::Disks::OneBehind;

@@ -144,7 +144,10 @@ void EventPanel::connectFeed() {
         m_following = true;   // another run
     });
     connect(&m_bench.feed, &TraceFeed::eventsUndone, &m_model, &EventListModel::undo);
-    connect(&m_bench.feed, &TraceFeed::eventsForgotten, &m_model, &EventListModel::forget);
+    connect(&m_bench.feed, &TraceFeed::eventsForgotten, this, [this](EventId first) {
+        const QSignalBlocker notAChoice(m_table->selectionModel());   // the current row moves on where it is among them
+        m_model.forget(first);
+    });
     connect(&m_bench.feed, &TraceFeed::eventsAppended, &m_model, &EventListModel::append);
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, [this] {
         fillServers();

@@ -112,7 +112,7 @@ void NarrationStrip::show() {
     const Narration n = narrationOf(m_bench.feed.trace());
     const QString text = headlineOf(n), sentence = sentenceOf(n);
     m_sentence->setText(sentence == text ? QString() : sentence);
-    m_progress->setText(tr("text %1/%2").arg(progress.beat).arg(progress.beats));
+    m_progress->setText((progress.playing ? tr("playing · text %1/%2") : tr("text %1/%2")).arg(progress.beat).arg(progress.beats));
     m_progress->setVisible(isInLesson());
     if (text == headline()) return;
     m_headline->setText(text);
@@ -140,7 +140,10 @@ void NarrationStrip::reserve() {
     m_headline->setFixedHeight(std::min(height, heightOf(QStringLiteral("x\nx\nx"), m_sayFont, room)));
     m_head->parentWidget()->setFixedHeight(m_headline->maximumHeight());
     m_foot->parentWidget()->setFixedHeight(m_sentence->fontMetrics().height() + 8);   // with the frame of a button
-    m_whatIf->setLook(m_progress->font(), width() < 90 * m_progress->font().pixelSize());
+    // A class, or a narrow window, needs the whole width for the caption; else the details get it.
+    const int letters = width() / m_progress->font().pixelSize();
+    if (QHBoxLayout* row = m_bench.appearance.projector() || letters < 50 ? m_foot : m_head; row->indexOf(m_whatIf) < 0) row->insertWidget(1, m_whatIf);
+    m_whatIf->setLook(m_progress->font(), letters);
     fit();
 }
 
@@ -154,8 +157,6 @@ void NarrationStrip::applyTheme() {
     m_askFont = look.theme().font(FontRole::Title, small ? 1.0 : scale * 1.2);
     m_sentence->setFont(look.theme().font(FontRole::Body, look.projector() || small ? scale : 1.15));
     m_progress->setFont(look.theme().font(FontRole::Body, scale));
-    // A class needs the whole width for the caption, one person for the details.
-    if (QHBoxLayout* row = look.projector() ? m_foot : m_head; row->indexOf(m_whatIf) < 0) row->insertWidget(1, m_whatIf);
     m_step->setVisible(look.projector());
     m_step->setFont(look.theme().font(FontRole::Strong, scale));
     const int inset = look.projector() ? m_sentence->fontMetrics().height() / 2 : 0;

@@ -169,8 +169,8 @@ void tellSceneFocus(QWidget& widget, const HitTarget& target) {
     if (!QAccessible::isActive()) return;
     auto* access = dynamic_cast<SceneAccess*>(QAccessible::queryAccessibleInterface(&widget));
     if (!access) return;
-    // A reader remembers the state that the thing had at its last visit.
-    for (const QAccessible::Event kind : {QAccessible::DescriptionChanged, QAccessible::Focus}) {
+    // A reader remembers the name and the state that the thing had at its last visit.
+    for (const QAccessible::Event kind : {QAccessible::NameChanged, QAccessible::DescriptionChanged, QAccessible::Focus}) {
         QAccessibleEvent event(access->thing(target), kind);
         QAccessible::updateAccessibility(&event);
     }

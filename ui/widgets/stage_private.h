@@ -17,6 +17,7 @@ struct StageView::Private {
 
     StageView* q;
     Theme theme;
+    Theme chosen = theme;   ///< `theme` has smaller letters where these would find no room in a card
     StageOptions options;
     bool animated = true;
     bool partitioning = false;               ///< the next drag draws a partition line

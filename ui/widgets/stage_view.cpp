@@ -142,7 +142,8 @@ void StageView::setAnimated(bool on) {
 }
 
 void StageView::setTheme(const Theme& theme) {
-    d->theme = theme;
+    d->theme = d->chosen = theme;
+    d->key.clear();
     d->painter.clear();
     d->changed();
 }
@@ -275,10 +276,16 @@ void StageView::Private::rebuild() {
 
 void StageView::Private::rebuildPicture() {
     if (!view || q->width() < 2 || q->height() < 2) return;
-    const QString wanted = layoutKey(*view, theme, q->size(), options);
+    const QString wanted = layoutKey(*view, chosen, q->size(), options);
     if (wanted != key) {
         key = wanted;
+        theme = chosen;
         layout = layoutStage(*view, theme, q->size(), options);
+        while (theme.textScale() > 1 && layout.scale < 0.92 * backRowScale(theme)) {
+            const Theme plain = theme.isDark() ? Theme::dark(theme.projector()) : Theme::light(theme.projector());
+            theme = plain.withTextScale(std::max(1.0, theme.textScale() - 0.125)).onScreen(q->window()->height());
+            layout = layoutStage(*view, theme, q->size(), options);
+        }
         options.bubblePlaces.clear();
         options.decisionPlaces.clear();
         stillDirty = true;

@@ -43,8 +43,8 @@ WhatIf::WhatIf(const Workbench& bench, Documents& documents, QWidget& frame)
     showState();
 }
 
-void WhatIf::setLook(const QFont& font, bool brief) {
-    m_brief = brief;
+void WhatIf::setLook(const QFont& font, int room) {
+    m_room = room;
     for (QWidget* part : findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
         if (part != futures) part->setFont(font);
     showState();
@@ -89,10 +89,11 @@ void WhatIf::showState() {
     futures->setTitle(tr("Your own runs"));
     futures->menuAction()->setEnabled(progress.branches.size() > 1);
     m_whose->setText(nameOf(branch));
+    m_whose->setVisible(m_room >= 35);
     m_back->setText(tr("Back to the lesson (L)"));
     m_back->setToolTip(toLesson->statusTip());
     for (std::size_t i = 0; i < m_deeds.size(); ++i) {
-        m_deeds[i]->setVisible(!m_brief && i < branch.deeds.size());
+        m_deeds[i]->setVisible(m_room >= 90 && i < branch.deeds.size());
         if (i < branch.deeds.size()) m_deeds[i]->setText(deedWords(branch.deeds[i].line).replace(QLatin1Char('&'), QLatin1String("&&")));
         m_deeds[i]->setToolTip(tr("Goes back to just before this action"));
     }

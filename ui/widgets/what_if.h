@@ -30,8 +30,8 @@ public:
     QAction* toOwn;     ///< Shift+L: the future that was shown last
     QMenu* futures;     ///< all that are kept
 
-    /// Of all its words; the buttons for what was done are left out where it is `brief`.
-    void setLook(const QFont& font, bool brief);
+    /// Of all its words. `room`: the width of its row in sizes of that font; in a narrow one only the way back is shown.
+    void setLook(const QFont& font, int room);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -49,7 +49,7 @@ private:
     QToolButton* m_back;
     std::vector<QToolButton*> m_deeds;
     int m_lastOwn = 0;
-    bool m_brief = false;
+    int m_room = 0;
 };
 
 }  // namespace zab

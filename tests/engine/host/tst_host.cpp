@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The signal-driven way leaves the same trace as the direct one; scripts play, step and go back exactly; batches merge.
 #include "engine/host/batch.h"
+#include "engine/host/branches.h"
 #include "engine/host/engine_thread.h"
 #include "engine/host/loopback_network.h"
 #include "engine/host/pacing.h"
@@ -98,6 +99,7 @@ private slots:
     void whatIsUndoneCanBeRepeated();
     void aRunGoesOnAfterACommandInThePast();
     void beatsGoFromSentenceToSentence();
+    void onlyShortRunsOutliveTheirLesson();
     void batchesMerge();
     void pacing();
     void playsInItsThread_data();
@@ -184,6 +186,21 @@ void TestHost::aRunGoesOnAfterACommandInThePast() {
     QVERIFY(player.execute(CrashServer{ServerId{1}, false}).empty());
     QVERIFY2(player.play(), english(player.problem()).c_str());   // it expects nothing before somebody leads
     QCOMPARE(player.lab().commands().size(), std::size_t{3});
+}
+
+void TestHost::onlyShortRunsOutliveTheirLesson() {
+    Branches branches;
+    branches.open(scriptOf(kStory));
+    for (const std::int64_t steps : {std::int64_t{100}, Branches::kShortRun + 1}) {
+        branches.openBeside(scriptOf("servers 3\nstart all\nrun 100h\n"));
+        branches.shown().lab.keepNewest(8192);
+        branches.shown().player.seek(steps);
+        branches.startOver();   // at its beginning a long run is still long
+    }
+    branches.open(scriptOf(kStory));
+    QCOMPARE(branches.infos().size(), 2U);
+    QVERIFY(branches.show(branches.infos().back().id, false));
+    QCOMPARE(branches.shown().player.frontier(), 100);
 }
 
 void TestHost::beatsGoFromSentenceToSentence() {

@@ -121,11 +121,16 @@ private slots:
         QCOMPARE(m_window->feed().view()->servers[2].log.back().look, LogLook::Fsynced);
     }
 
-    void aFaultEndsOlderBubbles() {
+    void aFaultEndsOlderBubblesAndLamps() {
         play(kServing + "C1 create /a\nrun until commit\n");
         QVERIFY(!m_window->stage().scene().bubbles.empty());
         type({"cut S3"});
-        QVERIFY(m_window->stage().scene().bubbles.empty());
+        QVERIFY(m_window->stage().scene().bubbles.empty() && !written().contains("✓"));
+        type({"run until S1 S2 LOOKING"});
+        while (m_window->feed().view()->leader != ServerId{2}) {  // two of three need not join anybody
+            QVERIFY(!written().contains("cut off from S3"));
+            type({"step event"});
+        }
     }
 
     void aCrashedHolderIsNotNobody() {
@@ -150,6 +155,8 @@ private slots:
         QVERIFY(!smallerThan(17, m_window->stage().scene()).isEmpty());
         m_window->stage().setTheme(Theme::light().withTextScale(1.5));
         QCOMPARE(smallerThan(17, m_window->stage().scene()), QStringList());
+        QVERIFY(sees("^S1.*FOLLOWING.*1\\.2"));
+        m_window->stage().setTheme(Theme::light().withTextScale(4));  // no room for that: smaller letters, not empty cards
         QVERIFY(sees("^S1.*FOLLOWING.*1\\.2"));
     }
 

@@ -243,10 +243,9 @@ private:
 #undef ZAB_CAPTION
     };
 
-    static void readAloud(std::map<CaptionId, Caption> sentences) {
-        for (auto& [id, said] : sentences) {
-            said.ruleOff.clear();
-            const QString text = captionText(said);
+    static void readAloud(const std::map<CaptionId, Caption>& sentences) {
+        for (const auto& [id, said] : sentences) {
+            const QString text = captionText({id, said.names});
             QVERIFY2(text.size() <= 60 || text.contains('/'), qPrintable(text));
             QVERIFY2(!text.contains(QRegularExpression("^ |  | [.,]|S0|lab")), qPrintable(text));
         }
