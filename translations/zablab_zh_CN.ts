@@ -375,7 +375,7 @@
         <translation>%1 台服务器都以为自己是 leader，但都没有过半支持。</translation>
     </message>
     <message>
-        <source>%1 thinks that it leads, but its pending write has no quorum.</source>
+        <source>%1 thinks that it leads, but its write has no quorum.</source>
         <translation>%1 以为自己是 leader，但这次写入没有过半确认。</translation>
     </message>
     <message>
@@ -695,7 +695,7 @@
         <translation>%1 的磁盘谎称已经写入，其实没有落盘。</translation>
     </message>
     <message>
-        <source>%1 of %2 are working. One more failure, and nobody can lead.</source>
+        <source>%1 of %2 work. One more failure, and nobody can lead.</source>
         <translation>%2中有 %1 台在工作，再少一台就选不出 leader。</translation>
     </message>
     <message>

@@ -55,7 +55,7 @@ ZAB_CAPTION(ManyLeadOneQuorum, QT_TRANSLATE_NOOP("Caption", "%2 servers think th
 ZAB_CAPTION(FrozenReplaced, QT_TRANSLATE_NOOP("Caption", "%1 is frozen and does not know that %2 leads."))
 ZAB_CAPTION(TwoLeadNoQuorum, QT_TRANSLATE_NOOP("Caption", "Two servers think that they lead. Neither has a quorum."))
 ZAB_CAPTION(ManyLeadNoQuorum, QT_TRANSLATE_NOOP("Caption", "%1 servers think that they lead. None has a quorum."))
-ZAB_CAPTION(AloneWithWrite, QT_TRANSLATE_NOOP("Caption", "%1 thinks that it leads, but its pending write has no quorum."))
+ZAB_CAPTION(AloneWithWrite, QT_TRANSLATE_NOOP("Caption", "%1 thinks that it leads, but its write has no quorum."))
 ZAB_CAPTION(Alone, QT_TRANSLATE_NOOP("Caption", "%1 thinks that it leads, but it has no quorum."))
 ZAB_CAPTION(FrozenFollowed, QT_TRANSLATE_NOOP("Caption", "%1 is frozen. %2 still follow it."), QT_TRANSLATE_NOOP("Caption", "%1 is frozen. %2 still follows it."))
 ZAB_CAPTION(GoneUnnoticed, QT_TRANSLATE_NOOP("Caption", "%1 is down. %2 have not noticed yet."), QT_TRANSLATE_NOOP("Caption", "%1 is down. %2 has not noticed yet."))
@@ -136,7 +136,7 @@ ZAB_CAPTION(CallbackBlocks, QT_TRANSLATE_NOOP("Caption", "One callback keeps %1 
 // The others go on
 ZAB_CAPTION(SlowDiskHarmless, QT_TRANSLATE_NOOP("Caption", "The write is done, though it is not on %1's disk yet."))
 ZAB_CAPTION(DiskLies, QT_TRANSLATE_NOOP("Caption", "The disk of %1 has reported a write that it has not stored."))
-ZAB_CAPTION(OneMoreFailure, QT_TRANSLATE_NOOP("Caption", "%1 of %2 are working. One more failure, and nobody can lead."), QT_TRANSLATE_NOOP("Caption", "%1 of %2 is working. If it fails, nobody can lead."))
+ZAB_CAPTION(OneMoreFailure, QT_TRANSLATE_NOOP("Caption", "%1 of %2 work. One more failure, and nobody can lead."), QT_TRANSLATE_NOOP("Caption", "%1 of %2 is working. If it fails, nobody can lead."))
 ZAB_CAPTION(OneDown, QT_TRANSLATE_NOOP("Caption", "%1 are down. The others go on without them."), QT_TRANSLATE_NOOP("Caption", "%1 is down. The others go on without it."))
 ZAB_CAPTION(OneFrozen, QT_TRANSLATE_NOOP("Caption", "%1 are frozen. The others go on without them."), QT_TRANSLATE_NOOP("Caption", "%1 is frozen. The others go on without it."))
 ZAB_CAPTION(SomeAway, QT_TRANSLATE_NOOP("Caption", "%1 are not working. The others go on without them."))

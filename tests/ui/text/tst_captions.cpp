@@ -251,7 +251,7 @@ private:
         }
         Language chinese;
         chinese.use("zh_CN");
-        for (const auto& [id, said] : sentences) QVERIFY2(captionText(said).endsWith("。"), qPrintable(captionText(said)));
+        for (const auto& [id, said] : sentences) QVERIFY2(captionText({id, said.names}).endsWith("。"), qPrintable(captionText(said)));
         QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b11110})), "S5 被冻结了，4 台服务器还在跟随它。");
         QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b1110})), "S5 被冻结了，S1、S2 和 S3 还在跟随它。");
     }
