@@ -2298,10 +2298,6 @@
         <translation>本程序中一台服务器的日志最多 %1 MB：运行到此结束</translation>
     </message>
     <message>
-        <source>Nothing more happens by itself. Crash a server, or let a client write.</source>
-        <translation>不会再有新的变化。试试让一台服务器崩溃，或让客户端写入。</translation>
-    </message>
-    <message>
         <source>ZooKeeper refuses this: a server is host:port:port, with :observer or :participant after it if wanted</source>
         <translation>ZooKeeper 不接受这种写法：服务器应写成 host:port:port，后面可加 :observer 或 :participant</translation>
     </message>
@@ -2312,6 +2308,14 @@
     <message>
         <source>Nothing more can happen: no server is running, and no packet is on its way.</source>
         <translation>没有待发生的事：没有服务器在运行，也没有数据包在途。</translation>
+    </message>
+    <message>
+        <source>an early version of the lab saved this run; it may go another way now</source>
+        <translation>这次运行由早期版本保存，现在的过程可能不同</translation>
+    </message>
+    <message>
+        <source>Nothing more changes by itself. Crash or start a server, or let a client write.</source>
+        <translation>不会再有新的变化。试试让服务器崩溃或启动，或让客户端写入。</translation>
     </message>
 </context>
 <context>
@@ -5963,12 +5967,12 @@
         <translation>S3 把第一个 ACK 当成 NEWLEADER 的 ACK，发现 zxid 不对，不算数。于是过半服务器在运行，却没有 leader 正式就任，C1 也找不到服务器。leaderElected 被违反。这会持续多久？</translation>
     </message>
     <message>
-        <source>Next C1 creates /app. Will the leader wait for the slowest disk before it commits?</source>
-        <translation>接下来 C1 创建 /app。leader 会等最慢的磁盘写完才提交吗？</translation>
-    </message>
-    <message>
         <source>No. Three disks have acknowledged the write: committed. The leader does not wait for the other two.</source>
         <translation>不会。三块磁盘已确认，写入提交。leader 不等另外两块。</translation>
+    </message>
+    <message>
+        <source>Next C1 creates /app. Will the leader wait for all five ACKs before it commits?</source>
+        <translation>接下来 C1 创建 /app。leader 会等齐五个 ACK 才提交吗？</translation>
     </message>
 </context>
 <context>
@@ -6014,10 +6018,6 @@
         <translation>%1 提交了写入 %2。</translation>
     </message>
     <message>
-        <source>%1 has found that a session has expired.</source>
-        <translation>%1 发现有一个会话已过期。</translation>
-    </message>
-    <message>
         <source>%1 has connected to %2.</source>
         <translation>%1 连上了 %2。</translation>
     </message>
@@ -6060,6 +6060,10 @@
     <message>
         <source>%1 has the answer to %2 %3: %4.</source>
         <translation>%1 收到了 %2 %3 的应答：%4。</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of a session for too long, and wants to end it.</source>
+        <translation>%1 太久没有收到某个会话的消息，准备结束它。</translation>
     </message>
 </context>
 <context>
@@ -12140,6 +12144,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>The clock is at %1.</source>
         <translation>当前时间为 %1。</translation>
     </message>
+    <message>
+        <source>— another run —</source>
+        <translation>— 另一次运行 —</translation>
+    </message>
 </context>
 <context>
     <name>zab::ContestDialog</name>
@@ -13699,14 +13707,6 @@ S%1 多一次写入</translation>
 <context>
     <name>zab::NarrationStrip</name>
     <message>
-        <source>Press → for one step, Space to play.</source>
-        <translation>按 → 前进一步，按空格键播放。</translation>
-    </message>
-    <message>
-        <source>What do you think? Press → to see.</source>
-        <translation>你怎么看？按 → 继续。</translation>
-    </message>
-    <message>
         <source>The lesson ends here. Right-click a server to try a fault of your own.</source>
         <translation>本课到此结束。右键单击一台服务器，自己制造一个故障试试。</translation>
     </message>
@@ -13721,6 +13721,14 @@ S%1 多一次写入</translation>
     <message>
         <source>playing · text %1/%2</source>
         <translation>播放中 · 讲解 %1/%2</translation>
+    </message>
+    <message>
+        <source>Page Down makes one step, Space plays.</source>
+        <translation>按 Page Down 前进一步，按空格键播放。</translation>
+    </message>
+    <message>
+        <source>What do you think? Page Down goes on.</source>
+        <translation>你怎么看？按 Page Down 继续。</translation>
     </message>
 </context>
 <context>

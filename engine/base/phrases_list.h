@@ -218,6 +218,7 @@ ZAB_PHRASE(stepsMissed, 2, QT_TRANSLATE_NOOP("Engine", "expected %1 steps, but a
 ZAB_PHRASE(stepsMissedWithin, 3, QT_TRANSLATE_NOOP("Engine", "expected %1 steps, but after %2 nothing of the kind came within %3"))
 ZAB_PHRASE(timeHasPassed, 2, QT_TRANSLATE_NOOP("Engine", "the time %1 has passed already, it is %2"))
 ZAB_PHRASE(goesAnotherWay, 1, QT_TRANSLATE_NOOP("Engine", "from %1 on, this run differs from the saved one: its commands now run at their saved times"))
+ZAB_PHRASE(savedWithoutMarks, 0, QT_TRANSLATE_NOOP("Engine", "an early version of the lab saved this run; it may go another way now"))
 ZAB_PHRASE(isLeftOut, 3, QT_TRANSLATE_NOOP("Engine", "%1 is left out at %2: %3"))
 ZAB_PHRASE(goalMissedWithin, 4, QT_TRANSLATE_NOOP("Engine", "expected %1 within %2, but at %3 %4"))
 ZAB_PHRASE(phaseIs, 1, QT_TRANSLATE_NOOP("Engine", "the phase is %1"))
@@ -296,5 +297,5 @@ ZAB_PHRASE(doesNotHold, 2, QT_TRANSLATE_NOOP("Engine", "'%1' does not hold: %2."
 
 // --- Why play stops by itself (engine/host) ------------------------------------------------------------------------------
 ZAB_PHRASE(noViolationAhead, 0, QT_TRANSLATE_NOOP("Engine", "No property is violated from here to the end of the script."))
-ZAB_PHRASE(onlyPings, 0, QT_TRANSLATE_NOOP("Engine", "Nothing more happens by itself. Crash a server, or let a client write."))
+ZAB_PHRASE(onlyPings, 0, QT_TRANSLATE_NOOP("Engine", "Nothing more changes by itself. Crash or start a server, or let a client write."))
 ZAB_PHRASE(nothingIsPending, 0, QT_TRANSLATE_NOOP("Engine", "Nothing more can happen: no server is running, and no packet is on its way."))

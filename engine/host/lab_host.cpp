@@ -369,14 +369,13 @@ void LabHost::handOver() {
     batch.trace = lab().trace();
     auto view = std::make_shared<ClusterView>(lab().view());
     view->playing = m_playing;
-    if (player().atQuestion())   // the lamps of the last write would give the next one away
-        for (ServerView& server : view->servers) server.decided.reset();
     view->run += m_run << 32U;   // each document is a run of its own, and so is what follows a change in the past
     batch.view = std::move(view);
     for (Phrase& note : player().takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
     batch.notices = std::exchange(m_notices, {});
     batch.progress = progress();
-    if (!m_branches.isInLesson()) batch.progress.caption = m_captioner.update(lab(), *batch.view, m_playing, m_lastHandOverUs);
+    const bool lessonSpeaks = m_branches.isInLesson() && batch.progress.beat < batch.progress.beats;
+    if (!lessonSpeaks) batch.progress.caption = m_captioner.update(lab(), *batch.view, m_playing, m_lastHandOverUs);
     batch.answered = m_answered;
     if (m_slot.put(std::move(batch))) emit batchReady();
 }

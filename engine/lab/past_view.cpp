@@ -21,7 +21,8 @@ std::optional<ProposalView> lastQuorumOf(const ServerView& leader, const Trace& 
     for (EventId id = trace.size() - 1; id >= oldest; --id) {
         const Event& e = trace.at(id);
         const bool isFault = e.kind == EventKind::LinkCut || e.kind == EventKind::ServerCrashed || e.kind == EventKind::ServerFrozen;
-        if (isFault && p.reason == kNoEvent) return {};  // lamps of before would be taken for a quorum of now
+        // Lamps of before would be taken for a quorum of now, or give an answer away.
+        if ((isFault || e.kind == EventKind::Ask) && p.reason == kNoEvent) return {};
         if (e.args[0] != p.zxid.value || e.actor != ActorId(leader.id)) continue;
         if (e.kind == EventKind::Committed) {
             p.reason = id;

@@ -237,6 +237,8 @@ std::vector<Token> takeLine(std::string_view& text) {
         Token& last = tokens[tokens.size() - 2];
         const bool word = last.kind == Token::Kind::Word && last.text[0] != '/' && last.text.size() > 1;
         if (word && (last.text.ends_with('!') || (last.text.ends_with('.') && !last.text.ends_with("..")))) last.text.pop_back();
+        const bool behindText = tokens.size() > 2 && tokens[tokens.size() - 3].kind == Token::Kind::String;
+        if (behindText && last.kind != Token::Kind::String && last.text == ".") tokens.erase(tokens.end() - 2);
     }
     for (Token& t : tokens)
         if (t.kind == Token::Kind::Word) raiseIds(t.text);

@@ -23,8 +23,12 @@ bool SavedRun::partsAt(const RunUntil& moment, const Lab& lab) {
     return true;
 }
 
+void SavedRun::disappoints() {
+    if (m_version == 1 && m_same) m_notes.emplace_back(say::savedWithoutMarks);
+}
+
 bool SavedRun::leavesOut(const Statement& statement, const Phrase& why, const Lab& lab) {
-    if (!m_saved) return false;
+    if (m_version == 0) return false;
     if (++m_leftOut == 1) m_notes.push_back(say::isLeftOut("'" + statement.source + "'", secondsText(lab.world().now()), why));
     return true;
 }

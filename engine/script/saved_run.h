@@ -14,7 +14,7 @@ namespace zab::script {
 
 class SavedRun {
 public:
-    explicit SavedRun(const Script& script) : m_saved(script.version > 0) {}
+    explicit SavedRun(const Script& script) : m_version(script.version) {}
 
     /// How the lab carries out a run: to the moment of a line by its step, or by its time alone.
     RunUntil wayTo(RunUntil run) const;
@@ -22,6 +22,8 @@ public:
     bool partsAt(const RunUntil& moment, const Lab& lab);
     /// The world has refused a command. True if it is left out, as in a saved run, where it has made sense.
     bool leavesOut(const Statement& statement, const Phrase& why, const Lab& lab);
+    /// An expectation does not hold. Format 1 has no marks, so it may have gone another way unnoticed.
+    void disappoints();
     /// A person does something else: nothing has to agree any more.
     void leave() { m_same = false, m_detour = true; }
     /// A person runs on by themselves, perhaps past a moment of the file: that needs no word.
@@ -34,7 +36,7 @@ public:
     int leftOut() const { return m_leftOut; }
 
 private:
-    bool m_saved;
+    int m_version;
     bool m_same = true, m_detour = false;
     int m_leftOut = 0;
     std::vector<Phrase> m_notes;

@@ -90,6 +90,7 @@ Unit ScriptPlayer::fail(const Phrase& why, bool expectation) {
     const Statement& statement = m_script->statements[beat() - 1];
     m_problem = ScriptError{m_script->file, statement.line, statement.column, expectation ? say::doesNotHold(statement.source, why) : why}.phrase();
     m_isBadInput = !expectation;
+    if (expectation) m_saved.disappoints();
     return Unit::Failed;
 }
 

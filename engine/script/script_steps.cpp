@@ -3,6 +3,7 @@
 #include "engine/script/script_player.h"
 
 #include <algorithm>
+#include <array>
 
 namespace zab {
 namespace {
@@ -14,7 +15,22 @@ constexpr SimTime kSilence = msec(20);
 
 bool endsPlay(Unit unit) { return unit == Unit::Ended || unit == Unit::Failed || unit == Unit::Idle; }
 
-bool onlyPingsCome(Lab ahead) { return !ahead.stepForward(StepSize::Event); }
+/// Somebody tries again, and nothing on the stage is different for it.
+bool isAttempt(const Event& e) {
+    using enum EventKind;
+    constexpr std::array kAttempts{Decided, Ignored, ClientConnecting, ClientRefused, VoteRecorded, VoteTallied};
+    return isNoise(e) || (e.kind >= PacketSent && e.kind <= ConnectionClosed) || std::ranges::count(kAttempts, e.kind) > 0;
+}
+
+/// But pings, and for a step of a human size vain attempts. Eureka's decisions change its tables.
+bool nothingComes(Lab ahead, StepSize size) {
+    if (size != StepSize::Milestone || ahead.scenario().eureka.on) return !ahead.stepForward(StepSize::Event);
+    const SimTime end = ahead.world().now() + Lab::kStepLimit;
+    for (EventId id = ahead.trace().size(); ahead.stepInput(end);)
+        for (; id < ahead.trace().size(); ++id)
+            if (!isAttempt(ahead.trace().at(id)) || endsStep(size, ahead.trace(), id, id + 1)) return false;
+    return true;
+}
 
 }  // namespace
 
@@ -74,7 +90,7 @@ Unit ScriptPlayer::stepForward(StepSize size) {
         if (interrupted()) return Unit::Interrupted;
         const bool repeats = isReplaying();
         if (!repeats && atEnd() && !moreComes && (!moved || m_lab->nextDue() > m_lab->world().now() + kSilence)) {
-            if (onlyPingsCome(*m_lab)) return moved ? Unit::Input : Unit::Quiet;
+            if (nothingComes(*m_lab, size)) return moved ? Unit::Input : Unit::Quiet;
             moreComes = true;
         }
         const EventId before = m_lab->trace().size();

@@ -71,7 +71,7 @@ Look lookOf(const RecipeView& recipe, const RecipePartView& part) {
         case RecipeState::Waiting: return {Ink::Client, Ink::OnClient, Ink::OnClient};
         case RecipeState::Starting: return {Ink::Surface, Ink::Text, Ink::LineStrong, nullptr, true};
         case RecipeState::Unsure: return {Ink::Looking, Ink::OnLooking, Ink::Looking, "warning", true};
-        case RecipeState::Lost: return {Ink::DownSurface, Ink::DownText, Ink::Down, "crash", false, true};
+        case RecipeState::Lost: return {Ink::DownSurface, Ink::DownText, Ink::Down, "warning", false, true};
         default: return {Ink::Raised, Ink::TextSoft, Ink::Border};
     }
 }

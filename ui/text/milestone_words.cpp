@@ -29,7 +29,7 @@ QString MilestoneText::ofServer(const Event& e) {
         case EventKind::QuorumLost: return tr("%1 has lost its quorum and steps down.").arg(who);
         case EventKind::ProposalMade: return tr("%1 has proposed write %2.").arg(who, zxid);
         case EventKind::Committed: return tr("%1 has committed write %2.").arg(who, zxid);
-        case EventKind::SessionExpired: return tr("%1 has found that a session has expired.").arg(who);
+        case EventKind::SessionExpired: return tr("%1 has not heard of a session for too long, and wants to end it.").arg(who);
         default: return {};
     }
 }

@@ -77,7 +77,7 @@ QString recipeStateWord(RecipeKind kind, RecipeState state) {
     return {};
 }
 
-bool isDead(const RecipePartView& part) { return part.state == RecipeState::Lost && !part.znode.empty(); }
+bool isDead(const RecipePartView& part) { return part.state == RecipeState::Lost && !part.znode.empty() && part.options.path.empty(); }   // no recipe runs for it
 
 QString recipePartWord(const RecipeView& recipe, const RecipePartView& part) {
     if (isOutdated(recipe, part)) return RecipeText::tr("believes it holds");
@@ -124,7 +124,7 @@ QString recipeSummary(const RecipeView& recipe) {
     QStringList all{holding == 0 ? RecipeText::tr("nobody %1").arg(word) : holding == 1 ? RecipeText::tr("%1 %2").arg(who, word) : RecipeText::tr("%1: %2").arg(word, who)};
     if (holding == 0 && recipe.kind <= RecipeKind::Election && !recipe.parts.empty() && !recipe.parts.front().znode.empty()) {
         const RecipePartView& first = recipe.parts.front();   // nobody else gets a turn while its znode is there
-        if (first.state == RecipeState::Lost) all[0] = RecipeText::tr("%1 is gone, but its znode is still first").arg(actorText(first.client));
+        if (isDead(first)) all[0] = RecipeText::tr("%1 is gone, but its znode is still first").arg(actorText(first.client));
         if (first.state == RecipeState::Unsure) all[0] = RecipeText::tr("%1 is disconnected and unsure").arg(actorText(first.client));
     }
     for (const QString& b : believers) all << RecipeText::tr("%1 believes it holds").arg(b);

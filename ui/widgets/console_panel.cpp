@@ -57,7 +57,11 @@ ConsolePanel::ConsolePanel(const Workbench& bench, QWidget* parent) : Card(paren
     });
     connect(&m_bench.feed, &TraceFeed::noticed, this, &ConsolePanel::onNotice);
     connect(&m_bench.feed, &TraceFeed::eventsAppended, this, &ConsolePanel::onEvents);
-    connect(&m_bench.feed, &TraceFeed::traceCleared, this, [this] { m_asked.clear(); });
+    connect(&m_bench.feed, &TraceFeed::traceCleared, this, [this] {
+        m_asked.clear();
+        const QString divider = tr("— another run —");
+        if (!m_output->document()->isEmpty() && !m_output->toPlainText().endsWith(divider)) print(divider, Tone::Answer);
+    });
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, &ConsolePanel::onBatch);
     connect(&m_bench.client, &LabClient::asked, this, [this] {   // a person has stopped the run, or changed it
         if (m_running) returnWaiting();

@@ -25,6 +25,8 @@
 namespace zab {
 namespace {
 
+constexpr QChar kNoBreak(0x2060);
+
 bool isSmall(int windowHeight) { return windowHeight < 640; }   // where every line is taken from the stage
 
 /// Of a question with its setting, the question alone.
@@ -78,7 +80,7 @@ NarrationStrip::NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* 
 }
 
 void NarrationStrip::setStepAction(QAction* step) { m_step->setDefaultAction(step); }
-QString NarrationStrip::headline() const { return m_headline->text(); }
+QString NarrationStrip::headline() const { return m_headline->text().remove(kNoBreak); }
 QString NarrationStrip::sentence() const { return m_sentence->text(); }
 
 bool NarrationStrip::isInLesson() const {
@@ -90,7 +92,8 @@ QString NarrationStrip::headlineOf(const Narration& n) const {
     const Trace& trace = m_bench.feed.trace();
     if (n.text && (isInLesson() || n.text->id + 1 == trace.size())) return narrate(*n.text, trace);
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", m_bench.client.script().title.c_str());
-    if (const std::optional<Caption>& caption = m_bench.feed.progress().caption) return captionText(*caption);
+    const std::optional<Caption>& caption = m_bench.feed.progress().caption;
+    if (caption && !(isInLesson() && (n.milestone || n.question))) return captionText(*caption);
     if (n.milestone) return milestoneSentence(*n.milestone, trace);
     return n.question && isInLesson() ? narrate(*n.question, trace) : QString();
 }
@@ -99,8 +102,8 @@ QString NarrationStrip::sentenceOf(const Narration& n) const {
     const Trace& trace = m_bench.feed.trace();
     const Progress& progress = m_bench.feed.progress();
     if (!m_notice.isEmpty()) return m_notice;
-    if (trace.size() == 0) return tr("Press → for one step, Space to play.");
-    if (progress.asks) return tr("What do you think? Press → to see.");
+    if (trace.size() == 0) return tr("Page Down makes one step, Space plays.");
+    if (progress.asks) return tr("What do you think? Page Down goes on.");
     if (isInLesson() && n.text && progress.beat == progress.beats && progress.nextBeat.empty()) return tr("The lesson ends here. Right-click a server to try a fault of your own.");
     if (isInLesson() && n.question && n.milestone) return tr("The question was: %1").arg(lastSentenceOf(narrate(*n.question, trace)));
     if (!n.latest || (n.text && (m_bench.appearance.projector() || n.latest->kind == EventKind::Ignored))) return {};   // the class reads one thing at a time
@@ -115,7 +118,7 @@ void NarrationStrip::show() {
     m_progress->setText((progress.playing ? tr("playing · text %1/%2") : tr("text %1/%2")).arg(progress.beat).arg(progress.beats));
     m_progress->setVisible(isInLesson());
     if (text == headline()) return;
-    m_headline->setText(text);
+    m_headline->setText(QString(text).replace(QLatin1String(" /"), QStringLiteral(" /") + kNoBreak));   // a path stays with its slash
     fit();
     emit headlineChanged(text);
 }
@@ -123,7 +126,7 @@ void NarrationStrip::show() {
 void NarrationStrip::fit() {
     const bool asks = m_bench.feed.progress().asks;
     QFont font = asks ? m_askFont : m_sayFont;
-    const auto overflows = [&] { return heightOf(headline(), font, m_headline->width()) > m_headline->maximumHeight(); };
+    const auto overflows = [&] { return heightOf(m_headline->text(), font, m_headline->width()) > m_headline->maximumHeight(); };
     while (font.pixelSize() > m_sentence->font().pixelSize() && overflows()) font.setPixelSize(font.pixelSize() - 1);
     m_headline->setAlignment(Qt::AlignLeft | (overflows() ? Qt::AlignTop : Qt::AlignVCenter));
     const QString colour = asks ? QStringLiteral("color: %1").arg(m_bench.appearance.theme().color(Ink::Accent).name()) : QString();

@@ -34,6 +34,13 @@ bool isInput(EventKind kind) {
     return kind == EventKind::PacketDelivered || kind == EventKind::TimerFired || kind == EventKind::FsyncDone || kind == EventKind::ServerStarted || kind == EventKind::Command;
 }
 
+/// A class reads one thing at a time: no callback for a change of state, and beside a lesson's text nothing older than it.
+bool distracts(const Event& decision, const Trace& trace) {
+    if (decision.kind == EventKind::CallbackStarted && decision.args[1] == static_cast<std::int64_t>(WatchEventType::None)) return true;
+    const Event& newest = trace.at(trace.size() - 1);
+    return newest.kind == EventKind::Say && decision.time < newest.time && !isOfVariant(decision.rule);
+}
+
 }  // namespace
 
 StageController::StageController(const Workbench& bench, StageView& stage, QObject* parent) : QObject(parent), m_bench(bench), m_stage(stage) {
@@ -247,6 +254,7 @@ void StageController::showDecisions() {
     if (m_bench.feed.progress().asks) news.clear();   // nothing gives the answer away
     if (const Event* command = trace.lastMoment(EventKind::Command, trace.size()))   // it may have made them false
         std::erase_if(news, [&](EventId id) { return id < command->id && !isOfVariant(trace.at(id).rule); });
+    if (m_bench.appearance.projector()) std::erase_if(news, [&](EventId id) { return distracts(trace.at(id), trace); });
     std::sort(news.rbegin(), news.rend());
     if (news.size() > kMostBubbles) news.resize(kMostBubbles);
     std::vector<StageDecision> decisions;

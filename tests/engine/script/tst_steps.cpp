@@ -104,6 +104,19 @@ private slots:
         }
     }
 
+    void noStepIsMadeForVainAttempts() {
+        PlayedRun run(scriptOf("servers 3\nstart all\nrun 1s\ncrash S2 S3\nrun 30s\n"));
+        QVERIFY(run.player.play());
+        QCOMPARE(run.player.stepForward(StepSize::Milestone), Unit::Quiet);
+        QCOMPARE(run.player.stepForward(StepSize::Event), Unit::Input);  // the lonely server votes on
+    }
+
+    void anOldSavedRunSaysWhyItMayDisappoint() {
+        PlayedRun run(scriptOf("version 1\nservers 3\nsay \"Here\".\nexpect leader S1\n"));
+        QVERIFY(!run.player.play());
+        QCOMPARE(run.player.takeNotes().size(), 1U);
+    }
+
     void aSavedLessonAsksAndShowsTheSame() {
         PlayedRun run(scriptOf(std::string("show /a \"/b c\" C2\n") + kQuestion));
         QVERIFY(run.player.play());
