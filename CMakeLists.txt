@@ -12,6 +12,7 @@ set(ZAB_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them, e.g. ad
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 20)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 
@@ -38,6 +39,8 @@ else()
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
         # False alarms of GCC 12 when it optimises std::string and std::variant; the sanitizers look for the real ones.
         add_compile_options(-Wno-restrict -Wno-maybe-uninitialized)
+        # It would look for its own garbage from 128 MB on, which is a tenth of its time.
+        add_compile_options(--param=ggc-min-heapsize=524288)
         # In unity a source is an include, and GCC takes its own types for those of a header.
         add_compile_options($<$<BOOL:${ZAB_UNITY}>:-Wno-subobject-linkage>)
     endif()
@@ -102,7 +105,6 @@ function(zab_moc_headers target)
     if(headers)
         set(unit "${CMAKE_CURRENT_BINARY_DIR}/moc/${target}.cpp")
         file(CONFIGURE OUTPUT "${unit}" CONTENT "${includes}")
-        set_source_files_properties("${unit}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
         target_sources(${target} PRIVATE "${unit}")
         zab_moc(${target} ${headers})
         set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})  # a header may get its first Q_OBJECT
@@ -189,6 +191,7 @@ if(NOT ZAB_PURE_ENGINE)
         qt_add_executable(zab ${zabSources})
         target_link_libraries(zab PRIVATE zab_ui_core)
     endif()
+    set_target_properties(zablab zab PROPERTIES UNITY_BUILD ${ZAB_UNITY})
     include(app/package/install.cmake)
 endif()
 

@@ -14,8 +14,6 @@
 
 #include <algorithm>
 
-Q_DECLARE_METATYPE(zab::Pacing)
-
 using namespace zab;
 using zab::tests::OwnPlayer;
 using zab::tests::scriptOf;

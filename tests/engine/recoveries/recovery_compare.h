@@ -2,7 +2,7 @@
 // Is what was seen what was recorded? Ranges count as what they stand for, varying parts as one of their values.
 #pragma once
 
-#include "recovery_case.h"
+#include "tests/engine/recoveries/recovery_case.h"
 
 #include <QJsonDocument>
 

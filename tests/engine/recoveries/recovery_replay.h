@@ -2,7 +2,7 @@
 // Plays a recorded recovery in a World and notes what the recorder noted.
 #pragma once
 
-#include "recovery_case.h"
+#include "tests/engine/recoveries/recovery_case.h"
 
 #include "engine/server/protocol.h"
 #include "engine/world/world.h"

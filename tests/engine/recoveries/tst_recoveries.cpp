@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Elections and recoveries that were recorded from real ZooKeeper 3.8.0 ensembles, played again by the engine as in 3.8.0.
 // ZAB_RECOVERIES names another file of the same format to play instead of the recorded one.
-#include "recovery_compare.h"
-#include "recovery_replay.h"
+#include "tests/engine/recoveries/recovery_compare.h"
+#include "tests/engine/recoveries/recovery_replay.h"
 
 #include "engine/base/prng.h"
 

@@ -9,9 +9,6 @@
 
 using namespace zab;
 
-Q_DECLARE_METATYPE(zab::Request)
-Q_DECLARE_METATYPE(zab::ErrorCode)
-
 namespace {
 
 constexpr SessionId kAnna{0x0100000000000001};

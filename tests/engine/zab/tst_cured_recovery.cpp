@@ -7,8 +7,6 @@
 
 using namespace zab;
 
-Q_DECLARE_METATYPE(zab::RuleId)
-
 namespace {
 
 // TRUNC cuts the log, and the newer snapshot brings it back.

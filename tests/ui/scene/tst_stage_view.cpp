@@ -17,10 +17,6 @@
 
 using namespace zab;
 
-Q_DECLARE_METATYPE(zab::Command)
-Q_DECLARE_METATYPE(zab::HitTarget)
-Q_DECLARE_METATYPE(std::vector<zab::ServerId>)
-
 namespace {
 
 std::shared_ptr<const ClusterView> shared(const ClusterView& view) {
