@@ -2317,6 +2317,14 @@
         <source>Nothing more changes by itself. Crash or start a server, or let a client write.</source>
         <translation>不会再有新的变化。试试让服务器崩溃或启动，或让客户端写入。</translation>
     </message>
+    <message>
+        <source>No new difference is in sight.</source>
+        <translation>往后看不到新的差异。</translation>
+    </message>
+    <message>
+        <source>No moment of the same kind is in sight in both futures. Step by time instead.</source>
+        <translation>两个分支往后没有同类的时刻。请改为按时间步进。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>

@@ -4,6 +4,8 @@
 
 #include "engine/base/phrase.h"
 #include "engine/caption/caption.h"
+#include "engine/compare/alignment.h"
+#include "engine/compare/variation.h"
 #include "engine/lab/cluster_view.h"
 #include "engine/trace/trace.h"
 
@@ -32,11 +34,12 @@ struct Notice {
     bool operator==(const Notice&) const = default;
 };
 
+struct Differences;
 struct Script;
 
 /// The opened lesson, a future of one's own that has left it, or an ensemble of one's own beside it.
 struct BranchInfo {
-    static constexpr int kLesson = 0;
+    static constexpr int kLesson = 0, kNone = -1;
     static constexpr std::size_t kMostDeeds = 3;
     /// A command of a person.
     struct Deed {
@@ -46,11 +49,27 @@ struct BranchInfo {
     };
     int id = kLesson;
     std::shared_ptr<const Script> script;
-    EventId leftAt = kNoEvent;   ///< a future: so many events it shares with the lesson ...
-    int text = 0;                ///< ... and so many of its texts
-    std::vector<Deed> deeds;     ///< the newest, oldest first
+    int parent = kNone;          ///< whose future it is; none for the lesson, an ensemble of one's own, and a future of a lesson that is closed
+    EventId leftAt = kNoEvent;   ///< a future: so many events it shares with the run that it has left ...
+    int text = 0;                ///< ... and so many of its texts,
+    SimTime leftTime;            ///< ... up to this time
+    SimTime end;                 ///< how far it has been played
+    bool tells = false;          ///< it is its script's own history, and that has texts
+    bool kept = false;           ///< it stays until it is pruned
+    std::string name, note;      ///< as a person has written them; without a name: its script's `branch`, its variation, or what was done
+    std::optional<Variation> variation;   ///< of its parent
+    std::vector<Deed> deeds;     ///< since it has left its parent: the first and the newest, oldest first
     std::string path;            ///< of the last call that a person has made
     bool operator==(const BranchInfo&) const = default;
+};
+
+/// Two futures side by side: the shown one, which takes the commands, and one beside it. A is the one with the smaller id.
+struct SideBySide {
+    int beside = BranchInfo::kNone;
+    Alignment alignment = Alignment::Time;
+    std::optional<Parting> parting;      ///< none: not as far as both have been looked at
+    std::optional<EventKind> meeting;    ///< Alignment::Moment: both stand right behind such an event, see LockStep::kMeetings
+    bool operator==(const SideBySide&) const = default;
 };
 
 /// Where play stands in the opened script.
@@ -65,6 +84,7 @@ struct Progress {
     std::optional<Caption> caption;     ///< of the state, where no lesson speaks
     BranchInfo branch;          ///< the one that is shown
     std::vector<BranchInfo> branches;   ///< all, the lesson first
+    std::optional<SideBySide> comparison;
     bool operator==(const Progress&) const = default;
 };
 
@@ -77,6 +97,8 @@ struct Batch {
     std::vector<Notice> notices;
     Progress progress;
     std::uint64_t answered = 0;          ///< requests that were carried out so far, see EngineThread::posted
+    std::shared_ptr<Batch> beside;       ///< in a comparison the other future; its `run` changes whenever it is another one
+    std::shared_ptr<const Differences> differences;   ///< between A and B now
 };
 
 /// One place for one batch, shared by two threads. A newer batch is merged into one that was not taken yet, so the taker never

@@ -9,78 +9,202 @@
 namespace zab {
 namespace {
 
+constexpr int kLesson = BranchInfo::kLesson, kNone = BranchInfo::kNone;
+
 std::unique_ptr<PlayedRun> runOf(Script script) {
     auto run = std::make_unique<PlayedRun>(std::move(script));
     run->lab.keepNewest();
     return run;
 }
 
+bool isSameLesson(const Script& a, const Script& b) {
+    return &a == &b || (a.file == b.file && a.scenario == b.scenario && std::ranges::equal(a.statements, b.statements, {}, &Statement::source, &Statement::source));
+}
+
+/// As the file has it, and no person has touched it.
+bool isOfFile(const BranchInfo& b) { return b.parent != kNone && b.leftAt == kNoEvent && !b.variation && b.deeds.empty() && !b.kept; }
+
 }  // namespace
 
-void Branches::add(std::unique_ptr<PlayedRun> run) {
-    BranchInfo info;
-    info.id = m_nextId++;
-    info.script = run->player.sharedScript();
-    m_shown = m_all.insert(m_all.end(), {std::move(info), std::move(run)});
-    if (m_all.size() > kMost + 1) m_all.erase(std::next(m_all.begin()));
+BranchInfo& Branches::add(std::unique_ptr<PlayedRun> run, int parent) {
+    const auto mayGo = [this](const auto& b) { return b.first != kLesson && b.first != m_shownId && b.first != m_besideId && !b.second.info.kept && !isOfFile(b.second.info); };
+    if (static_cast<std::size_t>(std::ranges::count_if(m_all, mayGo)) >= kMost) prune(std::ranges::find_if(m_all, mayGo)->first);
+    Branch& branch = m_all[m_nextId];
+    branch.info.id = m_nextId++;
+    branch.info.parent = parent;
+    branch.info.script = run->player.sharedScript();
+    branch.lesson = m_all.at(parent == kNone ? kLesson : parent).lesson;
+    branch.run = std::move(run);
+    return branch.info;
+}
+
+void Branches::setShown(int id) {
+    m_shownId = id;
+    m_shown = &run(id);
 }
 
 void Branches::open(Script script) {
-    m_all.remove_if([](const Branch& b) { return b.info.id == BranchInfo::kLesson || b.run->player.frontier() > kShortRun; });
-    m_shown = m_all.insert(m_all.begin(), {BranchInfo(), runOf(std::move(script))});
-    m_shown->info.script = shown().player.sharedScript();
+    endComparison();
+    m_shownId = kLesson;
+    for (const BranchInfo& b : infos())
+        if (isOfFile(b) || (!b.kept && run(b.id).player.frontier() > kShortRun)) prune(b.id);
+    Branch& lesson = m_all[kLesson] = {BranchInfo(), runOf(std::move(script)), nullptr};
+    lesson.lesson = lesson.info.script = lesson.run->player.sharedScript();
+    for (auto& [id, branch] : m_all)  // its futures of an earlier time are its own again
+        if (isSameLesson(*branch.lesson, *lesson.lesson)) branch.lesson = lesson.lesson;
+    setShown(kLesson);
+    const int second = m_nextId;
+    for (const Script& other : lesson.info.script->others) add(runOf(other), kLesson);
+    compare(second);
 }
 
 void Branches::openBeside(Script script) {
     if (empty()) open(std::move(script));
-    else add(runOf(std::move(script)));
+    else show(add(runOf(std::move(script)), kNone).id, false);
 }
 
 void Branches::startOver() {
-    if (shownId() != BranchInfo::kLesson) return shown().player.seek(0);
-    m_shown->run = runOf(*m_shown->info.script);
-    m_shown->info.deeds.clear();
-    m_shown->info.path.clear();
+    if (m_shownId == kLesson && !m_both) {  // anew, so that nothing shows what is to come
+        m_all.at(kLesson).run = runOf(shown().player.script());
+        return setShown(kLesson);
+    }
+    shown().player.seek(0);
+    if (!m_both) return;
+    run(m_besideId).player.seek(0);
+    m_both->follow();
 }
 
-bool Branches::show(int id, bool dropShown) {
-    const auto wanted = std::find_if(m_all.begin(), m_all.end(), [id](const Branch& b) { return b.info.id == id; });
-    if (wanted == m_all.end()) return false;
-    if (dropShown && wanted != m_shown && shownId() != BranchInfo::kLesson) m_all.erase(m_shown);
-    m_shown = wanted;
-    return true;
+void Branches::show(int id, bool dropShown) {
+    if (!m_all.contains(id)) return;
+    endComparison();
+    const int before = m_shownId;
+    setShown(id);
+    if (dropShown) prune(before);
+}
+
+void Branches::keep(int id, std::string name, std::string note) {
+    if (!m_all.contains(id) || id == kLesson) return;
+    BranchInfo& info = m_all.at(id).info;
+    info.kept = true;
+    info.name = std::move(name);
+    info.note = std::move(note);
+}
+
+void Branches::prune(int id) {
+    if (!m_all.contains(id) || id == kLesson || id == m_shownId) return;
+    if (id == m_besideId) compare(kNone);
+    const BranchInfo gone = std::move(m_all.extract(id).mapped().info);
+    for (auto& each : m_all) {
+        BranchInfo& info = each.second.info;
+        if (info.parent != id) continue;
+        info.parent = gone.parent;
+        if (info.leftAt == kNoEvent || info.leftAt <= gone.leftAt) continue;
+        // It has left its new parent where the pruned one did, and by the same deed.
+        if (!gone.deeds.empty() && !info.deeds.empty() && gone.deeds.front().step < info.deeds.front().step) info.deeds.insert(info.deeds.begin(), gone.deeds.front());
+        if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin() + 1);
+        info.leftAt = gone.leftAt, info.leftTime = gone.leftTime, info.text = gone.text, info.variation = gone.variation;
+    }
+}
+
+/// The new future is B, and A stays A.
+void Branches::fork() {
+    const int parent = m_shownId;
+    BranchInfo& info = add(std::make_unique<PlayedRun>(shown()), parent);
+    setShown(info.id);
+    if (shown().player.tells()) shown().player.leave();
+    info.leftAt = shown().lab.trace().size();
+    info.leftTime = shown().lab.world().now();
+    info.text = shown().player.saysDone();
+    info.path = m_all.at(parent).info.path;
+    run(parent).player.dropGoal();
+    if (m_both) m_besideId = std::min(m_besideId, parent);
 }
 
 void Branches::leaveLesson() {
-    if (!isInLesson()) return;
-    add(std::make_unique<PlayedRun>(shown()));
-    shown().player.leave();
-    m_shown->info.leftAt = shown().lab.trace().size();
-    m_shown->info.text = shown().player.saysDone();
+    if (!shown().player.tells()) return;
+    fork();
+    if (m_both) pairUp();
 }
 
 Phrase Branches::execute(const Command& command) {
-    if (isInLesson())  // what is refused changes nothing
-        if (Phrase why = Lab(shown().lab).execute(command); !why.empty()) return why;
-    leaveLesson();
+    if (m_shownId == kLesson || isOfFile(m_all.at(m_shownId).info) || shown().player.tells() || shown().player.isReplaying()) {
+        if (Phrase why = Lab(shown().lab).execute(command); !why.empty()) return why;  // what is refused changes nothing
+        fork();
+    }
     const std::int64_t step = shown().lab.step();
-    const EventId events = shown().lab.trace().size();
     if (Phrase why = shown().player.execute(command); !why.empty()) return why;
-    BranchInfo& info = m_shown->info;
-    if (events < info.leftAt) info.leftAt = events, info.text = shown().player.saysDone();
+    BranchInfo& info = m_all.at(m_shownId).info;
     // A sequential znode gets another name.
     if (const auto* call = std::get_if<ClientCall>(&command); call && isValidPath(call->request.path) && !isSequential(call->request.mode)) info.path = call->request.path;
-    std::erase_if(info.deeds, [step](const BranchInfo::Deed& d) { return d.step >= step; });
     info.deeds.push_back({step, shown().lab.commands().back().line});
-    if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin());
+    if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin() + 1);
+    if (m_both) pairUp();
     return {};
 }
 
 std::vector<BranchInfo> Branches::infos() const {
     std::vector<BranchInfo> all;
     all.reserve(m_all.size());
-    for (const Branch& b : m_all) all.push_back(b.info);
+    for (const auto& [id, branch] : m_all) {
+        BranchInfo& info = all.emplace_back(branch.info);
+        info.end = branch.run->player.frontierTime();
+        info.tells = branch.run->player.tells();
+        if (info.parent == kLesson && branch.lesson != m_all.at(kLesson).lesson) info.parent = kNone;
+    }
     return all;
+}
+
+/// As far as the tree tells.
+SimTime Branches::sharedUntil(int a, int b) const {
+    if (m_all.at(a).lesson != m_all.at(b).lesson) return {};
+    SimTime until = kNever;
+    while (a != b && std::min(a, b) != kNone) {
+        int& younger = a > b ? a : b;
+        until = std::min(until, m_all.at(younger).info.leftTime);
+        younger = m_all.at(younger).info.parent;
+    }
+    return a == b ? until : SimTime();
+}
+
+void Branches::pairUp() {
+    m_parting = partingOf(shown(), run(m_besideId), sharedUntil(m_shownId, m_besideId));
+    m_both.emplace(shown(), run(m_besideId));
+}
+
+void Branches::endComparison() {
+    m_both.reset();
+    m_besideId = kNone;
+    if (!m_lessonAsLeft) return;
+    m_all.at(kLesson).run = std::move(m_lessonAsLeft);
+    setShown(m_shownId);
+}
+
+void Branches::compare(int id) {
+    if (id == kNone) {
+        if (m_shownId == kLesson) m_lessonAsLeft.reset();
+        return endComparison();
+    }
+    if (!m_all.contains(id) || id == m_shownId) return;
+    if (!m_lessonAsLeft) m_lessonAsLeft = std::make_unique<PlayedRun>(run(kLesson));
+    m_besideId = id;
+    pairUp();
+}
+
+void Branches::compareWith(Script varied, const Variation& variation) {
+    BranchInfo& info = add(runOf(std::move(varied)), m_shownId);
+    info.variation = variation;
+    compare(info.id);
+    if (!m_parting) return;
+    info.text = m_parting->text;
+    info.leftTime = m_parting->time;
+    m_both->seek(std::max(shown().lab.instant(), Instant{m_parting->time, m_parting->steps}));
+}
+
+void Branches::swapShown() {
+    if (!m_both) return;
+    shown().player.dropGoal();
+    setShown(std::exchange(m_besideId, m_shownId));
+    m_both->swap();
 }
 
 }  // namespace zab

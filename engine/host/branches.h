@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The opened lesson, and the futures that a person has made beside it. One of them is shown.
+// The opened lesson, and the futures that a person has made beside it, as a tree. One of them is shown, and another one may stand beside it.
 #pragma once
 
+#include "engine/compare/lock_step.h"
 #include "engine/host/batch.h"
 #include "engine/script/played_run.h"
 
-#include <list>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -13,40 +14,60 @@ namespace zab {
 
 class Branches {
 public:
-    static constexpr std::size_t kMost = 20;           ///< beside the lesson; the oldest goes
+    static constexpr std::size_t kMost = 100;          ///< that nobody has kept; the oldest goes
     static constexpr std::int64_t kShortRun = 50'000;  ///< steps: about 200,000 events, 20 MB
 
     bool empty() const { return m_all.empty(); }
     /// Not while it is empty().
-    PlayedRun& shown() const { return *m_shown->run; }
-    int shownId() const { return m_shown->info.id; }
-    /// The opened script is shown, and it tells something.
-    bool isInLesson() const { return shownId() == BranchInfo::kLesson && shown().player.says() > 0; }
+    PlayedRun& shown() const { return *m_shown; }
+    int shownId() const { return m_shownId; }
+    PlayedRun& run(int id) const { return *m_all.at(id).run; }
 
-    /// Another lesson in the place of the last one. Short runs of one's own stay; long ones give their memory back.
+    /// Another lesson in the place of the last one, and the second branch of its file beside it. Kept and short runs of one's own stay.
     void open(Script script);
     /// An ensemble of one's own; all else stays.
     void openBeside(Script script);
-    /// To the beginning of what is shown. A run of one's own loses nothing by that: forward repeats it.
+    /// To the beginning of what is shown. What a person has done is not lost by that.
     void startOver();
-    /// False if there is no such branch. With `dropShown` what was shown is forgotten, unless it is the lesson.
-    bool show(int id, bool dropShown);
-    /// A command of a person; empty = done. Done in a script that tells something, it begins a future of one's own, and the lesson stays where it is.
+    /// See ShowBranch, KeepBranch and PruneBranch. An id that is not there changes nothing.
+    void show(int id, bool dropShown);
+    void keep(int id, std::string name, std::string note);
+    void prune(int id);
+    /// A command of a person; empty = done. Done in the past, or in a script that tells something, it begins a new future, and the old one stays.
     Phrase execute(const Command& command);
-    /// The same for whatever else a person is about to change.
+    /// The same for time that a person is about to let pass in a script that tells something.
     void leaveLesson();
-    /// The lesson first.
+    /// The lesson first. O(branches).
     std::vector<BranchInfo> infos() const;
+
+    /// See Compare, Vary and SwapShown.
+    void compare(int id);
+    void compareWith(Script varied, const Variation& variation);
+    void swapShown();
+    /// BranchInfo::kNone and nullptr while nothing is compared.
+    int besideId() const { return m_besideId; }
+    LockStep* both() { return m_both ? &*m_both : nullptr; }
+    const std::optional<Parting>& parting() const { return m_parting; }
 
 private:
     struct Branch {
         BranchInfo info;
         std::unique_ptr<PlayedRun> run;
+        std::shared_ptr<const Script> lesson;  ///< that was open when it began
     };
-    void add(std::unique_ptr<PlayedRun> run);
+    BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
+    void fork();
+    void setShown(int id);
+    void pairUp();
+    void endComparison();
+    SimTime sharedUntil(int a, int b) const;
 
-    std::list<Branch> m_all;
-    std::list<Branch>::iterator m_shown;
+    std::map<int, Branch> m_all;
+    int m_shownId = BranchInfo::kLesson, m_besideId = BranchInfo::kNone;
+    PlayedRun* m_shown = nullptr;  ///< asked for at every input
+    std::optional<LockStep> m_both;
+    std::optional<Parting> m_parting;
+    std::unique_ptr<PlayedRun> m_lessonAsLeft;  ///< while a comparison moves the lesson
     int m_nextId = BranchInfo::kLesson + 1;
 };
 

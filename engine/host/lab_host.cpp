@@ -58,7 +58,7 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
     m_request = number;
     try {
         const bool opens = std::holds_alternative<OpenScript>(request) || std::holds_alternative<StartOver>(request) ||
-                           std::holds_alternative<OpenBeside>(request) || std::holds_alternative<ShowBranch>(request);
+                           std::holds_alternative<OpenBeside>(request) || std::holds_alternative<ShowBranch>(request) || std::holds_alternative<SwapShown>(request);
         const bool writes = std::holds_alternative<WriteDocument>(request);
         if (opens || (!m_branches.empty() && (!m_broken || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
     } catch (const std::exception& e) {
@@ -70,13 +70,15 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
 }
 
 bool LabHost::interrupted() {
+    if (m_answered == m_request) return false;   // play is no request
     if (m_cancelled.load(std::memory_order_relaxed) >= m_request || lab().isFull()) return true;
-    if ((++m_looks & 63) == 0 && m_clock.nsecsElapsed() / 1000 - m_lastHandOverUs > kShowEveryUs && m_slot.empty()) handOver();
+    if ((++m_looks & 63) == 0 && !m_branches.both() && m_clock.nsecsElapsed() / 1000 - m_lastHandOverUs > kShowEveryUs && m_slot.empty()) handOver();
     return false;
 }
 
 void LabHost::carryOutRequest(const OpenScript& r) {
     m_branches.open(r.script);
+    m_alignment = Alignment::Time;
     begin(r.run);
 }
 
@@ -105,6 +107,7 @@ void LabHost::begin(std::uint64_t run) {
     m_broken = m_stopAtGoal = false;
     m_whole = true;
     m_captioner = {};
+    m_beside.id = BranchInfo::kNone;
     m_run = run;
     m_notices.clear();
     QTimer::singleShot(kDropMs, this, giveBackMemory);   // by then the window has dropped the old run as well
@@ -115,7 +118,11 @@ void LabHost::begin(std::uint64_t run) {
 /// A branch is born without a host.
 void LabHost::attach() {
     player().setInterrupt([this] { return interrupted(); });
-    lab().setCarrier([this](World& world, Trace& trace) { m_network->carryNext(world, trace); });
+    if (m_branches.both()) m_branches.run(m_branches.besideId()).player.setInterrupt([this] { return interrupted(); });
+    lab().setCarrier([this](World& world, Trace& trace) {
+        if (&world == &lab().world()) m_network->carryNext(world, trace);
+        else world.fireNext(trace);   // it is not shown any more, and the network is that of another ensemble
+    });
 }
 
 void LabHost::carryOutRequest(const Execute& r) {
@@ -141,53 +148,75 @@ void LabHost::carryOutRequest(const RunStatement& r) {
         return;
     }
     Phrase outcome = player().carryOutNow(r.statement);
+    if (!std::holds_alternative<Expect>(r.statement.what)) takeBesideAlong();
     notice(Notice::Kind::Outcome, outcome.empty() ? Phrase(r.statement.source) : std::move(outcome));
 }
 
 void LabHost::carryOutRequest(const StepForwardBy& r) {
     stopPlaying();
-    goOn(player().stepForward(r.size));
+    LockStep* both = m_branches.both();
+    const Unit unit = both ? both->stepForward(r.size, m_alignment) : player().stepForward(r.size);
+    if (both && unit == Unit::Quiet && m_alignment == Alignment::Moment) notice(Notice::Kind::Stopped, say::noCommonMoment);
+    else goOn(unit);
 }
 
 void LabHost::carryOutRequest(const StepBackBy& r) {
     stopPlaying();
-    player().stepBack(r.size);
+    if (LockStep* both = m_branches.both()) both->stepBack(r.size, m_alignment);
+    else player().stepBack(r.size);
 }
 
 void LabHost::carryOutRequest(const PlayScript&) {
     stopPlaying();
     if (!player().play()) goOn(Unit::Failed);
+    takeBesideAlong();
 }
 
 void LabHost::carryOutRequest(const NextBeat& r) {
     stopPlaying();
     goOn(r.asStep && player().atQuestion() ? player().stepForward(StepSize::Milestone) : player().nextBeat());
+    takeBesideAlong();
 }
 
 void LabHost::carryOutRequest(const PreviousBeat&) {
     stopPlaying();
     player().previousBeat();
+    takeBesideAlong();
 }
 
 void LabHost::seek(std::int64_t step) {
     stopPlaying();
     player().seek(step);
+    takeBesideAlong();
 }
 
 void LabHost::carryOutRequest(const SeekTo& r) { seek(r.step); }
+
+void LabHost::carryOutRequest(const SeekToTime& r) {
+    stopPlaying();
+    LockStep* both = m_branches.both();
+    const SimTime end = std::max(player().frontierTime(), both ? m_branches.run(m_branches.besideId()).player.frontierTime() : SimTime());
+    const Instant to{std::clamp(r.time, SimTime(), end), Instant::kAll};
+    if (both) both->seek(to);
+    else if (to.time == end) player().seek(player().frontier());   // and not past a question that stands there
+    else player().seek(to);
+}
 
 void LabHost::carryOutRequest(const SeekToEvent& r) { seek(lab().stepOf(r.event)); }
 
 void LabHost::carryOutRequest(const ToViolation& r) {
     stopPlaying();
     const Unit unit = player().toViolation(r.wanted);
+    takeBesideAlong();
     if (unit == Unit::Ended) notice(Notice::Kind::Stopped, say::noViolationAhead);
     else goOn(unit);
 }
 
 void LabHost::carryOutRequest(const Play&) {
     startPlaying();
-    if (player().isPreparing()) goOn(player().nextBeat());
+    if (!player().isPreparing()) return;
+    goOn(player().nextBeat());
+    takeBesideAlong();
 }
 
 void LabHost::carryOutRequest(const Pause&) { stopPlaying(); }
@@ -263,10 +292,10 @@ void LabHost::playVirtualTime() {
     const std::int64_t allowed = m_pacer.takeVirtual();
     const SimTime target = lab().world().now() + usec(allowed);
     for (;;) {
-        const Unit unit = player().next(target);
+        const Unit unit = next(target);
         if (unit == Unit::Waiting || unit == Unit::Idle) {
             if (unit == Unit::Idle) goOn(unit);
-            else if (lab().world().now() < target) lab().advanceTo(target);
+            else if (lab().world().now() < target) advanceTo(target);
             return;
         }
         if (!goOn(unit)) return;
@@ -277,18 +306,19 @@ void LabHost::playVirtualTime() {
 /// A lesson is played so slowly that a class follows it.
 bool LabHost::isWatched() const {
     const Pacing& pacing = m_pacer.pacing();
-    return m_readingPauses && !pacing.unlimited && pacing.rate <= kWatchedRate && m_branches.isInLesson();
+    return m_readingPauses && !pacing.unlimited && pacing.rate <= kWatchedRate && player().tells();
 }
 
 void LabHost::playEvents() {
     QElapsedTimer work;
     work.start();
     int sinceLook = 0;
+    LockStep* both = m_branches.both();
+    const Trace& beside = both ? m_branches.run(m_branches.besideId()).lab.trace() : lab().trace();
     while (m_pacer.mayFire()) {
-        const EventId before = lab().trace().size();
-        const Unit unit = player().next();
-        if (!goOn(unit)) return;
-        if (lab().trace().size() > before) m_pacer.fired(isAllNoise(lab().trace(), before));
+        const EventId before = lab().trace().size(), besideBefore = beside.size();
+        if (!goOn(next())) return;
+        if (lab().trace().size() > before || beside.size() > besideBefore) m_pacer.fired(isAllNoise(lab().trace(), before) && isAllNoise(beside, besideBefore));
         if (isWatched() && endsStep(StepSize::Milestone, lab().trace(), before, lab().trace().size())) {
             m_readUntilUs = m_clock.nsecsElapsed() / 1000 + kMilestoneUs;
             return;
@@ -296,13 +326,13 @@ void LabHost::playEvents() {
         if ((++sinceLook & 15) == 0 && work.nsecsElapsed() / 1000 > kWorkUs) return;
     }
     // Between two units the clock glides towards the next one, so that packets are seen to travel.
-    const SimTime due = player().freeUntil();
+    const SimTime due = both ? both->freeUntil() : player().freeUntil();
     if (due == kNever) return;
     const SimTime now = lab().world().now();
     const double left = 1 - m_pacer.way();
     const double share = left <= 0 ? 0 : std::min(1.0, (m_pacer.pacing().rate * 0.016) / (left + m_pacer.pacing().rate * 0.016));
     const auto glide = static_cast<std::int64_t>(static_cast<double>(due.us - now.us) * share);
-    if (glide > 0 && now.us + glide < due.us) lab().advanceTo(now + usec(glide));
+    if (glide > 0 && now.us + glide < due.us) advanceTo(now + usec(glide));
 }
 
 bool LabHost::goOn(Unit unit) {
@@ -310,9 +340,9 @@ bool LabHost::goOn(Unit unit) {
         case Unit::Input:
         case Unit::Statement: return true;
         case Unit::Say:
-            if (player().atEnd() && !player().isReplaying()) return goOn(Unit::Ended);
+            if (player().atEnd() && !player().isReplaying() && !m_branches.both()) return goOn(Unit::Ended);
             if (!m_playing || !m_readingPauses) return true;
-            m_readUntilUs = m_clock.nsecsElapsed() / 1000 + readingTimeUs(lab().trace());
+            m_readUntilUs = m_clock.nsecsElapsed() / 1000 + std::max(readingTimeUs(lab().trace()), m_branches.both() ? readingTimeUs(m_branches.run(m_branches.besideId()).lab.trace()) : 0);
             return false;
         case Unit::Ask: stopPlaying(); return false;
         case Unit::Quiet: notice(Notice::Kind::Stopped, say::onlyPings); return false;
@@ -341,42 +371,51 @@ bool LabHost::goOn(Unit unit) {
     return true;
 }
 
-Progress LabHost::progress() const {
+Progress LabHost::progressOf(int branch) {
+    const ScriptPlayer& its = m_branches.run(branch).player;
     Progress p;
     p.playing = m_playing;
     p.broken = m_broken;
-    if (m_branches.empty()) return p;
-    const auto& statements = player().script().statements;
-    p.beat = player().saysDone();
-    p.beats = player().says();
-    p.title = player().script().title;
-    if (m_stopAtGoal && player().hasGoal()) p.goal = m_goal;
-    if (!player().atEnd() && player().beat() < statements.size()) p.nextBeat = statements[player().beat()].source;
-    p.asks = player().atQuestion();
+    const auto& statements = its.script().statements;
+    p.beat = its.saysDone();
+    p.beats = its.says();
+    p.title = its.script().title;
+    if (m_stopAtGoal && its.hasGoal()) p.goal = m_goal;
+    if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
+    p.asks = its.atQuestion();
     p.branches = m_branches.infos();
-    p.branch = *std::find_if(p.branches.begin(), p.branches.end(), [this](const BranchInfo& b) { return b.id == m_branches.shownId(); });
+    p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
+    const int other = branch == m_branches.shownId() ? m_branches.besideId() : m_branches.shownId();
+    if (const LockStep* both = m_branches.both()) p.comparison = {other, m_alignment, m_branches.parting(), both->meeting()};
     return p;
+}
+
+Batch LabHost::batchOf(int branch, std::uint64_t run, Captioner& captioner) {
+    PlayedRun& its = m_branches.run(branch);
+    Batch batch;
+    batch.run = run;
+    batch.first = its.lab.takeFirstChanged();
+    batch.trace = its.lab.trace();
+    auto view = std::make_shared<ClusterView>(its.lab.view());
+    view->playing = m_playing;
+    view->run += run << 32U;   // each document is a run of its own, and so is what follows a change in the past
+    batch.view = std::move(view);
+    for (Phrase& note : its.player.takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
+    batch.progress = progressOf(branch);
+    const bool lessonSpeaks = its.player.tells() && batch.progress.beat < batch.progress.beats && !m_branches.both();
+    if (!lessonSpeaks) batch.progress.caption = captioner.update(its.lab, *batch.view, m_playing, m_lastHandOverUs);
+    batch.answered = m_answered;
+    return batch;
 }
 
 void LabHost::handOver() {
     m_changed = false;
     m_lastHandOverUs = m_clock.nsecsElapsed() / 1000;
     if (m_branches.empty()) return;
-    Batch batch;
-    batch.run = m_run;
-    batch.first = lab().takeFirstChanged();
+    Batch batch = batchOf(m_branches.shownId(), m_run, m_captioner);
     if (std::exchange(m_whole, false)) batch.first = 0;
-    batch.trace = lab().trace();
-    auto view = std::make_shared<ClusterView>(lab().view());
-    view->playing = m_playing;
-    view->run += m_run << 32U;   // each document is a run of its own, and so is what follows a change in the past
-    batch.view = std::move(view);
-    for (Phrase& note : player().takeNotes()) notice(Notice::Kind::OtherWay, std::move(note));
+    addBeside(batch);
     batch.notices = std::exchange(m_notices, {});
-    batch.progress = progress();
-    const bool lessonSpeaks = m_branches.isInLesson() && batch.progress.beat < batch.progress.beats;
-    if (!lessonSpeaks) batch.progress.caption = m_captioner.update(lab(), *batch.view, m_playing, m_lastHandOverUs);
-    batch.answered = m_answered;
     if (m_slot.put(std::move(batch))) emit batchReady();
 }
 

@@ -56,6 +56,21 @@ private:
     void carryOutRequest(const Cancel& r);
     void carryOutRequest(const SetPacing& r);
     void carryOutRequest(const WriteDocument& r);
+    void carryOutRequest(const SeekToTime& r);
+    // Two futures (lab_host_futures.cpp)
+    void carryOutRequest(const KeepBranch& r);
+    void carryOutRequest(const PruneBranch& r);
+    void carryOutRequest(const Compare& r);
+    void carryOutRequest(const Vary& r);
+    void carryOutRequest(const SwapShown& r);
+    void carryOutRequest(const Align& r);
+    void carryOutRequest(const ToParting& r);
+    void carryOutRequest(const ToDifference& r);
+    /// The shown run has jumped: the one beside it follows.
+    void takeBesideAlong();
+    Unit next(SimTime limit = kNever);
+    void advanceTo(SimTime time);
+    void addBeside(Batch& batch);
 
     Lab& lab() const { return m_branches.shown().lab; }
     ScriptPlayer& player() const { return m_branches.shown().player; }
@@ -76,7 +91,8 @@ private:
     void notice(Notice::Kind kind, Phrase text);
     void broken(const std::string& what);
     void handOver();
-    Progress progress() const;
+    Progress progressOf(int branch);
+    Batch batchOf(int branch, std::uint64_t run, Captioner& captioner);
 
     BatchSlot& m_slot;
     QTimer* m_timer;
@@ -94,6 +110,13 @@ private:
     std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
     Branches m_branches;
     Captioner m_captioner;
+    Alignment m_alignment = Alignment::Time;
+    /// What the window has been told of the future beside the shown one.
+    struct Beside {
+        int id = BranchInfo::kNone;
+        std::uint64_t run = 0;
+        Captioner captioner;
+    } m_beside;
     std::uint64_t m_run = 0;
     std::vector<Notice> m_notices;
     std::atomic<std::uint64_t> m_cancelled{0};

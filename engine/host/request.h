@@ -2,6 +2,8 @@
 // What the window may ask of the engine thread: values, queued, never waited for.
 #pragma once
 
+#include "engine/compare/alignment.h"
+#include "engine/compare/variation.h"
 #include "engine/host/pacing.h"
 #include "engine/script/script.h"
 
@@ -14,7 +16,17 @@ namespace zab {
 struct OpenScript { std::uint64_t run = 0; Script script; };  ///< a new document; batches carry this run number from now on
 /// An ensemble of one's own beside the lesson, which stays where it is. With `replaces` it takes the place of the one that is shown.
 struct OpenBeside { std::uint64_t run = 0; Script script; bool replaces = false; };
-struct ShowBranch { std::uint64_t run = 0; int id = 0; bool dropShown = false; };   ///< one of Progress::branches, as it was left
+/// One of Progress::branches, alone and as it was left. With `dropShown` what was shown is pruned.
+struct ShowBranch { std::uint64_t run = 0; int id = 0; bool dropShown = false; };
+struct KeepBranch { int id = 0; std::string name, note; };    ///< an empty name is made from what was done
+struct PruneBranch { int id = 0; };                           ///< neither the lesson nor the shown one; its futures become its parent's
+/// That branch comes beside the shown one, to its moment. BranchInfo::kNone: the shown one goes on alone from where it is.
+struct Compare { int id = 0; };
+struct Vary { Variation variation; };                         ///< of the shown run, as a new branch beside it; or Notice::Kind::Refused
+struct SwapShown { std::uint64_t run = 0; };                  ///< the one beside becomes the shown one, and the other way round
+struct Align { Alignment alignment; };
+struct ToParting {};
+struct ToDifference {};                                       ///< on to where something differs that does not differ now
 struct StartOver { std::uint64_t run = 0; };                  ///< the same document from its beginning
 struct Execute { Command command; };
 /// A line from the console. A run-until goes at the speed that is set, or at `pace` until it is reached, given up or paused; or all of it at once.
@@ -30,6 +42,7 @@ struct PlayScript {};                                         ///< all that is l
 struct NextBeat { bool asStep = false; };
 struct PreviousBeat {};
 struct SeekTo { std::int64_t step; };                         ///< forward too: the script is played up to there
+struct SeekToTime { SimTime time; };                          ///< behind all that happens up to then, within what has been played
 struct SeekToEvent { EventId event; };                        ///< to the end of the step that the event belongs to
 /// The script is played on to where a further property is violated; with `wanted`, to where this one is, whatever falls before.
 struct ToViolation { std::optional<Property> wanted = {}; };
@@ -40,6 +53,6 @@ struct SetPacing { Pacing pacing; bool readingPauses = true; };
 struct WriteDocument {};                                      ///< answered by a Notice::Kind::Document
 
 using EngineRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
-                                   Play, Pause, Cancel, SetPacing, WriteDocument>;
+                                   Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime>;
 
 }  // namespace zab

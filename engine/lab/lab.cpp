@@ -51,7 +51,7 @@ void Lab::checkpoint() {
         m_checkpointEvery *= 2;
     }
     m_checkpoints.push_back(
-        std::make_shared<const Checkpoint>(Checkpoint{m_step, m_world, m_checker, m_recipes, m_services, m_trace.size(), m_trace.digestState()}));
+        std::make_shared<const Checkpoint>(Checkpoint{m_step, m_world, m_checker, m_recipes, m_services, m_trace.size(), m_trace.digestState(), m_lastStep}));
 }
 
 void Lab::keepNewest(EventId events) {
@@ -69,6 +69,8 @@ void Lab::beginStep() {
 
 void Lab::endStep(EventId first) {
     ++m_step;
+    m_lastStep = instant();
+    if (m_trace.size() != first + 1 || !isLessonText(m_trace.at(first).kind)) ++m_lastStep.steps;
     if (m_step % 1024 == 0) m_logged = longestLog();
     if (m_checks) check(first);
     // Before the clock goes on by itself: so is the state when somebody comes here by steps.
@@ -224,6 +226,7 @@ void Lab::restore(const Checkpoint& c) {
     m_services = c.services;
     m_trace.moveTo(c.events, c.digest);
     m_step = c.step;
+    m_lastStep = c.instant;
     m_logged = longestLog();
     if (const auto step = static_cast<std::size_t>(m_step); step < m_stepEvents.first() || step > m_stepEvents.end()) m_stepEvents.beginAt(step);
     m_nextCommand = static_cast<std::size_t>(
@@ -231,14 +234,23 @@ void Lab::restore(const Checkpoint& c) {
         m_commands->begin());
 }
 
-void Lab::seek(std::int64_t step) {
-    ZAB_CHECK(step >= m_step || m_trace.keeps());
-    auto c = lastCheckpoint([step](const Checkpoint& each) { return each.step <= step; });
+void Lab::setOutFrom(Checkpoints::const_iterator c, bool goesBack) {
+    ZAB_CHECK(!goesBack || m_trace.keeps());
     const bool hasPast = (*c)->events > m_trace.firstKept() && (*c)->events <= m_trace.known();
     if (!hasPast && c != m_checkpoints.begin()) --c;   // nothing before it can be read any more: some of it is wanted as well
-    if (step < m_step || (*c)->step > m_step) restore(**c);
+    if (goesBack || (*c)->step > m_step) restore(**c);
+}
+
+void Lab::seek(std::int64_t step) {
+    setOutFrom(lastCheckpoint([step](const Checkpoint& c) { return c.step <= step; }), step < m_step);
     while (m_step < step && stepInput()) {}
     m_firstChanged = std::min(m_firstChanged, m_trace.size());
+}
+
+void Lab::seek(Instant to, std::int64_t lastStep) {
+    setOutFrom(lastCheckpoint([&](const Checkpoint& c) { return c.instant < to && c.step <= lastStep; }), to < instant());
+    while (m_step < lastStep && instant() < to && stepInput(to.lastDue())) {}
+    seek(m_lastStep > to && m_step > 0 ? m_step - 1 : m_step);   // a command may move the clock
 }
 
 std::int64_t Lab::stepOf(EventId event) const {

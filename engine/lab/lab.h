@@ -33,6 +33,16 @@ struct LoggedCommand {
     std::uint32_t mark = 0;   ///< markOf the world that it found; 0: not known
 };
 
+/// A place in a run that another run has as well: a time, and how many steps were made at that very time. Texts are not counted.
+struct Instant {
+    static constexpr std::int64_t kAll = INT64_MAX;
+    SimTime time;
+    std::int64_t steps = 0;
+    /// Nothing that is due later comes before it.
+    SimTime lastDue() const { return steps > 0 ? time : time - usec(1); }
+    auto operator<=>(const Instant&) const = default;
+};
+
 /// A value: a copy has the same past and goes on by itself. It costs about what a copy of the world costs, however long the run is.
 class Lab {
 public:
@@ -51,6 +61,9 @@ public:
     /// Also those that were undone by going back, as long as nothing else was done there.
     const std::vector<LoggedCommand>& commands() const { return *m_commands; }
     std::int64_t step() const { return m_step; }
+    Instant instant() const { return m_world.now() > m_lastStep.time ? Instant{m_world.now(), 0} : m_lastStep; }
+    /// Where the last step has ended; the clock may have gone on since.
+    Instant lastStep() const { return m_lastStep; }
     /// After how many steps the event stands in the trace; O(log steps), where it is forgotten a replay. Only where the trace is kept.
     std::int64_t stepOf(EventId event) const;
     /// Shows the events from `first` on to `isIt`, oldest first, until it says yes: then true. Those that keepNewest() has let go are computed again.
@@ -84,6 +97,8 @@ public:
     bool stepBack(StepSize size);
     /// Back or forward to the state after `step` steps, from the nearest checkpoint.
     void seek(std::int64_t step);
+    /// The same to the last step that ends no later than `instant`, and not beyond `lastStep`.
+    void seek(Instant instant, std::int64_t lastStep);
     /// What was undone by going back does not come again.
     void forgetFuture() { forgetUndone(m_trace.size()); }
     void reset() { seek(0); }
@@ -101,6 +116,7 @@ private:
         ServiceObserver services;
         EventId events;
         Digest digest;
+        Instant instant;
     };
     using Checkpoints = std::vector<std::shared_ptr<const Checkpoint>>;
     /// It belongs to a host, not to the run.
@@ -118,6 +134,8 @@ private:
     template <class Before>
     Checkpoints::const_iterator lastCheckpoint(Before isBefore) const;
     void restore(const Checkpoint& c);
+    /// Restores that one, unless the way on from here is shorter.
+    void setOutFrom(Checkpoints::const_iterator c, bool goesBack);
     void forgetUndone(EventId first);
     bool replayCommand(SimTime limit);
     void beginStep();
@@ -138,6 +156,7 @@ private:
     Checkpoints m_checkpoints;                 ///< by step, also behind the present one
     SharedLog<EventId, 12> m_stepEvents;       ///< trace size before each step, by step; also behind the present one
     std::int64_t m_step = 0;
+    Instant m_lastStep;
     std::int64_t m_logged = 0;
     std::size_t m_nextCommand = 0;             ///< commands before this one are carried out
     std::int64_t m_checkpointEvery = 512;

@@ -75,6 +75,9 @@ struct Script {
     std::string title;
     Scenario scenario;
     std::vector<Statement> statements;
+    std::string branch;              ///< its name, in a file with lines `branch`: the script is the first of them
+    std::vector<Script> others;      ///< the other branches of the file, each whole, with the lines that all share
+    bool lenient = false;            ///< made from another run: a statement that makes no sense here is left out
 };
 
 /// Parses a whole script from the bytes of a file, in whatever form people save and type it (spelling.h). O(length).

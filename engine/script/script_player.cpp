@@ -72,14 +72,14 @@ bool ScriptPlayer::play() {
 
 void ScriptPlayer::moveFrontier() {
     if (isReplaying()) return;
+    m_frontierTime = m_lab->step() == m_frontier ? frontierTime() : m_lab->world().now();
     m_frontier = m_lab->step();
-    m_frontierTime = m_lab->world().now();
 }
 
 Unit ScriptPlayer::fire(SimTime limit) {
     const bool repeats = isReplaying();
     if (!m_lab->stepInput(limit)) return m_lab->nextDue() != kNever ? Unit::Waiting : Unit::Idle;
-    if (repeats && !isReplaying()) m_lab->advanceTo(m_frontierTime);  // from here the clock had gone on by itself
+    if (repeats && !isReplaying()) m_lab->advanceTo(std::min(limit, m_frontierTime));  // from here the clock had gone on by itself
     moveFrontier();
     const Say* text = repeats ? textAt(m_lab->step() - 1) : nullptr;
     return !text ? Unit::Input : text->asks ? Unit::Ask : Unit::Say;
@@ -125,6 +125,10 @@ Unit ScriptPlayer::next(SimTime limit) {
     const bool isBehindGoal = isReplaying() && (!m_goalOfPerson || m_lab->trace().size() < m_goalOfPerson->start());
     if (isBehindGoal) return fire(limit);
     if (m_goalOfPerson) return goOn(m_goalOfPerson, limit);
+    if (m_lab->world().now() < m_frontierTime) {  // somebody has gone back into the last wait
+        if (limit < m_frontierTime) return Unit::Waiting;
+        m_lab->advanceTo(m_frontierTime);
+    }
     if (m_goal) return goOn(m_goal, limit);
     return atEnd() ? fire(limit) : runStatement();
 }
@@ -134,6 +138,8 @@ SimTime ScriptPlayer::freeUntil() {
     if (isReplaying() || (goal ? goal->reached(*m_lab) : !atEnd())) return m_lab->world().now();
     return goal ? std::min(m_lab->nextDue(), goal->limit()) : m_lab->nextDue();
 }
+
+SimTime ScriptPlayer::nextDue() { return isReplaying() ? m_lab->nextDue() : std::max(freeUntil(), m_frontierTime); }
 
 Unit ScriptPlayer::runStatement() {
     const Statement& statement = m_script->statements[beat()];
@@ -146,7 +152,7 @@ Unit ScriptPlayer::runStatement() {
     const Phrase problem = carryOut(statement, *m_lab, expectationFailed);
     if (isReplaying())  // the script itself has stepped back, and goes on from there
         for (Mark& m : m_marks) m.kept = m.kept && m.step <= m_lab->step();
-    m_frontier = 0;
+    m_frontier = -1;
     moveFrontier();
     if (!problem.empty() && !statement.ifRunning) {
         if (!std::holds_alternative<Command>(statement.what) || !m_saved.leavesOut(statement, problem, *m_lab)) return fail(problem, expectationFailed);
@@ -165,7 +171,7 @@ void ScriptPlayer::leave() {
     m_left = true;
     m_goal.reset();
     m_lab->forgetFuture();
-    m_frontier = 0;
+    m_frontier = -1;
     moveFrontier();
 }
 
@@ -175,10 +181,10 @@ Phrase ScriptPlayer::execute(const Command& command) {
     if (!problem.empty()) return problem;  // what was undone can still be repeated
     m_saved.leave();
     bool runs = m_goal.has_value();
-    for (; !m_marks.empty() && m_marks.back().step > here; m_marks.pop_back()) runs = true;
+    for (; !m_marks.empty() && (m_marks.back().step > here || m_marks.back().time > m_lab->world().now()); m_marks.pop_back()) runs = true;
     m_goal.reset();
     if (runs && !m_left) setOut();
-    m_frontier = 0;
+    m_frontier = -1;
     moveFrontier();
     return problem;
 }

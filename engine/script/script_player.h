@@ -75,6 +75,10 @@ public:
     bool previousBeat();
     /// To the state after `step` steps; forward of what was played, the script is played on.
     void seek(std::int64_t step);
+    /// The same to an instant. What fails on the way is passed over.
+    void seek(Instant instant);
+    /// When the next unit moves the world or ends a wait; kNever if none does.
+    SimTime nextDue();
     /// Forward to where a further property is violated, or this one: GoalReached. Ended: the script has no such violation.
     Unit toViolation(std::optional<Property> wanted = {});
     /// A command of a person; empty = done, else why not. Done, it drops what was undone: the run that the script was on goes on, and the statements behind
@@ -98,6 +102,10 @@ public:
     void leave();
     /// The furthest step that has been played.
     std::int64_t frontier() const { return m_frontier; }
+    SimTime frontierTime() const { return std::max(m_frontierTime, m_lab->world().now()); }
+    /// It has texts, and nobody has left it.
+    bool tells() const { return m_says > 0 && !m_left; }
+    bool isLeft() const { return m_left; }
     /// Behind what was already played: going forward repeats it.
     bool isReplaying() const { return m_lab->step() < m_frontier; }
     /// The whole document: what was done so far at its exact steps, and what the script still has to do.

@@ -110,6 +110,7 @@ Unit ScriptPlayer::stepForward(StepSize size) {
 
 /// Within what was played.
 void ScriptPlayer::replayTo(std::int64_t step) {
+    moveFrontier();
     m_lab->seek(step);
     if (!isReplaying()) m_lab->advanceTo(m_frontierTime);  // from here the clock had gone on by itself
 }
@@ -157,6 +158,17 @@ void ScriptPlayer::seek(std::int64_t step) {
         const Unit unit = next();
         if (endsPlay(unit)) return;
     }
+}
+
+void ScriptPlayer::seek(Instant to) {
+    moveFrontier();
+    m_lab->seek(to, m_frontier);
+    while (!isReplaying() && m_lab->instant() < to) {
+        if (interrupted() || m_lab->isFull()) return;
+        if (const Unit unit = next(to.lastDue()); unit == Unit::Waiting || unit == Unit::Idle) break;
+    }
+    if (m_lab->instant() > to) m_lab->seek(to, m_frontier);  // one statement may go a long way
+    m_lab->advanceTo(to.time);
 }
 
 Unit ScriptPlayer::toViolation(std::optional<Property> wanted) {

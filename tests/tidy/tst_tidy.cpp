@@ -60,6 +60,7 @@ const QHash<QString, int>& levels() {
         {"engine/caption", 8},
         {"engine/script", 9},
         {"engine/hunt", 10},
+        {"engine/compare", 10},
         {"engine/host", 11},
         {"ui/lens", 12},      {"ui/text", 12},      {"ui/theme", 12},
         {"ui/bridge", 13},

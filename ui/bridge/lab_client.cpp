@@ -36,6 +36,12 @@ void LabClient::showBranch(const BranchInfo& branch, bool dropShown) {
     emit runOpened(m_run);
 }
 
+void LabClient::swapShown(const BranchInfo& beside) {
+    m_script = *beside.script;
+    ask(SwapShown{++m_run});
+    emit runOpened(m_run);
+}
+
 void LabClient::startOver() {
     ++m_run;
     ask(StartOver{m_run});

@@ -27,6 +27,10 @@ public:
     /// See OpenBeside and ShowBranch.
     void openBeside(Script script, bool replaces);
     void showBranch(const BranchInfo& branch, bool dropShown);
+    /// See SwapShown.
+    void swapShown(const BranchInfo& beside);
+    /// Any request that has no run number.
+    void ask(EngineRequest request);
     void startOver();
     /// All that is left of the script, at once.
     void playScript();
@@ -61,8 +65,6 @@ signals:
     void asked();
 
 private:
-    void ask(EngineRequest request);
-
     EngineThread& m_engine;
     Script m_script;
     std::uint64_t m_run = 0;

@@ -16,11 +16,14 @@ constexpr int kFrameMs = 16;
 
 TraceFeed::TraceFeed(EngineThread& engine, const LabClient& client, QObject* parent)
     : QObject(parent), m_engine(engine), m_client(client), m_frame(new QTimer(this)), m_view(std::make_shared<ClusterView>()) {
+    m_beside = new TraceFeed(this);
     m_frame->setSingleShot(true);
     m_frame->setTimerType(Qt::PreciseTimer);
     connect(m_frame, &QTimer::timeout, this, &TraceFeed::take);
     connect(&m_engine, &EngineThread::batchReady, this, &TraceFeed::takeSoon);
 }
+
+TraceFeed::TraceFeed(TraceFeed* shown) : QObject(shown), m_engine(shown->m_engine), m_client(shown->m_client), m_view(shown->m_view) {}
 
 void TraceFeed::takeSoon() {
     // The engine tells once and waits until the batch is taken: this is what keeps it at one batch a frame.
@@ -42,6 +45,14 @@ bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
         for (const Notice& n : batch.notices)
             if (n.kind == Notice::Kind::Document) emit noticed(n);   // whoever has saved a run may have opened another one since
         return false;
+    }
+    m_differences = std::move(batch.differences);
+    if (batch.beside) {
+        m_beside->receive(std::move(*batch.beside), 0);
+    } else if (m_beside && m_beside->m_run != 0) {
+        Batch none;
+        none.view = std::make_shared<ClusterView>();
+        m_beside->receive(std::move(none), 0);
     }
     if (batch.run != m_run) {
         m_run = batch.run;

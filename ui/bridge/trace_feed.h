@@ -27,6 +27,10 @@ public:
     /// Never null: an empty view before the first batch.
     const std::shared_ptr<const ClusterView>& view() const { return m_view; }
     const Progress& progress() const { return m_progress; }
+    /// The other future of a comparison; empty while there is none. It tells of a batch just before this one does, and has none beside itself.
+    TraceFeed& beside() const { return *m_beside; }
+    /// Between A and B, in both feeds; null while nothing is compared.
+    const std::shared_ptr<const Differences>& differences() const { return m_differences; }
     /// Something that was asked of the engine is not carried out yet.
     bool waits() const;
     std::int64_t staleBatches() const { return m_stale; }
@@ -46,13 +50,16 @@ signals:
     void batchArrived();
 
 private:
+    explicit TraceFeed(TraceFeed* shown);
     void takeSoon();
     void take();
     void updateEvents(Batch& batch);
 
     EngineThread& m_engine;
     const LabClient& m_client;
-    QTimer* m_frame;
+    QTimer* m_frame = nullptr;
+    TraceFeed* m_beside = nullptr;
+    std::shared_ptr<const Differences> m_differences;
     QElapsedTimer m_sinceTake;
     Trace m_trace;
     std::shared_ptr<const ClusterView> m_view;

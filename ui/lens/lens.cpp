@@ -15,6 +15,12 @@ void Lens::select(const Selection& selection) {
     note(SelectionChange);
 }
 
+void Lens::pointAt(const Selection& thing) {
+    if (thing == m_pointed) return;
+    m_pointed = thing;
+    emit pointedChanged();
+}
+
 void Lens::setTreeServer(ServerId server) {
     if (server == m_treeServer) return;
     m_treeServer = server;

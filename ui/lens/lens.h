@@ -57,22 +57,26 @@ public:
     explicit Lens(QObject* parent = nullptr);
 
     const Selection& selection() const { return m_selection; }
+    /// What is under the pointer, in whatever view: the others light it up.
+    const Selection& pointed() const { return m_pointed; }
     ServerId treeServer() const { return m_treeServer; }
     const EventFilter& filter() const { return m_filter; }
 
     void select(const Selection& selection);
+    void pointAt(const Selection& thing);
     void setTreeServer(ServerId server);
     void setFilter(const EventFilter& filter);
 
 signals:
     /// What is looked at has changed; everything since the last frame in one signal.
     void changed(zab::Lens::Changes what);
+    void pointedChanged();
 
 private:
     void note(Change what);
     void tell();
 
-    Selection m_selection;
+    Selection m_selection, m_pointed;
     ServerId m_treeServer{1};
     EventFilter m_filter;
     Changes m_pending;

@@ -83,10 +83,7 @@ void NarrationStrip::setStepAction(QAction* step) { m_step->setDefaultAction(ste
 QString NarrationStrip::headline() const { return m_headline->text().remove(kNoBreak); }
 QString NarrationStrip::sentence() const { return m_sentence->text(); }
 
-bool NarrationStrip::isInLesson() const {
-    const Progress& progress = m_bench.feed.progress();
-    return progress.beats > 0 && progress.branch.id == BranchInfo::kLesson;
-}
+bool NarrationStrip::isInLesson() const { return m_bench.feed.progress().branch.tells; }
 
 QString NarrationStrip::headlineOf(const Narration& n) const {
     const Trace& trace = m_bench.feed.trace();

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the host does with the tree of futures, and with two of them side by side.
+#include "engine/base/phrases.h"
+#include "engine/host/lab_host.h"
+
+namespace zab {
+
+void LabHost::carryOutRequest(const KeepBranch& r) { m_branches.keep(r.id, r.name, r.note); }
+
+void LabHost::carryOutRequest(const PruneBranch& r) { m_branches.prune(r.id); }
+
+void LabHost::carryOutRequest(const Compare& r) {
+    stopPlaying();
+    m_branches.compare(r.id);
+    attach();
+}
+
+void LabHost::carryOutRequest(const Vary&) { stopPlaying(); }
+
+void LabHost::carryOutRequest(const SwapShown& r) {
+    if (m_branches.empty()) return;
+    m_branches.swapShown();
+    begin(r.run);
+}
+
+void LabHost::carryOutRequest(const Align& r) {
+    m_alignment = r.alignment;
+    if (m_branches.both() && m_alignment == Alignment::Time) m_branches.both()->join();
+}
+
+void LabHost::carryOutRequest(const ToParting&) {
+    stopPlaying();
+    if (const std::optional<Parting>& parting = m_branches.parting(); parting && m_branches.both()) m_branches.both()->seek({parting->time, parting->steps});
+}
+
+void LabHost::carryOutRequest(const ToDifference&) { stopPlaying(); }
+
+void LabHost::takeBesideAlong() {
+    if (LockStep* both = m_branches.both()) both->follow();
+}
+
+Unit LabHost::next(SimTime limit) { return m_branches.both() ? m_branches.both()->next(limit) : player().next(limit); }
+
+void LabHost::advanceTo(SimTime time) {
+    lab().advanceTo(time);
+    if (m_branches.both()) m_branches.run(m_branches.besideId()).lab.advanceTo(time);
+}
+
+void LabHost::addBeside(Batch& batch) {
+    const bool isAnother = m_beside.id != m_branches.besideId();
+    if (isAnother) m_beside = {m_branches.besideId(), m_beside.run + 1, {}};
+    if (!m_branches.both()) return;
+    batch.beside = std::make_shared<Batch>(batchOf(m_beside.id, m_beside.run, m_beside.captioner));
+    if (isAnother) batch.beside->first = 0;
+}
+
+}  // namespace zab
