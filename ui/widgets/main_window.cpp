@@ -10,10 +10,8 @@
 #include "ui/widgets/busy_strip.h"
 #include "ui/widgets/call_actions.h"
 #include "ui/widgets/cap_panel.h"
-#include "ui/widgets/console_panel.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/elided_label.h"
-#include "ui/widgets/event_panel.h"
 #include "ui/widgets/fault_actions.h"
 #include "ui/widgets/fault_bar.h"
 #include "ui/widgets/inspector_panel.h"
@@ -24,7 +22,6 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/narration_strip.h"
 #include "ui/widgets/own_tools.h"
-#include "ui/widgets/plot_panel.h"
 #include "ui/widgets/projector.h"
 #include "ui/widgets/property_panel.h"
 #include "ui/widgets/recipe_canvas.h"
@@ -56,7 +53,7 @@
 namespace zab {
 namespace {
 
-constexpr int kLayoutVersion = 4;
+constexpr int kLayoutVersion = 5;
 
 }  // namespace
 
@@ -118,30 +115,6 @@ void MainWindow::makeBars() {
     statusBar()->addPermanentWidget(m_problem);
     statusBar()->addPermanentWidget(new BusyStrip(m_bench, *m_run));
     statusBar()->setSizeGripEnabled(false);
-}
-
-void MainWindow::makeDocks() {
-    m_tree = new TreePanel(m_bench);
-    m_inspector = new InspectorPanel(m_bench);
-    m_events = new EventPanel(m_bench);
-    m_properties = new PropertyPanel(m_bench);
-    m_properties->addAction(m_run->toViolation);
-    m_console = new ConsolePanel(m_bench);
-    m_plots = new PlotPanel(m_bench);
-    m_recipes = new RecipePanel(m_bench);
-    m_cap = new CapPanel(m_bench);
-    m_treeDock = m_docks.add("treeDock", m_tree, Qt::LeftDockWidgetArea);
-    m_inspectorDock = m_docks.add("inspectorDock", m_inspector, Qt::RightDockWidgetArea);
-    m_eventDock = m_docks.add("eventDock", m_events, Qt::BottomDockWidgetArea);
-    m_propertyDock = m_docks.add("propertyDock", m_properties, Qt::BottomDockWidgetArea);
-    m_consoleDock = m_docks.add("consoleDock", m_console, Qt::BottomDockWidgetArea);
-    m_plotDock = m_docks.add("plotDock", m_plots, Qt::BottomDockWidgetArea);
-    m_recipeDock = m_docks.add("recipeDock", m_recipes, Qt::BottomDockWidgetArea);
-    m_capDock = m_docks.add("capDock", m_cap, Qt::BottomDockWidgetArea);
-    m_docks.place();
-    connect(&m_appearance, &Appearance::themeChanged, this, [this] {
-        if (!m_appearance.projector()) m_docks.setTextScale(m_appearance.theme().textScale());
-    });
 }
 
 void MainWindow::addOwnTools() {
@@ -246,33 +219,8 @@ void MainWindow::connectMenu() {
     connect(m_inspector, &InspectorPanel::sectionWanted, this, &MainWindow::openReference);
 }
 
-void MainWindow::connectKeys() {
-    const std::pair<QDockWidget*, Qt::Key> panels[] = {{m_treeDock, Qt::Key_T},    {m_inspectorDock, Qt::Key_W}, {m_eventDock, Qt::Key_E},  {m_propertyDock, Qt::Key_P},
-                                                       {m_consoleDock, Qt::Key_C}, {m_plotDock, Qt::Key_O},      {m_recipeDock, Qt::Key_I}, {m_capDock, Qt::Key_B}};
-    for (const auto& panel : panels) {
-        QDockWidget* dock = panel.first;
-        connect(m_menu->addPanel(*dock, QKeySequence(Qt::ALT | panel.second)), &QAction::triggered, this, [this, dock] {
-            dock->show();
-            dock->raise();
-            m_keyboard->enter(dock);
-        });
-        connect(dock, &QDockWidget::visibilityChanged, m_keyboard, [this, dock](bool seen) {
-            if (!seen && dock->isAncestorOf(focusWidget())) m_stage->setFocus();   // nobody types into what is not seen
-        });
-    }
-    connect(m_menu->nextPart, &QAction::triggered, this, [this] { m_keyboard->toNextPart(true); });
-    connect(m_menu->previousPart, &QAction::triggered, this, [this] { m_keyboard->toNextPart(false); });
-}
-
 void MainWindow::retranslate() {
-    m_treeDock->setWindowTitle(tr("Znode tree"));
-    m_inspectorDock->setWindowTitle(tr("Why did this happen?"));
-    m_eventDock->setWindowTitle(tr("Events"));
-    m_consoleDock->setWindowTitle(tr("Console"));
-    m_plotDock->setWindowTitle(tr("Live plots"));
-    m_recipeDock->setWindowTitle(tr("Recipes"));
-    m_capDock->setWindowTitle(tr("CAP bench"));
-    m_propertyDock->setWindowTitle(tr("Properties"));
+    nameDocks();
     m_menu->retranslate();
     m_stageController->retranslate();
     showTitle();
@@ -310,14 +258,6 @@ void MainWindow::openFile(const QString& path) { m_documents->open(path); }
 void MainWindow::toExpectedViolation() {
     const std::vector<Property> expected = expectedViolations(m_client.script());
     if (!expected.empty()) m_client.toViolation(expected.front());
-}
-
-/// The first recipe of a run brings its picture to the front, unless the person looks at something of their own choice.
-void MainWindow::showFirstRecipe() {
-    if (m_recipesSeen || m_feed.view()->recipes.empty()) return;
-    m_recipesSeen = true;
-    if (m_appearance.projector()) return;
-    if (!m_client.scenario().eureka.on && (m_docks.isFolded() || DockLayout::isInFront(m_eventDock))) m_docks.bringForward(m_recipeDock);
 }
 
 void MainWindow::setProjector(bool on) {

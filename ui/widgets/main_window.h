@@ -91,6 +91,7 @@ private:
     void makeCentre();
     void makeBars();
     void makeDocks();
+    void nameDocks();
     void addOwnTools();
     void connectParts();
     void connectMenu();
@@ -145,6 +146,7 @@ private:
     Keyboard* m_keyboard = nullptr;
     DockLayout m_docks{*this};
     QDockWidget *m_treeDock, *m_inspectorDock, *m_eventDock, *m_consoleDock, *m_plotDock, *m_recipeDock, *m_capDock, *m_propertyDock;
+    QDockWidget *m_timelineDock = nullptr, *m_futureDock = nullptr;
     ElidedLabel* m_problem;
     QString m_hint;   ///< the last one in the status line
     bool m_recipesSeen = false;  ///< the run has had a recipe
