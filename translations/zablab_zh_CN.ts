@@ -2325,6 +2325,82 @@
         <source>No moment of the same kind is in sight in both futures. Step by time instead.</source>
         <translation>两个分支往后没有同类的时刻。请改为按时间步进。</translation>
     </message>
+    <message>
+        <source>the name of a branch</source>
+        <translation>分支的名称</translation>
+    </message>
+    <message>
+        <source>a file has at most %1 branches</source>
+        <translation>一个文件最多有 %1 个分支</translation>
+    </message>
+    <message>
+        <source>another branch has this name already</source>
+        <translation>已有另一个分支使用这个名称</translation>
+    </message>
+    <message>
+        <source>no other branch of this file has that name</source>
+        <translation>此文件中没有叫这个名称的其他分支</translation>
+    </message>
+    <message>
+        <source>&apos;branch&apos; works only in a file</source>
+        <translation>“branch”只能在文件中使用</translation>
+    </message>
+    <message>
+        <source>%1 is for the whole file: put it before the first branch</source>
+        <translation>%1 作用于整个文件：请把它放在第一个分支之前</translation>
+    </message>
+    <message>
+        <source>branches are compared at their ends: put this line after the last command of a branch in a file</source>
+        <translation>分支在结束时才对比：请把这一行放在文件中某个分支的最后一条命令之后</translation>
+    </message>
+    <message>
+        <source>%1 (branch %2)</source>
+        <translation>%1（分支 %2）</translation>
+    </message>
+    <message>
+        <source>here %1, there %2</source>
+        <translation>本分支：%1，另一分支：%2</translation>
+    </message>
+    <message>
+        <source>the trees are the same</source>
+        <translation>两棵树相同</translation>
+    </message>
+    <message>
+        <source>the trees differ at %1</source>
+        <translation>两棵树在 %1 处不同</translation>
+    </message>
+    <message>
+        <source>This run has no fault to move. Crash a server or cut a link first.</source>
+        <translation>这次运行中没有可推迟的故障。请先让一台服务器崩溃或切断一条链路。</translation>
+    </message>
+    <message>
+        <source>That changes nothing: this run is like that already.</source>
+        <translation>这不会带来任何变化：这次运行已经是这样了。</translation>
+    </message>
+    <message>
+        <source>An ensemble has at least one voter and at most %1 servers.</source>
+        <translation>集群至少要有一台参与投票的服务器，总数最多 %1 台。</translation>
+    </message>
+    <message>
+        <source>This run names its voters in groups or in a changed zoo.cfg, so their number cannot be changed.</source>
+        <translation>这次运行在分组或修改过的 zoo.cfg 中指定了参与投票的服务器，因此无法改变其数量。</translation>
+    </message>
+    <message>
+        <source>Too much of this script is still to come. Play more of it first.</source>
+        <translation>这个脚本尚未播放的部分太长。请先多播放一些。</translation>
+    </message>
+    <message>
+        <source>In the new future %1 takes the part of %2.</source>
+        <translation>在新分支中，%1 承担 %2 的角色。</translation>
+    </message>
+    <message>
+        <source>%1 is left out of the new future, which has fewer servers.</source>
+        <translation>新分支的服务器更少，因此略过了 %1。</translation>
+    </message>
+    <message>
+        <source>The new future does not come to %1, and goes on without it.</source>
+        <translation>新分支不会达到 %1，将不再等待而继续运行。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>

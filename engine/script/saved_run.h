@@ -14,10 +14,12 @@ namespace zab::script {
 
 class SavedRun {
 public:
-    explicit SavedRun(const Script& script) : m_version(script.version) {}
+    explicit SavedRun(const Script& script) : m_version(script.version), m_lenient(script.lenient), m_notes(script.notes) {}
 
     /// How the lab carries out a run: to the moment of a line by its step, or by its time alone.
     RunUntil wayTo(RunUntil run) const;
+    /// The same for a run that begins here. In a lenient script a goal that would not come gives way to a time.
+    RunUntil wayTo(const RunUntil& run, const Lab& lab);
     /// The lab has come there. True if that is not where the run was when it was saved: then it goes there by wayTo() once more.
     bool partsAt(const RunUntil& moment, const Lab& lab);
     /// The world has refused a command. True if it is left out, as in a saved run, where it has made sense.
@@ -37,6 +39,7 @@ public:
 
 private:
     int m_version;
+    bool m_lenient, m_missedGoal = false;
     bool m_same = true, m_detour = false;
     int m_leftOut = 0;
     std::vector<Phrase> m_notes;

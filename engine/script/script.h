@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/lab/lab.h"
+#include "engine/script/comparison.h"
 #include "engine/world/command.h"
 #include "engine/world/scenario.h"
 
@@ -50,8 +51,8 @@ struct Expect {
 /// run for/until …: how far. Every limit is in virtual time; what does not come by then is a failed expectation.
 struct RunUntil {
     enum class What : std::uint8_t { Time, Duration, Events, Phase, Commit, Quiet, Expected } what = What::Duration;
-    SimTime time;               ///< Time: absolute; Duration: relative
-    std::int64_t count = 0;     ///< Events
+    SimTime time;               ///< Time: absolute; Duration: relative; a goal of a lenient script: how long to run if it does not come
+    std::int64_t count = 0;     ///< Events; Duration: only so many steps at its last microsecond (0: all, -1: none)
     Phase phase = Phase::Broadcast;
     Zxid zxid;                  ///< Commit (0 = the next one)
     Expect expect;              ///< Expected: until this holds; of what happens and passes, such as a callback, the next one counts
@@ -67,6 +68,7 @@ struct Statement {
     std::variant<Command, RunUntil, StepBy, Expect> what;
     int column = 1;                  ///< of its first word
     bool ifRunning = false;          ///< one of "crash all": nothing is wrong if that server is down
+    std::optional<InputName> packet{};   ///< in a lenient script: what the packet of that number was in the other run
 };
 
 struct Script {
@@ -78,10 +80,15 @@ struct Script {
     std::string branch;              ///< its name, in a file with lines `branch`: the script is the first of them
     std::vector<Script> others;      ///< the other branches of the file, each whole, with the lines that all share
     bool lenient = false;            ///< made from another run: a statement that makes no sense here is left out
+    std::vector<Phrase> notes;       ///< of a lenient one: what could not be taken over as it was
+    std::vector<BranchComparison> comparisons;   ///< of its end with those of other branches
+    static constexpr std::size_t kMostBranches = 8;
 };
 
 /// Parses a whole script from the bytes of a file, in whatever form people save and type it (spelling.h). O(length).
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file);
+/// The script itself, then its others.
+std::vector<Script> branchesOf(Script script);
 /// What a person types while a scenario runs: one line, with a statement for each of the servers that it names. Set-up lines are an error there.
 std::variant<std::vector<Statement>, ScriptError> parseTyped(std::string_view line, const Scenario& scenario);
 /// Of a line that says one thing.

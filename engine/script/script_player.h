@@ -42,6 +42,8 @@ public:
     const std::shared_ptr<const Script>& sharedScript() const { return m_script; }
     /// How many statements were begun: this one comes next.
     std::size_t beat() const { return m_marks.size(); }
+    /// The step and the time at which one of them was begun.
+    std::pair<std::int64_t, SimTime> begunAt(std::size_t statement) const { return {m_marks[statement].step, m_marks[statement].time}; }
     bool atEnd() const { return (m_left || beat() >= m_script->statements.size()) && !m_goal && !m_goalOfPerson; }
 
     /// Carries out the next statement, if the script is not atEnd(), at once and to its end. False if it failed; the one behind it can be carried out all

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// "expect more packets than …": an expectation about the ends of two branches of a file.
+#pragma once
+
+#include "engine/base/phrase.h"
+
+#include <cstdint>
+#include <string>
+
+namespace zab {
+
+class Lab;
+
+struct BranchComparison {
+    enum class Subject : std::uint8_t { Leader, Tree, Packets, Commits, CommitTime } subject = Subject::Leader;
+    enum class Relation : std::uint8_t { Same, Other, More, Less } relation = Relation::Same;
+    std::string other;  ///< the name of that branch
+    std::string source;
+    int line = 0, column = 1;
+};
+
+/// Empty if it holds; else a sentence with its place in `file` and what both have. O(events + znodes).
+Phrase judge(const BranchComparison& comparison, const Lab& own, const Lab& other, const std::string& file);
+
+}  // namespace zab
