@@ -2,6 +2,61 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN">
 <context>
+    <name>Branch</name>
+    <message>
+        <source>The fault %1 later</source>
+        <translation>故障晚 %1 发生</translation>
+    </message>
+    <message>
+        <source>Without %1</source>
+        <translation>关闭 %1</translation>
+    </message>
+    <message>
+        <source>With every rule and fix</source>
+        <translation>启用全部规则和修复</translation>
+    </message>
+    <message>
+        <source>As in %1</source>
+        <translation>按 %1 版本</translation>
+    </message>
+    <message>
+        <source>Voting servers: %1</source>
+        <translation>%1 台投票服务器</translation>
+    </message>
+    <message>
+        <source>Seed %1</source>
+        <translation>种子 %1</translation>
+    </message>
+    <message>
+        <source>Only time passes</source>
+        <translation>只让时间流逝</translation>
+    </message>
+    <message>
+        <source>The same run with one change</source>
+        <translation>同一次运行，只改一处</translation>
+    </message>
+    <message>
+        <source>What if · after text %1</source>
+        <translation>假如 · 第 %1 段讲解之后</translation>
+    </message>
+    <message>
+        <source>What if · from %1</source>
+        <translation>假如 · 从 %1 起</translation>
+    </message>
+    <message>
+        <source>A branch of the file</source>
+        <translation>文件中的分支</translation>
+    </message>
+    <message>
+        <source>The lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Your own ensemble</source>
+        <translation>你自己的集群</translation>
+    </message>
+</context>
+<context>
     <name>Cap</name>
     <message>
         <source>%1 s</source>
@@ -13158,6 +13213,41 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::FuturesPanel</name>
+    <message>
+        <source>Futures</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>A click compares. Right-click to open, rename or delete.</source>
+        <translation>单击即可对比。右键可打开、重命名或删除。</translation>
+    </message>
+    <message>
+        <source>Break something in a lesson, then press K.</source>
+        <translation>在课程中制造一个故障，然后按 K。</translation>
+    </message>
+    <message>
+        <source>%1 · kept</source>
+        <translation>%1 · 已保留</translation>
+    </message>
+    <message>
+        <source>Open alone</source>
+        <translation>单独打开</translation>
+    </message>
+    <message>
+        <source>Compare with the shown run</source>
+        <translation>与当前运行对比</translation>
+    </message>
+    <message>
+        <source>Name and note…</source>
+        <translation>名称和备注…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+</context>
+<context>
     <name>zab::HuntDialog</name>
     <message>
         <source>none: the protocol as it is</source>
@@ -15055,19 +15145,38 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::VariationMenu</name>
+    <message>
+        <source>The same fault 2 ms later</source>
+        <translation>同一故障晚 2 ms 发生</translation>
+    </message>
+    <message>
+        <source>The same run without fsync-before-ack</source>
+        <translation>同一次运行，关闭 fsync-before-ack</translation>
+    </message>
+    <message>
+        <source>The same run without another rule</source>
+        <translation>同一次运行，关闭其他规则</translation>
+    </message>
+    <message>
+        <source>The same run with every rule and fix</source>
+        <translation>同一次运行，启用全部规则和修复</translation>
+    </message>
+    <message>
+        <source>The same run as in a release</source>
+        <translation>同一次运行，按指定版本</translation>
+    </message>
+    <message>
+        <source>The same run with another number of servers</source>
+        <translation>同一次运行，改变服务器数量</translation>
+    </message>
+    <message>
+        <source>The same run with another seed</source>
+        <translation>同一次运行，换一个种子</translation>
+    </message>
+</context>
+<context>
     <name>zab::WhatIf</name>
-    <message>
-        <source>Your own ensemble</source>
-        <translation>你自己的集群</translation>
-    </message>
-    <message>
-        <source>What if</source>
-        <translation>假如</translation>
-    </message>
-    <message>
-        <source>What if · after text %1</source>
-        <translation>假如 · 第 %1 段讲解之后</translation>
-    </message>
     <message>
         <source>Back to the lesson</source>
         <translation>回到课程</translation>
@@ -15091,6 +15200,66 @@ S%1 多一次写入</translation>
     <message>
         <source>Goes back to just before this action</source>
         <translation>回到这个操作之前</translation>
+    </message>
+    <message>
+        <source>Name and note</source>
+        <translation>名称和备注</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Delete the kept future “%1”?</source>
+        <translation>删除已保留的分支“%1”吗？</translation>
+    </message>
+    <message>
+        <source>Name and note of this future…</source>
+        <translation>此分支的名称和备注…</translation>
+    </message>
+    <message>
+        <source>Keep this future</source>
+        <translation>保留此分支</translation>
+    </message>
+    <message>
+        <source>End the comparison</source>
+        <translation>结束对比</translation>
+    </message>
+    <message>
+        <source>Compare two futures side by side</source>
+        <translation>并排对比两个分支</translation>
+    </message>
+    <message>
+        <source>Kept (K)</source>
+        <translation>已保留（K）</translation>
+    </message>
+    <message>
+        <source>Keep (K)</source>
+        <translation>保留（K）</translation>
+    </message>
+    <message>
+        <source>Lesson (L)</source>
+        <translation>回到课程（L）</translation>
+    </message>
+    <message>
+        <source>F&amp;utures</source>
+        <translation>分支(&amp;U)</translation>
+    </message>
+    <message>
+        <source>A kept future stays until ZabLab ends. Ctrl+S saves the shown one as a file</source>
+        <translation>保留的分支在退出 ZabLab 前一直都在。按 Ctrl+S 可把当前分支存为文件</translation>
+    </message>
+    <message>
+        <source>Delete this future</source>
+        <translation>删除此分支</translation>
+    </message>
+    <message>
+        <source>Compare (D)</source>
+        <translation>对比（D）</translation>
     </message>
 </context>
 <context>

@@ -96,9 +96,6 @@ void MainMenu::makeMenus() {
     m_stepMenu = m_runMenu->addMenu(QString());
     m_stepMenu->addActions(m_run.sizes->actions());
     m_runMenu->addSeparator();
-    m_runMenu->addActions({m_whatIf.toLesson, m_whatIf.toOwn});
-    m_runMenu->addMenu(m_whatIf.futures);
-    m_runMenu->addSeparator();
     m_runMenu->addActions({m_run.faster, m_run.slower});
     m_runMenu->addActions(m_run.pacings->actions());
     m_runMenu->addAction(m_run.readingPauses);
@@ -111,6 +108,7 @@ void MainMenu::makeMenus() {
     m_faultMenu->addSeparator();
     m_faultMenu->addActions({m_faults.drop, m_faults.delay, m_faults.duplicate, m_faults.deliver});
     m_lessonMenu = new LessonMenu(m_documents, m_window);
+    bar->addMenu(m_whatIf.menu);
     bar->addMenu(m_lessonMenu);
     m_scenarioMenu = bar->addMenu(QString());   // on the bar: its titles are long, and a menu that finds no room beside its parent covers it
     for (QMenu** menu : {&m_ruleMenu, &m_museumMenu}) *menu = new TickMenu(m_scenarioMenu);   // where an exhibit opens is ticked first
@@ -135,7 +133,7 @@ void MainMenu::makeMenus() {
     connect(m_recentMenu, &QMenu::aboutToShow, this, &MainMenu::fillRecent);
     // Without a menu bar (projector mode) the keys go on working: the window owns the actions too.
     m_window.addActions({open, save, quit, projector, blank, keys, legend, reference, toRecipe, breakSeals, hunt, m_run.play, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation, m_run.faster, m_run.slower});
-    m_window.addActions({m_whatIf.toLesson, m_whatIf.toOwn, nextPart, previousPart, largerText, smallerText});
+    m_window.addActions({m_whatIf.toLesson, m_whatIf.toOwn, m_whatIf.keep, m_whatIf.compare, nextPart, previousPart, largerText, smallerText});
     m_window.addActions(m_run.sizes->actions());
     m_window.addActions({m_faults.crash, m_faults.restart, m_faults.cut, m_faults.partition, m_faults.sides, m_faults.healAll, m_faults.drop});
 }

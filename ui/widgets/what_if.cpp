@@ -3,99 +3,189 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/text/branch_words.h"
 #include "ui/text/command_words.h"
+#include "ui/widgets/appearance.h"
 #include "ui/widgets/documents.h"
+#include "ui/widgets/room_font.h"
+#include "ui/widgets/variation_menu.h"
 
-#include <QAction>
-#include <QCoreApplication>
+#include <QDialogButtonBox>
 #include <QEvent>
-#include <QHBoxLayout>
+#include <QFormLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QMenu>
+#include <QMessageBox>
 #include <QStyle>
 #include <QToolButton>
 
 namespace zab {
 
 WhatIf::WhatIf(const Workbench& bench, Documents& documents, QWidget& frame)
-    : toLesson(new QAction(this)), toOwn(new QAction(this)), futures(new QMenu(this)), m_bench(bench), m_documents(documents), m_frame(frame), m_whose(new QLabel), m_back(new QToolButton) {
-    toLesson->setShortcut(Qt::Key_L);
-    toOwn->setShortcut(QKeySequence(Qt::SHIFT | Qt::Key_L));
+    : toLesson(new QAction(this)), toOwn(new QAction(this)), keep(new QAction(this)), compare(new QAction(this)), futures(new QMenu(this)), menu(new QMenu(this)), m_bench(bench), m_documents(documents), m_frame(frame), m_whose(new QLabel), m_keep(new QToolButton), m_compare(new QToolButton), m_back(new QToolButton) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins({});
     m_whose->setObjectName(QStringLiteral("whatIf"));
+    m_whose->setTextFormat(Qt::PlainText);
     row->addWidget(m_whose);
     for (std::size_t i = 0; i < BranchInfo::kMostDeeds; ++i) {
         row->addWidget(m_deeds.emplace_back(new QToolButton));
         connect(m_deeds[i], &QToolButton::clicked, this, [this, i] { m_bench.client.seek(m_bench.feed.progress().branch.deeds.at(i).step); });
     }
-    row->addWidget(m_back);
+    for (const auto& [button, action] : {std::pair(m_keep, keep), std::pair(m_compare, compare), std::pair(m_back, toLesson)}) {
+        row->addWidget(button);
+        action->setAutoRepeat(false);
+        connect(button, &QToolButton::clicked, action, &QAction::trigger);
+    }
     for (QToolButton* button : findChildren<QToolButton*>()) button->setProperty("plain", true);
-    connect(m_back, &QToolButton::clicked, toLesson, &QAction::trigger);
-    connect(toLesson, &QAction::triggered, this, [this] { goTo(BranchInfo::kLesson); });
-    connect(toOwn, &QAction::triggered, this, [this] { goTo(m_lastOwn); });
-    connect(futures, &QMenu::aboutToShow, this, &WhatIf::fillFutures);
+    makeMenu();
     connect(&bench.feed, &TraceFeed::progressChanged, this, &WhatIf::showState);
     connect(&bench.client, &LabClient::runOpened, this, [this] {  // until the engine has told what there is now
-        for (QAction* a : {toLesson, toOwn}) a->setEnabled(false);
+        for (QAction* a : {toLesson, toOwn, keep, compare, m_prune}) a->setEnabled(false);
     });
     connect(&bench.feed, &TraceFeed::traceCleared, this, &WhatIf::showState);
-    showState();
+    retranslate();
+}
+
+void WhatIf::makeMenu() {
+    toLesson->setShortcut(Qt::Key_L);
+    toOwn->setShortcut(QKeySequence(Qt::SHIFT | Qt::Key_L));
+    keep->setShortcut(Qt::Key_K);
+    compare->setShortcut(Qt::Key_D);
+    connect(toLesson, &QAction::triggered, this, [this] { showAlone(BranchInfo::kLesson); });
+    connect(toOwn, &QAction::triggered, this, [this] { showAlone(lastOwn()); });
+    connect(keep, &QAction::triggered, this, &WhatIf::keepOrRename);
+    connect(compare, &QAction::triggered, this, &WhatIf::toggleComparison);
+    connect(futures, &QMenu::aboutToShow, this, &WhatIf::fillFutures);
+    menu->addActions({toLesson, toOwn});
+    menu->addMenu(futures);
+    menu->addAction(keep);
+    m_prune = menu->addAction(QString(), this, [this] { prune(subject()); });
+    menu->addSeparator();
+    menu->addAction(compare);
+    m_variations = new VariationMenu(m_bench, *menu);
 }
 
 void WhatIf::setLook(const QFont& font, int room) {
     m_room = room;
     for (QWidget* part : findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
-        if (part != futures) part->setFont(font);
+        if (!part->isWindow()) part->setFont(font);
     showState();
 }
 
-/// To the newest one where that one is gone.
-void WhatIf::goTo(int id) {
+const BranchInfo* WhatIf::find(int id) const {
     const std::vector<BranchInfo>& all = m_bench.feed.progress().branches;
-    const auto wanted = std::find_if(all.begin(), all.end(), [id](const BranchInfo& b) { return b.id == id; });
-    m_documents.show(wanted == all.end() ? all.back() : *wanted);
+    const auto found = std::ranges::find(all, id, &BranchInfo::id);
+    return found == all.end() ? nullptr : &*found;
 }
 
-QString WhatIf::nameOf(const BranchInfo& branch) {
-    return branch.leftAt == kNoEvent ? tr("Your own ensemble") : branch.text == 0 ? tr("What if")
-                                                                                  : tr("What if · after text %1").arg(branch.text);
+int WhatIf::subject() const {
+    const Progress& progress = m_bench.feed.progress();
+    return std::max(progress.branch.id, progress.comparison ? progress.comparison->beside : BranchInfo::kNone);
+}
+
+int WhatIf::lastOwn() const { return m_lastOwn != BranchInfo::kLesson && find(m_lastOwn) ? m_lastOwn : m_bench.feed.progress().branches.back().id; }
+
+void WhatIf::showAlone(int id) {
+    if (const BranchInfo* branch = find(id)) m_documents.show(*branch);
+}
+
+void WhatIf::showAsB(int id) {
+    const BranchInfo* branch = find(id);
+    if (!branch || branch->parent == BranchInfo::kNone) return showAlone(id);
+    const Progress& progress = m_bench.feed.progress();
+    if (progress.comparison && progress.branch.id == branch->parent) return m_bench.client.ask(Compare{id});
+    if (progress.branch.id != id) showAlone(id);
+    m_bench.client.ask(Compare{branch->parent});
+}
+
+void WhatIf::toggleComparison() {
+    const Progress& progress = m_bench.feed.progress();
+    if (progress.comparison) return m_bench.client.ask(Compare{BranchInfo::kNone});
+    int other = progress.branch.parent;
+    for (const BranchInfo& b : progress.branches)  // one that has left none: the newest that has left it
+        if (progress.branch.parent == BranchInfo::kNone && b.parent == progress.branch.id && other != m_lastOwn) other = b.id;
+    m_bench.client.ask(Compare{other});
+}
+
+void WhatIf::keepOrRename() {
+    if (find(subject())->kept) return rename(subject());
+    m_bench.client.ask(KeepBranch{subject(), {}, {}});
+    emit kept();
+}
+
+void WhatIf::rename(int id) {
+    const BranchInfo* branch = find(id);
+    if (!branch || id == BranchInfo::kLesson) return;
+    auto* dialog = new QDialog(window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Name and note"));
+    auto *name = new QLineEdit(branchName(*branch)), *note = new QLineEdit(QString::fromStdString(branch->note));
+    name->selectAll();
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
+    auto* form = new QFormLayout(dialog);
+    form->addRow(tr("Name"), name);
+    form->addRow(tr("Note"), note);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(dialog, &QDialog::accepted, this, [this, id, name, note, old = branch->name] {  // a name that was made stays one that follows the language
+        m_bench.client.ask(KeepBranch{id, name->isModified() ? name->text().simplified().toStdString() : old, note->text().simplified().toStdString()});
+    });
+    setRoomFont(*dialog, m_bench.appearance.theme(), *window());
+    dialog->setMinimumWidth(window()->width() / 3);
+    dialog->open();
+}
+
+void WhatIf::prune(int id) {
+    const BranchInfo* branch = find(id);
+    if (!branch || id == BranchInfo::kLesson) return;
+    const auto drop = [this, id] {
+        const BranchInfo& shown = m_bench.feed.progress().branch;
+        if (shown.id == id) m_documents.show(*find(std::max(shown.parent, BranchInfo::kLesson)), true);
+        else m_bench.client.ask(PruneBranch{id});
+    };
+    if (!branch->kept) return drop();
+    auto* box = new QMessageBox(QMessageBox::Question, m_prune->text(), tr("Delete the kept future “%1”?").arg(branchName(*branch)), QMessageBox::Ok | QMessageBox::Cancel, window());
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    connect(box->button(QMessageBox::Ok), &QAbstractButton::clicked, this, drop);
+    box->open();
 }
 
 void WhatIf::fillFutures() {
     futures->clear();
     for (const BranchInfo& branch : m_bench.feed.progress().branches) {
         if (branch.id == BranchInfo::kLesson) continue;
-        QStringList words{nameOf(branch)};
-        if (branch.leftAt != kNoEvent) words.prepend(QCoreApplication::translate("Lesson", branch.script->title.c_str()));
-        for (const BranchInfo::Deed& deed : branch.deeds) words << deedWords(deed.line);
-        QAction* a = futures->addAction(words.join(QStringLiteral(" · ")).replace(QLatin1Char('&'), QLatin1String("&&")));
+        const QString words = QStringLiteral("%1 (%2)").arg(branchName(branch).left(80), branchOrigin(branch)).replace(QLatin1Char('&'), QLatin1String("&&"));
+        QAction* a = futures->addAction(words, this, [this, id = branch.id] { showAlone(id); });
         a->setCheckable(true);
         a->setChecked(branch.id == m_bench.feed.progress().branch.id);
-        connect(a, &QAction::triggered, this, [this, id = branch.id] { goTo(id); });
     }
 }
 
 void WhatIf::showState() {
     const Progress& progress = m_bench.feed.progress();
     const BranchInfo& branch = progress.branch;
-    const bool isOwn = branch.id != BranchInfo::kLesson;
-    if (isOwn) m_lastOwn = branch.id;
-    toLesson->setText(tr("Back to the lesson"));
-    toLesson->setStatusTip(tr("Goes back to exactly where the lesson was left. Your own run is kept (L)"));
-    toLesson->setEnabled(isOwn);
-    toOwn->setText(tr("Back to your own run"));
+    const bool isOwn = branch.id != BranchInfo::kLesson, hasSubject = subject() != BranchInfo::kLesson, isKept = hasSubject && find(subject())->kept;
+    if (hasSubject) m_lastOwn = subject();
+    for (QAction* a : {toLesson, keep, m_prune}) a->setEnabled(hasSubject);
     toOwn->setEnabled(!isOwn && progress.branches.size() > 1);
-    futures->setTitle(tr("Your own runs"));
     futures->menuAction()->setEnabled(progress.branches.size() > 1);
-    m_whose->setText(nameOf(branch));
-    m_whose->setVisible(m_room >= 35);
-    m_back->setText(tr("Back to the lesson (L)"));
-    m_back->setToolTip(toLesson->statusTip());
+    keep->setText(isKept ? tr("Name and note of this future…") : tr("Keep this future"));
+    compare->setText(progress.comparison ? tr("End the comparison") : tr("Compare two futures side by side"));
+    compare->setEnabled(progress.comparison || branch.parent != BranchInfo::kNone || std::ranges::count(progress.branches, branch.id, &BranchInfo::parent) > 0);
+    const bool isNamed = branch.kept || branch.variation || branch.tells;
+    m_whose->setText(m_whose->fontMetrics().elidedText(isNamed ? branchName(branch) : branchOrigin(branch), Qt::ElideRight, 14 * m_whose->fontMetrics().height()));
+    m_whose->setVisible(m_room >= 40);
+    m_keep->setText(isKept ? tr("Kept (K)") : tr("Keep (K)"));
+    m_keep->setToolTip(keep->text());
+    m_compare->setVisible(m_room >= 60 && compare->isEnabled());
+    m_back->setText(m_room >= 90 ? tr("Back to the lesson (L)") : tr("Lesson (L)"));
     for (std::size_t i = 0; i < m_deeds.size(); ++i) {
-        m_deeds[i]->setVisible(m_room >= 90 && i < branch.deeds.size());
+        m_deeds[i]->setVisible(i < branch.deeds.size() && m_room >= 80 + 9 * std::ssize(branch.deeds) - 9 * static_cast<std::ptrdiff_t>(i));
         if (i < branch.deeds.size()) m_deeds[i]->setText(deedWords(branch.deeds[i].line).replace(QLatin1Char('&'), QLatin1String("&&")));
-        m_deeds[i]->setToolTip(tr("Goes back to just before this action"));
     }
     setHidden(!isOwn);
     if (m_frame.property("whatIf").toBool() == isOwn) return;
@@ -105,8 +195,23 @@ void WhatIf::showState() {
     m_frame.update();
 }
 
+void WhatIf::retranslate() {
+    menu->setTitle(tr("F&utures"));
+    toLesson->setText(tr("Back to the lesson"));
+    toLesson->setStatusTip(tr("Goes back to exactly where the lesson was left. Your own run is kept (L)"));
+    toOwn->setText(tr("Back to your own run"));
+    keep->setStatusTip(tr("A kept future stays until ZabLab ends. Ctrl+S saves the shown one as a file"));
+    futures->setTitle(tr("Your own runs"));
+    m_prune->setText(tr("Delete this future"));
+    m_compare->setText(tr("Compare (D)"));
+    m_back->setToolTip(toLesson->statusTip());
+    for (QToolButton* deed : m_deeds) deed->setToolTip(tr("Goes back to just before this action"));
+    m_variations->retranslate();
+    showState();
+}
+
 void WhatIf::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) showState();
+    if (event->type() == QEvent::LanguageChange) retranslate();
     QWidget::changeEvent(event);
 }
 

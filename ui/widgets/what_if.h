@@ -16,6 +16,7 @@ class QToolButton;
 namespace zab {
 
 class Documents;
+class VariationMenu;
 struct BranchInfo;
 
 /// Hidden while the lesson is shown.
@@ -28,10 +29,25 @@ public:
 
     QAction* toLesson;  ///< L
     QAction* toOwn;     ///< Shift+L: the future that was shown last
-    QMenu* futures;     ///< all that are kept
+    QAction* keep;      ///< K: the shown future, or B; one that is kept already is renamed
+    QAction* compare;   ///< D: the shown future beside the one that it has left, and alone again
+    QMenu* futures;     ///< all that there are
+    QMenu* menu;        ///< for the menu bar
 
-    /// Of all its words. `room`: the width of its row in sizes of that font; in a narrow one only the way back is shown.
+    // By the id of a branch; one that is gone changes nothing.
+    void showAlone(int id);
+    /// It becomes B, and the one that it has left A; alone if there is none.
+    void showAsB(int id);
+    /// Asks for its name and a note.
+    void rename(int id);
+    /// Asks first if it is kept.
+    void prune(int id);
+
+    /// Of all its words. `room`: the width of its row in sizes of that font; in a narrow one only the buttons are shown.
     void setLook(const QFont& font, int room);
+
+signals:
+    void kept();
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -39,14 +55,23 @@ protected:
 private:
     void showState();
     void fillFutures();
-    void goTo(int id);
-    static QString nameOf(const BranchInfo& branch);
+    void makeMenu();
+    void retranslate();
+    void keepOrRename();
+    void toggleComparison();
+    const BranchInfo* find(int id) const;
+    /// The shown future, or B.
+    int subject() const;
+    /// The future that was shown last, else the newest.
+    int lastOwn() const;
 
     Workbench m_bench;
     Documents& m_documents;
     QWidget& m_frame;
     QLabel* m_whose;
-    QToolButton* m_back;
+    QToolButton *m_keep, *m_compare, *m_back;
+    QAction* m_prune = nullptr;
+    VariationMenu* m_variations = nullptr;
     std::vector<QToolButton*> m_deeds;
     int m_lastOwn = 0;
     int m_room = 0;
