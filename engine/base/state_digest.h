@@ -46,6 +46,13 @@ class StateDigest {
 public:
     /// `names`: how servers are called, if not by their ids; must outlive the digest.
     explicit StateDigest(const Renaming* names = nullptr) : m_names(names) {}
+    /// For any world, at a cost that does not grow with its data: a tree counts by the fingerprint that it keeps, a log by its length and its end.
+    static StateDigest brief() {
+        StateDigest d;
+        d.m_brief = true;
+        return d;
+    }
+    bool isBrief() const { return m_brief; }
     ServerId nameOf(ServerId s) const { return m_names ? m_names->nameOf(s) : s; }
     void add(ServerId s) { word(static_cast<std::uint64_t>(nameOf(s).value)); }
     void add(ActorId a) { a.isServer() ? add(a.server()) : word(static_cast<std::uint64_t>(a.value)); }
@@ -112,6 +119,7 @@ private:
         m_b = mixed(m_b + v * 0xa0761d6478bd642fU) ^ (m_b << 7 | m_b >> 57);
     }
     const Renaming* m_names;
+    bool m_brief = false;
     std::uint64_t m_a = 0x243f6a8885a308d3U, m_b = 0x13198a2e03707344U, m_count = 0;
 };
 
