@@ -3,6 +3,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/lab/mark.h"
+#include "engine/script/lenient.h"
 #include "engine/script/words.h"
 
 #include <algorithm>
@@ -12,6 +13,13 @@ namespace zab::script {
 RunUntil SavedRun::wayTo(RunUntil run) const {
     if (!m_same && run.what == RunUntil::What::Time) run.count = 0;
     return run;
+}
+
+RunUntil SavedRun::wayTo(const RunUntil& run, const Lab& lab) {
+    if (!m_lenient || run.goal.empty()) return wayTo(run);
+    const FittedGoal fitted = fittedGoal(run, lab);
+    if (fitted.isMissed && !std::exchange(m_missedGoal, true)) m_notes.push_back(say::goalIsLeftOut("'" + run.goal + "'"));
+    return fitted.run;
 }
 
 bool SavedRun::partsAt(const RunUntil& moment, const Lab& lab) {
@@ -28,7 +36,7 @@ void SavedRun::disappoints() {
 }
 
 bool SavedRun::leavesOut(const Statement& statement, const Phrase& why, const Lab& lab) {
-    if (m_version == 0) return false;
+    if (m_version == 0 && !m_lenient) return false;
     if (++m_leftOut == 1) m_notes.push_back(say::isLeftOut("'" + statement.source + "'", secondsText(lab.world().now()), why));
     return true;
 }

@@ -4,6 +4,7 @@
 #include "engine/base/check.h"
 #include "engine/base/phrases.h"
 #include "engine/script/expectation.h"
+#include "engine/script/lenient.h"
 #include "engine/script/words.h"
 
 #include <algorithm>
@@ -97,7 +98,7 @@ Unit ScriptPlayer::fail(const Phrase& why, bool expectation) {
 /// If the statement that was begun last is a run, the script is on it, from where it was begun.
 void ScriptPlayer::setOut() {
     const auto* until = m_marks.empty() ? nullptr : std::get_if<RunUntil>(&m_script->statements[beat() - 1].what);
-    if (until) m_goal.emplace(m_saved.wayTo(*until), m_marks.back().time, m_marks.back().events);
+    if (until) m_goal.emplace(m_saved.wayTo(*until, *m_lab), m_marks.back().time, m_marks.back().events);
 }
 
 Unit ScriptPlayer::goOn(std::optional<script::Until>& goal, SimTime limit) {
@@ -149,14 +150,14 @@ Unit ScriptPlayer::runStatement() {
         return Unit::Statement;
     }
     bool expectationFailed = false;
-    const Phrase problem = carryOut(statement, *m_lab, expectationFailed);
+    const Phrase problem = m_script->lenient ? script::carryOutFitted(statement, *m_lab) : carryOut(statement, *m_lab, expectationFailed);
     if (isReplaying())  // the script itself has stepped back, and goes on from there
         for (Mark& m : m_marks) m.kept = m.kept && m.step <= m_lab->step();
     m_frontier = -1;
     moveFrontier();
     if (!problem.empty() && !statement.ifRunning) {
         if (!std::holds_alternative<Command>(statement.what) || !m_saved.leavesOut(statement, problem, *m_lab)) return fail(problem, expectationFailed);
-        m_marks.back().kept = true;
+        m_marks.back().kept = !m_script->lenient;
     }
     if (m_marks.back().says) return textOf(statement)->asks ? Unit::Ask : Unit::Say;
     return atEnd() ? Unit::Ended : Unit::Statement;
@@ -226,6 +227,13 @@ std::vector<Statement> ScriptPlayer::rest() const {
 }
 
 std::string ScriptPlayer::document() const {
+    if (m_script->lenient && !m_left && (m_goal || beat() < m_script->statements.size())) {  // what its lines come to is known only by playing them
+        Lab lab = *m_lab;
+        ScriptPlayer ahead(*this, lab);
+        ahead.dropGoal();
+        if (!ahead.play()) ahead.leave();
+        return ahead.document();
+    }
     std::vector<KeptLine> kept;
     for (std::size_t i = 0; i < m_marks.size(); ++i)
         if (m_marks[i].kept) kept.push_back({m_marks[i].step, m_marks[i].time, m_script->statements[i].source});

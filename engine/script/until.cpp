@@ -157,7 +157,8 @@ Until::Way Until::next(Lab& lab, SimTime limit) {
         return Way::Reached;
     }
     if (lab.isFull()) return Way::Full;
-    if (lab.stepInput(std::min(limit, m_limit))) return Way::Input;
+    const bool endsBefore = m_until.what == Goal::Duration && m_until.count < 0;
+    if (lab.stepInput(std::min(limit, endsBefore ? m_limit - usec(1) : m_limit))) return Way::Input;
     if (m_limit == kNever && lab.nextDue() == kNever) return Way::Missed;
     if (limit < m_limit) return Way::Waiting;
     lab.advanceTo(m_limit);
@@ -169,7 +170,7 @@ bool Until::comes(const Lab& lab) {
     const bool first = std::exchange(m_first, false);
     switch (m_until.what) {
         case Goal::Time: return m_until.count != 0 && lab.step() >= std::max<std::int64_t>(m_until.count, 0);
-        case Goal::Duration: return false;   // the clock says when, see next()
+        case Goal::Duration: return m_until.count > 0 && lab.instant() >= Instant{m_limit, m_until.count};   // else the clock says when, see next()
         case Goal::Events: return m_next - m_start >= m_until.count;
         case Goal::Commit:
             if (first && m_until.zxid.value > 0) return newestCommit(lab) >= m_until.zxid;
