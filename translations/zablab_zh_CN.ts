@@ -1251,6 +1251,281 @@
     </message>
 </context>
 <context>
+    <name>Difference</name>
+    <message>
+        <source>%1 (details differ)</source>
+        <translation>%1（细节不同）</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%2 的 %1</translation>
+    </message>
+    <message>
+        <source>%1 differs: A %2, B %3</source>
+        <translation>%1 有差异：A %2，B %3</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>violated</source>
+        <translation>被违反</translation>
+    </message>
+    <message>
+        <source>holds</source>
+        <translation>成立</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>leader</translation>
+    </message>
+    <message>
+        <source>epoch</source>
+        <translation>epoch</translation>
+    </message>
+    <message>
+        <source>write %1</source>
+        <translation>写入 %1</translation>
+    </message>
+    <message>
+        <source>Eureka cache</source>
+        <translation>Eureka 缓存</translation>
+    </message>
+    <message>
+        <source>packets</source>
+        <translation>数据包</translation>
+    </message>
+    <message>
+        <source>timing</source>
+        <translation>时序</translation>
+    </message>
+    <message>
+        <source>inner state</source>
+        <translation>内部状态</translation>
+    </message>
+    <message>
+        <source>not on the stage</source>
+        <translation>演示区未显示</translation>
+    </message>
+    <message>
+        <source>another one</source>
+        <translation>与 A 不同</translation>
+    </message>
+    <message>
+        <source>link %1–%2</source>
+        <translation>链路 %1–%2</translation>
+    </message>
+    <message>
+        <source>does not exist</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>in no log</source>
+        <translation>不在任何日志中</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>ACKs: %1 of %2</source>
+        <translation>ACK：%1/%2</translation>
+    </message>
+    <message>
+        <source>logs with it: %1</source>
+        <translation>在 %1 份日志中</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>refuses to start</source>
+        <translation>拒绝启动</translation>
+    </message>
+    <message>
+        <source>has exited</source>
+        <translation>已退出</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>已宕机</translation>
+    </message>
+    <message>
+        <source>in the log</source>
+        <translation>在日志中</translation>
+    </message>
+    <message>
+        <source>not in the log</source>
+        <translation>不在日志中</translation>
+    </message>
+    <message>
+        <source>queued</source>
+        <translation>排队中</translation>
+    </message>
+    <message>
+        <source>not on disk yet</source>
+        <translation>尚未落盘</translation>
+    </message>
+    <message>
+        <source>on disk</source>
+        <translation>已落盘</translation>
+    </message>
+    <message>
+        <source>applied</source>
+        <translation>已应用</translation>
+    </message>
+    <message>
+        <source>phase</source>
+        <translation>阶段</translation>
+    </message>
+    <message>
+        <source>clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>are served</source>
+        <translation>可获得服务</translation>
+    </message>
+    <message>
+        <source>are not served</source>
+        <translation>得不到服务</translation>
+    </message>
+    <message>
+        <source>last commit</source>
+        <translation>最新提交</translation>
+    </message>
+    <message>
+        <source>last zxid on disk</source>
+        <translation>最新落盘 zxid</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>round</source>
+        <translation>轮次</translation>
+    </message>
+    <message>
+        <source>tally</source>
+        <translation>计票</translation>
+    </message>
+    <message>
+        <source>learners</source>
+        <translation>learner</translation>
+    </message>
+    <message>
+        <source>%1 reported, %2 promised, %3 synced</source>
+        <translation>已报告 %1，已承诺 %2，已同步 %3</translation>
+    </message>
+    <message>
+        <source>ACKs</source>
+        <translation>ACK</translation>
+    </message>
+    <message>
+        <source>sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>watches</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>disk</source>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>full</source>
+        <translation>已满</translation>
+    </message>
+    <message>
+        <source>znodes</source>
+        <translation>znode 数</translation>
+    </message>
+    <message>
+        <source>waits for it</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>answer</source>
+        <translation>应答</translation>
+    </message>
+    <message>
+        <source>cut links</source>
+        <translation>被切断链路</translation>
+    </message>
+    <message>
+        <source>calls</source>
+        <translation>调用</translation>
+    </message>
+    <message>
+        <source>%1 done, %2 open</source>
+        <translation>已完成 %1，未完成 %2</translation>
+    </message>
+    <message>
+        <source>callbacks</source>
+        <translation>回调</translation>
+    </message>
+    <message>
+        <source>session expired</source>
+        <translation>会话已过期</translation>
+    </message>
+    <message>
+        <source>connected to %1</source>
+        <translation>已连接 %1</translation>
+    </message>
+    <message>
+        <source>no connection</source>
+        <translation>没有连接</translation>
+    </message>
+    <message>
+        <source>resource of %1</source>
+        <translation>%1 保护的资源</translation>
+    </message>
+    <message>
+        <source>%1 accepted, %2 rejected</source>
+        <translation>接受 %1 次，拒绝 %2 次</translation>
+    </message>
+    <message>
+        <source>waits for %1</source>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
+        <source>number %1</source>
+        <translation>编号 %1</translation>
+    </message>
+    <message>
+        <source>holder of %1</source>
+        <translation>%1 的持有者</translation>
+    </message>
+    <message>
+        <source>self-preservation</source>
+        <translation>自我保护</translation>
+    </message>
+    <message>
+        <source>%1, loss %2%</source>
+        <translation>%1，丢包 %2%</translation>
+    </message>
+    <message>
+        <source>cut</source>
+        <translation>被切断</translation>
+    </message>
+    <message>
+        <source>not cut</source>
+        <translation>未切断</translation>
+    </message>
+    <message>
+        <source>cut towards %1</source>
+        <translation>去往 %1 的方向被切断</translation>
+    </message>
+    <message>
+        <source>%1 goes on at %2</source>
+        <translation>%1 在 %2 继续</translation>
+    </message>
+</context>
+<context>
     <name>Engine</name>
     <message>
         <source>There is no server to start.</source>

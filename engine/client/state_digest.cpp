@@ -52,8 +52,10 @@ void Client::addTo(StateDigest& d) const {
     const auto& [id, servers, state, random, hosts, primed, server, next, connection, session, usual, wanted, negotiated, lastZxid, lastHeard, lastSend,
                  due, wakeAt, callbackAt, cleanups, nextXid, lastXid, writtenXid, outgoing, pending, closing, auth, defects, watches, events, oldEvents, recipes, recipeTimer, stopped, pingOutstanding, retryDelay, suspended, load, done,
                  lastCall, lastReply, lastRead, answered, lastSession] = *this;
-    ZAB_CHECK(recipes.empty());
-    d.add(id, servers, state, random, hosts, primed, server, next, connection, session, usual.us, wanted.us, negotiated.us, lastZxid);
+    ZAB_CHECK(recipes.empty() || d.isBrief());
+    if (d.isBrief()) d.add(id, state, recipes.digest(), stopped);   // the seed and the size of the ensemble are no state
+    else d.add(id, servers, state, random);
+    d.add(hosts, primed, server, next, connection, session, usual.us, wanted.us, negotiated.us, lastZxid);
     d.add(cleanups, nextXid, lastXid, writtenXid);
     addCalls(d, outgoing);
     addCalls(d, pending);
@@ -62,7 +64,7 @@ void Client::addTo(StateDigest& d) const {
     d.add(watches, events, oldEvents);
     const auto& [outstanding, bytes, total, sent] = load;
     d.add(outstanding, bytes, total, sent, done, lastSession);
-    (void)stopped, (void)pingOutstanding;   // only with recipes
+    (void)pingOutstanding;   // only with recipes
     (void)lastHeard, (void)lastSend, (void)due, (void)wakeAt, (void)callbackAt, (void)recipeTimer, (void)retryDelay, (void)suspended;   // time
     (void)defects;   // the same in all states
     (void)lastCall, (void)lastReply, (void)lastRead, (void)answered;                                 // for those who look on

@@ -9,6 +9,7 @@ namespace zab {
 void DataTree::addTo(StateDigest& d) const {
     const auto& [nodes, ephemerals, containers, sessions, digest, sessionsDigest, bytes] = *this;
     d.add(nodes.size());
+    if (d.isBrief()) return d.add(digest, sessionsDigest);
     nodes.forEach([&d](const PathKey& key, const Entry& entry) {
         const auto& [data, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner, children] = static_cast<const Znode&>(entry);
         d.add(std::string_view(key.path), std::string_view(data), czxid, mzxid, pzxid, version, cversion, aversion, owner, children);
@@ -17,7 +18,7 @@ void DataTree::addTo(StateDigest& d) const {
     d.add(sessions.size());
     sessions.forEach([&d](std::int64_t id, std::int32_t timeout) { d.add(id, timeout); });
     d.add(ephemerals.size(), containers.size());
-    (void)digest, (void)sessionsDigest, (void)bytes;   // they follow from the znodes
+    (void)bytes;   // they follow from the znodes
 }
 
 void Prep::addTo(StateDigest& d) const {

@@ -13,7 +13,7 @@ void addTxns(StateDigest& d, const auto& txns) {
 
 void addLog(StateDigest& d, const PersistentLog<TxnRef>& log) {
     d.add(log.size());
-    for (std::size_t i = 0; i < log.size(); ++i) d.add(*log[i]);
+    for (std::size_t i = d.isBrief() && !log.empty() ? log.size() - 1 : 0; i < log.size(); ++i) d.add(*log[i]);
 }
 
 void addRole(StateDigest& d, const Looking& role) {
@@ -111,7 +111,7 @@ void addBody(StateDigest& d, const HttpPacket& m) { addCarried(d, m); }
 
 }  // namespace
 
-void Opaque::addTo(StateDigest&) const { ZAB_CHECK(!"a state with services cannot be told from another"); }
+void Opaque::addTo(StateDigest& d) const { ZAB_CHECK(d.isBrief() || !"a state with services cannot be told from another"); }
 
 void addMessage(StateDigest& d, const Message& m) {
     d.add(m.index());
