@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the host does with the tree of futures, and with two of them side by side.
 #include "engine/base/phrases.h"
+#include "engine/compare/difference.h"
+#include "engine/compare/varied.h"
 #include "engine/host/lab_host.h"
 
 namespace zab {
@@ -15,7 +17,13 @@ void LabHost::carryOutRequest(const Compare& r) {
     attach();
 }
 
-void LabHost::carryOutRequest(const Vary&) { stopPlaying(); }
+void LabHost::carryOutRequest(const Vary& r) {
+    stopPlaying();
+    auto script = varied(m_branches.shown(), r.variation);
+    if (auto* why = std::get_if<Phrase>(&script)) return notice(Notice::Kind::Refused, std::move(*why));
+    m_branches.compareWith(std::get<Script>(std::move(script)), r.variation);
+    attach();
+}
 
 void LabHost::carryOutRequest(const SwapShown& r) {
     if (m_branches.empty()) return;
@@ -33,7 +41,21 @@ void LabHost::carryOutRequest(const ToParting&) {
     if (const std::optional<Parting>& parting = m_branches.parting(); parting && m_branches.both()) m_branches.both()->seek({parting->time, parting->steps});
 }
 
-void LabHost::carryOutRequest(const ToDifference&) { stopPlaying(); }
+void LabHost::carryOutRequest(const ToDifference&) {
+    stopPlaying();
+    LockStep* both = m_branches.both();
+    if (!both) return;
+    both->join();
+    Differences before = differencesOf(lab(), m_branches.run(m_branches.besideId()).lab);
+    const std::optional<Instant> found = both->find([&](const Lab& shown, const Lab& beside) {
+        Differences now = differencesOf(shown, beside);
+        const bool isNews = hasNews(before, now);
+        before = std::move(now);
+        return isNews || interrupted();
+    });
+    if (!found) notice(Notice::Kind::Stopped, say::noNewDifference);
+    else if (!interrupted()) both->seek(*found);
+}
 
 void LabHost::takeBesideAlong() {
     if (LockStep* both = m_branches.both()) both->follow();
@@ -52,6 +74,8 @@ void LabHost::addBeside(Batch& batch) {
     if (!m_branches.both()) return;
     batch.beside = std::make_shared<Batch>(batchOf(m_beside.id, m_beside.run, m_beside.captioner));
     if (isAnother) batch.beside->first = 0;
+    const auto [a, b] = std::minmax({m_branches.shownId(), m_beside.id});
+    batch.differences = batch.beside->differences = std::make_shared<const Differences>(differencesOf(m_branches.run(a).lab, m_branches.run(b).lab));
 }
 
 }  // namespace zab

@@ -178,16 +178,17 @@ void WhatIf::showState() {
     compare->setEnabled(progress.comparison || branch.parent != BranchInfo::kNone || std::ranges::count(progress.branches, branch.id, &BranchInfo::parent) > 0);
     const bool isNamed = branch.kept || branch.variation || branch.tells;
     m_whose->setText(m_whose->fontMetrics().elidedText(isNamed ? branchName(branch) : branchOrigin(branch), Qt::ElideRight, 14 * m_whose->fontMetrics().height()));
-    m_whose->setVisible(m_room >= 40);
+    const int room = progress.comparison ? 0 : m_room;  // the heads of the two stages say whose they are
+    m_whose->setVisible(room >= 40);
     m_keep->setText(isKept ? tr("Kept (K)") : tr("Keep (K)"));
     m_keep->setToolTip(keep->text());
-    m_compare->setVisible(m_room >= 60 && compare->isEnabled());
+    m_compare->setVisible(room >= 60 && compare->isEnabled());
     m_back->setText(m_room >= 90 ? tr("Back to the lesson (L)") : tr("Lesson (L)"));
     for (std::size_t i = 0; i < m_deeds.size(); ++i) {
-        m_deeds[i]->setVisible(i < branch.deeds.size() && m_room >= 80 + 9 * std::ssize(branch.deeds) - 9 * static_cast<std::ptrdiff_t>(i));
+        m_deeds[i]->setVisible(i < branch.deeds.size() && room >= 80 + 9 * std::ssize(branch.deeds) - 9 * static_cast<std::ptrdiff_t>(i));
         if (i < branch.deeds.size()) m_deeds[i]->setText(deedWords(branch.deeds[i].line).replace(QLatin1Char('&'), QLatin1String("&&")));
     }
-    setHidden(!isOwn);
+    setHidden(!hasSubject);
     if (m_frame.property("whatIf").toBool() == isOwn) return;
     m_frame.setProperty("whatIf", isOwn);
     m_frame.style()->unpolish(&m_frame);
