@@ -6388,6 +6388,90 @@
         <source>Next C1 creates /app. Will the leader wait for all five ACKs before it commits?</source>
         <translation>接下来 C1 创建 /app。leader 会等齐五个 ACK 才提交吗？</translation>
     </message>
+    <message>
+        <source>Does a fourth server help?</source>
+        <translation>第四台服务器有用吗？</translation>
+    </message>
+    <message>
+        <source>Three servers</source>
+        <translation>三台服务器</translation>
+    </message>
+    <message>
+        <source>Three servers beside four. A quorum is more than half: 2 of 3, and 3 of 4. Next C1 writes in both.</source>
+        <translation>三台服务器对比四台。要过半，3 台中需要 2 台，4 台中需要 3 台。接下来 C1 在两边各写一次。</translation>
+    </message>
+    <message>
+        <source>Both have committed. With four servers the leader sent more packets and waited for one more ACK.</source>
+        <translation>两边都已提交。有四台服务器时，leader 发送的数据包更多，还多等了一个 ACK。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed, and both have committed another write: 2 of 3 and 3 of 4 are still quorums.</source>
+        <translation>S1 已崩溃，两边又都提交了一次写入：3 台中的 2 台、4 台中的 3 台仍然过半。</translation>
+    </message>
+    <message>
+        <source>Next S2 crashes as well. One of three is left, and two of four. Which ensemble can still commit?</source>
+        <translation>接下来 S2 也会崩溃。三台剩一台，四台剩两台。哪个集群还能提交？</translation>
+    </message>
+    <message>
+        <source>Neither: 2 of 4 is not more than half. Four servers survive one crash, just as three do.</source>
+        <translation>都不能：4 台中的 2 台未过半。四台服务器和三台一样，只能容忍一台崩溃。</translation>
+    </message>
+    <message>
+        <source>It takes a fifth server to survive two crashes. Compare with the branch Five servers to see it.</source>
+        <translation>要容忍两台崩溃，需要第五台服务器。与“五台服务器”分支对比就能看到。</translation>
+    </message>
+    <message>
+        <source>Four servers</source>
+        <translation>四台服务器</translation>
+    </message>
+    <message>
+        <source>Five servers</source>
+        <translation>五台服务器</translation>
+    </message>
+    <message>
+        <source>What do observers cost?</source>
+        <translation>observer 的代价是什么？</translation>
+    </message>
+    <message>
+        <source>Three voters</source>
+        <translation>三台投票</translation>
+    </message>
+    <message>
+        <source>Three voters, beside the same three with two observers. S4 and S5 are 50 ms away, and S4 serves C2.</source>
+        <translation>一边是三台参与投票的服务器，另一边再加两台 observer。S4 和 S5 远在 50 毫秒之外，C2 连在 S4 上。</translation>
+    </message>
+    <message>
+        <source>Next C1 writes in both. Will the distant observers make its write slower?</source>
+        <translation>接下来 C1 在两边各写一次。远处的 observer 会让写入变慢吗？</translation>
+    </message>
+    <message>
+        <source>No: C1 has its reply in both. Observers cost packets: an INFORM for each of them is still on its way.</source>
+        <translation>不会：两边的 C1 都已收到应答。observer 的代价是数据包：发给每台 observer 的 INFORM 还在路上。</translation>
+    </message>
+    <message>
+        <source>After another write, C2 has read 2 from the nearby follower, but the old 1 from the distant observer.</source>
+        <translation>又一次写入之后，C2 从近处的 follower 读到了 2，从远处的 observer 读到的却是旧值 1。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed, and both commit as fast as before. In the branch Five voters this write waits for a distant ACK.</source>
+        <translation>S1 已崩溃，两边的提交都和之前一样快。在“五台投票”分支中，这次写入要等远处的 ACK。</translation>
+    </message>
+    <message>
+        <source>Next S2 crashes as well. With the observers, three of five servers still run. Is that a quorum?</source>
+        <translation>接下来 S2 也会崩溃。算上 observer，五台服务器中还有三台在运行。这算过半吗？</translation>
+    </message>
+    <message>
+        <source>No: only voters count. Observers serve more readers without a larger quorum, but they replace no voter.</source>
+        <translation>不算：只计参与投票的服务器。observer 能分担读请求而不提高过半的门槛，但不能代替它们投票。</translation>
+    </message>
+    <message>
+        <source>With two observers</source>
+        <translation>加两台 observer</translation>
+    </message>
+    <message>
+        <source>Five voters</source>
+        <translation>五台投票</translation>
+    </message>
 </context>
 <context>
     <name>Milestone</name>
@@ -10914,11 +10998,12 @@
     <message>
         <source>zab plays ZabLab scenarios without a window.
 
-  zab run FILE [--trace OUT] [--digest] [--seed N] [--quiet]
+  zab run FILE [--trace OUT] [--digest] [--seed N] [--branch B] [--quiet]
       plays a .lab file and narrates it (FILE &apos;-&apos;: standard input)
       --trace OUT   writes one JSON object per event to OUT (&apos;-&apos;: standard output)
       --digest      prints the digest of the run: same document, same digest
       --seed N      plays it with another seed
+      --branch B    plays only this branch of the file (its name, or its number from 1)
       --quiet       no narration
   zab bench engine [--seconds S]
       measures the engine and prints JSON
@@ -10931,11 +11016,12 @@ The language of .lab files is described in resources/LANGUAGE.md.
 </source>
         <translation>zab 不开窗口播放 ZabLab 场景。
 
-  zab run FILE [--trace OUT] [--digest] [--seed N] [--quiet]
+  zab run FILE [--trace OUT] [--digest] [--seed N] [--branch B] [--quiet]
       播放一个 .lab 文件并讲解（FILE 为“-”：标准输入）
       --trace OUT   把每个事件写成一个 JSON 对象，存入 OUT（“-”：标准输出）
       --digest      输出运行的摘要：同样的文档，同样的摘要
       --seed N      换一个种子播放
+      --branch B    只播放文件中的这个分支（名称，或从 1 开始的编号）
       --quiet       不输出讲解
   zab bench engine [--seconds S]
       测量引擎速度，输出 JSON
@@ -11912,7 +11998,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>无法写入文件“%1”。</translation>
     </message>
     <message>
-        <source>  zab explore FILE [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
+        <source>  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
               [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]
               [--drops N] [--timeouts N] [--writes N] [--reads N] [--elections N] [--symmetry on|off]
       lets every input of a small ensemble come in every order, with faults within the budgets of the
@@ -11921,7 +12007,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
       --symmetry off   counts each state by itself; on (as it is): where nothing can fail and no server be
                     elected, states that differ by an exchange of followers count once
 </source>
-        <translation>  zab explore FILE [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
+        <translation>  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
               [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]
               [--drops N] [--timeouts N] [--writes N] [--reads N] [--elections N] [--symmetry on|off]
       让小型集群的每个输入以每种次序到来，故障次数不超过 FILE 的“explore”行
@@ -12142,6 +12228,34 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>open its menu</source>
         <translation>打开它的菜单</translation>
+    </message>
+    <message>
+        <source>At the end: %1 | %2</source>
+        <translation>结束时：%1 | %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 | %3</source>
+        <translation>%1：%2 | %3</translation>
+    </message>
+    <message>
+        <source>Nothing differs.</source>
+        <translation>没有差异。</translation>
+    </message>
+    <message>
+        <source>Further differences: %1.</source>
+        <translation>另有 %1 处差异。</translation>
+    </message>
+    <message>
+        <source>Comparisons that hold: %1 of %2.</source>
+        <translation>成立的对比：%1 项（共 %2 项）。</translation>
+    </message>
+    <message>
+        <source>This file has no branches.</source>
+        <translation>此文件没有分支。</translation>
+    </message>
+    <message>
+        <source>Choose one branch of this file with --branch: %1.</source>
+        <translation>请用 --branch 选择此文件的一个分支：%1。</translation>
     </message>
 </context>
 <context>

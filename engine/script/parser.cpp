@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/utf8.h"
-#include "engine/script/line_reader.h"
+#include "engine/script/branch_lines.h"
 #include "engine/script/spelling.h"
 #include "engine/script/words.h"
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace zab {
 namespace {
@@ -32,16 +33,14 @@ RunUntil parseAt(LineReader& line) {
 /// Set-up lines that say one thing stand once: the second would silently win.
 class Once {
 public:
-    explicit Once(const LineReader& line) : m_word(line.peek()), m_name(line.peek(line.isWord("set") ? 1 : 0)) {}   // with "set" or without
+    explicit Once(const LineReader& line) : m_word(line.peek()), m_name(line.peek(line.isWord("set") ? 1 : 0)), m_setting(script::settingOf(line)) {}
     void check(std::set<std::string>& seen) const {
-        const std::string name = script::lowered(m_name.text);
-        constexpr std::string_view several[] = {"observers", "weights", "group", "disk"};
-        if (std::find(std::begin(several), std::end(several), name) != std::end(several)) return;
-        if (!seen.insert(name).second) throw ParseFailure{m_word.column, say::lineStandsAlready(nameOf(m_name))};
+        if (!m_setting.empty() && !seen.insert(m_setting).second) throw ParseFailure{m_word.column, say::lineStandsAlready(nameOf(m_name))};
     }
 
 private:
     Token m_word, m_name;
+    std::string m_setting;
 };
 
 void parseOne(LineReader& line, int lineNumber, std::vector<Statement>& out) {
@@ -51,6 +50,7 @@ void parseOne(LineReader& line, int lineNumber, std::vector<Statement>& out) {
         const std::string source = at.count == 0 ? "run to " + script::secondsText(at.time) : script::momentText(at.time, std::max<std::int64_t>(at.count, 0), at.mark);
         out.push_back({lineNumber, source, at, column});
     }
+    if (script::isComparison(line)) line.fail(line.peek(), say::comparisonEndsBranch);
     const bool crashesAll = line.isWord("crash") && line.isWord("all", 1);
     for (LineReader& one : line.oneForEach()) {
         std::string source = one.text();
@@ -97,6 +97,56 @@ std::optional<ScriptError> encodingProblem(std::string_view text, const std::str
     return ScriptError{file, line, column, say::fileIsNotUtf8};
 }
 
+/// Nothing may happen after a comparison, or it would seem to be about that moment.
+void checkComparisonsAreLast(const Script& script) {
+    if (script.comparisons.empty()) return;
+    const BranchComparison& first = script.comparisons.front();
+    for (const Statement& s : script.statements)
+        if (s.line > first.line && !textOf(s) && !std::holds_alternative<Expect>(s.what)) throw ParseFailure{first.column, say::comparisonEndsBranch, first.line};
+}
+
+/// Throws ParseFailure with its line.
+Script parseBranch(const script::BranchLines& branch, std::set<std::string> names, const std::string& file) {
+    Script script;
+    script.file = file;
+    script.branch = branch.name;
+    names.erase(branch.name);
+    script::Setup setup;
+    int number = 0;
+    std::set<std::string> seen;
+    try {
+        for (script::SourceLine source : branch.lines) {
+            number = source.number;
+            LineReader line(script::takeLine(source.text), script.scenario);
+            const Once once(line);
+            const std::string word = line.peek(line.isWord("set") ? 1 : 0).text;
+            if (parseSetup(line, script.scenario, setup)) {
+                line.expectEnd();
+                once.check(seen);
+                setup.lines[word.substr(0, std::min(word.find('.'), word.size()) + 1)] = number;   // "server." for all of them
+                if (!script.statements.empty()) throw ParseFailure{1, say::setupBeforeCommands};
+                continue;
+            }
+            if (script.statements.empty()) beginCommands(line, script.scenario, setup);
+            if ((script.statements.size() + script.comparisons.size()) * (names.size() + 1) >= kMostStatements) throw ParseFailure{1, say::mostCommands};
+            if (script::isComparison(line)) script.comparisons.emplace_back(script::parseComparison(line, names)).line = number;
+            else parseOne(line, number, script.statements);
+        }
+        number = branch.end;
+        if (script.statements.empty()) script::finishSetup(script.scenario, setup);
+        checkComparisonsAreLast(script);
+    } catch (const ParseFailure& f) {
+        const int line = f.line > 0 ? f.line : number;
+        const bool isShared = !branch.name.empty() && line < branch.end;
+        throw ParseFailure{f.column, isShared ? say::inBranch(f.message, nameOf(Token{Token::Kind::Word, branch.name})) : f.message, line};
+    }
+    script.title = setup.title;
+    script.version = versionOf(setup, script.statements);
+    // The first releases had the holes of 3.8's recovery where nothing else was said.
+    if (script.version == 1 && !setup.curedRecovery) script.scenario.ensemble.variants.setCuredRecovery(false);
+    return script;
+}
+
 }  // namespace
 
 Phrase ScriptError::phrase() const {
@@ -108,43 +158,24 @@ Phrase ScriptError::phrase() const {
 }
 
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file) {
-    Script script;
-    script.file = file;
-    script::Setup setup;
-    int number = 0;
-    std::set<std::string> seen;
     std::string held;
     const std::string_view whole = script::asUtf8(bytes, held);
     try {
-        for (std::string_view text = whole; !text.empty();) {
-            ++number;
-            LineReader line(script::takeLine(text), script.scenario);
-            if (line.atEnd()) continue;
-            const Once once(line);
-            const std::string word = line.peek(line.isWord("set") ? 1 : 0).text;
-            if (parseSetup(line, script.scenario, setup)) {
-                line.expectEnd();
-                once.check(seen);
-                setup.lines[word.substr(0, std::min(word.find('.'), word.size()) + 1)] = number;   // "server." for all of them
-                if (!script.statements.empty()) throw ParseFailure{1, say::setupBeforeCommands};
-                continue;
-            }
-            if (script.statements.empty()) beginCommands(line, script.scenario, setup);
-            if (script.statements.size() >= kMostStatements) throw ParseFailure{1, say::mostCommands};
-            parseOne(line, number, script.statements);
-        }
-        if (script.statements.empty()) {
-            ++number;
-            script::finishSetup(script.scenario, setup);
-        }
+        const std::vector<script::BranchLines> branches = script::splitBranches(whole);
+        std::set<std::string> names;
+        for (const script::BranchLines& branch : branches) names.insert(branch.name);
+        Script first = parseBranch(branches.front(), names, file);
+        for (std::size_t i = 1; i < branches.size(); ++i) first.others.push_back(parseBranch(branches[i], names, file));
+        return first;
     } catch (const ParseFailure& f) {
-        return encodingProblem(whole, file).value_or(ScriptError{file, f.line > 0 ? f.line : number, f.column, f.message});
+        return encodingProblem(whole, file).value_or(ScriptError{file, f.line, f.column, f.message});
     }
-    script.title = setup.title;
-    script.version = versionOf(setup, script.statements);
-    // The first releases had the holes of 3.8's recovery where nothing else was said.
-    if (script.version == 1 && !setup.curedRecovery) script.scenario.ensemble.variants.setCuredRecovery(false);
-    return script;
+}
+
+std::vector<Script> branchesOf(Script script) {
+    std::vector<Script> all = std::exchange(script.others, {});
+    all.insert(all.begin(), std::move(script));
+    return all;
 }
 
 std::variant<std::vector<Statement>, ScriptError> parseTyped(std::string_view text, const Scenario& scenario) {
@@ -152,17 +183,9 @@ std::variant<std::vector<Statement>, ScriptError> parseTyped(std::string_view te
         std::string_view rest = text;
         LineReader line(script::takeLine(rest), scenario);
         if (!rest.empty()) throw ParseFailure{1, say::oneLineOnly};
-        Scenario scratch = scenario;
-        LineReader probe = line;
         if (line.atEnd()) line.failExpected(say::aCommand);
-        bool isSetup = false;
-        try {
-            script::Setup setup;
-            isSetup = parseSetup(probe, scratch, setup);
-        } catch (const ParseFailure&) {
-            isSetup = true;
-        }
-        if (isSetup) throw ParseFailure{1, say::setupInFile};
+        if (script::isSetupLine(line)) throw ParseFailure{1, say::setupInFile};
+        if (line.isWord("branch")) throw ParseFailure{1, say::branchInFile};
         if (line.isWord("at")) throw ParseFailure{1, say::atInFile};
         std::vector<Statement> statements;
         parseOne(line, 1, statements);

@@ -2,10 +2,13 @@
 // One input for the reader of .lab files: libFuzzer calls this, and corpus_main.cpp. Whatever the bytes are, there is a script, which can be
 // written down and read again as the same, or one sentence with a place.
 #include "engine/base/utf8.h"
+#include "engine/script/lexer.h"
 #include "engine/script/script.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <tuple>
 
 using namespace zab;
 
@@ -45,11 +48,25 @@ void checkScript(const Script& script) {
     }
 }
 
+void checkBranches(const std::vector<Script>& branches) {
+    std::string text = "servers 1\n";
+    for (const Script& branch : branches) {
+        checkScript(branch);
+        if (!branch.branch.empty()) text += "branch " + script::quoted(branch.branch) + "\n";
+        for (const BranchComparison& comparison : branch.comparisons) text += comparison.source + "\n";
+    }
+    const auto parsed = parseScript(text, "again.lab");
+    demand(std::holds_alternative<Script>(parsed), "the branches cannot be read again", text);
+    const auto meaning = [](const BranchComparison& c) { return std::tie(c.subject, c.relation, c.other); };
+    const auto isSame = [&](const Script& a, const Script& b) { return a.branch == b.branch && std::ranges::equal(a.comparisons, b.comparisons, {}, meaning, meaning); };
+    demand(std::ranges::equal(branches, branchesOf(std::get<Script>(parsed)), isSame), "a branch changes when it is written down", text);
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char* data, std::size_t size) {
     const auto parsed = parseScript({reinterpret_cast<const char*>(data), size}, "fuzz.lab");
     if (const auto* error = std::get_if<ScriptError>(&parsed)) checkError(*error);
-    else checkScript(std::get<Script>(parsed));
+    else checkBranches(branchesOf(std::get<Script>(parsed)));
     return 0;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every shipped scenario and lesson, and every history that once went wrong, holds, twice with the same digest, and as a saved document once more.
-#include "engine/script/script_player.h"
+#include "engine/script/played_branches.h"
 
 #include <QDir>
 #include <QFile>
@@ -28,6 +28,44 @@ Played play(const Script& script) {
     return p;
 }
 
+void holdsAndReplays(const Script& script, const QString& name) {
+    const QString reproduce = "Reproduce it: zab run " + name + "\n";
+    const Played first = play(script);
+    QVERIFY2(first.problem.isEmpty(), qPrintable(reproduce + first.problem));
+    const Variants& variants = script.scenario.ensemble.variants;
+    const bool broken = !variants.broken.empty() || !variants.defects.empty();   // an exhibit says itself what it expects ...
+    const bool expected = std::any_of(script.statements.begin(), script.statements.end(), [](const Statement& s) {   // ... and so does who wipes a disk
+        const auto* e = std::get_if<Expect>(&s.what);
+        return e && e->what == Expect::What::Violation;
+    });
+    QVERIFY2(broken || expected || first.violations == 0, qPrintable(reproduce + "a safety property is violated"));
+    const Played second = play(script);
+    QVERIFY2(first.digest == second.digest, qPrintable(reproduce + "two runs have different digests"));
+
+    // The document that was saved after the run replays exactly what was played up to its last command.
+    const auto saved = parseScript(first.document, "saved.lab");
+    if (const auto* error = std::get_if<ScriptError>(&saved)) QFAIL((error->text() + "\n" + first.document).c_str());
+    QVERIFY(std::get<Script>(saved).scenario == script.scenario);
+    Lab again(script.scenario), whole(script.scenario);
+    ScriptPlayer replay(std::get<Script>(saved), again);
+    QVERIFY2(replay.play(), qPrintable(reproduce + "its saved document does not replay"));
+    ScriptPlayer player(script, whole);
+    player.play();
+    QVERIFY(again.step() <= whole.step());
+    while (again.step() < whole.step() && again.stepInput()) {}
+    QVERIFY2(again.trace().digest() == whole.trace().digest(), qPrintable(reproduce + "its saved document replays differently"));
+}
+
+QString problemsOfBranches(const Script& script) {
+    if (script.others.empty()) return {};
+    std::string problems;
+    std::deque<PlayedRun> runs;
+    for (const Script& branch : branchesOf(script))
+        if (ScriptPlayer& player = runs.emplace_back(branch).player; !player.play()) problems += english(player.problem());
+    for (const Phrase& failed : failedComparisons(runs)) problems += english(failed);
+    return QString::fromStdString(problems);
+}
+
 }  // namespace
 
 class TestScenarios : public QObject {
@@ -53,31 +91,8 @@ private slots:
         const Script& script = std::get<Script>(parsed);
         QVERIFY2(!script.title.empty(), "a scenario has a title");
 
-        const QString reproduce = "Reproduce it: zab run " + name + "\n";
-        const Played first = play(script);
-        QVERIFY2(first.problem.isEmpty(), qPrintable(reproduce + first.problem));
-        const Variants& variants = script.scenario.ensemble.variants;
-        const bool broken = !variants.broken.empty() || !variants.defects.empty();   // an exhibit says itself what it expects ...
-        const bool expected = std::any_of(script.statements.begin(), script.statements.end(), [](const Statement& s) {   // ... and so does who wipes a disk
-            const auto* e = std::get_if<Expect>(&s.what);
-            return e && e->what == Expect::What::Violation;
-        });
-        QVERIFY2(broken || expected || first.violations == 0, qPrintable(reproduce + "a safety property is violated"));
-        const Played second = play(script);
-        QVERIFY2(first.digest == second.digest, qPrintable(reproduce + "two runs have different digests"));
-
-        // The document that was saved after the run replays exactly what was played up to its last command.
-        const auto saved = parseScript(first.document, "saved.lab");
-        if (const auto* error = std::get_if<ScriptError>(&saved)) QFAIL((error->text() + "\n" + first.document).c_str());
-        QVERIFY(std::get<Script>(saved).scenario == script.scenario);
-        Lab again(script.scenario), whole(script.scenario);
-        ScriptPlayer replay(std::get<Script>(saved), again);
-        QVERIFY2(replay.play(), qPrintable(reproduce + "its saved document does not replay"));
-        ScriptPlayer player(script, whole);
-        player.play();
-        QVERIFY(again.step() <= whole.step());
-        while (again.step() < whole.step() && again.stepInput()) {}
-        QVERIFY2(again.trace().digest() == whole.trace().digest(), qPrintable(reproduce + "its saved document replays differently"));
+        for (const Script& branch : branchesOf(script)) holdsAndReplays(branch, name);
+        QCOMPARE(problemsOfBranches(script), QString());
     }
     // What a scenario shows must not hang on the luck of one seed. One that does says why: "# The seed matters: ...".
     void holdsUnderOtherSeeds_data() {
@@ -97,6 +112,8 @@ private slots:
         QString problems;
         for (std::uint64_t seed = 1001; seed <= 1020; ++seed) {
             script.scenario.seed = seed;
+            for (Script& other : script.others) other.scenario.seed = seed;
+            problems += problemsOfBranches(script);
             const Played p = play(script);
             if (!p.problem.isEmpty()) problems += QString("seed %1: %2").arg(seed).arg(p.problem);
             if (p.violations > 0 && !violates) problems += QString("seed %1: a property is violated\n").arg(seed);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Plays the scripts named on the command line and prints a line for each: digest, number of events, name.
+// Plays the scripts named on the command line and prints a line for each branch: digest, number of events, name.
 // For tst_builds.
 #include "engine/lab/lab.h"
 #include "engine/script/script_player.h"
@@ -19,11 +19,12 @@ bool play(const char* path) {
         std::fprintf(stderr, "%s\n", error->text().c_str());
         return false;
     }
-    auto& script = std::get<zab::Script>(parsed);
-    zab::Lab lab(script.scenario);
-    zab::ScriptPlayer player(std::move(script), lab);
-    player.play();
-    std::printf("%016" PRIx64 " %lld %s\n", lab.trace().digest(), static_cast<long long>(lab.trace().size()), path);
+    for (const zab::Script& script : zab::branchesOf(std::get<zab::Script>(std::move(parsed)))) {
+        zab::Lab lab(script.scenario);
+        zab::ScriptPlayer(script, lab).play();
+        const std::string name = script.branch.empty() ? path : path + (": " + script.branch);
+        std::printf("%016" PRIx64 " %lld %s\n", lab.trace().digest(), static_cast<long long>(lab.trace().size()), name.c_str());
+    }
     return true;
 }
 
