@@ -89,7 +89,8 @@ int report(const ExploreResult& result, const ExploreWords& words, QTextStream& 
 
 int exploreFile(const ExploreWords& words) {
     QString problem;
-    const std::optional<Script> script = readScript(words.file, problem);
+    std::optional<Script> script = readScript(words.file, problem);
+    if (script) script = chooseBranch(std::move(*script), words.branch, problem);
     if (!script) return badInput(problem);
     ExploreOptions options = words.options;
     options.budgets = script->scenario.explore.value_or(ExploreBudgets());

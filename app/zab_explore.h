@@ -12,6 +12,7 @@ namespace zab {
 
 struct ExploreWords {
     QString file;
+    std::optional<QString> branch;
     ExploreOptions options;              ///< the budgets come from the file
     QMap<QString, int> budgets;          ///< those that are said otherwise, by name: "crashes"
     QString out = QStringLiteral("counterexample.lab");

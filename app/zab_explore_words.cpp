@@ -25,6 +25,7 @@ public:
             const QString word = m_words.take();
             if (word == QLatin1String("--quiet")) w.quiet = true;
             else if (word == QLatin1String("--out")) w.out = m_words.value(word), isNamed = true;
+            else if (word == QLatin1String("--branch")) w.branch = m_words.value(word);
             else if (word == QLatin1String("--order")) order(w.options, m_words.value(word));
             else if (word == QLatin1String("--symmetry")) symmetry(w.options, m_words.value(word));
             else if (word == QLatin1String("--property")) property(w.options, m_words.value(word));
@@ -88,7 +89,7 @@ private:
 
 QString exploreHelp() {
     return QCoreApplication::translate("zab",
-        "  zab explore FILE [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]\n"
+        "  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]\n"
         "              [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]\n"
         "              [--drops N] [--timeouts N] [--writes N] [--reads N] [--elections N] [--symmetry on|off]\n"
         "      lets every input of a small ensemble come in every order, with faults within the budgets of the\n"

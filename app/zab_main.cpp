@@ -22,11 +22,12 @@ int printHelp() {
     QTextStream(stdout) << QCoreApplication::translate("zab",
         "zab plays ZabLab scenarios without a window.\n"
         "\n"
-        "  zab run FILE [--trace OUT] [--digest] [--seed N] [--quiet]\n"
+        "  zab run FILE [--trace OUT] [--digest] [--seed N] [--branch B] [--quiet]\n"
         "      plays a .lab file and narrates it (FILE '-': standard input)\n"
         "      --trace OUT   writes one JSON object per event to OUT ('-': standard output)\n"
         "      --digest      prints the digest of the run: same document, same digest\n"
         "      --seed N      plays it with another seed\n"
+        "      --branch B    plays only this branch of the file (its name, or its number from 1)\n"
         "      --quiet       no narration\n"
         "  zab bench engine [--seconds S]\n"
         "      measures the engine and prints JSON\n"

@@ -75,6 +75,8 @@ RunOptions parseRunOptions(const QStringList& words, QString& problem) {
             options.quiet = true;
         } else if (word == QLatin1String("--trace")) {
             options.traceFile = reader.value(word);
+        } else if (word == QLatin1String("--branch")) {
+            options.branch = reader.value(word);
         } else if (word == QLatin1String("--seed")) {
             const QString value = reader.value(word);
             bool good = false;

@@ -43,6 +43,7 @@ struct RunOptions {
     QString file;                        ///< "-": standard input
     std::optional<QString> traceFile;    ///< "-": standard output, then nothing else goes there
     std::optional<std::uint64_t> seed;
+    std::optional<QString> branch;       ///< this one alone
     bool digest = false;
     bool quiet = false;
 };
@@ -68,6 +69,8 @@ QString fromStd(std::string_view text);
 
 /// The script of a file ("-": standard input); nothing, and one sentence why.
 std::optional<Script> readScript(const QString& file, QString& problem);
+/// One branch alone, by its name or its number from 1; a file without branches needs neither. Else nothing, and one sentence why.
+std::optional<Script> chooseBranch(Script script, const std::optional<QString>& wanted, QString& problem);
 
 int runFile(const RunOptions& options);
 int benchEngine(double seconds);

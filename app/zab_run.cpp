@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab run: a file that cannot be read yields its one sentence and nothing else. One that stops at a command tells what was played until then.
 #include "app/zab_options.h"
-#include "engine/script/script_player.h"
+#include "engine/compare/difference.h"
+#include "engine/script/played_branches.h"
+#include "ui/text/difference_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 
@@ -135,6 +137,61 @@ std::size_t lastStepBack(const Script& script) {
     return static_cast<std::size_t>(script.statements.rend() - back);
 }
 
+QString spokenName(const Script& script) { return printable(QCoreApplication::translate("Lesson", script.branch.c_str())); }
+
+/// `name`: of one branch among several.
+int playAndTell(PlayedRun& run, const RunOptions& options, const QString& name) {
+    auto& [lab, player] = run;
+    const QString place = name.isEmpty() ? options.file : QStringLiteral("%1 (%2)").arg(options.file, name);
+    lab.keepNewest();
+    Teller teller(options, lab);
+    const std::size_t settled = lastStepBack(player.script());
+    bool holds = true, written = teller.open();
+    for (const int signal : {SIGINT, SIGTERM})
+        if (std::signal(signal, interrupt) == SIG_IGN) std::signal(signal, SIG_IGN);   // a job in the background
+    while (written && holds && !interruptedBy && !player.atEnd()) {
+        holds = player.next() != Unit::Failed;
+        if (player.beat() >= settled) written = teller.goOn();
+    }
+    tellNotes(player, place);
+    if (!written || !teller.tell()) return badInput(teller.problem());
+    if (interruptedBy) std::raise(interruptedBy);
+
+    QTextStream& out = teller.out();
+    if (!options.quiet && !teller.toStdout() && holds) printEnd(lab, player.script(), out);
+    if (options.digest && !teller.toStdout()) out << QStringLiteral("%1").arg(lab.trace().digest(), 16, 16, QLatin1Char('0')) << (name.isEmpty() ? name : QStringLiteral("  ") + name) << '\n';
+    out.flush();
+    tellViolations(lab, player.script(), place);
+    if (holds) return kAllGood;
+    const QString problem = name.isEmpty() ? engineSentence(player.problem()) : QStringLiteral("%1 (%2)").arg(engineSentence(player.problem()), name);
+    if (player.isBadInput()) return badInput(problem);
+    QTextStream(stderr) << printable(problem) << '\n';
+    return kExpectationFailed;
+}
+
+void tellDifferences(const PlayedRun& a, const PlayedRun& b) {
+    constexpr std::size_t kMostLines = 12;
+    const std::vector<DifferenceWords> all = differenceWords(differencesOf(a.lab, b.lab));
+    QTextStream out(stdout);
+    out << "\n== " << QCoreApplication::translate("zab", "At the end: %1 | %2").arg(spokenName(a.player.script()), spokenName(b.player.script())) << " ==\n";
+    for (std::size_t i = 0; i < std::min(all.size(), kMostLines); ++i) out << printable(QCoreApplication::translate("zab", "%1: %2 | %3").arg(all[i].subject, all[i].a, all[i].b)) << '\n';
+    if (all.empty()) out << QCoreApplication::translate("zab", "Nothing differs.") << '\n';
+    if (all.size() > kMostLines) out << QCoreApplication::translate("zab", "Further differences: %1.").arg(all.size() - kMostLines) << '\n';
+}
+
+int compareEnds(const std::deque<PlayedRun>& runs, const RunOptions& options) {
+    std::size_t comparisons = 0;
+    for (const PlayedRun& run : runs) {
+        comparisons += run.player.script().comparisons.size();
+        if (!options.quiet && &run != &runs.front()) tellDifferences(runs.front(), run);
+    }
+    const std::vector<Phrase> failed = failedComparisons(runs);
+    if (!options.quiet && comparisons > 0)
+        QTextStream(stdout) << '\n' << QCoreApplication::translate("zab", "Comparisons that hold: %1 of %2.").arg(comparisons - failed.size()).arg(comparisons) << '\n';
+    for (const Phrase& why : failed) QTextStream(stderr) << printable(engineSentence(why)) << '\n';
+    return failed.empty() ? kAllGood : kExpectationFailed;
+}
+
 }  // namespace
 
 std::optional<Script> readScript(const QString& file, QString& problem) {
@@ -148,38 +205,40 @@ std::optional<Script> readScript(const QString& file, QString& problem) {
     return std::get<Script>(std::move(parsed));
 }
 
+std::optional<Script> chooseBranch(Script script, const std::optional<QString>& wanted, QString& problem) {
+    if (!wanted && script.others.empty()) return script;
+    if (script.branch.empty()) {
+        problem = QCoreApplication::translate("zab", "This file has no branches.");
+        return std::nullopt;
+    }
+    std::vector<Script> all = branchesOf(std::move(script));
+    QStringList names;
+    for (Script& branch : all) {
+        if (wanted == fromStd(branch.branch) || wanted == spokenName(branch)) return std::move(branch);
+        names << QStringLiteral("%1 '%2'").arg(names.size() + 1).arg(spokenName(branch).left(40));
+    }
+    if (const std::size_t number = wanted.value_or(QString()).toUInt(); number >= 1 && number <= all.size()) return std::move(all[number - 1]);
+    problem = QCoreApplication::translate("zab", "Choose one branch of this file with --branch: %1.").arg(names.join(QStringLiteral(", ")));
+    return std::nullopt;
+}
+
 int runFile(const RunOptions& options) {
     QString problem;
     std::optional<Script> read = readScript(options.file, problem);
+    if (read && (options.branch || options.traceFile)) read = chooseBranch(std::move(*read), options.branch, problem);
     if (!read) return badInput(problem);
-    Script& script = *read;
-    if (options.seed) script.scenario.seed = *options.seed;
 
-    Lab lab(script.scenario);
-    lab.keepNewest();
-    ScriptPlayer player(std::move(script), lab);
-    Teller teller(options, lab);
-    const std::size_t settled = lastStepBack(player.script());
-    bool holds = true, written = teller.open();
-    for (const int signal : {SIGINT, SIGTERM})
-        if (std::signal(signal, interrupt) == SIG_IGN) std::signal(signal, SIG_IGN);   // a job in the background
-    while (written && holds && !interruptedBy && !player.atEnd()) {
-        holds = player.next() != Unit::Failed;
-        if (player.beat() >= settled) written = teller.goOn();
+    const bool isAlone = read->others.empty();
+    std::deque<PlayedRun> runs;
+    int result = kAllGood;
+    for (Script& script : branchesOf(std::move(*read))) {
+        if (options.seed) script.scenario.seed = *options.seed;
+        const QString name = isAlone ? QString() : spokenName(script);
+        if (!isAlone && !options.quiet) QTextStream(stdout) << (runs.empty() ? "" : "\n") << "== " << name << " ==\n";
+        result = std::max(result, playAndTell(runs.emplace_back(std::move(script)), options, name));
+        if (result == kBadInput) break;
     }
-    tellNotes(player, options.file);
-    if (!written || !teller.tell()) return badInput(teller.problem());
-    if (interruptedBy) std::raise(interruptedBy);
-
-    QTextStream& out = teller.out();
-    if (!options.quiet && !teller.toStdout() && holds) printEnd(lab, player.script(), out);
-    if (options.digest && !teller.toStdout()) out << QStringLiteral("%1").arg(lab.trace().digest(), 16, 16, QLatin1Char('0')) << '\n';
-    out.flush();
-    tellViolations(lab, player.script(), options.file);
-    if (holds) return kAllGood;
-    if (player.isBadInput()) return badInput(engineSentence(player.problem()));
-    QTextStream(stderr) << printable(engineSentence(player.problem())) << '\n';
-    return kExpectationFailed;
+    return isAlone || result != kAllGood ? result : compareEnds(runs, options);
 }
 
 }  // namespace zab

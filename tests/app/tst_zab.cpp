@@ -58,11 +58,36 @@ private slots:
         QVERIFY(zab({"--version"}).out.startsWith("zab "));
     }
 
+    void branchesArePlayedAndCompared() {
+        const QString text = "start all\nrun 1s\nbranch \"three\"\nservers 3\nbranch \"four\"\nservers 4\n";
+        const QString file = write(text + "expect more packets than \"three\"\n");
+        const Result all = zab({"run", file});
+        QCOMPARE(all.exitCode, 0);
+        for (const char* part : {"== three ==", "== four ==", "S3 | S4", "Comparisons that hold: 1 of 1."}) QVERIFY2(all.out.contains(part), part);
+
+        const auto digest = [](const QStringList& words) { return zab(QStringList{"run", "--quiet", "--digest", "--seed", "7"} + words).out.trimmed(); };
+        const QString four = digest({write("servers 4\nstart all\nrun 1s\n")});
+        QCOMPARE(digest({file, "--branch", "four"}), four);
+        QCOMPARE(digest({file}), digest({file, "--branch", "1"}) + "  three\n" + four + "  four");
+        QVERIFY(zab({"run", file, "--branch", "2", "--trace", "-"}).out.startsWith('{'));
+        QCOMPARE(zab({"explore", file, "--branch", "1", "--depth", "1"}).exitCode, 0);
+        for (const char* wrong : {"expect same leader as \"three\"", "expect leader S3"}) {
+            const Result r = zab({"run", write(text + wrong)});
+            QCOMPARE(r.exitCode, 1);
+            QVERIFY(r.err.contains(":7:1:") && r.err.contains("S4 leads"));
+        }
+    }
+
     void badInput_data() {
         QTest::addColumn<QStringList>("words");
         QTest::addColumn<QString>("script");
         const auto row = [](const char* name, const QStringList& words, const char* script) { QTest::newRow(name) << words << QString(script); };
         row("unknown word", {"walk"}, "");
+        const char* branches = "servers 3\nbranch \"a\"\nbranch \"b\"\n";
+        row("no such branch", {"run", "FILE", "--branch", "3"}, branches);
+        row("no branches", {"run", "FILE", "--branch", "a"}, "servers 3\n");
+        row("the trace of which branch", {"run", "FILE", "--trace", "-"}, branches);
+        row("explore: which branch", {"explore", "FILE"}, branches);
         row("nothing to bench", {"bench"}, "");
         row("bad seconds", {"bench", "engine", "--seconds", "-1"}, "");
         row("bad events", {"bench", "ui", "--events", "100"}, "");
