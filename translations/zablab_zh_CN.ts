@@ -10992,6 +10992,14 @@
         <source>writing %1</source>
         <translation>正在写 %1</translation>
     </message>
+    <message>
+        <source>differs in the other future</source>
+        <translation>与另一分支有差异</translation>
+    </message>
+    <message>
+        <source>no %1 here</source>
+        <translation>此分支没有 %1</translation>
+    </message>
 </context>
 <context>
     <name>zab</name>
@@ -12558,6 +12566,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>Clients beside %1</source>
         <translation>%1 旁的客户端</translation>
     </message>
+    <message>
+        <source>Above: A, %1. Below: B, %2</source>
+        <translation>上：A，%1。下：B，%2</translation>
+    </message>
 </context>
 <context>
     <name>zab::ChaosPage</name>
@@ -12620,6 +12632,13 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Go on after the first finding</source>
         <translation>找到第一个后继续</translation>
+    </message>
+</context>
+<context>
+    <name>zab::ComparedModel</name>
+    <message>
+        <source>differs in the other future</source>
+        <translation>与另一分支有差异</translation>
     </message>
 </context>
 <context>
@@ -14550,6 +14569,21 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::RecipeFutures</name>
+    <message>
+        <source>no such recipe</source>
+        <translation>没有这个典型应用</translation>
+    </message>
+    <message>
+        <source>Who waits for whom in %1</source>
+        <translation>%1 中谁在等谁</translation>
+    </message>
+    <message>
+        <source>The recipe in A and in B</source>
+        <translation>A 与 B 中的典型应用</translation>
+    </message>
+</context>
+<context>
     <name>zab::RecipeListModel</name>
     <message>
         <source>%1 / %2 / %3</source>
@@ -15128,6 +15162,10 @@ S%1 多一次写入</translation>
     <message>
         <source>%1: ignored</source>
         <translation>%1：已忽略</translation>
+    </message>
+    <message>
+        <source>This future takes no commands: choose it first</source>
+        <translation>此分支不接受命令：请先选中它</translation>
     </message>
 </context>
 <context>

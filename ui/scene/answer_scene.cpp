@@ -83,8 +83,8 @@ AnswerLines answerLinesOf(const ClientView& client, const ClusterView& view, con
     return lines;
 }
 
-/// Knows nothing of packets, so that a note keeps its place while they fly.
-BoxPlacer placerOfAnswers(const ClusterView& view, const StageLayout& layout, const ClientPlaces& clients, const ShapeBuilder& draw) {
+/// Knows nothing of packets, so that a note keeps its place while they fly. `tight`: of the room for a client's packets only their way stays free.
+BoxPlacer placerOfAnswers(const ClusterView& view, const StageLayout& layout, const ClientPlaces& clients, const ShapeBuilder& draw, bool tight) {
     const double gap = 4 * draw.scale();
     BoxPlacer placer(layout.field);
     for (const ServerView& server : view.servers) {
@@ -95,8 +95,11 @@ BoxPlacer placerOfAnswers(const ClusterView& view, const StageLayout& layout, co
     }
     for (const auto& [id, place] : clients) {
         if (!place.folded) placer.keepOut(place.chip, gap);
-        placer.keepOut(layout.card(place.home)->clientZone);
+        const CardPlace& home = *layout.card(place.home);
+        const bool sideways = home.side == ClientSide::Left || home.side == ClientSide::Right;
+        placer.keepOut(tight && sideways ? QRectF(home.clientZone.left(), place.chip.top(), home.clientZone.width(), place.chip.height()) : home.clientZone);
     }
+    for (const CardPlace& place : layout.vacant) placer.keepOut(place.card, gap);
     for (const LinkView& link : view.links) {
         placer.keepOut(notePlace(link, layout, draw), gap);
         placer.keepOut(scissorsPlace(link, layout), gap);
@@ -143,13 +146,18 @@ void addAnswers(StageScene& scene, const ClusterView& view, const StageLayout& l
         const AnswerLines lines = answerLinesOf(client, view, options);
         if (lines.empty()) continue;
         if (++tried > kMostAnswers) break;
-        if (!placer) placer = placerOfAnswers(view, layout, clients, draw);
+        if (!placer) placer = placerOfAnswers(view, layout, clients, draw, false);
         double width = 0;
         for (const AnswerLine& line : lines) width = std::max(width, textWidth(line.role, words.pixels(line.role), line.text));
         const double indent = textWidth(FontRole::Strong, words.pixels(FontRole::Strong), clientWord(client.id)) + kAnswerPad * s;
         const QSizeF size(indent + std::min(width, kAnswerWidth * s) + 2 * kAnswerPad * s, (static_cast<double>(lines.size()) * kAnswerLine + kAnswerPad) * s);
         QRectF box = placer->place(size, place->second.chip, kAnswerReach * s).box;
-        if (box.isEmpty()) box = placer->place(size, place->second.chip, 3 * kAnswerReach * s).box;
+        if (box.isEmpty()) {
+            BoxPlacer tight = placerOfAnswers(view, layout, clients, draw, true);
+            for (const QRectF& other : scene.answers) tight.keepOut(other, 3 * s);
+            box = tight.place(size, place->second.chip, kAnswerReach * s).box;
+            if (box.isEmpty()) box = tight.place(size, place->second.chip, 3 * kAnswerReach * s).box;
+        }
         if (box.isEmpty()) continue;
         placer->keepOut(box, 3 * s);
         scene.answers.push_back(box);

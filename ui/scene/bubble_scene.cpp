@@ -217,6 +217,14 @@ QRectF anchorOf(const StageDecision& decision, const StageLayout& layout, const 
     return chip == clients.end() || chip->second.folded ? QRectF() : chip->second.chip;
 }
 
+/// Far from its owner and nearer to a card: from the last row nobody follows the tongue.
+bool seemsAnothers(const QRectF& box, const QRectF& owner, const StageLayout& layout, double reach) {
+    const auto gapTo = [&](const QRectF& r) {
+        return std::hypot(std::max({0.0, r.left() - box.right(), box.left() - r.right()}), std::max({0.0, r.top() - box.bottom(), box.top() - r.bottom()}));
+    };
+    return gapTo(owner) > reach && std::ranges::any_of(layout.cards, [&](const CardPlace& place) { return gapTo(place.card) < gapTo(owner); });
+}
+
 }  // namespace
 
 void addBubbles(StageScene& scene, const ClusterView& view, const StageLayout& layout, const ClientPlaces& clients, const ShapeBuilder& draw,
@@ -245,7 +253,7 @@ void addBubbles(StageScene& scene, const ClusterView& view, const StageLayout& l
         if (place.box.isEmpty() && newest) place = newPlace(placer(), words, decision, anchor, reach);
         const bool small = place.box.isEmpty() && newest;
         if (small) place = newPlace(placer(), smaller, decision, anchor, scene.answers.empty() ? reach : 3 * reach);
-        if (place.box.isEmpty()) continue;
+        if (place.box.isEmpty() || (draw.theme().projector() && seemsAnothers(place.box, anchor, layout, reach))) continue;
         addBubble(scene, decision, place.text, tongue(place.box, anchor, solid, words.scale()), place.box, small ? smaller : words, options);
         clear.keepOut(place.box, 6 * s);
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lamps, bars, the log strip and proposal rows.
+#include "engine/compare/difference.h"
 #include "ui/scene/card_scene.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/text_fit.h"
@@ -147,7 +148,8 @@ double addSlowDisk(std::vector<ShapeGroup>& groups, const CardContext& c, const 
     g.target = {HitKind::Server, c.server.id};
     const double width = side + 3 * pad + textWidth(FontRole::SmallStrong, draw.pixels(FontRole::SmallStrong), word);
     const QRectF box(row.right() - width, row.top(), width, row.height());
-    const QColor fill = draw.ink(Ink::Looking), on = draw.ink(Ink::OnLooking);
+    const bool inBoth = c.options.differences && !c.options.differences->has({Aspect::Disk, c.server.id});
+    const QColor fill = draw.ink(inBoth ? Ink::Track : Ink::Looking), on = draw.ink(inBoth ? Ink::Text : Ink::OnLooking);
     draw.rect(g, box, pad, fill);
     draw.icon(g, QRectF(box.left() + pad, box.center().y() - side / 2, side, side), QStringLiteral("timeout"), on);
     draw.label(g, box.adjusted(side + 2 * pad, 0, 0, 0), word, {FontRole::SmallStrong, on, fill});

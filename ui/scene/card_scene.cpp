@@ -3,6 +3,7 @@
 
 #include "engine/zab/effects.h"
 #include "engine/zab/rules.h"
+#include "ui/scene/difference_marks.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/text_fit.h"
 
@@ -32,6 +33,12 @@ private:
     double m_y, m_s;
 };
 
+/// A text of a card, and what it tells of.
+struct CardField {
+    QString text;
+    std::optional<Aspect> aspect = {};
+};
+
 struct Pen {
     const CardContext& c;
     std::vector<ShapeGroup>& groups;
@@ -39,15 +46,20 @@ struct Pen {
 
     const ShapeBuilder& draw() const { return c.draw; }
     QColor ground() const { return c.draw.ink(isDown(c.server) ? Ink::DownSurface : Ink::Surface); }
+    /// Marked where the other future has something else.
+    void write(const QRectF& box, const CardField& field, const TextStyle& style) const {
+        const std::size_t first = g.shapes.size();
+        draw().label(g, box, field.text, style);
+        if (c.options.differences && field.aspect && c.options.differences->has({*field.aspect, c.server.id})) markLabels(g, first, draw());
+    }
     /// Left and right text of one row; the right one gets the room it needs, at most `share` of it.
-    void pair(const QRectF& row, const QString& left, FontRole leftRole, Ink leftInk, const QString& right, FontRole rightRole, Ink rightInk,
+    void pair(const QRectF& row, const CardField& left, FontRole leftRole, Ink leftInk, const CardField& right, FontRole rightRole, Ink rightInk,
               double share = 0.62) const {
-        const double want = textWidth(rightRole, draw().pixels(rightRole), right) + 2;
+        const double want = textWidth(rightRole, draw().pixels(rightRole), right.text) + 2;
         const double tail = std::min(want, row.width() * share);
-        draw().label(g, QRectF(row.right() - tail, row.top(), tail, row.height()), right,
-                     {rightRole, draw().ink(rightInk), ground(), Qt::AlignRight | Qt::AlignVCenter});
-        draw().label(g, QRectF(row.left(), row.top(), row.width() - tail - 4, row.height()), left,
-                     {leftRole, draw().ink(leftInk), ground()});
+        write(QRectF(row.right() - tail, row.top(), tail, row.height()), right,
+              {rightRole, draw().ink(rightInk), ground(), Qt::AlignRight | Qt::AlignVCenter});
+        write(QRectF(row.left(), row.top(), row.width() - tail - 4, row.height()), left, {leftRole, draw().ink(leftInk), ground()});
     }
 };
 
@@ -184,8 +196,8 @@ void drawBarrier(const Pen& p, const QRectF& row, const QString& label, const st
 
 /// How far its disk and its commits are: the two differ while proposals are on their way.
 void drawProgress(const Pen& p, const QRectF& row) {
-    p.pair(row, StageText::tr("on disk %1").arg(zxidWord(std::max(p.c.server.lastSynced, p.c.server.diskSnapshot))), FontRole::Small, Ink::TextSoft,
-           StageText::tr("committed %1").arg(zxidWord(p.c.server.lastCommitted)), FontRole::Small, Ink::TextSoft, 0.56);
+    p.pair(row, {StageText::tr("on disk %1").arg(zxidWord(std::max(p.c.server.lastSynced, p.c.server.diskSnapshot))), Aspect::OnDisk}, FontRole::Small, Ink::TextSoft,
+           {StageText::tr("committed %1").arg(zxidWord(p.c.server.lastCommitted)), Aspect::Committed}, FontRole::Small, Ink::TextSoft, 0.56);
 }
 
 /// In words: lamps would be taken for ACKs.
@@ -194,7 +206,7 @@ void drawForwarding(const Pen& p, const QRectF& row) {
     for (const ServerId id : p.c.server.synced) names << serverWord(id);
     if (names.isEmpty()) return;
     const QString all = StageText::tr("sends to %1").arg(names.join(QLatin1Char(' '))), count = StageText::tr("learners: %1").arg(names.size());
-    p.draw().label(p.g, row, p.draw().firstFitting(FontRole::Small, row.width(), {all, count}), {FontRole::Small, p.draw().ink(Ink::TextSoft), p.ground()});
+    p.write(row, {p.draw().firstFitting(FontRole::Small, row.width(), {all, count}), Aspect::Learners}, {FontRole::Small, p.draw().ink(Ink::TextSoft), p.ground()});
 }
 
 bool hasLampsInCard(const CardContext& c) { return c.place.panel.isEmpty() && (c.server.decided || !c.server.outstanding.empty()); }
@@ -234,8 +246,8 @@ void drawLeading(const Pen& p, Rows& rows, std::size_t lines) {
     if (lines < 2) return;
     if (folded < room) drawForwarding(p, rows.next(18, 2));
     if (server.outstanding.size() > folded && folded > 0)
-        p.pair(rows.next(14), StageText::tr("+%1 newer").arg(server.outstanding.size() - folded), FontRole::Small, Ink::TextSoft,
-               StageText::tr("committed %1").arg(zxidWord(server.lastCommitted)), FontRole::Small, Ink::TextSoft, 0.56);
+        p.pair(rows.next(14), {StageText::tr("+%1 newer").arg(server.outstanding.size() - folded)}, FontRole::Small, Ink::TextSoft,
+               {StageText::tr("committed %1").arg(zxidWord(server.lastCommitted)), Aspect::Committed}, FontRole::Small, Ink::TextSoft, 0.56);
     else
         drawProgress(p, rows.next(14));
 }
@@ -245,7 +257,7 @@ bool drawObstacle(const Pen& p, const QRectF& row) {
     const QString why = obstacleWord(p.c.view, p.c.server);
     if (why.isEmpty()) return false;
     const QString whole = StageText::tr("cannot join: %1").arg(why);
-    p.draw().label(p.g, row, p.draw().firstFitting(FontRole::SmallStrong, row.width(), {whole, why}), {FontRole::SmallStrong, p.draw().ink(Ink::DownText), p.ground()});
+    p.write(row, {p.draw().firstFitting(FontRole::SmallStrong, row.width(), {whole, why})}, {FontRole::SmallStrong, p.draw().ink(Ink::DownText), p.ground()});
     if (p.draw().words()) p.g.state += QStringLiteral(", ") + whole;
     return true;
 }
@@ -262,10 +274,10 @@ QString reasonWord(const CardContext& c) {
 void drawDown(const Pen& p, Rows& rows) {
     const CardContext& c = p.c;
     const bool full = c.layout.level == CardLevel::Full;
-    p.pair(rows.next(full ? 18 : 16, 2), full ? StageText::tr("disk keeps") : StageText::tr("disk"), FontRole::Small, Ink::TextSoft, diskWord(c.server), FontRole::MonoStrong, Ink::Text, 0.7);
+    p.pair(rows.next(full ? 18 : 16, 2), {full ? StageText::tr("disk keeps") : StageText::tr("disk")}, FontRole::Small, Ink::TextSoft, {diskWord(c.server), Aspect::OnDisk}, FontRole::MonoStrong, Ink::Text, 0.7);
     if (c.layout.level == CardLevel::Mini) return;
     const QString reason = c.server.life == ServerLife::Down ? QString() : reasonWord(c);
-    p.pair(rows.next(full ? 18 : 15, 2), QString(), FontRole::Small, Ink::TextSoft, epochWord(c.server), FontRole::Body, Ink::Text, 1.0);
+    p.pair(rows.next(full ? 18 : 15, 2), {}, FontRole::Small, Ink::TextSoft, {epochWord(c.server), Aspect::ServerEpoch}, FontRole::Body, Ink::Text, 1.0);
     if (reason.isEmpty() && !c.server.log.empty()) addLogStrip(p.groups, c, rows.next(full ? 26 : 19));
     const QRectF rest = rows.rest();
     const int pixels = c.draw.pixels(FontRole::Small);
@@ -285,7 +297,7 @@ void drawFull(const Pen& p, Rows& rows) {
     const QString zxid = StageText::tr("zxid %1").arg(zxidWord(server.lastProcessed));
     const bool differ = server.acceptedEpoch != server.currentEpoch;
     if (server.state == ServerState::Looking) {
-        p.pair(rows.next(17, 2), StageText::tr("round %1").arg(server.round), FontRole::MonoStrong, Ink::Text, epochWord(server), FontRole::Small,
+        p.pair(rows.next(17, 2), {StageText::tr("round %1").arg(server.round), Aspect::Round}, FontRole::MonoStrong, Ink::Text, {epochWord(server), Aspect::ServerEpoch}, FontRole::Small,
                differ ? Ink::SyncText : Ink::TextSoft);
         drawVote(p, rows.next(17, 3));
         drawVoteLamps(p, rows.next(33, 1), 11 * p.draw().scale());
@@ -293,24 +305,24 @@ void drawFull(const Pen& p, Rows& rows) {
         addLogStrip(p.groups, p.c, rows.next(15));
         return;
     }
-    p.pair(rows.next(18, 3), zxid, FontRole::MonoStrong, Ink::Text, epochWord(server), FontRole::Small, differ ? Ink::SyncText : Ink::TextSoft);
+    p.pair(rows.next(18, 3), {zxid, Aspect::Applied}, FontRole::MonoStrong, Ink::Text, {epochWord(server), Aspect::ServerEpoch}, FontRole::Small, differ ? Ink::SyncText : Ink::TextSoft);
     // A leader without a panel has its proposals in the card, so there is less room for the log.
     const bool crowded = server.state == ServerState::Leading && p.c.place.panel.isEmpty();
     addLogStrip(p.groups, p.c, rows.next(crowded ? 20 : 26, 5));
     const Ink phaseInk = server.phase == Phase::Broadcast ? Ink::TextSoft : Ink::SyncText;
-    p.pair(rows.next(17, 2), phaseWord(server), FontRole::SmallStrong, phaseInk, sessionsWord(server.sessions), FontRole::Small, Ink::TextSoft, 0.42);
+    p.pair(rows.next(17, 2), {phaseWord(server), Aspect::Phase}, FontRole::SmallStrong, phaseInk, {sessionsWord(server.sessions), Aspect::Sessions}, FontRole::Small, Ink::TextSoft, 0.42);
     if (server.state == ServerState::Leading) return drawLeading(p, rows, 2);
     const QString serving = server.serving ? StageText::tr("serves clients") : StageText::tr("not serving yet");
-    p.pair(rows.next(18, 2), server.leader ? StageText::tr("follows %1").arg(serverWord(server.leader)) : QString(), FontRole::Strong,
-           Ink::Text, serving, FontRole::Small, server.serving ? Ink::TextSoft : Ink::LookingText, 0.55);
+    p.pair(rows.next(18, 2), {server.leader ? StageText::tr("follows %1").arg(serverWord(server.leader)) : QString(), Aspect::Followed}, FontRole::Strong,
+           Ink::Text, {serving, Aspect::Serving}, FontRole::Small, server.serving ? Ink::TextSoft : Ink::LookingText, 0.55);
     if (const QRectF row = rows.next(17); !drawObstacle(p, row)) drawProgress(p, row);
 }
 
 void drawCompact(const Pen& p, Rows& rows) {
     const ServerView& server = p.c.server;
     if (server.state == ServerState::Looking) {
-        p.pair(rows.next(17, 2), StageText::tr("→ %1  %2").arg(serverWord(server.vote.leader), zxidWord(server.vote.zxid)), FontRole::MonoStrong,
-               Ink::LookingText, StageText::tr("round %1").arg(server.round), FontRole::Small, Ink::TextSoft);
+        p.pair(rows.next(17, 2), {StageText::tr("→ %1  %2").arg(serverWord(server.vote.leader), zxidWord(server.vote.zxid)), Aspect::Vote}, FontRole::MonoStrong,
+               Ink::LookingText, {StageText::tr("round %1").arg(server.round), Aspect::Round}, FontRole::Small, Ink::TextSoft);
         // The log decides the election: it has a row where lamps and tally can share one.
         const bool shared = p.c.view.voters <= 5;
         if (shared) addLogStrip(p.groups, p.c, rows.next(19, 2));
@@ -323,13 +335,15 @@ void drawCompact(const Pen& p, Rows& rows) {
         return;
     }
     const QRectF first = rows.next(17, 2);
-    p.pair(first, zxidWord(server.lastProcessed), FontRole::MonoStrong, Ink::Text, epochIn(p, first), FontRole::Small, Ink::TextSoft);
+    p.pair(first, {zxidWord(server.lastProcessed), Aspect::Applied}, FontRole::MonoStrong, Ink::Text, {epochIn(p, first), Aspect::ServerEpoch}, FontRole::Small, Ink::TextSoft);
     addLogStrip(p.groups, p.c, rows.next(19, 2));
     if (server.state == ServerState::Leading && (server.phase != Phase::Broadcast || hasLampsInCard(p.c))) return drawLeading(p, rows, 1);
     const QRectF row = rows.next(18);
     if (drawObstacle(p, row)) return;
-    p.pair(row, phaseIn(p, row), FontRole::SmallStrong, server.phase == Phase::Broadcast ? Ink::TextSoft : Ink::SyncText,
-           server.sessions > 0 ? sessionsWord(server.sessions) : QString(), FontRole::Small, Ink::TextSoft, 0.42);
+    if (const auto& d = p.c.options.differences; d && server.serving && server.leader != server.id && d->has({Aspect::Followed, server.id}))
+        return p.write(row, {StageText::tr("follows %1").arg(serverWord(server.leader)), Aspect::Followed}, {FontRole::SmallStrong, p.draw().ink(Ink::Text), p.ground()});
+    p.pair(row, {phaseIn(p, row), Aspect::Phase}, FontRole::SmallStrong, server.phase == Phase::Broadcast ? Ink::TextSoft : Ink::SyncText,
+           {server.sessions > 0 ? sessionsWord(server.sessions) : QString(), Aspect::Sessions}, FontRole::Small, Ink::TextSoft, 0.42);
 }
 
 void drawMini(const Pen& p, Rows& rows) {
@@ -342,16 +356,16 @@ void drawMini(const Pen& p, Rows& rows) {
     }
     const double half = row.width() * 0.5;
     if (server.state == ServerState::Looking) {
-        p.draw().label(p.g, QRectF(row.left(), row.top(), half * 0.84, row.height()),
-                       QStringLiteral("→%1").arg(serverWord(server.vote.leader)), {FontRole::MonoStrong, p.draw().ink(Ink::LookingText), p.ground()});
+        p.write(QRectF(row.left(), row.top(), half * 0.84, row.height()),
+                {QStringLiteral("→%1").arg(serverWord(server.vote.leader)), Aspect::Vote}, {FontRole::MonoStrong, p.draw().ink(Ink::LookingText), p.ground()});
         drawTally(p, QRectF(row.left() + half * 0.84, row.top(), row.width() - half * 0.84, row.height()), false);
         return;
     }
-    p.draw().label(p.g, QRectF(row.left(), row.top(), half * 0.94, row.height()), zxidWord(server.lastProcessed),
-                   {FontRole::MonoStrong, p.draw().ink(Ink::Text), p.ground()});
+    p.write(QRectF(row.left(), row.top(), half * 0.94, row.height()), {zxidWord(server.lastProcessed), Aspect::Applied},
+            {FontRole::MonoStrong, p.draw().ink(Ink::Text), p.ground()});
     if (server.phase != Phase::Broadcast) {
-        p.draw().label(p.g, QRectF(row.left() + half, row.top(), half, row.height()), phaseIn(p, row.adjusted(half, 0, 0, 0)),
-                       {FontRole::SmallStrong, p.draw().ink(Ink::SyncText), p.ground(), Qt::AlignRight | Qt::AlignVCenter});
+        p.write(QRectF(row.left() + half, row.top(), half, row.height()), {phaseIn(p, row.adjusted(half, 0, 0, 0)), Aspect::Phase},
+                {FontRole::SmallStrong, p.draw().ink(Ink::SyncText), p.ground(), Qt::AlignRight | Qt::AlignVCenter});
         return;
     }
     const double height = p.draw().least() > 0 ? row.height() : 14 * p.draw().scale();

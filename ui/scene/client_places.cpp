@@ -103,11 +103,12 @@ void addChip(std::vector<ShapeGroup>& groups, const ClusterView& view, const Cli
                  {FontRole::SmallStrong, draw.ink(gone ? Ink::DownText : Ink::OnClient), fill, Qt::AlignCenter}, draw.pixels(FontRole::Body));
     if (client.outstanding > 0 && !gone) {
         const double d = 7 * s;
-        draw.ellipse(g, QRectF(place.chip.right() - d * 0.6, place.chip.top() - d * 0.4, d, d), draw.ink(Ink::Looking), draw.ink(Ink::Surface), 1);
+        draw.ellipse(g, QRectF(place.chip.right() - d * 0.6, place.chip.top() - d * 0.4, d, d), draw.ink(options.differences ? Ink::OnClient : Ink::Looking), draw.ink(Ink::Surface), 1);
     }
     if (layout.openedCard(client.id))   // its card is open: a frame of its own
         draw.rect(g, place.chip.adjusted(-2.5 * s, -2.5 * s, 2.5 * s, 2.5 * s), 8 * s, {}, edge, 1.2 * s);
-    if (options.selected.kind == HitKind::Client && options.selected.client == client.id)
+    const auto isIt = [&](const HitTarget& t) { return t.kind == HitKind::Client && t.client == client.id; };
+    if (isIt(options.selected) || isIt(options.hovered))
         draw.rect(g, place.chip.adjusted(-3, -3, 3, 3), 6 * s + 3, {}, draw.ink(Ink::Accent), 2);
     groups.push_back(std::move(g));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scene/packet_scene.h"
 
+#include "ui/scene/difference_marks.h"
 #include "ui/scene/link_scene.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/text_fit.h"
@@ -90,6 +91,10 @@ void paintBody(Stage& stage, ShapeGroup& g, const PacketView& packet, const QRec
         body.stroke = theme.color(Ink::Down);
         body.strokeWidth = 1.6;
         body.dash = {2, 1.5};
+    }
+    if (const auto& d = stage.options.differences; d && d->has({Aspect::Packet, packet.from, packet.to, packet.zxid, std::string(messageName(packet.type))})) {
+        markWithRing(g, r, radius / draw.scale(), 3, draw);
+        sayItDiffers(g, draw);
     }
     if (same(stage.options.selected, packet) || same(stage.options.hovered, packet))
         draw.rect(g, r.adjusted(-2.5, -2.5, 2.5, 2.5), radius + 2.5, {}, theme.color(Ink::Accent), 2);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scene/stage_layout.h"
 
+#include "engine/compare/difference.h"
+
 #include <QStringList>
 
 #include <algorithm>
@@ -125,7 +127,7 @@ Plan largest(const ClusterView& view, const QRectF& field, CardLevel level, QSiz
 }
 
 /// Rather fold a card than let its text become too small to read.
-Plan bestPlan(const ClusterView& view, const Theme& theme, const QRectF& field, std::size_t values) {
+Plan bestPlan(const ClusterView& view, const Theme& theme, const QRectF& field, std::size_t values, bool halved) {
     const double backRow = backRowScale(theme);
     const double least = std::max(backRow * 0.92, view.servers.size() > 6 ? 0.8 : 0.70);
     // What the last row does not need of a projector is room for packets and answers.
@@ -136,7 +138,8 @@ Plan bestPlan(const ClusterView& view, const Theme& theme, const QRectF& field, 
         const double wider = backRow > 0 ? 20 : 0;   // small letters are as large as the others then
         const QSizeF nominal = stage_size::card(level, view.cap.eureka) + QSizeF(wider, static_cast<double>(values) * stage_size::kValueRow);
         if (level == CardLevel::Compact && theme.projector() && field.height() < 2.2 * nominal.height() * backRow * 0.92) continue;   // above a panel
-        Plan next = largest(view, field, level, nominal, most, std::max(backRow, 0.74));
+        Plan next = largest(view, field, level, nominal, most, std::max(backRow, halved ? 1.0 : 0.74));
+        if (halved && level == CardLevel::Full && next.scale < 0.9) continue;
         if (plan.cards.empty() || next.scale > plan.scale * 1.12) plan = std::move(next);
         if (plan.scale >= least) break;
     }
@@ -193,6 +196,18 @@ void applyMoves(StageLayout& layout, const StageOptions& options) {
     }
 }
 
+/// Two stages are laid out for the larger ensemble, so that one can look across.
+const ClusterView& largerOf(const ClusterView& view, const StageOptions& options) {
+    if (!options.differences) return view;
+    const auto& [a, b] = options.differences->views;
+    return std::pair(a.servers.size(), a.cap.eureka) < std::pair(b.servers.size(), b.cap.eureka) ? b : a;
+}
+
+void vacate(StageLayout& layout, const ClusterView& view) {
+    for (; layout.cards.size() > view.servers.size(); layout.cards.pop_back()) layout.vacant.push_back(layout.cards.back());
+    std::erase_if(layout.links, [&](const LinkPlace& link) { return !layout.card(link.b); });
+}
+
 }  // namespace
 
 QSizeF stage_size::card(CardLevel level, bool eureka) {
@@ -243,7 +258,8 @@ QString layoutKey(const ClusterView& view, const Theme& theme, QSizeF size, cons
     for (const ServerView& server : view.servers) parts << QString::number(server.id.value);
     for (const auto& [id, place] : options.moved)
         parts << QStringLiteral("%1@%2,%3").arg(id).arg(place.x(), 0, 'f', 5).arg(place.y(), 0, 'f', 5);
-    if (!options.variants.empty()) parts << QStringLiteral("banner");
+    if (options.differences) parts << QStringLiteral("beside %1 %2").arg(largerOf(view, options).servers.size()).arg(largerOf(view, options).cap.eureka);
+    if (!options.variants.empty() || options.bannerBeside) parts << QStringLiteral("banner");
     if (!options.opened.empty()) parts << QStringLiteral("open");
     for (ClientId client : options.opened) parts << QString::number(client.value);
     return parts.join(QLatin1Char(' '));
@@ -256,13 +272,13 @@ StageLayout layoutStage(const ClusterView& view, const Theme& theme, QSizeF size
     const double margin = std::clamp(size.width() * 0.012, 6.0, 18.0);
     layout.headline = QRectF(margin, margin * 0.6, std::max(1.0, size.width() - 2 * margin), 32 * headScale);
     double above = layout.headline.bottom() + 8 * headScale;
-    if (!options.variants.empty()) {
+    if (!options.variants.empty() || options.bannerBeside) {
         layout.banner = QRectF(margin, above - 2 * headScale, layout.headline.width(), 26 * headScale);
         above = layout.banner.bottom() + 8 * headScale;
     }
     layout.field = QRectF(margin, above, layout.headline.width(), std::max(1.0, size.height() - above - margin));
-    layoutOpened(layout, theme, options);
-    Plan plan = bestPlan(view, theme, layout.field, options.paths.size());
+    if (!options.differences) layoutOpened(layout, theme, options);   // half a stage has no room for them, nor for panels
+    Plan plan = bestPlan(largerOf(view, options), theme, layout.field, options.paths.size(), options.differences != nullptr);
     layout.scale = plan.scale;
     layout.level = plan.level;
     layout.cards = std::move(plan.cards);
@@ -275,7 +291,8 @@ StageLayout layoutStage(const ClusterView& view, const Theme& theme, QSizeF size
         place.values = QRectF(card.left(), card.bottom() - eureka - values, card.width(), values);
     }
     layoutLinks(layout);
-    if (!theme.projector() || options.paths.empty()) layoutPanels(layout);   // else that room is for the answers of clients
+    if (options.differences) vacate(layout, view);
+    else if (!theme.projector() || options.paths.empty()) layoutPanels(layout);   // else that room is for the answers of clients
     return layout;
 }
 

@@ -63,6 +63,7 @@ struct StageLayout {
     QRectF banner;               ///< below it, of a run that does not keep to every rule: its broken seals; empty = it does
     QRectF field;                ///< what is left below the headline
     std::vector<CardPlace> cards;    ///< in the order of the view's servers
+    std::vector<CardPlace> vacant;   ///< of servers that only the other future has
     std::vector<LinkPlace> links;    ///< every pair
     QRectF column;               ///< where the cards of opened clients stand; empty = none is open
     std::vector<OpenedPlace> opened; ///< those opened last, as many as there is room for

@@ -10,9 +10,12 @@
 #include <QString>
 
 #include <map>
+#include <memory>
 #include <vector>
 
 namespace zab {
+
+struct Differences;
 
 /// A decision of a server or of a client in words, shown as a bubble beside it.
 struct StageDecision {
@@ -46,6 +49,8 @@ struct StageOptions {
     std::map<int, std::string> watches;    ///< client id -> the watch whose steps are told in words (as HitTarget::path); none: the newest
     std::vector<StageVariant> variants;    ///< none: the run keeps to every rule
     std::vector<std::string> paths;        ///< znodes of which each server shows what it holds
+    std::shared_ptr<const Differences> differences;   ///< to the future on the other stage; null: nothing is compared
+    bool bannerBeside = false;             ///< that one has variants: this one keeps their row free
     HitTarget selected;
     HitTarget hovered;
 };

@@ -6,6 +6,7 @@
 #include "ui/scene/bubble_scene.h"
 #include "ui/scene/card_scene.h"
 #include "ui/scene/client_card.h"
+#include "ui/scene/difference_marks.h"
 #include "ui/scene/link_scene.h"
 #include "ui/scene/packet_scene.h"
 #include "ui/scene/stage_words.h"
@@ -45,7 +46,7 @@ QString leaderWord(const ClusterView& view) {
 }
 
 /// Where what is written ends.
-double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout, const Theme& theme) {
+double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout, const Theme& theme, const Differences* differences) {
     const QRectF box = layout.headline;
     const ShapeBuilder draw(theme, box.height() / 32);
     const double s = draw.scale();
@@ -63,8 +64,11 @@ double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, con
     draw.label(g, pill, phase, {FontRole::State, theme.color(allDown ? Ink::OnDown : onPhaseInk(view.phase)), theme.color(fill), Qt::AlignCenter, true});
     const QString text = headlineText(view);
     const QRectF room(pill.right() + 12 * s, box.top(), box.right() - pill.right() - 12 * s, box.height());
+    const std::size_t line = g.shapes.size();
     const double used = draw.label(g, room, draw.firstFitting(FontRole::Strong, room.width(), {text, leaderWord(view)}),
                                    {FontRole::Title, theme.color(Ink::Text), theme.color(Ink::Surface)});
+    const bool differs = differences && headlineText(differences->views[0]) != headlineText(differences->views[1]);
+    if (differs) markLabels(g, line, draw);
     const auto up = std::count_if(view.servers.begin(), view.servers.end(), [](const ServerView& s) { return isUp(s) && !s.observer; });
     const double left = pill.right() + used + 26 * s;
     double end = left;
@@ -74,6 +78,7 @@ double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, con
                    {FontRole::Title, theme.color(Ink::DownText), theme.color(Ink::Surface)});
     g.name = StageText::tr("Ensemble");
     g.state = phase + QStringLiteral(", ") + text;
+    if (differs) sayItDiffers(g, draw);
     groups.push_back(std::move(g));
     return end;
 }
@@ -108,7 +113,7 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
     scene.size = layout.size;
     scene.scale = layout.scale;
     const ShapeBuilder draw = builder(layout, theme, options);
-    const double end = addHeadline(scene.still, view, layout, theme);
+    const double end = addHeadline(scene.still, view, layout, theme, options.differences.get());
     addBanner(scene.still, view, layout, theme, options, end);
     for (const LinkView& link : view.links) addLink(scene.still, view, link, layout, draw, options);
     scene.ground = scene.still.size();
@@ -126,7 +131,8 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
     addAnswers(scene, view, layout, clients, draw, options);
     addOpenedClients(scene.still, view, layout, theme, options);
     addPackets(scene, view, layout, clients, draw, now, options);
-    addBubbles(scene, view, layout, clients, draw, options);
+    if (options.differences) markDifferences(scene.still, *options.differences, layout, draw);
+    else addBubbles(scene, view, layout, clients, draw, options);   // they are yellow too
     return scene;
 }
 

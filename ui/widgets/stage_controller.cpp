@@ -60,7 +60,19 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
         // A part of a card that stands for what is selected keeps its frame.
         if (const Selection& s = m_bench.lens.selection(); s.kind == Selection::Kind::None || selectionOf(m_stage.selection()) != s) m_stage.setSelection(targetOf(s));
     });
-    connect(&stage, &StageView::commandRequested, this, [this](const Command& c) { m_bench.client.execute(c); });
+    connect(&stage, &StageView::commandRequested, this, [this](const Command& c) {
+        if (m_isBeside) emit hinted(tr("This future takes no commands: choose it first"));
+        else m_bench.client.execute(c);
+    });
+    connect(&stage, &StageView::pointedAt, this, [this](const HitTarget& t) {
+        m_points = static_cast<bool>(t);
+        m_bench.lens.pointAt(selectionOf(t));
+        if (other()) other()->m_stage.setPointed(t.kind == HitKind::Packet || t.kind == HitKind::QueueCell ? HitTarget() : t);   // packets have other numbers there
+    });
+    connect(&bench.lens, &Lens::pointedChanged, this, &StageController::showPointed);
+    connect(&stage, &StageView::serversMoved, this, [this] {
+        if (m_other) m_other->m_stage.setMovedServers(m_stage.movedServers());
+    });
     connect(&stage, &StageView::targetClicked, this, &StageController::onClick);
     connect(&stage, &StageView::openedClientsChanged, this, &StageController::showStories);
     connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_stories.clear(); });
@@ -81,6 +93,34 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
     showTheme();
 }
 
+void StageController::pairWith(StageController& beside) {
+    m_other = &beside;
+    beside.m_other = this;
+    beside.m_isBeside = true;
+    beside.m_stage.setMovedServers(m_stage.movedServers());
+}
+
+StageController* StageController::other() const { return m_bench.feed.differences() ? m_other.data() : nullptr; }
+
+const Scenario& StageController::scenario() const {
+    const auto& script = m_bench.feed.progress().branch.script;
+    return script ? script->scenario : m_bench.client.scenario();
+}
+
+/// A message is its packet while that is on the stage, and else its link; any other event is who it has happened to.
+void StageController::showPointed() {
+    if (m_points) return;
+    Selection thing = m_bench.lens.pointed();
+    if (const Trace& trace = m_bench.feed.trace(); trace.has(thing.event)) {
+        const Event& e = trace.at(thing.event);
+        const std::vector<PacketView>& packets = m_bench.feed.view()->packets;
+        if (const auto p = std::ranges::find(packets, e.id, &PacketView::event); p != packets.end()) thing = Selection::ofPacket(p->sequence, e.id);
+        else if (e.kind == EventKind::PacketSent && e.actor.isServer() && e.peer.isServer()) thing = Selection::ofLink(e.actor.server(), e.peer.server());
+        else thing = e.actor.isClient() ? Selection::ofClient(e.actor.client()) : Selection::ofServer(e.actor.server());
+    }
+    m_stage.setPointed(targetOf(thing));
+}
+
 /// On a projector the window is the screen.
 void StageController::showTheme() { m_stage.setTheme(m_bench.appearance.theme().onScreen(m_stage.window()->height())); }
 
@@ -97,9 +137,11 @@ void StageController::followCall() {
 }
 
 void StageController::showPaths() {
-    const std::vector<std::string>& shown = m_bench.client.scenario().shown.paths;
+    if (m_isBeside) return;   // it has the rows of the shown one
+    const std::vector<std::string>& shown = scenario().shown.paths;
     std::vector<std::string> paths(shown.begin(), shown.begin() + std::min(std::ssize(shown), kMostShownPaths));
     if (!m_followed.empty() && std::ranges::count(paths, m_followed) == 0) paths.push_back(m_followed);
+    if (other()) other()->m_stage.setPaths(paths);
     m_stage.setPaths(std::move(paths));
 }
 
@@ -175,8 +217,8 @@ HitTarget StageController::targetOf(const Selection& s) {
     return t;
 }
 
-void StageController::showVariants() {
-    const Variants& v = m_bench.client.scenario().ensemble.variants;
+std::vector<StageVariant> StageController::variants() const {
+    const Variants& v = scenario().ensemble.variants;
     std::vector<StageVariant> shown;
     for (std::size_t i = 0; i < static_cast<std::size_t>(Seal::Count_); ++i) {
         const std::string name(sealInfo(static_cast<Seal>(i)).id);
@@ -187,18 +229,25 @@ void StageController::showVariants() {
         if (v.has(static_cast<Defect>(i)))
             shown.push_back({name, v.release ? tr("as in %1: %2").arg(releaseText(*v.release), QString::fromStdString(name)) : QString::fromStdString(name)});
     }
-    m_stage.setVariants(std::move(shown));
+    return shown;
+}
+
+void StageController::showVariants() {
+    m_stage.setVariants(variants(), other() && !other()->variants().empty());
+    if (other()) other()->m_stage.setVariants(other()->variants(), !variants().empty());
 }
 
 void StageController::showView() {
     if (std::exchange(m_begins, false))
-        for (const ClientId client : m_bench.client.scenario().shown.clients) m_stage.openClient(client);
+        for (const ClientId client : scenario().shown.clients) m_stage.openClient(client);
     showPaths();
     showVariants();
     showReasons();
     showDecisions();
     showStories();
-    m_stage.setView(m_bench.feed.view());
+    if (m_isBeside && m_other) m_stage.setPingsVisible(m_other->m_stage.pingsVisible());
+    if (m_bench.lens.pointed() != Selection()) showPointed();
+    m_stage.setView(m_bench.feed.view(), m_bench.feed.differences());
 }
 
 void StageController::onClick(const HitTarget& t) {

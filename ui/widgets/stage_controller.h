@@ -4,10 +4,11 @@
 
 #include "ui/lens/lens.h"
 #include "ui/models/client_story.h"
-#include "ui/scene/shapes.h"
+#include "ui/scene/stage_options.h"
 #include "ui/widgets/workbench.h"
 
 #include <QObject>
+#include <QPointer>
 
 #include <string>
 #include <utility>
@@ -15,6 +16,7 @@
 namespace zab {
 
 class StageView;
+struct Scenario;
 
 class StageController : public QObject {
     Q_OBJECT
@@ -26,6 +28,8 @@ public:
     static Selection selectionOf(const HitTarget& target);
     static HitTarget targetOf(const Selection& selection);
 
+    /// `beside` shows the other future of a comparison: both stages get the same rows and places, and that one gives no commands.
+    void pairWith(StageController& beside);
     void retranslate();
 
 signals:
@@ -40,6 +44,10 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    const Scenario& scenario() const;
+    /// nullptr while nothing is compared.
+    StageController* other() const;
+    void showPointed();
     void showTheme();
     void showPaths();
     /// The znode of a call that a person has made is shown at every server.
@@ -53,10 +61,14 @@ private:
     EventId decisionOf(const ServerView& server) const;
     void showDecisions();
     void showReasons();
+    std::vector<StageVariant> variants() const;
     void showVariants();
 
     Workbench m_bench;
     StageView& m_stage;
+    QPointer<StageController> m_other;
+    bool m_isBeside = false;
+    bool m_points = false;   ///< the pointer is over a thing of this stage
     ClientStories m_stories;
     std::string m_called;   ///< BranchInfo::path as it was last seen
     std::string m_followed;                     ///< the znode that a person has selected, read or written last

@@ -72,7 +72,7 @@ void StageView::Private::hover(QPointF at) {
     emit q->hinted(hint(group));
     q->setCursor(partitioning ? Qt::CrossCursor : group ? Qt::PointingHandCursor : Qt::ArrowCursor);
     if (target == options.hovered) return;
-    const auto framed = [](HitKind kind) { return kind == HitKind::Server || kind == HitKind::Link || kind == HitKind::Variant || kind == HitKind::Property; };
+    const auto framed = [](HitKind kind) { return kind == HitKind::Server || kind == HitKind::Client || kind == HitKind::Link || kind == HitKind::Variant || kind == HitKind::Property; };
     const bool repaint = framed(target.kind) || framed(options.hovered.kind);
     options.hovered = target;
     emit q->pointedAt(target);

@@ -24,6 +24,7 @@ struct StageView::Private {
 
     // What is shown: `view` at the virtual time `now`. While gliding, `next` is shown once `now` has reached it.
     std::shared_ptr<const ClusterView> view, next;
+    std::shared_ptr<const Differences> nextDifferences;   ///< of the view that was set last
     SimTime now, glideFrom;
     QElapsedTimer sinceView, glide;
     double glideMs = 0;

@@ -74,9 +74,10 @@ StageView::~StageView() = default;
 
 // --- what is shown ----------------------------------------------------------------------------------------------------
 
-void StageView::setView(std::shared_ptr<const ClusterView> view) {
+void StageView::setView(std::shared_ptr<const ClusterView> view, std::shared_ptr<const Differences> differences) {
     if (!view) return;
     if (d->next) d->show(std::move(d->next));   // the glide before this one is over
+    d->nextDifferences = std::move(differences);
     const double pause = d->sinceView.isValid() ? static_cast<double>(d->sinceView.elapsed()) : 1e9;
     d->sinceView.start();
     const bool sameRun = d->view && d->view->run == view->run && view->step >= d->view->step && view->now > d->now;
@@ -94,6 +95,7 @@ void StageView::Private::show(std::shared_ptr<const ClusterView> shown) {
     next.reset();
     frame.stop();
     view = std::move(shown);
+    options.differences = nextDifferences;
     now = view->now;
     changed();
 }
@@ -158,8 +160,9 @@ void StageView::setReasons(std::map<int, QString> reasons) {
     d->changed();
 }
 
-void StageView::setVariants(std::vector<StageVariant> variants) {
-    if (d->options.variants == variants) return;
+void StageView::setVariants(std::vector<StageVariant> variants, bool bannerBeside) {
+    if (d->options.variants == variants && d->options.bannerBeside == bannerBeside) return;
+    d->options.bannerBeside = bannerBeside;
     d->options.variants = std::move(variants);
     d->changed();
 }
@@ -238,6 +241,15 @@ std::map<int, QPointF> StageView::movedServers() const {
     return d->options.moved;
 }
 
+void StageView::setMovedServers(std::map<int, QPointF> moved) {
+    d->options.moved = std::move(moved);
+    d->changed();
+}
+
+void StageView::setPointed(const HitTarget& target) {
+    if (std::exchange(d->options.hovered, target) != target) d->changed();
+}
+
 void StageView::resetLayout() {
     if (d->options.moved.empty()) return;
     d->options.moved.clear();
@@ -284,6 +296,10 @@ void StageView::Private::rebuildPicture() {
         while (theme.textScale() > 1 && layout.scale < 0.92 * backRowScale(theme)) {
             const Theme plain = theme.isDark() ? Theme::dark(theme.projector()) : Theme::light(theme.projector());
             theme = plain.withTextScale(std::max(1.0, theme.textScale() - 0.125)).onScreen(q->window()->height());
+            layout = layoutStage(*view, theme, q->size(), options);
+        }
+        if (options.differences && theme.projector() && layout.scale < 0.92 * backRowScale(theme)) {   // on half a screen: rather smaller letters than empty cards
+            theme = theme.onScreen(static_cast<int>(q->window()->height() * layout.scale / backRowScale(theme)));
             layout = layoutStage(*view, theme, q->size(), options);
         }
         options.bubblePlaces.clear();

@@ -24,7 +24,8 @@ public:
     ~StageView() override;
 
     /// Shows that moment. Packets of the moment before glide to where they are now unless the run changed or time went back.
-    void setView(std::shared_ptr<const ClusterView> view);
+    /// `differences`: to the future on another stage at that moment.
+    void setView(std::shared_ptr<const ClusterView> view, std::shared_ptr<const Differences> differences = {});
     std::shared_ptr<const ClusterView> view() const;
     /// The packets of the shown view as they are at that moment; all else stays. A glide is made of these.
     void setTime(SimTime now);
@@ -33,8 +34,8 @@ public:
     void setDecisions(std::vector<StageDecision> decisions);
     /// Why servers refused to start or ended, by id.
     void setReasons(std::map<int, QString> reasons);
-    /// The broken seals of the run.
-    void setVariants(std::vector<StageVariant> variants);
+    /// The broken seals of the run; see StageOptions::bannerBeside.
+    void setVariants(std::vector<StageVariant> variants, bool bannerBeside = false);
     void setPaths(std::vector<std::string> paths);   ///< see StageOptions::paths
     /// What the trace tells of the opened clients, by id.
     void setStories(std::map<int, ClientStory> stories);
@@ -51,11 +52,14 @@ public:
     /// What the rest of the window has selected; emits nothing.
     void setSelection(const HitTarget& target);
     HitTarget selection() const;
+    /// What is under the pointer in another view lights up as if it were here; emits nothing.
+    void setPointed(const HitTarget& target);
     /// The next drag over the stage draws a partition line, wherever it starts.
     void setPartitionMode(bool on);
     bool partitionMode() const;
     /// Dragged servers; fractions of the stage.
     std::map<int, QPointF> movedServers() const;
+    void setMovedServers(std::map<int, QPointF> moved);   ///< emits nothing
 
     /// The picture as it stands, in neutral shapes (tests, accessibility, export).
     const StageScene& scene() const;
