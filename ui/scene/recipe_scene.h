@@ -56,6 +56,7 @@ struct RecipeSceneOptions {
     HitTarget selected, hovered;
     /// Where things are drawn that are on their way to another place, by recipeKey().
     std::map<std::string, QRectF> between;
+    std::vector<ClientId> differing = {};   ///< whose parts differ in the other future
 };
 
 /// Names what keeps its identity while it moves: a part, a title, a znode. Empty: it goes with the others.

@@ -7,6 +7,7 @@
 #include "ui/text/event_text.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/cap_controls.h"
+#include "ui/widgets/compared_cells.h"
 #include "ui/widgets/plot_style.h"
 
 #include <QComboBox>
@@ -35,7 +36,7 @@ struct Layer {
     Ink ink;
     Qt::BrushStyle pattern;
 };
-constexpr Layer kLayers[] = {{Ink::Leading, Qt::SolidPattern}, {Ink::Looking, Qt::BDiagPattern}, {Ink::Down, Qt::Dense6Pattern}};
+constexpr Layer kLayers[] = {{Ink::Leading, Qt::SolidPattern}, {Ink::Looking, Qt::BDiagPattern}, {Ink::Text, Qt::Dense2Pattern}};
 
 /// A piece of a bar, as it looks in the plot.
 QPixmap keyMark(const Layer& layer, const Theme& theme, double ratio) {
@@ -57,6 +58,33 @@ QFont tableFont(const Theme& theme, const QWidget& widget) {
 }
 
 double secondsOf(SimTime t) { return static_cast<double>(t.us) / 1e6; }
+
+/// The side of these servers; where the network was never cut like that, the one that the first of them is on.
+const CapSideView* sideLike(const CapView& view, const std::vector<ServerId>& servers) {
+    auto side = std::ranges::find(view.sides, servers, &CapSideView::servers);
+    if (side == view.sides.end() && !servers.empty())
+        side = std::ranges::find_if(view.sides, [&](const CapSideView& s) { return std::ranges::count(s.servers, servers.front()) > 0; });
+    return side == view.sides.end() ? nullptr : &*side;
+}
+
+/// Stack 0 grows upwards, stack 1 downwards. Returns the height of the highest bar.
+double fillStack(QCustomPlot& plot, std::size_t stack, const std::vector<CapPoint>& points, double width) {
+    QVector<double> time, layers[std::size(kLayers)];
+    double top = 1;
+    for (const CapPoint& point : points) {
+        const std::int64_t counts[] = {point.fresh, point.stale, point.refused};
+        time << secondsOf(point.time) + width / 2;
+        for (std::size_t l = 0; l < std::size(kLayers); ++l) layers[l] << static_cast<double>(stack == 0 ? counts[l] : -counts[l]);
+        top = std::max(top, static_cast<double>(point.fresh + point.stale + point.refused));
+    }
+    for (std::size_t l = 0; l < std::size(kLayers); ++l) {
+        auto* bars = static_cast<QCPBars*>(plot.plottable(static_cast<int>(stack * std::size(kLayers) + l)));
+        bars->setWidth(width);
+        bars->setBaseValue(stack == 0 ? 0 : -0.08 * top);   // a gap between the two
+        bars->setData(time, layers[l], true);
+    }
+    return top;
+}
 
 }  // namespace
 
@@ -83,6 +111,7 @@ int CapPanel::points(Registry registry) const {
 QTableView* CapPanel::makeTable(QAbstractItemModel* model) {
     auto* table = new QTableView;
     table->setModel(model);
+    table->setItemDelegate(new ComparedCells(m_bench.appearance, table));
     table->setSelectionBehavior(QAbstractItemView::SelectRows);
     table->setSelectionMode(QAbstractItemView::SingleSelection);
     table->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
@@ -121,9 +150,9 @@ QWidget* CapPanel::makePlots() {
         p->yAxis->ticker()->setTickCount(3);
         p->xAxis->grid()->setVisible(false);
         QCPBars* below = nullptr;
-        for (std::size_t layer = 0; layer < std::size(kLayers); ++layer) {
+        for (std::size_t layer = 0; layer < 2 * std::size(kLayers); ++layer) {   // a stack for each future
             auto* bars = new QCPBars(p->xAxis, p->yAxis);
-            if (below) bars->moveAbove(below);
+            if (layer % std::size(kLayers) != 0) bars->moveAbove(below);
             below = bars;
         }
         inside->addWidget(m_plotNames[i]);
@@ -205,18 +234,18 @@ void CapPanel::connectControls() {
     connect(m_controls, &CapControls::benchWanted, this, &CapPanel::benchWanted);
     connect(m_side, &QComboBox::activated, this, [this] {
         m_chosen = m_side->currentText();
-        plot(m_bench.feed.view()->cap);
+        plot();
     });
     auto* clients = qobject_cast<QTableView*>(m_tables->widget(2));
     const auto choose = [this](const QModelIndex& index) {
-        if (index.isValid()) m_bench.lens.select(Selection::ofClient(m_clients.clientAt(index.row())));
+        if (index.model() == &m_clients) m_bench.lens.select(Selection::ofClient(m_clients.clientAt(index.row())));
     };
     connect(clients, &QTableView::clicked, this, choose);
     connect(clients, &QTableView::activated, this, choose);
     auto* contents = qobject_cast<QTableView*>(m_tables->widget(1));
     for (const auto chosen : {&QTableView::clicked, &QTableView::activated})
         connect(contents, chosen, this, [this](const QModelIndex& index) {
-            if (index.isValid()) m_bench.lens.select(Selection::ofServer(ServerId{index.column() + 1}));
+            if (index.isValid() && index.column() < m_contents.columnCount()) m_bench.lens.select(Selection::ofServer(ServerId{index.column() + 1}));
         });
 }
 
@@ -233,13 +262,14 @@ void CapPanel::refresh() {
     if (!view.cap.eureka) return;
     m_controls->show(view);
     m_outcomes.show(view.cap);
+    compareTables();
     // In large letters there is no room for the last two columns, the ages.
     for (const int fromEnd : {1, 2})
         qobject_cast<QTableView*>(m_tables->widget(0))->setColumnHidden(m_outcomes.columnCount({}) - fromEnd, m_bench.appearance.projector());
     m_contents.show(view.cap, view.now);
     m_clients.show(view.cap);
     showSides(view.cap);
-    plot(view.cap);
+    plot();
     fitTables();
 }
 
@@ -247,7 +277,7 @@ void CapPanel::refresh() {
 void CapPanel::fitTables() {
     auto* table = qobject_cast<QTableView*>(m_tables->widget(0));
     if (m_row->indexOf(m_plotArea) < 0) return;
-    const int need = table->horizontalHeader()->length() + table->verticalScrollBar()->sizeHint().width() + 2 * table->frameWidth() + 2;
+    const int need = table->horizontalHeader()->length() + table->verticalHeader()->width() + table->verticalScrollBar()->sizeHint().width() + 2 * table->frameWidth() + 2;
     const int all = m_row->geometry().width() - m_row->spacing(), tables = std::clamp(need, all / 2, std::max(all / 2, all * 2 / 3));
     m_row->setStretch(0, std::max(1, tables));   // stretches in pixels
     m_row->setStretch(1, std::max(1, all - tables));
@@ -264,31 +294,51 @@ void CapPanel::showSides(const CapView& view) {
     m_side->setCurrentIndex(std::max(0, static_cast<int>(names.indexOf(m_chosen))));   // nobody has chosen: the first that there is now
 }
 
-void CapPanel::plot(const CapView& view) {
-    const auto at = static_cast<std::size_t>(std::max(0, m_side->currentIndex()));
-    if (at < view.sides.size()) m_sideTitle->setText(tr("Clients beside %1").arg(sideName(view.sides[at])));
-    const double now = secondsOf(m_bench.feed.view()->now), width = std::max(1.0, secondsOf(view.pointWidth));
+void CapPanel::compareTables() {
+    const bool compares = m_bench.feed.progress().comparison.has_value();
+    QAbstractItemModel* own[] = {&m_outcomes, &m_contents, &m_clients};
+    for (std::size_t i = 0; i < m_compared.size(); ++i) {
+        auto* table = qobject_cast<QTableView*>(m_tables->widget(static_cast<int>(i)));
+        table->setModel(compares ? &m_compared[i] : own[i]);
+        table->verticalHeader()->setVisible(compares || own[i] == &m_contents);
+    }
+    if (!compares) return;
+    CapOutcomeModel outcomes[2];
+    CapContentModel contents[2];
+    CapClientModel clients[2];
+    const auto views = comparedViews(m_bench.feed);
+    for (std::size_t i = 0; i < views.size(); ++i) {
+        outcomes[i].show(views[i]->cap);
+        contents[i].show(views[i]->cap, views[i]->now);
+        clients[i].show(views[i]->cap);
+    }
+    m_compared[0].compare(outcomes[0], outcomes[1], 2);
+    m_compared[1].compare(contents[0], contents[1], 0);
+    m_compared[2].compare(clients[0], clients[1], 1);
+}
+
+void CapPanel::plot() {
+    const CapView& view = m_bench.feed.view()->cap;
+    const bool compares = m_bench.feed.progress().comparison.has_value();
+    const auto views = comparedViews(m_bench.feed);
+    std::array<const CapSideView*, 2> sides{};
+    if (const auto at = static_cast<std::size_t>(std::max(0, m_side->currentIndex())); at < view.sides.size()) {
+        sides = {sideLike(views[0]->cap, view.sides[at].servers), compares ? sideLike(views[1]->cap, view.sides[at].servers) : nullptr};
+        const auto name = [](const CapSideView* side) { return side ? sideName(*side) : QStringLiteral("–"); };
+        m_sideTitle->setText(compares ? tr("Above: A, %1. Below: B, %2").arg(name(sides[0]), name(sides[1])) : tr("Clients beside %1").arg(name(sides[0])));
+    }
+    m_sideTitle->setVisible(compares || m_bench.appearance.projector());
+    const double now = secondsOf(std::max(views[0]->now, views[1]->now));
     const auto cached = static_cast<std::size_t>(Registry::ZooKeeperCache);
     m_plotBoxes[cached]->setVisible(std::any_of(view.sides.begin(), view.sides.end(), [&](const CapSideView& side) { return side.counts[cached].asked() > 0; }));
     for (std::size_t i = 0; i < m_plots.size(); ++i) {
         QCustomPlot* p = m_plots[i];
-        QVector<double> time, layers[std::size(kLayers)];
         double top = 1;
-        if (at < view.sides.size()) {
-            for (const CapPoint& point : view.sides[at].points[i]) {
-                const std::int64_t counts[] = {point.fresh, point.stale, point.refused};
-                time << secondsOf(point.time) + width / 2;
-                for (std::size_t l = 0; l < std::size(kLayers); ++l) layers[l] << static_cast<double>(counts[l]);
-                top = std::max(top, static_cast<double>(point.fresh + point.stale + point.refused));
-            }
-        }
-        for (std::size_t l = 0; l < std::size(kLayers); ++l) {
-            auto* bars = static_cast<QCPBars*>(p->plottable(static_cast<int>(l)));
-            bars->setWidth(width);
-            bars->setData(time, layers[l], true);
-        }
+        for (std::size_t s = 0; s < sides.size(); ++s)
+            top = std::max(top, fillStack(*p, s, sides[s] ? sides[s]->points[i] : std::vector<CapPoint>(), std::max(1.0, secondsOf(views[s]->cap.pointWidth))));
         p->xAxis->setRange(secondsOf(view.pointStart), std::max(now, secondsOf(view.pointStart) + 10));
-        p->yAxis->setRange(0, top * 1.1);
+        p->yAxis->setRange(compares ? -top * 1.2 : 0, top * 1.1);
+        p->yAxis->setTickLabels(!compares && !m_bench.appearance.projector());   // the table has the numbers
         p->replot(QCustomPlot::rpQueuedReplot);
     }
 }
@@ -319,9 +369,9 @@ void CapPanel::applyTheme() {
     for (QCustomPlot* p : m_plots) {
         applyThemeTo(*p, theme);
         if (theme.projector()) p->xAxis->setTickLabelFont(font);
-        p->yAxis->setTickLabels(!theme.projector());   // the table has the numbers
-        for (std::size_t l = 0; l < std::size(kLayers); ++l) {
-            auto* bars = static_cast<QCPBars*>(p->plottable(static_cast<int>(l)));
+        for (int i = 0; i < p->plottableCount(); ++i) {
+            const std::size_t l = static_cast<std::size_t>(i) % std::size(kLayers);
+            auto* bars = static_cast<QCPBars*>(p->plottable(i));
             bars->setPen(QPen(theme.color(kLayers[l].ink), 1));
             bars->setBrush(QBrush(theme.color(kLayers[l].ink), kLayers[l].pattern));
         }

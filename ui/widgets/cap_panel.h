@@ -4,6 +4,7 @@
 
 #include "engine/script/script.h"
 #include "ui/models/cap_models.h"
+#include "ui/models/compared_model.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/workbench.h"
 
@@ -56,13 +57,16 @@ private:
     void takeSoon();
     void refresh();
     void showSides(const CapView& view);
-    void plot(const CapView& view);
+    void compareTables();
+    /// In a comparison A above the axis and B below it.
+    void plot();
     void fitTables();
 
     Workbench m_bench;
     CapOutcomeModel m_outcomes;
     CapContentModel m_contents;
     CapClientModel m_clients;
+    std::array<ComparedModel, 3> m_compared;   ///< take their places in a comparison
     QStackedWidget* m_stack;
     QLabel* m_none;
     QPushButton* m_open;

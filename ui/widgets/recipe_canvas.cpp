@@ -81,7 +81,8 @@ const RecipeView* RecipeCanvas::recipe() const {
     return nullptr;
 }
 
-void RecipeCanvas::setView(std::shared_ptr<const ClusterView> view, const std::string& path) {
+void RecipeCanvas::setView(std::shared_ptr<const ClusterView> view, const std::string& path, std::vector<ClientId> differing) {
+    m_options.differing = std::move(differing);
     const bool same = m_path == path && m_view && view && m_view->run == view->run && recipe();
     m_view = std::move(view);
     m_path = path;

@@ -22,8 +22,8 @@ class RecipeCanvas : public QAbstractScrollArea {
 public:
     explicit RecipeCanvas(QWidget* parent = nullptr);
 
-    /// Shows the recipe at that path; an empty picture if there is none.
-    void setView(std::shared_ptr<const ClusterView> view, const std::string& path);
+    /// Shows the recipe at that path; an empty picture if there is none. See RecipeSceneOptions::differing.
+    void setView(std::shared_ptr<const ClusterView> view, const std::string& path, std::vector<ClientId> differing = {});
     void setTheme(const Theme& theme);
     /// The part that the window looks at; emits nothing. `follow`: scroll to it.
     void setSelected(ClientId client, bool follow);

@@ -11,6 +11,7 @@
 #include "ui/widgets/recipe_canvas.h"
 #include "ui/widgets/recipe_comparison.h"
 #include "ui/widgets/plot_style.h"
+#include "ui/widgets/recipe_futures.h"
 #include "ui/widgets/recipe_plots.h"
 
 #include <QEvent>
@@ -187,6 +188,8 @@ void RecipePanel::update() {
     const auto& view = m_bench.feed.view();
     if (!recipe() && !view->recipes.empty()) m_path = view->recipes.front().path;
     updateLists();
+    if (m_bench.feed.progress().comparison) return showFutures();
+    m_pages->setCurrentIndex(m_tabs->currentIndex());
     const RecipeView empty;
     const RecipeView& shown = recipe() ? *recipe() : empty;
     m_summary->setText(shown.path.empty() ? QString() : tr("%1: %2").arg(QString::fromStdString(shown.path), recipeSummary(shown)));
@@ -196,6 +199,19 @@ void RecipePanel::update() {
         case Compare: m_comparison->setView(view); break;
         default: break;
     }
+    updateActs();
+}
+
+void RecipePanel::showFutures() {
+    if (!m_futures) {
+        m_futures = new RecipeFutures(m_bench);
+        m_pages->addWidget(m_futures);
+        connect(m_futures, &RecipeFutures::clientChosen, this, [this](ClientId client) { m_bench.lens.select(Selection::ofRecipePart(client, m_path)); });
+    }
+    if (const auto& others = m_bench.feed.beside().view()->recipes; !recipe() && !others.empty()) m_path = others.front().path;
+    m_summary->setText(QString::fromStdString(m_path));
+    m_pages->setCurrentWidget(m_futures);
+    m_futures->showRecipe(m_path, static_cast<Page>(m_tabs->currentIndex()), m_selected);
     updateActs();
 }
 

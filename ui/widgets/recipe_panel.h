@@ -23,6 +23,7 @@ namespace zab {
 
 class RecipeCanvas;
 class RecipeComparison;
+class RecipeFutures;
 class RecipePlots;
 struct HitTarget;
 
@@ -64,6 +65,7 @@ private:
     void applyTheme();
     void arrange();
     void update();
+    void showFutures();
     void updateLists();
     void updateActs();
     void followLens();
@@ -84,6 +86,7 @@ private:
     RecipeCanvas* m_canvas;
     RecipePlots* m_plots;
     RecipeComparison* m_comparison;
+    RecipeFutures* m_futures = nullptr;   ///< from the first comparison on
     QToolButton *m_contest, *m_more, *m_end = nullptr;
     std::vector<QToolButton*> m_quick;   ///< the acts that have a button of their own
     RecipeActs m_acts;
