@@ -11002,6 +11002,113 @@
     </message>
 </context>
 <context>
+    <name>TwinWords</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 (A: %2; B: %3)</source>
+        <translation>%1（A：%2；B：%3）</translation>
+    </message>
+    <message>
+        <source>Differs now: %1</source>
+        <translation>此刻的差异：%1</translation>
+    </message>
+    <message>
+        <source>Both futures are equal here.</source>
+        <translation>两个分支此刻相同。</translation>
+    </message>
+    <message>
+        <source>Both futures are equal here. They parted at %1.</source>
+        <translation>两个分支此刻相同。它们曾在 %1 分开。</translation>
+    </message>
+    <message>
+        <source>Both futures are equal here. They part at %1.</source>
+        <translation>两个分支此刻相同。它们在 %1 分开。</translation>
+    </message>
+    <message>
+        <source>at the same time</source>
+        <translation>时间相同</translation>
+    </message>
+    <message>
+        <source>%1 is later by %2</source>
+        <translation>%1 晚 %2</translation>
+    </message>
+    <message>
+        <source>Both have a leader: %1.</source>
+        <translation>两边都有了 leader：%1。</translation>
+    </message>
+    <message>
+        <source>Both have committed a write: %1.</source>
+        <translation>两边都提交了一次写入：%1。</translation>
+    </message>
+    <message>
+        <source>In both a server has crashed: %1.</source>
+        <translation>两边都有服务器崩溃：%1。</translation>
+    </message>
+    <message>
+        <source>In both a leader has lost its quorum: %1.</source>
+        <translation>两边都有 leader 失去了过半支持：%1。</translation>
+    </message>
+    <message>
+        <source>In both a session has expired: %1.</source>
+        <translation>两边都有会话过期：%1。</translation>
+    </message>
+    <message>
+        <source>In both a client has got its turn: %1.</source>
+        <translation>两边都轮到了一个客户端：%1。</translation>
+    </message>
+    <message>
+        <source>In both a property is violated: %1.</source>
+        <translation>两边都有性质被违反：%1。</translation>
+    </message>
+    <message>
+        <source>Two clocks: %1.</source>
+        <translation>各用各的时钟：%1。</translation>
+    </message>
+    <message>
+        <source>Two futures. A: %1. B: %2.</source>
+        <translation>两个分支。A：%1。B：%2。</translation>
+    </message>
+    <message>
+        <source>You act in %1.</source>
+        <translation>当前操作的是 %1。</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>没有 leader</translation>
+    </message>
+    <message>
+        <source>discovery, synchronization</source>
+        <translation>发现、同步</translation>
+    </message>
+    <message>
+        <source>recovery</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>%1 leads epoch %2</source>
+        <translation>%1 是 epoch %2 的 leader</translation>
+    </message>
+    <message>
+        <source>not played yet</source>
+        <translation>尚未运行</translation>
+    </message>
+    <message>
+        <source>here they part</source>
+        <translation>在此分开</translation>
+    </message>
+    <message>
+        <source>last text</source>
+        <translation>最后一段讲解</translation>
+    </message>
+    <message>
+        <source>Differs now:</source>
+        <translation>此刻的差异：</translation>
+    </message>
+</context>
+<context>
     <name>zab</name>
     <message>
         <source>zab plays ZabLab scenarios without a window.
@@ -15169,6 +15276,21 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::StageFrame</name>
+    <message>
+        <source>You act here</source>
+        <translation>正在操作这边</translation>
+    </message>
+    <message>
+        <source>Act here (X)</source>
+        <translation>操作这边（X）</translation>
+    </message>
+    <message>
+        <source>Only %1 (Shift+%1)</source>
+        <translation>只看 %1（Shift+%1）</translation>
+    </message>
+</context>
+<context>
     <name>zab::StageView</name>
     <message>
         <source>Drag a line: the servers on its two sides will not hear each other. Esc: no partition</source>
@@ -15569,6 +15691,111 @@ S%1 多一次写入</translation>
     <message>
         <source>%1 is down. It builds its tree from its disk when it starts.</source>
         <translation>%1 已停机，启动时会从磁盘重建数据树。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::TwinActions</name>
+    <message>
+        <source>To the next difference</source>
+        <translation>到下一处差异</translation>
+    </message>
+    <message>
+        <source>Plays both futures on to where something new differs</source>
+        <translation>让两个分支继续运行，直到出现新的差异</translation>
+    </message>
+    <message>
+        <source>To where the futures part</source>
+        <translation>到两个分支分开之处</translation>
+    </message>
+    <message>
+        <source>Goes to the first event that is not the same in both futures</source>
+        <translation>转到两个分支中第一个不同的事件</translation>
+    </message>
+    <message>
+        <source>All differences…</source>
+        <translation>全部差异…</translation>
+    </message>
+    <message>
+        <source>Lists everything that differs between the two futures now</source>
+        <translation>列出两个分支此刻的全部差异</translation>
+    </message>
+    <message>
+        <source>Act in the other future</source>
+        <translation>改为操作另一个分支</translation>
+    </message>
+    <message>
+        <source>Faults, calls and the panels belong to the future with the frame</source>
+        <translation>故障、调用和各面板都针对带边框的分支</translation>
+    </message>
+    <message>
+        <source>Only %1</source>
+        <translation>只看 %1</translation>
+    </message>
+    <message>
+        <source>Ends the comparison. The other future is not lost</source>
+        <translation>结束对比。另一个分支不会丢失</translation>
+    </message>
+    <message>
+        <source>Next difference (Shift+→)</source>
+        <translation>下一处差异（Shift+→）</translation>
+    </message>
+    <message>
+        <source>Where they part (Shift+←)</source>
+        <translation>分开之处（Shift+←）</translation>
+    </message>
+    <message>
+        <source>How both futures step</source>
+        <translation>两个分支如何步进</translation>
+    </message>
+    <message>
+        <source>Step by one clock</source>
+        <translation>按同一时钟步进</translation>
+    </message>
+    <message>
+        <source>A step goes to the next thing in either future</source>
+        <translation>每一步走到任一分支中的下一件事</translation>
+    </message>
+    <message>
+        <source>One step in each</source>
+        <translation>两边各走一步</translation>
+    </message>
+    <message>
+        <source>Each future makes a step of its own, and has its own clock</source>
+        <translation>每个分支各走一步，各用各的时钟</translation>
+    </message>
+    <message>
+        <source>Step to like moments</source>
+        <translation>步进到同类时刻</translation>
+    </message>
+    <message>
+        <source>A step goes to the same kind of moment: both have a leader, both have committed</source>
+        <translation>每一步走到同类的时刻：两边都有了 leader，两边都已提交</translation>
+    </message>
+</context>
+<context>
+    <name>zab::TwinAxis</name>
+    <message>
+        <source>Time axis of both futures</source>
+        <translation>两个分支的时间轴</translation>
+    </message>
+    <message>
+        <source>The up and down arrows go from change to change</source>
+        <translation>用上下方向键在各次变化之间移动</translation>
+    </message>
+    <message>
+        <source>Drag to move both futures. Long waits are drawn short</source>
+        <translation>拖动可同时移动两个分支。长时间的等待已被压缩</translation>
+    </message>
+</context>
+<context>
+    <name>zab::TwinPanel</name>
+    <message>
+        <source>All: %1 (Shift+D)</source>
+        <translation>全部 %1 项（Shift+D）</translation>
+    </message>
+    <message>
+        <source>Differs now</source>
+        <translation>此刻的差异</translation>
     </message>
 </context>
 <context>

@@ -3,7 +3,13 @@
 
 #include "engine/lab/milestone.h"
 #include "engine/zab/rules.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/text/caption_words.h"
+#include "ui/text/event_text.h"
+#include "ui/text/milestone_words.h"
 #include "ui/text/property_words.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -70,6 +76,17 @@ Narration narrationOf(const Trace& trace) {
     if (said && said->id + 1 == end) n.text = said;
     n.milestone = bestOfNewest(trace, said ? std::max(first, said->id) : first, [&](const Event& e) { return isMilestone(trace, e.id) ? importance(e) : 0; });
     return n;
+}
+
+QString headlineOf(const Narration& n, const TraceFeed& feed) {
+    const Trace& trace = feed.trace();
+    const Progress& progress = feed.progress();
+    const bool inLesson = progress.branch.tells;
+    if (n.text && (inLesson || n.text->id + 1 == trace.size())) return narrate(*n.text, trace);
+    if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
+    if (progress.caption && !(inLesson && (n.milestone || n.question))) return captionText(*progress.caption);
+    if (n.milestone) return milestoneSentence(*n.milestone, trace);
+    return n.question && inLesson ? narrate(*n.question, trace) : QString();
 }
 
 }  // namespace zab

@@ -4,7 +4,11 @@
 
 #include "engine/trace/trace.h"
 
+#include <QString>
+
 namespace zab {
+
+class TraceFeed;
 
 /// Each is nullptr where there is none, and valid as long as the trace stays as it is.
 struct Narration {
@@ -16,6 +20,9 @@ struct Narration {
 
 /// Looks at no more than the newest 20,000 events.
 Narration narrationOf(const Trace& trace);
+
+/// What is said of that run in large type: a text of the lesson, what has just happened, or a caption of the state.
+QString headlineOf(const Narration& n, const TraceFeed& feed);
 
 /// How much an event deserves to be told when several happened at once; 0 = never alone.
 int importance(const Event& event);

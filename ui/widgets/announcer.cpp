@@ -2,6 +2,7 @@
 #include "ui/widgets/announcer.h"
 
 #include "ui/bridge/trace_feed.h"
+#include "ui/models/twin_words.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/narration_strip.h"
 
@@ -45,15 +46,18 @@ void Announcer::tellNews() {
     const Progress& progress = m_bench.feed.progress();
     if (m_bench.feed.waits() && !progress.playing) return;  // in the middle of a step
     QStringList news = newViolations();
-    if ((!progress.playing || progress.beat != m_text) && m_narration.headline() != m_headline) {
-        m_headline = m_narration.headline();
-        news << m_headline;
+    const int text = progress.beat + m_bench.feed.beside().progress().beat;
+    if (!progress.playing || text != m_text) {
+        const QStringList headlines = progress.comparison ? TwinWords::spoken(m_bench.feed) << m_narration.sentence() : QStringList(m_narration.headline());
+        for (const QString& line : headlines)
+            if (!m_headlines.contains(line)) news << line;
+        m_headlines = headlines;
     }
-    if (!progress.playing && !progress.asks && m_heard > 0) news << newDecision();  // nothing gives an answer away, and a run that has just been opened has no news
+    if (!progress.playing && !progress.asks && !progress.comparison && m_heard > 0) news << newDecision();  // nothing gives an answer away, and a run that has just been opened has no news
     news.removeAll(QString());
     if (news.isEmpty() && !progress.playing && trace.size() > m_heard) news << m_narration.sentence();  // no key is answered by silence
     m_heard = trace.size();
-    m_text = progress.beat;
+    m_text = text;
     if (news.isEmpty()) return;
     news.removeDuplicates();
     say(news.join(QLatin1Char('\n')));

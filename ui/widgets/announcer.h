@@ -29,7 +29,7 @@ private:
     const NarrationStrip& m_narration;
     EventId m_heard = 0;  ///< events before this one are no news
     int m_text = 0;       ///< of the lesson's texts so many were told
-    QString m_headline;
+    QStringList m_headlines;
 };
 
 }  // namespace zab

@@ -29,9 +29,13 @@
 #include "ui/widgets/run_actions.h"
 #include "ui/widgets/run_bar.h"
 #include "ui/widgets/stage_controller.h"
+#include "ui/widgets/stage_frame.h"
 #include "ui/widgets/stage_view.h"
 #include "ui/widgets/status_line.h"
 #include "ui/widgets/tree_panel.h"
+#include "ui/widgets/twin_actions.h"
+#include "ui/widgets/twin_panel.h"
+#include "ui/widgets/twin_stages.h"
 #include "ui/widgets/what_if.h"
 
 #include <QApplication>
@@ -76,6 +80,7 @@ MainWindow::MainWindow(Appearance& appearance)
     m_announcer = new Announcer(m_bench, *m_narration, this);
     addOwnTools();
     m_keyboard = new Keyboard(*this, *m_stage, appearance);
+    connectTwins();
     connectParts();
     connectMenu();
     connectKeys();
@@ -91,16 +96,15 @@ void MainWindow::makeCentre() {
     auto* column = new QVBoxLayout(centre);
     column->setContentsMargins(0, 8, 0, 0);
     column->setSpacing(8);
-    auto* frame = new Card;
-    frame->column()->setContentsMargins(3, 3, 3, 3);
-    m_stage = new StageView;
-    frame->column()->addWidget(m_stage);
-    m_whatIf = new WhatIf(m_bench, *m_documents, *frame);
-    m_narration = new NarrationStrip(m_bench, m_whatIf);
+    m_twinActions = new TwinActions(m_bench, *this);
+    m_stages = new TwinStages(m_bench, *m_twinActions);
+    m_stage = &m_stages->shown().stage();
+    m_whatIf = new WhatIf(m_bench, *m_documents, m_stages->shown());
+    m_narration = new NarrationStrip(m_bench, m_whatIf, new TwinPanel(m_bench, *m_twinActions, *centre));
     m_narration->setStepAction(m_run->stepForward);
     m_messages = new MessageBar;
     column->addWidget(m_messages);
-    column->addWidget(frame, 1);
+    column->addWidget(m_stages, 1);
     column->addWidget(m_narration);
     setCentralWidget(centre);
     m_stageController = new StageController(m_bench, *m_stage, this);
@@ -127,6 +131,23 @@ void MainWindow::addOwnTools() {
     m_faultBar->widgetForAction(own->newEnsemble)->setFocusPolicy(Qt::TabFocus);
     connect(m_stage, &StageView::menuBegun, own->calls, &CallActions::fillFor);
     connect(own->answers, &AnswerBar::said, m_announcer, &Announcer::say);
+}
+
+void MainWindow::connectTwins() {
+    m_stageController->pairWith(m_stages->besideController());
+    m_twinActions->addTo(*m_whatIf->menu);
+    connect(m_twinActions->swap, &QAction::triggered, this, &MainWindow::showTitle);
+    connect(m_menu->pings, &QAction::toggled, &m_stages->beside().stage(), &StageView::setPingsVisible);
+    connect(m_menu->resetStage, &QAction::triggered, &m_stages->beside().stage(), &StageView::resetLayout);
+    // The panels go before the second stage comes, and come after it has gone: with all at once the window would grow.
+    connect(&m_feed, &TraceFeed::progressChanged, this, [this] {
+        if (m_feed.progress().comparison) fitRoom();
+    });
+    connect(&m_feed, &TraceFeed::batchArrived, this, &MainWindow::fitRoom);
+}
+
+void MainWindow::fitRoom() {
+    if (isVisible() && !m_appearance.projector()) m_room.setMade(m_feed.progress().comparison.has_value(), m_projector->picture());
 }
 
 void MainWindow::connectParts() {
@@ -261,9 +282,11 @@ void MainWindow::toExpectedViolation() {
 }
 
 void MainWindow::setProjector(bool on) {
+    if (on == m_appearance.projector()) return;   // the tick in the menu follows, in the middle of the change
     m_stage->setFocus();   // first: a control that is hidden would pass the focus on as Tab does
     m_savedDocks.clear();   // the full screen may have the size that they wait for
     m_projector->setOn(on);
+    fitRoom();
 }
 
 bool MainWindow::showPanel(const QString& name) {
@@ -312,11 +335,16 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
         QCoreApplication::sendEvent(bar, &restyled);
     }
     if (m_savedDocks.isEmpty() || !isVisible() || size() != m_savedSize) return;
-    QTimer::singleShot(0, this, [this, docks = std::exchange(m_savedDocks, {})] { restoreState(docks, kLayoutVersion); });
+    QTimer::singleShot(0, this, [this, docks = std::exchange(m_savedDocks, {})] {
+        m_room.setMade(false, nullptr);
+        restoreState(docks, kLayoutVersion);
+        fitRoom();
+    });
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
     if (m_appearance.projector()) setProjector(false);
+    m_room.setMade(false, nullptr);
     QSettings settings;
     settings.setValue(QStringLiteral("window/geometry"), saveGeometry());
     settings.setValue(QStringLiteral("window/size"), size());
@@ -339,6 +367,7 @@ void MainWindow::showEvent(QShowEvent* event) {
         if (m_client.scenario().eureka.on) m_docks.bringForward(m_capDock);
     }
     m_layoutDone = true;
+    fitRoom();
 }
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {

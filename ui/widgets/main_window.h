@@ -7,6 +7,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
 #include "ui/widgets/dock_layout.h"
+#include "ui/widgets/twin_room.h"
 #include "ui/widgets/workbench.h"
 
 #include <QMainWindow>
@@ -42,6 +43,8 @@ class RunBar;
 class StageController;
 class StageView;
 class TreePanel;
+class TwinActions;
+class TwinStages;
 class WhatIf;
 
 class MainWindow : public QMainWindow {
@@ -93,6 +96,9 @@ private:
     void makeDocks();
     void nameDocks();
     void addOwnTools();
+    void connectTwins();
+    /// The panels go while two futures are compared, and come back. The projector has its own way.
+    void fitRoom();
     void connectParts();
     void connectMenu();
     void connectKeys();
@@ -121,6 +127,8 @@ private:
     Documents* m_documents;
     RunActions* m_run;
     FaultActions* m_faults;
+    TwinActions* m_twinActions;
+    TwinStages* m_stages;
     StageView* m_stage;
     StageController* m_stageController;
     WhatIf* m_whatIf;
@@ -145,6 +153,7 @@ private:
     Announcer* m_announcer;
     Keyboard* m_keyboard = nullptr;
     DockLayout m_docks{*this};
+    TwinRoom m_room{*this, m_docks};
     QDockWidget *m_treeDock, *m_inspectorDock, *m_eventDock, *m_consoleDock, *m_plotDock, *m_recipeDock, *m_capDock, *m_propertyDock;
     QDockWidget *m_timelineDock = nullptr, *m_futureDock = nullptr;
     ElidedLabel* m_problem;

@@ -4,10 +4,9 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/narration.h"
-#include "ui/text/caption_words.h"
+#include "ui/models/twin_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
-#include "ui/text/milestone_words.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/what_if.h"
@@ -39,9 +38,9 @@ int heightOf(const QString& text, const QFont& font, int width) { return QFontMe
 
 }  // namespace
 
-NarrationStrip::NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* parent)
+NarrationStrip::NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* twins, QWidget* parent)
     : Card(parent), m_bench(bench), m_headline(new QLabel), m_sentence(new ElidedLabel(Qt::ElideRight)), m_progress(new QLabel), m_step(new QToolButton),
-      m_whatIf(whatIf), m_head(new QHBoxLayout), m_foot(new QHBoxLayout) {
+      m_whatIf(whatIf), m_twins(twins), m_head(new QHBoxLayout), m_foot(new QHBoxLayout) {
     m_headline->setWordWrap(true);
     for (QLabel* label : {m_headline, static_cast<QLabel*>(m_sentence)}) {
         label->setTextFormat(Qt::PlainText);
@@ -50,6 +49,8 @@ NarrationStrip::NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* 
     }
     m_progress->setObjectName(QStringLiteral("soft"));
     column()->setSpacing(0);
+    column()->addWidget(twins);
+    twins->hide();
     for (QHBoxLayout* row : {m_head, m_foot}) {
         auto* holder = new QWidget;   // nothing in a row makes the strip wider or higher
         holder->setLayout(row);
@@ -75,6 +76,7 @@ NarrationStrip::NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* 
     });
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, &NarrationStrip::show);
     connect(&m_bench.appearance, &Appearance::themeChanged, this, &NarrationStrip::applyTheme);
+    connect(&m_bench.appearance, &Appearance::themeChanged, this, &NarrationStrip::show);
     applyTheme();
     show();
 }
@@ -85,14 +87,14 @@ QString NarrationStrip::sentence() const { return m_sentence->text(); }
 
 bool NarrationStrip::isInLesson() const { return m_bench.feed.progress().branch.tells; }
 
-QString NarrationStrip::headlineOf(const Narration& n) const {
-    const Trace& trace = m_bench.feed.trace();
-    if (n.text && (isInLesson() || n.text->id + 1 == trace.size())) return narrate(*n.text, trace);
-    if (trace.size() == 0) return QCoreApplication::translate("Lesson", m_bench.client.script().title.c_str());
-    const std::optional<Caption>& caption = m_bench.feed.progress().caption;
-    if (caption && !(isInLesson() && (n.milestone || n.question))) return captionText(*caption);
-    if (n.milestone) return milestoneSentence(*n.milestone, trace);
-    return n.question && isInLesson() ? narrate(*n.question, trace) : QString();
+/// The latest thing in either future.
+QString NarrationStrip::sentenceOfTwins(const Narration& n) const {
+    const TraceFeed &shown = m_bench.feed, &beside = shown.beside();
+    if (QString clocks = TwinWords::clocks(shown); !clocks.isEmpty() || m_bench.appearance.projector()) return clocks;
+    const Event* other = narrationOf(beside.trace()).latest;
+    const QString here = n.latest ? narrate(*n.latest, shown.trace()) : QString(), there = other ? narrate(*other, beside.trace()) : QString();
+    const bool thereIsNewer = other && (!n.latest || other->time > n.latest->time);
+    return here == there ? here : TwinWords::of(twinSideOf(thereIsNewer ? beside : shown), thereIsNewer ? there : here);
 }
 
 QString NarrationStrip::sentenceOf(const Narration& n) const {
@@ -100,7 +102,8 @@ QString NarrationStrip::sentenceOf(const Narration& n) const {
     const Progress& progress = m_bench.feed.progress();
     if (!m_notice.isEmpty()) return m_notice;
     if (trace.size() == 0) return tr("Page Down makes one step, Space plays.");
-    if (progress.asks) return tr("What do you think? Page Down goes on.");
+    if (progress.asks || m_bench.feed.beside().progress().asks) return tr("What do you think? Page Down goes on.");
+    if (progress.comparison) return sentenceOfTwins(n);
     if (isInLesson() && n.text && progress.beat == progress.beats && progress.nextBeat.empty()) return tr("The lesson ends here. Right-click a server to try a fault of your own.");
     if (isInLesson() && n.question && n.milestone) return tr("The question was: %1").arg(lastSentenceOf(narrate(*n.question, trace)));
     if (!n.latest || (n.text && (m_bench.appearance.projector() || n.latest->kind == EventKind::Ignored))) return {};   // the class reads one thing at a time
@@ -110,7 +113,12 @@ QString NarrationStrip::sentenceOf(const Narration& n) const {
 void NarrationStrip::show() {
     const Progress& progress = m_bench.feed.progress();
     const Narration n = narrationOf(m_bench.feed.trace());
-    const QString text = headlineOf(n), sentence = sentenceOf(n);
+    if (const bool compares = progress.comparison.has_value(); compares == m_twins->isHidden()) {
+        m_head->parentWidget()->setHidden(compares);
+        m_twins->setVisible(compares);
+        reserve();
+    }
+    const QString text = headlineOf(n, m_bench.feed), sentence = sentenceOf(n);
     m_sentence->setText(sentence == text ? QString() : sentence);
     m_progress->setText((progress.playing ? tr("playing · text %1/%2") : tr("text %1/%2")).arg(progress.beat).arg(progress.beats));
     m_progress->setVisible(isInLesson());
@@ -142,7 +150,7 @@ void NarrationStrip::reserve() {
     m_foot->parentWidget()->setFixedHeight(m_sentence->fontMetrics().height() + 8);   // with the frame of a button
     // A class, or a narrow window, needs the whole width for the caption; else the details get it.
     const int letters = width() / m_progress->font().pixelSize();
-    if (QHBoxLayout* row = m_bench.appearance.projector() || letters < 50 ? m_foot : m_head; row->indexOf(m_whatIf) < 0) row->insertWidget(1, m_whatIf);
+    if (QHBoxLayout* row = m_bench.appearance.projector() || letters < 50 || !m_twins->isHidden() ? m_foot : m_head; row->indexOf(m_whatIf) < 0) row->insertWidget(1, m_whatIf);
     m_whatIf->setLook(m_progress->font(), letters);
     fit();
 }

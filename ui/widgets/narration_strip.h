@@ -19,8 +19,8 @@ class NarrationStrip : public Card {
     Q_OBJECT
 
 public:
-    /// `whatIf` becomes a part of it.
-    NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* parent = nullptr);
+    /// `whatIf` and `twins` become parts of it. `twins` takes the place of the large type while two futures have a sentence each.
+    NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* twins, QWidget* parent = nullptr);
 
     /// The step button of projector mode does what this action does.
     void setStepAction(QAction* step);
@@ -38,7 +38,7 @@ protected:
 
 private:
     void show();
-    QString headlineOf(const Narration& n) const;
+    QString sentenceOfTwins(const Narration& n) const;
     QString sentenceOf(const Narration& n) const;
     bool isInLesson() const;
     void applyTheme();
@@ -53,6 +53,7 @@ private:
     QLabel* m_progress;
     QToolButton* m_step;
     WhatIf* m_whatIf;
+    QWidget* m_twins;
     QHBoxLayout *m_head, *m_foot;
     QMargins m_margins;   ///< of the card outside projector mode
     QFont m_sayFont, m_askFont;

@@ -25,6 +25,8 @@ public:
     Projector(const Workbench& bench, QMainWindow& window, DockLayout& docks, QDockWidget* recipes, QDockWidget* cap);
 
     void setOn(bool on);
+    /// The panel that the run is about; null: the stage tells all.
+    QDockWidget* picture() const { return m_picture; }
 
 signals:
     /// The class is to see this one: the projector has no list to choose from.

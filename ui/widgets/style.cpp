@@ -43,6 +43,14 @@ QDockWidget { color: {text}; font-weight: 600; }
 QDockWidget::title { background: {window}; padding: 5px 4px 4px 8px; text-align: left; }
 QFrame#card { background: {surface}; border: 1px solid {border}; border-radius: 10px; }
 QFrame#card[whatIf="true"] { background: {accent}; border-color: {accent}; }
+QFrame#card[twin="A"] { background: {text}; border-color: {text}; }
+QFrame#card[twin="B"] { background: {accent}; border-color: {accent}; }
+QFrame#card QLabel[twin="A"] { background: {text}; color: {surface}; border-radius: 5px; font-weight: 600; }
+QFrame#card QLabel[twin="B"] { background: {accent}; color: {onAccent}; border-radius: 5px; font-weight: 600; }
+QWidget#twinHead { background: {raised}; border-top-left-radius: 7px; border-top-right-radius: 7px; }
+QLabel#twinName { font-weight: 600; }
+QFrame#card QLabel#twinWords { background: {raised}; border-bottom-left-radius: 7px; border-bottom-right-radius: 7px; padding: 0 10px; }
+QFrame#card QLabel#twinWords[asks="true"] { color: {accent}; }
 QLabel#whatIf { color: {accent}; }
 QFrame#card QLabel { background: transparent; }
 QTabBar { background: transparent; }

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/future_track.h"
+
+#include <algorithm>
+
+namespace zab {
+
+void FutureTrack::read(const Trace& trace, int texts) {
+    const auto takeMomentsUpTo = [&](EventId end) {
+        const auto& all = trace.moments();
+        for (std::size_t i = all.partitionPoint([this](const Event& e) { return e.id < m_next; }); i < all.end() && all[i].id < end; ++i) take(all[i], texts);
+    };
+    takeMomentsUpTo(trace.firstKept());
+    for (EventId id = std::max(m_next, trace.firstKept()); id < trace.known(); ++id) take(trace.at(id), texts);
+    takeMomentsUpTo(INT64_MAX);
+}
+
+void FutureTrack::take(const Event& e, int texts) {
+    constexpr SimTime kSilence = msec(20);
+    constexpr std::size_t kMostEnds = 2000;
+    m_next = e.id + 1;
+    if (isNoise(e)) return;
+    if (e.time - m_lastHeard > kSilence && m_silences.size() < kMostEnds) m_silences.insert(m_silences.end(), {m_lastHeard, e.time});
+    m_lastHeard = e.time;
+    switch (e.kind) {
+        case EventKind::StateChanged:
+            m_running[e.actor] = static_cast<ServerState>(e.args[0]);
+            m_leaders.erase(e.actor);
+            return setBand(e.time);
+        case EventKind::LeaderEstablished: m_leaders[e.actor] = e.args[0]; return setBand(e.time);
+        case EventKind::ServerCrashed:
+        case EventKind::ServerExited: m_marks.push_back(e); [[fallthrough]];
+        case EventKind::QuorumLost:
+            m_running.erase(e.actor);
+            m_leaders.erase(e.actor);
+            return setBand(e.time);
+        case EventKind::Say:
+        case EventKind::Ask:
+            if (++m_texts == texts) m_marks.push_back(e);
+            return;
+        case EventKind::ServerStarted:
+            if (e.time > SimTime()) m_marks.push_back(e);
+            return;
+        case EventKind::ServerFrozen:
+        case EventKind::ServerThawed:
+        case EventKind::ClientFrozen:
+        case EventKind::ClientThawed:
+        case EventKind::LinkCut:
+        case EventKind::LinkHealed:
+        case EventKind::ClientCut:
+        case EventKind::ClientHealed:
+        case EventKind::Violation: return m_marks.push_back(e);
+        default: return;
+    }
+}
+
+void FutureTrack::setBand(SimTime from) {
+    const auto anyIs = [this](ServerState state) { return std::ranges::any_of(m_running, [state](const auto& server) { return server.second == state; }); };
+    Band band{from, Band::Kind::NoLeader, m_leaders};
+    if (!m_leaders.empty()) band.kind = Band::Kind::Led;
+    else if (anyIs(ServerState::Leading)) band.kind = Band::Kind::Recovery;
+    else if (anyIs(ServerState::Looking)) band.kind = Band::Kind::Election;
+    if (m_bands.back().from == from) m_bands.pop_back();
+    if (m_bands.empty() || m_bands.back().kind != band.kind || m_bands.back().leaders != band.leaders) m_bands.push_back(std::move(band));
+}
+
+}  // namespace zab

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/twin_words.h"
+
+#include "ui/bridge/trace_feed.h"
+#include "ui/models/narration.h"
+#include "ui/text/branch_words.h"
+#include "ui/text/event_text.h"
+
+namespace zab {
+
+std::size_t twinSideOf(const TraceFeed& feed) {
+    const Progress& progress = feed.progress();
+    return progress.comparison && progress.comparison->beside < progress.branch.id ? 1 : 0;
+}
+
+const TraceFeed& twinAt(const TraceFeed& shown, std::size_t side) { return side == twinSideOf(shown) ? shown : shown.beside(); }
+
+QString TwinWords::of(std::size_t side, const QString& words) { return words.isEmpty() ? words : tr("%1: %2").arg(letter(side), words); }
+
+std::vector<DifferenceWords> TwinWords::differences(const TraceFeed& shown) { return shown.differences() ? differenceWords(*shown.differences()) : std::vector<DifferenceWords>(); }
+
+QString TwinWords::summary(const TraceFeed& shown, const std::vector<DifferenceWords>& differences) {
+    constexpr std::size_t kMostTold = 4;
+    QStringList told;
+    for (const DifferenceWords& d : std::span(differences).first(std::min(kMostTold, differences.size()))) told << tr("%1 (A: %2; B: %3)").arg(d.subject, d.a, d.b);
+    if (!told.isEmpty()) return tr("Differs now: %1").arg(listText(told));
+    const std::optional<Parting> parting = shown.progress().comparison.value_or(SideBySide()).parting;
+    if (!parting) return tr("Both futures are equal here.");
+    if (parting->time < shown.view()->now) return tr("Both futures are equal here. They parted at %1.").arg(timeText(parting->time));
+    return tr("Both futures are equal here. They part at %1.").arg(timeText(parting->time));
+}
+
+QString TwinWords::clocks(const TraceFeed& shown) {
+    const SimTime a = twinAt(shown, 0).view()->now, b = twinAt(shown, 1).view()->now;
+    const QString when = a == b ? tr("at the same time") : tr("%1 is later by %2").arg(letter(a > b ? 0 : 1), durationText(std::max(a - b, b - a)));
+    switch (shown.progress().comparison.value_or(SideBySide()).meeting.value_or(EventKind::Count_)) {
+        case EventKind::LeaderEstablished: return tr("Both have a leader: %1.").arg(when);
+        case EventKind::Committed: return tr("Both have committed a write: %1.").arg(when);
+        case EventKind::ServerCrashed: return tr("In both a server has crashed: %1.").arg(when);
+        case EventKind::QuorumLost: return tr("In both a leader has lost its quorum: %1.").arg(when);
+        case EventKind::SessionExpired: return tr("In both a session has expired: %1.").arg(when);
+        case EventKind::RecipeAcquired: return tr("In both a client has got its turn: %1.").arg(when);
+        case EventKind::Violation: return tr("In both a property is violated: %1.").arg(when);
+        default: return a == b ? QString() : tr("Two clocks: %1.").arg(when);
+    }
+}
+
+QStringList TwinWords::spoken(const TraceFeed& shown) {
+    QStringList lines{tr("Two futures. A: %1. B: %2.").arg(branchName(twinAt(shown, 0).progress().branch), branchName(twinAt(shown, 1).progress().branch)),
+                      tr("You act in %1.").arg(letter(twinSideOf(shown))), clocks(shown)};
+    for (std::size_t side = 0; side < 2; ++side) {
+        const TraceFeed& feed = twinAt(shown, side);
+        lines << of(side, headlineOf(narrationOf(feed.trace()), feed));
+    }
+    return lines << summary(shown, differences(shown));
+}
+
+QStringList TwinWords::band(const FutureTrack::Band& band) {
+    using Kind = FutureTrack::Band::Kind;
+    if (band.kind == Kind::NoLeader) return {tr("no leader")};
+    if (band.kind == Kind::Election) return {QStringLiteral("ELECTION")};
+    if (band.kind == Kind::Recovery) return {tr("discovery, synchronization"), tr("recovery")};
+    QStringList all, names;
+    for (const auto& [leader, epoch] : band.leaders) {
+        names << actorText(leader);
+        all << tr("%1 leads epoch %2").arg(names.back()).arg(epoch);
+    }
+    return {listText(all), listText(names)};
+}
+
+}  // namespace zab

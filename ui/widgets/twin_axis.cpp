@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/twin_axis.h"
+
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/models/twin_words.h"
+#include "ui/text/event_text.h"
+#include "ui/widgets/appearance.h"
+
+#include <QMouseEvent>
+#include <QToolTip>
+
+#include <algorithm>
+
+namespace zab {
+
+TwinAxis::TwinAxis(const Workbench& bench) : m_bench(bench) {
+    setFocusPolicy(Qt::TabFocus);
+    setCursor(Qt::SizeHorCursor);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+}
+
+QSize TwinAxis::sizeHint() const { return {0, qRound(fontInfo().pixelSize() * kTwinAxisHeight) + 1}; }
+
+void TwinAxis::refresh() {
+    setAccessibleName(tr("Time axis of both futures"));
+    setAccessibleDescription(tr("The up and down arrows go from change to change"));
+    const std::optional<SideBySide>& comparison = m_bench.feed.progress().comparison;
+    if (!comparison) {
+        m_whose = {};
+        m_wanted.reset();
+        m_dragged = false;
+        return;
+    }
+    for (std::size_t i = 0; i < 2; ++i) {
+        const TraceFeed& feed = twinAt(m_bench.feed, i);
+        const BranchInfo& branch = feed.progress().branch;
+        TwinTracks::Side& side = m_tracks.sides[i];
+        if (const std::pair whose(branch.id, branch.script); std::exchange(m_whose[i], whose) != whose) side = {};
+        side.track.read(feed.trace(), branch.tells ? feed.progress().beats : 0);
+        side.now = feed.view()->now;
+        side.end = branch.end;
+    }
+    m_tracks.parting.reset();
+    if (comparison->parting) m_tracks.parting = comparison->parting->time;
+    draw();
+    if (m_wanted) seek(*m_wanted);
+}
+
+void TwinAxis::draw() {
+    if (!m_dragged) m_scale = TwinScale(m_tracks, width(), fontInfo().pixelSize());
+    m_scene = twinAxisScene(m_tracks, m_scale, m_bench.appearance.theme(), fontInfo().pixelSize());
+    update();
+}
+
+void TwinAxis::seek(SimTime time) {
+    m_wanted = time;
+    if (m_bench.feed.waits()) return;
+    m_wanted.reset();
+    // The axis reaches to where they part, also before either has been played so far.
+    if (m_tracks.parting == time && time > std::max(m_tracks.sides[0].end, m_tracks.sides[1].end)) m_bench.client.ask(ToParting{});
+    else m_bench.client.ask(SeekToTime{time});
+}
+
+const ShapeGroup* TwinAxis::groupAt(QPointF at) const {
+    const auto found = std::find_if(m_scene.rbegin(), m_scene.rend(), [at](const ShapeGroup& g) { return g.bounds.contains(at); });
+    return found == m_scene.rend() ? nullptr : &*found;
+}
+
+const Event* TwinAxis::markOf(const ShapeGroup* group) const {
+    if (!group || group->target.event == kNoEvent) return nullptr;
+    return &*std::ranges::find(m_tracks.sides[group->target.sequence].track.marks(), group->target.event, &Event::id);
+}
+
+bool TwinAxis::event(QEvent* event) {
+    if (event->type() == QEvent::Resize) draw();
+    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    QString tip;
+    if (const ShapeGroup* group = groupAt(help->pos())) {
+        const Event* mark = markOf(group);
+        tip = mark ? narrate(*mark, twinAt(m_bench.feed, group->target.sequence).trace()) : group->tip;
+    }
+    if (tip.isEmpty()) tip = tr("Drag to move both futures. Long waits are drawn short");
+    QToolTip::showText(help->globalPos(), QStringLiteral("<p>%1</p>").arg(tip.toHtmlEscaped()), this);
+    return true;
+}
+
+void TwinAxis::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    m_painter.paint(painter, m_scene);
+}
+
+void TwinAxis::mousePressEvent(QMouseEvent* event) {
+    if (event->button() != Qt::LeftButton) return;
+    m_dragged = true;
+    const Event* mark = markOf(groupAt(event->position()));
+    seek(mark ? mark->time : m_scale.timeAt(event->position().x()));
+}
+
+void TwinAxis::mouseMoveEvent(QMouseEvent* event) {
+    if (m_dragged) seek(m_scale.timeAt(event->position().x()));
+}
+
+void TwinAxis::mouseReleaseEvent(QMouseEvent*) {
+    m_dragged = false;
+    draw();
+}
+
+void TwinAxis::keyPressEvent(QKeyEvent* event) {
+    const std::vector<SimTime>& knots = m_scale.knots();
+    const SimTime now = m_bench.feed.view()->now;
+    if (event->key() == Qt::Key_Down && now < knots.back()) seek(*std::ranges::upper_bound(knots, now));
+    else if (event->key() == Qt::Key_Up && now > knots.front()) seek(*std::prev(std::ranges::lower_bound(knots, now)));
+    else QWidget::keyPressEvent(event);
+}
+
+}  // namespace zab

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One axis of time with a track for each of two futures. Its cursor moves both.
+#pragma once
+
+#include "ui/scene/twin_scene.h"
+#include "ui/widgets/stage_painter.h"
+#include "ui/widgets/workbench.h"
+
+#include <QWidget>
+
+#include <memory>
+
+namespace zab {
+
+struct Script;
+
+class TwinAxis : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit TwinAxis(const Workbench& bench);
+
+    /// Takes in what the feeds have now.
+    void refresh();
+    const TwinScale& scale() const { return m_scale; }
+    const std::vector<ShapeGroup>& scene() const { return m_scene; }
+    QSize sizeHint() const override;
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void draw();
+    /// A drag must not pile up requests: only the newest waits.
+    void seek(SimTime time);
+    const ShapeGroup* groupAt(QPointF at) const;
+    const Event* markOf(const ShapeGroup* group) const;
+
+    Workbench m_bench;
+    TwinTracks m_tracks;
+    std::array<std::pair<int, std::shared_ptr<const Script>>, 2> m_whose;  ///< the branches that the tracks were read from
+    TwinScale m_scale;
+    std::vector<ShapeGroup> m_scene;
+    StagePainter m_painter;
+    std::optional<SimTime> m_wanted;
+    bool m_dragged = false;  ///< the scale stays as it is under the hand
+};
+
+}  // namespace zab
