@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/timeline.h"
+
+#include "ui/models/pointing.h"
+
+#include <cmath>
+
+namespace zab {
+
+bool Timeline::goesOnIn(const Trace& trace) const {
+    const EventId last = m_trace.size() - 1;
+    return m_trace.has(last) && trace.firstKept() >= m_trace.firstKept() && trace.firstKept() <= last && last < trace.known() && trace.at(last) == m_trace.at(last);
+}
+
+void Timeline::follow(const Trace& trace, const ClusterView& view, SimTime played) {
+    const bool goesOn = goesOnIn(trace);
+    const EventId first = goesOn ? m_trace.size() : trace.firstKept();
+    if (!goesOn) *this = {};
+    if (trace.firstKept() > m_trace.firstKept())
+        for (Strokes& strokes : m_strokes) strokes.forgetBefore(trace.firstKept());
+    m_trace = trace;
+    m_trace.moveTo(trace.known(), Digest());
+    m_servers = static_cast<int>(view.servers.size());
+    for (const ClientView& client : view.clients) expectClients(client.id.value);
+
+    while (!m_marks.empty() && m_marks.back().event.id >= first) m_marks.pop_back();
+    m_compressed.rewind(m_lastHeard);
+    if (!goesOn && first > 0) beginWithMoments();
+    for (EventId id = first; id < m_trace.size(); ++id) take(m_trace.at(id));
+    m_lastHeard = m_compressed.last();
+    learnFrom(view);
+
+    // After a jump far back, only the moments are left of what came later.
+    m_end.events = std::max(m_end.events, m_trace.size());
+    const auto& moments = m_trace.moments();
+    for (std::size_t i = moments.partitionPoint([this](const Event& e) { return e.id < m_trace.size(); }); i < moments.end(); ++i) {
+        takeMark(moments[i]);
+        m_compressed.note(moments[i].time);
+        m_end.events = moments[i].id + 1;
+    }
+    m_end.time = std::max({played, view.now, m_compressed.last(), m_trace.has(m_trace.size() - 1) ? m_trace.at(m_trace.size() - 1).time : SimTime()});
+    m_compressed.note(m_end.time);
+}
+
+void Timeline::beginWithMoments() {
+    const auto& moments = m_trace.moments();
+    for (std::size_t i = 0; i < moments.end() && moments[i].id < m_trace.firstKept(); ++i) take(moments[i]);
+    for (int lane = 0; lane < lanes(); ++lane) {
+        LaneBand band = lastBand(actorOf(lane));
+        if (band.state == LaneBand::State::Down) continue;
+        band.state = LaneBand::State::Unknown;
+        band.from = keptFrom();
+        m_bands[actorOf(lane)].push_back(band);
+    }
+}
+
+/// A state that began before the oldest event in memory is the one that the stage shows, if it has not changed since.
+void Timeline::learnFrom(const ClusterView& view) {
+    if (m_trace.firstKept() == 0) return;
+    const auto learn = [&](ActorId actor, LaneBand::State state, ServerId server) {
+        std::vector<LaneBand>& all = m_bands[actor];
+        auto band = std::partition_point(all.begin(), all.end(), [&](const LaneBand& b) { return b.from.events <= view.events; });
+        while (band != all.begin() && (--band)->state == LaneBand::State::Unknown && band->from.events > m_trace.firstKept()) {
+            band->state = state;
+            band->server = server;
+        }
+    };
+    for (const ServerView& s : view.servers) learn(s.id, static_cast<LaneBand::State>(s.state), {});
+    for (const ClientView& c : view.clients) learn(c.id, c.connected ? LaneBand::State::Connected : LaneBand::State::Unconnected, c.server);
+}
+
+void Timeline::take(const Event& e) {
+    if (!isNoise(e)) m_compressed.note(e.time);
+    expectClients(std::max(e.actor.client().value, e.peer.client().value));
+    takeState(e);
+    switch (e.kind) {
+        case EventKind::PacketSent:
+        case EventKind::PacketDelivered:
+        case EventKind::PacketLost:
+        case EventKind::TimerFired:
+        case EventKind::FsyncDone: return takeStroke(e);
+        case EventKind::LinkCut:
+        case EventKind::LinkHealed: takeCut(e); break;
+        default: break;
+    }
+    takeMark(e);
+}
+
+const Stroke* Timeline::strokeOf(const Event& e) const {
+    const Strokes& strokes = m_strokes[static_cast<std::size_t>(trafficOf(e))];
+    if (e.kind == EventKind::PacketDelivered) return strokes.find(e.cause);
+    if (e.kind != EventKind::PacketLost) return strokes.find(e.id);
+    if (const Stroke* cause = strokes.find(e.cause)) return cause;
+    // The cause is a crash or a command; the packet is named by its number.
+    for (std::size_t i = strokes.before(e.id); i-- > 0;)
+        if (m_trace.at(strokes.all()[i].begin).args[1] == e.args[0]) return &strokes.all()[i];
+    return nullptr;
+}
+
+void Timeline::takeStroke(const Event& e) {
+    Strokes& strokes = m_strokes[static_cast<std::size_t>(trafficOf(e))];
+    if (e.kind == EventKind::PacketDelivered || e.kind == EventKind::PacketLost) {
+        const Stroke* sent = strokeOf(e);
+        if (sent && sent->end == kNoEvent) strokes.finish(static_cast<std::size_t>(sent - strokes.all().data()), e.id);
+    } else if (e.actor != ActorId()) {
+        const int one = laneRank(e.actor), other = e.kind == EventKind::PacketSent ? laneRank(e.peer) : one;
+        strokes.add({e.id, kNoEvent, {std::min(one, other), std::max(one, other)}});
+    }
+}
+
+void Timeline::takeState(const Event& e) {
+    using K = EventKind;
+    using S = LaneBand::State;
+    const auto become = [&](S state) {
+        setBand(e.actor, {{}, state, state == S::Connected ? e.peer.server() : ServerId(), false, lastBand(e.actor).cutOff}, RunSpot::after(e));
+    };
+    const auto turn = [&](bool LaneBand::*flag, bool on) {
+        LaneBand band = lastBand(e.actor);
+        band.*flag = on;
+        setBand(e.actor, band, RunSpot::after(e));
+    };
+    switch (e.kind) {
+        case K::ServerStarted: return become(m_trace.has(e.id) ? S::Looking : S::Unknown);
+        case K::StateChanged: return become(static_cast<S>(e.args[0]));
+        case K::ServerCrashed:
+        case K::ServerExited:
+        case K::ServerRefused: return become(S::Down);
+        case K::ClientConnected: return become(S::Connected);
+        case K::ClientConnecting:
+        case K::ClientDisconnected:
+        case K::ClientRefused: return become(S::Unconnected);
+        case K::PacketSent:  // all that tells of a client that closes or crashes
+            if (e.message == MessageType::Disconnect && e.actor.isClient() && ActorId(lastBand(e.actor).server) == e.peer) become(S::Unconnected);
+            return;
+        case K::ClientSessionExpired: return become(S::Expired);
+        case K::ServerFrozen:
+        case K::ClientFrozen: return turn(&LaneBand::frozen, true);
+        case K::ServerThawed:
+        case K::ClientThawed: return turn(&LaneBand::frozen, false);
+        case K::ClientCut:
+        case K::ClientHealed: return turn(&LaneBand::cutOff, e.kind == K::ClientCut);
+        default: return;
+    }
+}
+
+void Timeline::takeCut(const Event& e) {
+    for (const auto& [one, other] : {std::pair(e.actor, e.peer), std::pair(e.peer, e.actor)}) {
+        if (!other.isServer()) continue;
+        LaneBand band = lastBand(one);
+        if (one.isServer()) {
+            if (e.kind == EventKind::LinkCut) m_cuts[one].insert(other);
+            else m_cuts[one].erase(other);
+            band.cutOff = 2 * std::ssize(m_cuts[one]) >= m_servers;
+        } else if (e.kind == EventKind::LinkHealed) {
+            band.cutOff = false;
+        }
+        setBand(one, band, RunSpot::after(e));
+    }
+}
+
+void Timeline::takeMark(const Event& e) {
+    using K = EventKind;
+    switch (e.kind) {
+        case K::Say:
+        case K::Ask:
+        case K::Violation:
+        case K::LeaderEstablished:
+        case K::ServerCrashed:
+        case K::ServerExited:
+        case K::ServerRefused:
+        case K::ServerFrozen:
+        case K::ClientFrozen:
+        case K::LinkCut:
+        case K::LinkHealed:
+        case K::ClientCut:
+        case K::ClientHealed:
+            return m_marks.push_back({e, (m_marks.empty() ? 0 : m_marks.back().beat) + (isLessonText(e.kind) ? 1 : 0)});
+        default: return;
+    }
+}
+
+LaneBand Timeline::lastBand(ActorId actor) const {
+    const std::span<const LaneBand> all = bands(actor);
+    return all.empty() ? LaneBand{{}, actor.isServer() ? LaneBand::State::Down : LaneBand::State::Unconnected, {}, false, false} : all.back();
+}
+
+void Timeline::setBand(ActorId actor, LaneBand band, RunSpot from) {
+    std::vector<LaneBand>& all = m_bands[actor];
+    if (!all.empty()) band.from = all.back().from;
+    if (!all.empty() && band == all.back()) return;
+    band.from = from;
+    all.push_back(band);
+}
+
+std::span<const LaneBand> Timeline::bands(ActorId actor) const {
+    const auto found = m_bands.find(actor);
+    return found == m_bands.end() ? std::span<const LaneBand>() : std::span<const LaneBand>(found->second);
+}
+
+RunSpot Timeline::keptFrom() const {
+    if (m_trace.firstKept() == 0) return {};
+    return m_trace.has(m_trace.firstKept()) ? RunSpot::after(m_trace.at(m_trace.firstKept())) : RunSpot{m_trace.size(), m_lastHeard};
+}
+
+RunSpot Timeline::keptTo() const {
+    if (m_end.events == m_trace.size()) return m_end;
+    return m_trace.has(m_trace.size() - 1) ? RunSpot::after(m_trace.at(m_trace.size() - 1)) : keptFrom();
+}
+
+EventId Timeline::neighbour(EventId event, bool forward, TrafficSet shown) const {
+    EventId best = kNoEvent;
+    const auto look = [&](const auto& all, auto idOf) {
+        const auto next = std::partition_point(all.begin(), all.end(), [&](const auto& one) { return idOf(one) < event + (forward ? 1 : 0); });
+        if (next == (forward ? all.end() : all.begin())) return;
+        const EventId id = idOf(forward ? *next : *(next - 1));
+        if (best == kNoEvent || (id < best) == forward) best = id;
+    };
+    look(m_marks, [](const Mark& m) { return m.event.id; });
+    for (const auto& lane : m_bands) look(lane.second, [](const LaneBand& b) { return b.from.events - 1; });
+    for (std::size_t kind = 0; kind < kTrafficKinds; ++kind)
+        if (shown[kind]) look(m_strokes[kind].all(), [](const Stroke& s) { return s.begin; });
+    return best;
+}
+
+double Timeline::placeOf(RunSpot spot, AxisMeasure measure) const {
+    if (measure == AxisMeasure::Compressed) return m_compressed.placeOf(spot.time);
+    return static_cast<double>(measure == AxisMeasure::Time ? spot.time.us : spot.events);
+}
+
+RunSpot Timeline::spotAt(double place, AxisMeasure measure) const {
+    if (place < 0) return {};
+    if (place >= placeOf(m_end, measure)) return m_end;
+    const auto lastMark = [&] {
+        const auto next = std::partition_point(m_marks.begin(), m_marks.end(), [&](const Mark& m) { return placeOf(RunSpot::after(m.event), measure) <= place; });
+        return next == m_marks.begin() ? RunSpot() : RunSpot::after((next - 1)->event);
+    };
+    if (measure == AxisMeasure::Events) {
+        const auto events = static_cast<EventId>(place);
+        if (m_trace.has(events - 1)) return RunSpot::after(m_trace.at(events - 1));
+        return {events, std::max(lastMark().time, events > m_trace.size() ? keptTo().time : SimTime())};
+    }
+    const SimTime time = measure == AxisMeasure::Time ? usec(std::llround(place)) : m_compressed.timeAt(place);
+    if (time < keptFrom().time) return {lastMark().events, time};
+    return {time > keptTo().time ? std::max(m_trace.size(), lastMark().events) : eventsUpTo(m_trace, time), time};
+}
+
+}  // namespace zab
