@@ -11,11 +11,13 @@
 #include "ui/widgets/main_window.h"
 #include "ui/widgets/stage_controller.h"
 #include "ui/widgets/stage_view.h"
+#include "ui/widgets/timeline_view.h"
 #include "ui/widgets/tree_panel.h"
 
 #include <QImage>
 #include <QJsonDocument>
 
+#include <cmath>
 #include <cstdio>
 
 namespace zab {
@@ -61,7 +63,9 @@ QJsonObject handOver(Appearance& look, EventId events) {
         until.limit = sec(1'000'000);
         ask(RunStatement{{0, {}, until}, {}, true});
     };
-    ask(OpenScript{1, {{}, 0, {}, script.scenario, {}}});
+    Script empty;
+    empty.scenario = script.scenario;
+    ask(OpenScript{1, empty});
     for (const Statement& statement : script.statements) ask(RunStatement{statement, {}, true});
     run(events);
 
@@ -128,6 +132,40 @@ QJsonObject frame(Appearance& look) {
     return {{"milliseconds", medianAndWorst(next)}, {"glideMilliseconds", medianAndWorst(glide)}, {"servers", 15}, {"packets", static_cast<double>(packets)}};
 }
 
+/// From the whole run down to its microseconds and back, panning all the way, in each measure of the axis.
+QJsonObject timeline(Appearance& look, EventId events) {
+    const Script script = benchRun(5, 32);
+    Lab lab(script.scenario);
+    bool failed = false;
+    for (const Statement& statement : script.statements) carryOut(statement, lab, failed);
+    while (lab.trace().size() < events && lab.stepInput()) {}
+
+    Bench bench(look);
+    TimelineView view(bench.workbench());
+    view.resize(1920, 1080);
+    view.show();
+    QImage picture(view.size(), QImage::Format_RGB32);
+    const auto paint = [&] { view.render(&picture, {}, {}, {}); };
+    const double first = millisecondsOf([&] {
+        bench.show(std::make_shared<ClusterView>(lab.view()), lab.trace());
+        paint();
+    });
+    std::vector<double> times;
+    for (const AxisMeasure measure : {AxisMeasure::Time, AxisMeasure::Events, AxisMeasure::Compressed}) {
+        view.setMeasure(measure);
+        view.showWhole();
+        const double closer = std::pow(view.options().span / 10, 4.0 / kFrames);
+        for (int i = 0; i < kFrames / 2; ++i) {
+            times.push_back(millisecondsOf([&] {
+                view.zoom(i < kFrames / 4 ? closer : 1 / closer, 1500);
+                view.pan(7);
+                paint();
+            }));
+        }
+    }
+    return {{"milliseconds", medianAndWorst(times)}, {"firstMilliseconds", first}, {"events", static_cast<double>(view.line().end().events)}};
+}
+
 ServerView serverWith(int id, const DataTree& tree) {
     ServerView server;
     server.id = ServerId{id};
@@ -184,7 +222,7 @@ QJsonObject treeSwitch(Appearance& look, int znodes) {
 
 int benchWindow(Appearance& look, EventId events) {
     qInstallMessageHandler(quietOffscreen);
-    const QJsonObject out{{"handOver", handOver(look, events)}, {"frame", frame(look)}, {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
+    const QJsonObject out{{"handOver", handOver(look, events)}, {"frame", frame(look)}, {"timeline", timeline(look, events)}, {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
     std::fputs(QJsonDocument(out).toJson(QJsonDocument::Compact).constData(), stdout);
     return 0;
 }

@@ -50,7 +50,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOption({QStringLiteral("at"), Text::tr("Open, or picture, after that many steps of the run; 'violation': where the first property is violated."), QStringLiteral("STEP"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("beat"), Text::tr("Picture after that many texts of the lesson."), QStringLiteral("BEAT"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("open"), Text::tr("Open the cards of these clients, such as C1,C2."), QStringLiteral("CLIENTS")});
-    parser.addOption({QStringLiteral("panel"), Text::tr("Bring this panel to the front: event, property, console, plot, recipe or cap."), QStringLiteral("PANEL")});
+    parser.addOption({QStringLiteral("panel"), Text::tr("Bring this panel to the front: timeline, future, event, property, console, plot, recipe or cap."), QStringLiteral("PANEL")});
     parser.addOption({QStringLiteral("projector"), Text::tr("Start in projector mode.")});
     parser.addOption({QStringLiteral("check-display"), Text::tr("Only look whether a window can be opened here: exit code 0 if so, else 2.")});
     parser.addOption({QStringLiteral("bench"), Text::tr("Measure the window in a run of that many events and print JSON, as 'zab bench ui' does."), QStringLiteral("EVENTS")});
@@ -68,8 +68,8 @@ QString problemOf(const QCommandLineParser& parser) {
     if (const QString clients = parser.value(QStringLiteral("open")); !parseClients(clients))
         return Text::tr("--open takes clients such as C1,C2, not '%1'.").arg(clients);
     const QString panel = parser.value(QStringLiteral("panel"));
-    if (!panel.isEmpty() && !QStringList{QStringLiteral("event"), QStringLiteral("property"), QStringLiteral("console"), QStringLiteral("plot"), QStringLiteral("recipe"), QStringLiteral("cap")}.contains(panel))
-        return Text::tr("--panel takes event, property, console, plot, recipe or cap, not '%1'.").arg(panel);
+    if (!panel.isEmpty() && !QStringLiteral("timeline future event property console plot recipe cap").split(QLatin1Char(' ')).contains(panel))
+        return Text::tr("--panel takes timeline, future, event, property, console, plot, recipe or cap, not '%1'.").arg(panel);
     for (const char* name : {"at", "beat"}) {
         bool number = false;
         const QString value = parser.value(QString::fromLatin1(name));

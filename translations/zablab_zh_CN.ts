@@ -7782,14 +7782,6 @@
         <translation>打开或截图：运行这么多步之后；“violation”：第一条性质被违反之处。</translation>
     </message>
     <message>
-        <source>Bring this panel to the front: event, property, console, plot, recipe or cap.</source>
-        <translation>把这个面板放到前面：event、property、console、plot、recipe 或 cap。</translation>
-    </message>
-    <message>
-        <source>--panel takes event, property, console, plot, recipe or cap, not &apos;%1&apos;.</source>
-        <translation>--panel 可以是 event、property、console、plot、recipe 或 cap，不能是“%1”。</translation>
-    </message>
-    <message>
         <source>Measure the window in a run of that many events and print JSON, as &apos;zab bench ui&apos; does.</source>
         <translation>在有这么多事件的运行中测量窗口并输出 JSON，与“zab bench ui”相同。</translation>
     </message>
@@ -7800,6 +7792,14 @@
     <message>
         <source>Picture after that many texts of the lesson.</source>
         <translation>讲解这么多句之后截图。</translation>
+    </message>
+    <message>
+        <source>Bring this panel to the front: timeline, future, event, property, console, plot, recipe or cap.</source>
+        <translation>把这个面板放到最前：timeline、future、event、property、console、plot、recipe 或 cap。</translation>
+    </message>
+    <message>
+        <source>--panel takes timeline, future, event, property, console, plot, recipe or cap, not &apos;%1&apos;.</source>
+        <translation>--panel 只接受 timeline、future、event、property、console、plot、recipe 或 cap，不能是“%1”。</translation>
     </message>
 </context>
 <context>
@@ -12372,6 +12372,50 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>Choose one branch of this file with --branch: %1.</source>
         <translation>请用 --branch 选择此文件的一个分支：%1。</translation>
     </message>
+    <message>
+        <source>Alt+M</source>
+        <translation>Alt+M</translation>
+    </message>
+    <message>
+        <source>go to the time line. There: ↑ and ↓ walk through its lines, + and − zoom, 0 shows all, [ and ] measure</source>
+        <translation>转到时间线。在其中：↑ 和 ↓ 逐条查看，+ 和 − 缩放，0 显示全部，[ 和 ] 测量</translation>
+    </message>
+    <message>
+        <source>go to the tree of futures</source>
+        <translation>转到分支树</translation>
+    </message>
+    <message>
+        <source>keep this future, or rename it</source>
+        <translation>保留此分支，或为它改名</translation>
+    </message>
+    <message>
+        <source>compare two futures, or end that</source>
+        <translation>对比两个分支，或结束对比</translation>
+    </message>
+    <message>
+        <source>two futures: act in the other one</source>
+        <translation>对比时：改为操作另一个分支</translation>
+    </message>
+    <message>
+        <source>Shift+→, Shift+←</source>
+        <translation>Shift+→、Shift+←</translation>
+    </message>
+    <message>
+        <source>two futures: to the next difference, to where they part</source>
+        <translation>对比时：转到下一个差异、转到分开之处</translation>
+    </message>
+    <message>
+        <source>two futures: all differences</source>
+        <translation>对比时：全部差异</translation>
+    </message>
+    <message>
+        <source>Shift+A, Shift+B</source>
+        <translation>Shift+A、Shift+B</translation>
+    </message>
+    <message>
+        <source>two futures: only A, only B</source>
+        <translation>对比时：只看 A、只看 B</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -14385,6 +14429,14 @@ S%1 多一次写入</translation>
         <source>Look for a violation (Ctrl+Shift+F): %1</source>
         <translation>寻找违反性质的运行（Ctrl+Shift+F）：%1</translation>
     </message>
+    <message>
+        <source>Time line</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Futures</source>
+        <translation>分支</translation>
+    </message>
 </context>
 <context>
     <name>zab::MessageBar</name>
@@ -15656,6 +15708,243 @@ S%1 多一次写入</translation>
     <message>
         <source>%1: click to see how the client&apos;s last attempt there ended</source>
         <translation>%1：单击查看客户端上次连接它的结果</translation>
+    </message>
+</context>
+<context>
+    <name>zab::TimelinePanel</name>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>The axis counts time</source>
+        <translation>横轴按时间计</translation>
+    </message>
+    <message>
+        <source>events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>The axis counts events</source>
+        <translation>横轴按事件计</translation>
+    </message>
+    <message>
+        <source>compressed</source>
+        <translation>压缩</translation>
+    </message>
+    <message>
+        <source>The axis counts time, and leaves out the waiting</source>
+        <translation>横轴按时间计，略去等待</translation>
+    </message>
+    <message>
+        <source>votes</source>
+        <translation>选票</translation>
+    </message>
+    <message>
+        <source>sync</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>proposals</source>
+        <translation>提议</translation>
+    </message>
+    <message>
+        <source>ACKs</source>
+        <translation>ACK</translation>
+    </message>
+    <message>
+        <source>commits</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>pings</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>timers</source>
+        <translation>定时器</translation>
+    </message>
+    <message>
+        <source>Show or hide: %1</source>
+        <translation>显示或隐藏：%1</translation>
+    </message>
+    <message>
+        <source>Lanes</source>
+        <translation>泳道</translation>
+    </message>
+</context>
+<context>
+    <name>zab::TimelinePen</name>
+    <message>
+        <source>frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>DOWN</source>
+        <translation>已停机</translation>
+    </message>
+    <message>
+        <source>connected to %1</source>
+        <translation>已连接 %1</translation>
+    </message>
+    <message>
+        <source>no connection</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>session expired</source>
+        <translation>会话已过期</translation>
+    </message>
+    <message>
+        <source>state not in memory</source>
+        <translation>状态已不在内存中</translation>
+    </message>
+    <message>
+        <source>%1 · cut off</source>
+        <translation>%1 · 被隔离</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>%1 packets</source>
+        <translation>%1 个数据包</translation>
+    </message>
+    <message>
+        <source>sent at %1, arrives after %2</source>
+        <translation>%1 发出，%2 后到达</translation>
+    </message>
+    <message>
+        <source>sent at %1, lost</source>
+        <translation>%1 发出，已丢失</translation>
+    </message>
+    <message>
+        <source>sent at %1, has not arrived</source>
+        <translation>%1 发出，尚未到达</translation>
+    </message>
+    <message>
+        <source>Nothing has happened yet. The right arrow key makes one step.</source>
+        <translation>还没有任何事件。按右方向键前进一步。</translation>
+    </message>
+    <message>
+        <source>No longer in memory. A click computes it again.</source>
+        <translation>已不在内存中。单击可重新计算。</translation>
+    </message>
+    <message>
+        <source>Hidden while the question is open</source>
+        <translation>提问期间不显示</translation>
+    </message>
+    <message>
+        <source>1 event</source>
+        <translation>1 个事件</translation>
+    </message>
+    <message>
+        <source>%1 events</source>
+        <translation>%1 个事件</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 小时 %2 分</translation>
+    </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 分 %2 秒</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>epoch %1</translation>
+    </message>
+    <message>
+        <source>%1 violated</source>
+        <translation>%1 被违反</translation>
+    </message>
+    <message>
+        <source>text %1: question</source>
+        <translation>讲解 %1：提问</translation>
+    </message>
+    <message>
+        <source>text %1</source>
+        <translation>讲解 %1</translation>
+    </message>
+</context>
+<context>
+    <name>zab::TimelineView</name>
+    <message>
+        <source>Zoom in</source>
+        <translation>放大</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>缩小</translation>
+    </message>
+    <message>
+        <source>Show the whole run</source>
+        <translation>显示整次运行</translation>
+    </message>
+    <message>
+        <source>Scroll left</source>
+        <translation>向左滚动</translation>
+    </message>
+    <message>
+        <source>Scroll right</source>
+        <translation>向右滚动</translation>
+    </message>
+    <message>
+        <source>Previous line or mark</source>
+        <translation>上一条连线或标记</translation>
+    </message>
+    <message>
+        <source>Next line or mark</source>
+        <translation>下一条连线或标记</translation>
+    </message>
+    <message>
+        <source>Go to the newest moment</source>
+        <translation>转到最新时刻</translation>
+    </message>
+    <message>
+        <source>Measure from the cursor</source>
+        <translation>从游标处开始测量</translation>
+    </message>
+    <message>
+        <source>Measure up to the cursor</source>
+        <translation>测量到游标处</translation>
+    </message>
+    <message>
+        <source>Zoom to the range</source>
+        <translation>缩放到所选区间</translation>
+    </message>
+    <message>
+        <source>Remove the range</source>
+        <translation>取消所选区间</translation>
+    </message>
+    <message>
+        <source>Time line</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Drag: move the cursor. Click a line: why? Shift+drag: measure. Ctrl+wheel: zoom.</source>
+        <translation>拖动：移动游标。单击连线：查看原因。Shift+拖动：测量。Ctrl+滚轮：缩放。</translation>
+    </message>
+    <message>
+        <source>The whole run. Drag to look elsewhere; a double click goes there.</source>
+        <translation>整次运行。拖动可查看别处，双击转到该处。</translation>
+    </message>
+    <message>
+        <source>range: %1</source>
+        <translation>区间：%1</translation>
     </message>
 </context>
 <context>

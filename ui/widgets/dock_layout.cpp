@@ -20,7 +20,7 @@ DockLayout::DockLayout(QMainWindow& window) : m_window(window), m_tabs(&window) 
     window.setDockOptions(QMainWindow::AnimatedDocks | QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks | QMainWindow::GroupedDragging);
     window.setCorner(Qt::BottomLeftCorner, Qt::LeftDockWidgetArea);
     window.setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
-    for (const auto area : {Qt::BottomDockWidgetArea, Qt::RightDockWidgetArea}) window.setTabPosition(area, QTabWidget::North);
+    for (const auto area : {Qt::LeftDockWidgetArea, Qt::BottomDockWidgetArea, Qt::RightDockWidgetArea}) window.setTabPosition(area, QTabWidget::North);
     QObject::connect(&m_tabs, &DockTabs::changed, &m_tabs, [this] { onChange(); });
 }
 
@@ -89,16 +89,18 @@ void DockLayout::place() {
         m_window.removeDockWidget(dock);
     }
     for (std::size_t i = 0; i < m_docks.size(); ++i) m_window.addDockWidget(m_areas[i], m_docks[i]);
-    const std::vector<QDockWidget*> below = at(Qt::BottomDockWidgetArea);
-    for (std::size_t i = 1; i < below.size(); ++i) m_window.tabifyDockWidget(below[i - 1], below[i]);
+    for (const auto area : {Qt::BottomDockWidgetArea, Qt::LeftDockWidgetArea}) {
+        const std::vector<QDockWidget*> tabs = at(area);
+        for (std::size_t i = 1; i < tabs.size(); ++i) m_window.tabifyDockWidget(tabs[i - 1], tabs[i]);
+    }
     if (isSmall()) fold();
     for (std::size_t i = 0; i < m_docks.size(); ++i)
         if (!isSmall() || m_areas[i] != Qt::BottomDockWidgetArea) m_docks[i]->show();
-    for (const auto area : {Qt::RightDockWidgetArea, Qt::BottomDockWidgetArea}) at(area).front()->raise();
+    for (const auto area : {Qt::LeftDockWidgetArea, Qt::RightDockWidgetArea, Qt::BottomDockWidgetArea}) at(area).front()->raise();
 }
 
 void DockLayout::fold() {
-    m_window.tabifyDockWidget(at(Qt::RightDockWidgetArea).front(), at(Qt::LeftDockWidgetArea).front());
+    for (QDockWidget* dock : at(Qt::LeftDockWidgetArea)) m_window.tabifyDockWidget(at(Qt::RightDockWidgetArea).front(), dock);
     at(Qt::RightDockWidgetArea).front()->raise();
     for (QDockWidget* dock : at(Qt::BottomDockWidgetArea)) dock->hide();
 }
@@ -108,7 +110,7 @@ void DockLayout::fit() {
     const auto scaled = [this](int pixels) { return std::min(qRound(pixels * m_textScale), m_window.width() / 3); };
     const bool wide = room().width() >= kLarge.width();
     m_window.resizeDocks({at(Qt::LeftDockWidgetArea).front(), at(Qt::RightDockWidgetArea).front()}, {scaled(wide ? 236 : 204), scaled(wide ? 330 : isSmall() ? 288 : 262)}, Qt::Horizontal);
-    m_window.resizeDocks({at(Qt::BottomDockWidgetArea).front()}, {scaled(room().height() >= kLarge.height() ? 236 : 194)}, Qt::Vertical);
+    m_window.resizeDocks({at(Qt::BottomDockWidgetArea).front()}, {scaled(room().height() >= kLarge.height() ? 280 : 194)}, Qt::Vertical);
 }
 
 void DockLayout::setTextScale(double scale) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where the panels of the window stand when nobody has moved them: the tree left, the inspector right, all others as tabs below the stage.
+// Where the panels of the window stand when nobody has moved them: the trees of znodes and futures left, the inspector right, all others as tabs below the stage.
 #pragma once
 
 #include "ui/widgets/dock_tabs.h"

@@ -3,9 +3,11 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/models/pointing.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/pointer_watch.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -32,12 +34,13 @@ public:
         QStyleOptionViewItem o = option;
         const Theme& theme = m_bench.appearance.theme();
         if (index.data(EventListModel::NoiseRole).toBool()) o.palette.setColor(QPalette::Text, theme.color(Ink::TextSoft));
+        const Event* event = m_bench.feed.trace().find(index.data(EventListModel::EventRole).toLongLong());
+        if (event && Pointing::at(m_bench.lens.pointed(), m_bench.feed.trace(), *m_bench.feed.view()).lights(*event)) painter->fillRect(option.rect, theme.color(Ink::Track));
         if (index.column() != EventListModel::What) return QStyledItemDelegate::paint(painter, o, index);
         const QRect lamp(option.rect.left() + 4, option.rect.center().y() - 3, 7, 7);
         if (option.state & QStyle::State_Selected) painter->fillRect(option.rect, theme.color(Ink::Highlight));
         o.rect.adjust(14, 0, 0, 0);
         QStyledItemDelegate::paint(painter, o, index);
-        const Event* event = m_bench.feed.trace().find(index.data(EventListModel::EventRole).toLongLong());
         if (!event) return;
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
@@ -116,6 +119,11 @@ void EventPanel::build() {
     fitToLetters();
     connect(&m_bench.appearance, &Appearance::themeChanged, this, &EventPanel::fitToLetters);
     m_table->setMinimumHeight(60);
+    new PointerWatch(*m_table->viewport(), m_bench.lens, [this](QPoint point) {
+        const int row = m_table->rowAt(point.y());
+        return row < 0 ? Selection() : Selection::ofEvent(m_model.eventAt(row));
+    });
+    connect(&m_bench.lens, &Lens::pointedChanged, m_table->viewport(), qOverload<>(&QWidget::update));
 
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& current) {
         // Only a person's choice: rows that vanish by stepping back move the current row by themselves, and so does Tab.

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The panels of the main window: where they are, their names and their keys.
+#include "ui/widgets/announcer.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/cap_panel.h"
 #include "ui/widgets/console_panel.h"
 #include "ui/widgets/event_panel.h"
+#include "ui/widgets/futures_panel.h"
 #include "ui/widgets/inspector_panel.h"
 #include "ui/widgets/keyboard.h"
 #include "ui/widgets/main_menu.h"
@@ -13,7 +15,10 @@
 #include "ui/widgets/recipe_panel.h"
 #include "ui/widgets/run_actions.h"
 #include "ui/widgets/stage_view.h"
+#include "ui/widgets/timeline_panel.h"
+#include "ui/widgets/timeline_view.h"
 #include "ui/widgets/tree_panel.h"
+#include "ui/widgets/what_if.h"
 
 #include <QDockWidget>
 
@@ -29,8 +34,12 @@ void MainWindow::makeDocks() {
     m_plots = new PlotPanel(m_bench);
     m_recipes = new RecipePanel(m_bench);
     m_cap = new CapPanel(m_bench);
+    auto* timeline = new TimelinePanel(m_bench);
+    connect(&timeline->view(), &TimelineView::said, this, [this](const QString& sentence) { m_announcer->say(sentence); });
     m_treeDock = m_docks.add("treeDock", m_tree, Qt::LeftDockWidgetArea);
+    m_futureDock = m_docks.add("futureDock", new FuturesPanel(m_bench, *m_whatIf), Qt::LeftDockWidgetArea);
     m_inspectorDock = m_docks.add("inspectorDock", m_inspector, Qt::RightDockWidgetArea);
+    m_timelineDock = m_docks.add("timelineDock", timeline, Qt::BottomDockWidgetArea);
     m_eventDock = m_docks.add("eventDock", m_events, Qt::BottomDockWidgetArea);
     m_propertyDock = m_docks.add("propertyDock", m_properties, Qt::BottomDockWidgetArea);
     m_consoleDock = m_docks.add("consoleDock", m_console, Qt::BottomDockWidgetArea);
@@ -38,14 +47,16 @@ void MainWindow::makeDocks() {
     m_recipeDock = m_docks.add("recipeDock", m_recipes, Qt::BottomDockWidgetArea);
     m_capDock = m_docks.add("capDock", m_cap, Qt::BottomDockWidgetArea);
     m_docks.place();
+    connect(m_whatIf, &WhatIf::kept, this, [this] {
+        if (!m_appearance.projector()) m_futureDock->raise();
+    });
     connect(&m_appearance, &Appearance::themeChanged, this, [this] {
         if (!m_appearance.projector()) m_docks.setTextScale(m_appearance.theme().textScale());
     });
 }
 
 void MainWindow::connectKeys() {
-    const std::pair<QDockWidget*, Qt::Key> panels[] = {{m_treeDock, Qt::Key_T},    {m_inspectorDock, Qt::Key_W}, {m_eventDock, Qt::Key_E},  {m_propertyDock, Qt::Key_P},
-                                                       {m_consoleDock, Qt::Key_C}, {m_plotDock, Qt::Key_O},      {m_recipeDock, Qt::Key_I}, {m_capDock, Qt::Key_B}};
+    const std::pair<QDockWidget*, Qt::Key> panels[] = {{m_treeDock, Qt::Key_T}, {m_inspectorDock, Qt::Key_W}, {m_timelineDock, Qt::Key_M}, {m_eventDock, Qt::Key_E}, {m_propertyDock, Qt::Key_P}, {m_consoleDock, Qt::Key_C}, {m_plotDock, Qt::Key_O}, {m_recipeDock, Qt::Key_I}, {m_capDock, Qt::Key_B}, {m_futureDock, Qt::Key_K}};
     for (const auto& panel : panels) {
         QDockWidget* dock = panel.first;
         connect(m_menu->addPanel(*dock, QKeySequence(Qt::ALT | panel.second)), &QAction::triggered, this, [this, dock] {
@@ -54,7 +65,7 @@ void MainWindow::connectKeys() {
             m_keyboard->enter(dock);
         });
         connect(dock, &QDockWidget::visibilityChanged, m_keyboard, [this, dock](bool seen) {
-            if (!seen && dock->isAncestorOf(focusWidget())) m_stage->setFocus();   // nobody types into what is not seen
+            if (!seen && dock->isAncestorOf(focusWidget())) m_stage->setFocus();  // nobody types into what is not seen
         });
     }
     connect(m_menu->nextPart, &QAction::triggered, this, [this] { m_keyboard->toNextPart(true); });
@@ -63,7 +74,9 @@ void MainWindow::connectKeys() {
 
 void MainWindow::nameDocks() {
     m_treeDock->setWindowTitle(tr("Znode tree"));
+    m_futureDock->setWindowTitle(tr("Futures"));
     m_inspectorDock->setWindowTitle(tr("Why did this happen?"));
+    m_timelineDock->setWindowTitle(tr("Time line"));
     m_eventDock->setWindowTitle(tr("Events"));
     m_consoleDock->setWindowTitle(tr("Console"));
     m_plotDock->setWindowTitle(tr("Live plots"));
@@ -77,7 +90,7 @@ void MainWindow::showFirstRecipe() {
     if (m_recipesSeen || m_feed.view()->recipes.empty()) return;
     m_recipesSeen = true;
     if (m_appearance.projector()) return;
-    if (!m_client.scenario().eureka.on && (m_docks.isFolded() || DockLayout::isInFront(m_eventDock))) m_docks.bringForward(m_recipeDock);
+    if (!m_client.scenario().eureka.on && (m_docks.isFolded() || DockLayout::isInFront(m_timelineDock))) m_docks.bringForward(m_recipeDock);
 }
 
 }  // namespace zab

@@ -3,9 +3,11 @@
 
 #include "engine/lab/cluster_view.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/models/pointing.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/plot_style.h"
+#include "ui/widgets/pointer_watch.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -34,6 +36,7 @@ PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent) : Card(parent), m_
     connect(m_soon, &QTimer::timeout, this, &PlotPanel::replot);
     connect(&m_bench.feed, &TraceFeed::traceCleared, this, &PlotPanel::clear);
     connect(&m_bench.feed, &TraceFeed::viewChanged, this, [this] { take(m_bench.feed.view()->sample); });
+    connect(&m_bench.lens, &Lens::pointedChanged, this, &PlotPanel::replotSoon);
     connect(&m_bench.appearance, &Appearance::themeChanged, this, &PlotPanel::applyTheme);
 }
 
@@ -63,6 +66,11 @@ void PlotPanel::build() {
         cell.plot->yAxis->ticker()->setTickCount(3);
         cell.plot->yAxis->grid()->setZeroLinePen(Qt::NoPen);
         cell.plot->xAxis->grid()->setVisible(false);
+        cell.pointed = new QCPItemStraightLine(cell.plot);
+        new PointerWatch(*cell.plot, m_bench.lens, [this, axis = cell.plot->xAxis](QPoint point) {
+            const EventId event = eventsUpTo(m_bench.feed.trace(), usec(qRound64(axis->pixelToCoord(point.x()) * 1e6))) - 1;
+            return m_bench.feed.trace().has(event) ? Selection::ofEvent(event) : Selection();
+        });
         side->addWidget(cell.name);
         side->addWidget(cell.value);
         side->addWidget(cell.plot, 1);
@@ -91,6 +99,7 @@ void PlotPanel::applyTheme() {
         cell.value->setFont(theme.font(FontRole::Strong, 1.1));
         QCustomPlot* p = cell.plot;
         applyThemeTo(*p, theme);
+        cell.pointed->setPen(QPen(theme.color(Ink::Text), 1, Qt::DashLine));
         for (int g = 0; g < p->graphCount(); ++g) {
             const Ink ink = &cell == &m_cells[Lag] ? kLines[static_cast<std::size_t>(g) % std::size(kLines)] : Ink::Following;
             // 1 px: anything wider costs twenty times as much here.
@@ -118,6 +127,10 @@ void PlotPanel::take(const PlotSample& sample) {
     if (sample.commitLatency.us) add(Latency, 0, time, static_cast<double>(sample.commitLatency.us) / 1e3);
     for (std::size_t s = 0; s < sample.lag.size(); ++s) add(Lag, static_cast<int>(s), time, sample.lag[s] < 0 ? qQNaN() : static_cast<double>(sample.lag[s]));
     showValues();
+    replotSoon();
+}
+
+void PlotPanel::replotSoon() {
     m_fresh = true;
     if (!m_soon->isActive()) m_soon->start();
 }
@@ -135,7 +148,12 @@ void PlotPanel::showValues() {
 void PlotPanel::replot() {
     if (!isVisible() || !m_fresh) return;
     m_fresh = false;
+    const Event* pointed = m_bench.feed.trace().find(m_bench.lens.pointed().event);
+    const double seconds = pointed ? static_cast<double>(pointed->time.us) / 1e6 : 0;
     for (Cell& cell : m_cells) {
+        cell.pointed->setVisible(pointed != nullptr);
+        cell.pointed->point1->setCoords(seconds, 0);
+        cell.pointed->point2->setCoords(seconds, 1);
         QCustomPlot* p = cell.plot;
         p->xAxis->setRange(std::max(0.0, m_newest - kShownSeconds), std::max(m_newest, 0.05));
         double top = 1;

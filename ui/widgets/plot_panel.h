@@ -9,6 +9,7 @@
 
 #include <array>
 
+class QCPItemStraightLine;
 class QCustomPlot;
 class QLabel;
 
@@ -36,6 +37,7 @@ private:
         QLabel* name = nullptr;
         QLabel* value = nullptr;
         QCustomPlot* plot = nullptr;
+        QCPItemStraightLine* pointed = nullptr;   ///< the time of what is under the pointer, here or elsewhere
     };
     void build();
     void retranslate();
@@ -46,6 +48,7 @@ private:
     void setLines(int servers);
     void showValues();
     void clear();
+    void replotSoon();
     void replot();
 
     Workbench m_bench;

@@ -3,8 +3,10 @@
 
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
+#include "ui/models/pointing.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/appearance.h"
+#include "ui/widgets/pointer_watch.h"
 
 #include <QComboBox>
 #include <QContextMenuEvent>
@@ -38,15 +40,20 @@ bool beganOrEnded(ServerId server, EventId since, const Trace& trace) {
     return false;
 }
 
+Selection znodeOfRow(const Lens& lens, const QModelIndex& index) {
+    return index.isValid() ? Selection::ofZnode(lens.treeServer(), index.data(ZnodeTreeModel::PathRole).toString().toStdString()) : Selection();
+}
+
 class ZnodeDelegate : public QStyledItemDelegate {
 public:
-    ZnodeDelegate(const Appearance& appearance, QObject* parent) : QStyledItemDelegate(parent), m_appearance(appearance) {}
+    ZnodeDelegate(const Workbench& bench, QObject* parent) : QStyledItemDelegate(parent), m_bench(bench) {}
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         QStyleOptionViewItem o = option;
-        const Theme& theme = m_appearance.theme();
+        const Theme& theme = m_bench.appearance.theme();
         const int mark = index.data(ZnodeTreeModel::MarkRole).toInt();
         if (mark != ZnodeTreeModel::Same) painter->fillRect(option.rect, theme.color(Ink::Highlight));
+        if (isPointedAt(index)) painter->fillRect(option.rect, theme.color(Ink::Track));
         if (mark == ZnodeTreeModel::Created && index.column() == ZnodeTreeModel::Name) o.font.setBold(true);
         if (mark == ZnodeTreeModel::Deleted) {
             o.font.setStrikeOut(index.column() == ZnodeTreeModel::Name);
@@ -60,7 +67,15 @@ public:
     }
 
 private:
-    const Appearance& m_appearance;
+    /// Itself, or the write that it holds.
+    bool isPointedAt(const QModelIndex& index) const {
+        if (m_bench.lens.pointed().kind == Selection::Kind::None) return false;
+        const auto at = [this](const Selection& thing) { return Pointing::at(thing, m_bench.feed.trace(), *m_bench.feed.view()); };
+        const Pointing pointed = at(m_bench.lens.pointed()), row = at(znodeOfRow(m_bench.lens, index));
+        return pointed.path == row.path || (pointed.zxid != Zxid() && pointed.zxid == row.zxid);
+    }
+
+    Workbench m_bench;
 };
 
 }  // namespace
@@ -80,7 +95,7 @@ void TreePanel::build() {
     column()->addWidget(m_agreement);
 
     m_tree->setModel(&m_model);
-    m_tree->setItemDelegate(new ZnodeDelegate(m_bench.appearance, this));
+    m_tree->setItemDelegate(new ZnodeDelegate(m_bench, this));
     m_tree->setHeaderHidden(true);
     m_tree->setUniformRowHeights(true);
     m_tree->setIndentation(16);
@@ -90,6 +105,8 @@ void TreePanel::build() {
     m_tree->header()->setSectionResizeMode(ZnodeTreeModel::Detail, QHeaderView::Stretch);
     m_tree->header()->setMinimumSectionSize(0);
     m_tree->setMinimumHeight(60);
+    new PointerWatch(*m_tree->viewport(), m_bench.lens, [this](QPoint point) { return znodeOfRow(m_bench.lens, m_tree->indexAt(point)); });
+    connect(&m_bench.lens, &Lens::pointedChanged, m_tree->viewport(), qOverload<>(&QWidget::update));
 
     m_soon->setSingleShot(true);
     m_soon->setInterval(kTreeMs);
@@ -113,7 +130,7 @@ void TreePanel::build() {
 }
 
 void TreePanel::choose(const QModelIndex& index) {
-    if (index.isValid()) m_bench.lens.select(Selection::ofZnode(m_bench.lens.treeServer(), index.data(ZnodeTreeModel::PathRole).toString().toStdString()));
+    if (index.isValid()) m_bench.lens.select(znodeOfRow(m_bench.lens, index));
 }
 
 /// Where there is no row, the root is meant.

@@ -26,7 +26,7 @@ namespace {
 
 const std::string kServing = "servers 5\nstart all\nrun until leader\nrun until quiet\nC1-C2 connect\nrun until quiet\n";
 const std::string kTwoRecipes = kServing + "say \"none\"\nC1-C2 lock /z\nrun until quiet\nsay \"one\"\nC1-C2 elect /zz\nrun until quiet\nsay \"two\"\n";
-const std::pair<const char*, const char*> kPanelKeys[] = {{"Alt+T", "treeDock"}, {"Alt+W", "inspectorDock"}, {"Alt+E", "eventDock"}, {"Alt+P", "propertyDock"}, {"Alt+C", "consoleDock"}, {"Alt+O", "plotDock"}, {"Alt+I", "recipeDock"}, {"Alt+B", "capDock"}};
+const std::pair<const char*, const char*> kPanelKeys[] = {{"Alt+T", "treeDock"}, {"Alt+W", "inspectorDock"}, {"Alt+M", "timelineDock"}, {"Alt+K", "futureDock"}, {"Alt+E", "eventDock"}, {"Alt+P", "propertyDock"}, {"Alt+C", "consoleDock"}, {"Alt+O", "plotDock"}, {"Alt+I", "recipeDock"}, {"Alt+B", "capDock"}};
 
 QWidget* focused() { return QApplication::focusWidget(); }
 QString spokenName(QWidget* w) { return QAccessible::queryAccessibleInterface(w)->text(QAccessible::Name); }
@@ -117,6 +117,8 @@ private slots:
 
     void aClickLeavesSpaceToTheRun() {
         play(kServing);
+        m_window->showPanel("event");
+        QTRY_VERIFY(DockLayout::isInFront(dock("eventDock")));
         auto* box = m_window->events().findChild<QCheckBox*>();
         const bool before = box->isChecked();
         QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, box->mapTo(m_window.get(), QPoint(8, box->height() / 2)));

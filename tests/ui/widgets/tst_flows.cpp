@@ -366,7 +366,7 @@ void TestFlows::docksGoAnywhereAndBack() {
     reset->trigger();
     for (QDockWidget* dock : docks) QVERIFY(m_window->dockWidgetArea(dock) == places[dock] && !dock->isFloating() && !dock->isHidden());
     auto* events = m_window->findChild<QDockWidget*>(QStringLiteral("eventDock"));
-    QCOMPARE(m_window->tabifiedDockWidgets(events).size(), 5);
+    QCOMPARE(m_window->tabifiedDockWidgets(events).size(), 6);
 }
 
 void TestFlows::languageAndThemeSwitchAtRunTime() {

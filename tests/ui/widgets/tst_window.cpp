@@ -177,11 +177,13 @@ void TestWindow::aMenuThatOpensUnderThePointerIsCalm() {
 void TestWindow::aTabIsTheTitleOfItsDock() {
     auto* events = m_window->findChild<QDockWidget*>(QStringLiteral("eventDock"));
     auto* console = m_window->findChild<QDockWidget*>(QStringLiteral("consoleDock"));
-    auto* tree = m_window->findChild<QDockWidget*>(QStringLiteral("treeDock"));
-    QVERIFY(events && console && tree);
+    auto* alone = m_window->findChild<QDockWidget*>(QStringLiteral("inspectorDock"));
+    QVERIFY(events && console && alone);
     QTRY_VERIFY(events->titleBarWidget() && console->titleBarWidget());   // an empty one: the tab says it already
-    QVERIFY(!tree->titleBarWidget());
-    auto* tabs = m_window->findChild<QTabBar*>(QString(), Qt::FindDirectChildrenOnly);
+    QVERIFY(!alone->titleBarWidget());
+    QTabBar* tabs = nullptr;
+    for (QTabBar* bar : m_window->findChildren<QTabBar*>(Qt::FindDirectChildrenOnly))
+        if (bar->isVisible() && bar->count() > 2) tabs = bar;
     QVERIFY(tabs);
     int tab = 0;
     while (tab < tabs->count() && tabs->tabText(tab) != console->windowTitle()) ++tab;

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The time line: what it tells is what the stage showed, and the run follows the hand on it.
+#include "engine/script/played_run.h"
+#include "tests/ui/widgets/shown_window.h"
+#include "ui/widgets/documents.h"
+#include "ui/widgets/event_panel.h"
+#include "ui/widgets/inspector_panel.h"
+#include "ui/widgets/timeline_view.h"
+
+#include <QAbstractButton>
+#include <QAccessible>
+#include <QTableView>
+
+using namespace zab;
+
+class TestTimelineFlow : public QObject {
+    Q_OBJECT
+
+private slots:
+    void cleanup() { m_window.reset(); }
+
+    void theBandsOfEveryLessonAreWhatTheStageShows() {
+        const QFileInfoList files = QDir(":/lessons").entryInfoList({"*.lab"}) + (qEnvironmentVariableIsSet("ZAB_ALL") ? QDir(":/scenarios").entryInfoList({"*.lab"}) : QFileInfoList());
+        QVERIFY(files.size() > 10);
+        QStringList wrong;
+        for (const QFileInfo& info : files) {
+            QFile file(info.filePath());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            PlayedRun run(scriptOf(file.readAll().toStdString()));
+            Timeline line;
+            while (!run.player.atEnd() && run.player.playStatement()) {
+                line.follow(run.lab.trace(), run.lab.view(), {});
+                if (const int actor = toldWrongly(line, run.lab.view())) wrong << info.fileName() + ' ' + QString::number(actor);
+            }
+        }
+        wrong.removeDuplicates();
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(", ")));
+    }
+
+    void rareThingsAreSeenInALongRunThatHasLeftMemory() {
+        const std::string load = "C1 load outstanding 10 total 500\nrun 5m\n";
+        for (const EventId kept : {1'000'000, 5000}) {
+            PlayedRun run(scriptOf(std::string(kElected) + "C1 connect S1\nrun 1s\n" + load + "crash S3\nrun 5s\n" + load));
+            run.lab.keepNewest(kept);
+            QVERIFY(run.player.play());
+            Timeline line;
+            line.follow(run.lab.trace(), run.lab.view(), {});
+            QCOMPARE(toldWrongly(line, run.lab.view()), 0);
+            for (const AxisMeasure measure : {AxisMeasure::Time, AxisMeasure::Events, AxisMeasure::Compressed}) {
+                TimelineOptions options;
+                options.size = {1200, 200};
+                options.measure = measure;
+                options.span = line.placeOf(line.end(), measure);
+                options.words = true;
+                const StageScene scene = timelineScene(line, options, m_look.theme());
+                QVERIFY(scene.still.size() < 500 && shows(scene, "crash"));
+                const auto looks = [](const ShapeGroup& g) { return g.name == "S1: LOOKING" && g.bounds.left() > 100 && g.bounds.width() >= 3; };
+                QCOMPARE(std::any_of(scene.still.begin(), scene.still.end(), looks), kept > 5000);
+                if (measure == AxisMeasure::Time) QCOMPARE(shows(scene, "No longer in memory"), kept == 5000);
+            }
+        }
+    }
+
+    void thirtyLanesHaveTheirNames() {
+        PlayedRun run(scriptOf(std::string(kElected) + "C1-C27 connect\nrun 1s\n"));
+        QVERIFY(run.player.play());
+        Timeline line;
+        line.follow(run.lab.trace(), run.lab.view(), {});
+        TimelineOptions options;
+        options.size = {1200, 510};
+        QVERIFY(shows(timelineScene(line, options, m_look.theme()), "C27"));
+        options.size = {1200, 150};
+        QVERIFY(!shows(timelineScene(line, options, m_look.theme()), "C27"));
+        options.firstLane = 29;
+        QVERIFY(shows(timelineScene(line, options, m_look.theme()), "C27"));
+    }
+
+    void theCursorIsDraggedOverAnElection() {
+        open("crash S3\nrun 2s\n");
+        const std::uint64_t digest = trace().digest();
+        const RunSpot end = m_view->line().end();
+        QVERIFY(m_window->stage().height() > 2 * m_view->height());
+        QTest::mousePress(m_view, Qt::LeftButton, {}, at(end));
+        QList<int> leaders;
+        for (QPoint p = at({}); p.x() < m_view->width(); p.rx() += 12) {
+            QTest::mouseMove(m_view, p - QPoint(5, 0));  // overtaken by the next one
+            QTest::mouseMove(m_view, p);
+            settle();
+            QCOMPARE(trace().size(), m_view->options().cursor.events);
+            QCOMPARE(m_view->line().end(), end);
+            if (const int leader = m_window->feed().view()->leader.value; leaders.isEmpty() || leaders.back() != leader) leaders << leader;
+        }
+        QTest::mouseRelease(m_view, Qt::LeftButton);
+        QCOMPARE(leaders, (QList<int>{0, 3, 0, 2}));
+        QCOMPARE(trace().digest(), digest);
+    }
+
+    void aLineIsPointedAtClickedAndHidden() {
+        open("C1 connect S1\nrun 1s\n");
+        const ShapeGroup line = named("S3: PROPOSAL 1.1 → S1");
+        QVERIFY(line.state.contains("arrives after"));
+        const QPoint on = QLineF(line.path[0], line.path[1]).pointAt(0.8).toPoint();
+        QTest::mouseMove(m_window->windowHandle(), m_view->mapTo(m_window.get(), on));
+        QTRY_COMPARE(m_window->lens().pointed().event, line.target.event);
+        QTest::mouseClick(m_view, Qt::LeftButton, {}, on);
+        settle();
+        QCOMPARE(m_window->feed().view()->now, trace().at(line.target.event).time);
+        QTRY_COMPARE(m_window->inspector().inspection().event, line.target.event);
+        QVERIFY(named("S3: COMMIT").target && !named("S3: PING").target);
+        chip("commits");
+        chip("pings");
+        QVERIFY(!named("S3: COMMIT").target && named("S3: PING").target);
+
+        m_window->showPanel("event");
+        const QImage plain = m_window->events().table()->grab().toImage();
+        m_window->lens().pointAt(Selection::ofServer(ServerId{3}));
+        QVERIFY(m_window->events().table()->grab().toImage() != plain);
+    }
+
+    void aCrashInThePastIsAnotherFuture() {
+        open("C1 connect S1\nrun 1s\n");
+        m_view->choose(named("S3: PROPOSAL 1.1 → S2").target);
+        m_window->client().runAtOnce(scriptOf("servers 3\ncrash S2\n").statements.back());
+        settle();
+        QVERIFY(shows(m_view->scene(), "crash") && !named("S3: COMMIT").target);
+        m_window->client().runAtOnce(scriptOf("servers 3\nrun 1s\n").statements.back());
+        settle();
+        press(Qt::Key_0);
+        QVERIFY(named("S3: PROPOSAL 1.1 → S2").state.endsWith("lost"));
+    }
+
+    void aQuestionHidesWhatComesAfterIt() {
+        open("ask \"Who leads next?\"\ncrash S3\nrun 2s\n");
+        QVERIFY(named("S2: LEADING").target);
+        QTest::mouseClick(m_view, Qt::LeftButton, {}, named("Who leads next?").bounds.center().toPoint());
+        settle();
+        QVERIFY(m_window->feed().progress().asks);
+        for (const ShapeGroup& g : m_view->scene().still) QVERIFY(g.target.event < trace().size());
+    }
+
+    void keysWalkZoomAndMeasure() {
+        open("crash S3\nrun 2s\n");
+        const SimTime end = m_window->feed().view()->now;
+        press(Qt::Key_BracketRight);
+        press(Qt::Key_Up);
+        const EventId last = m_window->lens().selection().event;
+        press(Qt::Key_Up);
+        QVERIFY(m_window->lens().selection().event < last);
+        press(Qt::Key_Down);
+        QCOMPARE(m_view->selected().event, last);
+        press(Qt::Key_BracketLeft);
+        QVERIFY(m_view->options().range == std::pair(RunSpot{trace().size(), trace().at(last).time}, RunSpot{trace().known(), end}));
+        const QAccessibleInterface* list = QAccessible::queryAccessibleInterface(m_view);
+        QVERIFY(list->childCount() > 30 && !list->child(30)->text(QAccessible::Name).isEmpty());
+
+        chip("time");
+        const double x = m_view->xOf(m_view->options().cursor);
+        for (int i = 0; i < 25; ++i) press(Qt::Key_Plus);
+        QVERIFY(m_view->options().span == 10 && std::abs(m_view->xOf(m_view->options().cursor) - x) < 1);
+        QNativeGestureEvent pinch(Qt::ZoomNativeGesture, QPointingDevice::primaryPointingDevice(), 2, {x, 50}, {}, {}, -0.5, {});
+        QCoreApplication::sendEvent(m_view, &pinch);
+        QVERIFY(m_view->options().span > 15);
+        for (int i = 0; i < 30; ++i) press(Qt::Key_Minus);
+        QCOMPARE(m_view->options().span, 3.6e9);
+    }
+
+private:
+    static constexpr const char* kElected = "servers 3\nstart all\nrun 1s\n";
+    static Script scriptOf(const std::string& text) { return std::get<Script>(parseScript(text, "test")); }
+    /// The first actor whose newest band is not what the view has; 0 if there is none.
+    static int toldWrongly(const Timeline& line, const ClusterView& view) {
+        const auto band = [&](ActorId actor) { return line.bands(actor).empty() ? LaneBand() : line.bands(actor).back(); };
+        for (const ServerView& s : view.servers) {
+            const bool frozen = s.life == ServerLife::Frozen, runs = frozen || s.life == ServerLife::Up;
+            if (band(s.id).frozen != frozen || band(s.id).state != (runs ? static_cast<LaneBand::State>(s.state) : LaneBand::State::Down)) return s.id.value;
+        }
+        for (const ClientView& c : view.clients)
+            if ((band(c.id).state == LaneBand::State::Connected) != c.connected) return ActorId(c.id).value;
+        return 0;
+    }
+    static bool shows(const StageScene& scene, const QString& text) {
+        for (const ShapeGroup& g : scene.still)
+            if (std::any_of(g.shapes.begin(), g.shapes.end(), [&](const Shape& shape) { return shape.text.startsWith(text); })) return true;
+        return false;
+    }
+    /// Played to its end, and all of it in the picture.
+    void open(const std::string& afterElection) {
+        m_window = shownWindow(m_look);
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        m_view = m_window->findChild<TimelineView*>();
+        m_window->documents().open(scriptOf(kElected + afterElection));
+        m_window->client().playScript();
+        press(Qt::Key_M, Qt::AltModifier);
+        QVERIFY(m_view->hasFocus());
+        press(Qt::Key_0);
+    }
+    void settle() {
+        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits(); }, 20000));
+    }
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
+        QTest::keyClick(m_window->windowHandle(), key, modifiers);
+        settle();
+    }
+    void chip(const QString& word) {
+        for (QAbstractButton* button : m_view->parentWidget()->findChildren<QAbstractButton*>())
+            if (button->text() == word) QTest::mouseClick(button, Qt::LeftButton);
+    }
+    ShapeGroup named(const QString& name) const {
+        for (const ShapeGroup& g : m_view->scene().still)
+            if (g.name.startsWith(name)) return g;
+        return {};
+    }
+    QPoint at(RunSpot spot) const { return QPointF(m_view->xOf(spot), m_view->frame().ruler.center().y()).toPoint(); }
+    const Trace& trace() const { return m_window->feed().trace(); }
+
+    Appearance m_look;
+    std::unique_ptr<MainWindow> m_window;
+    TimelineView* m_view = nullptr;
+};
+
+QTEST_MAIN(TestTimelineFlow)
+#include "tst_timeline_flow.moc"
