@@ -169,9 +169,10 @@ void TimelinePen::drawSilences() {
 std::vector<TimelinePen::Column> TimelinePen::columnsOf(int count, const std::function<double(int)>& edge) const {
     std::vector<Column> columns;
     Column column;
+    EventId before = 0;
     for (int i = 0; i <= count; ++i) {
         const EventId events = std::min(m_line.spotAt(edge(i), m_options.measure).events, m_horizon.events);
-        column = {column.end, {}, 0, 0};
+        column = {column.end, {}, 0, 0, events - std::exchange(before, events)};
         for (std::size_t kind = 0; kind < kTrafficKinds; ++kind) {
             if (m_options.shown[kind]) column.end[kind] = m_line.strokes(kind).before(events);
             const std::size_t packets = travels(kind) ? column.end[kind] - column.first[kind] : 0;

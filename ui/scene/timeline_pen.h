@@ -26,6 +26,7 @@ private:
     struct Column {
         std::array<std::size_t, kTrafficKinds> first{}, end{};
         std::size_t packets = 0, most = 0;  ///< how many are packets; their most frequent kind
+        EventId events = 0;                 ///< of every kind
     };
     struct Silence {
         QRectF area;

@@ -193,7 +193,8 @@ void TimelinePen::drawRuler() {
                              : value < 1'000'000 ? durationText(usec(value))
                                                  : tr("%1 s").arg(static_cast<double>(value) / 1e6, 0, 'f', decimals);
         const QRectF box(x, row.top(), widthOf(text), row.height());
-        if (x < row.left() || box.right() > row.right() || !claim(box)) continue;
+        const bool leftOut = std::any_of(m_silences.begin(), m_silences.end(), [x](const Silence& s) { return x > s.area.left() && x < s.area.right() && s.area.width() < 200; });
+        if (leftOut || x < row.left() || box.right() > row.right() || !claim(box)) continue;
         m_b.rect(g, {x, row.top() + 3, 1, row.height() - 2}, 0, m_b.ink(Ink::LineStrong));
         write(g, box, text, Ink::TextSoft, Ink::Surface, FontRole::Small);
     }
@@ -252,9 +253,10 @@ void TimelinePen::drawOverview() {
     ShapeGroup& bars = group();
     m_b.rect(bars, strip, 0, m_b.ink(Ink::Raised));
     for (std::size_t i = 0; i < columns.size(); ++i) {
-        if (columns[i].packets == 0) continue;
+        if (columns[i].events == 0) continue;
+        const Ink ink = columns[i].packets == 0 ? Ink::LineStrong : trafficInk(static_cast<Traffic>(columns[i].most));
         const double height = std::round(strip.height() * std::min(0.9, 0.25 + std::log2(static_cast<double>(columns[i].packets) + 1) / 7));
-        m_b.rect(bars, {strip.left() + static_cast<double>(i) * kBar, strip.bottom() - height, kBar - 2, height}, 0, m_b.ink(trafficInk(static_cast<Traffic>(columns[i].most))));
+        m_b.rect(bars, {strip.left() + static_cast<double>(i) * kBar, strip.bottom() - height, kBar - 2, height}, 0, m_b.ink(ink));
     }
     for (std::size_t i = 1; i < scale.knots().size() && scale.knots()[i].events <= m_horizon.events; ++i) {
         const OverviewScale::Knot &a = scale.knots()[i - 1], &b = scale.knots()[i];
