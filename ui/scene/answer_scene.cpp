@@ -156,7 +156,8 @@ void addAnswers(StageScene& scene, const ClusterView& view, const StageLayout& l
             BoxPlacer tight = placerOfAnswers(view, layout, clients, draw, true);
             for (const QRectF& other : scene.answers) tight.keepOut(other, 3 * s);
             box = tight.place(size, place->second.chip, kAnswerReach * s).box;
-            if (box.isEmpty()) box = tight.place(size, place->second.chip, 3 * kAnswerReach * s).box;
+            // Below two stages the answers that differ stand in words.
+            if (box.isEmpty() && !options.differences) box = tight.place(size, place->second.chip, 3 * kAnswerReach * s).box;
         }
         if (box.isEmpty()) continue;
         placer->keepOut(box, 3 * s);

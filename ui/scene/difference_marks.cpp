@@ -82,19 +82,18 @@ void markGroup(ShapeGroup& g, const Differences& d, const StageLayout& layout, c
             break;
         default:
             if (!partOfCardDiffers(t, d)) return;
-            markWithRing(g, g.bounds, 3, 2, draw);
-            // These have a ground of their own, which would hide most of it.
-            if (t.kind == HitKind::Value || t.kind == HitKind::Eureka) draw.rect(g, g.bounds, 4 * draw.scale(), {}, draw.ink(Ink::Looking), 2);
+            if (t.kind == HitKind::Value || t.kind == HitKind::Eureka) markLabels(g, 0, draw, t.kind == HitKind::Eureka ? 3 : 1);
+            else markWithRing(g, g.bounds, 3, 2, draw);
     }
     sayItDiffers(g, draw);
 }
 
 }  // namespace
 
-void markLabels(ShapeGroup& g, std::size_t first, const ShapeBuilder& draw) {
+void markLabels(ShapeGroup& g, std::size_t first, const ShapeBuilder& draw, int most) {
     for (std::size_t i = first; i < g.shapes.size(); ++i) {
         Shape& label = g.shapes[i];
-        if (label.kind != ShapeKind::Label) continue;
+        if (label.kind != ShapeKind::Label || most-- <= 0) continue;
         label.color = draw.ink(Ink::Text);
         label.on = draw.ink(Ink::Highlight);
         QRectF box = label.rect;

@@ -8,8 +8,8 @@
 
 namespace zab {
 
-/// Puts the ground under the labels among the group's shapes from number `first` on.
-void markLabels(ShapeGroup& g, std::size_t first, const ShapeBuilder& draw);
+/// Puts the ground under the labels among the group's shapes from number `first` on, at most so many.
+void markLabels(ShapeGroup& g, std::size_t first, const ShapeBuilder& draw, int most = 1);
 /// Puts a ring of that width, at scale 1, behind the group.
 void markWithRing(ShapeGroup& g, const QRectF& around, double radius, double width, const ShapeBuilder& draw);
 /// Adds to the group's words that it differs.

@@ -17,6 +17,7 @@ constexpr double kGapX = 62, kGapY = 40;         // between cards, at scale 1: r
 // From the scale on at which texts are readable, room goes to the links rather than to the cards.
 constexpr double kMoreGapX = 300, kMoreGapY = 90;
 constexpr double kClientFlight = 50;             // between a client and its server
+constexpr double kShortFlight = 14;              // on half a stage
 constexpr double kZoneGap = 8;
 
 /// Where server `i` of `n` stands on the unit circle: clockwise, the gap between the first and the last at the bottom.
@@ -38,8 +39,8 @@ ClientSide sideOf(QPointF unit, double threshold) {
     return unit.y() > 0 ? ClientSide::Below : ClientSide::Above;
 }
 
-QRectF zoneBeside(const QRectF& card, ClientSide side, double s) {
-    const double across = (stage_size::kChipWidth + kClientFlight) * s, up = (stage_size::kChipHeight + kClientFlight * 0.72) * s;
+QRectF zoneBeside(const QRectF& card, ClientSide side, double s, double flight = kClientFlight) {
+    const double across = (stage_size::kChipWidth + flight) * s, up = (stage_size::kChipHeight + flight * 0.72) * s;
     switch (side) {
         case ClientSide::Left: return {card.left() - across, card.top(), across, card.height()};
         case ClientSide::Right: return {card.right(), card.top(), across, card.height()};
@@ -56,7 +57,7 @@ bool apart(const QRectF& a, const QRectF& b, double gapX, double gapY) {
 }
 
 /// Cards on the largest ellipse that the field has room for; empty if they come too close at this scale.
-std::vector<CardPlace> tryPlaces(const ClusterView& view, const QRectF& field, CardLevel level, QSizeF nominal, double threshold, double s, double readable) {
+std::vector<CardPlace> tryPlaces(const ClusterView& view, const QRectF& field, CardLevel level, QSizeF nominal, double threshold, double s, double readable, double flight) {
     const std::size_t n = view.servers.size();
     const QSizeF size = nominal * s;
     std::vector<QPointF> unit(n);
@@ -67,7 +68,7 @@ std::vector<CardPlace> tryPlaces(const ClusterView& view, const QRectF& field, C
         places[i].id = view.servers[i].id;
         places[i].side = sideOf(unit[i], threshold);
         const QRectF card(QPointF(-size.width() / 2, -size.height() / 2), size);
-        const QRectF all = card.united(zoneBeside(card, places[i].side, s));
+        const QRectF all = card.united(zoneBeside(card, places[i].side, s, flight));
         const double reach = unit[i].x() < 0 ? -all.left() : all.right();
         if (std::abs(unit[i].x()) > 1e-6) radiusX = std::min(radiusX, (field.width() / 2 - reach) / std::abs(unit[i].x()));
         top = std::min(top, unit[i].y());
@@ -82,7 +83,7 @@ std::vector<CardPlace> tryPlaces(const ClusterView& view, const QRectF& field, C
     for (std::size_t i = 0; i < n; ++i) {
         const QPointF c = origin + QPointF(unit[i].x() * radiusX, unit[i].y() * radiusY);
         places[i].card = QRectF(c - QPointF(size.width() / 2, size.height() / 2), size);
-        places[i].clientZone = zoneBeside(places[i].card, places[i].side, s);
+        places[i].clientZone = zoneBeside(places[i].card, places[i].side, s, flight);
         // Beside the topmost of cards that have grown, two clients are enough: more would push its neighbours down, and fold all cards.
         if (n >= 5 && unit[i].x() == 0 && places[i].side == ClientSide::Left && nominal != stage_size::card(level, view.cap.eureka))
             places[i].clientZone.setHeight((2 * stage_size::kChipHeight + 4) * s);
@@ -99,7 +100,7 @@ std::vector<CardPlace> tryPlaces(const ClusterView& view, const QRectF& field, C
     return places;
 }
 
-Plan largest(const ClusterView& view, const QRectF& field, CardLevel level, QSizeF nominal, double most, double readable) {
+Plan largest(const ClusterView& view, const QRectF& field, CardLevel level, QSizeF nominal, double most, double readable, double flight) {
     Plan best;
     best.level = level;
     double worth = 0;
@@ -107,7 +108,7 @@ Plan largest(const ClusterView& view, const QRectF& field, CardLevel level, QSiz
         double low = 0.02, high = most;
         for (int k = 0; k < 24; ++k) {
             const double s = k == 0 ? most : (low + high) / 2;
-            std::vector<CardPlace> places = tryPlaces(view, field, level, nominal, threshold, s, readable);
+            std::vector<CardPlace> places = tryPlaces(view, field, level, nominal, threshold, s, readable, flight);
             if (places.empty()) {
                 high = s;
                 continue;
@@ -138,7 +139,7 @@ Plan bestPlan(const ClusterView& view, const Theme& theme, const QRectF& field, 
         const double wider = backRow > 0 ? 20 : 0;   // small letters are as large as the others then
         const QSizeF nominal = stage_size::card(level, view.cap.eureka) + QSizeF(wider, static_cast<double>(values) * stage_size::kValueRow);
         if (level == CardLevel::Compact && theme.projector() && field.height() < 2.2 * nominal.height() * backRow * 0.92) continue;   // above a panel
-        Plan next = largest(view, field, level, nominal, most, std::max(backRow, halved ? 1.0 : 0.74));
+        Plan next = largest(view, field, level, nominal, most, std::max(backRow, halved && level != CardLevel::Mini ? 1.0 : 0.74), halved ? kShortFlight : kClientFlight);
         if (halved && level == CardLevel::Full && next.scale < 0.9) continue;
         if (plan.cards.empty() || next.scale > plan.scale * 1.12) plan = std::move(next);
         if (plan.scale >= least) break;

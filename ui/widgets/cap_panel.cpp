@@ -59,6 +59,12 @@ QFont tableFont(const Theme& theme, const QWidget& widget) {
 
 double secondsOf(SimTime t) { return static_cast<double>(t.us) / 1e6; }
 
+/// Whose sides can be chosen: of two futures the one that was cut in more ways.
+const CapView& withMoreSides(const TraceFeed& feed) {
+    const CapView &shown = feed.view()->cap, &beside = feed.beside().view()->cap;
+    return beside.sides.size() > shown.sides.size() ? beside : shown;
+}
+
 /// The side of these servers; where the network was never cut like that, the one that the first of them is on.
 const CapSideView* sideLike(const CapView& view, const std::vector<ServerId>& servers) {
     auto side = std::ranges::find(view.sides, servers, &CapSideView::servers);
@@ -69,19 +75,22 @@ const CapSideView* sideLike(const CapView& view, const std::vector<ServerId>& se
 
 /// Stack 0 grows upwards, stack 1 downwards. Returns the height of the highest bar.
 double fillStack(QCustomPlot& plot, std::size_t stack, const std::vector<CapPoint>& points, double width) {
-    QVector<double> time, layers[std::size(kLayers)];
+    QVector<double> times[std::size(kLayers)], layers[std::size(kLayers)];
     double top = 1;
     for (const CapPoint& point : points) {
         const std::int64_t counts[] = {point.fresh, point.stale, point.refused};
-        time << secondsOf(point.time) + width / 2;
-        for (std::size_t l = 0; l < std::size(kLayers); ++l) layers[l] << static_cast<double>(stack == 0 ? counts[l] : -counts[l]);
+        for (std::size_t l = 0; l < std::size(kLayers); ++l) {
+            if (l > 0 && counts[l] == 0) continue;   // its edge would be seen
+            times[l] << secondsOf(point.time) + width / 2;
+            layers[l] << static_cast<double>(stack == 0 ? counts[l] : -counts[l]);
+        }
         top = std::max(top, static_cast<double>(point.fresh + point.stale + point.refused));
     }
     for (std::size_t l = 0; l < std::size(kLayers); ++l) {
         auto* bars = static_cast<QCPBars*>(plot.plottable(static_cast<int>(stack * std::size(kLayers) + l)));
         bars->setWidth(width);
         bars->setBaseValue(stack == 0 ? 0 : -0.08 * top);   // a gap between the two
-        bars->setData(time, layers[l], true);
+        bars->setData(times[l], layers[l], true);
     }
     return top;
 }
@@ -268,7 +277,7 @@ void CapPanel::refresh() {
         qobject_cast<QTableView*>(m_tables->widget(0))->setColumnHidden(m_outcomes.columnCount({}) - fromEnd, m_bench.appearance.projector());
     m_contents.show(view.cap, view.now);
     m_clients.show(view.cap);
-    showSides(view.cap);
+    showSides(withMoreSides(m_bench.feed));
     plot();
     fitTables();
 }
@@ -318,7 +327,7 @@ void CapPanel::compareTables() {
 }
 
 void CapPanel::plot() {
-    const CapView& view = m_bench.feed.view()->cap;
+    const CapView& view = withMoreSides(m_bench.feed);
     const bool compares = m_bench.feed.progress().comparison.has_value();
     const auto views = comparedViews(m_bench.feed);
     std::array<const CapSideView*, 2> sides{};

@@ -218,7 +218,7 @@ void RecipePanel::showFutures() {
 void RecipePanel::updateLists() {
     const int before = m_list.rowCount();
     m_list.setRecipes(m_bench.feed.view()->recipes);
-    if (m_list.rowCount() != before) arrange();
+    if (m_list.rowCount() != before || m_bench.feed.progress().comparison.has_value() != (m_pages->currentWidget() == m_futures)) arrange();
     const int row = m_list.rowOf(m_path);
     if (row >= 0 && m_listView->currentIndex().row() != row) m_listView->setCurrentIndex(m_list.index(row, 0));
     m_parts.setRecipe(recipe() ? *recipe() : RecipeView());
@@ -337,7 +337,7 @@ void RecipePanel::arrange() {
     const bool projector = m_bench.appearance.theme().projector(), roomy = width() >= kButtonsFit;
     for (QToolButton* button : m_quick) button->setVisible(roomy && !projector);
     for (QWidget* w : std::initializer_list<QWidget*>{m_tabs, m_contest, m_more, m_end}) w->setVisible(!projector);
-    m_listView->setVisible(!projector && (roomy || m_list.rowCount() > 1));
+    m_listView->setVisible(!projector && ((roomy && !m_bench.feed.progress().comparison) || m_list.rowCount() > 1));
     m_listView->setColumnHidden(RecipeListModel::Kind, !roomy);
     if (projector) m_tabs->setCurrentIndex(Picture);
     m_summary->setFont(projectorFont(m_bench.appearance.theme(), *this));

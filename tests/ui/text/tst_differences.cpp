@@ -60,6 +60,15 @@ private slots:
         QVERIFY(between(kServing + "C1 set /a \"x\"\n" + later, kServing + "C1 set /a \"y\"\n" + later).has({Aspect::Inner, ServerId{2}}));
     }
 
+    void aLargeTreeNamesItsNewestDifferences() {
+        std::string many;
+        for (int i = 0; i < 100; ++i) many += "C1 create /n sequential async\n";
+        const auto run = [&](const std::string& data) { return kServing + "C1 set /a " + data + "\n" + many + "C1 create /b " + data + "\nrun 2s\n"; };
+        const Differences d = between(run("\"x\""), run("\"y\""));
+        QVERIFY(d.has({Aspect::Znode, ServerId{1}, {}, {}, "/b"}));
+        QVERIFY(d.has({Aspect::Tree, ServerId{1}}));
+    }
+
     void aServerMayBeMissing() { QCOMPARE(said(between("servers 3\n", "servers 5\n")), QStringList{"S4, S5|does not exist|down"}); }
 
     void pingsAreNoNews() {
