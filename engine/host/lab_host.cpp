@@ -174,14 +174,16 @@ void LabHost::carryOutRequest(const PlayScript&) {
 
 void LabHost::carryOutRequest(const NextBeat& r) {
     stopPlaying();
-    goOn(r.asStep && player().atQuestion() ? player().stepForward(StepSize::Milestone) : player().nextBeat());
-    takeBesideAlong();
+    PlayedRun& run = m_branches.teller();
+    if (r.asStep && (run.player.atQuestion() || (m_branches.both() && run.player.saysDone() == run.player.says()))) return carryOutRequest(StepForwardBy{StepSize::Milestone});
+    goOn(run.player.nextBeat());
+    if (LockStep* both = m_branches.both()) both->seek(run.lab.instant());
 }
 
 void LabHost::carryOutRequest(const PreviousBeat&) {
     stopPlaying();
-    player().previousBeat();
-    takeBesideAlong();
+    m_branches.teller().player.previousBeat();
+    if (LockStep* both = m_branches.both()) both->seek(m_branches.teller().lab.instant());
 }
 
 void LabHost::seek(std::int64_t step) {
