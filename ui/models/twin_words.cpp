@@ -50,7 +50,7 @@ QStringList TwinWords::spoken(const TraceFeed& shown) {
                       tr("You act in %1.").arg(letter(twinSideOf(shown))), clocks(shown)};
     for (std::size_t side = 0; side < 2; ++side) {
         const TraceFeed& feed = twinAt(shown, side);
-        lines << of(side, headlineOf(narrationOf(feed.trace()), feed));
+        if (feed.progress().asks || !twinAt(shown, 1 - side).progress().asks) lines << of(side, headlineOf(narrationOf(feed.trace()), feed));
     }
     return lines << summary(shown, differences(shown));
 }

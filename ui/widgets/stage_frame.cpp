@@ -82,7 +82,7 @@ int StageFrame::heightForWords(const Theme& theme, int width) const {
     return std::min(height, heightInFrame(QStringLiteral("x\nx\nx\nx"), font, width));
 }
 
-void StageFrame::refresh(const Theme& theme, int wordsHeight) {
+void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     const Progress& progress = m_feed.progress();
     const std::size_t side = twinSideOf(m_feed);
     const QString letter = TwinWords::letter(side);
@@ -104,6 +104,7 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight) {
     if (progress.comparison->alignment != Alignment::Time) m_origin->setText(timeText(m_feed.view()->now));
     else m_origin->setText(wide ? branchOrigin(progress.branch) : QString());
     showWords(theme, wordsHeight);
+    if (asked && !progress.asks) m_words->clear();
 }
 
 void StageFrame::showWords(const Theme& theme, int height) {

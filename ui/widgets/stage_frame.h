@@ -25,7 +25,8 @@ public:
     QString sentence() const;
     /// In which the longest text of its lesson can be read, if the frame has that width.
     int heightForWords(const Theme& theme, int width) const;
-    void refresh(const Theme& theme, int wordsHeight);
+    /// `asked`: either future is at a question, whose answer the other one must not give away.
+    void refresh(const Theme& theme, int wordsHeight, bool asked);
 
 private:
     QFont wordsFont(const Theme& theme) const;

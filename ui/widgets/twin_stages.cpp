@@ -52,7 +52,7 @@ void TwinStages::refresh() {
     m_beside->setVisible(compares);
     m_row->setDirection(twinSideOf(m_bench.feed) == 0 ? QBoxLayout::LeftToRight : QBoxLayout::RightToLeft);
     m_row->activate();
-    for (StageFrame* frame : {m_shown, m_beside}) frame->refresh(theme, m_wordsHeight);
+    for (StageFrame* frame : {m_shown, m_beside}) frame->refresh(theme, m_wordsHeight, m_bench.feed.progress().asks || m_bench.feed.beside().progress().asks);
     if (!compares) m_gesture.clear();
     if (!m_gesture.empty()) QTimer::singleShot(0, this, &TwinStages::passOn);  // when all have heard of the batch
 }
