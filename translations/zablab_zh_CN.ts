@@ -12377,10 +12377,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>Alt+M</translation>
     </message>
     <message>
-        <source>go to the time line. There: ↑ and ↓ walk through its lines, + and − zoom, 0 shows all, [ and ] measure</source>
-        <translation>转到时间线。在其中：↑ 和 ↓ 逐条查看，+ 和 − 缩放，0 显示全部，[ 和 ] 测量</translation>
-    </message>
-    <message>
         <source>go to the tree of futures</source>
         <translation>转到分支树</translation>
     </message>
@@ -12415,6 +12411,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>two futures: only A, only B</source>
         <translation>对比时：只看 A、只看 B</translation>
+    </message>
+    <message>
+        <source>go to the time line. There: ↑ and ↓ walk through its lines, with Ctrl they zoom, 0 shows all, [ and ] measure</source>
+        <translation>转到时间线。在其中：↑ 和 ↓ 逐条查看，加 Ctrl 缩放，0 显示全部，[ 和 ] 测量</translation>
     </message>
 </context>
 <context>

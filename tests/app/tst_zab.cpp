@@ -337,6 +337,7 @@ private slots:
                                                {"seek", {"milliseconds"}},
                                                {"handOver", {"engineMilliseconds", "windowMilliseconds"}},
                                                {"frame", {"milliseconds", "glideMilliseconds"}},
+                                               {"timeline", {"milliseconds"}},
                                                {"treeSwitch", {"equalMilliseconds", "otherMilliseconds"}}};
         for (auto part = times.begin(); part != times.end(); ++part)
             for (const QString& field : part.value()) {

@@ -193,7 +193,7 @@ void TimelinePen::drawTraffic() {
         if (m_options.shown[kind] && m_from.events < m_horizon.events) m_line.strokes(kind).addCrossing(m_from.events, lines);
     std::size_t total = lines.size();
     for (const Column& column : columns) total += column.packets;
-    const auto most = static_cast<std::size_t>(std::min(area.width() / 2, 600.0));
+    const auto most = static_cast<std::size_t>(std::min(area.width() / 2, 400.0));
     const std::size_t few = total <= most ? most : 1;  // so many in a column are still lines
     if (lines.size() > most) {                         // a burst that was sent before the left edge and is still on its way
         LaneReach reach;

@@ -42,7 +42,7 @@ QString keysText() {
         {tr("Ctrl++ and Ctrl+−"), tr("larger text, smaller text")},
         {tr("Alt+T, Alt+W, Alt+E, Alt+P"), tr("go to a panel: znode tree, why did this happen, events, properties")},
         {tr("Alt+C, Alt+O, Alt+I, Alt+B"), tr("go to a panel: console, live plots, recipes, CAP bench")},
-        {tr("Alt+M"), tr("go to the time line. There: ↑ and ↓ walk through its lines, + and − zoom, 0 shows all, [ and ] measure")},
+        {tr("Alt+M"), tr("go to the time line. There: ↑ and ↓ walk through its lines, with Ctrl they zoom, 0 shows all, [ and ] measure")},
         {QStringLiteral("Alt+K"), tr("go to the tree of futures")},
         {QStringLiteral("K"), tr("keep this future, or rename it")},
         {QStringLiteral("D"), tr("compare two futures, or end that")},

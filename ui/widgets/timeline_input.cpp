@@ -27,8 +27,8 @@ void TimelineView::makeActions() {
         const double x = xOf(m_options.cursor);
         return x >= frame().lanes.left() && x <= frame().lanes.right() ? x : frame().lanes.center().x();
     };
-    add({Qt::Key_Plus, Qt::Key_Equal}, [this, pivot] { zoom(2, pivot()); });
-    add({Qt::Key_Minus}, [this, pivot] { zoom(0.5, pivot()); });
+    add({QKeySequence(Qt::CTRL | Qt::Key_Up)}, [this, pivot] { zoom(2, pivot()); });
+    add({QKeySequence(Qt::CTRL | Qt::Key_Down)}, [this, pivot] { zoom(0.5, pivot()); });
     add({Qt::Key_0}, [this] { showWhole(); });
     add({QKeySequence(Qt::CTRL | Qt::Key_Left)}, [this] { pan(-width() / 4.0); });
     add({QKeySequence(Qt::CTRL | Qt::Key_Right)}, [this] { pan(width() / 4.0); });
@@ -40,7 +40,7 @@ void TimelineView::makeActions() {
     add({Qt::Key_Z}, [this] {
         if (m_options.range) showStretch(m_options.range->first, m_options.range->second);
     });
-    add({Qt::Key_Escape}, [this] {
+    add({Qt::Key_Backspace}, [this] {
         m_options.range.reset();
         refresh();
     });
@@ -55,7 +55,7 @@ void TimelineView::nameActions() {
     setStatusTip(tr("Drag: move the cursor. Click a line: why? Shift+drag: measure. Ctrl+wheel: zoom."));
 }
 
-/// Some of these keys mean something else in the rest of the window, so they are taken before any shortcut is looked for.
+/// Shift does not count: some keyboards need it for a digit or a bracket.
 QAction* TimelineView::actionFor(const QKeyEvent& key) const {
     const QKeySequence pressed(QKeyCombination(key.modifiers() & (Qt::ControlModifier | Qt::AltModifier), static_cast<Qt::Key>(key.key())));
     for (QAction* action : actions())

@@ -26,6 +26,7 @@ public:
     QSize minimumSizeHint() const override { return {20, sizeHint().height()}; }
 
 protected:
+    void focusInEvent(QFocusEvent*) override { update(); }  // a button would take Tab from all others of its group
     void paintEvent(QPaintEvent*) override {
         const Theme& theme = m_appearance.theme();
         const bool filled = isChecked() && !m_dot;

@@ -347,7 +347,7 @@ void TestFlows::whatTakesLongCanBeStopped() {
 /// Every dock floats, moves and closes; the View menu brings it back, and the layout can be reset.
 void TestFlows::docksGoAnywhereAndBack() {
     const auto docks = m_window->findChildren<QDockWidget*>();
-    QCOMPARE(docks.size(), 8);
+    QCOMPARE(docks.size(), 10);
     QAction* reset = m_window->findChild<MainMenu*>()->resetLayout;
     std::map<QDockWidget*, Qt::DockWidgetArea> places;
     for (QDockWidget* dock : docks) {

@@ -123,7 +123,7 @@ void TestRecipeFlow::fromAWaiterToItsZnodeAndBack() {
     for (const auto& a : seen.also) acks += a.target.kind == Selection::Kind::Event && trace.at(a.target.event).kind == EventKind::AckCounted ? 1 : 0;
     QVERIFY(acks >= 1);
     // The tree has gone along.
-    const auto* tree = m_window->findChild<QTreeView*>();
+    const auto* tree = m_window->findChild<QWidget*>(QStringLiteral("treeDock"))->findChild<QTreeView*>();
     const std::string znode = part(kChain, 5)->znode;
     QVERIFY(QString::fromStdString(znode).endsWith(tree->currentIndex().data().toString()));
     // By the znode to the znode, and from there back to the waiter.

@@ -274,7 +274,7 @@ void TestRoom::theNumberOfAZnodeIsSeen() {
     const std::vector<RecipePartView>& parts = m_window->feed().view()->recipes.front().parts;
     m_window->lens().select(Selection::ofZnode(ServerId{1}, parts.back().znode));
     QVERIFY(settled());
-    auto* tree = m_window->findChild<QTreeView*>();
+    auto* tree = m_window->findChild<QDockWidget*>(QStringLiteral("treeDock"))->findChild<QTreeView*>();
     QVERIFY(tree);
     const QModelIndex index = tree->currentIndex().siblingAtColumn(0);
     const QString name = index.data().toString();

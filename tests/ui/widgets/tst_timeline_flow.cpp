@@ -155,12 +155,12 @@ private slots:
 
         chip("time");
         const double x = m_view->xOf(m_view->options().cursor);
-        for (int i = 0; i < 25; ++i) press(Qt::Key_Plus);
+        for (int i = 0; i < 25; ++i) press(Qt::Key_Up, Qt::ControlModifier);
         QVERIFY(m_view->options().span == 10 && std::abs(m_view->xOf(m_view->options().cursor) - x) < 1);
         QNativeGestureEvent pinch(Qt::ZoomNativeGesture, QPointingDevice::primaryPointingDevice(), 2, {x, 50}, {}, {}, -0.5, {});
         QCoreApplication::sendEvent(m_view, &pinch);
         QVERIFY(m_view->options().span > 15);
-        for (int i = 0; i < 30; ++i) press(Qt::Key_Minus);
+        for (int i = 0; i < 30; ++i) press(Qt::Key_Down, Qt::ControlModifier);
         QCOMPARE(m_view->options().span, 3.6e9);
     }
 
