@@ -127,8 +127,10 @@ void TimelineView::paintEvent(QPaintEvent*) {
     catchUp();
     QPainter painter(this);
     painter.fillRect(rect(), m_bench.appearance.theme().color(Ink::Surface));
-    painter.setRenderHint(QPainter::Antialiasing);
-    for (const ShapeGroup& group : scene(false).still) {
+    const std::vector<ShapeGroup>& groups = scene(false).still;
+    const bool crowded = std::count_if(groups.begin(), groups.end(), [](const ShapeGroup& g) { return g.target.kind == HitKind::Packet; }) > 250;
+    for (const ShapeGroup& group : groups) {
+        painter.setRenderHint(QPainter::Antialiasing, !crowded || group.target.kind != HitKind::Packet);  // smooth lines are most of a frame's time
         for (const Shape& shape : group.shapes) {
             // Bands, bars and surfaces lie on whole pixels, and need no path.
             if (shape.kind == ShapeKind::Rect && shape.radius == 0 && !shape.stroke.isValid()) painter.fillRect(shape.rect.toRect(), shape.fill);
