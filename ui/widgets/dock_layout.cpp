@@ -2,6 +2,7 @@
 #include "ui/widgets/dock_layout.h"
 
 #include <QDockWidget>
+#include <QEvent>
 #include <QStatusBar>
 #include <QTabWidget>
 #include <QVBoxLayout>
@@ -14,6 +15,21 @@ namespace {
 constexpr QSize kDocksFit{1100, 640}, kLarge{1600, 900};
 constexpr int kGap = 8;   // between a card and the window's frame; between two cards it is the separator's
 
+/// A small window must not grow for panels that fold away as soon as it is shown.
+class NoMinimumUntilShown : public QObject {
+public:
+    explicit NoMinimumUntilShown(QWidget& window) : QObject(&window) {
+        window.layout()->setSizeConstraint(QLayout::SetNoConstraint);
+        window.installEventFilter(this);
+    }
+
+protected:
+    bool eventFilter(QObject* window, QEvent* event) override {
+        if (event->type() == QEvent::ShowToParent) static_cast<QWidget*>(window)->layout()->setSizeConstraint(QLayout::SetDefaultConstraint);
+        return false;
+    }
+};
+
 }  // namespace
 
 DockLayout::DockLayout(QMainWindow& window) : m_window(window), m_tabs(&window) {
@@ -22,6 +38,7 @@ DockLayout::DockLayout(QMainWindow& window) : m_window(window), m_tabs(&window) 
     window.setCorner(Qt::BottomRightCorner, Qt::RightDockWidgetArea);
     for (const auto area : {Qt::LeftDockWidgetArea, Qt::BottomDockWidgetArea, Qt::RightDockWidgetArea}) window.setTabPosition(area, QTabWidget::North);
     QObject::connect(&m_tabs, &DockTabs::changed, &m_tabs, [this] { onChange(); });
+    new NoMinimumUntilShown(window);
 }
 
 QDockWidget* DockLayout::add(const char* name, QWidget* panel, Qt::DockWidgetArea area) {
