@@ -1301,16 +1301,8 @@
         <translation>时序</translation>
     </message>
     <message>
-        <source>inner state</source>
-        <translation>内部状态</translation>
-    </message>
-    <message>
         <source>not on the stage</source>
         <translation>演示区未显示</translation>
-    </message>
-    <message>
-        <source>another one</source>
-        <translation>与 A 不同</translation>
     </message>
     <message>
         <source>link %1–%2</source>
@@ -1523,6 +1515,14 @@
     <message>
         <source>%1 goes on at %2</source>
         <translation>%1 在 %2 继续</translation>
+    </message>
+    <message>
+        <source>details that are not drawn</source>
+        <translation>未画出的细节</translation>
+    </message>
+    <message>
+        <source>differ from %1</source>
+        <translation>与 %1 不同</translation>
     </message>
 </context>
 <context>
@@ -6397,24 +6397,12 @@
         <translation>三台服务器</translation>
     </message>
     <message>
-        <source>Three servers beside four. A quorum is more than half: 2 of 3, and 3 of 4. Next C1 writes in both.</source>
-        <translation>三台服务器对比四台。要过半，3 台中需要 2 台，4 台中需要 3 台。接下来 C1 在两边各写一次。</translation>
-    </message>
-    <message>
         <source>Both have committed. With four servers the leader sent more packets and waited for one more ACK.</source>
         <translation>两边都已提交。有四台服务器时，leader 发送的数据包更多，还多等了一个 ACK。</translation>
     </message>
     <message>
         <source>S1 has crashed, and both have committed another write: 2 of 3 and 3 of 4 are still quorums.</source>
         <translation>S1 已崩溃，两边又都提交了一次写入：3 台中的 2 台、4 台中的 3 台仍然过半。</translation>
-    </message>
-    <message>
-        <source>Next S2 crashes as well. One of three is left, and two of four. Which ensemble can still commit?</source>
-        <translation>接下来 S2 也会崩溃。三台剩一台，四台剩两台。哪个集群还能提交？</translation>
-    </message>
-    <message>
-        <source>Neither: 2 of 4 is not more than half. Four servers survive one crash, just as three do.</source>
-        <translation>都不能：4 台中的 2 台未过半。四台服务器和三台一样，只能容忍一台崩溃。</translation>
     </message>
     <message>
         <source>It takes a fifth server to survive two crashes. Compare with the branch Five servers to see it.</source>
@@ -6471,6 +6459,18 @@
     <message>
         <source>Five voters</source>
         <translation>五台投票</translation>
+    </message>
+    <message>
+        <source>A quorum is more than half: 2 of 3, 3 of 4, and 3 of 5. Next C1 writes in both.</source>
+        <translation>要过半，3 台中需要 2 台，4 台或 5 台中需要 3 台。接下来 C1 在两边各写一次。</translation>
+    </message>
+    <message>
+        <source>Next S2 crashes as well. One of three is left, and two of four. Which of these can still commit?</source>
+        <translation>接下来 S2 也会崩溃。三台剩一台，四台剩两台。这两种集群哪个还能提交？</translation>
+    </message>
+    <message>
+        <source>Neither 1 of 3 nor 2 of 4 is more than half. Four servers survive one crash, just as three do.</source>
+        <translation>3 台中的 1 台、4 台中的 2 台都未过半。四台服务器和三台一样，只能容忍一台崩溃。</translation>
     </message>
 </context>
 <context>

@@ -296,7 +296,7 @@ QString clientStateSentence(const ClientView& client) {
     parts << StageText::tr("has seen %1").arg(zxidWord(client.lastZxid));
     if (client.outstanding > 0) parts << StageText::tr("replies it waits for: %1").arg(client.outstanding);
     if (!client.lastCall.empty()) parts << QString::fromStdString(client.lastCall);
-    if (!client.lastReply.empty()) parts << QString::fromStdString(client.lastReply);
+    if (!client.lastReply.empty() && client.outstanding == 0) parts << QString::fromStdString(client.lastReply);
     return listText(parts);
 }
 

@@ -69,7 +69,7 @@ private:
             case Aspect::Cache: return {tr("Eureka cache"), exists() ? each(std::ranges::find(m_view.cap.clients, m_key.actor.client(), &CapClientView::id)->cache, text) : tr("none")};
             case Aspect::Packet: return {tr("packets"), packets()};
             case Aspect::Timing: return {tr("timing"), nextDue()};
-            case Aspect::Inner: return {tr("inner state"), m_side == 0 ? tr("not on the stage") : tr("another one")};
+            case Aspect::Inner: return {tr("details that are not drawn"), tr("differ from %1").arg(QLatin1Char(m_side == 0 ? 'B' : 'A'))};
             default: break;
         }
         if (m_key.other.isServer()) return {tr("link %1–%2").arg(actorText(m_key.actor), actorText(m_key.other)), link()};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/dock_layout.h"
 
+#include <QCoreApplication>
 #include <QDockWidget>
 #include <QEvent>
 #include <QStatusBar>
@@ -137,6 +138,13 @@ void DockLayout::setTextScale(double scale) {
     if (!m_window.isVisible()) return;   // the layout of the last time is still to come
     if (isSmall() != wasSmall) place();
     fit();
+}
+
+void DockLayout::restore(const Desk& desk) {
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);   // what has just gone claims no room any more
+    if (desk.small != isSmall()) place();
+    else m_window.restoreState(desk.state);
+    if (desk.small != isSmall() || desk.textScale != m_textScale) fit();
 }
 
 void DockLayout::showAlone(const QDockWidget* dock) {

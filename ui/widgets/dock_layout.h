@@ -26,6 +26,16 @@ public:
     void fit();
     /// Larger letters need wider panels, and make the window a small one sooner.
     void setTextScale(double scale);
+    double textScale() const { return m_textScale; }
+    /// The panels as a person had them, while something else needs their room.
+    struct Desk {
+        QByteArray state;
+        bool small = false;
+        double textScale = 1;
+    };
+    Desk desk() const { return {m_window.saveState(), isSmall(), m_textScale}; }
+    /// Where it has no room any more, the panels come as the window has room for them.
+    void restore(const Desk& desk);
     /// A tab to the front. Opens it only if all are folded away: otherwise a person has closed it.
     void bringForward(QDockWidget* dock);
     /// That one without its title, and no other; null: none.

@@ -108,10 +108,10 @@ void MainMenu::makeMenus() {
     m_faultMenu->addSeparator();
     m_faultMenu->addActions({m_faults.drop, m_faults.delay, m_faults.duplicate, m_faults.deliver});
     m_lessonMenu = new LessonMenu(m_documents, m_window);
-    bar->addMenu(m_whatIf.menu);
     bar->addMenu(m_lessonMenu);
     m_scenarioMenu = bar->addMenu(QString());   // on the bar: its titles are long, and a menu that finds no room beside its parent covers it
     for (QMenu** menu : {&m_ruleMenu, &m_museumMenu}) *menu = new TickMenu(m_scenarioMenu);   // where an exhibit opens is ticked first
+    bar->addMenu(m_whatIf.menu);
     m_viewMenu = bar->addMenu(QString());
     m_viewMenu->addActions({projector, blank});
     m_viewMenu->addSeparator();

@@ -52,6 +52,7 @@ void MainWindow::makeDocks() {
     });
     connect(&m_appearance, &Appearance::themeChanged, this, [this] {
         if (!m_appearance.projector()) m_docks.setTextScale(m_appearance.theme().textScale());
+        if (m_feed.progress().comparison && !isFullScreen()) fitRoom();
     });
 }
 

@@ -38,7 +38,7 @@ void Projector::setOn(bool on) {
 }
 
 void Projector::begin() {
-    m_desk = m_window.saveState();
+    m_desk = m_docks.desk();
     m_deskStates = m_window.windowState() & ~Qt::WindowFullScreen;
     m_pictureAtDesk = m_picture;
     for (QToolBar* bar : m_window.findChildren<QToolBar*>()) bar->hide();
@@ -58,7 +58,9 @@ void Projector::end() {
     m_window.statusBar()->show();
     m_bench.appearance.setProjector(false);
     m_window.setWindowState(m_deskStates);  // a maximized window is maximized again
-    m_window.restoreState(m_desk);
+    for (QToolBar* bar : m_window.findChildren<QToolBar*>()) bar->show();
+    if (m_desk.textScale == m_docks.textScale()) m_desk.small = m_docks.isSmall();  // the window gets its old size a moment later
+    m_docks.restore(m_desk);
     if (m_picture && m_picture != m_pictureAtDesk) m_docks.bringForward(m_picture);
 }
 

@@ -2,6 +2,7 @@
 // Projector mode: the stage, the narration and the one picture that the run needs. The desk comes back as it was left.
 #pragma once
 
+#include "ui/widgets/dock_layout.h"
 #include "ui/widgets/workbench.h"
 
 #include <QByteArray>
@@ -14,8 +15,6 @@ class QDockWidget;
 class QMainWindow;
 
 namespace zab {
-
-class DockLayout;
 
 class Projector : public QObject {
     Q_OBJECT
@@ -51,7 +50,7 @@ private:
     QDockWidget* m_picture = nullptr;        ///< what the run needs; null: the stage tells all
     QDockWidget* m_pictureAtDesk = nullptr;  ///< the same when the desk was left
     std::size_t m_recipeCount = 0;
-    QByteArray m_desk;
+    DockLayout::Desk m_desk;
     Qt::WindowStates m_deskStates;
 };
 

@@ -2,14 +2,11 @@
 // Two stages need the room of the panels. The desk comes back as it was.
 #pragma once
 
-#include <QByteArray>
+#include "ui/widgets/dock_layout.h"
 
-class QDockWidget;
-class QMainWindow;
+#include <optional>
 
 namespace zab {
-
-class DockLayout;
 
 class TwinRoom {
 public:
@@ -21,7 +18,8 @@ public:
 private:
     QMainWindow& m_window;
     DockLayout& m_docks;
-    QByteArray m_desk;  ///< empty while no room is made
+    std::optional<DockLayout::Desk> m_desk;  ///< while room is made
+    double m_textScale = 1;
     QDockWidget* m_picture = nullptr;
 };
 

@@ -192,7 +192,7 @@ void TestContestFlow::theDeadStandInLine() {
 
 void TestContestFlow::theFirstRecipeComesToTheFront() {
     const auto inFront = [this] { return !canvas().viewport()->visibleRegion().isEmpty(); };
-    QVERIFY(m_window->showPanel(QStringLiteral("event")));
+    QVERIFY(m_window->showPanel(QStringLiteral("timeline")));
     open("lock-chain-and-herd.lab", 2);
     QTRY_VERIFY(inFront());
     // What a person has chosen stays.

@@ -59,6 +59,17 @@ private slots:
         QVERIFY(!part<TwinStages>().beside().isVisible() && !part<TwinPanel>().isVisible());
     }
 
+    void thePanelsComeBackAsThereIsRoomForThem() {
+        m_window->resize(1366, 768);
+        compareAfter(CrashServer{ServerId{2}});
+        m_look.setTextPercent(200);
+        press(Qt::Key_D);
+        QTest::qWait(50);
+        const QSize size = m_window->size();
+        m_look.setTextPercent(100);
+        QCOMPARE(size, QSize(1366, 768));
+    }
+
     void aKeptFutureOpensAgain() {
         compareAfter(CrashServer{ServerId{2}});
         press(Qt::Key_Right);
