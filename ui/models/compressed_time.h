@@ -4,6 +4,7 @@
 
 #include "engine/base/types.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace zab {
@@ -19,6 +20,8 @@ public:
 
     /// Something happens then; times come in order.
     void note(SimTime time);
+    /// Nobody knows what happens until then: it is no silence.
+    void pass(SimTime time) { m_last = std::max(m_last, time); }
     /// As it was when last() was that time.
     void rewind(SimTime time);
     SimTime last() const { return m_last; }

@@ -12,10 +12,24 @@ bool Timeline::goesOnIn(const Trace& trace) const {
     return m_trace.has(last) && trace.firstKept() >= m_trace.firstKept() && trace.firstKept() <= last && last < trace.known() && trace.at(last) == m_trace.at(last);
 }
 
+/// The same history, of which another stretch is in memory. Every command is a moment, so another history has other moments.
+bool Timeline::isToldAlready(const Trace& trace, SimTime played) const {
+    const auto &before = m_trace.moments(), &now = trace.moments();
+    const std::size_t count = before.end();
+    if (count == 0 || now.end() < count || !(now[count - 1] == before[count - 1]) || (now.end() > count && now[count].id < m_told.events)) return false;
+    return played >= m_told.time && trace.firstKept() >= m_toldFrom && trace.firstKept() <= m_told.events;
+}
+
 void Timeline::follow(const Trace& trace, const ClusterView& view, SimTime played) {
-    const bool goesOn = goesOnIn(trace);
+    const bool ahead = m_told.events > m_trace.size();
+    const bool told = (ahead || trace.firstKept() != m_trace.firstKept()) && isToldAlready(trace, played);
+    const bool goesOn = goesOnIn(trace) && (told || !ahead), anew = !goesOn && !told;
     const EventId first = goesOn ? m_trace.size() : trace.firstKept();
-    if (!goesOn) *this = {};
+    if (anew) {
+        *this = {};
+        m_told.events = m_toldFrom = first;
+    }
+    if (!goesOn) m_strokes = {};
     if (trace.firstKept() > m_trace.firstKept())
         for (Strokes& strokes : m_strokes) strokes.forgetBefore(trace.firstKept());
     m_trace = trace;
@@ -23,26 +37,34 @@ void Timeline::follow(const Trace& trace, const ClusterView& view, SimTime playe
     m_servers = static_cast<int>(view.servers.size());
     for (const ClientView& client : view.clients) expectClients(client.id.value);
 
-    while (!m_marks.empty() && m_marks.back().event.id >= first) m_marks.pop_back();
+    while (!m_marks.empty() && m_marks.back().event.id >= m_told.events) m_marks.pop_back();
     m_compressed.rewind(m_lastHeard);
-    if (!goesOn && first > 0) beginWithMoments();
-    for (EventId id = first; id < m_trace.size(); ++id) take(m_trace.at(id));
+    if (anew && first > 0) beginWithMoments();
+    for (EventId id = first; id < m_trace.size(); ++id) {
+        const Event& e = m_trace.at(id);
+        takeStroke(e);
+        if (id < m_told.events) continue;
+        take(e);
+        m_told = RunSpot::after(e);
+    }
     m_lastHeard = m_compressed.last();
     learnFrom(view);
 
     // After a jump far back, only the moments are left of what came later.
     m_end.events = std::max(m_end.events, m_trace.size());
     const auto& moments = m_trace.moments();
-    for (std::size_t i = moments.partitionPoint([this](const Event& e) { return e.id < m_trace.size(); }); i < moments.end(); ++i) {
+    for (std::size_t i = moments.partitionPoint([this](const Event& e) { return e.id < m_told.events; }); i < moments.end(); ++i) {
         takeMark(moments[i]);
-        m_compressed.note(moments[i].time);
+        m_compressed.pass(moments[i].time);
         m_end.events = moments[i].id + 1;
     }
     m_end.time = std::max({played, view.now, m_compressed.last(), m_trace.has(m_trace.size() - 1) ? m_trace.at(m_trace.size() - 1).time : SimTime()});
+    if (m_end.events > m_told.events) m_compressed.pass(m_end.time);
     m_compressed.note(m_end.time);
 }
 
 void Timeline::beginWithMoments() {
+    m_compressed.pass(keptFrom().time);
     const auto& moments = m_trace.moments();
     for (std::size_t i = 0; i < moments.end() && moments[i].id < m_trace.firstKept(); ++i) take(moments[i]);
     for (int lane = 0; lane < lanes(); ++lane) {
@@ -73,16 +95,7 @@ void Timeline::take(const Event& e) {
     if (!isNoise(e)) m_compressed.note(e.time);
     expectClients(std::max(e.actor.client().value, e.peer.client().value));
     takeState(e);
-    switch (e.kind) {
-        case EventKind::PacketSent:
-        case EventKind::PacketDelivered:
-        case EventKind::PacketLost:
-        case EventKind::TimerFired:
-        case EventKind::FsyncDone: return takeStroke(e);
-        case EventKind::LinkCut:
-        case EventKind::LinkHealed: takeCut(e); break;
-        default: break;
-    }
+    if (e.kind == EventKind::LinkCut || e.kind == EventKind::LinkHealed) takeCut(e);
     takeMark(e);
 }
 
@@ -98,8 +111,10 @@ const Stroke* Timeline::strokeOf(const Event& e) const {
 }
 
 void Timeline::takeStroke(const Event& e) {
+    const bool ends = e.kind == EventKind::PacketDelivered || e.kind == EventKind::PacketLost;
+    if (!ends && e.kind != EventKind::PacketSent && e.kind != EventKind::TimerFired && e.kind != EventKind::FsyncDone) return;
     Strokes& strokes = m_strokes[static_cast<std::size_t>(trafficOf(e))];
-    if (e.kind == EventKind::PacketDelivered || e.kind == EventKind::PacketLost) {
+    if (ends) {
         const Stroke* sent = strokeOf(e);
         if (sent && sent->end == kNoEvent) strokes.finish(static_cast<std::size_t>(sent - strokes.all().data()), e.id);
     } else if (e.actor != ActorId()) {

@@ -64,6 +64,8 @@ public:
     /// The stretch whose events are in memory; outside of it there are no strokes.
     RunSpot keptFrom() const;
     RunSpot keptTo() const;
+    /// Where the bands end. They and the silences outlast their events.
+    RunSpot toldTo() const { return m_told.events == m_end.events ? m_end : m_told; }
 
     int lanes() const { return m_servers + m_clients; }
     ActorId actorOf(int lane) const { return lane < m_servers ? ActorId(ServerId{lane + 1}) : ActorId(ClientId{lane - m_servers + 1}); }
@@ -85,6 +87,7 @@ public:
 
 private:
     bool goesOnIn(const Trace& trace) const;
+    bool isToldAlready(const Trace& trace, SimTime played) const;
     void beginWithMoments();
     void take(const Event& e);
     void takeStroke(const Event& e);
@@ -97,13 +100,15 @@ private:
 
     Trace m_trace;
     RunSpot m_end;
+    EventId m_toldFrom = 0;  ///< bands and silences are made of all events from here ...
+    RunSpot m_told;          ///< ... up to here
     int m_servers = 0, m_clients = 0;
     std::array<Strokes, kTrafficKinds> m_strokes;
     std::map<ActorId, std::vector<LaneBand>> m_bands;
     std::map<ActorId, std::set<ActorId>> m_cuts;
     std::vector<Mark> m_marks;
     CompressedTime m_compressed;
-    SimTime m_lastHeard;  ///< the newest event in memory that ends a silence
+    SimTime m_lastHeard;  ///< the newest of those events that ends a silence
 };
 
 }  // namespace zab
