@@ -75,6 +75,32 @@ std::optional<QLineF> partWithin(const QLineF& line, const QRectF& area) {
 
 }  // namespace
 
+Shape& addArrowHead(ShapeGroup& g, const ShapeBuilder& b, const QLineF& way, double length, const QColor& color) {
+    const QPointF tip = way.p2(), back = (way.p1() - tip) / way.length() * length, side(back.y() * 0.42, back.x() * -0.42);
+    Shape& arrow = b.line(g, {tip, tip + back + side, tip + back - side}, {}, 1.5);
+    arrow.closed = true;
+    arrow.fill = color;
+    return arrow;
+}
+
+void addLossCross(ShapeGroup& g, const ShapeBuilder& b, QPointF at, double width) {
+    const double size = 3 * b.theme().textScale();
+    for (const QPointF arm : {QPointF(size, size), QPointF(size, -size)}) b.line(g, {at - arm, at + arm}, b.ink(Ink::Down), width);
+}
+
+void addLaneTick(ShapeGroup& g, const ShapeBuilder& b, QPointF at, Traffic kind) {
+    const double half = 3.5 * b.theme().textScale();
+    g.bounds = {at.x() - half, at.y() - half, 2 * half, 2 * half};
+    b.rect(g, g.bounds, kind == Traffic::Disk ? 1 : half, b.ink(trafficInk(kind)), b.ink(Ink::Surface));
+}
+
+void addLaneMark(ShapeGroup& g, const ShapeBuilder& b, const QRectF& box, const QString& icon) {
+    const QColor& color = b.ink(icon == QLatin1String("heal") ? Ink::LeadingText : Ink::DownText);
+    g.bounds = box;
+    b.rect(g, box, box.height() / 2, b.ink(Ink::Surface), color, 1.5);
+    b.icon(g, box.adjusted(3, 3, -3, -3), icon, color);
+}
+
 void TimelinePen::drawLane(int lane) {
     const ActorId actor = m_line.actorOf(lane);
     const double y = m_frame.yOf(lane);
@@ -88,10 +114,10 @@ void TimelinePen::drawLane(int lane) {
     m_b.rect(g, {m_frame.lanes.left(), std::floor(y), m_frame.lanes.width(), 1}, 0, m_b.ink(Ink::Line));
 
     std::span<const LaneBand> bands = m_line.bands(actor);
-    bands = {bands.begin(), std::partition_point(bands.begin(), bands.end(), [&](const LaneBand& b) { return b.from.events <= m_to.events; })};
+    bands = {bands.begin(), std::partition_point(bands.begin(), bands.end(), [&](const LaneBand& b) { return b.from.events <= m_horizon.events && xOf(b.from) <= m_frame.lanes.right(); })};
     if (bands.empty()) return;
     const auto lastAt = [&](auto first, double x) { return std::partition_point(first + 1, bands.end(), [&](const LaneBand& b) { return xOf(b.from) <= x; }) - 1; };
-    const double end = std::round(inLanes(std::min(xOf(m_horizon), xOf(m_line.keptTo())) + 3));
+    const double end = std::round(inLanes(std::min(xOf(m_horizon), xOf(m_line.toldTo())) + 3));
     auto band = lastAt(bands.begin(), m_frame.lanes.left());
     for (double x = std::round(inLanes(xOf(band->from))); x < end;) {
         // Bands that share three pixels are one, and trouble wins: an election of 200 ms is seen in a run of hours.
@@ -124,7 +150,8 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     // Votes have the colour of LOOKING, and proposals that of FOLLOWING: a band has its full colour only where it begins.
     const bool pale = !band.frozen && band.state < LaneBand::State::Down;
     m_b.rect(g, box, 0, m_b.ink(Ink::Surface));
-    m_b.rect(g, box, 0, faint(look.fill, !pale ? 255 : band.state == LaneBand::State::Leading ? 120 : 64));
+    m_b.rect(g, box, 0, faint(look.fill, !pale ? 255 : band.state == LaneBand::State::Leading ? 120
+                                                                                              : 64));
     if (pale) m_b.rect(g, {left, box.top(), std::min(4.0, box.width()), box.height()}, 0, m_b.ink(look.fill));
     if (look.fill == Ink::DownSurface || look.fill == Ink::Raised) m_b.rect(g, box.adjusted(0.5, 0.5, -0.5, -0.5), 0, {}, m_b.ink(look.fill == Ink::Raised ? Ink::LineStrong : Ink::Down));
     if (band.cutOff)
@@ -172,7 +199,7 @@ std::vector<TimelinePen::Column> TimelinePen::columnsOf(int count, const std::fu
     EventId before = 0;
     for (int i = 0; i <= count; ++i) {
         const EventId events = std::min(m_line.spotAt(edge(i), m_options.measure).events, m_horizon.events);
-        column = {column.end, {}, 0, 0, events - std::exchange(before, events)};
+        column = {column.end, {}, 0, 0, events - std::exchange(before, events), false};
         for (std::size_t kind = 0; kind < kTrafficKinds; ++kind) {
             if (m_options.shown[kind]) column.end[kind] = m_line.strokes(kind).before(events);
             const std::size_t packets = travels(kind) ? column.end[kind] - column.first[kind] : 0;
@@ -184,18 +211,28 @@ std::vector<TimelinePen::Column> TimelinePen::columnsOf(int count, const std::fu
     return columns;
 }
 
+void TimelinePen::findDense(std::vector<Column>& columns, std::size_t few) {
+    constexpr int kCrack = 3;  // columns
+    auto end = columns.begin();
+    for (auto column = columns.begin(); column != columns.end(); ++column) {
+        if (column->packets <= few) continue;
+        if (end == columns.begin() || column - end > kCrack) end = column;
+        for (; end <= column; ++end) end->dense = true;
+    }
+}
+
 void TimelinePen::drawTraffic() {
     const QRectF& area = m_frame.lanes;
-    const std::vector<Column> columns =
+    std::vector<Column> columns =
         columnsOf(static_cast<int>(std::ceil(area.width() / kTrafficColumn)), [&](int i) { return m_frame.placeAt(inLanes(area.left() + i * kTrafficColumn)); });
     std::vector<Stroke> lines;
     for (std::size_t kind = 0; kind < kTrafficKinds; ++kind)
         if (m_options.shown[kind] && m_from.events < m_horizon.events) m_line.strokes(kind).addCrossing(m_from.events, lines);
     std::size_t total = lines.size();
     for (const Column& column : columns) total += column.packets;
-    const auto most = static_cast<std::size_t>(std::min(area.width() / 2, 400.0));
-    const std::size_t few = total <= most ? most : 1;  // so many in a column are still lines
-    if (lines.size() > most) {                         // a burst that was sent before the left edge and is still on its way
+    const auto most = static_cast<std::size_t>(std::min({area.width() / 2, 400.0, 200'000 / area.height()}));  // long lines cost more
+    findDense(columns, total <= most ? most : 1);
+    if (lines.size() > most) {  // a burst that was sent before the left edge and is still on its way
         LaneReach reach;
         EventId last = 0;
         for (const Stroke& line : lines) {
@@ -206,18 +243,18 @@ void TimelinePen::drawTraffic() {
         m_b.rect(group(), burst, 0, faint(Ink::LineStrong, 70));
         note(burst, packetsText(lines.size()));
         lines.clear();
-    } else if (total > most && columns.front().packets > few) {
+    } else if (columns.front().dense) {
         lines.clear();  // the surface goes on to the left
     }
     for (const Column& column : columns)
-        for (std::size_t kind = 0; kind < kTrafficKinds && column.packets <= few; ++kind)
+        for (std::size_t kind = 0; kind < kTrafficKinds && !column.dense; ++kind)
             for (std::size_t i = column.first[kind]; i < column.end[kind] && travels(kind); ++i) lines.push_back(m_line.strokes(kind).all()[i]);
     const Pointing& pointed = m_options.pointed;
     const bool lights = pointed.event == kNoEvent && (pointed.actor == ActorId()) == (pointed.peer == ActorId());  // a link or a write; a server lights its lane
     for (const Stroke& line : lines) drawStroke(line, lines.size() <= most / 3, lights && pointed.lights(m_line.trace().at(line.begin)));
     drawTicks(columns);
     group() = std::move(m_bandWords);
-    drawSurface(columns, few);
+    drawSurface(columns);
 }
 
 QString TimelinePen::packetsText(std::size_t count) { return tr("%1 packets").arg(QLocale(QLocale::English).toString(static_cast<qulonglong>(count))); }
@@ -228,8 +265,8 @@ QRectF TimelinePen::surfaceOf(LaneReach reach, double left, double right) const 
 }
 
 /// Dense columns side by side are one surface, in the colour of its most frequent packets.
-void TimelinePen::drawSurface(const std::vector<Column>& columns, std::size_t few) {
-    const auto dense = [few](const Column& column) { return column.packets > few; };
+void TimelinePen::drawSurface(const std::vector<Column>& columns) {
+    const auto dense = [](const Column& column) { return column.dense; };
     for (auto first = std::find_if(columns.begin(), columns.end(), dense); first != columns.end();) {
         const auto end = std::find_if_not(first, columns.end(), dense);
         const auto count = [&](std::size_t kind) { return (end - 1)->end[kind] - first->first[kind]; };
@@ -260,9 +297,7 @@ void TimelinePen::drawTicks(const std::vector<Column>& columns) {
             for (std::size_t i = first; i < end; ++i) {
                 const Event& e = m_line.trace().at(all[i].begin);
                 if (!m_frame.shows(m_line.laneOf(e.actor))) continue;
-                ShapeGroup& g = thing(HitKind::Decision, e);
-                g.bounds = {std::round(xOf(e)) - 3.5, y(m_line.laneOf(e.actor)) - 3.5, 7, 7};
-                m_b.rect(g, g.bounds, traffic == Traffic::Disk ? 1 : 3.5, m_b.ink(trafficInk(traffic)), m_b.ink(Ink::Surface));
+                addLaneTick(thing(HitKind::Decision, e), m_b, {std::round(xOf(e)), y(m_line.laneOf(e.actor))}, traffic);
             }
             continue;
         }
@@ -302,19 +337,21 @@ void TimelinePen::drawStroke(const Stroke& stroke, bool head, bool lit) {
     if (m_options.words)
         g.state = arrives ? tr("sent at %1, arrives after %2").arg(g.state, durationText(end->time - sent.time)) : (end ? tr("sent at %1, lost") : tr("sent at %1, has not arrived")).arg(g.state);
     const QColor& color = m_b.ink(trafficInk(trafficOf(sent)));
+    const bool alone = lit && (m_options.pointed.event != kNoEvent || stroke.begin == m_options.selected || (end && end->id == m_options.selected));
+    if (alone) {
+        m_b.line(g, g.path, m_b.ink(Ink::Text), 10);
+        if (m_frame.lanes.contains(way.p1())) m_b.ellipse(g, {way.p1() - QPointF(7, 7), QSizeF(14, 14)}, color, m_b.ink(Ink::Text), 2);
+    }
     if (lit) m_b.line(g, g.path, m_b.ink(Ink::Surface), 6);
-    m_b.line(g, g.path, color, lit ? 3 : m_b.theme().projector() ? 2
-                                                                 : 1,
-             end ? QVector<qreal>() : QVector<qreal>{3, 2});
+    const double width = m_b.theme().projector() ? 2 : (head && trafficOf(sent) == Traffic::Votes ? 1.4 : 1);
+    m_b.line(g, g.path, color, lit ? 3 : width, end ? QVector<qreal>() : QVector<qreal>{3, 2});
     const QPointF tip = way.p2();
     if (!end || !m_frame.lanes.contains(tip)) return;
     if (!arrives) {
-        for (const QPointF arm : {QPointF(3, 3), QPointF(3, -3)}) m_b.line(g, {tip - arm, tip + arm}, m_b.ink(Ink::Down), head ? 1.8 : 1);
+        addLossCross(g, m_b, tip, head ? 1.8 : 1);
     } else if (head && way.length() > 1) {
-        const QPointF back = (way.p1() - tip) / way.length() * (lit ? 10 : 6), side(back.y() * 0.42, back.x() * -0.42);
-        Shape& arrow = m_b.line(g, {tip, tip + back + side, tip + back - side}, {}, 0);
-        arrow.closed = true;
-        arrow.fill = color;
+        Shape& arrow = addArrowHead(g, m_b, way, alone ? 15 : (lit || m_b.theme().projector() ? 10 : 6), color);
+        if (alone) arrow.stroke = m_b.ink(Ink::Text);
     }
 }
 
@@ -337,11 +374,7 @@ void TimelinePen::drawMarks() {
             const double x = std::round(xOf(e));
             if (!m_frame.shows(lane) || x - last[lane] < size / 2) continue;
             last[lane] = x;
-            ShapeGroup& g = thing(HitKind::Decision, e);
-            g.bounds = {x - size / 2, m_frame.yOf(lane) - size / 2, size, size};
-            const QColor& color = m_b.ink(heals ? Ink::LeadingText : Ink::DownText);
-            m_b.rect(g, g.bounds, size / 2, m_b.ink(Ink::Surface), color, 1.5);
-            m_b.icon(g, g.bounds.adjusted(3, 3, -3, -3), icon, color);
+            addLaneMark(thing(HitKind::Decision, e), m_b, {x - size / 2, m_frame.yOf(lane) - size / 2, size, size}, icon);
         }
     }
 }

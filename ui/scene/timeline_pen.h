@@ -6,10 +6,17 @@
 #include "ui/scene/timeline_scene.h"
 
 #include <QCoreApplication>
+#include <QLineF>
 
 #include <functional>
 
 namespace zab {
+
+// Signs that the legend shows too. A tick and a mark set the bounds of their group.
+Shape& addArrowHead(ShapeGroup& g, const ShapeBuilder& b, const QLineF& way, double length, const QColor& color);
+void addLossCross(ShapeGroup& g, const ShapeBuilder& b, QPointF at, double width);
+void addLaneTick(ShapeGroup& g, const ShapeBuilder& b, QPointF at, Traffic kind);
+void addLaneMark(ShapeGroup& g, const ShapeBuilder& b, const QRectF& box, const QString& icon);
 
 class TimelinePen {
     Q_DECLARE_TR_FUNCTIONS(zab::TimelinePen)
@@ -27,6 +34,7 @@ private:
         std::array<std::size_t, kTrafficKinds> first{}, end{};
         std::size_t packets = 0, most = 0;  ///< how many are packets; their most frequent kind
         EventId events = 0;                 ///< of every kind
+        bool dense = false;                 ///< a part of a surface, and no lines
     };
     struct Silence {
         QRectF area;
@@ -37,6 +45,7 @@ private:
     void drawRuler();
     void drawFlags();
     void drawCursor();
+    void drawCursorTime();
     void drawRange();
     void drawOverview();
     void drawOverviewMarks(const OverviewScale& scale);
@@ -53,7 +62,9 @@ private:
     void findSilences();
     void drawSilences();
     void drawTraffic();
-    void drawSurface(const std::vector<Column>& columns, std::size_t few);
+    /// Those with more than `few` packets, and the cracks between them: stripes flicker, and cost twice what a surface costs.
+    static void findDense(std::vector<Column>& columns, std::size_t few);
+    void drawSurface(const std::vector<Column>& columns);
     QRectF surfaceOf(LaneReach reach, double left, double right) const;
     static QString packetsText(std::size_t count);
     void drawTicks(const std::vector<Column>& columns);

@@ -39,9 +39,11 @@ TimelineFrame::TimelineFrame(const TimelineOptions& options, int laneCount, cons
     letters = std::max(theme.leastPixels(), qRound((roomy ? 12 : 11) * theme.textScale()));
     const double left = std::round(letters * (laneCount > 99 ? 3.6 : 2.9)), width = std::max(40.0, options.size.width() - left - 2);
     overview = {left, 1, width, letters + (roomy ? 14.0 : 7.0)};
-    ruler = {left, overview.bottom() + 3, width, letters + 5.0};
-    const double room = std::max(letters + 3.0, options.size.height() - ruler.bottom() - 1);
-    shownLanes = std::min(laneCount, static_cast<int>(room / (letters + 3)));
+    const bool low = options.size.height() < overview.bottom() + letters + 9 + kLeastLanes * (letters + 3);
+    if (low) overview = {left, -2, width, 0};
+    ruler = {left, overview.bottom() + 3, width, letters + (low ? 4.0 : 5.0)};
+    const double least = letters + (low ? 1 : 3), room = std::max(least, options.size.height() - ruler.bottom() - 1);
+    shownLanes = std::min(laneCount, static_cast<int>(room / least));
     firstLane = std::clamp(options.firstLane, 0, laneCount - shownLanes);
     pitch = std::min(2 * std::floor(letters * 2.5), std::floor(room / std::max(1, shownLanes)));
     band = std::clamp(std::round(pitch * 0.45), letters + 0.0, letters + 6.0);
@@ -83,25 +85,25 @@ StageScene TimelinePen::draw() {
     m_scene.size = m_options.size;
     const auto between = [&](RunSpot a, RunSpot b) { return QRectF(QPointF(inLanes(xOf(a)), m_frame.lanes.top()), QPointF(inLanes(xOf(b)), m_frame.lanes.bottom())); };
     const QRectF gone[] = {between({}, m_line.keptFrom()), between(m_line.keptTo(), m_horizon)};
-    for (const QRectF& area : gone) hatch(area, {});
     findSilences();
     for (int lane = m_frame.firstLane; m_frame.shows(lane); ++lane) drawLane(lane);
     if (m_line.end().events == 0) {
         note(m_frame.lanes, tr("Nothing has happened yet. The right arrow key makes one step."));
         return std::move(m_scene);
     }
+    for (const QRectF& area : gone) hatch(area, {});
     drawSilences();
     drawTraffic();
     for (const QRectF& area : gone) note(area, tr("No longer in memory. A click computes it again."));
     hatch(between(m_horizon, m_line.end()), tr("Hidden while the question is open"));
+    drawRange();  // in the ruler, the first to come has its words
     drawCursor();
     drawFlags();
     drawRuler();
     drawMarks();
     drawLit(m_options.selected);
     if (m_options.pointed.event != m_options.selected) drawLit(m_options.pointed.event);
-    drawRange();
-    drawOverview();
+    if (!m_frame.overview.isEmpty()) drawOverview();
     return std::move(m_scene);
 }
 
@@ -220,18 +222,23 @@ void TimelinePen::drawFlags() {
             else if (e.kind == EventKind::Violation && !says(tr("%1 violated").arg(QString::fromStdString(m_line.trace().text(e.text))))) says(QStringLiteral("!"));
             else if (isLessonText(e.kind) && !says((e.kind == EventKind::Ask ? tr("text %1: question") : tr("text %1")).arg(mark.beat))) says(flagNumber(mark));
         }
+        if (look.kind == EventKind::Violation) drawCursorTime();
     }
 }
 
-/// Its time is on the left of it, for a flag of the same moment is on the right.
 void TimelinePen::drawCursor() {
     const double x = xOf(m_options.cursor);
     if (x != inLanes(x)) return;
     ShapeGroup& g = group();
     m_b.rect(g, {std::round(x) - 2, m_frame.lanes.top(), 4, m_frame.lanes.height()}, 0, faint(Ink::Surface, 200));
-    m_b.rect(g, {std::round(x) - 1, m_frame.ruler.top(), 2, m_frame.lanes.bottom() - m_frame.ruler.top()}, 0, m_b.ink(Ink::Accent));
+    m_b.rect(g, {std::round(x) - 1, m_frame.ruler.bottom() - 3, 2, m_frame.lanes.height() + 4}, 0, m_b.ink(Ink::Accent));
+}
+
+/// On the left of it, for a flag of the same moment is on the right.
+void TimelinePen::drawCursorTime() {
+    const double x = xOf(m_options.cursor);
     const QString text = timeText(m_options.cursor.time);
-    tag(g, m_frame.ruler, x - widthOf(text), text, Ink::Accent, Ink::OnAccent);
+    if (x == inLanes(x)) tag(group(), m_frame.ruler, x - widthOf(text), text, Ink::Accent, Ink::OnAccent);
 }
 
 void TimelinePen::drawRange() {
@@ -242,7 +249,7 @@ void TimelinePen::drawRange() {
     ShapeGroup& g = group();
     m_b.rect(g, area, 0, faint(Ink::Accent, 40), m_b.ink(Ink::Accent));
     const QString text = stretchText(m_line, m_options.range->first, m_options.range->second);
-    tag(g, m_frame.lanes, area.center().x() - widthOf(text) / 2, text, Ink::Commit, Ink::OnCommit);
+    tag(g, m_frame.ruler, area.center().x() - widthOf(text) / 2, text, Ink::Accent, Ink::OnAccent);
 }
 
 void TimelinePen::drawOverview() {
@@ -314,12 +321,13 @@ const ShapeGroup* timelineThingAt(const StageScene& scene, QPointF point) {
 }
 
 Ink trafficInk(Traffic kind) {
-    constexpr Ink kInks[kTrafficKinds] = {Ink::Vote, Ink::Sync, Ink::Proposal, Ink::Ack, Ink::Commit, Ink::OnClient, Ink::LineStrong, Ink::Text, Ink::LineStrong, Ink::TextSoft};
+    // Votes run over LOOKING, which has their amber: they take that of its letters.
+    constexpr Ink kInks[kTrafficKinds] = {Ink::LookingText, Ink::Sync, Ink::Proposal, Ink::Ack, Ink::Commit, Ink::OnClient, Ink::LineStrong, Ink::Text, Ink::LineStrong, Ink::TextSoft};
     return kInks[static_cast<std::size_t>(kind)];
 }
 
 QString stretchText(const Timeline& line, RunSpot a, RunSpot b) {
-    const auto counted = [&](RunSpot spot) { return spot == RunSpot() || (spot.time >= line.keptFrom().time && spot.time <= line.keptTo().time); };
+    const auto counted = [&](RunSpot spot) { return spot == RunSpot() || (spot == line.end() && spot == line.toldTo()) || (spot.time >= line.keptFrom().time && spot.time <= line.keptTo().time); };
     const QString events = counted(a) && counted(b) ? TimelinePen::eventsText(std::abs(b.events - a.events)) + QStringLiteral(" · ") : QString();
     return events + TimelinePen::lengthText(usec(std::abs((b.time - a.time).us)));
 }

@@ -34,6 +34,7 @@ struct TimelineFrame {
     double yOf(int lane) const { return lanes.top() + (lane - firstLane + 0.5) * pitch; }
     bool shows(int lane) const { return lane >= firstLane && lane < firstLane + shownLanes; }
 
+    static constexpr int kLeastLanes = 3;  ///< they come first: without room for them the overview is empty
     QRectF overview, ruler, lanes;
     double from, span;
     int letters = 0;

@@ -3,15 +3,19 @@
 
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/elided_label.h"
+#include "ui/widgets/tick_menu.h"
 #include "ui/widgets/timeline_view.h"
 
 #include <QAbstractButton>
+#include <QActionGroup>
 #include <QButtonGroup>
 #include <QScrollBar>
 #include <QWheelEvent>
 
 namespace zab {
 namespace {
+
+constexpr int kChipGap = 3, kChipGroupGap = 10;
 
 /// Lower than a button, and as narrow as it has to be. With a dot it is the legend of its lines too: filled while they are shown.
 class TimelineChip : public QAbstractButton {
@@ -20,10 +24,9 @@ public:
         setCheckable(true);
         setChecked(on);
         setAttribute(Qt::WA_Hover);
-        setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+        setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     }
     QSize sizeHint() const override { return {QFontMetrics(letters()).horizontalAdvance(text()) + (m_dot ? 25 : 16), QFontMetrics(letters()).height() + 6}; }
-    QSize minimumSizeHint() const override { return {20, sizeHint().height()}; }
 
 protected:
     void focusInEvent(QFocusEvent*) override { update(); }  // a button would take Tab from all others of its group
@@ -47,7 +50,7 @@ protected:
         painter.setFont(letters());
         painter.setPen(theme.color(filled ? Ink::OnAccent : isChecked() ? Ink::Text
                                                                         : Ink::TextSoft));
-        painter.drawText(box, Qt::AlignCenter, painter.fontMetrics().elidedText(text(), Qt::ElideRight, box.width()));
+        painter.drawText(box, Qt::AlignCenter, text());
     }
 
 private:
@@ -60,9 +63,11 @@ private:
 }  // namespace
 
 TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
-    : Card(parent), m_view(new TimelineView(bench)), m_measures(new QButtonGroup(this)), m_kinds(new QButtonGroup(this)), m_summary(new ElidedLabel), m_lanes(new QScrollBar) {
-    auto* chips = new QHBoxLayout;
-    chips->setSpacing(3);
+    : Card(parent), m_appearance(bench.appearance), m_row(new QWidget), m_more(new TimelineChip(bench.appearance, {}, false)), m_all(new TimelineChip(bench.appearance, {}, false)), m_view(new TimelineView(bench)), m_measures(new QButtonGroup(this)), m_kinds(new QButtonGroup(this)), m_summary(new ElidedLabel), m_lanes(new QScrollBar) {
+    auto* chips = new QHBoxLayout(m_row);
+    chips->setContentsMargins({});
+    chips->setSpacing(kChipGap);
+    m_row->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     const auto add = [&](QButtonGroup* group, std::optional<Ink> dot, bool on) {
         auto* chip = new TimelineChip(bench.appearance, dot, on);
         group->addButton(chip, static_cast<int>(group->buttons().size()));
@@ -72,21 +77,30 @@ TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
     m_measures->setExclusive(false);  // Tab comes to each: the arrows belong to the run
     m_kinds->setExclusive(false);
     for (const AxisMeasure measure : {AxisMeasure::Time, AxisMeasure::Events, AxisMeasure::Compressed}) add(m_measures, {}, measure == m_view->options().measure);
-    chips->addSpacing(10);
+    chips->addSpacing(kChipGroupGap);
     for (std::size_t kind = 0; kind < kTrafficKinds; ++kind) add(m_kinds, trafficInk(static_cast<Traffic>(kind)), m_view->options().shown[kind]);
     m_summary->setObjectName(QStringLiteral("soft"));
     m_summary->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    chips->addWidget(m_more);
     chips->addWidget(m_summary, 1);
     auto* picture = new QHBoxLayout;
     picture->setSpacing(0);
     picture->addWidget(m_view, 1);
     picture->addWidget(m_lanes);
-    column()->setContentsMargins(6, 5, 6, 4);
+    picture->addWidget(m_all, 0, Qt::AlignTop);
+    column()->setContentsMargins(6, 3, 6, 2);
     column()->setSpacing(4);
-    column()->addLayout(chips);
+    column()->addWidget(m_row);
     column()->addLayout(picture, 1);
 
+    for (QAbstractButton* opener : {m_more, m_all}) {
+        opener->setCheckable(false);
+        opener->setText(QStringLiteral("»"));
+        connect(opener, &QAbstractButton::clicked, this, [this, opener] { showHiddenChips(*opener); });
+        connect(&bench.appearance, &Appearance::themeChanged, opener, &QWidget::updateGeometry);
+    }
+    connect(&bench.appearance, &Appearance::themeChanged, this, &TimelinePanel::fitChips);
     connect(m_measures, &QButtonGroup::idToggled, this, [this](int id, bool on) {
         if (on) m_view->setMeasure(static_cast<AxisMeasure>(id));
         showState();
@@ -108,6 +122,42 @@ void TimelinePanel::showState() {
     m_lanes->setVisible(m_lanes->maximum() > 0);
 }
 
+void TimelinePanel::fitChips() {
+    const QSize room = contentsRect().marginsRemoved(column()->contentsMargins()).size();
+    TimelineOptions below;
+    below.size = room - QSize(0, m_more->sizeHint().height() + column()->spacing());
+    const bool hasRow = !TimelineFrame(below, 0, m_appearance.theme()).overview.isEmpty();
+    const QList<QAbstractButton*> chips = m_measures->buttons() + m_kinds->buttons();
+    int free = room.width() - kChipGroupGap, wanted = 0;
+    for (const QAbstractButton* chip : chips) wanted += chip->sizeHint().width() + kChipGap;
+    m_more->setVisible(wanted > free);
+    if (wanted > free) free -= m_more->sizeHint().width() + kChipGap;
+    for (QAbstractButton* chip : chips) {
+        free -= chip->sizeHint().width() + kChipGap;
+        chip->setVisible(free >= 0);
+    }
+    m_row->setVisible(hasRow);
+    m_all->setVisible(!hasRow);
+}
+
+void TimelinePanel::showHiddenChips(const QWidget& below) {
+    auto* menu = new TickMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const QButtonGroup* group : {m_measures, m_kinds}) {
+        auto* ticks = new QActionGroup(menu);
+        ticks->setExclusive(group == m_measures);
+        menu->addSeparator();
+        for (QAbstractButton* chip : group->buttons()) {
+            if (chip->isVisible()) continue;
+            QAction* tick = ticks->addAction(menu->addAction(chip->text()));
+            tick->setCheckable(true);
+            tick->setChecked(chip->isChecked());
+            connect(tick, &QAction::triggered, chip, &QAbstractButton::setChecked);
+        }
+    }
+    menu->popup(below.mapToGlobal(below.rect().bottomLeft()));
+}
+
 void TimelinePanel::retranslate() {
     const auto name = [](QAbstractButton* chip, const QString& word, const QString& meaning) {
         chip->setText(word);
@@ -120,13 +170,19 @@ void TimelinePanel::retranslate() {
     const QStringList kinds{tr("votes"), tr("sync"), tr("proposals"), tr("ACKs"), tr("commits"), tr("clients"), QStringLiteral("TCP"), QStringLiteral("fsync"), tr("pings"), tr("timers")};
     for (int i = 0; i < kinds.size(); ++i) name(m_kinds->button(i), kinds[i], tr("Show or hide: %1").arg(kinds[i]));
     m_lanes->setAccessibleName(tr("Lanes"));
+    for (QAbstractButton* opener : {m_more, m_all}) {
+        opener->setAccessibleName(tr("What the time line shows"));
+        opener->setToolTip(opener->accessibleName());
+    }
+    fitChips();
 }
 
 void TimelinePanel::wheelEvent(QWheelEvent* event) { static_cast<QObject*>(m_lanes)->event(event); }
 
-void TimelinePanel::changeEvent(QEvent* event) {
+bool TimelinePanel::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
-    Card::changeEvent(event);
+    if (event->type() == QEvent::Resize) fitChips();
+    return Card::event(event);
 }
 
 }  // namespace zab

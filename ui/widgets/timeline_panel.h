@@ -5,6 +5,7 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/workbench.h"
 
+class QAbstractButton;
 class QButtonGroup;
 class QScrollBar;
 
@@ -22,13 +23,19 @@ public:
     TimelineView& view() { return *m_view; }
 
 protected:
-    void changeEvent(QEvent* event) override;
+    bool event(QEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
 
 private:
     void retranslate();
     void showState();
+    /// Lanes come first, and no word is cut: chips that have no room are in a menu.
+    void fitChips();
+    void showHiddenChips(const QWidget& below);
 
+    const Appearance& m_appearance;
+    QWidget* m_row;
+    QAbstractButton *m_more, *m_all;  ///< open that menu: at the end of the row; beside the lanes, where there is no row
     TimelineView* m_view;
     QButtonGroup *m_measures, *m_kinds;  ///< by AxisMeasure, by Traffic
     ElidedLabel* m_summary;

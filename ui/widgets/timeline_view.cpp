@@ -6,6 +6,7 @@
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/pointer_watch.h"
 #include "ui/widgets/scene_access.h"
+#include "ui/widgets/timeline_painter.h"
 
 #include <QContextMenuEvent>
 #include <QCoreApplication>
@@ -127,16 +128,7 @@ void TimelineView::paintEvent(QPaintEvent*) {
     catchUp();
     QPainter painter(this);
     painter.fillRect(rect(), m_bench.appearance.theme().color(Ink::Surface));
-    const std::vector<ShapeGroup>& groups = scene(false).still;
-    const bool crowded = std::count_if(groups.begin(), groups.end(), [](const ShapeGroup& g) { return g.target.kind == HitKind::Packet; }) > 250;
-    for (const ShapeGroup& group : groups) {
-        painter.setRenderHint(QPainter::Antialiasing, !crowded || group.target.kind != HitKind::Packet);  // smooth lines are most of a frame's time
-        for (const Shape& shape : group.shapes) {
-            // Bands, bars and surfaces lie on whole pixels, and need no path.
-            if (shape.kind == ShapeKind::Rect && shape.radius == 0 && !shape.stroke.isValid()) painter.fillRect(shape.rect.toRect(), shape.fill);
-            else m_painter.paint(painter, shape);
-        }
-    }
+    paintTimeline(painter, m_painter, scene(false));
 }
 
 QString TimelineView::summary() const {

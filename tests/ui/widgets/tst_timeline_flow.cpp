@@ -2,13 +2,16 @@
 // The time line: what it tells is what the stage showed, and the run follows the hand on it.
 #include "engine/script/played_run.h"
 #include "tests/ui/widgets/shown_window.h"
+#include "ui/scene/shape_builder.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/event_panel.h"
 #include "ui/widgets/inspector_panel.h"
+#include "ui/widgets/timeline_painter.h"
 #include "ui/widgets/timeline_view.h"
 
 #include <QAbstractButton>
 #include <QAccessible>
+#include <QMenu>
 #include <QTableView>
 
 using namespace zab;
@@ -17,7 +20,10 @@ class TestTimelineFlow : public QObject {
     Q_OBJECT
 
 private slots:
-    void cleanup() { m_window.reset(); }
+    void cleanup() {
+        m_window.reset();
+        m_look.setTextPercent(100);
+    }
 
     void theBandsOfEveryLessonAreWhatTheStageShows() {
         const QFileInfoList files = QDir(":/lessons").entryInfoList({"*.lab"}) + (qEnvironmentVariableIsSet("ZAB_ALL") ? QDir(":/scenarios").entryInfoList({"*.lab"}) : QFileInfoList());
@@ -59,6 +65,89 @@ private slots:
                 if (measure == AxisMeasure::Time) QCOMPARE(shows(scene, "No longer in memory"), kept == 5000);
             }
         }
+    }
+
+    void aJumpIntoForgottenEventsLeavesAxisAndBandsAlone() {
+        const std::string load = "C1 load outstanding 10 total 300\nrun 2s\n";
+        PlayedRun run(scriptOf(std::string(kElected) + "C1 connect S1\nrun 1s\n" + load + "crash S3\nrun 5s\n" + load + load + load));
+        run.lab.keepNewest(16'000);
+        Timeline line;
+        while (!run.player.atEnd() && run.player.playStatement()) line.follow(run.lab.trace(), run.lab.view(), run.lab.world().now());
+        const Timeline whole = line;
+        const RunSpot end = whole.end();
+        QVERIFY(whole.keptFrom().events > 8000);
+        for (const std::int64_t step : {run.lab.stepOf(8000), std::int64_t{10}, run.lab.step(), run.lab.stepOf(8000)}) {
+            run.lab.seek(step);
+            line.follow(run.lab.trace(), run.lab.view(), end.time);
+            QCOMPARE(line.toldTo(), end);
+            QCOMPARE(line.placeOf(end, AxisMeasure::Compressed), whole.placeOf(end, AxisMeasure::Compressed));
+            QVERIFY(std::ranges::equal(line.bands(ServerId{2}), whole.bands(ServerId{2})) && line.marks().size() == whole.marks().size());
+        }
+        Timeline late;  // what it has never seen is no silence
+        late.follow(run.lab.trace(), run.lab.view(), end.time);
+        QVERIFY(late.compressed().silences().empty());
+
+        QVERIFY(run.lab.execute(std::get<Command>(scriptOf("servers 3\ncrash S2\n").statements.back().what)).empty());
+        line.follow(run.lab.trace(), run.lab.view(), end.time);
+        QCOMPARE(toldWrongly(line, run.lab.view()), 0);
+    }
+
+    void aCrowdOfLongLinesIsPaintedWhereItIs() {
+        StageScene scene;
+        for (int i = 0; i < 40; ++i) {
+            ShapeGroup& g = scene.still.emplace_back();
+            g.target.kind = HitKind::Packet;
+            g.bounds = {0, i * 20 + 0.5, 1000, i % 3 * 5.0};
+            ShapeBuilder(m_look.theme(), 1).line(g, i % 2 ? QPolygonF{g.bounds.topLeft(), g.bounds.bottomRight()} : QPolygonF{g.bounds.bottomLeft(), g.bounds.topRight()}, Qt::black, 1);
+        }
+        QImage picture(1000, 800, QImage::Format_RGB32);
+        picture.fill(Qt::white);
+        QPainter painter(&picture);
+        StagePainter shapes;
+        paintTimeline(painter, shapes, scene);
+        for (const ShapeGroup& g : scene.still) {
+            for (const double part : {0.01, 0.42, 0.99}) {
+                const QPointF on = QLineF(g.shapes[0].points[0], g.shapes[0].points[1]).pointAt(part);
+                QCOMPARE(picture.pixelColor(qFloor(on.x()), qFloor(on.y())), QColor(Qt::black));
+                QCOMPARE(picture.pixelColor(qFloor(on.x()), qFloor(on.y()) + 1), QColor(Qt::white));
+            }
+        }
+    }
+
+    void largeLettersLeaveLanesAndPutChipsIntoAMenu() {
+        m_look.setTextPercent(200);
+        open("");
+        QWidget* panel = m_view->parentWidget();
+        for (const int height : {116, 260}) {
+            panel->setFixedSize(900, height);
+            QTRY_COMPARE(m_view->frame().overview.isEmpty(), height == 116);
+            QTRY_VERIFY(m_view->frame().shownLanes == 3 && m_view->frame().lanes.bottom() <= m_view->height());
+            int chips = 0;
+            for (QAbstractButton* button : panel->findChildren<QAbstractButton*>()) {
+                if (!button->isVisible()) continue;
+                QTRY_COMPARE(button->width(), button->sizeHint().width());
+                if (button->isCheckable()) ++chips;
+            }
+            chip("»");
+            auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+            QVERIFY(menu);
+            QCOMPARE(chips + std::ranges::count_if(menu->actions(), &QAction::isCheckable), 13);
+            menu->actions().back()->trigger();
+            QCOMPARE(m_view->options().shown.test(static_cast<std::size_t>(Traffic::Timers)), height == 116);
+            menu->close();
+        }
+    }
+
+    void aDraggedRangeHasItsWordsAboveTheLanes() {
+        open("crash S3\nrun 2s\n");
+        const QPoint from(200, qRound(m_view->frame().yOf(1))), to = from + QPoint(300, 0);
+        QTest::mousePress(m_view, Qt::LeftButton, Qt::ShiftModifier, from);
+        QTest::mouseMove(m_view, to);
+        QTest::mouseRelease(m_view, Qt::LeftButton, Qt::ShiftModifier, to);
+        QRectF words;
+        for (const ShapeGroup& g : m_view->scene().still)
+            if (!g.shapes.empty() && "range: " + g.shapes.back().text == m_view->summary()) words = g.bounds;
+        QVERIFY(m_view->frame().ruler.contains(words));
     }
 
     void thirtyLanesHaveTheirNames() {
@@ -204,7 +293,7 @@ private:
     }
     void chip(const QString& word) {
         for (QAbstractButton* button : m_view->parentWidget()->findChildren<QAbstractButton*>())
-            if (button->text() == word) QTest::mouseClick(button, Qt::LeftButton);
+            if (button->text() == word && button->isVisible()) QTest::mouseClick(button, Qt::LeftButton);
     }
     ShapeGroup named(const QString& name) const {
         for (const ShapeGroup& g : m_view->scene().still)
