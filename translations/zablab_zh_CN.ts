@@ -14104,6 +14104,58 @@ S%1 多一次写入</translation>
         <source>in a server&apos;s card: what its tree holds, grey while it does not serve; beside a client: what it has read</source>
         <translation>在服务器卡片中：它的树里的值，不提供服务时为灰色；在客户端旁：它读到的值</translation>
     </message>
+    <message>
+        <source>Two futures side by side</source>
+        <translation>两个分支并排对比</translation>
+    </message>
+    <message>
+        <source>a yellow ground or ring: this differs in the other future now</source>
+        <translation>黄色底色或圆环：此处目前与另一分支不同</translation>
+    </message>
+    <message>
+        <source>Lines of the time line</source>
+        <translation>时间线上的连线</translation>
+    </message>
+    <message>
+        <source>a packet, from sending to arrival; dashed: still on its way</source>
+        <translation>数据包，从发出到到达；虚线：仍在途中</translation>
+    </message>
+    <message>
+        <source>a packet that is lost</source>
+        <translation>丢失的数据包</translation>
+    </message>
+    <message>
+        <source>a surface: too many packets for lines; zoom in to see them</source>
+        <translation>色块：数据包太多，无法逐条画出；放大即可看到</translation>
+    </message>
+    <message>
+        <source>a square below a lane: an fsync returns; a dot above it: a timer</source>
+        <translation>泳道下方的方块：fsync 返回；上方的圆点：定时器</translation>
+    </message>
+    <message>
+        <source>a gap across all lanes: so much waiting is left out</source>
+        <translation>贯穿所有泳道的空隙：此处省略了这么长的等待</translation>
+    </message>
+    <message>
+        <source>Marks and flags of the time line</source>
+        <translation>时间线上的标记和旗标</translation>
+    </message>
+    <message>
+        <source>a bolt: a server crashes or exits; a snowflake: a freeze</source>
+        <translation>闪电：服务器崩溃或退出；雪花：冻结</translation>
+    </message>
+    <message>
+        <source>a link is cut, and healed</source>
+        <translation>链路被切断，以及恢复</translation>
+    </message>
+    <message>
+        <source>a leader is established</source>
+        <translation>leader 正式就任</translation>
+    </message>
+    <message>
+        <source>a text or a question of the lesson</source>
+        <translation>课程的讲解或提问</translation>
+    </message>
 </context>
 <context>
     <name>zab::LessonMenu</name>
@@ -15775,6 +15827,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Lanes</source>
         <translation>泳道</translation>
+    </message>
+    <message>
+        <source>What the time line shows</source>
+        <translation>时间线显示的内容</translation>
     </message>
 </context>
 <context>

@@ -2,7 +2,9 @@
 #include "ui/widgets/legend_dialog.h"
 
 #include "ui/scene/card_scene.h"
+#include "ui/scene/difference_marks.h"
 #include "ui/scene/stage_words.h"
+#include "ui/scene/timeline_pen.h"
 #include "ui/widgets/lamp_strip.h"
 #include "ui/widgets/stage_painter.h"
 
@@ -57,11 +59,16 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent
     addStates();
     addLog();
     addProperties();
+    const int below = m_row;
+    addTimelineLines();
     m_row = 0;
     m_column = 3;
     m_grid->setColumnMinimumWidth(2, 18);
     addPackets();
     addLamps();
+    addFutures();
+    m_row = std::max(m_row, below);
+    addTimelineMarks();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     column->addWidget(buttons);
@@ -233,6 +240,69 @@ void LegendDialog::addLamps() {
     });
     addRow(beside, tr("a client with a thick edge is beside that server and is cut off with it, whichever server it uses"));
     addRow(pill(QStringLiteral("/price = 10"), Ink::Client, Ink::OnClient), tr("in a server's card: what its tree holds, grey while it does not serve; beside a client: what it has read"));
+}
+
+template <class Draw>
+void LegendDialog::addDrawn(const QString& text, Draw draw) {
+    addRow(picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) { draw(groups.emplace_back()); }), text);
+}
+
+void LegendDialog::addFutures() {
+    addHeading(tr("Two futures side by side"));
+    const ShapeBuilder b(m_theme, 1);
+    addDrawn(tr("a yellow ground or ring: this differs in the other future now"), [&](ShapeGroup& g) {
+        b.label(g, {34, 2, 90, 20}, QStringLiteral("zxid 1.7"), {FontRole::MonoStrong, b.ink(Ink::Text), b.ink(Ink::Surface)});
+        markLabels(g, 0, b);
+    });
+}
+
+void LegendDialog::addTimelineLines() {
+    addHeading(tr("Lines of the time line"));
+    const ShapeBuilder b(m_theme, 1);
+    const QColor& color = b.ink(trafficInk(Traffic::Proposals));
+    const QPointF from(40, 4), to(90, 18);
+    addDrawn(tr("a packet, from sending to arrival; dashed: still on its way"), [&](ShapeGroup& g) {
+        b.line(g, {from, to}, color, 1);
+        addArrowHead(g, b, {from, to}, 6, color);
+    });
+    addDrawn(tr("a packet that is lost"), [&](ShapeGroup& g) {
+        b.line(g, {from, to}, color, 1);
+        addLossCross(g, b, to, 1.8);
+    });
+    addDrawn(tr("a surface: too many packets for lines; zoom in to see them"), [&](ShapeGroup& g) {
+        b.rect(g, {1, 0, kSignWidth - 2, kSignHeight}, 0, QColor(color.red(), color.green(), color.blue(), 64));
+        b.label(g, {1, 0, kSignWidth - 2, kSignHeight}, TimelinePen::tr("%1 packets").arg(900), {FontRole::Small, b.ink(Ink::Text), b.ink(Ink::Surface), Qt::AlignCenter});
+    });
+    addDrawn(tr("a square below a lane: an fsync returns; a dot above it: a timer"), [&](ShapeGroup& g) {
+        b.rect(g, {26, 6, 80, 12}, 0, b.ink(Ink::Track));
+        addLaneTick(g, b, {52, 18}, Traffic::Disk);
+        addLaneTick(g, b, {80, 6}, Traffic::Timers);
+    });
+    addRow(pill(QStringLiteral("197 ms"), Ink::Raised, Ink::Text), tr("a gap across all lanes: so much waiting is left out"));
+}
+
+void LegendDialog::addTimelineMarks() {
+    addHeading(tr("Marks and flags of the time line"));
+    const ShapeBuilder b(m_theme, 1);
+    const auto marks = [&](const QString& one, const QString& other, const QString& text) {
+        addDrawn(text, [&](ShapeGroup& g) {
+            addLaneMark(g, b, {40, 1, 22, 22}, one);
+            addLaneMark(g, b, {70, 1, 22, 22}, other);
+        });
+    };
+    marks(QStringLiteral("crash"), QStringLiteral("freeze"), tr("a bolt: a server crashes or exits; a snowflake: a freeze"));
+    marks(QStringLiteral("scissors"), QStringLiteral("heal"), tr("a link is cut, and healed"));
+    const auto flag = [&](const QString& word, Ink fill, Ink ink, const QString& text) {
+        addDrawn(text, [&](ShapeGroup& g) {
+            const QRectF cloth(34, 1, 64, 16);
+            b.rect(g, {cloth.left(), 8, 1, 16}, 0, b.ink(fill));
+            b.rect(g, cloth, 3, b.ink(fill));
+            b.label(g, cloth, word, {FontRole::SmallStrong, b.ink(ink), b.ink(fill), Qt::AlignCenter});
+        });
+    };
+    flag(TimelinePen::tr("epoch %1").arg(2), Ink::Leading, Ink::OnLeading, tr("a leader is established"));
+    flag(TimelinePen::tr("text %1").arg(3), Ink::Commit, Ink::OnCommit, tr("a text or a question of the lesson"));
+    flag(QStringLiteral("!"), Ink::Down, Ink::OnDown, tr("a property of the protocol is violated"));
 }
 
 }  // namespace zab

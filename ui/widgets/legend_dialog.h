@@ -19,11 +19,17 @@ public:
 private:
     void addHeading(const QString& text);
     void addRow(const QPixmap& sign, const QString& text);
+    /// `draw` adds the shapes of the sign to a group.
+    template <class Draw>
+    void addDrawn(const QString& text, Draw draw);
     void addStates();
     void addLog();
     void addProperties();
     void addPackets();
     void addLamps();
+    void addFutures();
+    void addTimelineLines();
+    void addTimelineMarks();
     QPixmap pill(const QString& word, Ink fill, Ink ink) const;
 
     Theme m_theme;

@@ -209,7 +209,7 @@ void TestWindow::theLegendShowsItsSigns() {
             for (int x = 0; x < sign.width(); ++x) colors.insert(sign.pixel(x, y));
         QVERIFY2(colors.size() > 4, "an empty picture");
     }
-    QVERIFY(signs >= 19);
+    QVERIFY(signs >= 43);
 }
 
 QTEST_MAIN(TestWindow)
