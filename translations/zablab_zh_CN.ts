@@ -16,10 +16,6 @@
         <translation>启用全部规则和修复</translation>
     </message>
     <message>
-        <source>As in %1</source>
-        <translation>按 %1 版本</translation>
-    </message>
-    <message>
         <source>Voting servers: %1</source>
         <translation>%1 台投票服务器</translation>
     </message>
@@ -44,16 +40,20 @@
         <translation>假如 · 从 %1 起</translation>
     </message>
     <message>
-        <source>A branch of the file</source>
-        <translation>文件中的分支</translation>
-    </message>
-    <message>
         <source>The lesson</source>
         <translation>课程</translation>
     </message>
     <message>
         <source>Your own ensemble</source>
         <translation>你自己的集群</translation>
+    </message>
+    <message>
+        <source>With the bugs of %1</source>
+        <translation>带有 %1 的缺陷</translation>
+    </message>
+    <message>
+        <source>A future from the file</source>
+        <translation>文件中的分支</translation>
     </message>
 </context>
 <context>
@@ -356,10 +356,6 @@
     <message>
         <source>%1 has counted a vote from an earlier round.</source>
         <translation>%1 把较旧轮次的选票也算进去了。</translation>
-    </message>
-    <message>
-        <source>%1 has sent an ACK for a write that is not on its disk.</source>
-        <translation>写入还没落盘，%1 就发出了 ACK。</translation>
     </message>
     <message>
         <source>%1 has forgotten which epoch it promised.</source>
@@ -808,6 +804,10 @@
     <message>
         <source>%1 is the only server. If it fails, nobody answers.</source>
         <translation>只有 %1 一台服务器，它一停机，客户端就得不到应答。</translation>
+    </message>
+    <message>
+        <source>%1 has acknowledged a write that is not on its disk.</source>
+        <translation>写入还没落盘，%1 就确认了。</translation>
     </message>
 </context>
 <context>
@@ -1321,14 +1321,6 @@
         <translation>已提交</translation>
     </message>
     <message>
-        <source>ACKs: %1 of %2</source>
-        <translation>ACK：%1/%2</translation>
-    </message>
-    <message>
-        <source>logs with it: %1</source>
-        <translation>在 %1 份日志中</translation>
-    </message>
-    <message>
         <source>frozen</source>
         <translation>已冻结</translation>
     </message>
@@ -1342,7 +1334,7 @@
     </message>
     <message>
         <source>down</source>
-        <translation>已宕机</translation>
+        <translation>已停机</translation>
     </message>
     <message>
         <source>in the log</source>
@@ -1523,6 +1515,22 @@
     <message>
         <source>differ from %1</source>
         <translation>与 %1 不同</translation>
+    </message>
+    <message>
+        <source>was committed; servers that have it now: %1</source>
+        <translation>曾已提交，现存于 %1 台服务器</translation>
+    </message>
+    <message>
+        <source>ACKs: %1 so far, %2 needed</source>
+        <translation>ACK：已有 %1 个，需要 %2 个</translation>
+    </message>
+    <message>
+        <source>servers that have it: %1</source>
+        <translation>%1 台服务器已收到</translation>
+    </message>
+    <message>
+        <source>votes: %1 so far, %2 needed</source>
+        <translation>已有 %1 票，需要 %2 票</translation>
     </message>
 </context>
 <context>
@@ -2652,10 +2660,6 @@
         <translation>往后看不到新的差异。</translation>
     </message>
     <message>
-        <source>No moment of the same kind is in sight in both futures. Step by time instead.</source>
-        <translation>两个分支往后没有同类的时刻。请改为按时间步进。</translation>
-    </message>
-    <message>
         <source>the name of a branch</source>
         <translation>分支的名称</translation>
     </message>
@@ -2730,6 +2734,10 @@
     <message>
         <source>The new future does not come to %1, and goes on without it.</source>
         <translation>新分支不会达到 %1，将不再等待而继续运行。</translation>
+    </message>
+    <message>
+        <source>No moment of the same kind is in sight in both futures. Step by one clock instead.</source>
+        <translation>两个分支往后没有同类的时刻。请改为按同一时钟步进。</translation>
     </message>
 </context>
 <context>
@@ -6405,10 +6413,6 @@
         <translation>S1 已崩溃，两边又都提交了一次写入：3 台中的 2 台、4 台中的 3 台仍然过半。</translation>
     </message>
     <message>
-        <source>It takes a fifth server to survive two crashes. Compare with the branch Five servers to see it.</source>
-        <translation>要容忍两台崩溃，需要第五台服务器。与“五台服务器”分支对比就能看到。</translation>
-    </message>
-    <message>
         <source>Four servers</source>
         <translation>四台服务器</translation>
     </message>
@@ -6435,10 +6439,6 @@
     <message>
         <source>No: C1 has its reply in both. Observers cost packets: an INFORM for each of them is still on its way.</source>
         <translation>不会：两边的 C1 都已收到应答。observer 的代价是数据包：发给每台 observer 的 INFORM 还在路上。</translation>
-    </message>
-    <message>
-        <source>After another write, C2 has read 2 from the nearby follower, but the old 1 from the distant observer.</source>
-        <translation>又一次写入之后，C2 从近处的 follower 读到了 2，从远处的 observer 读到的却是旧值 1。</translation>
     </message>
     <message>
         <source>S1 has crashed, and both commit as fast as before. In the branch Five voters this write waits for a distant ACK.</source>
@@ -6471,6 +6471,14 @@
     <message>
         <source>Neither 1 of 3 nor 2 of 4 is more than half. Four servers survive one crash, just as three do.</source>
         <translation>3 台中的 1 台、4 台中的 2 台都未过半。四台服务器和三台一样，只能容忍一台崩溃。</translation>
+    </message>
+    <message>
+        <source>It takes a fifth server to survive two crashes. Compare with the future Five servers to see it.</source>
+        <translation>要容忍两台崩溃，需要第五台服务器。与“五台服务器”分支对比就能看到。</translation>
+    </message>
+    <message>
+        <source>After another write, C2 reads the new 2 from a nearby server, but the old 1 from a distant one, observer or not.</source>
+        <translation>又一次写入之后，C2 从近处的服务器读到新值 2，从远处的却读到旧值 1，无论它是不是 observer。</translation>
     </message>
 </context>
 <context>
@@ -14489,6 +14497,14 @@ S%1 多一次写入</translation>
         <source>Futures</source>
         <translation>分支</translation>
     </message>
+    <message>
+        <source>Kept futures that are in no file yet: %1. Save “%2” now?</source>
+        <translation>还有 %1 个已保留的分支没有存为文件。现在保存“%2”吗？</translation>
+    </message>
+    <message>
+        <source>Quit without saving any</source>
+        <translation>都不保存，直接退出</translation>
+    </message>
 </context>
 <context>
     <name>zab::MessageBar</name>
@@ -16109,12 +16125,12 @@ S%1 多一次写入</translation>
         <translation>每个分支各走一步，各用各的时钟</translation>
     </message>
     <message>
-        <source>Step to like moments</source>
-        <translation>步进到同类时刻</translation>
-    </message>
-    <message>
         <source>A step goes to the same kind of moment: both have a leader, both have committed</source>
         <translation>每一步走到同类的时刻：两边都有了 leader，两边都已提交</translation>
+    </message>
+    <message>
+        <source>Step to matching moments</source>
+        <translation>步进到同类时刻</translation>
     </message>
 </context>
 <context>
@@ -16154,16 +16170,8 @@ S%1 多一次写入</translation>
         <translation>同一次运行，关闭 fsync-before-ack</translation>
     </message>
     <message>
-        <source>The same run without another rule</source>
-        <translation>同一次运行，关闭其他规则</translation>
-    </message>
-    <message>
         <source>The same run with every rule and fix</source>
         <translation>同一次运行，启用全部规则和修复</translation>
-    </message>
-    <message>
-        <source>The same run as in a release</source>
-        <translation>同一次运行，按指定版本</translation>
     </message>
     <message>
         <source>The same run with another number of servers</source>
@@ -16173,16 +16181,20 @@ S%1 多一次写入</translation>
         <source>The same run with another seed</source>
         <translation>同一次运行，换一个种子</translation>
     </message>
+    <message>
+        <source>The same run with a rule off</source>
+        <translation>同一次运行，关闭一条规则</translation>
+    </message>
+    <message>
+        <source>The same run with the bugs of a release</source>
+        <translation>同一次运行，带上某个版本的缺陷</translation>
+    </message>
 </context>
 <context>
     <name>zab::WhatIf</name>
     <message>
         <source>Back to the lesson</source>
         <translation>回到课程</translation>
-    </message>
-    <message>
-        <source>Goes back to exactly where the lesson was left. Your own run is kept (L)</source>
-        <translation>回到离开课程的那一刻，你自己的运行会保留（L）</translation>
     </message>
     <message>
         <source>Back to your own run</source>
@@ -16217,14 +16229,6 @@ S%1 多一次写入</translation>
         <translation>删除已保留的分支“%1”吗？</translation>
     </message>
     <message>
-        <source>Name and note of this future…</source>
-        <translation>此分支的名称和备注…</translation>
-    </message>
-    <message>
-        <source>Keep this future</source>
-        <translation>保留此分支</translation>
-    </message>
-    <message>
         <source>End the comparison</source>
         <translation>结束对比</translation>
     </message>
@@ -16249,16 +16253,36 @@ S%1 多一次写入</translation>
         <translation>分支(&amp;U)</translation>
     </message>
     <message>
-        <source>A kept future stays until ZabLab ends. Ctrl+S saves the shown one as a file</source>
-        <translation>保留的分支在退出 ZabLab 前一直都在。按 Ctrl+S 可把当前分支存为文件</translation>
-    </message>
-    <message>
-        <source>Delete this future</source>
-        <translation>删除此分支</translation>
-    </message>
-    <message>
         <source>Compare (D)</source>
         <translation>对比（D）</translation>
+    </message>
+    <message>
+        <source>future %1</source>
+        <translation>分支 %1</translation>
+    </message>
+    <message>
+        <source>this future</source>
+        <translation>此分支</translation>
+    </message>
+    <message>
+        <source>Name and note of %1…</source>
+        <translation>名称和备注：%1…</translation>
+    </message>
+    <message>
+        <source>Keep %1</source>
+        <translation>保留%1</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>删除%1</translation>
+    </message>
+    <message>
+        <source>Goes back to exactly where the lesson was left. Your own run stays (L)</source>
+        <translation>回到离开课程时的位置。你自己的运行仍在（L）</translation>
+    </message>
+    <message>
+        <source>A kept future stays until you quit. Ctrl+S saves the shown one as a file</source>
+        <translation>保留的分支在退出前一直都在。按 Ctrl+S 可把当前分支存为文件</translation>
     </message>
 </context>
 <context>

@@ -320,5 +320,5 @@ ZAB_PHRASE(doesNotHold, 2, QT_TRANSLATE_NOOP("Engine", "'%1' does not hold: %2."
 ZAB_PHRASE(noViolationAhead, 0, QT_TRANSLATE_NOOP("Engine", "No property is violated from here to the end of the script."))
 ZAB_PHRASE(onlyPings, 0, QT_TRANSLATE_NOOP("Engine", "Nothing more changes by itself. Crash or start a server, or let a client write."))
 ZAB_PHRASE(noNewDifference, 0, QT_TRANSLATE_NOOP("Engine", "No new difference is in sight."))
-ZAB_PHRASE(noCommonMoment, 0, QT_TRANSLATE_NOOP("Engine", "No moment of the same kind is in sight in both futures. Step by time instead."))
+ZAB_PHRASE(noCommonMoment, 0, QT_TRANSLATE_NOOP("Engine", "No moment of the same kind is in sight in both futures. Step by one clock instead."))
 ZAB_PHRASE(nothingIsPending, 0, QT_TRANSLATE_NOOP("Engine", "Nothing more can happen: no server is running, and no packet is on its way."))

@@ -35,7 +35,7 @@ ZAB_CAPTION(TreesConverge, QT_TRANSLATE_NOOP("Caption", "Enough servers were hea
 ZAB_CAPTION(HalfLeads, QT_TRANSLATE_NOOP("Caption", "%1 leads with %2 of %3. Half should not be enough."))
 ZAB_CAPTION(VotesForOlder, QT_TRANSLATE_NOOP("Caption", "%1 has newer data than %2, yet votes for %2."))
 ZAB_CAPTION(CountedOldVote, QT_TRANSLATE_NOOP("Caption", "%1 has counted a vote from an earlier round."))
-ZAB_CAPTION(AckedUnwritten, QT_TRANSLATE_NOOP("Caption", "%1 has sent an ACK for a write that is not on its disk."))
+ZAB_CAPTION(AckedUnwritten, QT_TRANSLATE_NOOP("Caption", "%1 has acknowledged a write that is not on its disk."))
 ZAB_CAPTION(ForgotPromise, QT_TRANSLATE_NOOP("Caption", "%1 has forgotten which epoch it promised."))
 ZAB_CAPTION(ServesUnsynced, QT_TRANSLATE_NOOP("Caption", "%1 answers clients, though it was not brought up to date."))
 ZAB_CAPTION(KeepsSurplus, QT_TRANSLATE_NOOP("Caption", "%1 keeps a write that its leader does not have."))

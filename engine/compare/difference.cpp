@@ -121,6 +121,16 @@ void compareHardware(Differences& d, const TwoWorlds& worlds, ServerId s) {
     }
 }
 
+/// No state tells of a commit that has been lost.
+bool hasCommitted(const Trace& trace, Zxid zxid) {
+    constexpr EventId kLookedAt = 20'000;
+    for (EventId id = trace.size() - 1; id >= std::max(trace.firstKept(), trace.size() - kLookedAt); --id) {
+        const Event& e = trace.at(id);
+        if (e.kind == EventKind::Committed && e.args[0] <= zxid.value) return e.args[0] == zxid.value;
+    }
+    return false;
+}
+
 }  // namespace
 
 bool DifferenceKey::operator<(const DifferenceKey& o) const {
@@ -160,6 +170,8 @@ Differences differencesOf(const Lab& a, const Lab& b) {
         if (const ClientView* other = clientIn(d.views[1], c.id)) compareClients(d, c, *other);
     compareData(d, worlds);
     compareRest(d, worlds);
+    for (auto& [zxid, fates] : d.writes)
+        for (std::size_t side = 0; side < 2; ++side) fates[side].wasCommitted = fates[side].stage < WriteFate::Stage::Proposed && hasCommitted((side == 0 ? a : b).trace(), zxid);
     return d;
 }
 

@@ -76,6 +76,7 @@ struct WriteFate {
                                       Committed } stage = Stage::Absent;
     int count = 0, needed = 0;  ///< Logged: in how many logs; Proposed: ACKs
     std::string what;           ///< "setData /a 7"
+    bool wasCommitted = false;  ///< Absent, Logged: but one of the newest 20,000 events has committed it
 };
 
 /// Every array has A, then B.

@@ -21,8 +21,8 @@ bool isSameLesson(const Script& a, const Script& b) {
     return &a == &b || (a.file == b.file && a.scenario == b.scenario && std::ranges::equal(a.statements, b.statements, {}, &Statement::source, &Statement::source));
 }
 
-/// As the file has it, and no person has touched it.
-bool isOfFile(const BranchInfo& b) { return b.parent != kNone && b.leftAt == kNoEvent && !b.variation && b.deeds.empty() && !b.kept; }
+/// A branch of a file, as the file has it.
+bool isOfFile(const BranchInfo& b) { return b.parent != kNone && b.leftAt == kNoEvent && !b.variation && b.deeds.empty(); }
 
 }  // namespace
 
@@ -47,7 +47,7 @@ void Branches::open(Script script) {
     endComparison();
     m_shownId = kLesson;
     for (const BranchInfo& b : infos())
-        if (isOfFile(b) || (!b.kept && run(b.id).player.frontier() > kShortRun)) prune(b.id);
+        if (!b.kept && (isOfFile(b) || run(b.id).player.frontier() > kShortRun)) prune(b.id);
     Branch& lesson = m_all[kLesson] = {BranchInfo(), runOf(std::move(script)), nullptr};
     lesson.lesson = lesson.info.script = lesson.run->player.sharedScript();
     for (auto& [id, branch] : m_all)  // its futures of an earlier time are its own again
@@ -55,7 +55,7 @@ void Branches::open(Script script) {
     setShown(kLesson);
     const int second = m_nextId;
     for (const Script& other : lesson.info.script->others) add(runOf(other), kLesson);
-    compare(second);
+    if (m_nextId > second) compare(second);
 }
 
 void Branches::openBeside(Script script) {

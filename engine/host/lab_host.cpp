@@ -2,6 +2,7 @@
 #include "engine/host/lab_host.h"
 
 #include "engine/base/phrases.h"
+#include "engine/script/lexer.h"
 
 #include <algorithm>
 #include <exception>
@@ -236,7 +237,8 @@ void LabHost::carryOutRequest(const SetPacing& r) {
 }
 
 void LabHost::carryOutRequest(const WriteDocument&) {
-    notice(Notice::Kind::Document, player().document());
+    const BranchInfo branch = progressOf(m_branches.shownId()).branch;
+    notice(Notice::Kind::Document, player().document(branch.name) + (branch.note.empty() ? "" : "# " + script::quoted(branch.note) + "\n"));
 }
 
 void LabHost::startPlaying() {

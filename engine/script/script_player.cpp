@@ -226,7 +226,7 @@ std::vector<Statement> ScriptPlayer::rest() const {
     return rest;
 }
 
-std::string ScriptPlayer::document() const {
+std::string ScriptPlayer::document(const std::string& title) const {
     if (m_script->lenient && !m_left && (m_goal || beat() < m_script->statements.size())) {  // what its lines come to is known only by playing them
         Lab lab = *m_lab;
         ScriptPlayer ahead(*this, lab);
@@ -245,7 +245,7 @@ std::string ScriptPlayer::document() const {
     } else if (const auto& done = m_lab->commands(); !done.empty() && m_frontierTime > std::max(done.back().time, kept.empty() ? SimTime{} : kept.back().time)) {
         kept.push_back({m_frontier, m_frontierTime, "run 0s"});  // how far the run had come
     }
-    return formatScript(m_script->scenario, m_lab->commands(), m_script->title, kept);
+    return formatScript(m_script->scenario, m_lab->commands(), !title.empty() ? title : m_script->title, kept);
 }
 
 }  // namespace zab

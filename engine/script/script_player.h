@@ -110,8 +110,8 @@ public:
     bool isLeft() const { return m_left; }
     /// Behind what was already played: going forward repeats it.
     bool isReplaying() const { return m_lab->step() < m_frontier; }
-    /// The whole document: what was done so far at its exact steps, and what the script still has to do.
-    std::string document() const;
+    /// The whole document: what was done so far at its exact steps, and what the script still has to do. `title`: in place of its own.
+    std::string document(const std::string& title = {}) const;
 
 private:
     /// Where a statement was begun.

@@ -96,10 +96,12 @@ private:
 
     /// Where there is no room for all, violations come first.
     void marks(std::size_t side) {
-        for (const bool violations : {true, false})
+        // Where marks would cover each other: a violation, else a crash.
+        for (const EventKind first : {EventKind::Violation, EventKind::ServerCrashed, EventKind::Count_})
             for (const Event& e : m_tracks.sides[side].track.marks()) {
                 const QRectF place = around(rowOf(side), m_scale.xOf(e.time), m_pen.em(TwinPen::kRow));
-                if ((e.kind == EventKind::Violation) != violations || !claim(place)) continue;
+                if ((first != EventKind::Count_ && e.kind != first) || !claim(place)) continue;
+                const bool violations = e.kind == EventKind::Violation;
                 ShapeGroup& g = m_marks.emplace_back();
                 g.bounds = place;
                 g.target.sequence = side;

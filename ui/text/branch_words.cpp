@@ -25,7 +25,7 @@ QString BranchText::of(const Variation& variation) {
         case FaultLater: return tr("The fault %1 later").arg(durationText(usec(variation.number)));
         case WithoutRule: return tr("Without %1").arg(QString::fromUtf8(sealInfo(variation.rule).id));
         case AllRules: return tr("With every rule and fix");
-        case AsIn: return tr("As in %1").arg(releaseText(variation.release));
+        case AsIn: return tr("With the bugs of %1").arg(releaseText(variation.release));
         case Servers: return tr("Voting servers: %1").arg(variation.number);
         case Seed: return tr("Seed %1").arg(variation.number);
     }
@@ -49,7 +49,7 @@ QString branchOrigin(const BranchInfo& branch) {
     if (branch.variation) return BranchText::tr("The same run with one change");
     if (branch.leftAt != kNoEvent && branch.text > 0 && branch.parent <= BranchInfo::kLesson) return BranchText::tr("What if · after text %1").arg(branch.text);
     if (branch.leftAt != kNoEvent) return BranchText::tr("What if · from %1").arg(timeText(branch.leftTime));
-    if (branch.script && !branch.script->branch.empty()) return BranchText::tr("A branch of the file");
+    if (branch.script && !branch.script->branch.empty()) return BranchText::tr("A future from the file");
     return branch.id == BranchInfo::kLesson ? BranchText::tr("The lesson") : BranchText::tr("Your own ensemble");
 }
 

@@ -81,10 +81,11 @@ private:
     QString write() const {
         const auto& fates = m_all.writes.at(m_key.zxid);
         const WriteFate &fate = fates[m_side], &other = fates[1 - m_side];
+        if (fate.wasCommitted) return tr("was committed; servers that have it now: %1").arg(fate.count);
         if (fate.stage == WriteFate::Stage::Absent) return tr("in no log");
         const QString stage = fate.stage == WriteFate::Stage::Committed  ? tr("committed")
-                              : fate.stage == WriteFate::Stage::Proposed ? tr("ACKs: %1 of %2").arg(fate.count).arg(fate.needed)
-                                                                         : tr("logs with it: %1").arg(fate.count);
+                              : fate.stage == WriteFate::Stage::Proposed ? tr("ACKs: %1 so far, %2 needed").arg(fate.count).arg(fate.needed)
+                                                                         : tr("servers that have it: %1").arg(fate.count);
         return other.what.empty() || other.what == fate.what ? stage : listText({beginning(fate.what), stage});
     }
 
@@ -124,7 +125,7 @@ private:
             case Aspect::LogCell: return {tr("write %1").arg(zxid(m_key.zxid)), cell(s)};
             case Aspect::Vote: return {tr("vote"), QStringLiteral("%1 · %2 · epoch %3").arg(server(s.vote.leader), zxid(s.vote.zxid)).arg(s.vote.peerEpoch)};
             case Aspect::Round: return {tr("round"), QString::number(s.round)};
-            case Aspect::Tally: return {tr("tally"), QStringLiteral("%1/%2").arg(s.tally).arg(s.needed)};
+            case Aspect::Tally: return {tr("tally"), tr("votes: %1 so far, %2 needed").arg(s.tally).arg(s.needed)};
             case Aspect::Barriers:
                 return {tr("learners"), tr("%1 reported, %2 promised, %3 synced").arg(s.epochReported.size()).arg(s.epochAcked.size()).arg(s.newLeaderAcked.size())};
             case Aspect::Learners: return {tr("learners"), each(s.synced, server)};

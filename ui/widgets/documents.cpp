@@ -137,6 +137,7 @@ QString Documents::title() const {
 
 void Documents::save(const QString& path) {
     m_saveTo = path;
+    m_saving = m_bench.feed.progress().branch;
     m_bench.client.requestDocument();
 }
 
@@ -150,7 +151,15 @@ void Documents::onNotice(const Notice& notice) {
         return;
     }
     remember(QFileInfo(path).absoluteFilePath());
+    m_saved.push_back(m_saving);
     emit saved(path);
+}
+
+std::vector<BranchInfo> Documents::unsaved() const {
+    const auto workOf = [](const BranchInfo& b) { return std::tie(b.id, b.name, b.note, b.deeds); };
+    std::vector<BranchInfo> all = m_bench.feed.progress().branches;
+    std::erase_if(all, [&](const BranchInfo& b) { return !b.kept || std::ranges::count(m_saved, workOf(b), workOf) > 0; });
+    return all;
 }
 
 QStringList Documents::recentFiles() const { return QSettings().value(recentKey()).toStringList(); }

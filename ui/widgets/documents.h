@@ -2,6 +2,7 @@
 // Opens lessons and files, saves the run, remembers recent files. Bad input is one sentence, and what was open stays open.
 #pragma once
 
+#include "engine/host/batch.h"
 #include "engine/script/script.h"
 #include "ui/widgets/workbench.h"
 
@@ -51,6 +52,8 @@ public:
     void show(const BranchInfo& branch, bool dropShown = false);
     /// Writes the run, as a script that replays it, when the engine has handed it over.
     void save(const QString& path);
+    /// The futures that a person has kept, and that are in no file as they are now.
+    std::vector<BranchInfo> unsaved() const;
     QStringList recentFiles() const;
     QString name() const { return m_name; }
 
@@ -69,6 +72,8 @@ private:
     std::vector<Lesson> m_lessons, m_scenarios, m_rules, m_museum;
     QString m_name;
     QString m_saveTo;
+    BranchInfo m_saving;
+    std::vector<BranchInfo> m_saved;
 };
 
 }  // namespace zab

@@ -343,6 +343,7 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
+    if (!mayQuit()) return event->ignore();
     if (m_appearance.projector()) setProjector(false);
     m_room.setMade(false, nullptr);
     QSettings settings;

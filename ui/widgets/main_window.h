@@ -109,6 +109,8 @@ private:
     void toExpectedViolation();
     void openByDialog();
     void saveByDialog();
+    /// False while a person is asked what shall become of kept futures.
+    bool mayQuit();
     void openFile(const QString& path);
     void breakSeals();
     void openHunt();
@@ -158,6 +160,7 @@ private:
     QDockWidget *m_timelineDock = nullptr, *m_futureDock = nullptr;
     ElidedLabel* m_problem;
     QString m_hint;   ///< the last one in the status line
+    bool m_discardsFutures = false;
     bool m_recipesSeen = false;  ///< the run has had a recipe
     QByteArray m_savedDocks;     ///< of the last time, until the window has the size of the last time
     QSize m_savedSize;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The dialogs and the other windows that the main window opens.
+#include "ui/text/branch_words.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/help_texts.h"
 #include "ui/widgets/hunt_dialog.h"
@@ -10,6 +11,7 @@
 
 #include <QDialogButtonBox>
 #include <QFileDialog>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollBar>
@@ -37,6 +39,26 @@ void MainWindow::saveByDialog() {
     dialog->setNameFilters({tr("Lab scripts (*.lab)")});
     connect(dialog, &QFileDialog::fileSelected, m_documents, &Documents::save);
     dialog->open();
+}
+
+bool MainWindow::mayQuit() {
+    const std::vector<BranchInfo> unsaved = m_documents->unsaved();
+    if (unsaved.empty() || m_discardsFutures) return true;
+    const QString text = tr("Kept futures that are in no file yet: %1. Save “%2” now?").arg(unsaved.size()).arg(branchName(unsaved.front()));
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), text, QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, this);
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->button(QMessageBox::Discard)->setText(tr("Quit without saving any"));
+    const auto answered = [this, first = unsaved.front()](int answer) {
+        m_discardsFutures = answer == QMessageBox::Discard;
+        if (m_discardsFutures) close();
+        if (answer != QMessageBox::Save) return;
+        m_documents->show(first);
+        saveByDialog();
+    };
+    connect(box, &QDialog::finished, this, answered, Qt::QueuedConnection);
+    box->open();
+    return false;
 }
 
 void MainWindow::breakSeals() {

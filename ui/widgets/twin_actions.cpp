@@ -69,7 +69,7 @@ void TwinActions::retranslate() {
     alignments->setTitle(tr("How both futures step"));
     name(alignments->actions().at(0), tr("Step by one clock"), tr("A step goes to the next thing in either future"));
     name(alignments->actions().at(1), tr("One step in each"), tr("Each future makes a step of its own, and has its own clock"));
-    name(alignments->actions().at(2), tr("Step to like moments"), tr("A step goes to the same kind of moment: both have a leader, both have committed"));
+    name(alignments->actions().at(2), tr("Step to matching moments"), tr("A step goes to the same kind of moment: both have a leader, both have committed"));
 }
 
 }  // namespace zab

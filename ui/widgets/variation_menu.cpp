@@ -45,10 +45,10 @@ void VariationMenu::takeAnotherSeed() {
 void VariationMenu::retranslate() {
     m_later->setText(tr("The same fault 2 ms later"));
     m_noFsync->setText(tr("The same run without fsync-before-ack"));
-    m_rules->setTitle(tr("The same run without another rule"));
+    m_rules->setTitle(tr("The same run with a rule off"));
     for (int i = 0; i < m_rules->actions().size(); ++i) m_rules->actions().at(i)->setToolTip(sealSentence(static_cast<Seal>(i)));
     m_allRules->setText(tr("The same run with every rule and fix"));
-    m_releases->setTitle(tr("The same run as in a release"));
+    m_releases->setTitle(tr("The same run with the bugs of a release"));
     m_servers->setTitle(tr("The same run with another number of servers"));
     m_seed->setText(tr("The same run with another seed"));
 }

@@ -82,7 +82,7 @@ const BranchInfo* WhatIf::find(int id) const {
 
 int WhatIf::subject() const {
     const Progress& progress = m_bench.feed.progress();
-    return std::max(progress.branch.id, progress.comparison ? progress.comparison->beside : BranchInfo::kNone);
+    return progress.comparison && progress.branch.id == BranchInfo::kLesson ? progress.comparison->beside : progress.branch.id;
 }
 
 int WhatIf::lastOwn() const { return m_lastOwn != BranchInfo::kLesson && find(m_lastOwn) ? m_lastOwn : m_bench.feed.progress().branches.back().id; }
@@ -104,7 +104,7 @@ void WhatIf::toggleComparison() {
     const Progress& progress = m_bench.feed.progress();
     if (progress.comparison) return m_bench.client.ask(Compare{BranchInfo::kNone});
     int other = progress.branch.parent;
-    for (const BranchInfo& b : progress.branches)  // one that has left none: the newest that has left it
+    for (const BranchInfo& b : progress.branches)  // one that has left none: of those that have left it, the last one shown, else the newest
         if (progress.branch.parent == BranchInfo::kNone && b.parent == progress.branch.id && other != m_lastOwn) other = b.id;
     m_bench.client.ask(Compare{other});
 }
@@ -147,7 +147,7 @@ void WhatIf::prune(int id) {
         else m_bench.client.ask(PruneBranch{id});
     };
     if (!branch->kept) return drop();
-    auto* box = new QMessageBox(QMessageBox::Question, m_prune->text(), tr("Delete the kept future “%1”?").arg(branchName(*branch)), QMessageBox::Ok | QMessageBox::Cancel, window());
+    auto* box = new QMessageBox(QMessageBox::Question, QStringLiteral("ZabLab"), tr("Delete the kept future “%1”?").arg(branchName(*branch)), QMessageBox::Ok | QMessageBox::Cancel, window());
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
     connect(box->button(QMessageBox::Ok), &QAbstractButton::clicked, this, drop);
@@ -173,7 +173,10 @@ void WhatIf::showState() {
     for (QAction* a : {toLesson, keep, m_prune}) a->setEnabled(hasSubject);
     toOwn->setEnabled(!isOwn && progress.branches.size() > 1);
     futures->menuAction()->setEnabled(progress.branches.size() > 1);
-    keep->setText(isKept ? tr("Name and note of this future…") : tr("Keep this future"));
+    const bool isB = progress.comparison && subject() == std::max(branch.id, progress.comparison->beside);
+    const QString which = progress.comparison ? tr("future %1").arg(QLatin1Char(isB ? 'B' : 'A')) : tr("this future");
+    keep->setText((isKept ? tr("Name and note of %1…") : tr("Keep %1")).arg(which));
+    m_prune->setText(tr("Delete %1").arg(which));
     compare->setText(progress.comparison ? tr("End the comparison") : tr("Compare two futures side by side"));
     compare->setEnabled(progress.comparison || branch.parent != BranchInfo::kNone || std::ranges::count(progress.branches, branch.id, &BranchInfo::parent) > 0);
     const bool isNamed = branch.kept || branch.variation || branch.tells;
@@ -199,11 +202,10 @@ void WhatIf::showState() {
 void WhatIf::retranslate() {
     menu->setTitle(tr("F&utures"));
     toLesson->setText(tr("Back to the lesson"));
-    toLesson->setStatusTip(tr("Goes back to exactly where the lesson was left. Your own run is kept (L)"));
+    toLesson->setStatusTip(tr("Goes back to exactly where the lesson was left. Your own run stays (L)"));
     toOwn->setText(tr("Back to your own run"));
-    keep->setStatusTip(tr("A kept future stays until ZabLab ends. Ctrl+S saves the shown one as a file"));
+    keep->setStatusTip(tr("A kept future stays until you quit. Ctrl+S saves the shown one as a file"));
     futures->setTitle(tr("Your own runs"));
-    m_prune->setText(tr("Delete this future"));
     m_compare->setText(tr("Compare (D)"));
     m_back->setToolTip(toLesson->statusTip());
     for (QToolButton* deed : m_deeds) deed->setToolTip(tr("Goes back to just before this action"));

@@ -29,7 +29,7 @@ public:
 
     QAction* toLesson;  ///< L
     QAction* toOwn;     ///< Shift+L: the future that was shown last
-    QAction* keep;      ///< K: the shown future, or B; one that is kept already is renamed
+    QAction* keep;      ///< K: see subject(); one that is kept already is renamed
     QAction* compare;   ///< D: the shown future beside the one that it has left, and alone again
     QMenu* futures;     ///< all that there are
     QMenu* menu;        ///< for the menu bar
@@ -60,7 +60,7 @@ private:
     void keepOrRename();
     void toggleComparison();
     const BranchInfo* find(int id) const;
-    /// The shown future, or B.
+    /// The shown future; where the lesson is shown, the one beside it.
     int subject() const;
     /// The future that was shown last, else the newest.
     int lastOwn() const;

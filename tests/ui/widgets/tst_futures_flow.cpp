@@ -13,6 +13,8 @@
 #include <QDockWidget>
 #include <QLabel>
 #include <QMenu>
+#include <QMessageBox>
+#include <QTemporaryDir>
 #include <QTreeWidget>
 
 using namespace zab;
@@ -68,6 +70,21 @@ private slots:
         const QSize size = m_window->size();
         m_look.setTextPercent(100);
         QCOMPARE(size, QSize(1366, 768));
+    }
+
+    void quittingLosesNoKeptFuture() {
+        compareAfter(CrashServer{ServerId{2}});
+        m_window->client().ask(KeepBranch{feed().progress().branch.id, "Class 3", "look at S2"});
+        rest();
+        QVERIFY(!m_window->close());
+        part<QMessageBox>().reject();
+        const QTemporaryDir folder;
+        QFile file(folder.filePath("mine.lab"));
+        m_window->documents().save(file.fileName());
+        QTRY_VERIFY(m_window->documents().unsaved().empty());
+        QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("look at S2"));
+        QVERIFY(m_window->documents().open(file.fileName()));
+        QCOMPARE(m_window->documents().title(), "Class 3");
     }
 
     void aKeptFutureOpensAgain() {
@@ -160,6 +177,7 @@ private slots:
         press(Qt::Key_G, Qt::ControlModifier);
         QVERIFY(feed().trace().lastMoment(EventKind::Violation, feed().trace().size()));
         QVERIFY(!feed().beside().trace().lastMoment(EventKind::Violation, feed().beside().trace().size()));
+        QVERIFY2(differs().contains("A: was committed"), qPrintable(differs()));
     }
 
 private:
