@@ -150,8 +150,8 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     // Votes have the colour of LOOKING, and proposals that of FOLLOWING: a band has its full colour only where it begins.
     const bool pale = !band.frozen && band.state < LaneBand::State::Down;
     m_b.rect(g, box, 0, m_b.ink(Ink::Surface));
-    m_b.rect(g, box, 0, faint(look.fill, !pale ? 255 : band.state == LaneBand::State::Leading ? 120
-                                                                                              : 64));
+    const QColor fill = faint(look.fill, !pale ? 255 : (band.state == LaneBand::State::Leading ? 120 : 64));
+    m_b.rect(g, box, 0, fill);
     if (pale) m_b.rect(g, {left, box.top(), std::min(4.0, box.width()), box.height()}, 0, m_b.ink(look.fill));
     if (look.fill == Ink::DownSurface || look.fill == Ink::Raised) m_b.rect(g, box.adjusted(0.5, 0.5, -0.5, -0.5), 0, {}, m_b.ink(look.fill == Ink::Raised ? Ink::LineStrong : Ink::Down));
     if (band.cutOff)
@@ -162,7 +162,9 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     double x = left + m_frame.letters * 0.7;
     for (const auto& silence : m_silences)
         if (silence.area.right() > x && silence.area.left() < x + width) x = silence.area.right();
-    if (x + width <= right) write(m_bandWords, {x, box.top(), width, box.height()}, word, look.ink, pale ? Ink::Surface : look.fill);
+    if (x + width > right) return;
+    for (const QColor& ground : {m_b.ink(Ink::Surface), fill}) m_b.rect(m_bandWords, {x + 3, box.top() + 1, width - 6, box.height() - 2}, 0, ground);  // no line runs through it
+    write(m_bandWords, {x, box.top(), width, box.height()}, word, look.ink, pale ? Ink::Surface : look.fill);
 }
 
 void TimelinePen::findSilences() {
@@ -230,7 +232,7 @@ void TimelinePen::drawTraffic() {
         if (m_options.shown[kind] && m_from.events < m_horizon.events) m_line.strokes(kind).addCrossing(m_from.events, lines);
     std::size_t total = lines.size();
     for (const Column& column : columns) total += column.packets;
-    const auto most = static_cast<std::size_t>(std::min({area.width() / 2, 400.0, 200'000 / area.height()}));  // long lines cost more
+    const auto most = static_cast<std::size_t>(std::min(area.width() / 2, std::clamp(60'000 / area.height(), 180.0, 400.0)));  // long lines cost more
     findDense(columns, total <= most ? most : 1);
     if (lines.size() > most) {  // a burst that was sent before the left edge and is still on its way
         LaneReach reach;
