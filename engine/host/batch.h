@@ -95,6 +95,7 @@ struct Batch {
     Trace trace;
     std::shared_ptr<const ClusterView> view;
     std::vector<Notice> notices;
+    std::vector<PlotSample> samples;     ///< up to `view`, if they were asked for; a newer batch drops them
     Progress progress;
     std::uint64_t answered = 0;          ///< requests that were carried out so far, see EngineThread::posted
     std::shared_ptr<Batch> beside;       ///< in a comparison the other future; its `run` changes whenever it is another one

@@ -2,6 +2,7 @@
 #include "engine/host/lab_host.h"
 
 #include "engine/base/phrases.h"
+#include "engine/lab/plot_history.h"
 #include "engine/script/lexer.h"
 
 #include <algorithm>
@@ -241,6 +242,8 @@ void LabHost::carryOutRequest(const WriteDocument&) {
     notice(Notice::Kind::Document, player().document(branch.name) + (branch.note.empty() ? "" : "# " + script::quoted(branch.note) + "\n"));
 }
 
+void LabHost::carryOutRequest(const SamplePlots& r) { m_samples = plotHistory(lab(), r.length); }
+
 void LabHost::startPlaying() {
     if (m_broken || m_playing) return;
     m_playing = true;
@@ -419,6 +422,7 @@ void LabHost::handOver() {
     Batch batch = batchOf(m_branches.shownId(), m_run, m_captioner);
     if (std::exchange(m_whole, false)) batch.first = 0;
     addBeside(batch);
+    batch.samples = std::exchange(m_samples, {});
     batch.notices = std::exchange(m_notices, {});
     if (m_slot.put(std::move(batch))) emit batchReady();
 }

@@ -57,6 +57,7 @@ private:
     void carryOutRequest(const SetPacing& r);
     void carryOutRequest(const WriteDocument& r);
     void carryOutRequest(const SeekToTime& r);
+    void carryOutRequest(const SamplePlots& r);
     // Two futures (lab_host_futures.cpp)
     void carryOutRequest(const KeepBranch& r);
     void carryOutRequest(const PruneBranch& r);
@@ -119,6 +120,7 @@ private:
     } m_beside;
     std::uint64_t m_run = 0;
     std::vector<Notice> m_notices;
+    std::vector<PlotSample> m_samples;
     std::atomic<std::uint64_t> m_cancelled{0};
     std::uint64_t m_request = 0;      ///< number of the request that is being carried out, or was
     std::uint64_t m_answered = 0;

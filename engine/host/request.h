@@ -50,9 +50,10 @@ struct Play {};
 struct Pause {};
 struct Cancel {};                                             ///< pause, and drop the goal of a person; see EngineThread::cancel
 struct SetPacing { Pacing pacing; bool readingPauses = true; };
+struct SamplePlots { SimTime length; };                       ///< answered by Batch::samples; it changes nothing
 struct WriteDocument {};                                      ///< answered by a Notice::Kind::Document
 
 using EngineRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
-                                   Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime>;
+                                   Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots>;
 
 }  // namespace zab

@@ -12,6 +12,8 @@ void LabClient::ask(EngineRequest request) {
     emit asked();
 }
 
+void LabClient::samplePlots(SimTime length) { m_engine.post(SamplePlots{length}); }
+
 void LabClient::cancel() {
     m_engine.cancel();
     emit asked();

@@ -31,6 +31,8 @@ public:
     void swapShown(const BranchInfo& beside);
     /// Any request that has no run number.
     void ask(EngineRequest request);
+    /// Answered by TraceFeed::sampled(). No person has asked for it: asked() does not come.
+    void samplePlots(SimTime length);
     void startOver();
     /// All that is left of the script, at once.
     void playScript();

@@ -66,6 +66,7 @@ bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
         m_view = std::move(batch.view);
         emit viewChanged();
     }
+    if (!batch.samples.empty()) emit sampled(batch.samples);
     if (progressed) emit progressChanged();
     for (const Notice& n : batch.notices) emit noticed(n);
     emit batchArrived();

@@ -2,6 +2,7 @@
 #include "ui/widgets/plot_panel.h"
 
 #include "engine/lab/cluster_view.h"
+#include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/pointing.h"
 #include "ui/text/event_text.h"
@@ -35,7 +36,12 @@ PlotPanel::PlotPanel(const Workbench& bench, QWidget* parent) : Card(parent), m_
     m_soon->setInterval(kReplotMs);
     connect(m_soon, &QTimer::timeout, this, &PlotPanel::replot);
     connect(&m_bench.feed, &TraceFeed::traceCleared, this, &PlotPanel::clear);
-    connect(&m_bench.feed, &TraceFeed::viewChanged, this, [this] { take(m_bench.feed.view()->sample); });
+    connect(&m_bench.feed, &TraceFeed::viewChanged, this, &PlotPanel::onView);
+    connect(&m_bench.feed, &TraceFeed::sampled, this, [this](const std::vector<PlotSample>& samples) {
+        clear();
+        for (const PlotSample& sample : samples) take(sample);
+        m_jumped = false;
+    });
     connect(&m_bench.lens, &Lens::pointedChanged, this, &PlotPanel::replotSoon);
     connect(&m_bench.appearance, &Appearance::themeChanged, this, &PlotPanel::applyTheme);
 }
@@ -126,6 +132,14 @@ void PlotPanel::take(const PlotSample& sample) {
     add(Outstanding, 0, time, static_cast<double>(sample.outstandingProposals));
     if (sample.commitLatency.us) add(Latency, 0, time, static_cast<double>(sample.commitLatency.us) / 1e3);
     for (std::size_t s = 0; s < sample.lag.size(); ++s) add(Lag, static_cast<int>(s), time, sample.lag[s] < 0 ? qQNaN() : static_cast<double>(sample.lag[s]));
+}
+
+void PlotPanel::onView() {
+    const ClusterView& view = *m_bench.feed.view();
+    if (m_newest < 0) m_step = 0;
+    if (view.step < m_step || (!view.playing && view.step > m_step + 1)) m_jumped = true;
+    m_step = view.step;
+    take(view.sample);
     showValues();
     replotSoon();
 }
@@ -148,6 +162,7 @@ void PlotPanel::showValues() {
 void PlotPanel::replot() {
     if (!isVisible() || !m_fresh) return;
     m_fresh = false;
+    if (m_jumped && !visibleRegion().isEmpty() && !m_bench.feed.waits() && !m_bench.feed.progress().broken) m_bench.client.samplePlots(sec(qRound(kShownSeconds)));
     const Event* pointed = m_bench.feed.trace().find(m_bench.lens.pointed().event);
     const double seconds = pointed ? static_cast<double>(pointed->time.us) / 1e6 : 0;
     for (Cell& cell : m_cells) {
@@ -188,6 +203,12 @@ void PlotPanel::retranslate() {
 void PlotPanel::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
     Card::changeEvent(event);
+}
+
+/// From behind a tab it comes without a show event.
+void PlotPanel::paintEvent(QPaintEvent* event) {
+    Card::paintEvent(event);
+    if (m_jumped && !m_bench.feed.progress().broken) replotSoon();
 }
 
 void PlotPanel::showEvent(QShowEvent* event) {

@@ -29,6 +29,7 @@ public:
 
 protected:
     void changeEvent(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
@@ -42,6 +43,7 @@ private:
     void build();
     void retranslate();
     void applyTheme();
+    void onView();
     void take(const PlotSample& sample);
     void add(Plot plot, int line, double time, double value);
     void addLine(Plot plot);
@@ -55,6 +57,8 @@ private:
     std::array<Cell, PlotCount> m_cells;
     QTimer* m_soon;     ///< ten pictures a second are enough
     double m_newest = -1;
+    std::int64_t m_step = 0;
+    bool m_jumped = false;   ///< over steps that have no points yet
     bool m_fresh = false;
 };
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The time line: what it tells is what the stage showed, and the run follows the hand on it.
+#include "engine/lab/plot_history.h"
 #include "engine/script/played_run.h"
 #include "tests/ui/widgets/shown_window.h"
 #include "ui/scene/shape_builder.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/event_panel.h"
 #include "ui/widgets/inspector_panel.h"
+#include "ui/widgets/plot_panel.h"
 #include "ui/widgets/timeline_painter.h"
 #include "ui/widgets/timeline_view.h"
 
@@ -148,6 +150,21 @@ private slots:
         for (const ShapeGroup& g : m_view->scene().still)
             if (!g.shapes.empty() && "range: " + g.shapes.back().text == m_view->summary()) words = g.bounds;
         QVERIFY(m_view->frame().ruler.contains(words));
+    }
+
+    void thePlotsShowWhatWasJumpedOver() {
+        const std::string burst = "C1 connect S1\nrun 1s\nC1 load outstanding 10 total 30\nrun 1s\n";
+        PlayedRun run(scriptOf(kElected + burst));
+        QVERIFY(run.player.play());
+        const std::vector<PlotSample> samples = plotHistory(run.lab, sec(10));
+        QVERIFY(std::ranges::any_of(samples, [](const PlotSample& s) { return s.outstandingProposals > 5; }));
+        QVERIFY(samples.back().time == sec(3) && samples.back().outstandingProposals == 0);
+        open(burst);
+        m_window->client().seek(0);
+        press(Qt::Key_End);
+        m_window->showPanel("plot");
+        QTRY_COMPARE(m_window->findChild<PlotPanel*>()->points(0), static_cast<int>(samples.size()));
+        QCOMPARE(trace().digest(), run.lab.trace().digest());
     }
 
     void thirtyLanesHaveTheirNames() {
