@@ -1293,10 +1293,6 @@
         <translation>Eureka 缓存</translation>
     </message>
     <message>
-        <source>packets</source>
-        <translation>数据包</translation>
-    </message>
-    <message>
         <source>timing</source>
         <translation>时序</translation>
     </message>
@@ -1531,6 +1527,10 @@
     <message>
         <source>votes: %1 so far, %2 needed</source>
         <translation>已有 %1 票，需要 %2 票</translation>
+    </message>
+    <message>
+        <source>packets that differ</source>
+        <translation>不同的数据包</translation>
     </message>
 </context>
 <context>

@@ -76,10 +76,18 @@ void Branches::startOver() {
 
 void Branches::show(int id, bool dropShown) {
     if (!m_all.contains(id)) return;
+    int partner = std::max(m_shownId, m_besideId);
     endComparison();
     const int before = m_shownId;
     setShown(id);
     if (dropShown) prune(before);
+    if (id != kLesson) return;
+    // A lesson with branches speaks of two: beside it comes the one that was left, else its second.
+    const auto isPartner = [this](const Branch& b) { return isOfFile(b.info) && b.lesson == m_all.at(kLesson).lesson; };
+    while (m_all.contains(partner) && !isPartner(m_all.at(partner))) partner = m_all.at(partner).info.parent;
+    for (const auto& [other, branch] : m_all)
+        if (!m_all.contains(partner) && isPartner(branch)) partner = other;
+    compare(partner);
 }
 
 void Branches::keep(int id, std::string name, std::string note) {
@@ -117,7 +125,9 @@ void Branches::fork() {
     info.text = shown().player.saysDone();
     info.path = m_all.at(parent).info.path;
     run(parent).player.dropGoal();
-    if (m_both) m_besideId = std::min(m_besideId, parent);
+    if (!m_both) return;
+    m_besideId = std::min(m_besideId, parent);
+    if (parent == kLesson || !m_lessonAsLeft) m_lessonAsLeft = std::make_unique<PlayedRun>(run(kLesson));
 }
 
 void Branches::leaveLesson() {
@@ -185,7 +195,8 @@ void Branches::compare(int id) {
         return endComparison();
     }
     if (!m_all.contains(id) || id == m_shownId) return;
-    if (!m_lessonAsLeft) m_lessonAsLeft = std::make_unique<PlayedRun>(run(kLesson));
+    if (isOfFile(m_all.at(std::max(id, m_shownId)).info)) m_lessonAsLeft.reset();  // this pair is the lesson
+    else if (!m_lessonAsLeft) m_lessonAsLeft = std::make_unique<PlayedRun>(run(kLesson));
     m_besideId = id;
     pairUp();
 }

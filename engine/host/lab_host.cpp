@@ -157,6 +157,7 @@ void LabHost::carryOutRequest(const RunStatement& r) {
 void LabHost::carryOutRequest(const StepForwardBy& r) {
     stopPlaying();
     LockStep* both = m_branches.both();
+    if (both && r.size == StepSize::Milestone && m_alignment == Alignment::Time && m_branches.teller().player.isPreparing()) return carryOutRequest(NextBeat{});
     const Unit unit = both ? both->stepForward(r.size, m_alignment) : player().stepForward(r.size);
     if (both && unit == Unit::Quiet && m_alignment == Alignment::Moment) notice(Notice::Kind::Stopped, say::noCommonMoment);
     else goOn(unit);

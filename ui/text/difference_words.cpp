@@ -67,7 +67,7 @@ private:
             case Aspect::Resource: return ofRecipe();
             case Aspect::Eureka: return {QStringLiteral("Eureka"), eureka()};
             case Aspect::Cache: return {tr("Eureka cache"), exists() ? each(std::ranges::find(m_view.cap.clients, m_key.actor.client(), &CapClientView::id)->cache, text) : tr("none")};
-            case Aspect::Packet: return {tr("packets"), packets()};
+            case Aspect::Packet: return {tr("packets that differ"), packets()};
             case Aspect::Timing: return {tr("timing"), nextDue()};
             case Aspect::Inner: return {tr("details that are not drawn"), tr("differ from %1").arg(QLatin1Char(m_side == 0 ? 'B' : 'A'))};
             default: break;

@@ -89,6 +89,21 @@ private slots:
         QVERIFY(branches.shown().player.atQuestion() && !branches.shown().player.isReplaying());
     }
 
+    void aLessonWithBranchesComesBackAsAPair() {
+        Branches branches;
+        branches.open(shipped("scenarios/fourth-server-compared.lab"));
+        const int four = branches.besideId();
+        branches.both()->seek({msec(850), 0});
+        branches.swapShown();
+        QVERIFY(branches.execute(CrashServer{ServerId{4}}).empty());
+        branches.both()->seek({sec(5), 0});
+        for (int press = 0; press < 2; ++press) {
+            branches.show(kLesson, false);
+            QCOMPARE(branches.besideId(), four);
+            QCOMPARE(branches.shown().lab.world().now(), msec(850));
+        }
+    }
+
     void bothGetALeaderEachInItsOwnTime() {
         Branches branches;
         cutInsteadOfCrash(branches);
