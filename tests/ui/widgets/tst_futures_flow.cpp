@@ -177,6 +177,7 @@ private slots:
         press(Qt::Key_G, Qt::ControlModifier);
         QVERIFY(feed().trace().lastMoment(EventKind::Violation, feed().trace().size()));
         QVERIFY(!feed().beside().trace().lastMoment(EventKind::Violation, feed().beside().trace().size()));
+        for (int i = 0; i < 30; ++i) press(Qt::Key_Right);  // B commits it, too
         QVERIFY2(differs().contains("A: was committed"), qPrintable(differs()));
     }
 
