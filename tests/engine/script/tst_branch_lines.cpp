@@ -14,7 +14,8 @@ namespace {
 QString verdict(const std::string& own, const std::string& line) {
     const std::string shared = "servers 3\nstart all\nrun 1s\nC1 connect S1\nC1 create /a \"1\"\nrun 1s\nbranch \"a\"\nbranch \"b\"\n";
     std::deque<PlayedRun> runs;
-    for (const Script& branch : branchesOf(scriptOf(shared + own + "\nexpect " + line + " \"a\""))) runs.emplace_back(branch).player.play();
+    const Script whole = scriptOf(shared + own + "\nexpect " + line + " \"a\"");
+    for (const Script& branch : branchesOf(whole)) runs.emplace_back(branch).player.play();
     const std::vector<Phrase> failed = failedComparisons(runs);
     return failed.empty() ? QString() : QString::fromStdString(english(failed.front()));
 }

@@ -48,7 +48,7 @@ private slots:
     void rareThingsAreSeenInALongRunThatHasLeftMemory() {
         const std::string load = "C1 load outstanding 10 total 500\nrun 5m\n";
         for (const EventId kept : {1'000'000, 5000}) {
-            PlayedRun run(scriptOf(std::string(kElected) + "C1 connect S1\nrun 1s\n" + load + "crash S3\nrun 5s\n" + load));
+            PlayedRun run(scriptOf(std::string(kElected).append("C1 connect S1\nrun 1s\n").append(load).append("crash S3\nrun 5s\n").append(load)));
             run.lab.keepNewest(kept);
             QVERIFY(run.player.play());
             Timeline line;
