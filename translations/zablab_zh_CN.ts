@@ -16284,6 +16284,10 @@ S%1 多一次写入</translation>
         <source>A kept future stays until you quit. Ctrl+S saves the shown one as a file</source>
         <translation>保留的分支在退出前一直都在。按 Ctrl+S 可把当前分支存为文件</translation>
     </message>
+    <message>
+        <source>Choose future B</source>
+        <translation>选择分支 B</translation>
+    </message>
 </context>
 <context>
     <name>zab::ZnodeTreeModel</name>

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 namespace zab {
 namespace {
@@ -94,23 +95,31 @@ private:
         }
     }
 
-    /// Where there is no room for all, violations come first.
+    /// Marks that would cover each other become one, with their number.
     void marks(std::size_t side) {
-        // Where marks would cover each other: a violation, else a crash.
-        for (const EventKind first : {EventKind::Violation, EventKind::ServerCrashed, EventKind::Count_})
-            for (const Event& e : m_tracks.sides[side].track.marks()) {
-                const QRectF place = around(rowOf(side), m_scale.xOf(e.time), m_pen.em(TwinPen::kRow));
-                if ((first != EventKind::Count_ && e.kind != first) || !claim(place)) continue;
-                const bool violations = e.kind == EventKind::Violation;
-                ShapeGroup& g = m_marks.emplace_back();
-                g.bounds = place;
-                g.target.sequence = side;
-                g.target.event = e.id;
-                const Ink ink = isLessonText(e.kind) ? Ink::Text : Ink::DownText;
-                const double inset = m_pen.em(0.22);
-                m_pen.ellipse(g, place, m_pen.ink(violations ? Ink::Down : Ink::Surface), m_pen.ink(ink));
-                m_pen.icon(g, place.adjusted(inset, inset, -inset, -inset), twinIconOf(e.kind), m_pen.ink(violations ? Ink::OnDown : ink));
-            }
+        const auto room = [&](const Event& e) { return around(rowOf(side), m_scale.xOf(e.time), m_pen.em(2 * TwinPen::kRow)); };
+        const std::vector<Event>& all = m_tracks.sides[side].track.marks();
+        for (auto first = all.begin(); first != all.end();) {
+            const auto end = std::partition_point(first, all.end(), [&](const Event& e) { return room(e).intersects(room(*first)); });
+            mark(side, {first, end});
+            first = end;
+        }
+    }
+
+    /// With the sign of a violation if there is one, else of a crash.
+    void mark(std::size_t side, std::span<const Event> events) {
+        const EventKind kind = std::ranges::max_element(events, {}, [](const Event& e) { return std::pair(e.kind == EventKind::Violation, e.kind == EventKind::ServerCrashed); })->kind;
+        const double size = m_pen.em(TwinPen::kRow), inset = m_pen.em(0.22);
+        const Ink edge = isLessonText(kind) ? Ink::Text : Ink::DownText;
+        const InkPair inks = kind == EventKind::Violation ? InkPair{Ink::OnDown, Ink::Down} : InkPair{edge, Ink::Surface};
+        ShapeGroup& g = m_marks.emplace_back();
+        g.bounds = m_taken.emplace_back(around(rowOf(side), m_scale.xOf(events.front().time), events.size() > 1 ? 2 * size : size));
+        g.target.sequence = side;
+        g.target.event = events.front().id;
+        m_pen.rect(g, g.bounds, size / 2, m_pen.ink(inks.background), m_pen.ink(edge));
+        m_pen.icon(g, QRectF(g.bounds.topLeft(), QSizeF(size, size)).adjusted(inset, inset, -inset, -inset), twinIconOf(kind), m_pen.ink(inks.text));
+        const QString more = events.size() > 10 ? QStringLiteral("…") : QStringLiteral("+%1").arg(events.size() - 1);
+        if (events.size() > 1) m_pen.write(g, g.bounds.adjusted(size - 2 * inset, 0, 0, 0), more, inks.text, inks.background);
     }
 
     /// The longest of `ways` that finds room between the marks.

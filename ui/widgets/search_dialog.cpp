@@ -106,6 +106,7 @@ void SearchDialog::addMenu(const QList<QAction*>& actions, const QString& path) 
     static const QRegularExpression mnemonic(QStringLiteral("\\(&\\w\\)|&(?!&)"));
     for (QAction* action : actions) {
         const QString text = path + action->text().section(QLatin1Char('\t'), 0, 0).remove(mnemonic);
+        if (action->menu()) emit action->menu()->aboutToShow();  // some are filled only then
         if (action->menu()) addMenu(action->menu()->actions(), text + QStringLiteral(" › "));
         if (action->menu() || action->isSeparator() || !action->isVisible()) continue;
         if (std::any_of(m_titles.cbegin(), m_titles.cend(), [&](const QString& title) { return text.endsWith(title); })) continue;

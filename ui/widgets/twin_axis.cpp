@@ -8,6 +8,7 @@
 #include "ui/widgets/appearance.h"
 
 #include <QMouseEvent>
+#include <QTextDocument>
 #include <QToolTip>
 
 #include <algorithm>
@@ -67,22 +68,24 @@ const ShapeGroup* TwinAxis::groupAt(QPointF at) const {
     return found == m_scene.rend() ? nullptr : &*found;
 }
 
-const Event* TwinAxis::markOf(const ShapeGroup* group) const {
-    if (!group || group->target.event == kNoEvent) return nullptr;
-    return &*std::ranges::find(m_tracks.sides[group->target.sequence].track.marks(), group->target.event, &Event::id);
+std::span<const Event> TwinAxis::marksOf(const ShapeGroup* group) const {
+    if (!group || group->target.event == kNoEvent) return {};
+    const std::vector<Event>& all = m_tracks.sides[group->target.sequence].track.marks();
+    const bool isLast = group == &m_scene.back() || group[1].target.sequence != group->target.sequence;
+    return {std::ranges::find(all, group->target.event, &Event::id), isLast ? all.end() : std::ranges::find(all, group[1].target.event, &Event::id)};
 }
 
 bool TwinAxis::event(QEvent* event) {
     if (event->type() == QEvent::Resize) draw();
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    QString tip;
-    if (const ShapeGroup* group = groupAt(help->pos())) {
-        const Event* mark = markOf(group);
-        tip = mark ? narrate(*mark, twinAt(m_bench.feed, group->target.sequence).trace()) : group->tip;
-    }
-    if (tip.isEmpty()) tip = tr("Drag to move both futures. Long waits are drawn short");
-    QToolTip::showText(help->globalPos(), QStringLiteral("<p>%1</p>").arg(tip.toHtmlEscaped()), this);
+    constexpr qsizetype kMostLines = 12;
+    QStringList lines;
+    const ShapeGroup* group = groupAt(help->pos());
+    for (const Event& mark : marksOf(group))
+        if (lines.size() <= kMostLines) lines << (lines.size() < kMostLines ? narrate(mark, twinAt(m_bench.feed, group->target.sequence).trace()) : QStringLiteral("…"));
+    if (lines.isEmpty()) lines << (group && !group->tip.isEmpty() ? group->tip : tr("Drag to move both futures. Long waits are drawn short"));
+    QToolTip::showText(help->globalPos(), Qt::convertFromPlainText(lines.join(QLatin1Char('\n')), Qt::WhiteSpaceNormal), this);
     return true;
 }
 
@@ -95,8 +98,8 @@ void TwinAxis::paintEvent(QPaintEvent*) {
 void TwinAxis::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;
     m_dragged = true;
-    const Event* mark = markOf(groupAt(event->position()));
-    seek(mark ? mark->time : m_scale.timeAt(event->position().x()));
+    const std::span<const Event> marks = marksOf(groupAt(event->position()));
+    seek(marks.empty() ? m_scale.timeAt(event->position().x()) : marks.back().time);
 }
 
 void TwinAxis::mouseMoveEvent(QMouseEvent* event) {

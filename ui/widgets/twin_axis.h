@@ -9,6 +9,7 @@
 #include <QWidget>
 
 #include <memory>
+#include <span>
 
 namespace zab {
 
@@ -39,7 +40,7 @@ private:
     /// A drag must not pile up requests: only the newest waits.
     void seek(SimTime time);
     const ShapeGroup* groupAt(QPointF at) const;
-    const Event* markOf(const ShapeGroup* group) const;
+    std::span<const Event> marksOf(const ShapeGroup* group) const;
 
     Workbench m_bench;
     TwinTracks m_tracks;

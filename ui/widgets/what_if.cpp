@@ -57,13 +57,15 @@ void WhatIf::makeMenu() {
     connect(toOwn, &QAction::triggered, this, [this] { showAlone(lastOwn()); });
     connect(keep, &QAction::triggered, this, &WhatIf::keepOrRename);
     connect(compare, &QAction::triggered, this, &WhatIf::toggleComparison);
-    connect(futures, &QMenu::aboutToShow, this, &WhatIf::fillFutures);
+    connect(futures, &QMenu::aboutToShow, this, [this] { listFutures(*futures, &WhatIf::showAlone); });
     menu->addActions({toLesson, toOwn});
     menu->addMenu(futures);
     menu->addAction(keep);
     m_prune = menu->addAction(QString(), this, [this] { prune(subject()); });
     menu->addSeparator();
     menu->addAction(compare);
+    m_asB = menu->addMenu(QString());
+    connect(m_asB, &QMenu::aboutToShow, this, [this] { listFutures(*m_asB, &WhatIf::showAsB); });
     m_variations = new VariationMenu(m_bench, *menu);
 }
 
@@ -154,14 +156,14 @@ void WhatIf::prune(int id) {
     box->open();
 }
 
-void WhatIf::fillFutures() {
-    futures->clear();
+void WhatIf::listFutures(QMenu& list, void (WhatIf::*show)(int)) {
+    list.clear();
     for (const BranchInfo& branch : m_bench.feed.progress().branches) {
-        if (branch.id == BranchInfo::kLesson) continue;
+        if (branch.id == BranchInfo::kLesson || (&list == m_asB && branch.parent == BranchInfo::kNone)) continue;
         const QString words = QStringLiteral("%1 (%2)").arg(branchName(branch).left(80), branchOrigin(branch)).replace(QLatin1Char('&'), QLatin1String("&&"));
-        QAction* a = futures->addAction(words, this, [this, id = branch.id] { showAlone(id); });
+        QAction* a = list.addAction(words, this, [this, show, id = branch.id] { (this->*show)(id); });
         a->setCheckable(true);
-        a->setChecked(branch.id == m_bench.feed.progress().branch.id);
+        a->setChecked(branch.id == subject() && (&list == m_asB) == m_bench.feed.progress().comparison.has_value());
     }
 }
 
@@ -173,6 +175,7 @@ void WhatIf::showState() {
     for (QAction* a : {toLesson, keep, m_prune}) a->setEnabled(hasSubject);
     toOwn->setEnabled(!isOwn && progress.branches.size() > 1);
     futures->menuAction()->setEnabled(progress.branches.size() > 1);
+    m_asB->menuAction()->setEnabled(std::ranges::any_of(progress.branches, [](const BranchInfo& b) { return b.parent != BranchInfo::kNone; }));
     const bool isB = progress.comparison && subject() == std::max(branch.id, progress.comparison->beside);
     const QString which = progress.comparison ? tr("future %1").arg(QLatin1Char(isB ? 'B' : 'A')) : tr("this future");
     keep->setText((isKept ? tr("Name and note of %1…") : tr("Keep %1")).arg(which));
@@ -206,6 +209,7 @@ void WhatIf::retranslate() {
     toOwn->setText(tr("Back to your own run"));
     keep->setStatusTip(tr("A kept future stays until you quit. Ctrl+S saves the shown one as a file"));
     futures->setTitle(tr("Your own runs"));
+    m_asB->setTitle(tr("Choose future B"));
     m_compare->setText(tr("Compare (D)"));
     m_back->setToolTip(toLesson->statusTip());
     for (QToolButton* deed : m_deeds) deed->setToolTip(tr("Goes back to just before this action"));

@@ -54,7 +54,7 @@ protected:
 
 private:
     void showState();
-    void fillFutures();
+    void listFutures(QMenu& list, void (WhatIf::*show)(int));
     void makeMenu();
     void retranslate();
     void keepOrRename();
@@ -71,6 +71,7 @@ private:
     QLabel* m_whose;
     QToolButton *m_keep, *m_compare, *m_back;
     QAction* m_prune = nullptr;
+    QMenu* m_asB = nullptr;
     VariationMenu* m_variations = nullptr;
     std::vector<QToolButton*> m_deeds;
     int m_lastOwn = 0;

@@ -4,6 +4,7 @@
 #include "ui/widgets/announcer.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/narration_strip.h"
+#include "ui/widgets/search_dialog.h"
 #include "ui/widgets/stage_frame.h"
 #include "ui/widgets/twin_actions.h"
 #include "ui/widgets/twin_axis.h"
@@ -15,6 +16,7 @@
 #include <QMenu>
 #include <QMessageBox>
 #include <QTemporaryDir>
+#include <QToolTip>
 #include <QTreeWidget>
 
 using namespace zab;
@@ -59,6 +61,33 @@ private slots:
         press(Qt::Key_L);
         QCOMPARE(feed().trace().digest(), lesson);
         QVERIFY(!part<TwinStages>().beside().isVisible() && !part<TwinPanel>().isVisible());
+    }
+
+    void theAxisCountsCrashesThatAreCloseTogether() {
+        compareAfter(CrashServer{ServerId{2}});
+        m_window->client().execute(CrashServer{ServerId{3}});
+        rest();
+        TwinAxis& axis = part<TwinAxis>();
+        bool told = false;
+        for (int x = 0; x < axis.width() && !told; x += 8) {
+            QHelpEvent pointing(QEvent::ToolTip, {x, axis.height() - 6}, {});
+            QCoreApplication::sendEvent(&axis, &pointing);
+            told = QToolTip::text().contains("S2") && QToolTip::text().contains("S3");
+        }
+        QToolTip::hideText();
+        QVERIFY(told);
+    }
+
+    void theSearchChoosesBOnTheProjector() {
+        QVERIFY(m_window->documents().open(":/scenarios/fourth-server-compared.lab"));
+        m_window->setProjector(true);
+        rest();
+        press(Qt::Key_F, Qt::ControlModifier);
+        auto* input = part<SearchDialog>().findChild<QLineEdit*>();
+        input->setText("choose five servers");
+        QTest::keyClick(input, Qt::Key_Return);
+        rest();
+        QCOMPARE(view(kB).servers.size(), 5U);
     }
 
     void thePanelsComeBackAsThereIsRoomForThem() {
