@@ -84,8 +84,12 @@ void SearchDialog::addServerMenus() {
         QMenu* menu = m_stage.menuFor(target);
         if (!menu) return;
         connect(this, &QObject::destroyed, menu, &QObject::deleteLater);
+        const auto known = std::ssize(m_entries);
         for (QAction* action : menu->actions())
             if (action->text().contains(actorText(s.id))) addMenu({action}, {});
+        // Before the menu bar, which lists futures by what was done in them: "freeze S1" means the deed.
+        const auto firstAction = std::ranges::find(m_entries, tr("Action"), &Entry::kind);
+        std::rotate(firstAction, m_entries.begin() + known, m_entries.end());
     }
 }
 
