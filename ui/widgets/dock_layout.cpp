@@ -96,9 +96,13 @@ bool DockLayout::isSmall() const { return room().width() < kDocksFit.width() || 
 
 bool DockLayout::isInFront(const QDockWidget* dock) { return dock->isVisible() && !dock->visibleRegion().isEmpty(); }
 
-bool DockLayout::isFolded() const {
+bool DockLayout::foldsAway(const QDockWidget* dock) const {
     const std::vector<QDockWidget*> below = at(Qt::BottomDockWidgetArea);
-    return isSmall() && std::all_of(below.begin(), below.end(), [](const QDockWidget* dock) { return dock->isHidden(); });
+    return dock == below.front() ? room().height() < kDocksFit.height() : isSmall() && std::ranges::count(below, dock) > 0;
+}
+
+bool DockLayout::isFolded() const {
+    return isSmall() && std::ranges::none_of(m_docks, [this](const QDockWidget* dock) { return foldsAway(dock) && !dock->isHidden(); });
 }
 
 void DockLayout::place() {
@@ -112,15 +116,16 @@ void DockLayout::place() {
         for (std::size_t i = 1; i < tabs.size(); ++i) m_window.tabifyDockWidget(tabs[i - 1], tabs[i]);
     }
     if (isSmall()) fold();
-    for (std::size_t i = 0; i < m_docks.size(); ++i)
-        if (!isSmall() || m_areas[i] != Qt::BottomDockWidgetArea) m_docks[i]->show();
+    for (QDockWidget* dock : m_docks)
+        if (!foldsAway(dock)) dock->show();
     for (const auto area : {Qt::LeftDockWidgetArea, Qt::RightDockWidgetArea, Qt::BottomDockWidgetArea}) at(area).front()->raise();
 }
 
 void DockLayout::fold() {
     for (QDockWidget* dock : at(Qt::LeftDockWidgetArea)) m_window.tabifyDockWidget(at(Qt::RightDockWidgetArea).front(), dock);
     at(Qt::RightDockWidgetArea).front()->raise();
-    for (QDockWidget* dock : at(Qt::BottomDockWidgetArea)) dock->hide();
+    for (QDockWidget* dock : m_docks)
+        if (foldsAway(dock)) dock->hide();
 }
 
 void DockLayout::fit() {
@@ -133,10 +138,11 @@ void DockLayout::fit() {
 
 void DockLayout::setTextScale(double scale) {
     if (scale == m_textScale) return;
-    const bool wasSmall = isSmall();
+    const auto folding = [this] { return std::pair(isSmall(), foldsAway(at(Qt::BottomDockWidgetArea).front())); };
+    const auto before = folding();
     m_textScale = scale;
     if (!m_window.isVisible()) return;   // the layout of the last time is still to come
-    if (isSmall() != wasSmall) place();
+    if (folding() != before) place();
     fit();
 }
 

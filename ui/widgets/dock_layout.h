@@ -22,7 +22,7 @@ public:
     /// Everything to its place, and open.
     void place();
     /// The sizes of the panels that the window has room for. In a small one the panels fold away, for the stage is for the back row:
-    /// the tree shares the place of the inspector, and those below come when they are asked for.
+    /// the tree shares the place of the inspector, and those below come when they are asked for. The first of them stays in a window that is only narrow.
     void fit();
     /// Larger letters need wider panels, and make the window a small one sooner.
     void setTextScale(double scale);
@@ -44,13 +44,14 @@ public:
     static bool isInFront(const QDockWidget* dock);
     /// The window is too small for everything at once.
     bool isSmall() const;
-    /// It is, and nothing stands below the stage.
+    /// It is, and no panel that it folds away is open.
     bool isFolded() const;
 
 private:
     std::vector<QDockWidget*> at(Qt::DockWidgetArea area) const;
     /// The size of a window that has as much room for letters of the normal size.
     QSize room() const { return m_window.size() / m_textScale; }
+    bool foldsAway(const QDockWidget* dock) const;
     void fold();
     void onChange();
     void setGaps();

@@ -11,6 +11,7 @@
 #include "ui/widgets/main_menu.h"
 #include "ui/widgets/main_window.h"
 #include "ui/widgets/plot_panel.h"
+#include "ui/widgets/projector.h"
 #include "ui/widgets/property_panel.h"
 #include "ui/widgets/recipe_panel.h"
 #include "ui/widgets/run_actions.h"
@@ -60,7 +61,10 @@ void MainWindow::connectKeys() {
     const std::pair<QDockWidget*, Qt::Key> panels[] = {{m_treeDock, Qt::Key_T}, {m_inspectorDock, Qt::Key_W}, {m_timelineDock, Qt::Key_M}, {m_eventDock, Qt::Key_E}, {m_propertyDock, Qt::Key_P}, {m_consoleDock, Qt::Key_C}, {m_plotDock, Qt::Key_O}, {m_recipeDock, Qt::Key_I}, {m_capDock, Qt::Key_B}, {m_futureDock, Qt::Key_K}};
     for (const auto& panel : panels) {
         QDockWidget* dock = panel.first;
-        connect(m_menu->addPanel(*dock, QKeySequence(Qt::ALT | panel.second)), &QAction::triggered, this, [this, dock] {
+        QAction* go = m_menu->addPanel(*dock, QKeySequence(Qt::ALT | panel.second));
+        if (dock == m_timelineDock) addAction(go);  // the projector has no menu bar
+        connect(go, &QAction::triggered, this, [this, dock] {
+            if (m_appearance.projector() && !m_projector->toggle(dock)) return;
             dock->show();
             dock->raise();
             m_keyboard->enter(dock);

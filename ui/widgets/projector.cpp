@@ -37,7 +37,14 @@ void Projector::setOn(bool on) {
     on ? begin() : end();
 }
 
+bool Projector::toggle(QDockWidget* guest) {
+    m_guest = m_guest == guest ? nullptr : guest;
+    showPicture();
+    return m_guest != nullptr;
+}
+
 void Projector::begin() {
+    m_guest = nullptr;
     m_desk = m_docks.desk();
     m_deskStates = m_window.windowState() & ~Qt::WindowFullScreen;
     m_pictureAtDesk = m_picture;
@@ -85,12 +92,13 @@ void Projector::onView() {
 }
 
 void Projector::showPicture() {
-    m_docks.showAlone(m_picture);
+    m_docks.showAlone(m_guest ? m_guest : m_picture);
     sizePicture();
 }
 
 void Projector::sizePicture() {
-    if (m_picture && m_bench.appearance.projector()) m_window.resizeDocks({m_picture}, {m_window.height() * kPicturePercent / 100}, Qt::Vertical);
+    QDockWidget* shown = m_guest ? m_guest : m_picture;
+    if (shown && m_bench.appearance.projector()) m_window.resizeDocks({shown}, {m_window.height() * kPicturePercent / 100}, Qt::Vertical);
 }
 
 /// One that the script does not know is a person's, and newer than all that it knows.

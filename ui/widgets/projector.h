@@ -24,6 +24,8 @@ public:
     Projector(const Workbench& bench, QMainWindow& window, DockLayout& docks, QDockWidget* recipes, QDockWidget* cap);
 
     void setOn(bool on);
+    /// In projector mode: that panel comes in the place of the picture, or goes again. False if it has gone.
+    bool toggle(QDockWidget* guest);
     /// The panel that the run is about; null: the stage tells all.
     QDockWidget* picture() const { return m_picture; }
 
@@ -48,6 +50,7 @@ private:
     DockLayout& m_docks;
     QDockWidget *m_recipes, *m_cap;
     QDockWidget* m_picture = nullptr;        ///< what the run needs; null: the stage tells all
+    QDockWidget* m_guest = nullptr;          ///< what the lecturer has asked for instead
     QDockWidget* m_pictureAtDesk = nullptr;  ///< the same when the desk was left
     std::size_t m_recipeCount = 0;
     DockLayout::Desk m_desk;

@@ -126,7 +126,7 @@ void TimelinePanel::fitChips() {
     const QSize room = contentsRect().marginsRemoved(column()->contentsMargins()).size();
     TimelineOptions below;
     below.size = room - QSize(0, m_more->sizeHint().height() + column()->spacing());
-    const bool hasRow = !TimelineFrame(below, 0, m_appearance.theme()).overview.isEmpty();
+    const bool hasRow = !m_appearance.projector() && !TimelineFrame(below, 0, m_appearance.theme()).overview.isEmpty();
     const QList<QAbstractButton*> chips = m_measures->buttons() + m_kinds->buttons();
     int free = room.width() - kChipGroupGap, wanted = 0;
     for (const QAbstractButton* chip : chips) wanted += chip->sizeHint().width() + kChipGap;

@@ -113,13 +113,15 @@ void TimelineView::refresh() {
     emit changed();
 }
 
-TimelineFrame TimelineView::frame() const { return {m_options, m_line.lanes(), m_bench.appearance.theme()}; }
+Theme TimelineView::theme() const { return m_bench.appearance.theme().onScreen(window()->height()); }
+
+TimelineFrame TimelineView::frame() const { return {m_options, m_line.lanes(), theme()}; }
 
 const StageScene& TimelineView::scene(bool words) const {
     if (!m_scene || (words && !m_hasWords)) {
         TimelineOptions options = m_options;
         m_hasWords = options.words = words;
-        m_scene = timelineScene(m_line, options, m_bench.appearance.theme());
+        m_scene = timelineScene(m_line, options, theme());
     }
     return *m_scene;
 }

@@ -64,6 +64,8 @@ private:
                                      Overview };
 
     // timeline_view.cpp
+    /// On a projector the window is the screen.
+    Theme theme() const;
     void onBatch();
     void catchUp();
     void refresh();

@@ -24,7 +24,31 @@ class TestTimelineFlow : public QObject {
 private slots:
     void cleanup() {
         m_window.reset();
+        m_look.setProjector(false);
         m_look.setTextPercent(100);
+    }
+
+    void itIsOpenFromTheStartOnAnOldProjectorsScreen() {
+        m_window = std::make_unique<MainWindow>(m_look);
+        m_window->resize(1024, 740);
+        m_window->show();
+        QVERIFY(QTest::qWaitForWindowExposed(m_window.get()) && m_window->documents().openReadyLesson());
+        settle();
+        m_view = m_window->findChild<TimelineView*>();
+        QTRY_VERIFY(!m_view->visibleRegion().isEmpty() && m_view->frame().shownLanes >= 5);
+        QCOMPARE(m_window->size(), QSize(1024, 740));
+        QVERIFY(m_window->stage().height() > m_view->height() * 2);
+    }
+
+    void aKeyBringsItToTheProjectorInLettersForTheLastRow() {
+        open("crash S3\nrun 1s\n");
+        m_window->setProjector(true);
+        QTRY_VERIFY(!m_view->isVisible());
+        press(Qt::Key_M, Qt::AltModifier);
+        QTRY_VERIFY(m_view->isVisible() && m_view->frame().shownLanes == 3);
+        QVERIFY(m_view->frame().letters * 40 >= m_window->height());
+        press(Qt::Key_M, Qt::AltModifier);
+        QVERIFY(!m_view->isVisible() && m_window->stage().hasFocus());
     }
 
     void theBandsOfEveryLessonAreWhatTheStageShows() {
