@@ -137,7 +137,7 @@ endfunction()
 
 # The engine: the standard library only. Naming the folders keeps engine/host, which is Qt, out.
 set(engineFolders engine/base engine/tree engine/zab engine/server engine/client engine/eureka engine/lookup engine/world engine/trace engine/check
-    engine/script engine/lab engine/hunt engine/caption engine/compare)
+    engine/script engine/lab engine/hunt engine/caption engine/compare engine/lesson)
 zab_library(zab_engine FOLDERS ${engineFolders} LINK Threads::Threads)
 
 if(NOT ZAB_PURE_ENGINE)

@@ -111,7 +111,7 @@ void tellViolations(const Lab& lab, const Script& script, const QString& file) {
     const auto speaksOfIt = [](const Statement& s) {
         const auto* until = std::get_if<RunUntil>(&s.what);
         const Expect* expect = until ? &until->expect : std::get_if<Expect>(&s.what);
-        return expect && expect->what == Expect::What::Violation;
+        return expect && !violationsIn(*expect).empty();
     };
     if (std::any_of(script.statements.begin(), script.statements.end(), speaksOfIt)) return;
     for (const ViolationFound& v : lab.checker().violations())

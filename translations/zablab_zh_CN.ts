@@ -1111,6 +1111,14 @@
         <source>The lecturer places %1 beside %2.</source>
         <translation>讲师把 %1 放在 %2 旁边。</translation>
     </message>
+    <message>
+        <source>%1&apos;s disk: %2</source>
+        <translation>%1 的磁盘：%2</translation>
+    </message>
+    <message>
+        <source>the rule %1 is off</source>
+        <translation>关闭规则 %1</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -2268,10 +2276,6 @@
         <translation>有 Eureka 的设置，却没有 &apos;eureka&apos; 行</translation>
     </message>
     <message>
-        <source>what to expect: leader, epoch, znode, rule, session, sync, refused, down, same trees, violation, no, holder, notifications, reads, packets, accepted, rejected, children, eureka, self-preservation, a server or a client</source>
-        <translation>要期望的内容：leader、epoch、znode、rule、session、sync、refused、down、same trees、violation、no、holder、notifications、reads、packets、accepted、rejected、children、eureka、self-preservation、一台服务器或一个客户端</translation>
-    </message>
-    <message>
         <source>the lease</source>
         <translation>租约</translation>
     </message>
@@ -2738,6 +2742,138 @@
     <message>
         <source>No moment of the same kind is in sight in both futures. Step by one clock instead.</source>
         <translation>两个分支往后没有同类的时刻。请改为按同一时钟步进。</translation>
+    </message>
+    <message>
+        <source>what to expect: leader, epoch, ACKs, znode, rule, session, sync, refused, down, same trees, violation, no, holder, notifications, reads, packets, accepted, rejected, children, eureka, self-preservation, a server or a client</source>
+        <translation>要期望的内容：leader、epoch、ACKs、znode、rule、session、sync、refused、down、same trees、violation、no、holder、notifications、reads、packets、accepted、rejected、children、eureka、self-preservation、一台服务器或一个客户端</translation>
+    </message>
+    <message>
+        <source>%1 has not logged %2</source>
+        <translation>%1 的日志里没有 %2</translation>
+    </message>
+    <message>
+        <source>%1 has logged %2, but it is not on disk yet</source>
+        <translation>%1 已把 %2 写入日志，但还没有落盘</translation>
+    </message>
+    <message>
+        <source>%1 has %2 on disk</source>
+        <translation>%1 已把 %2 落盘</translation>
+    </message>
+    <message>
+        <source>ACKs for %1: %2 so far</source>
+        <translation>%1 的 ACK：目前 %2 个</translation>
+    </message>
+    <message>
+        <source>the last reply took %1</source>
+        <translation>最后一次应答用了 %1</translation>
+    </message>
+    <message>
+        <source>%1 is not waiting for a reply</source>
+        <translation>%1 没有在等待应答</translation>
+    </message>
+    <message>
+        <source>such callbacks of %1: %2 so far</source>
+        <translation>%1 的这种回调：目前 %2 次</translation>
+    </message>
+    <message>
+        <source>a line can have at most %1 conditions</source>
+        <translation>一行最多只能有 %1 个条件</translation>
+    </message>
+    <message>
+        <source>the answer</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>after &apos;try&apos; comes a set-up line, a command or &apos;run&apos;</source>
+        <translation>“try”后面应是配置行、命令或“run”</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; belongs right after a line &apos;%2&apos;</source>
+        <translation>“%1”应紧跟在“%2”行之后</translation>
+    </message>
+    <message>
+        <source>this question has options, but no line &apos;reveal&apos; answers it</source>
+        <translation>这个问题有选项，但没有“reveal”行揭晓答案</translation>
+    </message>
+    <message>
+        <source>no line &apos;ask&apos; is waiting for this answer</source>
+        <translation>没有等待这个答案的“ask”行</translation>
+    </message>
+    <message>
+        <source>a question has %1 to %2 options, or none</source>
+        <translation>一个问题要么有 %1 到 %2 个选项，要么没有选项</translation>
+    </message>
+    <message>
+        <source>another option has the same text or the same condition</source>
+        <translation>另一个选项的文字或条件与此相同</translation>
+    </message>
+    <message>
+        <source>%1 works only in a file</source>
+        <translation>%1 只能用在文件中</translation>
+    </message>
+    <message>
+        <source>no option holds at the reveal: %1</source>
+        <translation>揭晓时没有选项成立：%1</translation>
+    </message>
+    <message>
+        <source>the options %1 and %2 both hold at the reveal</source>
+        <translation>揭晓时选项 %1 和 %2 同时成立</translation>
+    </message>
+    <message>
+        <source>the option %1 holds, but the file names a wrong belief behind it</source>
+        <translation>选项 %1 成立，但文件却说它出自错误的想法</translation>
+    </message>
+    <message>
+        <source>the option %1 holds, not %2</source>
+        <translation>成立的是选项 %1，而不是 %2</translation>
+    </message>
+    <message>
+        <source>the answer depends on chance: with seed %1 for the future, %2</source>
+        <translation>答案取决于偶然：未来改用种子 %1 时，%2</translation>
+    </message>
+    <message>
+        <source>the reveal comes more than %1 steps after the question</source>
+        <translation>提问之后超过 %1 步才揭晓</translation>
+    </message>
+    <message>
+        <source>This question is shown without its options, because %1</source>
+        <translation>这个问题将不带选项显示，因为%1</translation>
+    </message>
+    <message>
+        <source>with these changes the option %1 does not hold: %2</source>
+        <translation>做了这些改动后，选项 %1 仍不成立：%2</translation>
+    </message>
+    <message>
+        <source>no line %1 comes before the reveal</source>
+        <translation>揭晓之前没有 %1 这一行</translation>
+    </message>
+    <message>
+        <source>The lab knows no change of this run that makes this answer right.</source>
+        <translation>实验室找不到任何改动，能让这个答案在这次运行中成立。</translation>
+    </message>
+    <message>
+        <source>%1</source>
+        <translation>%1</translation>
+    </message>
+    <message>
+        <source>The same again, with a change: %1.</source>
+        <translation>同样的过程再来一次，只改动：%1。</translation>
+    </message>
+    <message>
+        <source>Now “%1” is right. What was changed: %2.</source>
+        <translation>现在“%1”是对的了。改动是：%2。</translation>
+    </message>
+    <message>
+        <source>not “%1”</source>
+        <translation>去掉“%1”</translation>
+    </message>
+    <message>
+        <source>%1; %2</source>
+        <translation>%1；%2</translation>
+    </message>
+    <message>
+        <source>Where “%1” is right</source>
+        <translation>让“%1”成立</translation>
     </message>
 </context>
 <context>
@@ -6479,6 +6615,38 @@
     <message>
         <source>After another write, C2 reads the new 2 from a nearby server, but the old 1 from a distant one, observer or not.</source>
         <translation>又一次写入之后，C2 从近处的服务器读到新值 2，从远处的却读到旧值 1，无论它是不是 observer。</translation>
+    </message>
+    <message>
+        <source>S1: it ends at 2.2</source>
+        <translation>S1：日志到 2.2</translation>
+    </message>
+    <message>
+        <source>S2: the longest log</source>
+        <translation>S2：日志最长</translation>
+    </message>
+    <message>
+        <source>The longest log wins.</source>
+        <translation>日志最长的当选。</translation>
+    </message>
+    <message>
+        <source>S2 has followed the leader of epoch 2 furthest</source>
+        <translation>S2 跟随 epoch 2 的 leader 走得最远</translation>
+    </message>
+    <message>
+        <source>S3: the largest id</source>
+        <translation>S3：myid 最大</translation>
+    </message>
+    <message>
+        <source>The largest id always wins.</source>
+        <translation>myid 最大的一定当选。</translation>
+    </message>
+    <message>
+        <source>A zxid has two parts. Which of them says how recent a log is?</source>
+        <translation>zxid 由两部分组成。哪一部分说明日志有多新？</translation>
+    </message>
+    <message>
+        <source>Point at the ends of the three logs. Many take S2: ask them what the number before the dot means.</source>
+        <translation>指出三份日志的末尾。很多人会选 S2：问问他们小数点前的数字是什么意思。</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@
 #include "engine/compare/alignment.h"
 #include "engine/compare/variation.h"
 #include "engine/lab/cluster_view.h"
+#include "engine/lesson/question.h"
 #include "engine/trace/trace.h"
 
 #include <cstdint>
@@ -29,6 +30,8 @@ struct Notice {
         OtherWay,       ///< a saved run goes another way than when it was saved; text = from when on
         BrokenPromise,  ///< an error in the lab itself: the run is stopped; text = what and where
         Document,       ///< text = the run as a script
+        Branch,         ///< the newest of Progress::branches was made on request, and waits to be shown
+        BrokenLesson,   ///< text = where and why a question has no answer
     } kind = Kind::Done;
     Phrase text;
     bool operator==(const Notice&) const = default;
@@ -55,6 +58,7 @@ struct BranchInfo {
     SimTime leftTime;            ///< ... up to this time
     SimTime end;                 ///< how far it has been played
     bool tells = false;          ///< it is its script's own history, and that has texts
+    std::size_t mostOptions = 0; ///< ... and questions with up to so many options
     bool kept = false;           ///< it stays until it is pruned
     std::string name, note;      ///< as a person has written them; without a name: its script's `branch`, its variation, or what was done
     std::optional<Variation> variation;   ///< of its parent
@@ -72,6 +76,14 @@ struct SideBySide {
     bool operator==(const SideBySide&) const = default;
 };
 
+/// The run stands at a question with options, on the way to its reveal, or at that.
+struct Asking {
+    enum class Stage : std::uint8_t { Open, Playing, Revealed };
+    std::shared_ptr<const Question> question;   ///< the same object for as long as its branch lives; never a broken one
+    Stage stage = Stage::Open;
+    bool operator==(const Asking&) const = default;
+};
+
 /// Where play stands in the opened script.
 struct Progress {
     bool playing = false;
@@ -81,6 +93,7 @@ struct Progress {
     std::string nextBeat;       ///< the source of the statement that comes next, empty at the end
     std::string goal;           ///< the run-until of a person that play is on its way to, as a .lab line
     bool asks = false;          ///< it stands at a question
+    std::optional<Asking> asking;
     std::optional<Caption> caption;     ///< of the state, where no lesson speaks
     BranchInfo branch;          ///< the one that is shown
     std::vector<BranchInfo> branches;   ///< all, the lesson first

@@ -114,17 +114,68 @@ void Branches::prune(int id) {
     }
 }
 
-/// The new future is B, and A stays A.
-void Branches::fork() {
-    const int parent = m_shownId;
-    BranchInfo& info = add(std::make_unique<PlayedRun>(shown()), parent);
-    setShown(info.id);
-    if (shown().player.tells()) shown().player.leave();
+BranchInfo& Branches::addCopy() {
+    BranchInfo& info = add(std::make_unique<PlayedRun>(shown()), m_shownId);
     info.leftAt = shown().lab.trace().size();
     info.leftTime = shown().lab.world().now();
     info.text = shown().player.saysDone();
-    info.path = m_all.at(parent).info.path;
-    run(parent).player.dropGoal();
+    info.path = m_all.at(m_shownId).info.path;
+    shown().player.dropGoal();
+    return info;
+}
+
+void Branches::addTrial(Script script) {
+    BranchInfo& info = add(runOf(std::move(script)), m_shownId);
+    run(info.id).player.nextBeat();
+    info.name = info.script->branch;
+    info.leftAt = 0;  // its set-up may be another one
+    info.text = shown().player.saysDone();
+}
+
+void Branches::addSequel(const std::vector<Statement>& statements) {
+    BranchInfo& info = addCopy();
+    run(info.id).player.goOnWith(statements);
+    info.script = run(info.id).player.sharedScript();
+    if (const auto text = std::ranges::find_if(statements, textOf); text != statements.end()) info.name = textOf(*text)->text;
+    answerQuestions({});
+    run(info.id).player.nextBeat();
+}
+
+std::vector<Phrase> Branches::answerQuestions(const std::function<bool()>& givesUp) {
+    std::vector<Phrase> problems;
+    for (auto& [id, branch] : m_all) {
+        if (branch.questions) continue;
+        branch.questions.emplace();
+        if (!branch.run->player.tells()) continue;
+        for (Question& question : questionsAhead(*branch.run, givesUp)) {
+            if (!question.problem.empty()) {
+                problems.push_back(std::move(question.problem));
+                continue;
+            }
+            branch.info.mostOptions = std::max(branch.info.mostOptions, question.choices.size());
+            branch.questions->push_back(std::make_shared<const Question>(std::move(question)));
+        }
+    }
+    return problems;
+}
+
+std::optional<Asking> Branches::askingOf(int id) const {
+    const Branch& branch = m_all.at(id);
+    if (!branch.questions || m_both) return std::nullopt;
+    const std::int64_t step = branch.run->lab.step();
+    for (const auto& question : *branch.questions) {
+        if (step == question->askedStep) return Asking{question, Asking::Stage::Open};
+        if (step == question->revealedStep) return Asking{question, Asking::Stage::Revealed};
+        if (step > question->askedStep && step < question->revealedStep) return Asking{question, Asking::Stage::Playing};
+    }
+    return std::nullopt;
+}
+
+/// The new future is B, and A stays A.
+void Branches::fork() {
+    const int parent = m_shownId;
+    setShown(addCopy().id);
+    if (shown().player.tells()) shown().player.leave();
     if (!m_both) return;
     m_besideId = std::min(m_besideId, parent);
     if (parent == kLesson || !m_lessonAsLeft) m_lessonAsLeft = std::make_unique<PlayedRun>(run(kLesson));

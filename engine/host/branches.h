@@ -39,6 +39,13 @@ public:
     Phrase execute(const Command& command);
     /// The same for time that a person is about to let pass in a script that tells something.
     void leaveLesson();
+    /// A future of the shown one that plays this script, up to its first text.
+    void addTrial(Script script);
+    /// A future that leaves the shown one here and goes on with these statements, up to the first text among them.
+    void addSequel(const std::vector<Statement>& statements);
+    /// Finds the answers of the scripts that were opened or added since; says which questions have none. See questionsAhead.
+    std::vector<Phrase> answerQuestions(const std::function<bool()>& givesUp);
+    std::optional<Asking> askingOf(int id) const;
     /// The lesson first. O(branches).
     std::vector<BranchInfo> infos() const;
 
@@ -55,9 +62,11 @@ private:
     struct Branch {
         BranchInfo info;
         std::unique_ptr<PlayedRun> run;
-        std::shared_ptr<const Script> lesson;  ///< that was open when it began
+        std::shared_ptr<const Script> lesson;                                     ///< that was open when it began
+        std::optional<std::vector<std::shared_ptr<const Question>>> questions{};  ///< none: nobody has looked yet
     };
     BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
+    BranchInfo& addCopy();
     void fork();
     void setShown(int id);
     void pairUp();

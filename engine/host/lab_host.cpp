@@ -115,6 +115,8 @@ void LabHost::begin(std::uint64_t run) {
     QTimer::singleShot(kDropMs, this, giveBackMemory);   // by then the window has dropped the old run as well
     m_network = std::make_unique<LoopbackNetwork>(lab().scenario().ensemble.serverCount());
     attach();
+    for (Phrase& problem : m_branches.answerQuestions([this] { return m_cancelled.load(std::memory_order_relaxed) >= m_request; }))
+        notice(Notice::Kind::BrokenLesson, std::move(problem));
 }
 
 /// A branch is born without a host.
@@ -165,6 +167,7 @@ void LabHost::carryOutRequest(const StepForwardBy& r) {
 
 void LabHost::carryOutRequest(const StepBackBy& r) {
     stopPlaying();
+    if (r.size == StepSize::Milestone && backToQuestion()) return;
     if (LockStep* both = m_branches.both()) both->stepBack(r.size, m_alignment);
     else player().stepBack(r.size);
 }
@@ -185,6 +188,7 @@ void LabHost::carryOutRequest(const NextBeat& r) {
 
 void LabHost::carryOutRequest(const PreviousBeat&) {
     stopPlaying();
+    if (backToQuestion()) return;
     m_branches.teller().player.previousBeat();
     if (LockStep* both = m_branches.both()) both->seek(m_branches.teller().lab.instant());
 }
@@ -235,6 +239,7 @@ void LabHost::carryOutRequest(const Cancel&) {
 void LabHost::carryOutRequest(const SetPacing& r) {
     m_pacing = r.pacing;
     m_pacer.setPacing(m_pacing);
+    m_restUs = 0;
     m_readingPauses = r.readingPauses;
 }
 
@@ -255,7 +260,8 @@ void LabHost::startPlaying() {
 }
 
 void LabHost::stopPlaying() {
-    m_playing = false;
+    m_playing = m_stopAtText = false;
+    m_restUs = 0;
     m_timer->stop();
     if (!(m_pacer.pacing() == m_pacing)) m_pacer.setPacing(m_pacing);   // a run-until with a pace of its own is over
 }
@@ -284,6 +290,7 @@ void LabHost::slice() {
 }
 
 void LabHost::playFor(std::int64_t wallUs) {
+    hurryToReveal();
     m_pacer.pass(wallUs);
     if (lab().isFull()) {
         goOn(Unit::Interrupted);
@@ -313,7 +320,7 @@ void LabHost::playVirtualTime() {
 
 /// A lesson is played so slowly that a class follows it.
 bool LabHost::isWatched() const {
-    const Pacing& pacing = m_pacer.pacing();
+    const Pacing& pacing = m_restUs > 0 ? m_pacing : m_pacer.pacing();
     return m_readingPauses && !pacing.unlimited && pacing.rate <= kWatchedRate && player().tells();
 }
 
@@ -328,7 +335,7 @@ void LabHost::playEvents() {
         if (!goOn(next())) return;
         if (lab().trace().size() > before || beside.size() > besideBefore) m_pacer.fired(isAllNoise(lab().trace(), before) && isAllNoise(beside, besideBefore));
         if (isWatched() && endsStep(StepSize::Milestone, lab().trace(), before, lab().trace().size())) {
-            m_readUntilUs = m_clock.nsecsElapsed() / 1000 + kMilestoneUs;
+            m_readUntilUs = m_clock.nsecsElapsed() / 1000 + (m_restUs > 0 ? m_restUs : kMilestoneUs);
             return;
         }
         if ((++sinceLook & 15) == 0 && work.nsecsElapsed() / 1000 > kWorkUs) return;
@@ -349,6 +356,7 @@ bool LabHost::goOn(Unit unit) {
         case Unit::Statement: return true;
         case Unit::Say:
             if (player().atEnd() && !player().isReplaying() && !m_branches.both()) return goOn(Unit::Ended);
+            if (const std::optional<Asking> at = asking(); m_stopAtText || (at && at->stage == Asking::Stage::Revealed)) return goOn(Unit::Ask);
             if (!m_playing || !m_readingPauses) return true;
             m_readUntilUs = m_clock.nsecsElapsed() / 1000 + std::max(readingTimeUs(lab().trace()), m_branches.both() ? readingTimeUs(m_branches.run(m_branches.besideId()).lab.trace()) : 0);
             return false;
@@ -391,6 +399,7 @@ Progress LabHost::progressOf(int branch) {
     if (m_stopAtGoal && its.hasGoal()) p.goal = m_goal;
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
     p.asks = its.atQuestion();
+    p.asking = m_branches.askingOf(branch);
     p.branches = m_branches.infos();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
     const int other = branch == m_branches.shownId() ? m_branches.besideId() : m_branches.shownId();

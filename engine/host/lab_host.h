@@ -67,6 +67,15 @@ private:
     void carryOutRequest(const Align& r);
     void carryOutRequest(const ToParting& r);
     void carryOutRequest(const ToDifference& r);
+    // Questions (lab_host_questions.cpp)
+    void carryOutRequest(const GoOn& r);
+    void carryOutRequest(const TryOption& r);
+    void carryOutRequest(const BranchOff& r);
+    std::optional<Asking> asking() const { return m_branches.askingOf(m_branches.shownId()); }
+    /// From a reveal; false if the run stands at none.
+    bool backToQuestion();
+    /// Between a question and its reveal play is as quick as it has to be: a class waits for its answer.
+    void hurryToReveal();
     /// The shown run has jumped: the one beside it follows.
     void takeBesideAlong();
     Unit next(SimTime limit = kNever);
@@ -106,6 +115,8 @@ private:
     bool m_playing = false;
     bool m_broken = false;
     bool m_stopAtGoal = false;        ///< a person's run-until: pause when it is reached
+    bool m_stopAtText = false;        ///< a clicker has started play
+    std::int64_t m_restUs = 0;        ///< at a key moment, while play hurries; 0: it does not
     bool m_whole = false;             ///< the next hand-over is of another run: all its events are new
     bool m_changed = false;           ///< something has happened since the last hand-over
     std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it

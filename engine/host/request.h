@@ -5,6 +5,7 @@
 #include "engine/compare/alignment.h"
 #include "engine/compare/variation.h"
 #include "engine/host/pacing.h"
+#include "engine/lesson/wording.h"
 #include "engine/script/script.h"
 
 #include <cstdint>
@@ -12,6 +13,8 @@
 #include <variant>
 
 namespace zab {
+
+struct PlayedRun;
 
 struct OpenScript { std::uint64_t run = 0; Script script; };  ///< a new document; batches carry this run number from now on
 /// An ensemble of one's own beside the lesson, which stays where it is. With `replaces` it takes the place of the one that is shown.
@@ -41,6 +44,12 @@ struct PlayScript {};                                         ///< all that is l
 /// On to the next text of the lesson, at once. `asStep`: from a question only to the command behind it.
 struct NextBeat { bool asStep = false; };
 struct PreviousBeat {};
+/// A clicker's one key. At a question with options it plays to the next text, and meanwhile it goes there at once; else it is a step, by texts without a size.
+struct GoOn { std::optional<StepSize> size; };
+/// Of the question at which the run stands: the branch in which that option is right is added, and told by Notice::Kind::Branch; or Refused.
+struct TryOption { std::size_t option = 0; Wording wording; };
+/// A branch that goes on from the present moment with what `make` finds there, and is told by Notice::Kind::Branch; or Refused. `make` runs in the engine's thread.
+struct BranchOff { std::function<std::variant<std::vector<Statement>, Phrase>(const PlayedRun&)> make; };
 struct SeekTo { std::int64_t step; };                         ///< forward too: the script is played up to there
 struct SeekToTime { SimTime time; };                          ///< behind all that happens up to then, within what has been played
 struct SeekToEvent { EventId event; };                        ///< to the end of the step that the event belongs to
@@ -54,6 +63,7 @@ struct SamplePlots { SimTime length; };                       ///< answered by B
 struct WriteDocument {};                                      ///< answered by a Notice::Kind::Document
 
 using EngineRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
-                                   Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots>;
+                                   Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
+                                   GoOn, TryOption, BranchOff>;
 
 }  // namespace zab

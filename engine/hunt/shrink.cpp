@@ -227,7 +227,7 @@ public:
     Statements(std::string_view text, Script script, Property property, Budget& budget)
         : m_text(text), m_scenario(std::move(script.scenario)), m_property(property), m_budget(budget), m_list(std::move(script.statements)) {
         m_firstLine = m_list.empty() ? 0 : m_list.front().line;
-        std::erase_if(m_list, [](const Statement& s) { return std::holds_alternative<Expect>(s.what); });
+        std::erase_if(m_list, [](const Statement& s) { return isRemark(s); });
     }
     std::string shrunk() {
         auto reached = attempt(m_list);

@@ -33,7 +33,7 @@ public:
         Lab lab(m_scenario, false);
         for (const Statement& s : script.statements) {
             bool failed = false;
-            if (!std::holds_alternative<Expect>(s.what)) carryOut(s, lab, failed);
+            if (!isRemark(s)) carryOut(s, lab, failed);
             if (lab.checker().isViolated(m_property) || lab.step() > kMostSteps) break;
         }
         if (!isOfLiveness(m_property) && lab.checker().isViolated(m_property) && lab.step() <= kMostSteps) spell(lab.commands(), lab.step());

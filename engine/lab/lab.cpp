@@ -54,6 +54,13 @@ void Lab::checkpoint() {
         std::make_shared<const Checkpoint>(Checkpoint{m_step, m_world, m_checker, m_recipes, m_services, m_trace.size(), m_trace.digestState(), m_lastStep}));
 }
 
+void Lab::reseed(std::uint64_t seed) {
+    forgetFuture();
+    m_world.reseed(seed);
+    if (m_checkpoints.back()->step == m_step) m_checkpoints.pop_back();
+    checkpoint();
+}
+
 void Lab::keepNewest(EventId events) {
     m_trace.keepNewest(events);
     m_keepsAll = false;

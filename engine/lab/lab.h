@@ -101,6 +101,8 @@ public:
     void seek(Instant instant, std::int64_t lastStep);
     /// What was undone by going back does not come again.
     void forgetFuture() { forgetUndone(m_trace.size()); }
+    /// The same past with another future. No document leads to it: it is for copies that look ahead.
+    void reseed(std::uint64_t seed);
     void reset() { seek(0); }
 
     /// How few events there have been since this was asked last: those behind them are new, or were undone and came again.

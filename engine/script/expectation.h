@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Whether a condition holds in a run, and what is there instead.
 #pragma once
 
-#include "engine/script/script.h"
+#include "engine/script/condition.h"
 
 namespace zab::script {
 
-/// Empty = it holds; else what is there instead: "S2 is LOOKING". Of what has happened, only events from `since` on count.
+/// Empty = it holds; else what is there instead: "S2 is LOOKING". Only events from `since` on are read; O(those), where it reads any.
+Phrase check(const Condition& condition, const Lab& lab, EventId since = 0);
+/// Of the first one that does not hold. `since` is for what happens and passes (isHappening).
 Phrase check(const Expect& expect, const Lab& lab, EventId since = 0);
 
 }  // namespace zab::script

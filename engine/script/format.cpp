@@ -150,7 +150,7 @@ struct Formatter {
     std::string operator()(const LookupService& c) const {
         return name(c.client) + " lookup " + pathText(c.path) + (c.every.us < 0 ? "" : " every " + timeText(c.every));
     }
-    std::string operator()(const Say& c) const { return (c.asks ? "ask " : "say ") + quoted(c.text); }
+    std::string operator()(const Say& c) const { return (c.asks() ? "ask " : c.kind == Say::Kind::Reveal ? "reveal " : "say ") + quoted(c.text); }
 };
 
 /// "1.1-1.5 1.7": runs of consecutive transactions.

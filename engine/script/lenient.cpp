@@ -32,9 +32,9 @@ FittedGoal fittedGoal(const RunUntil& goal, const Lab& lab) {
     const Until::Way way = outcomeOf(goal, lab);
     if (way == Until::Way::Reached) return {goal, false};
     const bool isMissed = way == Until::Way::Missed;
-    if (goal.what == RunUntil::What::Expected && goal.expect.what == Expect::What::Leader && !goal.expect.servers.empty() && !leaderOf(lab.world())) {
+    if (const auto* leads = goal.expect.all.size() == 1 ? std::get_if<that::Leads>(goal.expect.all.data()) : nullptr; leads && leads->server && !leaderOf(lab.world())) {
         RunUntil any = goal;
-        any.expect.servers.clear();
+        any.expect = Expect(that::Leads{});
         if (outcomeOf(any, lab) == Until::Way::Reached) return {any, isMissed};
     }
     RunUntil wait;

@@ -97,16 +97,21 @@ void parseDisk(LineReader& line, Scenario& scenario);
 /// The last set-up line is read: what counts only now, and what must hold of a scenario as a whole; throws ParseFailure.
 void finishSetup(Scenario& scenario, const Setup& setup);
 /// A statement other than `at`.
-std::variant<Command, RunUntil, StepBy, Expect> parseStatement(LineReader& line);
-Expect parseExpect(LineReader& line, const Phrase& otherwise = say::whatToExpect);   ///< otherwise: what else could stand here
+Statement::What parseStatement(LineReader& line);
+/// `inRun`: behind `run until`, where `within` belongs to the run (condition_lines.cpp).
+Expect parseExpect(LineReader& line, bool inRun = false);
+/// A text of a lesson, or a line that goes with one; nothing if it is another line (lesson_lines.cpp).
+std::optional<Statement::What> parseLessonLine(LineReader& line);
+/// A set-up line on top of a whole scenario, as `try` has it: that of a disk replaces it. Not `servers`, which changes the commands too.
+void changeSetup(LineReader& line, Scenario& scenario);
+/// That every question is whole, and every cue has its place; throws ParseFailure with its line.
+void checkQuestions(const std::vector<Statement>& statements);
 /// "PROPOSAL 1.1 S1-S2", "S2 fsync", "S2 timer finalizeWait": a pending input by what it is (input_line.cpp).
 InputName parseInput(LineReader& line, bool packetsOnly);
 /// A recipe of these clients; false if the line says something else.
 bool parseRecipe(LineReader& line, ClientId client, ClientId last, Command& command);
 /// "holding"; taken if it is one.
 std::optional<RecipeState> acceptRecipeState(LineReader& line);
-/// The words behind the client in an expectation about a recipe; false if they say something else.
-bool parseRecipeExpect(LineReader& line, Expect& e);
 RunUntil parseRun(LineReader& line);
 
 /// Services (service_lines.cpp). `set eureka…`, behind set; true if it was one.
@@ -115,10 +120,8 @@ bool parseEurekaSetting(LineReader& line, Scenario& scenario);
 std::string takeAddress(LineReader& line);
 /// Behind "C1"; nothing if it is another command.
 std::optional<Command> parseServiceCommand(LineReader& line, ClientId client);
-/// Behind "expect C1 lookup", "expect [no] eureka", "expect [no] self-preservation"; e.what NoLeader says that there was a "no".
-void parseLookupExpect(LineReader& line, Expect& e);
-void parseEurekaExpect(LineReader& line, Expect& e);
-void parseSelfPreservation(LineReader& line, Expect& e);
+/// Behind "expect C1 lookup".
+that::LookedUp parseLookedUp(LineReader& line, ClientId client);
 
 constexpr std::int64_t kMostClients = 200;
 constexpr std::int64_t kMostLoadBytes = 64 * 1024 * 1024;

@@ -102,7 +102,7 @@ void checkComparisonsAreLast(const Script& script) {
     if (script.comparisons.empty()) return;
     const BranchComparison& first = script.comparisons.front();
     for (const Statement& s : script.statements)
-        if (s.line > first.line && !textOf(s) && !std::holds_alternative<Expect>(s.what)) throw ParseFailure{first.column, say::comparisonEndsBranch, first.line};
+        if (s.line > first.line && !textOf(s) && !isRemark(s)) throw ParseFailure{first.column, say::comparisonEndsBranch, first.line};
 }
 
 /// Throws ParseFailure with its line.
@@ -135,6 +135,7 @@ Script parseBranch(const script::BranchLines& branch, std::set<std::string> name
         number = branch.end;
         if (script.statements.empty()) script::finishSetup(script.scenario, setup);
         checkComparisonsAreLast(script);
+        if (versionOf(setup, script.statements) == 0) script::checkQuestions(script.statements);   // a saved run may have left its lesson anywhere
     } catch (const ParseFailure& f) {
         const int line = f.line > 0 ? f.line : number;
         const bool isShared = !branch.name.empty() && line < branch.end;
@@ -188,7 +189,9 @@ std::variant<std::vector<Statement>, ScriptError> parseTyped(std::string_view te
         if (line.isWord("branch")) throw ParseFailure{1, say::branchInFile};
         if (line.isWord("at")) throw ParseFailure{1, say::atInFile};
         std::vector<Statement> statements;
+        const Token first = line.peek();
         parseOne(line, 1, statements);
+        if (std::holds_alternative<Cue>(statements.front().what)) throw ParseFailure{1, say::worksInFile(nameOf(first))};
         return statements;
     } catch (const ParseFailure& f) {
         return ScriptError{{}, 0, f.column, f.message};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lines about recipes (§10): what clients do in them, and what is expected of them.
+// The lines about recipes (§10): what clients do in them.
 #include "engine/script/line_reader.h"
 #include "engine/script/words.h"
 #include "engine/tree/paths.h"
@@ -105,22 +105,6 @@ bool parseRecipe(LineReader& line, ClientId client, ClientId last, Command& comm
             else u.careless = true;
         }
         command = u;
-        return true;
-    }
-    return false;
-}
-
-bool parseRecipeExpect(LineReader& line, Expect& e) {
-    if (const auto state = acceptRecipeState(line)) {
-        e.what = Expect::What::Recipe;
-        e.recipe = *state;
-        e.path = line.path();
-        return true;
-    }
-    if (line.acceptWord("knows")) {
-        e.what = Expect::What::Knows;
-        e.path = line.path();
-        e.data = line.string(say::whatItKnows);
         return true;
     }
     return false;

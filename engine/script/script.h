@@ -4,6 +4,7 @@
 
 #include "engine/lab/lab.h"
 #include "engine/script/comparison.h"
+#include "engine/script/cue.h"
 #include "engine/world/command.h"
 #include "engine/world/scenario.h"
 
@@ -30,24 +31,6 @@ struct StepBy {
     bool back = false;
     bool operator==(const StepBy&) const = default;
 };
-/// One check; a false one fails the script with what was seen instead.
-struct Expect {
-    enum class What : std::uint8_t { Leader, NoLeader, State, Epoch, Zxid, Znode, NoZnode, Reply, Watch, Callback, NoCallback, ClientState, Frozen, At, Seen, Rule, NoRule, Sync, Refused, Down,
-                                     SameTrees, NoViolation, Violation, Session, NoSession,
-                                     Recipe, Holder, Cost, Knows, Resource, Children, Lookup, Eureka, NoEureka, SelfPreservation, NoSelfPreservation } what = What::Leader;
-    std::vector<ServerId> servers;   ///< empty = every live server (Znode …)
-    ClientId client;
-    ServerState state = ServerState::Looking;
-    std::int64_t number = 0;         ///< Epoch; Lookup: the Registry
-    Zxid zxid;
-    std::string path, data;          ///< Znode; Reply: words of the reply
-    bool hasData = false;
-    RuleId rule{};
-    std::string watcher;             ///< Callback: its name, "" = any
-    std::string word;                ///< Reply: error name; Watch, Callback: type, state or operation; ClientState; Violation: property; Sync: DIFF, TRUNC, SNAP
-    RecipeState recipe{};            ///< Recipe: of the client at that path
-    bool operator==(const Expect&) const = default;
-};
 /// run for/until …: how far. Every limit is in virtual time; what does not come by then is a failed expectation.
 struct RunUntil {
     enum class What : std::uint8_t { Time, Duration, Events, Phase, Commit, Quiet, Expected } what = What::Duration;
@@ -63,9 +46,10 @@ struct RunUntil {
 };
 
 struct Statement {
+    using What = std::variant<Command, RunUntil, StepBy, Expect, Cue>;
     int line = 0;
     std::string source;              ///< what it says, in the plain form of every word; parseLine reads it again
-    std::variant<Command, RunUntil, StepBy, Expect> what;
+    What what;
     int column = 1;                  ///< of its first word
     bool ifRunning = false;          ///< one of "crash all": nothing is wrong if that server is down
     std::optional<InputName> packet{};   ///< in a lenient script: what the packet of that number was in the other run
@@ -97,8 +81,13 @@ namespace script {
 /// The moment of a line "at … after …"; nullptr if the statement is none.
 const RunUntil* momentOf(const Statement& statement);
 }
-/// What a line `say` or `ask` has; nullptr if the statement is none.
+/// What a line `say`, `ask` or `reveal` has; nullptr if the statement is none.
 const Say* textOf(const Statement& statement);
+/// An Option, a Hint ...; nullptr if the statement is none.
+template <class T>
+const T* cueOf(const Statement& statement) { return std::get_if<T>(std::get_if<Cue>(&statement.what)); }
+/// An expectation or a cue: it makes no step, and the run is the same without it.
+inline bool isRemark(const Statement& statement) { return std::holds_alternative<Expect>(statement.what) || std::holds_alternative<Cue>(statement.what); }
 /// Statements as lines that are read as the same.
 std::string formatStatements(const std::vector<Statement>& statements);
 /// A path as a person has typed it into a field, read as on a line: without blanks around it, and with plain signs where it has others.

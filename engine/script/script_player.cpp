@@ -42,15 +42,21 @@ Phrase carryOut(const Statement& statement, Lab& lab, bool& expectationFailed) {
         }
         return {};
     }
+    if (std::holds_alternative<Cue>(statement.what)) return {};
     Phrase seen = script::check(std::get<Expect>(statement.what), lab);
     expectationFailed = !seen.empty();
     return seen;
 }
 
 ScriptPlayer::ScriptPlayer(Script script, Lab& lab) : m_script(std::make_shared<const Script>(std::move(script))), m_lab(&lab), m_saved(*m_script) {
+    countTexts();
+}
+
+void ScriptPlayer::countTexts() {
     m_marks.reserve(m_script->statements.size());
+    m_says = 0, m_asks = false;
     for (const Statement& statement : m_script->statements)
-        if (const Say* text = textOf(statement)) ++m_says, m_asks = m_asks || text->asks;
+        if (const Say* text = textOf(statement)) ++m_says, m_asks = m_asks || text->asks();
 }
 
 ScriptPlayer::ScriptPlayer(const ScriptPlayer& other, Lab& lab) : ScriptPlayer(other) {
@@ -61,7 +67,7 @@ ScriptPlayer::ScriptPlayer(const ScriptPlayer& other, Lab& lab) : ScriptPlayer(o
 bool ScriptPlayer::playStatement() {
     ZAB_CHECK(!atEnd());
     Unit unit = next();
-    while (unit != Unit::Failed && (m_goal || m_goalOfPerson || isReplaying())) unit = next();
+    while (unit != Unit::Failed && isOnItsWay()) unit = next();
     return unit != Unit::Failed;
 }
 
@@ -83,7 +89,7 @@ Unit ScriptPlayer::fire(SimTime limit) {
     if (repeats && !isReplaying()) m_lab->advanceTo(std::min(limit, m_frontierTime));  // from here the clock had gone on by itself
     moveFrontier();
     const Say* text = repeats ? textAt(m_lab->step() - 1) : nullptr;
-    return !text ? Unit::Input : text->asks ? Unit::Ask : Unit::Say;
+    return !text ? Unit::Input : text->asks() ? Unit::Ask : Unit::Say;
 }
 
 /// What has come to nothing: the statement of the script that was begun last.
@@ -144,7 +150,7 @@ SimTime ScriptPlayer::nextDue() { return isReplaying() ? m_lab->nextDue() : std:
 
 Unit ScriptPlayer::runStatement() {
     const Statement& statement = m_script->statements[beat()];
-    m_marks.push_back({m_lab->step(), m_lab->world().now(), m_lab->trace().size(), textOf(statement) != nullptr, std::holds_alternative<Expect>(statement.what)});
+    m_marks.push_back({m_lab->step(), m_lab->world().now(), m_lab->trace().size(), textOf(statement) != nullptr, isRemark(statement)});
     if (std::holds_alternative<RunUntil>(statement.what)) {
         setOut();
         return Unit::Statement;
@@ -159,7 +165,7 @@ Unit ScriptPlayer::runStatement() {
         if (!std::holds_alternative<Command>(statement.what) || !m_saved.leavesOut(statement, problem, *m_lab)) return fail(problem, expectationFailed);
         m_marks.back().kept = !m_script->lenient;
     }
-    if (m_marks.back().says) return textOf(statement)->asks ? Unit::Ask : Unit::Say;
+    if (m_marks.back().says) return textOf(statement)->asks() ? Unit::Ask : Unit::Say;
     return atEnd() ? Unit::Ended : Unit::Statement;
 }
 
@@ -174,6 +180,22 @@ void ScriptPlayer::leave() {
     m_lab->forgetFuture();
     m_frontier = -1;
     moveFrontier();
+}
+
+void ScriptPlayer::goOnWith(const std::vector<Statement>& statements) {
+    leave();
+    dropGoal();
+    auto script = std::make_shared<Script>(*m_script);
+    script->statements.resize(beat());
+    script->statements.insert(script->statements.end(), statements.begin(), statements.end());
+    script->others.clear();
+    script->comparisons.clear();
+    script->notes.clear();
+    script->version = 0, script->lenient = false;
+    m_script = std::move(script);
+    m_saved = script::SavedRun(*m_script);
+    m_left = false;
+    countTexts();
 }
 
 Phrase ScriptPlayer::execute(const Command& command) {

@@ -44,6 +44,8 @@ public:
     std::size_t beat() const { return m_marks.size(); }
     /// The step and the time at which one of them was begun.
     std::pair<std::int64_t, SimTime> begunAt(std::size_t statement) const { return {m_marks[statement].step, m_marks[statement].time}; }
+    /// Something else comes before the next statement: the rest of a run, or what was undone.
+    bool isOnItsWay() const { return m_goal || m_goalOfPerson || isReplaying(); }
     bool atEnd() const { return (m_left || beat() >= m_script->statements.size()) && !m_goal && !m_goalOfPerson; }
 
     /// Carries out the next statement, if the script is not atEnd(), at once and to its end. False if it failed; the one behind it can be carried out all
@@ -102,6 +104,8 @@ public:
     bool isPreparing() const;
     /// The script ends here for good; what was undone does not come again.
     void leave();
+    /// The same, and these statements come instead. O(statements of the script).
+    void goOnWith(const std::vector<Statement>& statements);
     /// The furthest step that has been played.
     std::int64_t frontier() const { return m_frontier; }
     SimTime frontierTime() const { return std::max(m_frontierTime, m_lab->world().now()); }
@@ -120,9 +124,10 @@ private:
         SimTime time;
         EventId events;  ///< there were so many
         bool says;
-        bool kept;  ///< an expectation, or a command that was left out: it stands in no log
+        bool kept;  ///< a remark, or a command that was left out: it stands in no log
     };
     ScriptPlayer(const ScriptPlayer&) = default;
+    void countTexts();
     Unit fire(SimTime limit);
     Unit runStatement();
     void setOut();

@@ -47,7 +47,7 @@ const Say* ScriptPlayer::textAt(std::int64_t step) const {
 
 bool ScriptPlayer::atQuestion() const {
     const Say* text = textAt(m_lab->step() - 1);
-    return text && text->asks;
+    return text && text->asks();
 }
 
 bool ScriptPlayer::isPreparing() const { return m_asks && !m_left && saysDone() == 0; }
@@ -56,8 +56,8 @@ bool ScriptPlayer::isPreparing() const { return m_asks && !m_left && saysDone() 
 Unit ScriptPlayer::settle() {
     const auto isFree = [this] {
         if (m_goal) return m_goal->reached(*m_lab) && (!m_goal->isMoment() || m_goal->limit() <= m_lab->world().now());
-        const auto& what = m_script->statements[beat()].what;
-        return std::holds_alternative<Expect>(what) || std::holds_alternative<RunUntil>(what);
+        const Statement& statement = m_script->statements[beat()];
+        return isRemark(statement) || std::holds_alternative<RunUntil>(statement.what);
     };
     while (!isReplaying() && !m_goalOfPerson && !atEnd() && isFree())
         if (const Unit unit = next(); endsPlay(unit)) return unit;
@@ -73,7 +73,7 @@ bool ScriptPlayer::sentenceFollows() const {
     } else if (!m_goal && !m_goalOfPerson && !atEnd()) {
         text = textOf(m_script->statements[beat()]);
     }
-    return text && !text->asks;
+    return text && !text->asks();
 }
 
 Unit ScriptPlayer::restAtText(Unit text) {

@@ -76,22 +76,10 @@ std::optional<Command> parseServiceCommand(LineReader& line, ClientId client) {
     return std::nullopt;
 }
 
-void parseLookupExpect(LineReader& line, Expect& e) {
-    e.what = Expect::What::Lookup;
-    e.number = static_cast<std::int64_t>(registry(line));
-    e.word = line.acceptOneOf({"answered", "fresh", "stale", "refused", "found", "retried", "lost"});
-    if (e.word.empty()) line.failExpected(say::oneOfWords("answered, fresh, stale, refused, found, retried", "lost"));
-}
-
-void parseEurekaExpect(LineReader& line, Expect& e) {
-    e.what = e.what == Expect::What::NoLeader ? Expect::What::NoEureka : Expect::What::Eureka;
-    e.servers = line.servers();
-    e.data = takeAddress(line);
-}
-
-void parseSelfPreservation(LineReader& line, Expect& e) {
-    e.what = e.what == Expect::What::NoLeader ? Expect::What::NoSelfPreservation : Expect::What::SelfPreservation;
-    e.servers = line.servers();
+that::LookedUp parseLookedUp(LineReader& line, ClientId client) {
+    that::LookedUp c{client, registry(line), line.acceptOneOf({"answered", "fresh", "stale", "refused", "found", "retried", "lost"})};
+    if (c.outcome.empty()) line.failExpected(say::oneOfWords("answered, fresh, stale, refused, found, retried", "lost"));
+    return c;
 }
 
 }  // namespace zab::script

@@ -269,12 +269,11 @@ StepBy parseStep(LineReader& line) {
 
 }  // namespace
 
-std::variant<Command, RunUntil, StepBy, Expect> parseStatement(LineReader& line) {
+Statement::What parseStatement(LineReader& line) {
     if (line.acceptWord("run")) return parseRun(line);
     if (line.acceptWord("expect")) return parseExpect(line);
     if (line.acceptWord("step")) return parseStep(line);
-    if (line.acceptWord("say")) return Command(Say{line.string(say::aSentence)});
-    if (line.acceptWord("ask")) return Command(Say{line.string(say::aSentence), true});
+    if (std::optional<Statement::What> ofLesson = parseLessonLine(line)) return std::move(*ofLesson);
     if (line.acceptWord("start")) return Command(StartServers{line.servers()});
     if (line.acceptWord("crash")) return parseCrash(line);
     if (line.acceptWord("freeze")) return parseFreeze(line, true);

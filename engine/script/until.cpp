@@ -56,13 +56,6 @@ SimTime limitOf(const RunUntil& until, SimTime now) {
     return now + (until.what == Goal::Duration ? until.time : until.limit);
 }
 
-/// The reply that it has is that of an earlier call.
-bool waitsForReply(const World& w, ClientId client) {
-    if (client.value < 1 || client.value > static_cast<int>(w.clients().size())) return false;
-    const ClientHost& host = *w.clients()[static_cast<std::size_t>(client.value - 1)];
-    return host.client.outstanding() > 0 || !host.told.empty();
-}
-
 /// It has been told to take part in a recipe and waits for its connection.
 bool aboutToAsk(const Client& c) {
     for (std::size_t i = 0; i < c.recipes().size(); ++i)
@@ -129,6 +122,12 @@ bool knowsSession(const World& w, ServerId server, ClientId client) {
     return session && w.host(server).server.tree().sessionTimeout(session).has_value();
 }
 
+bool waitsForReply(const World& w, ClientId client) {
+    if (client.value < 1 || client.value > static_cast<int>(w.clients().size())) return false;
+    const ClientHost& host = *w.clients()[static_cast<std::size_t>(client.value - 1)];
+    return host.client.outstanding() > 0 || !host.told.empty();
+}
+
 Phrase unrest(const World& w, bool waitForElections) {
     const auto seeks = [&](ActorId a) { return a.isServer() && hasNoRole(w, a.server()); };
     const PendingInput* due = w.pending().find([&](const PendingInput& in) {
@@ -179,16 +178,49 @@ bool Until::comes(const Lab& lab) {
                 if (e.kind == EventKind::Committed && (m_until.zxid.value == 0 || e.args[0] >= m_until.zxid.value)) return true;
             }
             return false;
-        case Goal::Quiet: return missing(lab, from).empty();
-        case Goal::Phase:
-        case Goal::Expected: return (first || from < m_next) && missing(lab, from).empty();
+        case Goal::Quiet: return missing(lab).empty();
+        case Goal::Phase: return (first || from < m_next) && missing(lab).empty();
+        case Goal::Expected: return (first || from < m_next) && allHold(lab, from, first);
     }
     return false;
 }
 
-Phrase Until::missing(const Lab& lab, EventId since) const {
+/// What is read from events is looked for in the new ones only, and remembered.
+bool Until::allHold(const Lab& lab, EventId from, bool first) {
+    bool all = true;
+    for (std::size_t i = 0; i < m_until.expect.all.size(); ++i) {
+        const Condition& c = m_until.expect.all[i];
+        const auto* counted = std::get_if<that::CalledBack>(&c);
+        if (m_happened[i]) continue;
+        if (counted && counted->times) {
+            const that::CalledBack again{counted->client, counted->word, counted->path, counted->watcher, {}};
+            m_happened[i] = check(again, lab, from).empty() && check(c, lab, m_start).empty();
+        } else if (isHappening(c) || std::holds_alternative<that::Acks>(c)) {
+            m_happened[i] = check(c, lab, first && !isHappening(c) ? 0 : from).empty();
+        } else {
+            all = all && missing(c, lab).empty();
+            continue;
+        }
+        all = all && m_happened[i];
+    }
+    return all;
+}
+
+Phrase Until::missing(const Condition& condition, const Lab& lab) const {
     const World& w = lab.world();
-    const Expect& e = m_until.expect;
+    // A server that is cut off may never hear of it: whom the leader has forgotten is gone.
+    if (const auto* c = std::get_if<that::HasSession>(&condition); c && !c->wanted && c->servers.empty()) {
+        const ServerId leader = leaderOf(w);
+        if (!leader) return say::nobodyLeads;
+        return knowsSession(w, leader, c->client) ? say::knowsSession(leader, c->client) : Phrase();
+    }
+    // The reply that it has is that of an earlier call.
+    if (const auto* c = std::get_if<that::Replied>(&condition); c && waitsForReply(w, c->client)) return say::waitsForReply(c->client);
+    return check(condition, lab, isHappening(condition) ? m_start : 0);
+}
+
+Phrase Until::missing(const Lab& lab) const {
+    const World& w = lab.world();
     switch (m_until.what) {
         case Goal::Quiet: return unrest(w, w.now() < m_limit - m_until.limit + kLongestElection);
         case Goal::Phase: return phaseOf(w) == m_until.phase ? Phrase() : say::phaseIs(phaseName(phaseOf(w)));
@@ -198,14 +230,9 @@ Phrase Until::missing(const Lab& lab, EventId since) const {
         }
         default: break;
     }
-    // A server that is cut off may never hear of it: whom the leader has forgotten is gone.
-    if (e.what == Expect::What::NoSession && e.servers.empty()) {
-        const ServerId leader = leaderOf(w);
-        if (!leader) return say::nobodyLeads;
-        return knowsSession(w, leader, e.client) ? say::knowsSession(leader, e.client) : Phrase();
-    }
-    if (e.what == Expect::What::Reply && waitsForReply(w, e.client)) return say::waitsForReply(e.client);
-    return check(e, lab, since);
+    for (std::size_t i = 0; i < m_until.expect.all.size(); ++i)
+        if (Phrase instead = m_happened[i] ? Phrase() : missing(m_until.expect.all[i], lab); !instead.empty()) return instead;
+    return {};
 }
 
 Phrase Until::why(Way way, const Lab& lab) const {
@@ -213,7 +240,7 @@ Phrase Until::why(Way way, const Lab& lab) const {
     if (m_until.what == Goal::Events) return say::onlySoManyEvents(lab.trace().size() - m_start);
     const std::string now = secondsText(lab.world().now());
     if (way == Way::Passed) return say::timeHasPassed(secondsText(m_limit), now);
-    return say::goalMissedWithin(m_until.goal, timeText(m_until.limit), now, missing(lab, m_start));
+    return say::goalMissedWithin(m_until.goal, timeText(m_until.limit), now, missing(lab));
 }
 
 }  // namespace zab::script

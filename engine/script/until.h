@@ -4,6 +4,7 @@
 
 #include "engine/script/script.h"
 
+#include <bitset>
 #include <cstdint>
 #include <string>
 #include <utility>
@@ -41,12 +42,15 @@ public:
 
 private:
     bool comes(const Lab& lab);
-    /// What stands in the way, as of an expectation; of what happens and passes, events from `since` on count. Empty: it has come.
-    Phrase missing(const Lab& lab, EventId since) const;
+    bool allHold(const Lab& lab, EventId from, bool first);
+    /// What stands in the way, as of an expectation. Empty: it has come.
+    Phrase missing(const Lab& lab) const;
+    Phrase missing(const Condition& condition, const Lab& lab) const;
 
     RunUntil m_until;
     SimTime m_limit;
     EventId m_start, m_next;
+    std::bitset<Expect::kMost> m_happened;   ///< of its conditions
     bool m_first = true, m_reached = false;
 };
 
@@ -60,6 +64,8 @@ const RecipePart* recipeOf(const World& world, ClientId client, const std::strin
 Phrase recipeWords(const World& world, ClientId client, const std::string& path);
 /// The server's tree has the session that the client has, or had last.
 bool knowsSession(const World& world, ServerId server, ClientId client);
+/// It has made a call that has no reply yet.
+bool waitsForReply(const World& world, ClientId client);
 /// What is still going on; empty where nothing travels but pings, no disk works, no client waits to come back with a call, and no server is
 /// about to find its role.
 Phrase unrest(const World& world, bool waitForElections = true);

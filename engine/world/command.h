@@ -84,7 +84,13 @@ struct LookupService { ClientId client; std::string path; SimTime every{-1}; boo
 /// From now on these servers, which are healed, have to elect a leader, commit what is written and hold equal trees within that time.
 struct Demand { std::vector<ServerId> servers; SimTime within; bool operator==(const Demand&) const = default; };
 // The lesson
-struct Say { std::string text; bool asks = false; bool operator==(const Say&) const = default; };   ///< asks: a question
+struct Say {
+    enum class Kind : std::uint8_t { Sentence, Question, Reveal };   ///< Reveal: the sentence at which the question before it is answered
+    std::string text;
+    Kind kind = Kind::Sentence;
+    bool asks() const { return kind == Kind::Question; }
+    bool operator==(const Say&) const = default;
+};
 
 using AnyCommand = std::variant<StartServers, CrashServer, FreezeServer, ForceTimeout, SetFsync, SetLying, WipeDisk, CopyDisk, RestoreDisk, FillDisk, ChangeZooCfg, SetClock, CutLink, HealLink, Partition, HealAll,
                                 SetLink, DropPacket, DuplicatePacket, DeliverNext, DelayPacket, DeliverInput, DropInput, DuplicateInput, PassTime, ConnectClient,

@@ -257,7 +257,7 @@ public:
     }
     Phrase operator()(const Say& c) {
         Event e;
-        e.kind = c.asks ? EventKind::Ask : EventKind::Say;
+        e.kind = c.asks() ? EventKind::Ask : EventKind::Say;
         e.text = m_trace.addText(c.text);
         m_w.log(m_trace, e, kNoEvent);
         return {};

@@ -133,6 +133,9 @@ public:
     const PendingInput* peek();                            ///< the next input; nullptr if none. Void timers are forgotten here.
     void advanceTo(SimTime t);                             ///< only the clock; never past nextDue()
 
+    /// All that is drawn from now on comes from another seed.
+    void reseed(std::uint64_t seed) { m_random = Prng(seed); }
+
     /// Carries out the next pending input. The two halves that the signal-driven host connects by signals:
     void fireNext(Trace& trace);
     PendingInput takeNext();

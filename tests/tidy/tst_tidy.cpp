@@ -61,13 +61,14 @@ const QHash<QString, int>& levels() {
         {"engine/script", 9},
         {"engine/hunt", 10},
         {"engine/compare", 10},
-        {"engine/host", 11},
-        {"ui/lens", 12},      {"ui/text", 12},      {"ui/theme", 12},
-        {"ui/bridge", 13},
-        {"ui/models", 14},
-        {"ui/scene", 15},
-        {"ui/widgets", 16},
-        {"app", 17},
+        {"engine/lesson", 11},
+        {"engine/host", 12},
+        {"ui/lens", 13},      {"ui/text", 13},      {"ui/theme", 13},
+        {"ui/bridge", 14},
+        {"ui/models", 15},
+        {"ui/scene", 16},
+        {"ui/widgets", 17},
+        {"app", 18},
     };
     return table;
 }

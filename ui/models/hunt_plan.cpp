@@ -157,7 +157,7 @@ Exploration exploration(const ExplorePlan& plan, const Script& present) {
         e.script = present;
         std::erase_if(e.script.statements, [](const Statement& s) {
             const auto* command = std::get_if<Command>(&s.what);
-            return std::holds_alternative<Expect>(s.what) || (command && std::holds_alternative<Say>(*command));
+            return isRemark(s) || (command && std::holds_alternative<Say>(*command));
         });
     } else {
         std::string started = "start";

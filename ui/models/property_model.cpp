@@ -16,11 +16,9 @@ EnumSet<Property> judgedLiveness(const Script& script) {
 
 std::vector<Property> expectedViolations(const Script& script) {
     std::vector<Property> expected;
-    for (const Statement& statement : script.statements) {
-        const auto* expect = std::get_if<Expect>(&statement.what);
-        const auto property = expect && expect->what == Expect::What::Violation ? propertyByName(expect->word) : std::nullopt;
-        if (property) expected.push_back(*property);
-    }
+    for (const Statement& statement : script.statements)
+        if (const auto* expect = std::get_if<Expect>(&statement.what))
+            for (const Property property : violationsIn(*expect)) expected.push_back(property);
     return expected;
 }
 

@@ -32,7 +32,7 @@ Script scriptWithout(const SealPlan& plan, const Script& present) {
     }
     Script script = present;
     script.scenario.ensemble.variants.broken = plan.broken;
-    std::erase_if(script.statements, [](const Statement& statement) { return std::holds_alternative<Expect>(statement.what); });
+    std::erase_if(script.statements, [](const Statement& statement) { return isRemark(statement); });
     return script;
 }
 

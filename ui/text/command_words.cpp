@@ -132,6 +132,7 @@ struct Deed {
         if (op == OpCode::Create || op == OpCode::SetData || op == OpCode::Delete) return CommandText::tr("%1 writes").arg(actorText(c.client));
         return op == OpCode::GetData || op == OpCode::Exists || op == OpCode::GetChildren ? CommandText::tr("%1 reads").arg(actorText(c.client)) : QString();
     }
+    QString operator()(const SetFsync& c) const { return c.server ? CommandText::tr("%1's disk: %2").arg(actorText(c.server), durationText(c.latency)) : QString(); }
     QString operator()(const HealAll&) const { return CommandText::tr("all links healed"); }
     QString operator()(const Partition&) const { return CommandText::tr("network partitioned"); }
     template <class Other>
@@ -159,6 +160,12 @@ QString wordsOf(const std::string& line) {
 }  // namespace
 
 QString commandSentence(const std::string& line) { return wordsOf<Sentence>(line); }
+
+QString lineWords(const std::string& line) {
+    const QString plain = QString::fromStdString(line), words = wordsOf<Deed>(line);
+    if (line.starts_with("without ")) return CommandText::tr("the rule %1 is off").arg(plain.section(QLatin1Char(' '), 1));
+    return words.isEmpty() ? plain : words;
+}
 
 QString deedWords(const std::string& line) {
     constexpr qsizetype kLongest = 20;

@@ -10,6 +10,8 @@ namespace zab {
 
 /// Of a command as a .lab line; empty where the line itself says it best.
 QString commandSentence(const std::string& line);
+/// Of any line, as a part of a sentence: "S5 crashed", "the rule vote-order is off"; else the line itself.
+QString lineWords(const std::string& line);
 /// The same in two or three words, for a button: "S5 crashed"; else the beginning of the line.
 QString deedWords(const std::string& line);
 

@@ -2,6 +2,7 @@
 #include "ui/text/engine_text.h"
 
 #include "engine/base/phrases.h"
+#include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>
@@ -11,10 +12,16 @@ namespace zab {
 
 QString engineSentence(const Phrase& phrase) {
     if (phrase.id == PhraseId{}) return QString::fromStdString(phrase.text);
+    if (phrase.id == say::lessonText.id) return lessonText(phrase.parts[0].text);
+    if (phrase.id == say::lineInWords.id) return lineWords(phrase.parts[0].text);
     QStringList parts;
     for (const Phrase& part : phrase.parts) parts << engineSentence(part);
     return filled(QCoreApplication::translate("Engine", sentenceOf(phrase.id)), parts);
 }
+
+std::string inPresentLanguage(const Phrase& phrase) { return engineSentence(phrase).toStdString(); }
+
+QString lessonText(const std::string& text) { return QCoreApplication::translate("Lesson", text.c_str()); }
 
 QString placedSentence(const Phrase& phrase) {
     static const QRegularExpression place(QStringLiteral("^(?:(.+):)?(\\d+):(\\d+)$"));

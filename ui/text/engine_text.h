@@ -10,6 +10,10 @@ namespace zab {
 
 /// Names, numbers, paths and words of the .lab language stay as they are.
 QString engineSentence(const Phrase& phrase);
+/// The same as a Wording, for what the lab writes into a script.
+std::string inPresentLanguage(const Phrase& phrase);
+/// A text of a lesson, a scenario or an exhibit; one without a translation stays as it is.
+QString lessonText(const std::string& text);
 /// The same for the window: where something is wrong stands there in words ("bad.lab, line 3, column 9"), not as compilers write it ("bad.lab:3:9").
 QString placedSentence(const Phrase& phrase);
 

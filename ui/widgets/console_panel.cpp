@@ -169,6 +169,7 @@ void ConsolePanel::onNotice(const Notice& notice) {
             else explain(text, m_given.takeFirst());
             break;
         case Notice::Kind::OtherWay:
+        case Notice::Kind::BrokenLesson:
         case Notice::Kind::Stopped: print(text, Tone::Problem); break;
         case Notice::Kind::BrokenPromise: print(tr("Error in the lab itself: %1").arg(text), Tone::Problem); break;
         case Notice::Kind::Outcome: printOutcome(text, QString::fromStdString(english(notice.text))); break;
@@ -176,6 +177,7 @@ void ConsolePanel::onNotice(const Notice& notice) {
             if (!m_given.isEmpty()) m_given.removeFirst();
             break;
         case Notice::Kind::LessonEnded:
+        case Notice::Kind::Branch:
         case Notice::Kind::Document: break;
     }
     if (notice.kind == Notice::Kind::Stopped || notice.kind == Notice::Kind::BrokenPromise) returnWaiting();

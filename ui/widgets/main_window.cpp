@@ -263,7 +263,11 @@ void MainWindow::onNotice(const Notice& notice) {
             showProblem(tr("The lab has found an error in itself and stopped this run: %1. Please save the run (Ctrl+S); the file reproduces it.").arg(text));
             break;
         case Notice::Kind::Outcome: statusBar()->showMessage(text, 8000); break;
+        case Notice::Kind::BrokenLesson:
+            if (!m_appearance.projector()) m_messages->say(text);
+            break;
         case Notice::Kind::OtherWay: m_messages->say(text); break;
+        case Notice::Kind::Branch: m_documents->show(m_feed.progress().branches.back()); break;
         case Notice::Kind::Document: break;
     }
 }

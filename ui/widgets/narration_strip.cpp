@@ -144,7 +144,7 @@ void NarrationStrip::reserve() {
     int height = heightOf(QStringLiteral("x\nx"), m_sentence->font(), room);   // what has just happened may need two lines
     for (const Statement& statement : m_bench.client.script().statements)
         if (const Say* text = textOf(statement))
-            height = std::max(height, heightOf(QCoreApplication::translate("Lesson", text->text.c_str()), text->asks ? m_askFont : m_sayFont, room));
+            height = std::max(height, heightOf(QCoreApplication::translate("Lesson", text->text.c_str()), text->asks() ? m_askFont : m_sayFont, room));
     m_headline->setFixedHeight(std::min(height, heightOf(QStringLiteral("x\nx\nx"), m_sayFont, room)));
     m_head->parentWidget()->setFixedHeight(m_headline->maximumHeight());
     m_foot->parentWidget()->setFixedHeight(m_sentence->fontMetrics().height() + 8);   // with the frame of a button

@@ -19,7 +19,7 @@ namespace zab::hunt_tests {
 using tests::scriptOf;
 
 inline bool onlyTells(const Statement& s) {
-    if (std::holds_alternative<Expect>(s.what)) return true;
+    if (isRemark(s)) return true;
     const auto* command = std::get_if<Command>(&s.what);
     return command && std::holds_alternative<Say>(*command);
 }

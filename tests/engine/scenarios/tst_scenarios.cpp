@@ -36,7 +36,7 @@ void holdsAndReplays(const Script& script, const QString& name) {
     const bool broken = !variants.broken.empty() || !variants.defects.empty();   // an exhibit says itself what it expects ...
     const bool expected = std::any_of(script.statements.begin(), script.statements.end(), [](const Statement& s) {   // ... and so does who wipes a disk
         const auto* e = std::get_if<Expect>(&s.what);
-        return e && e->what == Expect::What::Violation;
+        return e && !violationsIn(*e).empty();
     });
     QVERIFY2(broken || expected || first.violations == 0, qPrintable(reproduce + "a safety property is violated"));
     const Played second = play(script);

@@ -71,7 +71,7 @@ public:
             case 15: return CloseClient{client()};
             case 16: return CrashClient{client()};
             case 17: return ClientLoad{client(), between(1, 200), between(0, 2000), m_random.below(100000)};
-            case 18: return Say{text(), chance(2)};
+            case 18: return Say{text(), chance(2) ? Say::Kind::Question : Say::Kind::Sentence};
             case 19: return SetCallbackTime{client(), time()};
             case 20: return FreezeClient{client(), chance(2)};
             case 21: return call();

@@ -190,37 +190,51 @@ private slots:
     }
 
     void expectations() {
-        QCOMPARE(expectOf("expect leader S3").servers.at(0).value, 3);
-        QVERIFY(expectOf("expect no leader").what == Expect::What::NoLeader);
-        QCOMPARE(expectOf("expect S1 S2 FOLLOWING").servers.size(), std::size_t{2});
-        QCOMPARE(expectOf("expect epoch 2").number, std::int64_t{2});
-        QVERIFY(expectOf("expect S1 zxid 1.4").zxid == (Zxid::make(1, 4)));
-        QCOMPARE(expectOf("expect znode /a \"x\" on S1 S2").data, std::string("x"));
-        QVERIFY(!expectOf("expect znode /a").hasData);
-        QVERIFY(expectOf("expect no znode /a on S1").what == Expect::What::NoZnode);
-        QCOMPARE(expectOf("expect C1 reply NONODE").word, std::string("NONODE"));
-        QCOMPARE(expectOf("expect C1 watch NodeDeleted /a").path, std::string("/a"));
-        QCOMPARE(expectOf("expect C1 callback NodeDeleted /a").path, std::string("/a"));
-        QVERIFY(expectOf("expect C1 no callback Expired").what == Expect::What::NoCallback);
-        QVERIFY(expectOf("expect C1 frozen").what == Expect::What::Frozen);
-        QCOMPARE(expectOf("expect C1 callback getData /a").word, std::string("getData"));
-        QCOMPARE(expectOf("expect C1 at S2").servers.at(0).value, 2);
-        QVERIFY(expectOf("expect C1 zxid 1.4").what == Expect::What::Seen);
-        QCOMPARE(expectOf("expect C1 CONNECTED").word, std::string("CONNECTED"));
-        QVERIFY(expectOf("expect no rule VoteHigherIdWins at S1").what == Expect::What::NoRule);
-        QCOMPARE(expectOf("expect sync S1 TRUNC").word, std::string("TRUNC"));
-        QVERIFY(expectOf("expect same trees").what == Expect::What::SameTrees);
-        QCOMPARE(expectOf("expect violation Agreement").word, std::string("Agreement"));
-        QVERIFY(expectOf("expect C2 holding /a").recipe == RecipeState::Holding);
-        QCOMPARE(expectOf("expect holder /a C2").client.value, 2);
-        QCOMPARE(expectOf("expect no holder /a").client.value, 0);
-        QCOMPARE(expectOf("expect packets /a 5").number, std::int64_t{5});
-        QCOMPARE(expectOf("expect C1 knows /g \"a b\"").data, std::string("a b"));
-        QVERIFY(expectOf("expect C1 lookup eureka stale").number == static_cast<std::int64_t>(Registry::Eureka));
-        QCOMPARE(expectOf("expect no eureka S1 \"a:1\"").data, std::string("a:1"));
-        QVERIFY(expectOf("expect no eureka S1 \"a:1\"").what == Expect::What::NoEureka);
-        QVERIFY(expectOf("expect no self-preservation all").what == Expect::What::NoSelfPreservation);
-        QCOMPARE(expectOf("expect no session C2 on S1").client.value, 2);
+        const ServerId s1{1}, s2{2}, s3{3};
+        const ClientId c1{1};
+        const Zxid z = Zxid::make(1, 4);
+        const std::pair<std::string, Condition> all[] = {
+            {"leader S3", that::Leads{s3}},
+            {"no leader", that::NobodyLeads{}},
+            {"S1 S2 FOLLOWING", that::InState{{s1, s2}, ServerState::Following}},
+            {"epoch 2", that::EpochRuns{2}},
+            {"S1 epoch 2", that::HasEpoch{{s1}, 2}},
+            {"S1 zxid 1.4", that::HasZxid{{s1}, z}},
+            {"S1 S2 logged 1.4", that::Logged{{s1, s2}, z, false, true}},
+            {"S1 not fsynced 1.4", that::Logged{{s1}, z, true, false}},
+            {"acks 1.4 2", that::Acks{z, 2}},
+            {"znode /a \"x\" on S1 S2", that::HasZnode{{s1, s2}, "/a", "x", true}},
+            {"znode /a", that::HasZnode{{}, "/a", {}, true}},
+            {"no znode /a on S1", that::HasZnode{{s1}, "/a", {}, false}},
+            {"C1 reply NONODE", that::Replied{c1, ErrorCode::NoNode, {}, {}, kNever}},
+            {"C1 reply OK after 1s within 2s", that::Replied{c1, ErrorCode::Ok, {}, sec(1), sec(2)}},
+            {"C1 no reply", that::Unanswered{c1}},
+            {"C1 watch NodeDeleted /a", that::Notified{c1, WatchEventType::NodeDeleted, "/a"}},
+            {"C1 callback NodeDeleted /a \"w\" times 2", that::CalledBack{c1, "NodeDeleted", "/a", "w", 2}},
+            {"C1 no callback Expired", that::CalledBack{c1, "Expired", "", "", 0}},
+            {"C1 callback getData /a", that::CalledBack{c1, "getData", "/a", "", {}}},
+            {"C1 frozen", that::Frozen{c1}},
+            {"C1 at S2", that::ConnectedTo{c1, s2}},
+            {"C1 zxid 1.4", that::HasSeen{c1, z}},
+            {"C1 CONNECTED", that::ClientIs{c1, "CONNECTED"}},
+            {"no rule VoteHigherIdWins at S1", that::Decided{RuleId::VoteHigherIdWins, {s1}, false}},
+            {"sync S1 TRUNC", that::Synchronized{s1, SyncMode::Trunc}},
+            {"same trees", that::SameTrees{}},
+            {"violation Agreement", that::Violated{Property::Agreement}},
+            {"C1 holding /a", that::InRecipe{c1, "/a", RecipeState::Holding}},
+            {"holder /a C1", that::Holds{c1, "/a"}},
+            {"no holder /a", that::Holds{{}, "/a"}},
+            {"packets /a 5", that::Tally{"/a", "packets", 5}},
+            {"C1 knows /g \"a b\"", that::Knows{c1, "/g", "a b"}},
+            {"C1 lookup eureka stale", that::LookedUp{c1, Registry::Eureka, "stale"}},
+            {"no eureka S1 \"a:1\"", that::HasLease{{s1}, "a:1", false}},
+            {"no self-preservation all", that::PreservesItself{{s1, s2, s3}, false}},
+            {"no session C1 on S1", that::HasSession{{s1}, c1, false}},
+        };
+        for (const auto& [words, condition] : all) {
+            QVERIFY2(expectOf("expect " + words) == Expect(condition), words.c_str());
+            QVERIFY2((expectOf("expect " + words + " and leader").all == std::vector<Condition>{condition, that::Leads{}}), words.c_str());
+        }
     }
 
     void mistakes_data() {

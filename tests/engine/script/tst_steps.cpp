@@ -86,9 +86,9 @@ private slots:
         QString shape;  // ? a question, . a sentence, - something happens
         for (const Statement& statement : script.statements) {
             const Say* text = textOf(statement);
-            if (text) QVERIFY2(text->text.size() <= (text->asks ? 115U : 125U), text->text.c_str());  // more is not read from the last row
-            if (!std::holds_alternative<Expect>(statement.what)) shape += !text ? '-' : text->asks ? '?'
-                                                                                                   : '.';
+            if (text) QVERIFY2(text->text.size() <= (text->asks() ? 115U : 125U), text->text.c_str());  // more is not read from the last row
+            if (!isRemark(statement)) shape += !text ? '-' : text->asks() ? '?'
+                                                                          : '.';
         }
         QVERIFY2(shape.contains('?') && shape.endsWith('.'), qPrintable(shape));
         QCOMPARE(shape.count(QRegularExpression("\\?-+\\.")), shape.count('?'));

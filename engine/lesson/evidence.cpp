@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/lesson/evidence.h"
+
+#include "engine/script/condition.h"
+#include "engine/script/until.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+class EvidenceFinder {
+public:
+    using K = EventKind;
+    explicit EvidenceFinder(const Lab& lab) : m_lab(lab) {}
+
+    Evidence take() {
+        note([](const Event& e) { return !isNoise(e) && !isLessonText(e.kind); });
+        return std::move(m_found);
+    }
+
+    void operator()(const that::Leads&) { atServers({script::leaderOf(m_lab.world())}, {K::LeaderElected, K::LeaderEstablished}); }
+    void operator()(const that::NobodyLeads&) { atServers({}, {K::VoteTallied, K::QuorumLost}); }
+    void operator()(const that::InState& c) { atServers(c.servers, {K::StateChanged}); }
+    void operator()(const that::EpochRuns&) { atServers({script::leaderOf(m_lab.world())}, {K::EpochDecided}); }
+    void operator()(const that::HasEpoch& c) { atServers(c.servers, {K::CurrentEpochWritten}); }
+    void operator()(const that::HasZxid& c) { atServers(c.servers, {K::TxnApplied, K::TxnReplayed}, c.zxid); }
+    void operator()(const that::Logged& c) { atServers(c.servers, {c.fsynced ? K::FsyncDone : K::LogAppended, K::LogTruncated}, c.zxid); }
+    void operator()(const that::Acks& c) {
+        if (const Event* e = note([&](const Event& x) { return x.kind == K::AckCounted && x.args[0] == c.zxid.value; })) add({e->actor, c.zxid});
+    }
+    void operator()(const that::Synchronized& c) {
+        add({c.server});
+        note([&](const Event& e) { return e.kind == K::SyncPlanned && e.peer == ActorId(c.server); });
+    }
+    void operator()(const that::Down& c) { atServers(c.servers, {K::ServerCrashed, K::ServerRefused, K::ServerExited}); }
+    void operator()(const that::HasZnode& c) {
+        if (c.wanted) atServers(c.servers, {K::TxnApplied, K::SnapshotLoaded}, {}, c.path);
+        else atServers(c.servers, {K::TxnApplied, K::SnapshotLoaded, K::LogTruncated, K::AckCounted}, {}, c.path);
+    }
+    void operator()(const that::HasChildren& c) { atServers({}, {K::TxnApplied}, {}, c.path); }
+    void operator()(const that::HasSession& c) {
+        add({c.client});
+        note([&](const Event& e) { return c.wanted ? e.kind == K::ClientConnected && e.actor == ActorId(c.client) : e.kind == K::SessionClosed || e.kind == K::SessionExpired; });
+    }
+    void operator()(const that::SameTrees& c) { atServers(c.servers, {K::TxnApplied}); }
+    void operator()(const that::Replied& c) { atClient(c.client, {K::ClientReply}); }
+    void operator()(const that::Unanswered& c) { atClient(c.client, {K::ClientRequest}); }
+    void operator()(const that::Notified& c) { atClient(c.client, {K::ClientWatchEvent}); }
+    void operator()(const that::CalledBack& c) { atClient(c.client, {K::CallbackStarted, K::ReplyCallbackStarted, K::ClientEventQueued}); }
+    void operator()(const that::ClientIs& c) { atClient(c.client, {K::ClientConnected, K::ClientDisconnected, K::ClientSessionExpired}); }
+    void operator()(const that::Frozen& c) { atClient(c.client, {K::ClientFrozen}); }
+    void operator()(const that::ConnectedTo& c) { atClient(c.client, {K::ClientConnected}); }
+    void operator()(const that::HasSeen& c) { atClient(c.client, {K::ClientReply}); }
+    void operator()(const that::InRecipe& c) { atClient(c.client, {K::RecipeWaits, K::RecipeAcquired, K::RecipeUnsure, K::RecipeReleased, K::RecipeLost, K::RecipeEnded}); }
+    void operator()(const that::Holds& c) {
+        if (c.client) atClient(c.client, {K::RecipeAcquired});
+    }
+    void operator()(const that::Knows& c) { atClient(c.client, {K::RecipeLearned}); }
+    void operator()(const that::Tally& c) {
+        const K kind = c.of == "accepted" || c.of == "rejected" ? K::ResourceAnswered : K::ClientWatchEvent;
+        if (const Event* e = note([&](const Event& x) { return x.kind == kind; })) add({e->actor});
+    }
+    void operator()(const that::LookedUp& c) { atClient(c.client, {K::LookupAnswered, K::LookupRefused, K::InstanceCalled}); }
+    void operator()(const that::HasLease& c) { atServers(c.servers, {}); }
+    void operator()(const that::PreservesItself& c) { atServers(c.servers, {}); }
+    void operator()(const that::Decided& c) {
+        const auto isIt = [&](const Event& e) { return e.rule == c.rule && (c.at.empty() || std::ranges::count(c.at, e.actor.server()) > 0); };
+        if (const Event* e = note(isIt)) add({e->actor});
+    }
+    void operator()(const that::Violated&) {
+        note([](const Event& e) { return e.kind == K::Violation; });
+    }
+
+private:
+    /// The newest such event, which is the one to look at unless an earlier condition has one.
+    template <class IsIt>
+    const Event* note(IsIt isIt) {
+        constexpr EventId kMostRead = 100'000;
+        const Trace& trace = m_lab.trace();
+        for (EventId id = trace.size() - 1; id >= std::max(trace.firstKept(), trace.size() - kMostRead); --id) {
+            if (!isIt(trace.at(id))) continue;
+            if (m_found.event == kNoEvent) m_found.event = id;
+            return &trace.at(id);
+        }
+        return nullptr;
+    }
+    void add(Evidence::Spot spot) {
+        if (spot.actor != ActorId() && std::ranges::count(m_found.spots, spot) == 0) m_found.spots.push_back(std::move(spot));
+    }
+    void atServers(that::Servers servers, std::initializer_list<K> kinds, Zxid zxid = {}, const std::string& path = {}) {
+        const World& world = m_lab.world();
+        const bool all = servers.empty();
+        for (int i = 1; all && i <= world.config().serverCount(); ++i)
+            if (world.host(ServerId{i}).life == Life::Up) servers.push_back(ServerId{i});
+        for (const ServerId server : servers) add({server, zxid, path});
+        note([&](const Event& e) { return std::ranges::count(kinds, e.kind) > 0 && e.actor.isServer() && std::ranges::count(servers, e.actor.server()) > 0; });
+    }
+    void atClient(ClientId client, std::initializer_list<K> kinds) {
+        add({client});
+        note([&](const Event& e) { return e.actor == ActorId(client) && std::ranges::count(kinds, e.kind) > 0; });
+    }
+
+    const Lab& m_lab;
+    Evidence m_found;
+};
+
+}  // namespace
+
+Evidence evidenceFor(const Expect& expect, const Lab& lab) {
+    EvidenceFinder finder(lab);
+    for (const Condition& condition : expect.all) std::visit(finder, condition);
+    return finder.take();
+}
+
+}  // namespace zab

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where to look, for conditions that hold: the things on the stage, and the event whose causes tell why.
+#pragma once
+
+#include "engine/base/types.h"
+
+#include <string>
+#include <vector>
+
+namespace zab {
+
+class Lab;
+struct Expect;
+
+struct Evidence {
+    /// A server or a client; with a zxid that entry of its log, with a path what it holds there.
+    struct Spot {
+        ActorId actor;
+        Zxid zxid{};
+        std::string path{};
+        bool operator==(const Spot&) const = default;
+    };
+    std::vector<Spot> spots;
+    EventId event = kNoEvent;
+    bool operator==(const Evidence&) const = default;
+};
+
+/// The event is the newest one that has to do with the first condition that has any, else the newest one of all that is no text and no ping.
+/// Reads at most the newest 100,000 events.
+Evidence evidenceFor(const Expect& expect, const Lab& lab);
+
+}  // namespace zab
