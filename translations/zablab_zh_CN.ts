@@ -1160,6 +1160,177 @@
     </message>
 </context>
 <context>
+    <name>Course</name>
+    <message>
+        <source>A quorum elects; a newcomer only joins.</source>
+        <translation>过半服务器选出 leader；后来者只是加入。</translation>
+    </message>
+    <message>
+        <source>Epoch, then zxid, then id.</source>
+        <translation>先比 epoch，再比 zxid，最后比 id。</translation>
+    </message>
+    <message>
+        <source>A round sorts votes; an epoch belongs to a leader.</source>
+        <translation>轮次用来整理选票；epoch 属于某一任 leader。</translation>
+    </message>
+    <message>
+        <source>A zxid is an epoch and a counter.</source>
+        <translation>zxid 由 epoch 和计数器组成。</translation>
+    </message>
+    <message>
+        <source>Count disks, the leader&apos;s own too.</source>
+        <translation>数的是磁盘，leader 自己的也要算。</translation>
+    </message>
+    <message>
+        <source>One queue for each follower, one order for all.</source>
+        <translation>每个 follower 一个队列，所有服务器同一个顺序。</translation>
+    </message>
+    <message>
+        <source>A quorum is counted of all voters.</source>
+        <translation>过半按全部投票服务器来算。</translation>
+    </message>
+    <message>
+        <source>Two quorums always share a server.</source>
+        <translation>两批过半服务器总有交集。</translation>
+    </message>
+    <message>
+        <source>The next leader&apos;s log decides.</source>
+        <translation>由下一任 leader 的日志决定。</translation>
+    </message>
+    <message>
+        <source>A crown commits nothing; a quorum does.</source>
+        <translation>提交靠的不是王冠，而是过半。</translation>
+    </message>
+    <message>
+        <source>Reads are local; sync is for one client.</source>
+        <translation>读是本地的；sync 只管一个客户端。</translation>
+    </message>
+    <message>
+        <source>Behind others, yes; behind itself, never.</source>
+        <translation>可以落后于别人，不会落后于自己。</translation>
+    </message>
+    <message>
+        <source>Only the leader ends a session, by a write.</source>
+        <translation>只有 leader 能结束会话，靠的是一次写入。</translation>
+    </message>
+    <message>
+        <source>A watch says that, not what, and only once.</source>
+        <translation>监听只说变了，不说变成什么，而且只说一次。</translation>
+    </message>
+    <message>
+        <source>One thread talks, one thread calls back.</source>
+        <translation>一个线程通信，一个线程回调。</translation>
+    </message>
+    <message>
+        <source>Watch the one before you, then read again.</source>
+        <translation>监听排在前面的那个，醒来后再读一次。</translation>
+    </message>
+    <message>
+        <source>A sleeper keeps believing; a token stops it.</source>
+        <translation>睡着的持有者仍以为自己有锁；令牌能拦住它。</translation>
+    </message>
+    <message>
+        <source>In a partition: no answer, or perhaps a wrong one.</source>
+        <translation>网络分区时：要么不应答，要么可能答错。</translation>
+    </message>
+    <message>
+        <source>Elections</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Recovery</source>
+        <translation>崩溃恢复</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Sessions and watches</source>
+        <translation>会话与监听</translation>
+    </message>
+    <message>
+        <source>Locks and CAP</source>
+        <translation>锁与 CAP</translation>
+    </message>
+    <message>
+        <source>5 min to open: what is ZooKeeper for?</source>
+        <translation>开场 5 分钟：ZooKeeper 是做什么的？</translation>
+    </message>
+    <message>
+        <source>5 min to close: each writes down the answer that surprised most</source>
+        <translation>收尾 5 分钟：每人写下最出乎意料的那个答案</translation>
+    </message>
+    <message>
+        <source>5 min break: from the servers to the clients</source>
+        <translation>课间 5 分钟：从服务器转到客户端</translation>
+    </message>
+    <message>
+        <source>10 min for a wish of the class: what if S2 had crashed instead?</source>
+        <translation>10 分钟留给同学提问：如果崩溃的是 S2 呢？</translation>
+    </message>
+    <message>
+        <source>45 minutes: five lessons</source>
+        <translation>45 分钟：五节课</translation>
+    </message>
+    <message>
+        <source>90 minutes: nine lessons</source>
+        <translation>90 分钟：九节课</translation>
+    </message>
+    <message>
+        <source>A week alone: all lessons</source>
+        <translation>自学一周：全部课程</translation>
+    </message>
+    <message>
+        <source>Day 1</source>
+        <translation>第 1 天</translation>
+    </message>
+    <message>
+        <source>Change lesson 2: give S3 the log of S1. Who leads now?</source>
+        <translation>改一改第 2 课：把 S1 的日志给 S3。现在谁当选？</translation>
+    </message>
+    <message>
+        <source>Day 2</source>
+        <translation>第 2 天</translation>
+    </message>
+    <message>
+        <source>Change lesson 5: make the disk of S2 slow as well. When does C1 get its answer?</source>
+        <translation>改一改第 5 课：让 S2 的磁盘也变慢。C1 何时收到应答？</translation>
+    </message>
+    <message>
+        <source>Day 3</source>
+        <translation>第 3 天</translation>
+    </message>
+    <message>
+        <source>Change lesson 8: cut S1-S3, not S2-S3. Who leads now?</source>
+        <translation>改一改第 8 课：切断 S1-S3 而不是 S2-S3。现在谁当选？</translation>
+    </message>
+    <message>
+        <source>Day 4</source>
+        <translation>第 4 天</translation>
+    </message>
+    <message>
+        <source>Change lesson 13: close C1 and do not crash it. How long does /here stay?</source>
+        <translation>改一改第 13 课：让 C1 关闭会话而不是崩溃。/here 还能留多久？</translation>
+    </message>
+    <message>
+        <source>Day 5</source>
+        <translation>第 5 天</translation>
+    </message>
+    <message>
+        <source>Change lesson 14: let C2 read with a watch before the delete. Is it notified?</source>
+        <translation>改一改第 14 课：删除之前让 C2 带监听再读一次。它会收到通知吗？</translation>
+    </message>
+    <message>
+        <source>Days 6 and 7: this one, what you had wrong, and a lesson of your own</source>
+        <translation>第 6、7 天：这一课、答错的题，再自己做一节课</translation>
+    </message>
+</context>
+<context>
     <name>Defect</name>
     <message>
         <source>A returning server keeps what the new leader does not have.</source>
@@ -6630,7 +6801,7 @@
     </message>
     <message>
         <source>S2 has followed the leader of epoch 2 furthest</source>
-        <translation>S2 跟随 epoch 2 的 leader 走得最远</translation>
+        <translation>S2 在 epoch 2 里收到的写入最多</translation>
     </message>
     <message>
         <source>S3: the largest id</source>
@@ -6638,7 +6809,7 @@
     </message>
     <message>
         <source>The largest id always wins.</source>
-        <translation>myid 最大的一定当选。</translation>
+        <translation>myid 最大的总是当选。</translation>
     </message>
     <message>
         <source>A zxid has two parts. Which of them says how recent a log is?</source>
@@ -6646,7 +6817,7 @@
     </message>
     <message>
         <source>Point at the ends of the three logs. Many take S2: ask them what the number before the dot means.</source>
-        <translation>指出三份日志的末尾。很多人会选 S2：问问他们小数点前的数字是什么意思。</translation>
+        <translation>指出三份日志的末尾。很多人会选 S2：问问他们点号前面的数是什么意思。</translation>
     </message>
 </context>
 <context>
@@ -11176,6 +11347,10 @@
         <source>no %1 here</source>
         <translation>此分支没有 %1</translation>
     </message>
+    <message>
+        <source>it has decided the question</source>
+        <translation>它决定了这道题的答案</translation>
+    </message>
 </context>
 <context>
     <name>TwinWords</name>
@@ -11739,10 +11914,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>play, pause</source>
         <translation>播放、暂停</translation>
-    </message>
-    <message>
-        <source>→ or Page Down</source>
-        <translation>→ 或 Page Down</translation>
     </message>
     <message>
         <source>one step forward</source>
@@ -12592,6 +12763,50 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>go to the time line. There: ↑ and ↓ walk through its lines, with Ctrl they zoom, 0 shows all, [ and ] measure</source>
         <translation>转到时间线。在其中：↑ 和 ↓ 逐条查看，加 Ctrl 缩放，0 显示全部，[ 和 ] 测量</translation>
     </message>
+    <message>
+        <source>Page Down</source>
+        <translation>Page Down</translation>
+    </message>
+    <message>
+        <source>the same; at a question it shows what happens</source>
+        <translation>同上；遇到问题时演示接下来会发生什么</translation>
+    </message>
+    <message>
+        <source>1 … 4, Enter</source>
+        <translation>1 … 4、Enter</translation>
+    </message>
+    <message>
+        <source>at a question: vote, count hands</source>
+        <translation>遇到问题时：投票、清点举手人数</translation>
+    </message>
+    <message>
+        <source>Y, T, V</source>
+        <translation>Y、T、V</translation>
+    </message>
+    <message>
+        <source>after the answer: why, try the wrong answer, vote again</source>
+        <translation>揭晓之后：为什么、试试错误答案、重新投票</translation>
+    </message>
+    <message>
+        <source>ask a question about this moment</source>
+        <translation>就当前时刻出一道题</translation>
+    </message>
+    <message>
+        <source>studying alone: a hint</source>
+        <translation>自学时：提示</translation>
+    </message>
+    <message>
+        <source>the lecturer&apos;s own screen</source>
+        <translation>讲师自己的屏幕</translation>
+    </message>
+    <message>
+        <source>the QR code, while phones are on</source>
+        <translation>二维码（手机投票开启时）</translation>
+    </message>
+    <message>
+        <source>questions people ask</source>
+        <translation>常见问题</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -12959,6 +13174,13 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Go on after the first finding</source>
         <translation>找到第一个后继续</translation>
+    </message>
+</context>
+<context>
+    <name>zab::ClassCopy</name>
+    <message>
+        <source>The class sees nothing.</source>
+        <translation>同学们现在什么也看不到。</translation>
     </message>
 </context>
 <context>
@@ -14709,6 +14931,53 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::OptionTile</name>
+    <message>
+        <source>right</source>
+        <translation>正确</translation>
+    </message>
+    <message>
+        <source>wrong</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>Votes: %1</source>
+        <translation>%1 票</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1/%2 票</translation>
+    </message>
+    <message>
+        <source>your answer</source>
+        <translation>你的答案</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>Hands for %1</source>
+        <translation>举手选“%1”的人数</translation>
+    </message>
+    <message>
+        <source>Try it</source>
+        <translation>试一试</translation>
+    </message>
+    <message>
+        <source>Opens a future in which this answer is right (T)</source>
+        <translation>打开一个让这个答案成立的未来（T）</translation>
+    </message>
+    <message>
+        <source>This is right.</source>
+        <translation>这是正确答案。</translation>
+    </message>
+    <message>
+        <source>hands</source>
+        <translation>人举手</translation>
+    </message>
+</context>
+<context>
     <name>zab::OwnTools</name>
     <message>
         <source>Search…</source>
@@ -14717,6 +14986,37 @@ S%1 多一次写入</translation>
     <message>
         <source>Finds lessons, scenarios, exhibits, actions, servers, znodes and events (Ctrl+F)</source>
         <translation>查找课程、场景、展品、操作、服务器、znode 和事件（Ctrl+F）</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PlanMenus</name>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>Opens the lesson; Ctrl+Page Down goes to the next one of this plan</source>
+        <translation>打开这一课；Ctrl+Page Down 转到本方案的下一课</translation>
+    </message>
+    <message>
+        <source>Opens the lesson for studying alone</source>
+        <translation>以自学方式打开这一课</translation>
+    </message>
+    <message>
+        <source>End this plan</source>
+        <translation>结束本方案</translation>
+    </message>
+    <message>
+        <source>Save a copy of the lesson</source>
+        <translation>另存这一课</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>Change %1 in a text editor, predict what happens, and open it with Ctrl+O.</source>
+        <translation>用文本编辑器修改 %1，先预测结果，再按 Ctrl+O 打开。</translation>
     </message>
 </context>
 <context>
@@ -14758,6 +15058,147 @@ S%1 多一次写入</translation>
     <message>
         <source>Over virtual time in seconds</source>
         <translation>横轴：虚拟时间（秒）</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PresenterScreens</name>
+    <message>
+        <source>Lecturer&apos;s screen</source>
+        <translation>讲师屏幕</translation>
+    </message>
+    <message>
+        <source>A window of your own beside the projector: notes, right answer, votes and clock (F7)</source>
+        <translation>投影之外只给你看的窗口：备注、正确答案、票数和计时（F7）</translation>
+    </message>
+    <message>
+        <source>Swap the two screens</source>
+        <translation>对调两块屏幕</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PresenterVotes</name>
+    <message>
+        <source>Votes: %1 · phones: %2</source>
+        <translation>共 %1 票 · %2 部手机</translation>
+    </message>
+    <message>
+        <source>Votes: %1</source>
+        <translation>%1 票</translation>
+    </message>
+    <message>
+        <source> · Enter counts hands, V votes again</source>
+        <translation> · Enter 清点举手，V 重新投票</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>Hands for %1</source>
+        <translation>举手选“%1”的人数</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PresenterWindow</name>
+    <message>
+        <source>Lecturer&apos;s screen: connect a projector to unfold it</source>
+        <translation>讲师屏幕：接上投影仪后会展开</translation>
+    </message>
+    <message>
+        <source>Lecturer&apos;s screen</source>
+        <translation>讲师屏幕</translation>
+    </message>
+    <message>
+        <source>Text %1 of %2 · %3</source>
+        <translation>第 %1/%2 段 · %3</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>No notes for this text.</source>
+        <translation>这一段没有备注。</translation>
+    </message>
+    <message>
+        <source>Next text</source>
+        <translation>下一段</translation>
+    </message>
+    <message>
+        <source>The answer.</source>
+        <translation>揭晓答案。</translation>
+    </message>
+    <message>
+        <source>None. Ctrl+Page Down opens the next lesson.</source>
+        <translation>没有了。Ctrl+Page Down 打开下一课。</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>从头开始</translation>
+    </message>
+    <message>
+        <source>Reset (Home)</source>
+        <translation>从头开始（Home）</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Back (←)</source>
+        <translation>后退（←）</translation>
+    </message>
+    <message>
+        <source>What happens (PgDn)</source>
+        <translation>看结果（PgDn）</translation>
+    </message>
+    <message>
+        <source>Next (PgDn)</source>
+        <translation>继续（PgDn）</translation>
+    </message>
+    <message>
+        <source>Show (B)</source>
+        <translation>恢复（B）</translation>
+    </message>
+    <message>
+        <source>Blank (B)</source>
+        <translation>黑屏（B）</translation>
+    </message>
+    <message>
+        <source>Hold for the answer</source>
+        <translation>按住看答案</translation>
+    </message>
+    <message>
+        <source>Starts the clock anew</source>
+        <translation>重新计时</translation>
+    </message>
+    <message>
+        <source>What the class sees</source>
+        <translation>同学们看到的画面</translation>
+    </message>
+    <message>
+        <source>Right answer</source>
+        <translation>正确答案</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>%1 used · %2 left</source>
+        <translation>已用 %1 · 还剩 %2</translation>
+    </message>
+    <message>
+        <source>%1 used · %2 over</source>
+        <translation>已用 %1 · 超时 %2</translation>
+    </message>
+    <message>
+        <source>%1 used</source>
+        <translation>已用 %1</translation>
+    </message>
+    <message>
+        <source>This question: %1</source>
+        <translation>本题：%1</translation>
     </message>
 </context>
 <context>
@@ -14828,6 +15269,60 @@ S%1 多一次写入</translation>
     <message>
         <source>Properties of the run</source>
         <translation>运行的性质</translation>
+    </message>
+</context>
+<context>
+    <name>zab::QuestionActions</name>
+    <message>
+        <source>Vote again</source>
+        <translation>重新投票</translation>
+    </message>
+    <message>
+        <source>Vote again (V)</source>
+        <translation>重新投票（V）</translation>
+    </message>
+    <message>
+        <source>Goes back to the question, and forgets its votes and its answer</source>
+        <translation>回到问题，清除票数并隐藏答案</translation>
+    </message>
+    <message>
+        <source>Why is that the answer?</source>
+        <translation>为什么是这个答案？</translation>
+    </message>
+    <message>
+        <source>Why? (Y)</source>
+        <translation>为什么？（Y）</translation>
+    </message>
+    <message>
+        <source>Shows the chain of causes behind the answer</source>
+        <translation>显示答案背后的因果链</translation>
+    </message>
+    <message>
+        <source>Try the wrong answer</source>
+        <translation>试试错误答案</translation>
+    </message>
+    <message>
+        <source>Opens a future in which the wrong answer with the most votes is right</source>
+        <translation>打开一个未来，让得票最多的错误答案在其中成立</translation>
+    </message>
+</context>
+<context>
+    <name>zab::QuestionPanel</name>
+    <message>
+        <source>Myth: %1</source>
+        <translation>误区：%1</translation>
+    </message>
+    <message>
+        <source>What do you think? Click an answer, or press its number.</source>
+        <translation>你怎么看？单击一个答案，或按它的数字键。</translation>
+    </message>
+    <message>
+        <source>Type the number of hands; Enter goes on.</source>
+        <translation>输入举手人数，按 Enter 继续。</translation>
+    </message>
+    <message>
+        <source>1–%1 vote, Enter counts hands, Space shows what happens.</source>
+        <translation>1–%1 投票，Enter 清点举手，空格看结果。</translation>
     </message>
 </context>
 <context>
@@ -15345,6 +15840,14 @@ S%1 多一次写入</translation>
     <message>
         <source>Stops the command that is running, and keeps what has happened so far (Esc)</source>
         <translation>停止正在执行的命令，保留已发生的一切（Esc）</translation>
+    </message>
+    <message>
+        <source>Go on</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Makes a step; at a question with options it shows what happens (Page Down)</source>
+        <translation>前进一步；遇到带选项的问题时演示结果（Page Down）</translation>
     </message>
 </context>
 <context>
@@ -15944,6 +16447,118 @@ S%1 多一次写入</translation>
     <message>
         <source>%1: click to see how the client&apos;s last attempt there ended</source>
         <translation>%1：单击查看客户端上次连接它的结果</translation>
+    </message>
+</context>
+<context>
+    <name>zab::StudyBar</name>
+    <message>
+        <source>Once more: a question of lesson %1</source>
+        <translation>再答一次：第 %1 课的一道题</translation>
+    </message>
+    <message>
+        <source>On to lesson %1</source>
+        <translation>继续第 %1 课</translation>
+    </message>
+    <message>
+        <source>My progress</source>
+        <translation>我的进度</translation>
+    </message>
+    <message>
+        <source>New to ZooKeeper? %1 short lessons ask you what will happen, and then show it.</source>
+        <translation>刚接触 ZooKeeper？%1 节短课先请你预测，再演示结果。</translation>
+    </message>
+    <message>
+        <source>Start with lesson 1</source>
+        <translation>从第 1 课开始</translation>
+    </message>
+    <message>
+        <source>No, thanks</source>
+        <translation>不用了</translation>
+    </message>
+    <message>
+        <source>Welcome back.</source>
+        <translation>欢迎回来。</translation>
+    </message>
+    <message>
+        <source>%1 Right at once: %2 of %3.</source>
+        <translation>%1共 %3 题，一次答对 %2 题。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::StudyMap</name>
+    <message>
+        <source>Lesson %1</source>
+        <translation>第 %1 课</translation>
+    </message>
+    <message>
+        <source>My progress</source>
+        <translation>我的进度</translation>
+    </message>
+    <message>
+        <source>Ask me again what I had wrong</source>
+        <translation>重做答错的题</translation>
+    </message>
+    <message>
+        <source>Delete my progress</source>
+        <translation>删除我的进度</translation>
+    </message>
+    <message>
+        <source>Right: %1. Wrong: %2. Not asked yet: %3.</source>
+        <translation>答对 %1 题，答错 %2 题，未答 %3 题。</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>%1 Your answers are kept on this computer only.</source>
+        <translation>%1你的答案只保存在这台电脑上。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::StudyMode</name>
+    <message>
+        <source>Think again: %1</source>
+        <translation>再想一想：%1</translation>
+    </message>
+    <message>
+        <source>Hint: %1</source>
+        <translation>提示：%1</translation>
+    </message>
+    <message>
+        <source>Choose an answer first. A guess teaches more than watching does.</source>
+        <translation>先选一个答案。哪怕是猜，也比光看学得多。</translation>
+    </message>
+    <message>
+        <source>Study alone</source>
+        <translation>自学</translation>
+    </message>
+    <message>
+        <source>Questions wait for your answer and give hints; what you had wrong comes back later</source>
+        <translation>问题会等你作答并给出提示；答错的题稍后会再问</translation>
+    </message>
+    <message>
+        <source>Hint (H)</source>
+        <translation>提示（H）</translation>
+    </message>
+    <message>
+        <source>Go on (Space)</source>
+        <translation>继续（空格）</translation>
+    </message>
+</context>
+<context>
+    <name>zab::TeachingTools</name>
+    <message>
+        <source>Teachin&amp;g</source>
+        <translation>教学(&amp;G)</translation>
+    </message>
+    <message>
+        <source>My progress…</source>
+        <translation>我的进度…</translation>
+    </message>
+    <message>
+        <source>A map of the ideas, with what you had right and wrong</source>
+        <translation>知识点地图，标出你答对和答错的题</translation>
     </message>
 </context>
 <context>

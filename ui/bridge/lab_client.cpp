@@ -48,6 +48,7 @@ void LabClient::startOver() {
     ++m_run;
     ask(StartOver{m_run});
     emit runOpened(m_run);
+    emit startedOver();
 }
 
 void LabClient::execute(const Command& command) { ask(Execute{command}); }

@@ -63,6 +63,8 @@ signals:
     void violationSought(std::optional<zab::Property> wanted);
     /// Another document, or the same one from its beginning.
     void runOpened(std::uint64_t run);
+    /// Right after that, if it is the same one.
+    void startedOver();
     /// A request is on its way; TraceFeed::waits() until all are answered.
     void asked();
 

@@ -2,6 +2,7 @@
 // What a person chose about how the stage is shown; no fact about the world is in here.
 #pragma once
 
+#include "engine/lesson/evidence.h"
 #include "ui/models/client_story.h"
 #include "ui/scene/shapes.h"
 
@@ -50,6 +51,7 @@ struct StageOptions {
     std::vector<StageVariant> variants;    ///< none: the run keeps to every rule
     std::vector<std::string> paths;        ///< znodes of which each server shows what it holds
     std::shared_ptr<const Differences> differences;   ///< to the future on the other stage; null: nothing is compared
+    std::vector<Evidence::Spot> evidence;  ///< what has decided the question whose answer is shown
     bool bannerBeside = false;             ///< that one has variants: this one keeps their row free
     HitTarget selected;
     HitTarget hovered;

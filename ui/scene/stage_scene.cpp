@@ -7,6 +7,7 @@
 #include "ui/scene/card_scene.h"
 #include "ui/scene/client_card.h"
 #include "ui/scene/difference_marks.h"
+#include "ui/scene/evidence_marks.h"
 #include "ui/scene/link_scene.h"
 #include "ui/scene/packet_scene.h"
 #include "ui/scene/stage_words.h"
@@ -131,6 +132,7 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
     addAnswers(scene, view, layout, clients, draw, options);
     addOpenedClients(scene.still, view, layout, theme, options);
     addPackets(scene, view, layout, clients, draw, now, options);
+    markEvidence(scene.still, options.evidence, layout, draw);
     if (options.differences) markDifferences(scene.still, *options.differences, layout, draw);
     else addBubbles(scene, view, layout, clients, draw, options);   // they are yellow too
     return scene;

@@ -19,8 +19,8 @@ LessonMenu::LessonMenu(Documents& documents, QWidget& window) : QMenu(&window), 
     addActions({m_next, m_previous});
     m_next->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_PageDown));
     m_previous->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_PageUp));
-    connect(m_next, &QAction::triggered, this, [this] { m_lessons[m_last + 1]->trigger(); });
-    connect(m_previous, &QAction::triggered, this, [this] { m_lessons[m_last - 1]->trigger(); });
+    connect(m_next, &QAction::triggered, this, [this] { m_lessons[neighbour(1)]->trigger(); });
+    connect(m_previous, &QAction::triggered, this, [this] { m_lessons[neighbour(-1)]->trigger(); });
     connect(&documents, &Documents::opened, this, &LessonMenu::onOpened);
     window.addActions(actions());
     onOpened({});
@@ -31,8 +31,20 @@ int LessonMenu::numberOf(int index) const { return index == 0 ? 0 : m_lessons[in
 void LessonMenu::onOpened(const QString& name) {
     for (int i = 0; i < m_lessons.size(); ++i)
         if (m_lessons[i]->data() == name) m_last = i;
-    m_next->setEnabled(m_last + 1 < m_lessons.size());
-    m_previous->setEnabled(m_last > 0);
+    m_next->setEnabled(neighbour(1) >= 0);
+    m_previous->setEnabled(neighbour(-1) >= 0);
+}
+
+void LessonMenu::setOrder(std::vector<int> numbers) {
+    m_order = std::move(numbers);
+    onOpened({});
+}
+
+int LessonMenu::neighbour(int places) const {
+    const auto last = std::ranges::find(m_order, m_last);
+    if (last == m_order.end()) return m_last + places < m_lessons.size() ? std::max(-1, m_last + places) : -1;
+    const auto at = last - m_order.begin() + places;
+    return at >= 0 && at < std::ssize(m_order) ? m_order[static_cast<std::size_t>(at)] : -1;
 }
 
 void LessonMenu::retranslate() {

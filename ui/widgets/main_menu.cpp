@@ -92,7 +92,7 @@ void MainMenu::makeMenus() {
     m_fileMenu->addSeparator();
     m_fileMenu->addAction(quit);
     m_runMenu = bar->addMenu(QString());
-    m_runMenu->addActions({m_run.play, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation});
+    m_runMenu->addActions({m_run.play, m_run.goOn, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation});
     m_stepMenu = m_runMenu->addMenu(QString());
     m_stepMenu->addActions(m_run.sizes->actions());
     m_runMenu->addSeparator();
@@ -132,7 +132,7 @@ void MainMenu::makeMenus() {
     m_helpMenu->addActions({reference, legend, keys, about});
     connect(m_recentMenu, &QMenu::aboutToShow, this, &MainMenu::fillRecent);
     // Without a menu bar (projector mode) the keys go on working: the window owns the actions too.
-    m_window.addActions({open, save, quit, projector, blank, keys, legend, reference, toRecipe, breakSeals, hunt, m_run.play, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation, m_run.faster, m_run.slower});
+    m_window.addActions({open, save, quit, projector, blank, keys, legend, reference, toRecipe, breakSeals, hunt, m_run.play, m_run.goOn, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation, m_run.faster, m_run.slower});
     m_window.addActions({m_whatIf.toLesson, m_whatIf.toOwn, m_whatIf.keep, m_whatIf.compare, nextPart, previousPart, largerText, smallerText});
     m_window.addActions(m_run.sizes->actions());
     m_window.addActions({m_faults.crash, m_faults.restart, m_faults.cut, m_faults.partition, m_faults.sides, m_faults.healAll, m_faults.drop});
@@ -150,6 +150,8 @@ void MainMenu::addOwnTools(const OwnTools& own) {
     m_fileMenu->insertSeparator(open);
     m_window.menuBar()->insertMenu(m_faultMenu->menuAction(), own.calls);
 }
+
+void MainMenu::addMenu(QMenu* menu) { m_window.menuBar()->insertMenu(m_scenarioMenu->menuAction(), menu); }
 
 void MainMenu::fillRecent() {
     m_recentMenu->clear();

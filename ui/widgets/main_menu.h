@@ -37,6 +37,9 @@ public:
     /// Lists a panel in the View menu, to be shown and hidden. Returns the action that asks to go there.
     QAction* addPanel(QDockWidget& dock, const QKeySequence& key);
     void addOwnTools(const OwnTools& own);
+    /// Behind the lessons.
+    void addMenu(QMenu* menu);
+    LessonMenu& lessons() const { return *m_lessonMenu; }
     void retranslate();
     /// Ticks what is so: theme, language, projector.
     void showState();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/main_window.h"
 
+#include "ui/models/poll.h"
 #include "ui/models/recipe_inspection.h"
 #include "ui/text/engine_text.h"
 #include "ui/widgets/announcer.h"
@@ -22,8 +23,10 @@
 #include "ui/widgets/message_bar.h"
 #include "ui/widgets/narration_strip.h"
 #include "ui/widgets/own_tools.h"
+#include "ui/widgets/presenter_screens.h"
 #include "ui/widgets/projector.h"
 #include "ui/widgets/property_panel.h"
+#include "ui/widgets/question_actions.h"
 #include "ui/widgets/recipe_canvas.h"
 #include "ui/widgets/recipe_panel.h"
 #include "ui/widgets/run_actions.h"
@@ -32,6 +35,8 @@
 #include "ui/widgets/stage_frame.h"
 #include "ui/widgets/stage_view.h"
 #include "ui/widgets/status_line.h"
+#include "ui/widgets/study_bar.h"
+#include "ui/widgets/teaching_tools.h"
 #include "ui/widgets/tree_panel.h"
 #include "ui/widgets/twin_actions.h"
 #include "ui/widgets/twin_panel.h"
@@ -79,6 +84,7 @@ MainWindow::MainWindow(Appearance& appearance)
     m_projector = new Projector(m_bench, *this, m_docks, m_recipeDock, m_capDock);
     m_announcer = new Announcer(m_bench, *m_narration, this);
     addOwnTools();
+    addTeachingTools();
     m_keyboard = new Keyboard(*this, *m_stage, appearance);
     connectTwins();
     connectParts();
@@ -88,7 +94,10 @@ MainWindow::MainWindow(Appearance& appearance)
     m_stage->setFocus();
 }
 
-MainWindow::~MainWindow() { delete m_keyboard; }   // it hears of every event, also of those of a window that is half gone
+MainWindow::~MainWindow() {
+    delete m_keyboard;   // it hears of every event, also of those of a window that is half gone
+    delete m_teaching;
+}
 
 void MainWindow::makeCentre() {
     auto* centre = new QWidget;
@@ -131,6 +140,19 @@ void MainWindow::addOwnTools() {
     m_faultBar->widgetForAction(own->newEnsemble)->setFocusPolicy(Qt::TabFocus);
     connect(m_stage, &StageView::menuBegun, own->calls, &CallActions::fillFor);
     connect(own->answers, &AnswerBar::said, m_announcer, &Announcer::say);
+}
+
+void MainWindow::addTeachingTools() {
+    m_teaching = new TeachingTools(*this, *m_menu);
+    static_cast<QVBoxLayout*>(centralWidget()->layout())->insertWidget(0, m_teaching->studyBar);
+    connect(m_teaching, &TeachingTools::said, m_announcer, &Announcer::say);
+    connect(m_teaching->questions, &QuestionActions::whyWanted, this, [this] {
+        if (m_appearance.projector()) m_projector->toggle(m_inspectorDock);
+        else showPanel(QStringLiteral("inspector"));
+    });
+    connect(m_teaching->poll, &Poll::changed, this, [this] {
+        if (!m_teaching->poll->isRevealed()) m_projector->dismiss(m_inspectorDock);
+    });
 }
 
 void MainWindow::connectTwins() {
@@ -317,6 +339,7 @@ void MainWindow::restoreLayout() {
     QSettings settings;
     m_appearance.setTextPercent(settings.value(QStringLiteral("window/textPercent"), 100).toInt());
     const QByteArray geometry = settings.value(QStringLiteral("window/geometry")).toByteArray();
+    m_teaching->restoreSettings(geometry.isEmpty());
     if (geometry.isEmpty() || !restoreGeometry(geometry)) {
         resize(screen()->availableSize() * 0.92);              // the docks get their sizes before the window is maximized
         setWindowState(windowState() | Qt::WindowMaximized);   // the stage is for the back row: all the room there is
@@ -348,6 +371,8 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 
 void MainWindow::closeEvent(QCloseEvent* event) {
     if (!mayQuit()) return event->ignore();
+    m_teaching->screens->on->setChecked(false);
+    m_teaching->saveSettings();
     if (m_appearance.projector()) setProjector(false);
     m_room.setMade(false, nullptr);
     QSettings settings;

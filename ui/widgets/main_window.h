@@ -42,6 +42,7 @@ class RunActions;
 class RunBar;
 class StageController;
 class StageView;
+class TeachingTools;
 class TreePanel;
 class TwinActions;
 class TwinStages;
@@ -66,6 +67,7 @@ public:
     LampStrip& lamps() { return *m_lamps; }
     NarrationStrip& narration() { return *m_narration; }
     MessageBar& messages() { return *m_messages; }
+    TeachingTools& teaching() { return *m_teaching; }
     LabClient& client() { return m_client; }
     TraceFeed& feed() { return m_feed; }
     const Workbench& bench() const { return m_bench; }
@@ -96,6 +98,7 @@ private:
     void makeDocks();
     void nameDocks();
     void addOwnTools();
+    void addTeachingTools();
     void connectTwins();
     /// The panels go while two futures are compared, and come back. The projector has its own way.
     void fitRoom();
@@ -153,6 +156,7 @@ private:
     BlankCover* m_cover;
     Projector* m_projector;
     Announcer* m_announcer;
+    TeachingTools* m_teaching = nullptr;
     Keyboard* m_keyboard = nullptr;
     DockLayout m_docks{*this};
     TwinRoom m_room{*this, m_docks};

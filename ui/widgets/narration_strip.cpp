@@ -82,6 +82,19 @@ NarrationStrip::NarrationStrip(const Workbench& bench, WhatIf* whatIf, QWidget* 
 }
 
 void NarrationStrip::setStepAction(QAction* step) { m_step->setDefaultAction(step); }
+
+void NarrationStrip::addQuestion(QWidget* options, QWidget* buttons) {
+    column()->insertWidget(column()->indexOf(m_foot->parentWidget()), options);
+    m_foot->insertWidget(m_foot->indexOf(m_progress), buttons);
+}
+
+void NarrationStrip::setWords(const QString& headline, const QString& sentence) {
+    if (headline == m_givenHeadline && sentence == m_givenSentence) return;
+    m_givenHeadline = headline;
+    m_givenSentence = sentence;
+    show();
+}
+
 QString NarrationStrip::headline() const { return m_headline->text().remove(kNoBreak); }
 QString NarrationStrip::sentence() const { return m_sentence->text(); }
 
@@ -101,6 +114,7 @@ QString NarrationStrip::sentenceOf(const Narration& n) const {
     const Trace& trace = m_bench.feed.trace();
     const Progress& progress = m_bench.feed.progress();
     if (!m_notice.isEmpty()) return m_notice;
+    if (!m_givenSentence.isEmpty()) return m_givenSentence;
     if (trace.size() == 0) return tr("Page Down makes one step, Space plays.");
     if (progress.asks || m_bench.feed.beside().progress().asks) return tr("What do you think? Page Down goes on.");
     if (progress.comparison) return sentenceOfTwins(n);
@@ -118,7 +132,7 @@ void NarrationStrip::show() {
         m_twins->setVisible(compares);
         reserve();
     }
-    const QString text = headlineOf(n, m_bench.feed), sentence = sentenceOf(n);
+    const QString text = m_givenHeadline.isEmpty() ? headlineOf(n, m_bench.feed) : m_givenHeadline, sentence = sentenceOf(n);
     m_sentence->setText(sentence == text ? QString() : sentence);
     m_progress->setText((progress.playing ? tr("playing · text %1/%2") : tr("text %1/%2")).arg(progress.beat).arg(progress.beats));
     m_progress->setVisible(isInLesson());
@@ -129,7 +143,7 @@ void NarrationStrip::show() {
 }
 
 void NarrationStrip::fit() {
-    const bool asks = m_bench.feed.progress().asks;
+    const bool asks = m_bench.feed.progress().asks && m_givenHeadline.isEmpty();
     QFont font = asks ? m_askFont : m_sayFont;
     const auto overflows = [&] { return heightOf(m_headline->text(), font, m_headline->width()) > m_headline->maximumHeight(); };
     while (font.pixelSize() > m_sentence->font().pixelSize() && overflows()) font.setPixelSize(font.pixelSize() - 1);

@@ -5,6 +5,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/dock_layout.h"
+#include "ui/widgets/room_font.h"
 
 #include <QDockWidget>
 #include <QEvent>
@@ -38,13 +39,22 @@ void Projector::setOn(bool on) {
 }
 
 bool Projector::toggle(QDockWidget* guest) {
-    m_guest = m_guest == guest ? nullptr : guest;
+    setGuest(m_guest == guest ? nullptr : guest);
     showPicture();
     return m_guest != nullptr;
 }
 
+void Projector::dismiss(QDockWidget* guest) {
+    if (m_guest == guest) toggle(guest);
+}
+
+void Projector::setGuest(QDockWidget* guest) {
+    if (m_guest) m_guest->widget()->setStyleSheet({});
+    m_guest = guest;
+    if (m_guest) setRoomFont(*m_guest->widget(), m_bench.appearance.theme(), m_window);
+}
+
 void Projector::begin() {
-    m_guest = nullptr;
     m_desk = m_docks.desk();
     m_deskStates = m_window.windowState() & ~Qt::WindowFullScreen;
     m_pictureAtDesk = m_picture;
@@ -60,6 +70,7 @@ void Projector::begin() {
 }
 
 void Projector::end() {
+    setGuest(nullptr);
     m_docks.showAlone(nullptr);
     m_window.menuBar()->show();
     m_window.statusBar()->show();
@@ -98,7 +109,9 @@ void Projector::showPicture() {
 
 void Projector::sizePicture() {
     QDockWidget* shown = m_guest ? m_guest : m_picture;
-    if (shown && m_bench.appearance.projector()) m_window.resizeDocks({shown}, {m_window.height() * kPicturePercent / 100}, Qt::Vertical);
+    if (!shown || !m_bench.appearance.projector()) return;
+    const bool below = m_window.dockWidgetArea(shown) == Qt::BottomDockWidgetArea;
+    m_window.resizeDocks({shown}, {(below ? m_window.height() : m_window.width()) * kPicturePercent / 100}, below ? Qt::Vertical : Qt::Horizontal);
 }
 
 /// One that the script does not know is a person's, and newer than all that it knows.

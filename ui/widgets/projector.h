@@ -26,6 +26,8 @@ public:
     void setOn(bool on);
     /// In projector mode: that panel comes in the place of the picture, or goes again. False if it has gone.
     bool toggle(QDockWidget* guest);
+    /// It goes, if it is there.
+    void dismiss(QDockWidget* guest);
     /// The panel that the run is about; null: the stage tells all.
     QDockWidget* picture() const { return m_picture; }
 
@@ -37,6 +39,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    void setGuest(QDockWidget* guest);
     void begin();
     void end();
     void onOpened();

@@ -22,12 +22,13 @@ Range rangeOf(Pacing::Mode mode) { return mode == Pacing::Mode::Events ? Range{0
 
 RunActions::RunActions(const Workbench& bench, QObject* parent)
     : QObject(parent), reset(new QAction(this)), stepBack(new QAction(this)), play(new QAction(this)), stepForward(new QAction(this)),
-      faster(new QAction(this)), slower(new QAction(this)), sizes(new QActionGroup(this)), pacings(new QActionGroup(this)),
+      faster(new QAction(this)), slower(new QAction(this)), goOn(new QAction(this)), sizes(new QActionGroup(this)), pacings(new QActionGroup(this)),
       readingPauses(new QAction(this)), toViolation(new QAction(this)), stop(new QAction(this)), m_bench(bench) {
     // The keys of presenters' clickers are among them.
     reset->setShortcut(Qt::Key_Home);
     stepBack->setShortcuts({QKeySequence(Qt::Key_Left), QKeySequence(Qt::Key_PageUp), QKeySequence::Undo});
-    stepForward->setShortcuts({QKeySequence(Qt::Key_Right), QKeySequence(Qt::Key_PageDown), QKeySequence::Redo});
+    stepForward->setShortcuts({QKeySequence(Qt::Key_Right), QKeySequence::Redo});
+    goOn->setShortcut(Qt::Key_PageDown);
     play->setShortcut(Qt::Key_Space);
     faster->setShortcuts({QKeySequence(Qt::Key_Plus), QKeySequence(Qt::Key_Equal)});
     slower->setShortcut(Qt::Key_Minus);
@@ -43,7 +44,13 @@ RunActions::RunActions(const Workbench& bench, QObject* parent)
     connect(reset, &QAction::triggered, this, [this] { m_bench.client.startOver(); });
     connect(stepBack, &QAction::triggered, this, [this] { step(false); });
     connect(stepForward, &QAction::triggered, this, [this] { step(true); });
-    connect(play, &QAction::triggered, this, [this] { m_bench.feed.progress().playing ? m_bench.client.pause() : m_bench.client.play(); });
+    connect(goOn, &QAction::triggered, this, [this] {
+        if (m_mayGoOn()) m_bench.client.ask(GoOn{engineSize()});
+    });
+    connect(play, &QAction::triggered, this, [this] {
+        if (m_bench.feed.progress().playing) m_bench.client.pause();
+        else if (m_mayGoOn()) m_bench.client.play();
+    });
     connect(toViolation, &QAction::triggered, this, [this] { m_bench.client.toViolation(); });
     connect(stop, &QAction::triggered, this, [this] { m_bench.client.cancel(); });
     connect(faster, &QAction::triggered, this, [this] { setSpeed(speed() + 3); });
@@ -74,10 +81,16 @@ void RunActions::setStepSize(Step size) {
     emit stepSizeChanged();
 }
 
+std::optional<StepSize> RunActions::engineSize() const {
+    if (m_size == Step::Beat) return std::nullopt;
+    return m_size == Step::Milestone ? StepSize::Milestone : static_cast<StepSize>(m_size);
+}
+
 void RunActions::step(bool forward) {
-    if (m_size == Step::Beat) return forward ? m_bench.client.nextBeat(true) : m_bench.client.previousBeat();
-    const auto size = m_size == Step::Milestone ? StepSize::Milestone : static_cast<StepSize>(m_size);
-    forward ? m_bench.client.stepForward(size) : m_bench.client.stepBack(size);
+    if (forward && !m_mayGoOn()) return;
+    const std::optional<StepSize> size = engineSize();
+    if (!size) return forward ? m_bench.client.nextBeat(true) : m_bench.client.previousBeat();
+    forward ? m_bench.client.stepForward(*size) : m_bench.client.stepBack(*size);
 }
 
 void RunActions::makePacings() {
@@ -156,6 +169,8 @@ void RunActions::retranslate() {
     reset->setText(tr("Back to the beginning"));
     stepBack->setText(tr("Step back"));
     stepForward->setText(tr("Step"));
+    goOn->setText(tr("Go on"));
+    goOn->setStatusTip(tr("Makes a step; at a question with options it shows what happens (Page Down)"));
     faster->setText(tr("Faster"));
     slower->setText(tr("Slower"));
     toViolation->setText(tr("To the next violation"));

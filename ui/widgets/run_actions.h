@@ -10,6 +10,8 @@
 #include <QActionGroup>
 #include <QObject>
 
+#include <functional>
+
 namespace zab {
 
 class RunActions : public QObject {
@@ -19,6 +21,7 @@ public:
     explicit RunActions(const Workbench& bench, QObject* parent = nullptr);
 
     QAction *reset, *stepBack, *play, *stepForward, *faster, *slower;
+    QAction* goOn;           ///< a clicker's: a step, but at a question with options it shows what happens
     QActionGroup* sizes;     ///< one action per step size, data = Step
     QActionGroup* pacings;   ///< data = Pacing::Mode
     QAction* readingPauses;
@@ -36,6 +39,8 @@ public:
     void setPacing(const Pacing& pacing);
     /// "4 events/s", "0.05×", "as fast as possible".
     QString speedText() const;
+    /// Asked before the run goes forward; no keeps it where it is.
+    void setGate(std::function<bool()> mayGoOn) { m_mayGoOn = std::move(mayGoOn); }
     void retranslate();
 
     static constexpr int kSpeedSteps = 60;
@@ -45,6 +50,8 @@ signals:
     void stepSizeChanged();
 
 private:
+    /// None: by texts.
+    std::optional<StepSize> engineSize() const;
     void step(bool forward);
     void makeSizes();
     void makePacings();
@@ -55,6 +62,7 @@ private:
     Workbench m_bench;
     Step m_size = Step::Milestone;
     Pacing m_pacing;
+    std::function<bool()> m_mayGoOn = [] { return true; };
 };
 
 }  // namespace zab

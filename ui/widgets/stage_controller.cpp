@@ -300,7 +300,8 @@ void StageController::showDecisions() {
         if (const EventId id = decisionOf(s); id != kNoEvent) news.push_back(id);
     for (const ClientView& c : view.clients)
         if (const EventId id = decisionOf(m_stories.lastDecision(c.id)); id != kNoEvent) news.push_back(id);
-    if (m_bench.feed.progress().asks) news.clear();   // nothing gives the answer away
+    const std::optional<Asking>& asking = m_bench.feed.progress().asking;
+    if (m_bench.feed.progress().asks || (asking && asking->stage == Asking::Stage::Revealed)) news.clear();   // nothing gives the answer away, or hides its rings
     if (const Event* command = trace.lastMoment(EventKind::Command, trace.size()))   // it may have made them false
         std::erase_if(news, [&](EventId id) { return id < command->id && !isOfVariant(trace.at(id).rule); });
     if (m_bench.appearance.projector()) std::erase_if(news, [&](EventId id) { return distracts(trace.at(id), trace); });

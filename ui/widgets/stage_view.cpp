@@ -155,6 +155,12 @@ void StageView::setDecisions(std::vector<StageDecision> decisions) {
     d->changed();
 }
 
+void StageView::setEvidence(std::vector<Evidence::Spot> spots) {
+    if (d->options.evidence == spots) return;
+    d->options.evidence = std::move(spots);
+    d->changed();
+}
+
 void StageView::setReasons(std::map<int, QString> reasons) {
     d->options.reasons = std::move(reasons);
     d->changed();

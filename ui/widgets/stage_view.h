@@ -37,6 +37,7 @@ public:
     /// The broken seals of the run; see StageOptions::bannerBeside.
     void setVariants(std::vector<StageVariant> variants, bool bannerBeside = false);
     void setPaths(std::vector<std::string> paths);   ///< see StageOptions::paths
+    void setEvidence(std::vector<Evidence::Spot> spots);   ///< see StageOptions::evidence
     /// What the trace tells of the opened clients, by id.
     void setStories(std::map<int, ClientStory> stories);
     /// Clients whose cards are open, in the order of opening.

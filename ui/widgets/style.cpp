@@ -53,6 +53,7 @@ QFrame#card QLabel#twinWords { background: {raised}; border-bottom-left-radius: 
 QFrame#card QLabel#twinWords[asks="true"] { color: {accent}; }
 QLabel#whatIf { color: {accent}; }
 QFrame#card QLabel { background: transparent; }
+QFrame#card QLabel#hint { background: {highlight}; border-radius: 7px; padding: 4px 10px; }
 QTabBar { background: transparent; }
 QTabBar::tab { background: transparent; color: {soft}; padding: 6px 14px; border: 0; border-bottom: 2px solid transparent; }
 QTabBar::tab:selected { color: {text}; border-bottom: 2px solid {accent}; }

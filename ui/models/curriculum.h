@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The lessons as a course: the idea of each, and the plans that lead through them.
+#pragma once
+
+#include <QString>
+
+#include <string>
+#include <vector>
+
+namespace zab {
+
+struct CourseLesson {
+    struct Asked {
+        std::string text;  ///< as the file has it
+        int place = 0;     ///< among the lesson's texts, from 1
+    };
+    int number = 0, topic = 0, minutes = 0;
+    const char* idea = nullptr;
+    QString path;
+    std::string title;
+    std::vector<Asked> questions;  ///< those with options
+};
+
+struct Plan {
+    /// A lesson, or what is done between two.
+    struct Part {
+        int lesson = 0;
+        const char* words = nullptr;  ///< with a lesson: what to change in a copy of its file
+    };
+    const char* title = nullptr;
+    int minutes = 0;  ///< 0: it is not for one sitting
+    std::vector<Part> parts;
+};
+
+/// By number, from 1; the introduction is not among them. The files are read at the first call.
+const std::vector<CourseLesson>& courseLessons();
+/// By the name of its file; nullptr if it is none of them.
+const CourseLesson* courseLessonOf(const std::string& file);
+const std::vector<const char*>& courseTopics();
+const std::vector<Plan>& coursePlans();
+/// An idea, a topic or the words of a plan in the language of the moment.
+QString courseText(const char* text);
+
+}  // namespace zab

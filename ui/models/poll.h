@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the class has answered, question by question. The numbers stay when the run goes back, and go when it starts over.
+#pragma once
+
+#include "engine/host/batch.h"
+
+#include <QObject>
+
+#include <array>
+#include <map>
+
+namespace zab {
+
+class LabClient;
+class TraceFeed;
+
+class Poll : public QObject {
+    Q_OBJECT
+
+public:
+    static constexpr int kMostHands = 9999;
+    static constexpr std::size_t kMostOptions = 4;
+
+    Poll(const LabClient& client, const TraceFeed& feed, QObject* parent = nullptr);
+
+    /// At which the run stands, up to its reveal; else nullptr, and nothing below counts.
+    const Question* question() const { return m_asking ? m_asking->question.get() : nullptr; }
+    /// The run stands at the question itself.
+    bool isAtQuestion() const { return m_asking && m_asking->stage == Asking::Stage::Open; }
+    bool isOnItsWay() const { return m_asking && m_asking->stage == Asking::Stage::Playing; }
+    /// The class has seen the answer, also if the run has gone back since.
+    bool isRevealed() const { return m_asking && m_tally->revealed; }
+    bool takesVotes() const { return isAtQuestion() && !isRevealed(); }
+    /// Another number for each question, and each time that it is voted on; 0 without a question.
+    quint64 round() const { return m_asking ? m_tally->round : 0; }
+
+    int hands(std::size_t option) const { return m_tally->hands.at(option); }
+    /// Hands and phones.
+    int votes(std::size_t option) const { return hands(option) + m_tally->phones.at(option); }
+    int total() const;
+
+    /// While it takes votes; so is the next one.
+    void setHands(std::size_t option, int count);
+    void setPhones(quint64 round, const std::vector<int>& counts);
+    /// Forgets the numbers, and that the answer was seen. The run has to go back to the question by itself.
+    void voteAgain();
+
+signals:
+    void changed();
+
+private:
+    struct Tally {
+        quint64 round = 0;
+        std::array<int, kMostOptions> hands{}, phones{};
+        bool revealed = false;
+    };
+    void follow(const std::optional<Asking>& asking);
+
+    std::optional<Asking> m_asking;
+    std::map<std::weak_ptr<const Question>, Tally, std::owner_less<>> m_tallies;
+    Tally m_none;
+    Tally* m_tally = &m_none;
+    quint64 m_rounds = 0;
+};
+
+}  // namespace zab

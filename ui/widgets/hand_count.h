@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Counting hands by keys alone: Enter begins, digits are the number, Enter goes on.
+#pragma once
+
+#include <QObject>
+
+#include <vector>
+
+class QSpinBox;
+
+namespace zab {
+
+class Poll;
+
+class HandCount : public QObject {
+    Q_OBJECT
+
+public:
+    /// It begins at an Enter that nothing else in `window` has taken. `fields`: one for each option, which it keeps equal to the poll. `rest` gets the keys afterwards.
+    HandCount(Poll& poll, QWidget& window, QWidget& rest, std::vector<QSpinBox*> fields);
+
+    bool isCounting() const { return m_counting; }
+    void setAllowed(bool allowed) { m_allowed = allowed; }
+
+signals:
+    /// Before a field gets the keys, which has to be seen by then.
+    void countingChanged();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void goTo(std::size_t option);
+    void end();
+    void showPoll();
+
+    Poll& m_poll;
+    QWidget &m_window, &m_rest;
+    std::vector<QSpinBox*> m_fields;
+    bool m_counting = false, m_allowed = true;
+};
+
+}  // namespace zab

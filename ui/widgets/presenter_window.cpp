@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/presenter_window.h"
+
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/models/lecture_cues.h"
+#include "ui/models/poll.h"
+#include "ui/text/branch_words.h"
+#include "ui/text/engine_text.h"
+#include "ui/widgets/class_copy.h"
+#include "ui/widgets/elided_label.h"
+#include "ui/widgets/plan_menus.h"
+#include "ui/widgets/presenter_votes.h"
+#include "ui/widgets/run_actions.h"
+
+#include <QScrollArea>
+#include <QToolButton>
+
+namespace zab {
+namespace {
+
+QString minutesAndSeconds(qint64 seconds) { return QString::asprintf("%lld:%02lld", seconds / 60, seconds % 60); }
+
+QToolButton* presenterButton(const char* name, QBoxLayout& row, int stretch = 0) {
+    auto* button = new QToolButton;
+    button->setObjectName(QLatin1String(name));
+    button->setProperty("plain", true);
+    button->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    row.addWidget(button, stretch);
+    return button;
+}
+
+}  // namespace
+
+PresenterWindow::PresenterWindow(const Workbench& bench, QWidget& classWindow, RunActions& run, QAction& blank, Poll& poll, PlanMenus& plans)
+    : m_bench(bench), m_poll(poll), m_plans(plans), m_grid(new QGridLayout(this)), m_copy(new ClassCopy(classWindow)), m_votes(new PresenterVotes(poll, *this)), m_notes(makePart("notes")), m_answer(makePart("rightAnswer")), m_next(makePart("nextText")), m_head(makeHead()), m_buttons(makeButtons(run, blank)), m_column(new QWidget) {
+    setAttribute(Qt::WA_QuitOnClose, false);
+    setFocusPolicy(Qt::StrongFocus);
+    addActions(classWindow.actions());
+    auto* column = new QVBoxLayout(m_column);
+    column->setContentsMargins({});
+    column->addWidget(m_notes.card, 3);
+    column->addWidget(m_answer.card, 2);
+    column->addWidget(m_votes, 2);
+    auto* tick = new QTimer(this);
+    tick->start(1000);
+    connect(tick, &QTimer::timeout, this, &PresenterWindow::showClocks);
+    connect(&blank, &QAction::toggled, m_copy, &ClassCopy::setBlank);
+    connect(&blank, &QAction::toggled, this, [this](bool on) { m_blank->setProperty("blank", on), refresh(); });
+    connect(&bench.feed, &TraceFeed::progressChanged, this, &PresenterWindow::refresh);
+    connect(&poll, &Poll::changed, this, &PresenterWindow::refresh);
+    connect(&bench.client, &LabClient::runOpened, this, [this] { m_broken.clear(); });
+    connect(&bench.feed, &TraceFeed::noticed, this, [this](const Notice& notice) {
+        if (notice.kind == Notice::Kind::BrokenLesson) m_broken = placedSentence(notice.text), refresh();
+    });
+    setFolded(false);
+    setFocus();
+}
+
+PresenterWindow::Part PresenterWindow::makePart(const char* name) {
+    const Part part{new Card, new ElidedLabel, new QLabel};
+    part.heading->setObjectName(QStringLiteral("soft"));
+    part.text->setObjectName(QLatin1String(name));
+    part.text->setTextFormat(Qt::PlainText);
+    part.text->setWordWrap(true);
+    part.text->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    auto* scroll = new QScrollArea;  // no note makes the window larger, and none is cut
+    scroll->setWidget(part.text);
+    scroll->setWidgetResizable(true);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setStyleSheet(QStringLiteral("QScrollArea, QScrollArea > QWidget#qt_scrollarea_viewport { background: transparent; }"));
+    scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    part.card->column()->setSpacing(2);
+    part.card->column()->addWidget(part.heading);
+    part.card->column()->addWidget(scroll, 1);
+    return part;
+}
+
+QWidget* PresenterWindow::makeHead() {
+    auto* head = new Card;
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_title = new ElidedLabel, 1);
+    row->addWidget(m_questionClock = new QLabel);
+    m_title->setTextFormat(Qt::PlainText);
+    m_clock = presenterButton("clock", *row);
+    m_peek = presenterButton("peek", *row);
+    head->column()->setContentsMargins(10, 3, 6, 3);
+    head->column()->addLayout(row);
+    connect(m_clock, &QToolButton::clicked, this, [this] { m_plans.restartClock(), showClocks(); });
+    connect(m_peek, &QToolButton::pressed, this, &PresenterWindow::refresh);
+    connect(m_peek, &QToolButton::released, this, &PresenterWindow::refresh);
+    return head;
+}
+
+QWidget* PresenterWindow::makeButtons(RunActions& run, QAction& blank) {
+    auto* card = new Card;
+    auto* row = new QHBoxLayout;
+    m_reset = presenterButton("reset", *row, 2);
+    m_back = presenterButton("back", *row, 2);
+    m_on = presenterButton("on", *row, 4);
+    m_blank = presenterButton("blank", *row, 2);
+    m_on->setProperty("plain", false);
+    for (const auto& [button, action] : {std::pair(m_reset, run.reset), std::pair(m_back, run.stepBack), std::pair(m_on, run.goOn), std::pair(m_blank, &blank)}) {
+        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // no word moves a button
+        connect(button, &QToolButton::clicked, action, &QAction::trigger);
+    }
+    card->column()->setContentsMargins(4, 3, 4, 3);
+    card->column()->addLayout(row);
+    return card;
+}
+
+void PresenterWindow::setFolded(bool folded) {
+    m_folded = folded;
+    static_cast<QBoxLayout*>(m_column->layout())->setDirection(folded ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_head, m_copy, m_buttons, m_next.card, m_column}) m_grid->removeWidget(part);
+    m_grid->setContentsMargins(QMargins(1, 1, 1, 1) * (folded ? 4 : 10));
+    m_grid->setSpacing(folded ? 4 : 10);
+    m_grid->addWidget(m_copy, 1, 0);
+    m_copy->setHidden(folded);
+    if (folded) {
+        m_grid->addWidget(m_buttons, 0, 0);
+        m_grid->addWidget(m_head, 0, 1);
+        m_grid->addWidget(m_next.card, 1, 0);
+        m_grid->addWidget(m_column, 1, 1);
+    } else {
+        m_grid->addWidget(m_head, 0, 0, 1, 2);
+        m_grid->addWidget(m_buttons, 2, 0);
+        m_grid->addWidget(m_next.card, 3, 0);
+        m_grid->addWidget(m_column, 1, 1, 3, 1);
+    }
+    m_grid->setRowStretch(1, 3);
+    m_grid->setRowStretch(3, folded ? 0 : 1);
+    m_grid->setColumnStretch(0, folded ? 4 : 3);
+    m_grid->setColumnStretch(1, folded ? 7 : 2);
+    fitLetters();
+    refresh();
+}
+
+void PresenterWindow::setPhones(int phones) {
+    m_phones = phones;
+    refresh();
+}
+
+void PresenterWindow::refresh() {
+    const Progress& progress = m_bench.feed.progress();
+    const LectureCues cues = lectureCuesAt(progress);
+    setWindowTitle(m_folded ? tr("Lecturer's screen: connect a projector to unfold it") : tr("Lecturer's screen"));
+    m_title->setText(progress.branch.tells ? tr("Text %1 of %2 · %3").arg(progress.beat).arg(progress.beats).arg(branchName(progress.branch)) : branchName(progress.branch));
+    QStringList notes = cues.notes;
+    if (!m_broken.isEmpty()) notes.prepend(m_broken);
+    m_notes.heading->setText(tr("Notes"));
+    m_notes.text->setText(notes.isEmpty() ? tr("No notes for this text.") : notes.join(m_folded ? QStringLiteral("\n") : QStringLiteral("\n\n")));
+    const bool hidesReveal = m_folded && !m_peek->isDown() && m_poll.question() && !m_poll.isRevealed();
+    m_next.heading->setText(tr("Next text"));
+    if (hidesReveal) m_next.text->setText(tr("The answer."));
+    else m_next.text->setText(cues.next.isEmpty() ? tr("None. Ctrl+Page Down opens the next lesson.") : cues.next);
+    m_reset->setText(m_folded ? tr("Reset") : tr("Reset (Home)"));
+    m_back->setText(m_folded ? tr("Back") : tr("Back (←)"));
+    m_on->setText(m_poll.isAtQuestion() ? tr("What happens (PgDn)") : tr("Next (PgDn)"));
+    m_blank->setText(m_blank->property("blank").toBool() ? tr("Show (B)") : tr("Blank (B)"));
+    m_peek->setText(tr("Hold for the answer"));
+    m_peek->setVisible(m_folded);
+    m_peek->setEnabled(m_poll.question() != nullptr);
+    m_clock->setToolTip(tr("Starts the clock anew"));
+    m_copy->setAccessibleName(tr("What the class sees"));
+    m_votes->refresh(!hidesReveal, m_phones);
+    m_votes->setVisible(m_poll.question() != nullptr);
+    m_answer.card->setVisible(m_poll.question() && (!m_folded || m_peek->isDown()));
+    showAnswer();
+    if (m_poll.question() && std::exchange(m_round, m_poll.round()) != m_poll.round()) m_sinceQuestion.start();
+    showClocks();
+}
+
+void PresenterWindow::showAnswer() {
+    const Question* question = m_answer.card->isHidden() ? nullptr : m_poll.question();
+    m_answer.heading->setText(tr("Right answer"));
+    if (!question) return m_answer.text->clear();
+    m_answer.text->setText(tr("%1. %2").arg(question->right + 1).arg(lessonText(question->choices[question->right].text)) + QLatin1Char('\n') + lessonText(question->reveal));
+}
+
+/// They only tell: no colour, no blinking.
+void PresenterWindow::showClocks() {
+    const int used = m_plans.secondsUsed(), left = m_plans.minutesPlanned() * 60 - used;
+    const QString words = left >= 0 ? tr("%1 used · %2 left") : tr("%1 used · %2 over");
+    m_clock->setText(m_plans.minutesPlanned() == 0 ? tr("%1 used").arg(minutesAndSeconds(used)) : words.arg(minutesAndSeconds(used), minutesAndSeconds(std::abs(left))));
+    m_questionClock->setText(m_poll.question() ? tr("This question: %1").arg(minutesAndSeconds(m_sinceQuestion.elapsed() / 1000)) : QString());
+}
+
+/// It is read standing, from a step away.
+void PresenterWindow::fitLetters() {
+    const QString sheet = m_folded ? QString() : QStringLiteral("* { font-size: %1px; } QLabel#rightAnswer { font-weight: 600; }").arg(std::clamp(height() / 42, 14, 30));
+    if (sheet != styleSheet()) setStyleSheet(sheet);
+}
+
+void PresenterWindow::resizeEvent(QResizeEvent*) { fitLetters(); }
+
+void PresenterWindow::closeEvent(QCloseEvent*) { emit closed(); }
+
+void PresenterWindow::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) refresh();
+    QWidget::changeEvent(event);
+}
+
+}  // namespace zab

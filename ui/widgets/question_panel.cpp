@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/question_panel.h"
+
+#include "ui/models/poll.h"
+#include "ui/text/engine_text.h"
+#include "ui/widgets/appearance.h"
+#include "ui/widgets/hand_count.h"
+#include "ui/widgets/narration_strip.h"
+#include "ui/widgets/option_tile.h"
+#include "ui/widgets/question_actions.h"
+#include "ui/widgets/room_font.h"
+#include "ui/widgets/study_mode.h"
+
+#include <QLabel>
+#include <QSpinBox>
+#include <QToolButton>
+
+namespace zab {
+namespace {
+
+constexpr int kTileGap = 8;
+
+QString beliefWords(const Question::Choice& choice) { return choice.belief.empty() ? QString() : QuestionPanel::tr("Myth: %1").arg(lessonText(choice.belief)); }
+
+}  // namespace
+
+QuestionPanel::QuestionPanel(const Workbench& bench, Poll& poll, QuestionActions& actions, StudyMode& study, NarrationStrip& narration, QWidget& stage)
+    : m_bench(bench), m_poll(poll), m_actions(actions), m_study(study), m_narration(narration), m_hint(new QLabel), m_buttons(new QWidget) {
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_hint->setObjectName(QStringLiteral("hint"));
+    m_hint->setTextFormat(Qt::PlainText);
+    m_hint->setWordWrap(true);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(kTileGap);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 2, 0, 4);
+    column->addWidget(m_hint);
+    column->addLayout(row);
+    std::vector<QSpinBox*> fields;
+    for (std::size_t i = 0; i < Poll::kMostOptions; ++i) {
+        OptionTile* tile = m_tiles.emplace_back(new OptionTile(bench.appearance, static_cast<int>(i) + 1));
+        row->addWidget(tile, 1);
+        fields.push_back(tile->hands);
+        connect(tile, &OptionTile::clicked, actions.votes[static_cast<int>(i)], &QAction::trigger);
+        connect(tile->tryIt, &QToolButton::clicked, this, [this, i] { m_actions.tryOption(i); });
+    }
+    makeButtons();
+    narration.addQuestion(this, m_buttons);
+    m_count = new HandCount(poll, *stage.window(), stage, std::move(fields));
+    connect(m_count, &HandCount::countingChanged, this, &QuestionPanel::refresh);
+    connect(&poll, &Poll::changed, this, &QuestionPanel::refresh);
+    connect(&study, &StudyMode::changed, this, &QuestionPanel::refresh);
+    connect(&bench.appearance, &Appearance::themeChanged, this, &QuestionPanel::refresh);
+    connect(&bench.appearance, &Appearance::languageChanged, this, &QuestionPanel::refresh);
+    refresh();
+}
+
+/// Each is seen while it can be used.
+void QuestionPanel::makeButtons() {
+    auto* row = new QHBoxLayout(m_buttons);
+    row->setContentsMargins({});
+    for (QAction* action : {m_study.hint, m_actions.why, m_study.goOn}) {
+        auto* button = new QToolButton;
+        button->setDefaultAction(action);
+        button->setProperty("plain", true);
+        row->addWidget(button);
+        button->setVisible(action->isEnabled());
+        connect(action, &QAction::enabledChanged, button, &QWidget::setVisible);
+    }
+}
+
+void QuestionPanel::refresh() {
+    const Question* question = m_poll.question();
+    m_count->setAllowed(!m_study.isAlone());
+    m_actions.prefer(m_study.firstChoice());
+    m_narration.setWords(m_poll.isRevealed() && m_poll.isAtQuestion() ? lessonText(question->reveal) : QString(), sentence());
+    m_hint->setText(m_study.words());
+    m_hint->setHidden(m_hint->text().isEmpty());
+    if (question) showTiles(*question);
+    else
+        for (OptionTile* tile : m_tiles) tile->setFace({});
+    measure();
+    setVisible(question != nullptr);
+    announce();
+}
+
+void QuestionPanel::showTiles(const Question& question) {
+    using Verdict = OptionTile::Face::Verdict;
+    for (std::size_t i = 0; i < m_tiles.size(); ++i) {
+        OptionTile::Face face;
+        m_tiles[i]->setVisible(i < question.choices.size());
+        m_tiles[i]->hands->setVisible(m_count->isCounting());
+        if (i < question.choices.size()) {
+            face.text = lessonText(question.choices[i].text);
+            if (m_poll.isRevealed()) face.verdict = i == question.right ? Verdict::Right : Verdict::Wrong, face.belief = beliefWords(question.choices[i]);
+            if (!m_study.isAlone()) face.votes = m_poll.votes(i), face.total = m_poll.total();
+            face.chosen = m_study.firstChoice() == i;
+        }
+        m_tiles[i]->setFace(face);
+    }
+}
+
+/// With room for the beliefs from the beginning: no option moves at the reveal.
+void QuestionPanel::measure() {
+    const Theme& theme = m_bench.appearance.theme();
+    setRoomFont(*m_buttons, theme, *window());
+    const Question* question = m_poll.question();
+    if (!question) return;
+    OptionTile::Measures measures;
+    measures.smallLetters = std::max(theme.font(FontRole::Body).pixelSize(), theme.projector() ? (window()->height() + 35) / 36 : window()->height() / 64);
+    measures.letters = measures.smallLetters * 8 / 7;
+    const int count = static_cast<int>(question->choices.size());
+    const int room = m_narration.contentsRect().marginsRemoved(m_narration.layout()->contentsMargins()).width();
+    for (const Question::Choice& choice : question->choices) m_tiles[0]->makeRoom(measures, lessonText(choice.text), beliefWords(choice), (room - (count - 1) * kTileGap) / count - 1);
+    for (OptionTile* tile : m_tiles) tile->setMeasures(measures);
+    QFont font = theme.font(FontRole::Body);
+    font.setPixelSize(measures.letters);
+    m_hint->setFont(font);
+}
+
+void QuestionPanel::resizeEvent(QResizeEvent*) { measure(); }
+
+QString QuestionPanel::sentence() const {
+    const Question* question = m_poll.question();
+    if (!question || m_poll.isOnItsWay()) return {};
+    if (m_poll.isRevealed()) return lessonText(question->text);
+    if (m_study.isAlone()) return tr("What do you think? Click an answer, or press its number.");
+    if (m_count->isCounting()) return tr("Type the number of hands; Enter goes on.");
+    return tr("1–%1 vote, Enter counts hands, Space shows what happens.").arg(question->choices.size());
+}
+
+/// The options once, and again with their verdicts.
+void QuestionPanel::announce() {
+    QStringList lines;
+    for (std::size_t i = 0; m_poll.question() && i < m_poll.question()->choices.size(); ++i)
+        lines << m_tiles[i]->accessibleName() + (m_poll.isRevealed() ? QStringLiteral("; ") + m_tiles[i]->accessibleDescription() : QString());
+    const QString words = m_hint->text().isEmpty() ? lines.join(QLatin1Char('\n')) : m_hint->text();
+    if (std::exchange(m_announced, words) != words && !words.isEmpty() && !m_poll.isOnItsWay()) emit said(m_hint->text().isEmpty() ? m_narration.headline() + QLatin1Char('\n') + words : words);
+}
+
+}  // namespace zab

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The options of a question below the stage, from the question to its reveal. Nothing in it knows more than the class may see.
+#pragma once
+
+#include "ui/widgets/workbench.h"
+
+#include <QWidget>
+
+#include <vector>
+
+class QLabel;
+
+namespace zab {
+
+class HandCount;
+class NarrationStrip;
+class OptionTile;
+class Poll;
+class QuestionActions;
+class StudyMode;
+struct Question;
+
+class QuestionPanel : public QWidget {
+    Q_OBJECT
+
+public:
+    /// It becomes a part of `narration`. `stage` has the keys while nobody counts.
+    QuestionPanel(const Workbench& bench, Poll& poll, QuestionActions& actions, StudyMode& study, NarrationStrip& narration, QWidget& stage);
+
+signals:
+    /// For a screen reader.
+    void said(const QString& words);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void makeButtons();
+    void refresh();
+    void showTiles(const Question& question);
+    void measure();
+    QString sentence() const;
+    void announce();
+
+    Workbench m_bench;
+    Poll& m_poll;
+    QuestionActions& m_actions;
+    StudyMode& m_study;
+    NarrationStrip& m_narration;
+    QLabel* m_hint;
+    std::vector<OptionTile*> m_tiles;
+    HandCount* m_count = nullptr;
+    QWidget* m_buttons;
+    QString m_announced;
+};
+
+}  // namespace zab

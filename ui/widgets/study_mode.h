@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Studying alone: a question waits for one person's answer, a wrong one gets a hint first, and comes back later.
+#pragma once
+
+#include "ui/models/study_record.h"
+#include "ui/widgets/workbench.h"
+
+#include <QAction>
+
+#include <optional>
+
+namespace zab {
+
+class Documents;
+class Poll;
+class RunActions;
+
+class StudyMode : public QObject {
+    Q_OBJECT
+
+public:
+    StudyMode(const Workbench& bench, Documents& documents, RunActions& run, Poll& poll, QWidget& window);
+
+    QAction* on;    ///< checkable
+    QAction* hint;  ///< H
+    QAction* goOn;  ///< plays to the next question; enabled while a lesson waits for that
+
+    /// It is on, and no class is looking.
+    bool isAlone() const;
+    void choose(std::size_t option);
+    /// At the present question.
+    std::optional<std::size_t> firstChoice() const;
+    /// What the lab has to say to the student at the present question; mostly nothing.
+    QString words() const;
+
+    /// Switches it on, and opens the lesson at its first text, or at that question.
+    void study(const CourseLesson& lesson, const CourseLesson::Asked* question = nullptr);
+
+signals:
+    void changed();
+
+private:
+    bool mayGoOn();
+    void onPoll();
+    void showState();
+    void retranslate();
+
+    /// What has happened at the question of this round of the poll.
+    struct Attempt {
+        quint64 round = 0;
+        std::optional<std::size_t> first{};
+        bool hinted = false, reminded = false, settled = false;
+    };
+
+    Workbench m_bench;
+    Documents& m_documents;
+    Poll& m_poll;
+    Attempt m_attempt;
+};
+
+}  // namespace zab

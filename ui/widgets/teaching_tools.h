@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// All that turns a run into a lesson for a class, or for one student: it puts the parts together, and owns nothing of their work.
+#pragma once
+
+#include <QMenu>
+
+namespace zab {
+
+class MainMenu;
+class MainWindow;
+class PlanMenus;
+class Poll;
+class PresenterScreens;
+class QuestionActions;
+class StudyBar;
+class StudyMode;
+
+class TeachingTools : public QObject {
+    Q_OBJECT
+
+public:
+    TeachingTools(MainWindow& window, MainMenu& menus);
+    /// Before the window's parts that the lecturer's window knows.
+    ~TeachingTools() override;
+
+    Poll* poll;
+    QuestionActions* questions;
+    StudyMode* study;
+    QAction* map;
+    StudyBar* studyBar;
+    PlanMenus* plans;
+    PresenterScreens* screens = nullptr;
+
+    /// The program asks for these two, tests do not.
+    void restoreSettings(bool firstStart);
+    void saveSettings() const;
+
+signals:
+    /// For a screen reader.
+    void said(const QString& words);
+
+private:
+    void connectQuestions();
+    void makeMenus(MainMenu& menus);
+    void retranslate();
+
+    MainWindow& m_window;
+    QMenu* m_menu;
+};
+
+}  // namespace zab
