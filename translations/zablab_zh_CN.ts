@@ -6748,10 +6748,6 @@
         <translation>不会：两边的 C1 都已收到应答。observer 的代价是数据包：发给每台 observer 的 INFORM 还在路上。</translation>
     </message>
     <message>
-        <source>S1 has crashed, and both commit as fast as before. In the branch Five voters this write waits for a distant ACK.</source>
-        <translation>S1 已崩溃，两边的提交都和之前一样快。在“五台投票”分支中，这次写入要等远处的 ACK。</translation>
-    </message>
-    <message>
         <source>Next S2 crashes as well. With the observers, three of five servers still run. Is that a quorum?</source>
         <translation>接下来 S2 也会崩溃。算上 observer，五台服务器中还有三台在运行。这算过半吗？</translation>
     </message>
@@ -6780,10 +6776,6 @@
         <translation>3 台中的 1 台、4 台中的 2 台都未过半。四台服务器和三台一样，只能容忍一台崩溃。</translation>
     </message>
     <message>
-        <source>It takes a fifth server to survive two crashes. Compare with the future Five servers to see it.</source>
-        <translation>要容忍两台崩溃，需要第五台服务器。与“五台服务器”分支对比就能看到。</translation>
-    </message>
-    <message>
         <source>After another write, C2 reads the new 2 from a nearby server, but the old 1 from a distant one, observer or not.</source>
         <translation>又一次写入之后，C2 从近处的服务器读到新值 2，从远处的却读到旧值 1，无论它是不是 observer。</translation>
     </message>
@@ -6793,7 +6785,7 @@
     </message>
     <message>
         <source>S2: the longest log</source>
-        <translation>S2：日志最长</translation>
+        <translation>S2：日志条数最多</translation>
     </message>
     <message>
         <source>The longest log wins.</source>
@@ -6805,7 +6797,7 @@
     </message>
     <message>
         <source>S3: the largest id</source>
-        <translation>S3：myid 最大</translation>
+        <translation>S3：myid 值最大</translation>
     </message>
     <message>
         <source>The largest id always wins.</source>
@@ -6818,6 +6810,14 @@
     <message>
         <source>Point at the ends of the three logs. Many take S2: ask them what the number before the dot means.</source>
         <translation>指出三份日志的末尾。很多人会选 S2：问问他们点号前面的数是什么意思。</translation>
+    </message>
+    <message>
+        <source>It takes a fifth server to survive two crashes. The key N puts the future Five servers beside these three.</source>
+        <translation>要经受两次崩溃，得有第五台服务器。按 N 键，把“五台服务器”这个未来放到三台旁边。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed, and both commit as fast as before. Among five voters (key N) this write waits for a distant ACK.</source>
+        <translation>S1 崩溃了，两边的提交都和之前一样快。如果五台都参与投票（按 N 键），这次写入就要等远处的 ACK。</translation>
     </message>
 </context>
 <context>
@@ -12807,6 +12807,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>questions people ask</source>
         <translation>常见问题</translation>
     </message>
+    <message>
+        <source>two futures: the next one as B</source>
+        <translation>两个未来：把下一个作为 B</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -17070,6 +17074,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Choose future B</source>
         <translation>选择分支 B</translation>
+    </message>
+    <message>
+        <source>The next future as B</source>
+        <translation>把下一个未来作为 B</translation>
     </message>
 </context>
 <context>

@@ -58,7 +58,6 @@ struct BranchInfo {
     SimTime leftTime;            ///< ... up to this time
     SimTime end;                 ///< how far it has been played
     bool tells = false;          ///< it is its script's own history, and that has texts
-    std::size_t mostOptions = 0; ///< ... and questions with up to so many options
     bool kept = false;           ///< it stays until it is pruned
     std::string name, note;      ///< as a person has written them; without a name: its script's `branch`, its variation, or what was done
     std::optional<Variation> variation;   ///< of its parent

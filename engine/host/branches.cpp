@@ -76,18 +76,19 @@ void Branches::startOver() {
 
 void Branches::show(int id, bool dropShown) {
     if (!m_all.contains(id)) return;
-    int partner = std::max(m_shownId, m_besideId);
     endComparison();
     const int before = m_shownId;
     setShown(id);
     if (dropShown) prune(before);
-    if (id != kLesson) return;
-    // A lesson with branches speaks of two: beside it comes the one that was left, else its second.
-    const auto isPartner = [this](const Branch& b) { return isOfFile(b.info) && b.lesson == m_all.at(kLesson).lesson; };
-    while (m_all.contains(partner) && !isPartner(m_all.at(partner))) partner = m_all.at(partner).info.parent;
-    for (const auto& [other, branch] : m_all)
-        if (!m_all.contains(partner) && isPartner(branch)) partner = other;
-    compare(partner);
+    if (id == kLesson) compare(partner());
+}
+
+int Branches::partner() const {
+    const Branch& lesson = m_all.at(kLesson);
+    if (lesson.info.script->others.empty()) return kNone;
+    for (const auto& [id, branch] : m_all)
+        if (isOfFile(branch.info) && branch.lesson == lesson.lesson && branch.info.script->branch == lesson.info.script->others.front().branch) return id;
+    return kNone;
 }
 
 void Branches::keep(int id, std::string name, std::string note) {
@@ -152,7 +153,6 @@ std::vector<Phrase> Branches::answerQuestions(const std::function<bool()>& gives
                 problems.push_back(std::move(question.problem));
                 continue;
             }
-            branch.info.mostOptions = std::max(branch.info.mostOptions, question.choices.size());
             branch.questions->push_back(std::make_shared<const Question>(std::move(question)));
         }
     }
@@ -209,7 +209,9 @@ std::vector<BranchInfo> Branches::infos() const {
     for (const auto& [id, branch] : m_all) {
         BranchInfo& info = all.emplace_back(branch.info);
         info.end = branch.run->player.frontierTime();
-        info.tells = branch.run->player.tells();
+        // The texts of a file with branches speak of its first two: beside any other they would be wrong.
+        const bool isOutOfPlace = id == kLesson && m_both && !info.script->others.empty() && std::max(m_shownId, m_besideId) != partner();
+        info.tells = branch.run->player.tells() && !isOutOfPlace;
         if (info.parent == kLesson && branch.lesson != m_all.at(kLesson).lesson) info.parent = kNone;
     }
     return all;

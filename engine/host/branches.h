@@ -71,6 +71,8 @@ private:
     void setShown(int id);
     void pairUp();
     void endComparison();
+    /// The second branch of the lesson's file; kNone if it has none.
+    int partner() const;
     SimTime sharedUntil(int a, int b) const;
 
     std::map<int, Branch> m_all;

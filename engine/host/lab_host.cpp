@@ -398,10 +398,10 @@ Progress LabHost::progressOf(int branch) {
     p.title = its.script().title;
     if (m_stopAtGoal && its.hasGoal()) p.goal = m_goal;
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
-    p.asks = its.atQuestion();
     p.asking = m_branches.askingOf(branch);
     p.branches = m_branches.infos();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);
+    p.asks = its.atQuestion() && (p.branch.tells || !m_branches.both());
     const int other = branch == m_branches.shownId() ? m_branches.besideId() : m_branches.shownId();
     if (const LockStep* both = m_branches.both()) p.comparison = {other, m_alignment, m_branches.parting(), both->meeting()};
     return p;

@@ -15,6 +15,14 @@ void FutureTrack::read(const Trace& trace, int texts) {
     takeMomentsUpTo(INT64_MAX);
 }
 
+FutureTrack FutureTrack::upTo(EventId events, SimTime time) const {
+    FutureTrack past = *this;
+    std::erase_if(past.m_bands, [time](const Band& band) { return band.from >= time && band.from > SimTime(); });
+    std::erase_if(past.m_marks, [events](const Event& mark) { return mark.id >= events; });
+    std::erase_if(past.m_silences, [time](SimTime end) { return end > time; });
+    return past;
+}
+
 void FutureTrack::take(const Event& e, int texts) {
     constexpr SimTime kSilence = msec(20);
     constexpr std::size_t kMostEnds = 2000;

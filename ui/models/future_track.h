@@ -26,6 +26,9 @@ public:
     /// It has to be the same future each time. `texts`: so many its lesson has.
     void read(const Trace& trace, int texts);
 
+    /// Without what comes after that moment; for looking at, not for reading on.
+    FutureTrack upTo(EventId events, SimTime time) const;
+
     const std::vector<Band>& bands() const { return m_bands; }
     /// Faults, repairs, violations and the last text of the lesson, oldest first.
     const std::vector<Event>& marks() const { return m_marks; }

@@ -60,6 +60,20 @@ const Event* bestOfNewest(const Trace& trace, EventId first, Worth worthOf) {
     return found;
 }
 
+const Event* newestMilestone(const Trace& trace, EventId first) {
+    return bestOfNewest(trace, first, [&](const Event& e) { return isMilestone(trace, e.id) ? importance(e) : 0; });
+}
+
+/// By one rule in both futures, whether one is a lesson or not: two sentences are read as a difference.
+QString twinHeadline(const TraceFeed& feed) {
+    constexpr SimTime kNews = msec(100);
+    const Trace& trace = feed.trace();
+    const Event* milestone = newestMilestone(trace, std::max(trace.firstKept(), trace.size() - kNarrated));
+    const std::optional<Caption>& caption = feed.progress().caption;
+    if (milestone && (!caption || feed.view()->now - milestone->time <= kNews)) return milestoneSentence(*milestone, trace);
+    return caption ? captionText(*caption) : QString();
+}
+
 }  // namespace
 
 int importance(const Event& e) { return isOfVariant(e.rule) ? 95 : importanceOfKind(e); }
@@ -74,7 +88,7 @@ Narration narrationOf(const Trace& trace) {
     EventId end = trace.size();
     while (end > first && isNoise(trace.at(end - 1))) --end;
     if (said && said->id + 1 == end) n.text = said;
-    n.milestone = bestOfNewest(trace, said ? std::max(first, said->id) : first, [&](const Event& e) { return isMilestone(trace, e.id) ? importance(e) : 0; });
+    n.milestone = newestMilestone(trace, said ? std::max(first, said->id) : first);
     return n;
 }
 
@@ -82,8 +96,9 @@ QString headlineOf(const Narration& n, const TraceFeed& feed) {
     const Trace& trace = feed.trace();
     const Progress& progress = feed.progress();
     const bool inLesson = progress.branch.tells;
-    if (n.text && (inLesson || n.text->id + 1 == trace.size())) return narrate(*n.text, trace);
+    if (n.text && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison))) return narrate(*n.text, trace);
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
+    if (progress.comparison) return twinHeadline(feed);
     if (progress.caption && !(inLesson && (n.milestone || n.question))) return captionText(*progress.caption);
     if (n.milestone) return milestoneSentence(*n.milestone, trace);
     return n.question && inLesson ? narrate(*n.question, trace) : QString();

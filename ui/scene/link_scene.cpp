@@ -145,7 +145,9 @@ void addLink(std::vector<ShapeGroup>& groups, const ClusterView& view, const Lin
         const QPointF right(-m.along.y(), m.along.x());
         if (one) drawScissors(g, draw, m.at + right * ((link.cutAB ? 14 : -14) * s));
     }
-    if (const QRectF note = notePlace(link, layout, draw); !note.isEmpty()) drawNote(g, draw, note, noteText(link));
+    const QRectF note = notePlace(link, layout, draw);
+    const bool covered = options.differences && std::ranges::any_of(layout.cards, [&](const CardPlace& c) { return c.card.intersects(note); });   // half a stage
+    if (!note.isEmpty() && !covered) drawNote(g, draw, note, noteText(link));
     groups.push_back(std::move(g));
 }
 

@@ -43,23 +43,6 @@ BandLook bandLook(const LaneBand& band) {
     return {Ink::Track, Ink::Text, TimelinePen::tr("state not in memory")};
 }
 
-/// Empty for what is a flag.
-QString markIcon(EventKind kind) {
-    using K = EventKind;
-    switch (kind) {
-        case K::ServerCrashed:
-        case K::ServerExited:
-        case K::ServerRefused: return QStringLiteral("crash");
-        case K::ServerFrozen:
-        case K::ClientFrozen: return QStringLiteral("freeze");
-        case K::LinkCut:
-        case K::ClientCut: return QStringLiteral("scissors");
-        case K::LinkHealed:
-        case K::ClientHealed: return QStringLiteral("heal");
-        default: return {};
-    }
-}
-
 /// What of the line lies in the area. Close in, its ends are millions of pixels away.
 std::optional<QLineF> partWithin(const QLineF& line, const QRectF& area) {
     double from = 0, to = 1;
@@ -354,6 +337,22 @@ void TimelinePen::drawStroke(const Stroke& stroke, bool head, bool lit) {
     } else if (head && way.length() > 1) {
         Shape& arrow = addArrowHead(g, m_b, way, alone ? 15 : (lit || m_b.theme().projector() ? 10 : 6), color);
         if (alone) arrow.stroke = m_b.ink(Ink::Text);
+    }
+}
+
+QString TimelinePen::markIcon(EventKind kind) {
+    using K = EventKind;
+    switch (kind) {
+        case K::ServerCrashed:
+        case K::ServerExited:
+        case K::ServerRefused: return QStringLiteral("crash");
+        case K::ServerFrozen:
+        case K::ClientFrozen: return QStringLiteral("freeze");
+        case K::LinkCut:
+        case K::ClientCut: return QStringLiteral("scissors");
+        case K::LinkHealed:
+        case K::ClientHealed: return QStringLiteral("heal");
+        default: return {};
     }
 }
 

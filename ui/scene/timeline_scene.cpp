@@ -280,7 +280,7 @@ void TimelinePen::drawOverview() {
 
 void TimelinePen::drawOverviewMarks(const OverviewScale& scale) {
     const QRectF& strip = m_frame.overview;
-    const auto draw = [&](const FlagLook& look) {
+    const auto draw = [&](const FlagLook& look, const QString& icon = {}) {
         const bool tagged = look.kind == EventKind::Violation || isLessonText(look.kind);
         double last = -10;
         for (const Timeline::Mark& mark : m_line.marks()) {
@@ -293,11 +293,18 @@ void TimelinePen::drawOverviewMarks(const OverviewScale& scale) {
             g.bounds = {x - 3, strip.top(), 6, strip.height()};
             m_b.rect(g, {x, strip.top(), isLessonText(look.kind) ? 1.0 : 2.0, strip.height()}, 0, m_b.ink(look.fill));
             if (tagged) tag(g, strip, x, isLessonText(look.kind) ? flagNumber(mark) : QStringLiteral("!"), look.fill, look.ink);
+            // On the left of its line: a lesson asks at the very moment of the fault, and that flag is on the right.
+            const QRectF sign(x - m_frame.letters - 4, strip.top(), m_frame.letters + 4, m_frame.letters + 4);
+            if (icon.isEmpty() || !claim(sign)) continue;
+            g.bounds = sign.adjusted(0, 0, 2, 0);
+            m_b.rect(g, sign, 3, m_b.ink(look.fill));
+            m_b.icon(g, sign.adjusted(2, 2, -2, -2), icon, m_b.ink(look.ink));
         }
     };
     draw(kFlagLooks[3]);
-    for (const EventKind fault : {EventKind::LinkCut, EventKind::ServerFrozen, EventKind::ServerExited, EventKind::ServerCrashed}) draw({fault, Ink::Down, Ink::OnDown});
-    for (const FlagLook& look : std::span(kFlagLooks).first(3)) draw(look);
+    draw(kFlagLooks[0]);
+    for (const EventKind fault : {EventKind::ServerCrashed, EventKind::ServerExited, EventKind::ServerFrozen, EventKind::LinkCut}) draw({fault, Ink::Down, Ink::OnDown}, markIcon(fault));
+    for (const FlagLook& look : std::span(kFlagLooks).subspan(1, 2)) draw(look);
 }
 
 StageScene timelineScene(const Timeline& line, const TimelineOptions& options, const Theme& theme) { return TimelinePen(line, options, theme).draw(); }

@@ -215,6 +215,26 @@ private:
     const ClusterView& m_view;
 };
 
+/// It stands all the time, or by chance: a server that one future lacks, another server for a client, the uuid in a name.
+bool isNoNews(const Differences& d, const DifferenceKey& key) {
+    const auto isConnected = [&](const ClusterView& view) { return clientIn(view, key.actor) && clientIn(view, key.actor)->connected; };
+    switch (key.aspect) {
+        case Aspect::Role: return !serverIn(d.views[0], key.actor) || !serverIn(d.views[1], key.actor);
+        case Aspect::Connection: return std::ranges::all_of(d.views, isConnected);
+        case Aspect::Znode: return shortNames(QString::fromStdString(key.name)) != QString::fromStdString(key.name);
+        default: return false;
+    }
+}
+
+std::vector<const DifferenceKey*> byImportance(const Differences& differences) {
+    std::vector<const DifferenceKey*> keys;
+    keys.reserve(differences.entries.size());
+    for (const auto& entry : differences.entries) keys.push_back(&entry.first);
+    const auto fields = std::ranges::find_if(keys, [](const DifferenceKey* key) { return key->aspect > Aspect::Cut; });
+    std::stable_partition(keys.begin(), fields, [&](const DifferenceKey* key) { return !isNoNews(differences, *key); });
+    return keys;
+}
+
 }  // namespace
 
 std::vector<DifferenceWords> differenceWords(const Differences& differences) {
@@ -222,7 +242,8 @@ std::vector<DifferenceWords> differenceWords(const Differences& differences) {
     std::vector<QStringList> actors;
     QHash<QStringList, std::size_t> places;
     bool packetsTold = false;
-    for (const auto& [key, prints] : differences.entries) {
+    for (const DifferenceKey* each : byImportance(differences)) {
+        const DifferenceKey& key = *each;
         if (key.aspect == Aspect::Packet && std::exchange(packetsTold, true)) continue;
         const DifferenceWords words = DifferenceText::of(differences, key);
         const QStringList alike{QString::number(static_cast<int>(key.aspect)), words.subject, words.a, words.b};

@@ -54,6 +54,7 @@ QString keysText() {
         {QStringLiteral("Alt+K"), tr("go to the tree of futures")},
         {QStringLiteral("K"), tr("keep this future, or rename it")},
         {QStringLiteral("D"), tr("compare two futures, or end that")},
+        {QStringLiteral("N"), tr("two futures: the next one as B")},
         {QStringLiteral("X"), tr("two futures: act in the other one")},
         {tr("Shift+→, Shift+←"), tr("two futures: to the next difference, to where they part")},
         {QStringLiteral("Shift+D"), tr("two futures: all differences")},

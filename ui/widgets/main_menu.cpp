@@ -133,7 +133,7 @@ void MainMenu::makeMenus() {
     connect(m_recentMenu, &QMenu::aboutToShow, this, &MainMenu::fillRecent);
     // Without a menu bar (projector mode) the keys go on working: the window owns the actions too.
     m_window.addActions({open, save, quit, projector, blank, keys, legend, reference, toRecipe, breakSeals, hunt, m_run.play, m_run.goOn, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation, m_run.faster, m_run.slower});
-    m_window.addActions({m_whatIf.toLesson, m_whatIf.toOwn, m_whatIf.keep, m_whatIf.compare, nextPart, previousPart, largerText, smallerText});
+    m_window.addActions({m_whatIf.toLesson, m_whatIf.toOwn, m_whatIf.keep, m_whatIf.compare, m_whatIf.nextAsB, nextPart, previousPart, largerText, smallerText});
     m_window.addActions(m_run.sizes->actions());
     m_window.addActions({m_faults.crash, m_faults.restart, m_faults.cut, m_faults.partition, m_faults.sides, m_faults.healAll, m_faults.drop});
 }

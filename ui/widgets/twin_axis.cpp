@@ -33,17 +33,19 @@ void TwinAxis::refresh() {
         m_dragged = false;
         return;
     }
+    const bool asks = !m_dragged && (m_bench.feed.progress().asks || m_bench.feed.beside().progress().asks);  // nothing gives the answer away
     for (std::size_t i = 0; i < 2; ++i) {
         const TraceFeed& feed = twinAt(m_bench.feed, i);
         const BranchInfo& branch = feed.progress().branch;
         TwinTracks::Side& side = m_tracks.sides[i];
-        if (const std::pair whose(branch.id, branch.script); std::exchange(m_whose[i], whose) != whose) side = {};
-        side.track.read(feed.trace(), branch.tells ? feed.progress().beats : 0);
+        if (const std::pair whose(branch.id, branch.script); std::exchange(m_whose[i], whose) != whose) m_whole[i] = {};
+        m_whole[i].read(feed.trace(), branch.tells ? feed.progress().beats : 0);
         side.now = feed.view()->now;
-        side.end = branch.end;
+        side.track = asks ? m_whole[i].upTo(feed.trace().size(), side.now) : m_whole[i];
+        side.end = asks ? side.now : branch.end;
     }
     m_tracks.parting.reset();
-    if (comparison->parting) m_tracks.parting = comparison->parting->time;
+    if (comparison->parting && (!asks || comparison->parting->time <= m_tracks.sides[0].now)) m_tracks.parting = comparison->parting->time;
     draw();
     if (m_wanted) seek(*m_wanted);
 }

@@ -23,7 +23,7 @@
 namespace zab {
 
 WhatIf::WhatIf(const Workbench& bench, Documents& documents, QWidget& frame)
-    : toLesson(new QAction(this)), toOwn(new QAction(this)), keep(new QAction(this)), compare(new QAction(this)), futures(new QMenu(this)), menu(new QMenu(this)), m_bench(bench), m_documents(documents), m_frame(frame), m_whose(new QLabel), m_keep(new QToolButton), m_compare(new QToolButton), m_back(new QToolButton) {
+    : toLesson(new QAction(this)), toOwn(new QAction(this)), keep(new QAction(this)), compare(new QAction(this)), nextAsB(new QAction(this)), futures(new QMenu(this)), menu(new QMenu(this)), m_bench(bench), m_documents(documents), m_frame(frame), m_whose(new QLabel), m_keep(new QToolButton), m_compare(new QToolButton), m_back(new QToolButton) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins({});
     m_whose->setObjectName(QStringLiteral("whatIf"));
@@ -42,7 +42,7 @@ WhatIf::WhatIf(const Workbench& bench, Documents& documents, QWidget& frame)
     makeMenu();
     connect(&bench.feed, &TraceFeed::progressChanged, this, &WhatIf::showState);
     connect(&bench.client, &LabClient::runOpened, this, [this] {  // until the engine has told what there is now
-        for (QAction* a : {toLesson, toOwn, keep, compare, m_prune}) a->setEnabled(false);
+        for (QAction* a : {toLesson, toOwn, keep, compare, nextAsB, m_prune}) a->setEnabled(false);
     });
     connect(&bench.feed, &TraceFeed::traceCleared, this, &WhatIf::showState);
     retranslate();
@@ -53,6 +53,8 @@ void WhatIf::makeMenu() {
     toOwn->setShortcut(QKeySequence(Qt::SHIFT | Qt::Key_L));
     keep->setShortcut(Qt::Key_K);
     compare->setShortcut(Qt::Key_D);
+    nextAsB->setShortcut(Qt::Key_N);
+    connect(nextAsB, &QAction::triggered, this, &WhatIf::showNextAsB);
     connect(toLesson, &QAction::triggered, this, [this] { showAlone(BranchInfo::kLesson); });
     connect(toOwn, &QAction::triggered, this, [this] { showAlone(lastOwn()); });
     connect(keep, &QAction::triggered, this, &WhatIf::keepOrRename);
@@ -63,7 +65,7 @@ void WhatIf::makeMenu() {
     menu->addAction(keep);
     m_prune = menu->addAction(QString(), this, [this] { prune(subject()); });
     menu->addSeparator();
-    menu->addAction(compare);
+    menu->addActions({compare, nextAsB});
     m_asB = menu->addMenu(QString());
     connect(m_asB, &QMenu::aboutToShow, this, [this] { listFutures(*m_asB, &WhatIf::showAsB); });
     m_variations = new VariationMenu(m_bench, *menu);
@@ -109,6 +111,16 @@ void WhatIf::toggleComparison() {
     for (const BranchInfo& b : progress.branches)  // one that has left none: of those that have left it, the last one shown, else the newest
         if (progress.branch.parent == BranchInfo::kNone && b.parent == progress.branch.id && other != m_lastOwn) other = b.id;
     m_bench.client.ask(Compare{other});
+}
+
+void WhatIf::showNextAsB() {
+    const Progress& progress = m_bench.feed.progress();
+    const int b = progress.comparison ? std::max(progress.branch.id, progress.comparison->beside) : BranchInfo::kNone;
+    std::vector<int> ids;
+    for (const BranchInfo& branch : progress.branches)
+        if (branch.parent != BranchInfo::kNone) ids.push_back(branch.id);
+    const auto next = std::ranges::upper_bound(ids, b);
+    if (!ids.empty()) showAsB(next == ids.end() ? ids.front() : *next);
 }
 
 void WhatIf::keepOrRename() {
@@ -176,6 +188,7 @@ void WhatIf::showState() {
     toOwn->setEnabled(!isOwn && progress.branches.size() > 1);
     futures->menuAction()->setEnabled(progress.branches.size() > 1);
     m_asB->menuAction()->setEnabled(std::ranges::any_of(progress.branches, [](const BranchInfo& b) { return b.parent != BranchInfo::kNone; }));
+    nextAsB->setEnabled(m_asB->menuAction()->isEnabled());
     const bool isB = progress.comparison && subject() == std::max(branch.id, progress.comparison->beside);
     const QString which = progress.comparison ? tr("future %1").arg(QLatin1Char(isB ? 'B' : 'A')) : tr("this future");
     keep->setText((isKept ? tr("Name and note of %1…") : tr("Keep %1")).arg(which));
@@ -209,6 +222,7 @@ void WhatIf::retranslate() {
     toOwn->setText(tr("Back to your own run"));
     keep->setStatusTip(tr("A kept future stays until you quit. Ctrl+S saves the shown one as a file"));
     futures->setTitle(tr("Your own runs"));
+    nextAsB->setText(tr("The next future as B"));
     m_asB->setTitle(tr("Choose future B"));
     m_compare->setText(tr("Compare (D)"));
     m_back->setToolTip(toLesson->statusTip());

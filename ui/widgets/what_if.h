@@ -31,6 +31,7 @@ public:
     QAction* toOwn;     ///< Shift+L: the future that was shown last
     QAction* keep;      ///< K: see subject(); one that is kept already is renamed
     QAction* compare;   ///< D: the shown future beside the one that it has left, and alone again
+    QAction* nextAsB;   ///< N: one after the other of the futures that have left another one
     QMenu* futures;     ///< all that there are
     QMenu* menu;        ///< for the menu bar
 
@@ -59,6 +60,7 @@ private:
     void retranslate();
     void keepOrRename();
     void toggleComparison();
+    void showNextAsB();
     const BranchInfo* find(int id) const;
     /// The shown future; where the lesson is shown, the one beside it.
     int subject() const;

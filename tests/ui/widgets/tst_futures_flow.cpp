@@ -210,7 +210,54 @@ private slots:
         QVERIFY2(differs().contains("A: was committed"), qPrintable(differs()));
     }
 
+    void theSameThingIsToldInTheSameWords() {
+        QVERIFY(m_window->documents().open(":/scenarios/observers-compared.lab"));
+        toTheText("ask \"Next C1 writes");
+        while (!at(kA).sentence().contains("has committed write") && view(kA).now < msec(2015)) press(Qt::Key_Right);
+        QVERIFY(at(kA).sentence().contains("has committed write"));
+        QCOMPARE(at(kB).sentence(), at(kA).sentence());
+        toTheText("say \"After another write");
+        QVERIFY2(differs().indexOf("answer") > 0 && !differs().left(differs().indexOf("answer")).contains("does not exist"), qPrintable(differs()));
+    }
+
+    void theTextsOfAPairAreNotShownBesideAThird() {
+        QVERIFY(m_window->documents().open(":/scenarios/fourth-server-compared.lab"));
+        toTheText("ask ");
+        const QString question = at(kA).sentence();
+        press(Qt::Key_N);
+        QCOMPARE(view(kB).servers.size(), 5U);
+        QVERIFY(!at(kA).sentence().contains("two of four") && !feed().progress().asks);
+        press(Qt::Key_L);
+        QCOMPARE(view(kB).servers.size(), 4U);
+        QCOMPARE(at(kA).sentence(), question);
+    }
+
+    void theAxisGivesNoAnswerAway() {
+        QVERIFY(m_window->documents().open(":/scenarios/fourth-server-compared.lab"));
+        toTheText("ask ");
+        const std::int64_t asked = view(kA).step;
+        QTRY_VERIFY(at(kA).width() > 600);
+        m_window->client().playScript();
+        m_window->client().seek(asked);
+        rest();
+        const QImage afterwards = part<TwinAxis>().grab().toImage();
+        QVERIFY(m_window->documents().open(":/scenarios/fourth-server-compared.lab"));
+        toTheText("ask ");
+        QTRY_COMPARE(part<TwinAxis>().grab().toImage(), afterwards);
+    }
+
 private:
+    void toTheText(const std::string& beginning) {
+        rest();
+        int place = 0;
+        for (const Statement& statement : m_window->client().script().statements) {
+            place += textOf(statement) ? 1 : 0;
+            if (statement.source.starts_with(beginning)) break;
+        }
+        for (int texts = place - feed().progress().beat; texts > 0; --texts) m_window->client().nextBeat();
+        rest();
+    }
+
     static constexpr std::size_t kA = 0, kB = 1;
 
     template <class T>

@@ -51,6 +51,18 @@ private slots:
         QVERIFY(!m_view->isVisible() && m_window->stage().hasFocus());
     }
 
+    void aCrashRightAfterAQuestionIsSeenInTheOverview() {
+        open("ask \"And now?\"\ncrash S3\nrun 1s\n");
+        int signs = 0;
+        for (const ShapeGroup& g : m_view->scene().still)
+            for (const Shape& shape : g.shapes) {
+                if (shape.kind != ShapeKind::Icon || shape.text != "crash" || !m_view->frame().overview.contains(shape.rect.center())) continue;
+                ++signs;
+                QCOMPARE(trace().at(timelineThingAt(m_view->scene(), shape.rect.center())->target.event).kind, EventKind::ServerCrashed);
+            }
+        QCOMPARE(signs, 1);
+    }
+
     void theBandsOfEveryLessonAreWhatTheStageShows() {
         const QFileInfoList files = QDir(":/lessons").entryInfoList({"*.lab"}) + (qEnvironmentVariableIsSet("ZAB_ALL") ? QDir(":/scenarios").entryInfoList({"*.lab"}) : QFileInfoList());
         QVERIFY(files.size() > 10);
