@@ -5484,28 +5484,12 @@
         <translation>myid 最大的一定当选 leader 吗？</translation>
     </message>
     <message>
-        <source>Three servers with empty disks. Only S1 has started: it is LOOKING, and votes for itself.</source>
-        <translation>三台服务器，磁盘都是空的。只有 S1 已启动：它处于 LOOKING，把票投给自己。</translation>
-    </message>
-    <message>
         <source>Next S2 starts, and S3 stays off. Who leads a second later, if anybody?</source>
         <translation>接下来 S2 启动，S3 仍不启动。一秒后有 leader 吗？是谁？</translation>
     </message>
     <message>
-        <source>S2 leads. Two votes of three are a quorum, more than half, and between equal histories the larger id wins.</source>
-        <translation>S2 当选。三票中得两票就已过半；历史相同时，myid 大的胜出。</translation>
-    </message>
-    <message>
         <source>Next S3 starts, with the largest id. Nothing has been written so far. Who leads a second later?</source>
         <translation>接下来 S3 启动，它的 myid 最大。至今还没有任何写入。一秒后谁是 leader？</translation>
-    </message>
-    <message>
-        <source>Still S2. S3 has found a leader with a quorum, and follows it. A newcomer causes no new election.</source>
-        <translation>仍是 S2。S3 发现已有得到过半支持的 leader，就跟随它。新来的服务器不会引起重新选举。</translation>
-    </message>
-    <message>
-        <source>S2 has crashed, so S1 and S3 have voted again. This time S3 took part, and it won.</source>
-        <translation>S2 崩溃后，S1 和 S3 重新投票。这一次 S3 参加了选举，并且胜出。</translation>
     </message>
     <message>
         <source>The id only breaks a tie, and only during an election.</source>
@@ -5548,10 +5532,6 @@
         <translation>轮次最大的服务器一定当选吗？</translation>
     </message>
     <message>
-        <source>S1 and S2 both vote for S2, in round 1. A round is one attempt at an election; every process begins in round 1.</source>
-        <translation>S1 和 S2 在第 1 轮都投给 S2。一轮就是一次选举尝试；每个进程的轮次（逻辑时钟）都从 1 开始。</translation>
-    </message>
-    <message>
         <source>S1 crashed before it could follow. S2 has waited in vain for a follower, and tries again: round 2.</source>
         <translation>S1 还没来得及跟随就崩溃了。S2 等不到 follower，于是重新选举：第 2 轮。</translation>
     </message>
@@ -5576,10 +5556,6 @@
         <translation>下一次写入的编号是多少？</translation>
     </message>
     <message>
-        <source>Each write has a number, its zxid: the leader&apos;s epoch and a counter. C1&apos;s session was 1.1, its last write 1.5.</source>
-        <translation>每次写入都有编号，即 zxid，由 leader 的 epoch 和计数器组成。C1 建立会话是 1.1，最后一次写入是 1.5。</translation>
-    </message>
-    <message>
         <source>The leader has crashed, and S2 has taken over. Nothing has been written since.</source>
         <translation>leader 崩溃了，S2 已经接任。此后还没有任何写入。</translation>
     </message>
@@ -5588,16 +5564,8 @@
         <translation>上一次写入是 1.5。接下来 C1 再写一次，这次写入的 zxid 是多少？</translation>
     </message>
     <message>
-        <source>It is 2.1: a new leader has a new epoch, and the counter starts again. The epoch counts first, so 2.1 comes after 1.5.</source>
-        <translation>是 2.1：新 leader 有新的 epoch，计数器从头开始。比较时先看 epoch，所以 2.1 排在 1.5 之后。</translation>
-    </message>
-    <message>
         <source>Next S2 crashes, and the old leader S3 comes back. S1 ends at 2.1, S3 at 1.5. Who will lead?</source>
         <translation>接下来 S2 崩溃，旧 leader S3 回来。S1 的日志到 2.1，S3 的到 1.5。谁会当选？</translation>
-    </message>
-    <message>
-        <source>S1 leads: epoch 2 beats epoch 1. An old leader cannot win against a server that has followed a newer one.</source>
-        <translation>S1 当选：epoch 2 胜过 epoch 1。旧 leader 赢不了跟随过新 leader 的服务器。</translation>
     </message>
     <message>
         <source>S3 has 2.1 now, too. Leaders come and go, and one number orders all committed writes: the zxid.</source>
@@ -5636,24 +5604,8 @@
         <translation>已提交，就等于每台服务器都已应用吗？</translation>
     </message>
     <message>
-        <source>S3 leads, S1 and S2 follow. For each follower the leader has one queue: first in, first out.</source>
-        <translation>S3 是 leader，S1 和 S2 是 follower。leader 为每个 follower 准备一个队列：先进先出。</translation>
-    </message>
-    <message>
         <source>Next C1 creates /a. At the moment when the leader commits, how many of the three trees hold /a?</source>
         <translation>接下来 C1 创建 /a。leader 提交的那一刻，三棵 znode 树中有几棵有 /a？</translation>
-    </message>
-    <message>
-        <source>All three trees hold /a now. And the link between S3 and S1 has just been cut.</source>
-        <translation>现在三棵树都有了 /a。S3 与 S1 之间的链路刚刚被切断。</translation>
-    </message>
-    <message>
-        <source>Next C1 creates /b, /c and /d. Will the leader wait for S1?</source>
-        <translation>接下来 C1 创建 /b、/c 和 /d。leader 会等 S1 吗？</translation>
-    </message>
-    <message>
-        <source>No. S2 and S3 are a quorum: all three writes are committed. The packets for S1 wait, in their order.</source>
-        <translation>不会。S2 和 S3 已过半：三次写入都已提交。发给 S1 的数据包按顺序排队等待。</translation>
     </message>
     <message>
         <source>The link is healed, and S1 has applied /b, /c and /d in this order. S1 was late, but it never had /c without /b.</source>
@@ -5800,10 +5752,6 @@
         <translation>C1 把价格从 10 改成 20，并已得到应答。C2 和 C3 连接着 S1，S1 到 leader 要 400 毫秒。</translation>
     </message>
     <message>
-        <source>C1 phones C2 about it, and next C2 reads the price from S1. Does C2 get 10, get 20, or wait?</source>
-        <translation>C1 打电话告诉 C2，接下来 C2 从 S1 读取价格。C2 会读到 10、读到 20，还是要等待？</translation>
-    </message>
-    <message>
         <source>C2 has read 10. S1 answered from its own tree and asked nobody: that is why reads are fast, and why they may be old.</source>
         <translation>C2 读到了 10。S1 直接用本地数据应答，不询问其他服务器：因此读得快，但也可能读到旧值。</translation>
     </message>
@@ -5864,10 +5812,6 @@
         <translation>C1 有一个超时时间为 6 秒的会话，还有一个临时节点 /here：会话在，它就在。</translation>
     </message>
     <message>
-        <source>Next S3 crashes. It is the leader and C1&apos;s server. Is /here still there when a new leader serves?</source>
-        <translation>接下来 S3 崩溃：它既是 leader，也是 C1 所连的服务器。新 leader 开始服务时，/here 还在吗？</translation>
-    </message>
-    <message>
         <source>Yes. A write created the session, so the other servers know it. C1 has moved to one of them, in the same session.</source>
         <translation>还在。会话是通过一次写入建立的，其他服务器也知道它。C1 已转连另一台，会话不变。</translation>
     </message>
@@ -5884,20 +5828,12 @@
         <translation>超时时间已过，leader S2 用一次写入关闭了会话。S2 上的 /here 已删除，S1 上的还在。</translation>
     </message>
     <message>
-        <source>Now S1 has applied that write, too. /here did not vanish with C1, and not everywhere at once.</source>
-        <translation>现在 S1 也应用了这次写入。/here 不是随 C1 一起消失的，也不是在各处同时消失的。</translation>
-    </message>
-    <message>
         <source>Only the leader ends a session: when the client asks for that, or has been silent for too long.</source>
         <translation>只有 leader 能结束会话：要么客户端请求关闭，要么客户端太久没有消息。</translation>
     </message>
     <message>
         <source>What does a watch report, and how often?</source>
         <translation>监听会通知什么，通知几次？</translation>
-    </message>
-    <message>
-        <source>C2 has read the price, 10, with a watch. S2 notes only which connection watches; the watcher itself stays in C2.</source>
-        <translation>C2 读到价格 10，并注册了监听。S2 只记住是哪条连接在监听，Watcher 对象留在 C2。</translation>
     </message>
     <message>
         <source>Next C1 sets the price to 20, and the watch of C2 fires. Which price does C2 know then?</source>
@@ -5926,26 +5862,6 @@
     <message>
         <source>What does a slow callback hold up?</source>
         <translation>一个回调太慢，会耽误什么？</translation>
-    </message>
-    <message>
-        <source>The ZooKeeper client in C1 has two threads: the SendThread talks to S1, the EventThread calls watchers.</source>
-        <translation>C1 里的 ZooKeeper 客户端有两个线程：SendThread 与 S1 通信，EventThread 回调 Watcher。</translation>
-    </message>
-    <message>
-        <source>C1&apos;s default watcher has heard SyncConnected. C1 watches /a and /b, and from now on each callback takes 5 seconds.</source>
-        <translation>C1 的默认 Watcher 已收到 SyncConnected。C1 监听着 /a 和 /b；从现在起，每个回调要 5 秒。</translation>
-    </message>
-    <message>
-        <source>/a has changed, and its callback has begun.</source>
-        <translation>/a 变了，它的回调已经开始。</translation>
-    </message>
-    <message>
-        <source>Next /b changes, too. One second later, has the watcher of C1 been called for /b?</source>
-        <translation>接下来 /b 也发生变化。一秒后，C1 对 /b 的 Watcher 被回调了吗？</translation>
-    </message>
-    <message>
-        <source>No. The notification has arrived, but it waits in the queue: the one EventThread is still busy with /a.</source>
-        <translation>没有。通知已经到达，但还在队列里等待：唯一的 EventThread 还在处理 /a。</translation>
     </message>
     <message>
         <source>Next the main thread of C1 reads /b. Does it get an answer while the callback still runs?</source>
@@ -5984,10 +5900,6 @@
         <translation>接下来 C3 崩溃。它的会话过期后节点消失，C4 被唤醒。那时 C4 持有锁吗？</translation>
     </message>
     <message>
-        <source>No. C4 has read the children again, and now waits for C2. The lock is still taken.</source>
-        <translation>不持有。C4 重新读取了子节点，改为监听 C2 的节点：前一个节点消失，不等于轮到自己。</translation>
-    </message>
-    <message>
         <source>Clients elect a leader among themselves in the same way. At /boss C1 has the lowest number and leads; C2 watches C1.</source>
         <translation>客户端之间选举 leader 也用同样的办法。在 /boss 下，C1 编号最小而当选，C2 监听 C1 的节点。</translation>
     </message>
@@ -6010,14 +5922,6 @@
     <message>
         <source>C2 has printed, and the printer has noted its token. C1 is still frozen in the middle of its work.</source>
         <translation>C2 打印了一页，打印机记下了它的令牌。C1 的工作做到一半，仍被冻结着。</translation>
-    </message>
-    <message>
-        <source>Next C1 thaws and sends another page at once. Will the printer print it?</source>
-        <translation>接下来 C1 解冻，立刻又发出一页。打印机会打印吗？</translation>
-    </message>
-    <message>
-        <source>No: the printer has seen a larger token. A resource that checks tokens can stop C1; ZooKeeper cannot.</source>
-        <translation>不会：打印机见过更大的令牌。检查令牌的资源拦得住 C1，ZooKeeper 拦不住。</translation>
     </message>
     <message>
         <source>C1 has reached a server again. Only now does it know that its session has expired, and that the lock is lost.</source>
@@ -6648,10 +6552,6 @@
         <translation>写入还在：它已到达新 leader S4。C1 只知道连接断了。</translation>
     </message>
     <message>
-        <source>One: the leader&apos;s. A quorum has the write in its logs, but a follower applies it only when COMMIT arrives.</source>
-        <translation>只有 leader 的那一棵。过半服务器已写入日志，但 follower 要等 COMMIT 到达才应用。</translation>
-    </message>
-    <message>
         <source>NODEEXISTS: the first order was done. After a lost connection a client has to sync and read before it tries again.</source>
         <translation>NODEEXISTS：第一次下单已经生效。连接断开后，客户端要先 sync 再读取，然后才能重试。</translation>
     </message>
@@ -6818,6 +6718,1246 @@
     <message>
         <source>S1 has crashed, and both commit as fast as before. Among five voters (key N) this write waits for a distant ACK.</source>
         <translation>S1 崩溃了，两边的提交都和之前一样快。如果五台都参与投票（按 N 键），这次写入就要等远处的 ACK。</translation>
+    </message>
+    <message>
+        <source>S1, the smallest id</source>
+        <translation>S1，myid 最小</translation>
+    </message>
+    <message>
+        <source>The first server in the list leads.</source>
+        <translation>配置里排第一的服务器当 leader。</translation>
+    </message>
+    <message>
+        <source>only S1 has a write on its disk</source>
+        <translation>只有 S1 的磁盘上有一次写入</translation>
+    </message>
+    <message>
+        <source>S5, the largest id</source>
+        <translation>S5，myid 最大</translation>
+    </message>
+    <message>
+        <source>None of the five</source>
+        <translation>五台都选不上</translation>
+    </message>
+    <message>
+        <source>Each server votes for itself, so it stays a tie.</source>
+        <translation>每台都投给自己，所以永远是平局。</translation>
+    </message>
+    <message>
+        <source>a partition leaves no three servers together</source>
+        <translation>网络分区，哪一边都凑不齐三台</translation>
+    </message>
+    <message>
+        <source>All five disks are the same. What else can the servers compare?</source>
+        <translation>五块磁盘完全一样。服务器之间还有什么可以比？</translation>
+    </message>
+    <message>
+        <source>Nobody can know this yet: let them guess, and say that a wrong guess is useful. Then follow the vote of S4.</source>
+        <translation>这一题还没人学过：让大家先猜，告诉他们猜错也有收获。然后盯住 S4 的选票。</translation>
+    </message>
+    <message>
+        <source>The id has decided only because all histories were equal. Lessons 1 and 2 show when it does not decide.</source>
+        <translation>myid 能起作用，只因为大家的历史都相同。它什么时候不起作用，见第 1、2 课。</translation>
+    </message>
+    <message>
+        <source>Yes, it waits for five</source>
+        <translation>会，要等齐五个</translation>
+    </message>
+    <message>
+        <source>Every server must have a write before it counts.</source>
+        <translation>每台服务器都写完，写入才算数。</translation>
+    </message>
+    <message>
+        <source>No, it waits for two</source>
+        <translation>不会，只等两个</translation>
+    </message>
+    <message>
+        <source>One more disk besides the leader&apos;s is always enough.</source>
+        <translation>除了 leader，再有一块磁盘写完就够了。</translation>
+    </message>
+    <message>
+        <source>there are only three servers, so two are a quorum</source>
+        <translation>只有三台服务器，两台就已过半</translation>
+    </message>
+    <message>
+        <source>No, it waits for three</source>
+        <translation>不会，只等三个</translation>
+    </message>
+    <message>
+        <source>The service should go on with two servers down, and no write may depend on one disk.</source>
+        <translation>坏了两台服务器，服务还得继续；而一次写入又不能只靠一块磁盘。</translation>
+    </message>
+    <message>
+        <source>Point at the five disks. Those who know two-phase commit take all five: ask what one broken server would do then.</source>
+        <translation>指一指五块磁盘。学过两阶段提交的会选五个：问问他们，那样的话坏一台会怎样。</translation>
+    </message>
+    <message>
+        <source>Yes, it is lost</source>
+        <translation>会，这次写入丢失</translation>
+    </message>
+    <message>
+        <source>What was not committed before a crash is always lost.</source>
+        <translation>崩溃前没提交的写入一定会丢。</translation>
+    </message>
+    <message>
+        <source>the followers lose power too, before their disks have the write</source>
+        <translation>各 follower 还没落盘，也同时断电重启</translation>
+    </message>
+    <message>
+        <source>No, it is kept</source>
+        <translation>不会，写入仍保留</translation>
+    </message>
+    <message>
+        <source>One ACK has been counted. But how many servers have received the write?</source>
+        <translation>leader 只统计到一个 ACK。可是已经有几台服务器收到了这次写入？</translation>
+    </message>
+    <message>
+        <source>Point at the count of ACKs, then at the logs of the followers. Most say lost, because it is not committed.</source>
+        <translation>先指 ACK 的计数，再指各 follower 的日志。多数人会说丢了，理由是还没提交。</translation>
+    </message>
+    <message>
+        <source>S4 goes on leading</source>
+        <translation>S4 继续当 leader</translation>
+    </message>
+    <message>
+        <source>S5 takes over again</source>
+        <translation>S5 重新当 leader</translation>
+    </message>
+    <message>
+        <source>S4 crashes after S5 has caught up, so there is an election</source>
+        <translation>S5 完成同步后 S4 崩溃，于是重新选举</translation>
+    </message>
+    <message>
+        <source>When does a server vote: at any time, or only while it has no leader?</source>
+        <translation>服务器什么时候投票：随时都投，还是只在没有 leader 时才投？</translation>
+    </message>
+    <message>
+        <source>Many take S5, since its id won the first election. Ask what a change of leader would cost the clients.</source>
+        <translation>很多人会选 S5，因为第一次它就是靠 myid 赢的。问问他们：换一次 leader，客户端要付出什么代价？</translation>
+    </message>
+    <message>
+        <source>Three servers with empty disks. Only S1 has started: it is LOOKING, and votes for itself, with its id, zxid and epoch.</source>
+        <translation>三台服务器，磁盘都是空的。只有 S1 已启动：它处于 LOOKING，投给自己，选票上有 myid、zxid 和 epoch。</translation>
+    </message>
+    <message>
+        <source>S1, the first to start</source>
+        <translation>S1，先启动的</translation>
+    </message>
+    <message>
+        <source>The server that starts first leads.</source>
+        <translation>谁先启动，谁当 leader。</translation>
+    </message>
+    <message>
+        <source>Nobody, with S3 still off</source>
+        <translation>缺 S3，选不出来</translation>
+    </message>
+    <message>
+        <source>An election needs every server.</source>
+        <translation>所有服务器到齐才能选举。</translation>
+    </message>
+    <message>
+        <source>the link between S1 and S2 is cut, so each has only its own vote</source>
+        <translation>S1 与 S2 之间的链路被切断，各自只有自己的一票</translation>
+    </message>
+    <message>
+        <source>S2, the second to start</source>
+        <translation>S2，后启动的</translation>
+    </message>
+    <message>
+        <source>How many of three votes are more than half? And how can two equal disks be told apart?</source>
+        <translation>三票中得几票才算过半？两块一样的磁盘，又靠什么分出高下？</translation>
+    </message>
+    <message>
+        <source>Point at the count beside the vote of S1: one so far, two needed. Ask those who wait for S3: and if S3 never comes?</source>
+        <translation>指出 S1 选票旁的计数：已有一票，需要两票。问问要等 S3 的人：S3 要是永远不来呢？</translation>
+    </message>
+    <message>
+        <source>S2 leads, S1 follows. Two votes of three are a quorum, more than half; between equal histories the larger id wins.</source>
+        <translation>S2 当选，S1 成为 follower。三票中得两票就已过半；历史相同时，myid 大的胜出。</translation>
+    </message>
+    <message>
+        <source>S3 has taken over</source>
+        <translation>S3 接任 leader</translation>
+    </message>
+    <message>
+        <source>S2 crashes after S3 has joined, so S3 takes part in an election</source>
+        <translation>S3 加入后 S2 崩溃，S3 这才赶上一次选举</translation>
+    </message>
+    <message>
+        <source>S2 still leads</source>
+        <translation>leader 仍是 S2</translation>
+    </message>
+    <message>
+        <source>Nobody: they vote</source>
+        <translation>没有，正在重选</translation>
+    </message>
+    <message>
+        <source>Every newcomer starts a new election.</source>
+        <translation>每来一台新服务器，就要重新选举。</translation>
+    </message>
+    <message>
+        <source>S2 has just crashed, and only that starts a new election</source>
+        <translation>S2 刚刚崩溃，这才会引起重新选举</translation>
+    </message>
+    <message>
+        <source>S3 will ask the others for their votes. Are they still LOOKING?</source>
+        <translation>S3 会向另外两台要选票。它们还处于 LOOKING 吗？</translation>
+    </message>
+    <message>
+        <source>The last answer tempts the class to take S3. Point at the states of S1 and S2: neither is LOOKING.</source>
+        <translation>上一题的答案会诱使大家选 S3。指出 S1 和 S2 的状态：都不是 LOOKING。</translation>
+    </message>
+    <message>
+        <source>Still S2. A server that is not LOOKING does not vote again: it only tells the newcomer who leads. So S3 follows S2.</source>
+        <translation>仍是 S2。不在 LOOKING 状态的服务器不再投票，只告诉新来的谁是 leader。于是 S3 跟随 S2。</translation>
+    </message>
+    <message>
+        <source>S2 has crashed, so S1 and S3 went back to LOOKING and voted as at the start. This time S3 took part, and it won.</source>
+        <translation>S2 崩溃后，S1 和 S3 回到 LOOKING，像启动时一样投票。这一次 S3 参加了选举，并且胜出。</translation>
+    </message>
+    <message>
+        <source>the log of S3 ends at 2.2 as well, so the id breaks the tie</source>
+        <translation>S3 的日志也到 2.2，于是由 myid 分胜负</translation>
+    </message>
+    <message>
+        <source>S2: it had the longest log</source>
+        <translation>S2：原先日志最长</translation>
+    </message>
+    <message>
+        <source>What a server had earlier still counts.</source>
+        <translation>服务器以前有过的日志仍然算数。</translation>
+    </message>
+    <message>
+        <source>one more write reaches S2, but not S3</source>
+        <translation>又有一次写入，到了 S2，没到 S3</translation>
+    </message>
+    <message>
+        <source>Nobody: only two are left</source>
+        <translation>都选不上：只剩两台</translation>
+    </message>
+    <message>
+        <source>the link between S2 and S3 is cut, so each has only its own vote</source>
+        <translation>S2 与 S3 之间的链路被切断，各自只有自己的一票</translation>
+    </message>
+    <message>
+        <source>S3: it has the larger id</source>
+        <translation>S3：myid 较大</translation>
+    </message>
+    <message>
+        <source>Compare the two logs as they are now, not as they were.</source>
+        <translation>比较两份日志现在的样子，而不是原来的样子。</translation>
+    </message>
+    <message>
+        <source>Point at S2 and S3: both end at 2.2 now. After the last answer some believe that the id never counts.</source>
+        <translation>指出 S2 和 S3：现在都到 2.2。做完上一题，有人会以为 myid 从来不起作用。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 both vote for S2, in round 1. A round, or logical clock, counts a server&apos;s attempts at an election, from 1.</source>
+        <translation>S1 和 S2 在第 1 轮都投给 S2。轮次（逻辑时钟）记录尝试了几次选举；每个进程都从 1 开始。</translation>
+    </message>
+    <message>
+        <source>S2, with the newer round</source>
+        <translation>S2，轮次较新</translation>
+    </message>
+    <message>
+        <source>The newest logical clock wins.</source>
+        <translation>逻辑时钟最大的当选。</translation>
+    </message>
+    <message>
+        <source>the log of S3 ends at 1.1, so S2 has the newer log as well</source>
+        <translation>S3 的日志只到 1.1，于是 S2 的日志也较新</translation>
+    </message>
+    <message>
+        <source>S3, with the newer log</source>
+        <translation>S3，日志较新</translation>
+    </message>
+    <message>
+        <source>Neither of the two</source>
+        <translation>两台都选不上</translation>
+    </message>
+    <message>
+        <source>A server in an older round stays out of the election.</source>
+        <translation>轮次落后的服务器不能参加选举。</translation>
+    </message>
+    <message>
+        <source>the link between S2 and S3 is cut, so S3 never hears of round 2</source>
+        <translation>S2 与 S3 之间的链路被切断，S3 无从得知第 2 轮</translation>
+    </message>
+    <message>
+        <source>S2 has reached round 2 by waiting in vain. Does that make its data any better?</source>
+        <translation>S2 是白等了一场才进入第 2 轮的。这会让它的数据更新吗？</translation>
+    </message>
+    <message>
+        <source>Point at the round beside the vote of S2, then at the ends of both logs. Those who have read about ZooKeeper take S2.</source>
+        <translation>先指 S2 选票旁的轮次，再指两份日志的末尾。看过资料的人往往会选 S2。</translation>
+    </message>
+    <message>
+        <source>Study notes often call both numbers epoch. A vote carries both: electionEpoch is the round, and peerEpoch decides who wins.</source>
+        <translation>常见笔记把这两个数都叫 epoch。选票上两个都有：electionEpoch 是轮次，比较胜负用的是 peerEpoch。</translation>
+    </message>
+    <message>
+        <source>The leader numbers each write with a zxid: 32 bits of epoch, 32 bits of counter. C1&apos;s session was 1.1, its last write 1.5.</source>
+        <translation>leader 给每次写入一个编号，即 zxid：高 32 位是 epoch，低 32 位是计数器。C1 建立会话是 1.1，最后一次写入是 1.5。</translation>
+    </message>
+    <message>
+        <source>zxid 1.6</source>
+        <translation>zxid 1.6</translation>
+    </message>
+    <message>
+        <source>One counter goes on for ever, under any leader.</source>
+        <translation>不管谁当 leader，计数器都一直往下数。</translation>
+    </message>
+    <message>
+        <source>S3 has not crashed, so the epoch is still 1</source>
+        <translation>S3 没有崩溃，epoch 仍是 1</translation>
+    </message>
+    <message>
+        <source>zxid 2.6</source>
+        <translation>zxid 2.6</translation>
+    </message>
+    <message>
+        <source>Only the epoch changes, and the counter goes on.</source>
+        <translation>只有 epoch 会变，计数器接着数。</translation>
+    </message>
+    <message>
+        <source>five other writes of epoch 2 come first</source>
+        <translation>epoch 2 里先有另外五次写入</translation>
+    </message>
+    <message>
+        <source>zxid 2.1</source>
+        <translation>zxid 2.1</translation>
+    </message>
+    <message>
+        <source>S3 may have given out 1.6 just before it crashed. How can S2 be sure to use a new number?</source>
+        <translation>S3 崩溃前也许刚发出过 1.6。S2 怎样才能保证编号不重复？</translation>
+    </message>
+    <message>
+        <source>Point at the two logs, which end at 1.5, and at the epoch of S2. Expect 2.6 from those who have noticed the epoch.</source>
+        <translation>指出两份都到 1.5 的日志，再指 S2 的 epoch。注意到 epoch 的人多半会选 2.6。</translation>
+    </message>
+    <message>
+        <source>It is 2.1: a new leader has a higher epoch, and the counter starts again. The epoch counts first, so 2.1 comes after 1.5.</source>
+        <translation>是 2.1：新 leader 的 epoch 更大，计数器从头开始。比较时先看 epoch，所以 2.1 排在 1.5 之后。</translation>
+    </message>
+    <message>
+        <source>Study notes say: epoch plus one, counter 0. The first write has counter 1, and a leader that fails early uses up an epoch.</source>
+        <translation>常见笔记说“epoch 加一，计数器归零”。其实第一次写入的计数是 1；中途失败的 leader 也会用掉一个 epoch，所以日志里的 epoch 可能跳号。</translation>
+    </message>
+    <message>
+        <source>S1, never leader so far</source>
+        <translation>S1，还没当过 leader</translation>
+    </message>
+    <message>
+        <source>S3, the leader of epoch 1</source>
+        <translation>S3，epoch 1 的 leader</translation>
+    </message>
+    <message>
+        <source>An old leader gets its place back.</source>
+        <translation>旧 leader 回来就会复位。</translation>
+    </message>
+    <message>
+        <source>S3 comes back earlier, and copies 2.1 before S2 crashes</source>
+        <translation>S3 提前回来，在 S2 崩溃前同步到了 2.1</translation>
+    </message>
+    <message>
+        <source>Nobody, after two crashes</source>
+        <translation>崩溃了两次，都选不上</translation>
+    </message>
+    <message>
+        <source>Two crashes are too many for three servers.</source>
+        <translation>三台服务器经不起两次崩溃。</translation>
+    </message>
+    <message>
+        <source>S3 stays off, so two of three are down at the same time</source>
+        <translation>S3 没有回来，三台中有两台同时停机</translation>
+    </message>
+    <message>
+        <source>Which is the later write, 2.1 or 1.5? What would be lost with the other log?</source>
+        <translation>2.1 和 1.5，哪次写入在后？如果采用另一份日志，会丢掉什么？</translation>
+    </message>
+    <message>
+        <source>Point at the ends of the logs of S1 and S3. S3 has the larger id and the larger counter: neither helps.</source>
+        <translation>指出 S1 和 S3 日志的末尾。S3 的 myid 更大，计数也更大，可都没有用。</translation>
+    </message>
+    <message>
+        <source>S1 leads: epoch 2 beats epoch 1. An old leader that has not caught up loses to any server that followed a newer one.</source>
+        <translation>S1 当选：epoch 2 胜过 epoch 1。旧 leader 只要还没同步，就赢不了跟随过新 leader 的服务器。</translation>
+    </message>
+    <message>
+        <source>A follower writes the PROPOSAL to its disk first. Only then does it send its ACK.</source>
+        <translation>follower 先把 PROPOSAL 写入磁盘，然后才发出 ACK。</translation>
+    </message>
+    <message>
+        <source>About two seconds</source>
+        <translation>大约两秒</translation>
+    </message>
+    <message>
+        <source>the disk of S2 is slow as well, so every quorum has a slow disk</source>
+        <translation>S2 的磁盘也一样慢，要过半就少不了一块慢磁盘</translation>
+    </message>
+    <message>
+        <source>Some milliseconds</source>
+        <translation>十几毫秒</translation>
+    </message>
+    <message>
+        <source>If S1 had crashed instead, could C1 still write?</source>
+        <translation>假如 S1 不是变慢，而是崩溃了，C1 还能写入吗？</translation>
+    </message>
+    <message>
+        <source>Point at the slow disk of S1. Ask those who say two seconds whether a slow server should do more harm than a crashed one.</source>
+        <translation>指出 S1 的慢磁盘。问问选两秒的人：一台慢的服务器，难道比一台崩溃的危害还大？</translation>
+    </message>
+    <message>
+        <source>Yes, that ACK is enough</source>
+        <translation>是，这个 ACK 就够了</translation>
+    </message>
+    <message>
+        <source>The leader counts itself before its disk is done.</source>
+        <translation>leader 不等自己落盘，就把自己算进去。</translation>
+    </message>
+    <message>
+        <source>a rule is off, and servers acknowledge before their disk is done</source>
+        <translation>关掉一条规则，服务器不等落盘就确认</translation>
+    </message>
+    <message>
+        <source>No, it needs another</source>
+        <translation>不，还差一个 ACK</translation>
+    </message>
+    <message>
+        <source>If the power failed at that moment, how many disks would have /b?</source>
+        <translation>如果那一刻突然断电，有几块磁盘上会有 /b？</translation>
+    </message>
+    <message>
+        <source>Point at the slow disks of S1 and S3. Most count the leader as one, because it has the write in memory.</source>
+        <translation>指出 S1 和 S3 的慢磁盘。多数人会把 leader 算作一个，因为写入已在它的内存里。</translation>
+    </message>
+    <message>
+        <source>Study notes say: more than half of the ACKs. It is more than half of all voters, and the leader&apos;s own disk is one of them.</source>
+        <translation>常见笔记只说“收到过半的 ACK”。准确地说是全体投票服务器的过半，leader 自己的磁盘也只是其中一块。</translation>
+    </message>
+    <message>
+        <source>S3 leads. S1 and S2 copy its writes, so that all trees agree. For each follower S3 has one queue: first in, first out.</source>
+        <translation>S3 是 leader，S1 和 S2 复制它的写入，使各台数据一致。leader 为每个 follower 准备一个队列：先进先出。</translation>
+    </message>
+    <message>
+        <source>All trees have it</source>
+        <translation>三棵都有</translation>
+    </message>
+    <message>
+        <source>Committed means applied on every server.</source>
+        <translation>已提交就是每台服务器都已应用。</translation>
+    </message>
+    <message>
+        <source>a rule is off, and followers apply a write without waiting for COMMIT</source>
+        <translation>关掉一条规则，follower 不等 COMMIT 就应用</translation>
+    </message>
+    <message>
+        <source>Two trees have it</source>
+        <translation>两棵有</translation>
+    </message>
+    <message>
+        <source>A follower shows a write once it has sent its ACK.</source>
+        <translation>follower 发出 ACK 后，就能读到这次写入。</translation>
+    </message>
+    <message>
+        <source>followers do not wait for COMMIT, and S1 is far away</source>
+        <translation>follower 不等 COMMIT 就应用，而且 S1 离得很远</translation>
+    </message>
+    <message>
+        <source>One tree has it</source>
+        <translation>一棵有</translation>
+    </message>
+    <message>
+        <source>The log is not the tree. How does a follower learn that a quorum has the write?</source>
+        <translation>日志不等于 znode 树。follower 怎么知道一次写入已经过半？</translation>
+    </message>
+    <message>
+        <source>Point at a log and at the tree of the same server. Most say two, because two are a quorum.</source>
+        <translation>指出同一台服务器的日志和 znode 树。多数人会选两棵，因为两台就是过半。</translation>
+    </message>
+    <message>
+        <source>One: the leader applies the write and sends COMMIT. A follower has it only in its log until that COMMIT arrives.</source>
+        <translation>只有一棵：leader 在本地应用，同时发出 COMMIT。COMMIT 到达之前，follower 只是把它写进了日志。</translation>
+    </message>
+    <message>
+        <source>The COMMIT has arrived, and all three trees hold /a. Just now the link between S3 and S1 was cut.</source>
+        <translation>COMMIT 已到达，三棵树都有了 /a。S3 与 S1 之间的链路刚刚被切断。</translation>
+    </message>
+    <message>
+        <source>Next C1 creates /b, /c and /d. Will they be committed while S1 gets nothing?</source>
+        <translation>接下来 C1 创建 /b、/c 和 /d。S1 什么也收不到，这些写入能提交吗？</translation>
+    </message>
+    <message>
+        <source>Yes, all three writes</source>
+        <translation>能，三次都提交</translation>
+    </message>
+    <message>
+        <source>No, they wait for an ACK</source>
+        <translation>不能，都在等 ACK</translation>
+    </message>
+    <message>
+        <source>All followers move in step.</source>
+        <translation>所有 follower 必须步调一致。</translation>
+    </message>
+    <message>
+        <source>the disk of S2 hangs, so the quorum needs S1</source>
+        <translation>S2 的磁盘卡住了，要过半就少不了 S1</translation>
+    </message>
+    <message>
+        <source>Why does the leader have two queues, and not one for both followers?</source>
+        <translation>leader 为什么要两个队列，而不是两个 follower 共用一个？</translation>
+    </message>
+    <message>
+        <source>Point at the cut link. Some think that keeping the order means waiting for everybody: let them watch the packets for S1.</source>
+        <translation>指出被切断的链路。有人以为保证顺序就得等所有人：让他们留意发给 S1 的数据包。</translation>
+    </message>
+    <message>
+        <source>Yes. S2 and S3 are a quorum: all three writes are committed. The packets for S1 wait, in their order.</source>
+        <translation>能。S2 和 S3 已过半：三次写入都已提交。发给 S1 的数据包按顺序排队等待。</translation>
+    </message>
+    <message>
+        <source>Less than 0.1 seconds</source>
+        <translation>不到 0.1 秒</translation>
+    </message>
+    <message>
+        <source>More servers make writes faster.</source>
+        <translation>服务器越多，写入越快。</translation>
+    </message>
+    <message>
+        <source>there are only three servers, two of them with fast disks</source>
+        <translation>只有三台服务器，其中两台的磁盘很快</translation>
+    </message>
+    <message>
+        <source>More than 0.1 seconds</source>
+        <translation>超过 0.1 秒</translation>
+    </message>
+    <message>
+        <source>Put the four disks in order, the fastest first. Which one completes the quorum?</source>
+        <translation>把四块磁盘从快到慢排好。写到第几块才过半？</translation>
+    </message>
+    <message>
+        <source>Point at the two fast disks. Those who remember the slow disk of lesson 5 expect a fast write here, too.</source>
+        <translation>指出两块快磁盘。还记得第 5 课那块慢磁盘的人，会以为这次也很快。</translation>
+    </message>
+    <message>
+        <source>One leader: still S4</source>
+        <translation>一个 leader：仍是 S4</translation>
+    </message>
+    <message>
+        <source>An even number of servers is safer: half can go on.</source>
+        <translation>偶数台更可靠：剩下一半也能工作。</translation>
+    </message>
+    <message>
+        <source>only S1 is cut off, so three servers stay together</source>
+        <translation>只有 S1 被隔开，其余三台仍在一起</translation>
+    </message>
+    <message>
+        <source>Two leaders: S2 and S4</source>
+        <translation>两个 leader：S2 和 S4</translation>
+    </message>
+    <message>
+        <source>A majority of the reachable servers is enough.</source>
+        <translation>在连得上的服务器中过半就够了。</translation>
+    </message>
+    <message>
+        <source>a rule is off, and half of the servers count as a quorum</source>
+        <translation>关掉一条规则，恰好一半也算够</translation>
+    </message>
+    <message>
+        <source>No leader on any side</source>
+        <translation>两边都没有 leader</translation>
+    </message>
+    <message>
+        <source>Each half sees the same: two servers are silent. What if both halves did the same thing?</source>
+        <translation>两边看到的情形一样：有两台没了消息。如果两边都照同样的办法做，会怎样？</translation>
+    </message>
+    <message>
+        <source>Point at the leader S4, and count its half aloud. Ask those who keep S4 how S1 and S2 would know that it still runs.</source>
+        <translation>指出 leader S4，数一数它这边有几台。问问选 S4 的人：S1 和 S2 怎么知道它还在运行？</translation>
+    </message>
+    <message>
+        <source>Study notes say that ZooKeeper stops when more than half are down. It stops at exactly half: all voters count, reachable or not.</source>
+        <translation>常见笔记说“一半以上宕机就不可用”。其实恰好一半就不行了：过半按全体投票服务器算，不管连不连得上。</translation>
+    </message>
+    <message>
+        <source>S2 leads, and it is lost</source>
+        <translation>S2 当选，付款丢失</translation>
+    </message>
+    <message>
+        <source>S1 loses its disk as well, so no copy of the payment is left</source>
+        <translation>S1 的磁盘也被清空，有这笔付款的两台都没了</translation>
+    </message>
+    <message>
+        <source>S1 leads, and it is kept</source>
+        <translation>S1 当选，付款还在</translation>
+    </message>
+    <message>
+        <source>S2 leads, and it is kept</source>
+        <translation>S2 当选，付款还在</translation>
+    </message>
+    <message>
+        <source>A new leader fetches what it lacks from the others.</source>
+        <translation>新 leader 缺什么，就向别的服务器要。</translation>
+    </message>
+    <message>
+        <source>the link is healed first, so S2 has the payment before the election</source>
+        <translation>链路先恢复，S2 在选举之前就有了这笔付款</translation>
+    </message>
+    <message>
+        <source>S2 needs the vote of S1. What does S1 compare before it gives that vote?</source>
+        <translation>S2 需要 S1 的那一票。S1 投票之前先比较什么？</translation>
+    </message>
+    <message>
+        <source>Point at /paid in the log of S1, and at S2 without it. Expect: S2 leads and fetches it. In ZooKeeper data only flows from the leader.</source>
+        <translation>指出 S1 日志里的 /paid，而 S2 没有。常见的回答是 S2 当选后再去取。可在 ZooKeeper 里，同步只从 leader 流向 follower。</translation>
+    </message>
+    <message>
+        <source>The order is kept</source>
+        <translation>订单保留</translation>
+    </message>
+    <message>
+        <source>The order is lost</source>
+        <translation>订单丢失</translation>
+    </message>
+    <message>
+        <source>S3 is cut off before the order comes, so no other disk gets it</source>
+        <translation>订单到达之前 S3 已被隔开，别的磁盘都没有收到</translation>
+    </message>
+    <message>
+        <source>From their own disks, can S1 and S2 tell whether S3 has committed the order?</source>
+        <translation>只看自己的磁盘，S1 和 S2 能知道 S3 有没有提交这份订单吗？</translation>
+    </message>
+    <message>
+        <source>Point at the order in three logs, and at the two ACKs on their way. Most say lost: a database would roll it back.</source>
+        <translation>指出三份日志里的订单，以及途中的两个 ACK。多数人会说丢失：换成数据库就回滚了。</translation>
+    </message>
+    <message>
+        <source>Study notes say that a new leader clears what was not committed. It clears only what its own log lacks, and commits the rest.</source>
+        <translation>常见笔记说“新 leader 会清除未提交的消息”。其实它只清除自己日志里没有的，其余的都会提交。</translation>
+    </message>
+    <message>
+        <source>OK, as for a new order</source>
+        <translation>OK，当作一份新订单</translation>
+    </message>
+    <message>
+        <source>An error means that nothing has happened.</source>
+        <translation>报错就说明什么都没发生。</translation>
+    </message>
+    <message>
+        <source>the second create is sequential, so C1 gets two pizzas</source>
+        <translation>第二次创建的是顺序节点，于是 C1 得到两份比萨</translation>
+    </message>
+    <message>
+        <source>NODEEXISTS, an error</source>
+        <translation>NODEEXISTS，报错</translation>
+    </message>
+    <message>
+        <source>Can the server tell a second attempt from a new request?</source>
+        <translation>服务器分得清这是重试，还是一个新请求吗？</translation>
+    </message>
+    <message>
+        <source>Point at the last answer of C1, then at the trees. Some expect ZooKeeper to recognize a retry: it does not.</source>
+        <translation>先指 C1 上一次收到的应答，再指 znode 树。有人以为 ZooKeeper 能认出重试：它认不出。</translation>
+    </message>
+    <message>
+        <source>What a leader has accepted is always kept.</source>
+        <translation>leader 接受了的写入一定不会丢。</translation>
+    </message>
+    <message>
+        <source>the links are healed just before the crash, so the order reaches the others</source>
+        <translation>崩溃之前链路恢复，订单到达了另外两台</translation>
+    </message>
+    <message>
+        <source>Which servers will vote, and what is in their logs?</source>
+        <translation>哪些服务器会参加选举？它们的日志里有什么？</translation>
+    </message>
+    <message>
+        <source>Point at the cut links, and at the only log with /cola. After the pizza many say kept.</source>
+        <translation>指出被切断的链路，以及唯一有 /cola 的那份日志。有了比萨的先例，很多人会说保留。</translation>
+    </message>
+    <message>
+        <source>Only /right</source>
+        <translation>只有 /right</translation>
+    </message>
+    <message>
+        <source>Both writes</source>
+        <translation>两次写入都提交</translation>
+    </message>
+    <message>
+        <source>A server that leads can commit.</source>
+        <translation>只要是 leader，就能提交。</translation>
+    </message>
+    <message>
+        <source>Neither write</source>
+        <translation>两次写入都不提交</translation>
+    </message>
+    <message>
+        <source>Two leaders block each other.</source>
+        <translation>两个 leader 会互相卡住。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 are separated too, so neither leader has a quorum</source>
+        <translation>S1 和 S2 也被隔开，两个 leader 都未过半</translation>
+    </message>
+    <message>
+        <source>For each of the two leaders, count the disks that it can reach.</source>
+        <translation>分别数一数：两个 leader 各能写到几块磁盘？</translation>
+    </message>
+    <message>
+        <source>Point at both leaders and their epochs, 1 and 2. Those who have heard of split brain say both.</source>
+        <translation>指出两个 leader 和它们的 epoch：1 和 2。听说过脑裂的人会说两次都提交。</translation>
+    </message>
+    <message>
+        <source>Every server has it</source>
+        <translation>每台服务器都有它</translation>
+    </message>
+    <message>
+        <source>What is on a disk is never lost.</source>
+        <translation>写进磁盘的就不会丢。</translation>
+    </message>
+    <message>
+        <source>C1 sends /left again, and it becomes a new write of epoch 2</source>
+        <translation>C1 重新发送 /left，它成为 epoch 2 里的一次新写入</translation>
+    </message>
+    <message>
+        <source>Only S3 still has it</source>
+        <translation>只有 S3 还留着它</translation>
+    </message>
+    <message>
+        <source>A server that returns only adds what it has missed.</source>
+        <translation>回来的服务器只需补上缺的部分。</translation>
+    </message>
+    <message>
+        <source>a rule is off, so S3 keeps what its leader lacks, and /right was never written</source>
+        <translation>关掉一条规则，S3 保留 leader 没有的事务，而且没有写过 /right</translation>
+    </message>
+    <message>
+        <source>No server has it</source>
+        <translation>哪台都没有它</translation>
+    </message>
+    <message>
+        <source>Was C1 ever told OK? And whose history counts when S3 joins the others?</source>
+        <translation>C1 收到过 OK 吗？S3 重新加入时，以谁的历史为准？</translation>
+    </message>
+    <message>
+        <source>Point at /left in the log of S3. Many expect a merge, as in Git: ask where /left would go in the order of the writes.</source>
+        <translation>指出 S3 日志里的 /left。很多人以为会像 Git 那样合并：问问他们，/left 该排在写入顺序的哪个位置？</translation>
+    </message>
+    <message>
+        <source>Here a snapshot (SNAP) has replaced the tree of S3. Without a write in epoch 2, TRUNC would have cut its log instead.</source>
+        <translation>这里是用快照（SNAP）替换了 S3 的数据。如果 epoch 2 里还没有写入，就会改用 TRUNC 截断它的日志。</translation>
+    </message>
+    <message>
+        <source>C1 phones C2 about it, and next C2 reads the price from S1. What does C2 get?</source>
+        <translation>C1 打电话告诉了 C2，接下来 C2 从 S1 读取价格。C2 会得到什么？</translation>
+    </message>
+    <message>
+        <source>The new price, 20</source>
+        <translation>新价格 20</translation>
+    </message>
+    <message>
+        <source>A read always returns the newest value.</source>
+        <translation>读到的总是最新的值。</translation>
+    </message>
+    <message>
+        <source>C2 reads half a second later, when the COMMIT has reached S1</source>
+        <translation>C2 晚半秒再读，那时 COMMIT 已到达 S1</translation>
+    </message>
+    <message>
+        <source>The old price, 10</source>
+        <translation>旧价格 10</translation>
+    </message>
+    <message>
+        <source>No answer for now</source>
+        <translation>暂时没有应答</translation>
+    </message>
+    <message>
+        <source>A server knows when it is behind, and waits.</source>
+        <translation>服务器知道自己落后了，会先等一等。</translation>
+    </message>
+    <message>
+        <source>C2 sends a sync before it reads</source>
+        <translation>C2 在读取之前先发 sync</translation>
+    </message>
+    <message>
+        <source>Does S1 know that it is behind? What would it cost to find out at every read?</source>
+        <translation>S1 知道自己落后了吗？如果每次读取都去确认，代价是什么？</translation>
+    </message>
+    <message>
+        <source>Point at the price in each tree, and at the COMMIT on its way. Those who have learned that ZooKeeper is consistent say 20.</source>
+        <translation>指出每棵树里的价格，以及途中的 COMMIT。背过“ZooKeeper 是强一致的”的人会选 20。</translation>
+    </message>
+    <message>
+        <source>Study notes say that the client&apos;s own server answers a read. They leave out what follows: the answer may be old.</source>
+        <translation>常见笔记说“读请求直接从当前服务器读取”，却没说后果：读到的可能是旧值。</translation>
+    </message>
+    <message>
+        <source>C2, but not C3</source>
+        <translation>有 C2，没有 C3</translation>
+    </message>
+    <message>
+        <source>Both C2 and C3</source>
+        <translation>C2 和 C3 都读到</translation>
+    </message>
+    <message>
+        <source>A sync makes reads fresh for everybody.</source>
+        <translation>一次 sync 能让所有客户端都读到新值。</translation>
+    </message>
+    <message>
+        <source>both read half a second later, when S1 has caught up anyway</source>
+        <translation>两者都晚半秒再读，那时 S1 本来就已跟上</translation>
+    </message>
+    <message>
+        <source>Neither client</source>
+        <translation>两个都读不到</translation>
+    </message>
+    <message>
+        <source>A sync returns at once, so the next read is still old.</source>
+        <translation>sync 是异步的，紧接着读到的还是旧值。</translation>
+    </message>
+    <message>
+        <source>C2 sends no sync</source>
+        <translation>C2 不发 sync</translation>
+    </message>
+    <message>
+        <source>A sync does not make the COMMIT travel faster. So what can it do, and to whose requests?</source>
+        <translation>sync 不会让 COMMIT 跑得更快。那它能做什么？又是对谁的请求？</translation>
+    </message>
+    <message>
+        <source>Both are clients of S1, so many say both. Let the class watch which of the two answers comes first.</source>
+        <translation>两个客户端都连着 S1，所以很多人会选两个都读到。让大家留意哪个应答先回来。</translation>
+    </message>
+    <message>
+        <source>Yes, S1 accepts C2</source>
+        <translation>会，S1 将接受 C2</translation>
+    </message>
+    <message>
+        <source>Every server that runs accepts every client.</source>
+        <translation>服务器只要在运行，就接受任何客户端。</translation>
+    </message>
+    <message>
+        <source>a rule is off, and S1 does not look at the zxid of a client</source>
+        <translation>关掉一条规则，S1 不检查客户端的 zxid</translation>
+    </message>
+    <message>
+        <source>No, S1 refuses C2</source>
+        <translation>不会，S1 拒绝 C2</translation>
+    </message>
+    <message>
+        <source>Which price would C2 read at S1, after the one that it has just read?</source>
+        <translation>C2 刚读过一个价格。到了 S1，它接着会读到哪个价格？</translation>
+    </message>
+    <message>
+        <source>Point at the zxid that C2 has seen, and at that of S1. After lesson 11 many think that any old value is allowed.</source>
+        <translation>指出 C2 见过的 zxid 和 S1 的 zxid。学完第 11 课，很多人以为读到多旧的值都可以。</translation>
+    </message>
+    <message>
+        <source>Yes, S2 takes C3</source>
+        <translation>会，S2 将接受 C3</translation>
+    </message>
+    <message>
+        <source>No, S2 refuses C3</source>
+        <translation>不会，S2 拒绝 C3</translation>
+    </message>
+    <message>
+        <source>A client with a smaller zxid is refused.</source>
+        <translation>客户端的 zxid 比服务器的小，就连不上。</translation>
+    </message>
+    <message>
+        <source>C3 first writes 1.6, which S2 does not get, so C3 is ahead</source>
+        <translation>C3 先写入 1.6，而 S2 没有收到，于是 C3 的 zxid 更大</translation>
+    </message>
+    <message>
+        <source>What was the refusal of C2 good for? Can the same harm come to C3?</source>
+        <translation>刚才拒绝 C2 是为了防止什么？C3 会遇到同样的问题吗？</translation>
+    </message>
+    <message>
+        <source>Point at the two zxids again: they differ the other way round. Some conclude that the two must be equal.</source>
+        <translation>再指一次两个 zxid：这回大小反过来了。有人会以为两者必须相等。</translation>
+    </message>
+    <message>
+        <source>Some study notes have this the wrong way round: they say that a client with a smaller zxid cannot connect.</source>
+        <translation>有的笔记写反了，说“客户端的 zxid 比服务器的小，则连接失败”。</translation>
+    </message>
+    <message>
+        <source>Next S3 crashes. It is the leader, and the server of C1. Will /here survive that?</source>
+        <translation>接下来 S3 崩溃：它既是 leader，也是 C1 所连的服务器。之后 /here 还在吗？</translation>
+    </message>
+    <message>
+        <source>Yes, /here stays</source>
+        <translation>还在，/here 保留</translation>
+    </message>
+    <message>
+        <source>No, /here is gone</source>
+        <translation>不在，/here 被删除</translation>
+    </message>
+    <message>
+        <source>Losing the leader loses the session.</source>
+        <translation>leader 没了，会话也就没了。</translation>
+    </message>
+    <message>
+        <source>C1 reaches no other server before its timeout has passed</source>
+        <translation>直到超时，C1 也没连上别的服务器</translation>
+    </message>
+    <message>
+        <source>Which servers know the session of C1? Look at the first entry of each log.</source>
+        <translation>哪些服务器知道 C1 的会话？看看每份日志的第一条。</translation>
+    </message>
+    <message>
+        <source>Point at the owner of /here, and at the line from C1 to S3. Many take a session for a TCP connection.</source>
+        <translation>指出 /here 的所有者，以及 C1 到 S3 的连线。很多人把会话当成了 TCP 连接。</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode goes the moment its client does.</source>
+        <translation>客户端一断开，临时节点立刻消失。</translation>
+    </message>
+    <message>
+        <source>C1 closes its session instead of crashing</source>
+        <translation>C1 不是崩溃，而是主动关闭会话</translation>
+    </message>
+    <message>
+        <source>The connection of C1 has closed once before. Can a server tell the two cases apart?</source>
+        <translation>C1 的连接刚才也断过一次。服务器分得清这两种情况吗？</translation>
+    </message>
+    <message>
+        <source>Point at how long C1 has been silent. Expect no, since the server sees the connection close. Ask what that means for a lock.</source>
+        <translation>指出 C1 已经多久没有消息。很多人会说不在，因为服务器看到连接关了。再问：这对分布式锁意味着什么？</translation>
+    </message>
+    <message>
+        <source>Now S1 has applied that write, too. /here outlived C1 by the timeout, and each server deleted it in its own time.</source>
+        <translation>现在 S1 也应用了这次写入。C1 崩溃后，/here 一直留到超时；各台服务器删除它的时刻也有先后。</translation>
+    </message>
+    <message>
+        <source>A watch has three steps: a client registers it, the server triggers it, and the client calls its watcher.</source>
+        <translation>监听分三步：客户端注册，服务器触发，客户端回调 Watcher。</translation>
+    </message>
+    <message>
+        <source>C2 has read the price, 10, with a watch. Only a flag went to S2, which notes the connection; the watcher stays in C2.</source>
+        <translation>C2 读到价格 10，并注册了监听。发给 S2 的只是一个布尔标记，S2 记下这条连接；Watcher 对象留在 C2。</translation>
+    </message>
+    <message>
+        <source>A notification carries the new value.</source>
+        <translation>通知里带着新的值。</translation>
+    </message>
+    <message>
+        <source>C2 reads again after the notification</source>
+        <translation>C2 收到通知后重新读取</translation>
+    </message>
+    <message>
+        <source>A thousand clients may watch one large znode. How much should each notification carry?</source>
+        <translation>可能有一千个客户端监听同一个很大的节点。每条通知该带多少内容？</translation>
+    </message>
+    <message>
+        <source>Point at the watch at S2, and at the value that C2 has read. Those who know message queues expect the new value.</source>
+        <translation>指出 S2 上的监听，以及 C2 读到的值。用过消息队列的人会以为新值会推送过来。</translation>
+    </message>
+    <message>
+        <source>Yes, C2 hears of it</source>
+        <translation>会，C2 将收到通知</translation>
+    </message>
+    <message>
+        <source>A watch reports every change.</source>
+        <translation>注册一次监听，每次变化都会通知。</translation>
+    </message>
+    <message>
+        <source>C2 has read again, with a new watch</source>
+        <translation>C2 重新读取，并再次注册了监听</translation>
+    </message>
+    <message>
+        <source>No, C2 is not told</source>
+        <translation>不会，没人通知 C2</translation>
+    </message>
+    <message>
+        <source>Compare S2 with how it looked before the price changed. What has it noted about C2?</source>
+        <translation>和价格变化之前比一比：S2 上还记着 C2 的什么？</translation>
+    </message>
+    <message>
+        <source>Do not point yet: the watch has gone from S2, and few notice. Most take a watch for a subscription.</source>
+        <translation>先别指：S2 上的监听已经没了，很少有人注意到。多数人把监听当成了订阅。</translation>
+    </message>
+    <message>
+        <source>C1&apos;s main thread has made a ZooKeeper client, with two threads: the SendThread talks to S1, the EventThread calls watchers.</source>
+        <translation>C1 的主线程创建了 ZooKeeper 客户端，随之有了两个线程：SendThread 与 S1 通信，EventThread 回调 Watcher。</translation>
+    </message>
+    <message>
+        <source>C1 has one default watcher for its whole session. It watches /a and /b, and from now on each callback takes 5 seconds.</source>
+        <translation>C1 有一个默认 Watcher，整个会话期间都有效。它监听着 /a 和 /b；从现在起，每个回调要 5 秒。</translation>
+    </message>
+    <message>
+        <source>C2 has changed /a. S1 had that watch in its list and has notified C1, where the callback for /a has begun.</source>
+        <translation>C2 修改了 /a。S1 的监听列表里有这一项，于是通知了 C1；/a 的回调已经开始。</translation>
+    </message>
+    <message>
+        <source>Next /b changes, too. One second later, how far has the notification for /b come?</source>
+        <translation>接下来 /b 也发生变化。一秒后，/b 的通知走到哪一步了？</translation>
+    </message>
+    <message>
+        <source>It has not reached C1 yet</source>
+        <translation>通知还没有到达 C1</translation>
+    </message>
+    <message>
+        <source>The server waits until the first callback has ended.</source>
+        <translation>服务器要等上一个回调结束才发通知。</translation>
+    </message>
+    <message>
+        <source>the line between C1 and S1 is cut, so the network holds the notification up</source>
+        <translation>C1 与 S1 之间的链路被切断，通知卡在网络上</translation>
+    </message>
+    <message>
+        <source>Its watcher has been called</source>
+        <translation>Watcher 已被回调</translation>
+    </message>
+    <message>
+        <source>Each callback runs in a thread of its own.</source>
+        <translation>每个回调都在各自的线程里运行。</translation>
+    </message>
+    <message>
+        <source>callbacks end at once, so the EventThread is free</source>
+        <translation>回调立即结束，EventThread 是空闲的</translation>
+    </message>
+    <message>
+        <source>It waits in a queue in C1</source>
+        <translation>已到 C1，正在排队</translation>
+    </message>
+    <message>
+        <source>Which thread receives a notification, and which calls the watcher? Which one is busy?</source>
+        <translation>哪个线程接收通知，哪个线程回调 Watcher？现在忙的是哪一个？</translation>
+    </message>
+    <message>
+        <source>Point at the EventThread, where /a is running. Those who know thread pools expect a second callback beside it.</source>
+        <translation>指出 EventThread：/a 的回调正在运行。熟悉线程池的人会以为第二个回调能同时运行。</translation>
+    </message>
+    <message>
+        <source>The SendThread has received it, but it waits in the queue: the one EventThread is still busy with /a.</source>
+        <translation>SendThread 已经收到通知，但它还在队列里等待：唯一的 EventThread 还在处理 /a。</translation>
+    </message>
+    <message>
+        <source>Yes, it gets one at once</source>
+        <translation>能，马上得到应答</translation>
+    </message>
+    <message>
+        <source>No, the answer has to wait</source>
+        <translation>不能，应答也得排队</translation>
+    </message>
+    <message>
+        <source>A slow callback stops the whole client.</source>
+        <translation>一个回调慢了，整个客户端都会卡住。</translation>
+    </message>
+    <message>
+        <source>the read is asynchronous, so its answer needs the EventThread too</source>
+        <translation>改用异步读取，应答也要经过 EventThread</translation>
+    </message>
+    <message>
+        <source>The main thread waits for the answer itself. Does that need a callback?</source>
+        <translation>主线程是自己等着应答的。这需要回调吗？</translation>
+    </message>
+    <message>
+        <source>Point at both threads: one is busy, one is idle. After the last answer many think that everything waits.</source>
+        <translation>指出两个线程：一个忙，一个闲。做完上一题，很多人会以为什么都得等。</translation>
+    </message>
+    <message>
+        <source>One wakes up</source>
+        <translation>唤醒一个</translation>
+    </message>
+    <message>
+        <source>Three wake up</source>
+        <translation>唤醒三个</translation>
+    </message>
+    <message>
+        <source>Every waiting client watches the holder.</source>
+        <translation>等锁的客户端都监听持有者。</translation>
+    </message>
+    <message>
+        <source>all waiting clients watch the holder, which causes the herd effect</source>
+        <translation>等待的客户端都监听持有者，这就是羊群效应</translation>
+    </message>
+    <message>
+        <source>How many of them can get the lock next? Which znode does each need to watch?</source>
+        <translation>接下来能拿到锁的有几个？每个客户端需要监听哪个节点？</translation>
+    </message>
+    <message>
+        <source>Let the class read the four numbers aloud. Those who know notifyAll say three: ask what a thousand clients would do then.</source>
+        <translation>让大家念一遍四个编号。熟悉 notifyAll 的人会选三个：问问他们，要是有一千个客户端呢？</translation>
+    </message>
+    <message>
+        <source>Yes, C4 has the lock</source>
+        <translation>是，C4 持有锁</translation>
+    </message>
+    <message>
+        <source>A client that wakes up is next, and need not read again.</source>
+        <translation>被唤醒就是轮到自己，不用再读列表。</translation>
+    </message>
+    <message>
+        <source>C2 has released the lock first, so no lower number is left</source>
+        <translation>C2 先释放了锁，前面再没有更小的编号</translation>
+    </message>
+    <message>
+        <source>No, C4 still waits</source>
+        <translation>不，C4 还在等</translation>
+    </message>
+    <message>
+        <source>A znode can go for two reasons. What does C4 learn from the notification alone?</source>
+        <translation>一个节点消失，可能有两种原因。光凭通知，C4 能知道什么？</translation>
+    </message>
+    <message>
+        <source>Point at C3, in the middle of the line. Ask those who say yes what C2 is doing at that moment.</source>
+        <translation>指出排在中间的 C3。问问选“是”的人：那一刻 C2 在做什么？</translation>
+    </message>
+    <message>
+        <source>No. C4 has read the children again, and now waits for C2. Only the lowest number has the lock.</source>
+        <translation>不持有。C4 重新读取了子节点，改为监听 C2 的节点。只有编号最小的才持有锁。</translation>
+    </message>
+    <message>
+        <source>Only C1 thinks so</source>
+        <translation>只有 C1 这样认为</translation>
+    </message>
+    <message>
+        <source>A holder that is still alive keeps the lock.</source>
+        <translation>持有者只要没崩溃，锁就还是它的。</translation>
+    </message>
+    <message>
+        <source>the session timeout is 20 seconds, longer than the pause</source>
+        <translation>会话超时时间是 20 秒，比冻结的时间长</translation>
+    </message>
+    <message>
+        <source>Only C2 thinks so</source>
+        <translation>只有 C2 这样认为</translation>
+    </message>
+    <message>
+        <source>A client knows at once that it has lost the lock.</source>
+        <translation>锁一丢，客户端马上就知道。</translation>
+    </message>
+    <message>
+        <source>C1 thaws, and has time to reach a server</source>
+        <translation>C1 解冻，并且来得及联系服务器</translation>
+    </message>
+    <message>
+        <source>Both think so</source>
+        <translation>两个都这样认为</translation>
+    </message>
+    <message>
+        <source>What do the servers see of a frozen client? And what does a frozen client see?</source>
+        <translation>在服务器看来，被冻结的客户端是什么样？被冻结的客户端又能看到什么？</translation>
+    </message>
+    <message>
+        <source>Say that a long garbage collection freezes a process like this. Most take C2: stress the word think.</source>
+        <translation>告诉大家：一次长时间的垃圾回收就会这样冻结进程。多数人会选 C2：强调题目问的是“认为”。</translation>
+    </message>
+    <message>
+        <source>Next C1 thaws, and goes on at once with its second page. What becomes of that page?</source>
+        <translation>接下来 C1 解冻，立刻接着打印第二页。这一页会怎样？</translation>
+    </message>
+    <message>
+        <source>The printer prints it</source>
+        <translation>打印机照常打印</translation>
+    </message>
+    <message>
+        <source>A resource cannot tell an old holder from a new one.</source>
+        <translation>资源分不清旧的持有者和新的。</translation>
+    </message>
+    <message>
+        <source>the printer does not look at tokens</source>
+        <translation>打印机不检查令牌</translation>
+    </message>
+    <message>
+        <source>The printer refuses it</source>
+        <translation>打印机拒绝打印</translation>
+    </message>
+    <message>
+        <source>C1 does not even send it</source>
+        <translation>C1 根本不会发出</translation>
+    </message>
+    <message>
+        <source>ZooKeeper stops a client that has lost the lock.</source>
+        <translation>ZooKeeper 会拦住丢了锁的客户端。</translation>
+    </message>
+    <message>
+        <source>C1 first waits until it has heard from a server</source>
+        <translation>C1 先等到服务器的消息再动手</translation>
+    </message>
+    <message>
+        <source>The page goes straight to the printer, not through ZooKeeper. What comes with it?</source>
+        <translation>这一页直接发给打印机，不经过 ZooKeeper。随它一起发去的还有什么？</translation>
+    </message>
+    <message>
+        <source>Point at the token of C1, and at the newest token of the printer. Some want C1 to check first: it can freeze right after the check.</source>
+        <translation>指出 C1 的令牌，以及打印机见过的最新令牌。有人会说让 C1 先检查一下：可它也可能刚检查完就被冻结。</translation>
+    </message>
+    <message>
+        <source>Refused: the printer has seen a larger token. A resource that checks tokens can stop C1; ZooKeeper cannot.</source>
+        <translation>被拒绝：打印机见过更大的令牌。检查令牌的资源拦得住 C1，ZooKeeper 拦不住。</translation>
+    </message>
+    <message>
+        <source>Both registries</source>
+        <translation>两个都应答</translation>
+    </message>
+    <message>
+        <source>A server that runs can answer.</source>
+        <translation>服务器只要在运行，就能应答。</translation>
+    </message>
+    <message>
+        <source>C2 asks at once, before S1 has noticed the partition</source>
+        <translation>C2 立刻查找，这时 S1 还没察觉网络分区</translation>
+    </message>
+    <message>
+        <source>Only ZooKeeper</source>
+        <translation>只有 ZooKeeper</translation>
+    </message>
+    <message>
+        <source>A consistent system is also the more available one.</source>
+        <translation>保证一致的系统，可用性也更高。</translation>
+    </message>
+    <message>
+        <source>Neither registry</source>
+        <translation>两个都不应答</translation>
+    </message>
+    <message>
+        <source>Nothing works in a room that is cut off.</source>
+        <translation>被隔开的机房里，什么都用不了。</translation>
+    </message>
+    <message>
+        <source>S1 crashes, and C2 is a new customer without a copy of the list</source>
+        <translation>S1 崩溃，而 C2 是新顾客，还没有缓存列表</translation>
+    </message>
+    <message>
+        <source>Only Eureka</source>
+        <translation>只有 Eureka</translation>
+    </message>
+    <message>
+        <source>S1 cannot know what has changed in the other rooms. Which registry minds that?</source>
+        <translation>S1 无法知道别的机房有什么变化。哪个注册中心在意这一点？</translation>
+    </message>
+    <message>
+        <source>Point at the last answer of each registry to C2. After lesson 11 many say both: S1 serves reads only while it follows a leader.</source>
+        <translation>指出两个注册中心上一次给 C2 的应答。学完第 11 课，很多人会选两个都应答：可 S1 只有在跟随 leader 时才处理读请求。</translation>
+    </message>
+    <message>
+        <source>Yes, C2 reaches a shop</source>
+        <translation>能，C2 连上一家商店</translation>
+    </message>
+    <message>
+        <source>No, C2 reaches no shop</source>
+        <translation>不能，C2 一家也连不上</translation>
+    </message>
+    <message>
+        <source>One wrong address makes the whole list useless.</source>
+        <translation>错了一个地址，整个列表就没用了。</translation>
+    </message>
+    <message>
+        <source>shop1 has crashed too, so both addresses are wrong</source>
+        <translation>shop1 也崩溃了，两个地址都是错的</translation>
+    </message>
+    <message>
+        <source>C2 cannot see the partition. How does it learn that an address is wrong, and what then?</source>
+        <translation>C2 看不到网络分区。它怎样才知道一个地址是错的？知道之后呢？</translation>
+    </message>
+    <message>
+        <source>Point at the two addresses, and at the call across the partition. Ask what the wrong address costs C2: one second.</source>
+        <translation>指出两个地址，以及那次跨越网络分区的调用。问问大家：错误的地址让 C2 付出了什么？一秒钟。</translation>
+    </message>
+    <message>
+        <source>That is CAP: in a partition (P), a system can stay consistent (C) or available on every side (A), but not both.</source>
+        <translation>这就是 CAP：网络分区（P）时，系统要么保持一致（C），要么两边都可用（A），不能兼得。</translation>
     </message>
 </context>
 <context>

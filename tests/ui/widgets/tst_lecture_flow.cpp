@@ -20,9 +20,9 @@ private slots:
     }
     void cleanup() { m_window.reset(); }
 
-    void playStopsAtEveryQuestionHoweverFast() {
+    void playStopsAtEveryQuestionAndRevealHoweverFast() {
         for (int pass = 0; pass < 2; ++pass) {
-            for (const char* end : {"will lead?", "it commits?", "write lost?", "leads then?"}) {
+            for (const char* end : {"will lead?", "S5 leads.", "it commits?", "other two.", "write lost?", "connection broke.", "leads then?"}) {
                 press(Qt::Key_Space);
                 QVERIFY2(headline().endsWith(end), qPrintable(headline()));
                 QVERIFY(m_window->stage().scene().bubbles.empty());
@@ -35,7 +35,7 @@ private slots:
         m_window->runActions().setStepSize(RunActions::Step::Beat);
         toTheCrash();
         const SimTime asked = view().now;
-        press(Qt::Key_PageDown);
+        press(Qt::Key_Right);
         QCOMPARE(view().now, asked);
         QVERIFY2(headline().contains("crashes S5"), qPrintable(headline()));
         press(Qt::Key_PageDown);
@@ -106,7 +106,7 @@ private:
         rest();
     }
     void toTheCrash() {
-        for (int i = 0; i < 3; ++i) press(Qt::Key_Space);
+        for (int i = 0; i < 5; ++i) press(Qt::Key_Space);
     }
     QString headline() const { return m_window->narration().headline(); }
     const ClusterView& view() const { return *m_window->feed().view(); }
