@@ -3518,6 +3518,513 @@
     </message>
 </context>
 <context>
+    <name>Faq</name>
+    <message>
+        <source>Elections</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>Writes and zxids</source>
+        <translation>写入与 zxid</translation>
+    </message>
+    <message>
+        <source>Crash and recovery</source>
+        <translation>崩溃与恢复</translation>
+    </message>
+    <message>
+        <source>Reads and consistency</source>
+        <translation>读取与一致性</translation>
+    </message>
+    <message>
+        <source>Sessions and ephemeral znodes</source>
+        <translation>会话与临时节点</translation>
+    </message>
+    <message>
+        <source>Watches</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Locks and recipes</source>
+        <translation>锁与典型应用</translation>
+    </message>
+    <message>
+        <source>Running an ensemble</source>
+        <translation>部署与运维</translation>
+    </message>
+    <message>
+        <source>CAP and service discovery</source>
+        <translation>CAP 与服务发现</translation>
+    </message>
+    <message>
+        <source>wrong</source>
+        <translation>错误</translation>
+    </message>
+    <message>
+        <source>half true</source>
+        <translation>只对一半</translation>
+    </message>
+    <message>
+        <source>sometimes wrong</source>
+        <translation>有时答错</translation>
+    </message>
+    <message>
+        <source>The usual answer is wrong</source>
+        <translation>常见的回答是错的</translation>
+    </message>
+    <message>
+        <source>The usual answer is half true</source>
+        <translation>常见的回答只对一半</translation>
+    </message>
+    <message>
+        <source>Some give a wrong answer</source>
+        <translation>有些人会答错</translation>
+    </message>
+    <message>
+        <source>Which server becomes the leader?</source>
+        <translation>选举时，哪台服务器会当选 leader？</translation>
+    </message>
+    <message>
+        <source>The one with the highest epoch, then the newest zxid, then the largest id, among the servers that vote, as soon as a quorum agrees on it.</source>
+        <translation>在参加投票的服务器中，先比 epoch，再比 zxid，最后比 id，最大的那台得到过半同意后当选。</translation>
+    </message>
+    <message>
+        <source>“The largest zxid wins, then the largest id.” That leaves out the epoch, which is compared first.</source>
+        <translation>“zxid 最大的获胜，相同再比 id。”这漏掉了最先比较的 epoch。</translation>
+    </message>
+    <message>
+        <source>How long is ZooKeeper out of service when its leader fails?</source>
+        <translation>leader 出故障后，ZooKeeper 要多久才能恢复服务？</translation>
+    </message>
+    <message>
+        <source>The election takes a fraction of a second. If the leader is frozen or cut off, its followers first wait for syncLimit ticks, here 10 seconds. A large tree adds time to synchronize.</source>
+        <translation>选举本身不到 1 秒。如果 leader 被冻结或被隔开，follower 要先等 syncLimit 个 tick，这里是 10 秒。数据树很大时，同步还要再花些时间。</translation>
+    </message>
+    <message>
+        <source>“An election takes 30 to 120 seconds.” No rule of the election waits that long when a quorum is there.</source>
+        <translation>“一次选举需要 30 到 120 秒。”只要过半服务器都在，选举中没有哪条规则要等这么久。</translation>
+    </message>
+    <message>
+        <source>Can there be a split brain, with two leaders at once?</source>
+        <translation>ZooKeeper 会不会脑裂，同时出现两个 leader？</translation>
+    </message>
+    <message>
+        <source>For a moment two servers may think that they lead. Only the one with a quorum can commit, so what is committed never splits.</source>
+        <translation>短时间内可能有两台服务器都以为自己是 leader。但只有得到过半支持的那台能提交，所以已提交的数据不会分裂。</translation>
+    </message>
+    <message>
+        <source>“The majority rule allows only one leader.” It allows only one that commits. The old one may still answer reads.</source>
+        <translation>“过半机制保证只有一个 leader。”它保证的是只有一个能提交。旧 leader 仍可能应答读请求。</translation>
+    </message>
+    <message>
+        <source>Five servers start one after another: which one leads?</source>
+        <translation>五台服务器依次启动，谁当 leader？</translation>
+    </message>
+    <message>
+        <source>The third, if all disks are empty and they start in the order of their ids: it completes the quorum and has the largest id so far. The other two find a leader and follow it.</source>
+        <translation>如果磁盘都是空的，并按 id 顺序启动，那就是第三台：它凑够了过半，而且此时 id 最大。后两台发现已有 leader，就直接跟随。</translation>
+    </message>
+    <message>
+        <source>Is the epoch in a vote the logical clock?</source>
+        <translation>选票里的 epoch 就是逻辑时钟吗？</translation>
+    </message>
+    <message>
+        <source>No, a vote has both. The logical clock counts the rounds of voting, and is forgotten when the process ends. The epoch counts leaders, and stays on disk.</source>
+        <translation>不是，选票里两个都有。逻辑时钟记的是投票的轮次，进程结束就忘了。epoch 记的是第几任 leader，保存在磁盘上。</translation>
+    </message>
+    <message>
+        <source>The old leader comes back: does it lead again?</source>
+        <translation>旧 leader 恢复后，会重新当 leader 吗？</translation>
+    </message>
+    <message>
+        <source>Not because it has led before. If there is a leader, it follows. In an election it loses to every server that has followed a newer leader.</source>
+        <translation>不会因为当过 leader 就再当。如果已有 leader，它就跟随。如果要选举，它会输给任何跟随过更新 leader 的服务器。</translation>
+    </message>
+    <message>
+        <source>How many servers must have a write before it succeeds?</source>
+        <translation>一次写入要写到多少台服务器上才算成功？</translation>
+    </message>
+    <message>
+        <source>More than half of all voters, on disk. The leader is one of the voters, so of five servers the leader and two followers are enough.</source>
+        <translation>所有投票服务器中的一半以上，而且要写到磁盘上。leader 也是其中一台，所以五台里有 leader 和两台 follower 就够了。</translation>
+    </message>
+    <message>
+        <source>“More than half of the followers.” The leader&apos;s own disk counts like any other.</source>
+        <translation>“一半以上的 follower。”leader 自己的磁盘同样算数。</translation>
+    </message>
+    <message>
+        <source>May a client write to a follower, or must it find the leader?</source>
+        <translation>写请求可以发给 follower 吗，还是必须找到 leader？</translation>
+    </message>
+    <message>
+        <source>It may write to any server. A follower passes the write on to the leader, and answers when it has applied the commit.</source>
+        <translation>可以发给任何一台服务器。follower 把写请求转发给 leader，等自己应用了这次提交再应答。</translation>
+    </message>
+    <message>
+        <source>What happens to the zxid when a new leader takes over?</source>
+        <translation>换了新 leader，zxid 会怎么变？</translation>
+    </message>
+    <message>
+        <source>The epoch grows and the counter starts again, so 1.5 is followed by 2.1.</source>
+        <translation>epoch 变大，计数器从头开始，所以 1.5 之后是 2.1。</translation>
+    </message>
+    <message>
+        <source>“The epoch grows by one, and the counter is 0.” An epoch may be skipped, and no write ever has the counter 0.</source>
+        <translation>“epoch 加一，计数器归零。”epoch 可能跳号，而且没有任何写入的计数器是 0。</translation>
+    </message>
+    <message>
+        <source>Two clients change one znode at the same time: whose change stays?</source>
+        <translation>两个客户端同时修改同一个 znode，最后算谁的？</translation>
+    </message>
+    <message>
+        <source>Without a version, that of the last one. If both send the version that they have read, that of the first one, and the other gets BADVERSION.</source>
+        <translation>不带版本时，算后到的。如果都带上各自读到的版本，就算先到的，另一个得到 BADVERSION。</translation>
+    </message>
+    <message>
+        <source>How does ZooKeeper keep all writes in order?</source>
+        <translation>ZooKeeper 怎么保证写入的顺序？</translation>
+    </message>
+    <message>
+        <source>The leader numbers them with zxids, and every server applies them in that order, each in its own time.</source>
+        <translation>leader 用 zxid 给它们编号，每台服务器都按这个顺序应用，只是各有快慢。</translation>
+    </message>
+    <message>
+        <source>“All clients see the same at every moment.” They see the same order, but not at the same moment.</source>
+        <translation>“任何时刻所有客户端看到的都一样。”顺序一样，时刻却不一定相同。</translation>
+    </message>
+    <message>
+        <source>Is ZAB a two-phase commit?</source>
+        <translation>ZAB 就是两阶段提交吗？</translation>
+    </message>
+    <message>
+        <source>It has two phases, PROPOSAL and COMMIT, but it waits only for a quorum. No follower can vote against a write, and there is no abort.</source>
+        <translation>它也有 PROPOSAL 和 COMMIT 两个阶段，但只等过半服务器。follower 不能投反对票，也没有回滚。</translation>
+    </message>
+    <message>
+        <source>Are the numbers of sequential znodes without gaps?</source>
+        <translation>顺序节点的编号是连续的吗？</translation>
+    </message>
+    <message>
+        <source>Do not count on it. The number counts every child that was ever created under that parent, sequential or not, and a deleted one leaves a gap.</source>
+        <translation>不能指望。编号记的是这个父节点下创建过的所有子节点，不管是不是顺序节点；删掉一个就留下一个空缺。</translation>
+    </message>
+    <message>
+        <source>The leader crashes: is a write lost that had succeeded?</source>
+        <translation>leader 崩溃了，已经写成功的数据会丢吗？</translation>
+    </message>
+    <message>
+        <source>No. A quorum has it on disk, and a quorum elects. So at least one voter has the write, and no server without it can win.</source>
+        <translation>不会。过半服务器已把它写入磁盘，而选举也需要过半。所以至少有一台投票的服务器有这次写入，没有它的服务器不可能当选。</translation>
+    </message>
+    <message>
+        <source>The leader crashes in the middle of a write: is the write lost?</source>
+        <translation>写到一半 leader 崩溃了，这次写入还算数吗？</translation>
+    </message>
+    <message>
+        <source>The log of the next leader decides: if the write is there, it is committed after all. Otherwise it is discarded.</source>
+        <translation>由下一任 leader 的日志决定：日志里有这次写入，它最终就会被提交；没有，就被丢弃。</translation>
+    </message>
+    <message>
+        <source>“Whatever was not committed is discarded.” A new leader commits its whole log, also what the old one had only proposed.</source>
+        <translation>“没提交的都会被丢弃。”新 leader 会提交自己的全部日志，包括旧 leader 只是提议过的写入。</translation>
+    </message>
+    <message>
+        <source>How does a server catch up after it has been down?</source>
+        <translation>服务器停机后重新加入，怎么补上缺的数据？</translation>
+    </message>
+    <message>
+        <source>The leader sends what the server lacks (DIFF), or the whole tree if that is too much (SNAP). What the leader does not have, the server must cut from its log (TRUNC).</source>
+        <translation>leader 把缺的部分发给它（DIFF）；缺得太多就发整棵数据树（SNAP）。leader 没有的内容，它必须从日志中截掉（TRUNC）。</translation>
+    </message>
+    <message>
+        <source>Do I always read the newest value?</source>
+        <translation>读到的一定是最新的数据吗？</translation>
+    </message>
+    <message>
+        <source>No. Each server answers from its own tree, which may be behind. You can be sure only of your own writes, and of what you have seen before.</source>
+        <translation>不一定。每台服务器都用自己的数据树应答，而它可能落后。能确定的只有自己的写入，以及自己已经看到过的内容。</translation>
+    </message>
+    <message>
+        <source>“Yes, all servers show the same data.” A write succeeds before all servers have applied it.</source>
+        <translation>“是的，所有服务器的数据都一样。”写入成功时，并非所有服务器都已应用它。</translation>
+    </message>
+    <message>
+        <source>Is it always the newest value if I call sync before I read?</source>
+        <translation>先 sync 再读，就一定能读到最新值吗？</translation>
+    </message>
+    <message>
+        <source>Almost always. But sync asks no quorum: a leader that was replaced and does not know it yet answers with old data.</source>
+        <translation>几乎总是。但 sync 不询问过半服务器：已被取代却还不知情的 leader 会用旧数据应答。</translation>
+    </message>
+    <message>
+        <source>“sync makes a read strongly consistent.” Only while the leader of your server is the real one.</source>
+        <translation>“sync 能让读变成强一致。”前提是你所连服务器的 leader 仍是真正的 leader。</translation>
+    </message>
+    <message>
+        <source>Can a client see older data after it has moved to another server?</source>
+        <translation>客户端换到另一台服务器，会不会读到更旧的数据？</translation>
+    </message>
+    <message>
+        <source>Not in the same session. A server that has applied less than the client has seen refuses it, and the client tries the next one.</source>
+        <translation>在同一个会话里不会。服务器已应用的比客户端见过的少，就会拒绝它，客户端再去试下一台。</translation>
+    </message>
+    <message>
+        <source>Does an ephemeral znode vanish as soon as its client is gone?</source>
+        <translation>客户端一下线，它的临时节点会马上消失吗？</translation>
+    </message>
+    <message>
+        <source>Only if the client closes its session. Otherwise it stays until the session has timed out, and up to a tick longer.</source>
+        <translation>只有客户端主动关闭会话才会。否则它要留到会话超时，最多还要再晚一个 tick。</translation>
+    </message>
+    <message>
+        <source>“Yes, it goes with the connection.” It goes with the session, and a session outlives its connection.</source>
+        <translation>“会，连接一断就消失。”它是随会话消失的，而连接断了会话还在。</translation>
+    </message>
+    <message>
+        <source>Does a client lose its session when its server crashes?</source>
+        <translation>客户端所连的服务器崩溃了，会话会丢吗？</translation>
+    </message>
+    <message>
+        <source>No, all servers know the session. If the client reaches another one in time, it keeps its session and its ephemeral znodes.</source>
+        <translation>不会，所有服务器都知道这个会话。只要客户端及时连上另一台，会话和临时节点都还在。</translation>
+    </message>
+    <message>
+        <source>When does a client learn that its session has expired?</source>
+        <translation>会话过期了，客户端什么时候才知道？</translation>
+    </message>
+    <message>
+        <source>With the client of ZooKeeper 3.8, not before it reaches a server again. Until then it knows at most that it is disconnected. Curator gives a session up by its own clock.</source>
+        <translation>用 ZooKeeper 3.8 的客户端，要等重新连上服务器才知道。在此之前，它最多知道自己断线了。Curator 会按自己的时钟放弃会话。</translation>
+    </message>
+    <message>
+        <source>“It is told when the session expires.” At that moment no server can reach it: that is why the session expires.</source>
+        <translation>“会话一过期，它就会收到通知。”那一刻没有服务器联系得上它，会话正是因此才过期的。</translation>
+    </message>
+    <message>
+        <source>I got a ConnectionLoss: was my write done?</source>
+        <translation>遇到 ConnectionLoss，刚才的写入到底执行了没有？</translation>
+    </message>
+    <message>
+        <source>Perhaps. The error says only that no answer came. Sync and read before you write again.</source>
+        <translation>可能执行了。这个错误只说明没有收到应答。再写之前，先 sync 再读一下。</translation>
+    </message>
+    <message>
+        <source>“It has failed, so try again.” The second try may do the same thing twice, or get NODEEXISTS.</source>
+        <translation>“失败了，重试就行。”重试可能把同一件事做两遍，或者得到 NODEEXISTS。</translation>
+    </message>
+    <message>
+        <source>Why did my service&apos;s znode vanish some time after a quick restart?</source>
+        <translation>服务很快重启了，临时节点为什么过一会儿还是没了？</translation>
+    </message>
+    <message>
+        <source>It still belonged to the old session, and went with it. After a restart, delete the old znode and create your own.</source>
+        <translation>它仍然属于旧会话，随旧会话一起消失了。重启之后，应当删除旧的 znode，再创建自己的。</translation>
+    </message>
+    <message>
+        <source>I set the session timeout to one second, so why does my znode stay longer?</source>
+        <translation>会话超时设成 1 秒，临时节点为什么没那么快消失？</translation>
+    </message>
+    <message>
+        <source>By default a server grants 2 to 20 ticks: 4 to 40 seconds with a tick of 2 seconds. Up to one more tick may pass before the session ends.</source>
+        <translation>默认情况下服务器只给 2 到 20 个 tick：tick 为 2 秒时就是 4 到 40 秒。会话真正结束，最多还要再过一个 tick。</translation>
+    </message>
+    <message>
+        <source>“The client&apos;s value counts.” The client only proposes; the server decides.</source>
+        <translation>“以客户端设置的值为准。”客户端只是提出要求，决定权在服务器。</translation>
+    </message>
+    <message>
+        <source>Does a watch stay, or do I have to set it again each time?</source>
+        <translation>监听是永久的吗，还是每次都要重新注册？</translation>
+    </message>
+    <message>
+        <source>A watch that came with a read fires once. Since ZooKeeper 3.6, addWatch sets watches that stay.</source>
+        <translation>随读操作注册的监听只触发一次。从 ZooKeeper 3.6 起，addWatch 可以注册一直有效的监听。</translation>
+    </message>
+    <message>
+        <source>“Every watch fires only once.” That was so until 3.5.</source>
+        <translation>“所有监听都只触发一次。”到 3.5 为止是这样。</translation>
+    </message>
+    <message>
+        <source>Can I miss a change before I have set my watch again?</source>
+        <translation>重新注册监听之前发生的变化，会不会漏掉？</translation>
+    </message>
+    <message>
+        <source>Yes, it brings no event. So read again with the new watch: you may miss steps in between, but never the last state.</source>
+        <translation>会，它不会产生事件。所以要带着新的监听再读一次：中间的步骤可能漏掉，最终的状态不会。</translation>
+    </message>
+    <message>
+        <source>“A watch reports every change.” It reports the first one, and is used up.</source>
+        <translation>“监听会报告每一次变化。”它只报告第一次，然后就用掉了。</translation>
+    </message>
+    <message>
+        <source>Do my watches survive a lost connection?</source>
+        <translation>断线重连之后，原来的监听还有效吗？</translation>
+    </message>
+    <message>
+        <source>Yes, in the same session: the Java client sets them again, and a watch from a read fires if its znode has changed. It never hears of a znode that came and went while it was away.</source>
+        <translation>在同一个会话里有效：Java 客户端会重新注册，随读操作注册的监听在 znode 有变化时就会触发。但断线期间创建又删除的 znode，它永远不会知道。</translation>
+    </message>
+    <message>
+        <source>“All missed events are delivered later.” No server keeps events. The new one only looks at its tree as it is now.</source>
+        <translation>“错过的事件之后都会补发。”没有服务器保存事件。新的服务器只查看此刻的数据树。</translation>
+    </message>
+    <message>
+        <source>Does a watch event hold the new data?</source>
+        <translation>监听事件里带有新数据吗？</translation>
+    </message>
+    <message>
+        <source>No. It has a type, a path and the state of the connection. The client has to read again, and may then find a still newer value.</source>
+        <translation>没有。事件里只有类型、路径和连接状态。客户端必须再读一次，那时读到的可能已经是更新的值。</translation>
+    </message>
+    <message>
+        <source>Why is my watcher called so late?</source>
+        <translation>我的 Watcher 为什么这么晚才被回调？</translation>
+    </message>
+    <message>
+        <source>Perhaps another callback is still running. A client has one EventThread, which calls all watchers and callbacks one after another. Leave slow work to another thread.</source>
+        <translation>可能是另一个回调还没结束。客户端只有一个 EventThread，所有 Watcher 和回调都由它依次调用。耗时的工作要交给别的线程。</translation>
+    </message>
+    <message>
+        <source>A lock is released: are all who wait woken up?</source>
+        <translation>锁释放时，所有等待的客户端都会被唤醒吗？</translation>
+    </message>
+    <message>
+        <source>Only the next one, if each watches the znode just before its own. If all watch the holder, all are woken: the herd effect.</source>
+        <translation>如果每个客户端只监听排在自己前面的那个 znode，就只唤醒下一个。如果都监听持有者，就会全部被唤醒，这就是羊群效应。</translation>
+    </message>
+    <message>
+        <source>The holder of a lock crashes: is the lock free at once?</source>
+        <translation>持有锁的客户端崩溃了，锁会马上释放吗？</translation>
+    </message>
+    <message>
+        <source>No. Its znode stays until its session has timed out, and the others wait that long.</source>
+        <translation>不会。它的 znode 要留到会话超时，其他客户端就得等这么久。</translation>
+    </message>
+    <message>
+        <source>“Yes, that is its advantage over a lock in Redis.” Both wait for a timeout. A session is only kept alive without any work of yours.</source>
+        <translation>“会，这正是它比 Redis 锁好的地方。”两者都要等超时。区别只是会话会自动续期，不用你操心。</translation>
+    </message>
+    <message>
+        <source>Can two clients hold the same lock at the same time?</source>
+        <translation>会不会有两个客户端同时持有同一把锁？</translation>
+    </message>
+    <message>
+        <source>Both can think so: a holder that was frozen for longer than its timeout does not know that it has lost the lock. A resource that checks fencing tokens can stop it.</source>
+        <translation>两个都可能这样认为：持有者被冻结的时间超过了超时，却不知道自己已经失去了锁。会检查 fencing token 的资源可以拦住它。</translation>
+    </message>
+    <message>
+        <source>“No, never.” That holds for the znodes, but not for what the clients think and do.</source>
+        <translation>“绝不可能。”对 znode 来说是这样，但客户端怎么想、怎么做是另一回事。</translation>
+    </message>
+    <message>
+        <source>The elected master loses its connection: is it still the master?</source>
+        <translation>选出来的 master 和 ZooKeeper 断开了，它还算 master 吗？</translation>
+    </message>
+    <message>
+        <source>It cannot know, so it must stop at once. If its session is still alive when it is back, it may go on.</source>
+        <translation>它无法知道，所以必须立刻停下。重新连上时如果会话还在，就可以继续。</translation>
+    </message>
+    <message>
+        <source>How many servers may fail?</source>
+        <translation>集群最多可以坏几台服务器？</translation>
+    </message>
+    <message>
+        <source>Fewer than half of all voters: one of three, one of four, two of five. Beyond that the rest serve nobody, not even reads, unless read-only mode is on.</source>
+        <translation>少于投票服务器的一半：三台坏一台，四台坏一台，五台坏两台。再多，剩下的就不再提供服务，连读也不行，除非开启了只读模式。</translation>
+    </message>
+    <message>
+        <source>Why should the number of servers be odd?</source>
+        <translation>为什么服务器最好是奇数台？</translation>
+    </message>
+    <message>
+        <source>Four servers can lose one, just as three can, and every write waits for one more disk. The fourth is a waste, but no danger to the data.</source>
+        <translation>四台和三台一样只能坏一台，而每次写入还要多等一块磁盘。第四台是浪费，但不会危及数据。</translation>
+    </message>
+    <message>
+        <source>“An even number leads to a tie or a split brain.” A half is no quorum: in an even split neither side commits.</source>
+        <translation>“偶数台会导致平票或脑裂。”一半不算过半：对半分开时，哪一边都不能提交。</translation>
+    </message>
+    <message>
+        <source>How do I place the servers in two data centres?</source>
+        <translation>只有两个机房，ZooKeeper 应该怎么部署？</translation>
+    </message>
+    <message>
+        <source>However you do it, one of the two has at least half of the votes, and its loss stops everything. Use a third place, so that each has fewer than half.</source>
+        <translation>不管怎么放，总有一个机房占了至少一半的票，它一出故障，整个集群就停了。要用上第三个地点，让每一处都少于一半。</translation>
+    </message>
+    <message>
+        <source>“Put a majority into each of them.” Two majorities always share a server, and it can be in only one place.</source>
+        <translation>“每个机房都放过半的服务器。”两个过半必有一台重合，而它只能在一个地方。</translation>
+    </message>
+    <message>
+        <source>Do more servers make ZooKeeper faster?</source>
+        <translation>多加几台服务器，ZooKeeper 会更快吗？</translation>
+    </message>
+    <message>
+        <source>It can serve more reads, because each server answers its own clients. Writes get no faster: the leader sends more, and waits for more disks.</source>
+        <translation>能承担更多的读，因为每台服务器各自应答自己的客户端。写不会更快：leader 要发得更多，还要等更多的磁盘。</translation>
+    </message>
+    <message>
+        <source>“Adding servers improves the performance.” Only that of reads, and observers do that without a larger quorum.</source>
+        <translation>“加服务器就能提高性能。”只对读成立，而加 observer 同样能做到，还不用等更多的确认。</translation>
+    </message>
+    <message>
+        <source>Can an observer stand in for a server that has failed?</source>
+        <translation>有服务器坏了，observer 能顶上吗？</translation>
+    </message>
+    <message>
+        <source>No, it never votes. It answers clients, and writes do not wait for it: that is what it is good for.</source>
+        <translation>不能，它从不投票。它能应答客户端，而写入不用等它，这才是它的用处。</translation>
+    </message>
+    <message>
+        <source>“Observers make the ensemble safer against failures.” Only voters count for a quorum.</source>
+        <translation>“observer 能提高集群的容错能力。”算过半时只数投票服务器。</translation>
+    </message>
+    <message>
+        <source>Does one slow disk slow down all writes?</source>
+        <translation>一块慢磁盘会拖慢所有写入吗？</translation>
+    </message>
+    <message>
+        <source>No, as long as a quorum of disks is fast. Only when the quorum needs a slow one does every write wait.</source>
+        <translation>只要过半的磁盘是快的，就不会。只有凑够过半非得用上慢磁盘时，每次写入才都要等。</translation>
+    </message>
+    <message>
+        <source>“Yes, so raise the timeouts.” The leader commits with the fastest quorum, and does not wait for the rest.</source>
+        <translation>“会，所以要调大超时。”leader 等到最快的过半服务器就提交，不等其余的。</translation>
+    </message>
+    <message>
+        <source>Is ZooKeeper CP or AP?</source>
+        <translation>ZooKeeper 是 CP 还是 AP？</translation>
+    </message>
+    <message>
+        <source>CP: without a quorum it refuses to serve. But only writes are strongly consistent; a read may be old.</source>
+        <translation>CP：未过半时它拒绝服务。但只有写是强一致的，读到的可能是旧数据。</translation>
+    </message>
+    <message>
+        <source>“CP, so everybody always reads the same.” A read asks one server, which may be behind.</source>
+        <translation>“是 CP，所以大家读到的总是一样。”读只问一台服务器，而它可能落后。</translation>
+    </message>
+    <message>
+        <source>Why do many prefer Eureka to ZooKeeper for finding services?</source>
+        <translation>做服务发现，为什么很多人选 Eureka 而不选 ZooKeeper？</translation>
+    </message>
+    <message>
+        <source>Eureka answers even when it is cut off. If its list is old, the caller tries the next address. ZooKeeper without a quorum names nobody.</source>
+        <translation>Eureka 即使被隔开也照样应答。列表旧了，调用方就试下一个地址。而 ZooKeeper 未过半时，一个地址也给不出。</translation>
+    </message>
+    <message>
+        <source>“Because each election stops ZooKeeper for minutes.” An election is short. What lasts is a partition, for the smaller side.</source>
+        <translation>“因为每次选举都让 ZooKeeper 停几分钟。”选举很短。真正持久的是网络分区，受影响的是少数的一方。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper is down altogether: can services still call each other?</source>
+        <translation>ZooKeeper 全部停机了，服务之间还能互相调用吗？</translation>
+    </message>
+    <message>
+        <source>Yes, if the callers have kept the last list. New services are not found, and those that have crashed stay in the list.</source>
+        <translation>能，只要调用方缓存了最后一份列表。但新的服务发现不了，已崩溃的服务也还留在列表里。</translation>
+    </message>
+</context>
+<context>
     <name>Headless</name>
     <message>
         <source>%1 cannot be written.</source>
@@ -7958,6 +8465,582 @@
     <message>
         <source>That is CAP: in a partition (P), a system can stay consistent (C) or available on every side (A), but not both.</source>
         <translation>这就是 CAP：网络分区（P）时，系统要么保持一致（C），要么两边都可用（A），不能兼得。</translation>
+    </message>
+    <message>
+        <source>Does a client get the timeout that it asks for?</source>
+        <translation>客户端要多长的超时，就能得到多长吗？</translation>
+    </message>
+    <message>
+        <source>C1 has asked for a timeout of 1 second and owns /short. C2 has asked for 5 minutes and owns /long. A tick is 2 seconds.</source>
+        <translation>C1 要求 1 秒的超时，拥有 /short。C2 要求 5 分钟，拥有 /long。一个 tick 是 2 秒。</translation>
+    </message>
+    <message>
+        <source>Next both clients crash. Is /short still there 3 seconds later?</source>
+        <translation>接下来两个客户端都崩溃。3 秒后 /short 还在吗？</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>能</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>不能</translation>
+    </message>
+    <message>
+        <source>The timeout that the client asks for is the one that counts.</source>
+        <translation>客户端要求多长的超时，就按多长算。</translation>
+    </message>
+    <message>
+        <source>A tick is 200 milliseconds</source>
+        <translation>一个 tick 是 200 毫秒</translation>
+    </message>
+    <message>
+        <source>The client proposes a timeout. Who decides?</source>
+        <translation>超时是客户端提出的。由谁决定？</translation>
+    </message>
+    <message>
+        <source>Yes. The server grants at least 2 ticks, so the timeout of C1 is 4 seconds, not 1.</source>
+        <translation>还在。服务器至少给 2 个 tick，所以 C1 的超时是 4 秒，而不是 1 秒。</translation>
+    </message>
+    <message>
+        <source>Now /short is gone. The leader ends sessions only once a tick, so that can take a tick longer than the timeout.</source>
+        <translation>现在 /short 消失了。leader 每个 tick 才清理一次会话，所以可能比超时再晚一个 tick。</translation>
+    </message>
+    <message>
+        <source>C2 has asked for 5 minutes. Is /long still there 40 seconds from now?</source>
+        <translation>C2 要求的是 5 分钟。再过 40 秒，/long 还在吗？</translation>
+    </message>
+    <message>
+        <source>A session timeout has no upper limit.</source>
+        <translation>会话超时没有上限。</translation>
+    </message>
+    <message>
+        <source>The servers allow 5 minutes</source>
+        <translation>服务器允许 5 分钟</translation>
+    </message>
+    <message>
+        <source>The server has a lower limit. Might it have an upper one?</source>
+        <translation>服务器有下限。会不会也有上限？</translation>
+    </message>
+    <message>
+        <source>No. The server grants at most 20 ticks, here 40 seconds. minSessionTimeout and maxSessionTimeout set the limits.</source>
+        <translation>不在了。服务器最多给 20 个 tick，这里是 40 秒。上下限由 minSessionTimeout 和 maxSessionTimeout 设定。</translation>
+    </message>
+    <message>
+        <source>The holder of a lock crashes: is the lock free at once?</source>
+        <translation>持有锁的客户端崩溃了，锁会马上释放吗？</translation>
+    </message>
+    <message>
+        <source>C1 has the lock, and C2 waits for it. Both have a session timeout of 10 seconds.</source>
+        <translation>C1 持有锁，C2 在等待。两者的会话超时都是 10 秒。</translation>
+    </message>
+    <message>
+        <source>Next C1 crashes, and its connection closes. Does C2 have the lock 8 seconds later?</source>
+        <translation>接下来 C1 崩溃，连接随之关闭。8 秒后 C2 拿到锁了吗？</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode goes with the connection.</source>
+        <translation>连接一断，临时节点就消失。</translation>
+    </message>
+    <message>
+        <source>C1 releases the lock first</source>
+        <translation>C1 先释放锁</translation>
+    </message>
+    <message>
+        <source>No, it still waits</source>
+        <translation>没有，还在等</translation>
+    </message>
+    <message>
+        <source>Can a server tell a client that has crashed from one that is about to come back?</source>
+        <translation>服务器分得清客户端是崩溃了，还是马上就会回来吗？</translation>
+    </message>
+    <message>
+        <source>No. The znode of C1 stays as long as its session, and the leader waits for the whole timeout.</source>
+        <translation>没有。只要 C1 的会话还在，它的 znode 就在，而 leader 要等满整个超时。</translation>
+    </message>
+    <message>
+        <source>The session of C1 has expired, its znode is gone, and C2 has the lock. A crash costs the others a session timeout.</source>
+        <translation>C1 的会话过期了，它的 znode 被删除，C2 拿到了锁。一次崩溃，要让其他客户端等一个会话超时。</translation>
+    </message>
+    <message>
+        <source>Does the largest zxid always win?</source>
+        <translation>zxid 最大的一定当选吗？</translation>
+    </message>
+    <message>
+        <source>S2 led epoch 1 and has a log up to 1.9. S1 and S3 went on without it, in epoch 2, but their logs end at 1.2.</source>
+        <translation>S2 曾是 epoch 1 的 leader，日志到 1.9。S1 和 S3 在没有它的情况下进入了 epoch 2，但日志只到 1.2。</translation>
+    </message>
+    <message>
+        <source>Next all three start together. Who will lead?</source>
+        <translation>接下来三台同时启动。谁会当 leader？</translation>
+    </message>
+    <message>
+        <source>S2</source>
+        <translation>S2</translation>
+    </message>
+    <message>
+        <source>The largest zxid always wins.</source>
+        <translation>zxid 最大的总是获胜。</translation>
+    </message>
+    <message>
+        <source>S2 has reached epoch 2 as well</source>
+        <translation>S2 也进入了 epoch 2</translation>
+    </message>
+    <message>
+        <source>S3</source>
+        <translation>S3</translation>
+    </message>
+    <message>
+        <source>A vote has three numbers. Which of them is compared first?</source>
+        <translation>选票里有三个数。最先比较的是哪一个？</translation>
+    </message>
+    <message>
+        <source>S3 leads. The epoch is compared first, so S2 lost with the largest zxid. Between S1 and S3 the larger id decided.</source>
+        <translation>S3 当选。最先比较的是 epoch，所以 S2 的 zxid 最大也没用。S1 和 S3 之间，id 大的获胜。</translation>
+    </message>
+    <message>
+        <source>S2 has cut 1.3 to 1.9 from its log. No quorum ever had these writes, so none of them was committed.</source>
+        <translation>S2 已从日志中截掉 1.3 到 1.9。这些写入从未到达过半服务器，所以都没有提交过。</translation>
+    </message>
+    <message>
+        <source>Must more than half of the followers have a write?</source>
+        <translation>一次写入必须到达一半以上的 follower 吗？</translation>
+    </message>
+    <message>
+        <source>S5 leads four followers. The disks of two of them, S1 and S2, now need 5 seconds for each write.</source>
+        <translation>S5 是 leader，有四台 follower。其中 S1 和 S2 的磁盘现在每次写入要 5 秒。</translation>
+    </message>
+    <message>
+        <source>Only half of the followers are fast. Next C1 creates /a. How long will C1 wait?</source>
+        <translation>只有一半的 follower 是快的。接下来 C1 创建 /a。C1 要等多久？</translation>
+    </message>
+    <message>
+        <source>Milliseconds</source>
+        <translation>几十毫秒</translation>
+    </message>
+    <message>
+        <source>5 seconds</source>
+        <translation>5 秒</translation>
+    </message>
+    <message>
+        <source>More than half of the followers must acknowledge a write.</source>
+        <translation>一次写入必须得到一半以上 follower 的确认。</translation>
+    </message>
+    <message>
+        <source>The leader&apos;s disk is slow, too</source>
+        <translation>leader 的磁盘也很慢</translation>
+    </message>
+    <message>
+        <source>Count the disks. Does the leader have one?</source>
+        <translation>数一数磁盘。leader 自己有没有？</translation>
+    </message>
+    <message>
+        <source>Milliseconds. S3, S4 and the leader itself have the write on disk: three of five voters are a quorum.</source>
+        <translation>几十毫秒。S3、S4 和 leader 自己都已写入磁盘：五台投票服务器中的三台，已经过半。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 have it on disk now, too. Nobody has waited for them.</source>
+        <translation>现在 S1 和 S2 也写入了磁盘。谁都没有等它们。</translation>
+    </message>
+    <message>
+        <source>Two of three servers are down: does the last one go on?</source>
+        <translation>三台服务器停了两台：最后一台还能服务吗？</translation>
+    </message>
+    <message>
+        <source>S1 has crashed, and C1 has still written 2 into /a: two of three servers are a quorum.</source>
+        <translation>S1 崩溃了，C1 仍然把 2 写进了 /a：三台中的两台已经过半。</translation>
+    </message>
+    <message>
+        <source>Next S2 crashes, too. 5 seconds later C1 reads /a from S3. What will it get?</source>
+        <translation>接下来 S2 也崩溃。5 秒后 C1 从 S3 读 /a。它会得到什么？</translation>
+    </message>
+    <message>
+        <source>2</source>
+        <translation>2</translation>
+    </message>
+    <message>
+        <source>Only writes need a quorum, so the last server still serves reads.</source>
+        <translation>只有写入才需要过半，所以最后一台仍然可以读。</translation>
+    </message>
+    <message>
+        <source>S2 does not crash</source>
+        <translation>S2 不崩溃</translation>
+    </message>
+    <message>
+        <source>An error</source>
+        <translation>一个错误</translation>
+    </message>
+    <message>
+        <source>Can S3 know whether the others have crashed, or go on without it?</source>
+        <translation>S3 能知道另外两台是崩溃了，还是撇开它继续工作吗？</translation>
+    </message>
+    <message>
+        <source>CONNECTIONLOSS. S3 has all the data, but one of three is no quorum: it serves nobody, not even reads.</source>
+        <translation>CONNECTIONLOSS。S3 有全部数据，但三台中的一台未过半：它不再提供服务，连读也不行。</translation>
+    </message>
+    <message>
+        <source>S1 is back, and two servers serve again. More than half must run: three can lose one, five can lose two.</source>
+        <translation>S1 回来了，两台服务器恢复了服务。必须有过半在运行：三台可以坏一台，五台可以坏两台。</translation>
+    </message>
+    <message>
+        <source>The leader fails: how long does nobody serve?</source>
+        <translation>leader 出了故障：服务会中断多久？</translation>
+    </message>
+    <message>
+        <source>S3 leads. A tick is 2 seconds here, and syncLimit is 5 ticks.</source>
+        <translation>S3 是 leader。这里一个 tick 是 2 秒，syncLimit 是 5 个 tick。</translation>
+    </message>
+    <message>
+        <source>Next the process of S3 crashes, and its connections close. Is there a new leader one second later?</source>
+        <translation>接下来 S3 的进程崩溃，连接随之关闭。1 秒后会有新的 leader 吗？</translation>
+    </message>
+    <message>
+        <source>No, not for a long time</source>
+        <translation>不会，还要等很久</translation>
+    </message>
+    <message>
+        <source>An election takes 30 to 120 seconds.</source>
+        <translation>一次选举需要 30 到 120 秒。</translation>
+    </message>
+    <message>
+        <source>S2 crashes as well</source>
+        <translation>S2 也崩溃</translation>
+    </message>
+    <message>
+        <source>What do S1 and S2 have to wait for, if their connections close at once?</source>
+        <translation>如果连接立刻关闭，S1 和 S2 还需要等什么？</translation>
+    </message>
+    <message>
+        <source>Yes, S2 leads. S1 and S2 saw their connections close, and the election took less than a second.</source>
+        <translation>会，S2 已经当选。S1 和 S2 发现连接关闭，选举用了不到 1 秒。</translation>
+    </message>
+    <message>
+        <source>S3 is back and follows S2.</source>
+        <translation>S3 回来了，跟随 S2。</translation>
+    </message>
+    <message>
+        <source>Next S2 freezes, and its connections stay open. Is there a new leader 8 seconds later?</source>
+        <translation>接下来 S2 被冻结，连接仍然开着。8 秒后会有新的 leader 吗？</translation>
+    </message>
+    <message>
+        <source>Yes, S3</source>
+        <translation>会，是 S3</translation>
+    </message>
+    <message>
+        <source>Followers notice every failure at once.</source>
+        <translation>任何故障 follower 都能立刻发现。</translation>
+    </message>
+    <message>
+        <source>We wait 4 seconds more</source>
+        <translation>再多等 4 秒</translation>
+    </message>
+    <message>
+        <source>No, both still follow S2</source>
+        <translation>不会，两台仍在跟随 S2</translation>
+    </message>
+    <message>
+        <source>How can a follower tell a frozen leader from a slow one?</source>
+        <translation>follower 怎么区分 leader 是被冻结了，还是只是慢？</translation>
+    </message>
+    <message>
+        <source>No. S1 and S3 hear nothing, but they wait for syncLimit ticks before they give up: 10 seconds.</source>
+        <translation>不会。S1 和 S3 收不到任何消息，但要等满 syncLimit 个 tick，也就是 10 秒，才会放弃。</translation>
+    </message>
+    <message>
+        <source>S3 leads now. The election was as quick as before: what took long was to notice that the leader was gone.</source>
+        <translation>现在 S3 当选了。选举和刚才一样快，花时间的是发现 leader 已经不在了。</translation>
+    </message>
+    <message>
+        <source>A service restarts quickly: whose znode is it?</source>
+        <translation>服务很快重启：这个 znode 是谁的？</translation>
+    </message>
+    <message>
+        <source>The service C1 has registered with an ephemeral znode, /shop. Its session timeout is 10 seconds.</source>
+        <translation>服务 C1 用临时节点 /shop 完成了注册。它的会话超时是 10 秒。</translation>
+    </message>
+    <message>
+        <source>C1 has crashed and was started again, as C2. Its create got NODEEXISTS, so C2 has written its data into /shop.</source>
+        <translation>C1 崩溃后重新启动，成了 C2。它的 create 得到 NODEEXISTS，于是 C2 把自己的数据写进了 /shop。</translation>
+    </message>
+    <message>
+        <source>C2 runs and keeps its session. Is /shop still there 15 seconds later?</source>
+        <translation>C2 一直在运行，会话也有效。15 秒后 /shop 还在吗？</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode belongs to the client that wrote it last.</source>
+        <translation>临时节点属于最后写它的客户端。</translation>
+    </message>
+    <message>
+        <source>C2 deletes /shop and creates its own</source>
+        <translation>C2 删除 /shop，再创建自己的</translation>
+    </message>
+    <message>
+        <source>Which session created /shop?</source>
+        <translation>/shop 是哪个会话创建的？</translation>
+    </message>
+    <message>
+        <source>No. /shop belonged to the session of C1, and went when that expired. Writing to a znode does not change its owner.</source>
+        <translation>不在了。/shop 属于 C1 的会话，会话过期时就被删除了。写入数据不会改变 znode 的所有者。</translation>
+    </message>
+    <message>
+        <source>C2 has created a /shop of its own, and this one stays. After a restart, delete the old znode and create your own.</source>
+        <translation>C2 创建了自己的 /shop，这一个会一直在。重启之后，应当删除旧的 znode，再创建自己的。</translation>
+    </message>
+    <message>
+        <source>All of ZooKeeper is down: can services still call each other?</source>
+        <translation>ZooKeeper 全部停机：服务之间还能互相调用吗？</translation>
+    </message>
+    <message>
+        <source>C1 runs a shop and has registered it. Its customer C2 follows the list of shops, and keeps a copy, as Curator does.</source>
+        <translation>C1 运行着一家商店，并已注册。顾客 C2 关注着商店列表，并像 Curator 那样缓存了一份。</translation>
+    </message>
+    <message>
+        <source>Next all three servers crash. 5 seconds later C2 needs a shop. Will it reach one?</source>
+        <translation>接下来三台服务器全部崩溃。5 秒后 C2 需要一家商店。它能调用到吗？</translation>
+    </message>
+    <message>
+        <source>Every call between services needs the registry.</source>
+        <translation>服务之间的每次调用都需要注册中心。</translation>
+    </message>
+    <message>
+        <source>The shop crashes as well</source>
+        <translation>商店也崩溃</translation>
+    </message>
+    <message>
+        <source>What does C2 need for a call, and where does it have that from?</source>
+        <translation>C2 发起调用需要什么？它是从哪里得到的？</translation>
+    </message>
+    <message>
+        <source>Yes. ZooKeeper did not answer, but C2 took the address from its copy, and called the shop directly.</source>
+        <translation>能。ZooKeeper 没有应答，但 C2 从缓存里取出地址，直接调用了商店。</translation>
+    </message>
+    <message>
+        <source>Now the shop has crashed, and C2 has called it in vain. Until ZooKeeper is back, nobody brings the copy up to date.</source>
+        <translation>现在商店崩溃了，C2 白白调用了一次。在 ZooKeeper 恢复之前，这份缓存不会再更新。</translation>
+    </message>
+    <message>
+        <source>sync, then read: is that always the newest value?</source>
+        <translation>先 sync 再读：一定是最新值吗？</translation>
+    </message>
+    <message>
+        <source>S3 is cut off and has not noticed it yet. S1 and S2 have elected S2, and have committed a new price: 20.</source>
+        <translation>S3 被隔开了，但还没有察觉。S1 和 S2 已选出 S2，并提交了新价格：20。</translation>
+    </message>
+    <message>
+        <source>C1 is still a client of S3. Next it sends sync and reads the price. What will it get?</source>
+        <translation>C1 仍然连着 S3。接下来它先发 sync，再读价格。它会得到什么？</translation>
+    </message>
+    <message>
+        <source>10</source>
+        <translation>10</translation>
+    </message>
+    <message>
+        <source>20</source>
+        <translation>20</translation>
+    </message>
+    <message>
+        <source>After sync a read always has the newest value.</source>
+        <translation>sync 之后读到的一定是最新值。</translation>
+    </message>
+    <message>
+        <source>No value</source>
+        <translation>得不到任何值</translation>
+    </message>
+    <message>
+        <source>A sync needs a quorum, like a write.</source>
+        <translation>sync 和写入一样，需要过半服务器。</translation>
+    </message>
+    <message>
+        <source>A sync catches up with the leader. Which server does S3 take for the leader?</source>
+        <translation>sync 是向 leader 看齐。S3 认为谁是 leader？</translation>
+    </message>
+    <message>
+        <source>10, the old price. A sync asks no quorum, and S3 thinks that it leads, so it answered by itself.</source>
+        <translation>10，旧价格。sync 不询问过半服务器，而 S3 以为自己还是 leader，于是自己就应答了。</translation>
+    </message>
+    <message>
+        <source>S3 has stepped down, and the gap has closed. To be sure even here, write before you read: a write needs a quorum.</source>
+        <translation>S3 已经退位，这段空当结束了。要在这种情况下也有把握，就先写再读：写入需要过半服务器。</translation>
+    </message>
+    <message>
+        <source>Two data centres: may either of them fail?</source>
+        <translation>两个机房：任何一个都可以出故障吗？</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 are in one data centre. S4 and the leader S5 are in the other.</source>
+        <translation>S1、S2 和 S3 在一个机房。S4 和 leader S5 在另一个机房。</translation>
+    </message>
+    <message>
+        <source>Next the data centre of S1, S2 and S3 loses its power. Who leads half a minute later?</source>
+        <translation>接下来 S1、S2 和 S3 所在的机房停电。半分钟后谁是 leader？</translation>
+    </message>
+    <message>
+        <source>S5</source>
+        <translation>S5</translation>
+    </message>
+    <message>
+        <source>A majority of the servers that still run is enough.</source>
+        <translation>只要在还在运行的服务器中过半就够了。</translation>
+    </message>
+    <message>
+        <source>S3 is in a third place</source>
+        <translation>S3 在第三个地点</translation>
+    </message>
+    <message>
+        <source>Nobody</source>
+        <translation>没有 leader</translation>
+    </message>
+    <message>
+        <source>A quorum is more than half of which servers?</source>
+        <translation>过半，指的是哪些服务器的一半以上？</translation>
+    </message>
+    <message>
+        <source>Nobody. S4 and S5 have all the data, but only 2 votes, 3 needed. The second data centre has not helped.</source>
+        <translation>没有 leader。S4 和 S5 有全部数据，但只有 2 票，需要 3 票。第二个机房没起作用。</translation>
+    </message>
+    <message>
+        <source>With S3 there is a leader again. In a third place S3 would have kept running: two, two and one can lose any place.</source>
+        <translation>有了 S3，又选出了 leader。如果 S3 在第三个地点，它就不会停：按两台、两台、一台部署，任何一处都可以出故障。</translation>
+    </message>
+    <message>
+        <source>Two clients change one znode: whose change stays?</source>
+        <translation>两个客户端修改同一个 znode：最后算谁的？</translation>
+    </message>
+    <message>
+        <source>C1 and C2 have both read a stock of 10, in version 0. C1 sells one piece, C2 sells two.</source>
+        <translation>C1 和 C2 都读到库存是 10，版本为 0。C1 卖出一件，C2 卖出两件。</translation>
+    </message>
+    <message>
+        <source>Next C1 writes 9 and C2 writes 8, both with version 0. C1&apos;s write reaches the leader first. What stays?</source>
+        <translation>接下来 C1 写 9，C2 写 8，都带着版本 0。C1 的写入先到达 leader。最后是多少？</translation>
+    </message>
+    <message>
+        <source>9</source>
+        <translation>9</translation>
+    </message>
+    <message>
+        <source>8</source>
+        <translation>8</translation>
+    </message>
+    <message>
+        <source>The last write always wins.</source>
+        <translation>总是最后一次写入获胜。</translation>
+    </message>
+    <message>
+        <source>C2 writes again, without a version</source>
+        <translation>C2 不带版本再写一次</translation>
+    </message>
+    <message>
+        <source>Two writes that conflict are both refused.</source>
+        <translation>两次写入冲突时，都会被拒绝。</translation>
+    </message>
+    <message>
+        <source>Which version does /stock have when the second write arrives?</source>
+        <translation>第二次写入到达时，/stock 的版本是多少？</translation>
+    </message>
+    <message>
+        <source>9. The write of C1 made it version 1. That of C2 was meant for version 0, so C2 got BADVERSION.</source>
+        <translation>是 9。C1 的写入把版本变成了 1。C2 的写入针对的是版本 0，所以 C2 得到 BADVERSION。</translation>
+    </message>
+    <message>
+        <source>Now C2 has written 8 without a version. Nothing is compared, the last write wins, and the sale of C1 is forgotten.</source>
+        <translation>现在 C2 不带版本写入了 8。没有任何比较，最后一次写入获胜，C1 卖出的那件就漏记了。</translation>
+    </message>
+    <message>
+        <source>Does a client hear what happened while it was away?</source>
+        <translation>客户端断线期间发生的事，它还能知道吗？</translation>
+    </message>
+    <message>
+        <source>C1 has two watches: one on /price, and one on /job, which does not exist yet.</source>
+        <translation>C1 有两个监听：一个在 /price 上，一个在还不存在的 /job 上。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed, and C1 reaches no other server. Since then the price has changed, and /job was created and deleted.</source>
+        <translation>S1 崩溃了，C1 连不上别的服务器。此后价格变了，/job 被创建，又被删除。</translation>
+    </message>
+    <message>
+        <source>Next C1 connects again, in the same session. Of what will it be notified?</source>
+        <translation>接下来 C1 在同一个会话中重新连上。它会收到哪些通知？</translation>
+    </message>
+    <message>
+        <source>Of nothing</source>
+        <translation>什么也收不到</translation>
+    </message>
+    <message>
+        <source>Watches are lost with the connection.</source>
+        <translation>连接一断，监听就没了。</translation>
+    </message>
+    <message>
+        <source>Only of /price</source>
+        <translation>只有 /price 的</translation>
+    </message>
+    <message>
+        <source>Of /price and /job</source>
+        <translation>/price 和 /job 的都有</translation>
+    </message>
+    <message>
+        <source>The servers keep all events for a client that is away.</source>
+        <translation>服务器会为断线的客户端保存所有事件。</translation>
+    </message>
+    <message>
+        <source>/job is there again when C1 returns</source>
+        <translation>C1 回来时 /job 又存在了</translation>
+    </message>
+    <message>
+        <source>The new server has only its tree as it is now. What can it see there?</source>
+        <translation>新的服务器只有此刻的数据树。它能从中看出什么？</translation>
+    </message>
+    <message>
+        <source>Only of /price. C1 sent its watches again, and the server looked at its tree: a newer price, and no trace of /job.</source>
+        <translation>只有 /price 的。C1 重新发送了监听，服务器查看自己的数据树：价格更新了，而 /job 没留下任何痕迹。</translation>
+    </message>
+    <message>
+        <source>/job was created once more, and this time C1 has heard of it: the watch has survived the lost connection.</source>
+        <translation>/job 又被创建了一次，这回 C1 收到了通知：断线之后，监听依然有效。</translation>
+    </message>
+    <message>
+        <source>May a client write to a follower?</source>
+        <translation>客户端可以向 follower 写入吗？</translation>
+    </message>
+    <message>
+        <source>S3 leads. C1 is connected to S1, a follower.</source>
+        <translation>S3 是 leader。C1 连接的是 follower S1。</translation>
+    </message>
+    <message>
+        <source>Next C1 creates /a. What will S1 do with the request?</source>
+        <translation>接下来 C1 创建 /a。S1 会怎么处理这个请求？</translation>
+    </message>
+    <message>
+        <source>Refuse it</source>
+        <translation>拒绝它</translation>
+    </message>
+    <message>
+        <source>Followers serve only reads.</source>
+        <translation>follower 只处理读请求。</translation>
+    </message>
+    <message>
+        <source>Send C1 to the leader</source>
+        <translation>让 C1 改连 leader</translation>
+    </message>
+    <message>
+        <source>A client that writes has to find the leader.</source>
+        <translation>要写入的客户端必须自己找到 leader。</translation>
+    </message>
+    <message>
+        <source>Pass it on to the leader</source>
+        <translation>把它转发给 leader</translation>
+    </message>
+    <message>
+        <source>Does a client know which server leads?</source>
+        <translation>客户端知道哪台服务器是 leader 吗？</translation>
+    </message>
+    <message>
+        <source>S1 passed the write on to the leader S3, and answered C1 when it had applied the commit itself.</source>
+        <translation>S1 把写请求转发给了 leader S3，等自己应用了这次提交之后，再应答 C1。</translation>
+    </message>
+    <message>
+        <source>All writes go through the leader, but no client needs to know which server that is.</source>
+        <translation>所有写入都经过 leader，但客户端不需要知道谁是 leader。</translation>
     </message>
 </context>
 <context>
@@ -15105,6 +16188,73 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::FaqPage</name>
+    <message>
+        <source>Questions people ask</source>
+        <translation>常见问题</translation>
+    </message>
+    <message>
+        <source>Questions from interviews and forums, each answered by a run (F4)</source>
+        <translation>来自面试和论坛的问题，每个都用一次运行来回答（F4）</translation>
+    </message>
+    <message>
+        <source>Search in English or Chinese: split brain, herd effect …</source>
+        <translation>用中文或英文搜索：脑裂、羊群效应……</translation>
+    </message>
+    <message>
+        <source>Search the questions</source>
+        <translation>搜索问题</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Usual answer</source>
+        <translation>常见的回答</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>Show it in a run</source>
+        <translation>在运行中查看</translation>
+    </message>
+    <message>
+        <source>Opens the run at the moment that answers the question (Enter)</source>
+        <translation>打开这次运行，停在回答这个问题的时刻（Enter）</translation>
+    </message>
+    <message>
+        <source>Let me predict first</source>
+        <translation>让我先预测</translation>
+    </message>
+    <message>
+        <source>Opens the run at its question, before the answer (Shift+Enter)</source>
+        <translation>打开这次运行，停在提问处，先不揭晓答案（Shift+Enter）</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>所有主题</translation>
+    </message>
+    <message>
+        <source>No question has all these words: try fewer, or others.</source>
+        <translation>没有问题包含所有这些词：请少用几个词，或换别的词。</translation>
+    </message>
+    <message>
+        <source>No question of this topic has all these words: choose “All topics”.</source>
+        <translation>这个主题下没有问题包含所有这些词：请选择“所有主题”。</translation>
+    </message>
+    <message>
+        <source>Run: %1</source>
+        <translation>运行：%1</translation>
+    </message>
+</context>
+<context>
     <name>zab::FaultActions</name>
     <message>
         <source>Crash</source>
@@ -17162,6 +18312,10 @@ S%1 多一次写入</translation>
     <message>
         <source>↑ and ↓ choose, Enter opens, Esc closes.</source>
         <translation>↑ 和 ↓ 选择，Enter 打开，Esc 关闭。</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>问题</translation>
     </message>
 </context>
 <context>

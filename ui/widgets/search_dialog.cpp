@@ -5,6 +5,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/appearance.h"
+#include "ui/widgets/faq_page.h"
 #include "ui/widgets/main_window.h"
 #include "ui/widgets/room_font.h"
 #include "ui/widgets/stage_view.h"
@@ -34,6 +35,8 @@ SearchDialog::SearchDialog(MainWindow& window)
     addScripts(tr("Scenario"), m_documents.scenarios());
     addScripts(tr("Exhibit"), m_documents.rules());
     addScripts(tr("Exhibit"), m_documents.museum());
+    if (auto* page = window.findChild<FaqPage*>())
+        for (const FaqEntry& asked : faqEntries()) m_entries.push_back({tr("Question"), faqWords(asked.question), {}, faqFurtherWords(asked), [page, entry = &asked] { page->open(entry); }});
     addMenu(window.menuBar()->actions(), {});
     search();
 }

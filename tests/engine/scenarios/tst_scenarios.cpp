@@ -74,7 +74,7 @@ class TestScenarios : public QObject {
 private slots:
     void holds_data() {
         QTest::addColumn<QString>("path");
-        for (const char* folder : {"resources/scenarios", "resources/lessons", "resources/exhibits", "tests/engine/scenarios/histories"}) {
+        for (const char* folder : {"resources/scenarios", "resources/lessons", "resources/exhibits", "resources/questions", "tests/engine/scenarios/histories"}) {
             const QDir dir(QString(ZAB_SOURCE_DIR "/") + folder);
             for (const QString& name : dir.entryList({"*.lab"}, QDir::Files, QDir::Name))
                 QTest::newRow(qPrintable(QString(folder) + "/" + name)) << dir.filePath(name);
@@ -97,8 +97,8 @@ private slots:
     // What a scenario shows must not hang on the luck of one seed. One that does says why: "# The seed matters: ...".
     void holdsUnderOtherSeeds_data() {
         QTest::addColumn<QString>("path");
-        const QDir dir(ZAB_SOURCE_DIR "/resources/scenarios");
-        for (const QString& name : dir.entryList({"*.lab"}, QDir::Files, QDir::Name)) QTest::newRow(qPrintable(name)) << dir.filePath(name);
+        for (const QDir& dir : {QDir(ZAB_SOURCE_DIR "/resources/scenarios"), QDir(ZAB_SOURCE_DIR "/resources/questions")})
+            for (const QString& name : dir.entryList({"*.lab"}, QDir::Files, QDir::Name)) QTest::newRow(qPrintable(name)) << dir.filePath(name);
     }
     void holdsUnderOtherSeeds() {
         QFETCH(QString, path);

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Questions that people ask about ZooKeeper, each with its answer and the moment of a run that shows it.
+#pragma once
+
+#include "engine/script/script.h"
+
+#include <QString>
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+namespace zab {
+
+enum class FaqTopic : std::uint8_t { Election,
+                                     Writes,
+                                     Recovery,
+                                     Reads,
+                                     Sessions,
+                                     Watches,
+                                     Locks,
+                                     Operations,
+                                     Cap,
+                                     Count_ };
+/// How a question is mostly answered. SomeSay: a wrong answer is heard beside right ones.
+enum class UsualAnswer : std::uint8_t { Unremarkable,
+                                        SomeSay,
+                                        HalfTrue,
+                                        Wrong };
+
+/// A text of a script, named so that it is found again when the texts are reworded.
+struct FaqMoment {
+    enum class Kind : std::uint8_t {
+        Answer,  ///< what answers the question of that number: its reveal, else the text after it
+        Text,    ///< the say, ask or reveal of that number
+        LastText,
+    } kind = Kind::LastText;
+    int number = 0;  ///< from 1
+};
+
+/// Its texts are English; faqWords() translates them.
+struct FaqEntry {
+    FaqTopic topic = FaqTopic::Election;
+    const char* run = "";  ///< among the resources, without ".lab": "lessons/04-zxid"
+    FaqMoment moment;
+    const char* question = "";
+    const char* answer = "";
+    const char* keywords = "";  ///< words of interviews and textbooks in both languages; searched, never shown
+    UsualAnswer verdict = UsualAnswer::Unremarkable;
+    const char* usual = "";  ///< what is said, and where that is wrong; empty if unremarkable
+
+    QString path() const { return QStringLiteral(":/%1.lab").arg(QLatin1String(run)); }
+};
+
+/// Topic by topic. The entries live as long as the program.
+std::span<const FaqEntry> faqEntries();
+
+/// A text of an entry in the present language.
+QString faqWords(const char* text);
+QString faqTopicTitle(FaqTopic topic);
+/// For a column "Usual answer": "half true". Like the heading, empty if unremarkable.
+QString faqVerdictWord(UsualAnswer verdict);
+QString faqVerdictHeading(UsualAnswer verdict);
+/// All but its question that an entry is found by, in the present language.
+QString faqFurtherWords(const FaqEntry& entry);
+
+/// The entries that have all typed words, in either language: first those with them in the question, then in the keywords, then anywhere.
+/// Without words all entries, in their order. `language`: the present one, "en" or "zh_CN".
+std::vector<const FaqEntry*> findFaq(const QString& typed, const QString& language);
+
+/// Texts of a script, counted from 1: so many times "next text" leads there from its beginning.
+struct FaqPlace {
+    int answer = 0;
+    int question = 0;  ///< the last ask before the answer; 0 if there is none
+};
+/// Nothing if the script has no such moment. O(statements).
+std::optional<FaqPlace> faqPlaceIn(const Script& script, FaqMoment moment);
+/// Reads and parses the entry's file; nothing if that fails.
+std::optional<Script> faqScript(const FaqEntry& entry);
+
+}  // namespace zab
