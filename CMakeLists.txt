@@ -57,6 +57,9 @@ if(ZAB_PURE_ENGINE)
     find_package(Qt6 6.4 REQUIRED COMPONENTS Core Test)
 else()
     find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Svg PrintSupport Test LinguistTools)
+    find_package(PkgConfig REQUIRED)
+    pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.74)
+    pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
     find_package(QCustomPlotQt6 QUIET)
     if(NOT TARGET QCustomPlotQt6::QCustomPlotQt6)
         # Elsewhere than on Debian QCustomPlot brings no CMake package.
@@ -143,7 +146,8 @@ zab_library(zab_engine FOLDERS ${engineFolders} LINK Threads::Threads)
 if(NOT ZAB_PURE_ENGINE)
     zab_library(zab_host FOLDERS engine/host LINK zab_engine Qt6::Core Qt6::Network)
     zab_library(zab_ui_core FOLDERS ui/bridge ui/lens ui/models ui/scene ui/text ui/theme LINK zab_host zab_resources Qt6::Gui)
-    zab_library(zab_ui FOLDERS ui/widgets LINK zab_ui_core Qt6::Widgets Qt6::Svg QCustomPlotQt6::QCustomPlotQt6)
+    zab_library(zab_ui FOLDERS ui/phones ui/widgets LINK zab_ui_core Qt6::Widgets Qt6::Svg QCustomPlotQt6::QCustomPlotQt6
+        PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
 endif()
 
 # --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------
@@ -153,7 +157,7 @@ if(NOT ZAB_PURE_ENGINE)
     qt_add_library(zab_resources STATIC "${PROJECT_BINARY_DIR}/resources.cpp")
     target_link_libraries(zab_resources PUBLIC Qt6::Core)
     file(GLOB resourceFiles CONFIGURE_DEPENDS resources/lessons/*.lab resources/scenarios/*.lab resources/exhibits/*.lab resources/icons/*
-        resources/questions/*.lab resources/ZOOKEEPER*.md)
+        resources/questions/*.lab resources/phone/* resources/ZOOKEEPER*.md)
     if(resourceFiles)
         qt_add_resources(zab_resources files PREFIX "/" BASE resources FILES ${resourceFiles})
     endif()

@@ -17283,6 +17283,146 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::PhoneCover</name>
+    <message>
+        <source>This computer only: no phone can open this address</source>
+        <translation>仅限本机：手机无法打开此地址</translation>
+    </message>
+    <message>
+        <source>Scan to see the stage and to vote</source>
+        <translation>扫码观看演示区并作答</translation>
+    </message>
+    <message>
+        <source>Phones: %1</source>
+        <translation>手机：%1 部</translation>
+    </message>
+    <message>
+        <source>QR code for %1</source>
+        <translation>%1 的二维码</translation>
+    </message>
+    <message>
+        <source>Q hides and shows this code</source>
+        <translation>按 Q 隐藏或显示二维码</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PhoneDialog</name>
+    <message>
+        <source>Phones</source>
+        <translation>手机</translation>
+    </message>
+    <message>
+        <source>Which network are the phones in?</source>
+        <translation>手机连接的是哪个网络？</translation>
+    </message>
+    <message>
+        <source>Switch on</source>
+        <translation>开启</translation>
+    </message>
+    <message>
+        <source>This computer only</source>
+        <translation>仅限本机</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>No port can be opened on %1: choose another address, or close the program that uses the ports.</source>
+        <translation>无法在 %1 上打开端口：请选择其他地址，或关闭占用端口的程序。</translation>
+    </message>
+    <message>
+        <source>Only a browser on this computer can see the stage, its sentence and the question, and vote; no phone can.</source>
+        <translation>只有本机的浏览器能看到演示区、讲解和问题并作答，手机不能。</translation>
+    </message>
+    <message>
+        <source>Anybody who can reach %1 and has the QR code can see the stage, its sentence and the question, unencrypted, and vote.</source>
+        <translation>任何能访问 %1 并拿到二维码的人都能看到演示区、讲解和问题（传输不加密），并且可以作答。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PhoneRoom</name>
+    <message>
+        <source>Let phones join…</source>
+        <translation>允许手机加入…</translation>
+    </message>
+    <message>
+        <source>The phones of the class show the stage and vote. You choose the network first.</source>
+        <translation>学生可以用手机观看演示区并作答。请先选择网络。</translation>
+    </message>
+    <message>
+        <source>Show the QR code</source>
+        <translation>显示二维码</translation>
+    </message>
+</context>
+<context>
+    <name>zab::PhoneSite</name>
+    <message>
+        <source>The stage, as the projector shows it</source>
+        <translation>演示区，与投影上的画面相同</translation>
+    </message>
+    <message>
+        <source>Enlarge the picture</source>
+        <translation>放大画面</translation>
+    </message>
+    <message>
+        <source>Show the whole picture</source>
+        <translation>显示完整画面</translation>
+    </message>
+    <message>
+        <source>Nothing is shown at the moment.</source>
+        <translation>目前没有显示内容。</translation>
+    </message>
+    <message>
+        <source>Tap one option.</source>
+        <translation>请轻触一个选项。</translation>
+    </message>
+    <message>
+        <source>Sending your vote…</source>
+        <translation>正在发送你的选择…</translation>
+    </message>
+    <message>
+        <source>Your vote is counted. Tap another option to change it.</source>
+        <translation>你的选择已计入。轻触其他选项可以更改。</translation>
+    </message>
+    <message>
+        <source>Voting is closed.</source>
+        <translation>作答已结束。</translation>
+    </message>
+    <message>
+        <source>Your last tap was not counted.</source>
+        <translation>你最后一次的选择未被计入。</translation>
+    </message>
+    <message>
+        <source>Your vote</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Right answer</source>
+        <translation>正确答案</translation>
+    </message>
+    <message>
+        <source>You were right.</source>
+        <translation>你答对了。</translation>
+    </message>
+    <message>
+        <source>Option %1 is right.</source>
+        <translation>正确答案是选项 %1。</translation>
+    </message>
+    <message>
+        <source>The connection is lost. Trying again…</source>
+        <translation>连接已断开，正在重试…</translation>
+    </message>
+    <message>
+        <source>This address has expired. Scan the QR code again.</source>
+        <translation>此地址已失效，请重新扫描二维码。</translation>
+    </message>
+    <message>
+        <source>This page needs JavaScript.</source>
+        <translation>此页面需要 JavaScript。</translation>
+    </message>
+</context>
+<context>
     <name>zab::PlanMenus</name>
     <message>
         <source>%1. %2</source>

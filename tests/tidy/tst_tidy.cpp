@@ -65,7 +65,7 @@ const QHash<QString, int>& levels() {
         {"engine/host", 12},
         {"ui/lens", 13},      {"ui/text", 13},      {"ui/theme", 13},
         {"ui/bridge", 14},
-        {"ui/models", 15},
+        {"ui/models", 15},    {"ui/phones", 15},
         {"ui/scene", 16},
         {"ui/widgets", 17},
         {"app", 18},

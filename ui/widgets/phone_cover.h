@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A white sheet over the window with the QR code, its address in letters and the number of phones. Black on white in every theme: cameras want it so.
+#pragma once
+
+#include <QImage>
+#include <QPointer>
+#include <QWidget>
+
+namespace zab {
+
+class PhoneCover : public QWidget {
+    Q_OBJECT
+
+public:
+    /// `loopback`: the sheet says that no phone can open `url`.
+    PhoneCover(QWidget& window, QString url, bool loopback);
+
+    /// While it covers, a click or any key without Ctrl, Alt or Meta takes it away and does nothing else: a clicker makes no step unseen.
+    void setCovering(bool on);
+    void setPhones(int phones);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void changeEvent(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+
+private:
+    QString heading() const;
+    QString count() const;
+    void retranslate();
+
+    QString m_url;
+    QImage m_code;
+    bool m_loopback;
+    int m_phones = 0;
+    QPointer<QWidget> m_focusBefore;
+};
+
+}  // namespace zab
