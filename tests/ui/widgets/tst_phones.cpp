@@ -353,14 +353,8 @@ private slots:
         QCOMPARE(phone.valueOf("document.documentElement.scrollWidth"), 360);
         QCOMPARE(phone.valueOf("[...document.querySelectorAll('button')].every(b => b.offsetHeight >= 44)"), true);
 
-        phone.tap("#options button:nth-child(2)");
-        SOON(hall.counts == Counts({0, 1, 0}));
-        phone.tap("#options button:nth-child(3)");
-        SOON(hall.counts == Counts({0, 0, 1}));
-        phone.valueOf("window.old = true; location.reload()");
-        SOON(phone.valueOf("!window.old && document.querySelector('[aria-pressed=true] b').textContent") == "3");
-        QCOMPARE(hall.room.phones(), 1);
-        QCOMPARE(phone.valueOf("document.cookie"), "");
+        tapAndReload(hall, phone);
+        if (QTest::currentTestFailed()) return;
 
         question.open = false;
         question.right = 1;
@@ -374,6 +368,18 @@ private slots:
         hall.room.switchOn->setChecked(false);
         SOON(phone.text("#trouble") == QString::fromUtf8("连接已断开，正在重试…"));
         hall.look.setLanguage("en");
+    }
+
+private:
+    static void tapAndReload(const Hall& hall, BrowserPhone& phone) {
+        phone.tap("#options button:nth-child(2)");
+        SOON(hall.counts == Counts({0, 1, 0}));
+        phone.tap("#options button:nth-child(3)");
+        SOON(hall.counts == Counts({0, 0, 1}));
+        phone.valueOf("window.old = true; location.reload()");
+        SOON(phone.valueOf("!window.old && document.querySelector('[aria-pressed=true] b').textContent") == "3");
+        QCOMPARE(hall.room.phones(), 1);
+        QCOMPARE(phone.valueOf("document.cookie"), "");
     }
 };
 
