@@ -17544,7 +17544,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Text %1 of %2 · %3</source>
-        <translation>第 %1/%2 段 · %3</translation>
+        <translation>讲解 %1/%2 · %3</translation>
     </message>
     <message>
         <source>Notes</source>
@@ -17552,11 +17552,11 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>No notes for this text.</source>
-        <translation>这一段没有备注。</translation>
+        <translation>这段讲解没有备注。</translation>
     </message>
     <message>
         <source>Next text</source>
-        <translation>下一段</translation>
+        <translation>下一段讲解</translation>
     </message>
     <message>
         <source>The answer.</source>

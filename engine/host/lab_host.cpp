@@ -62,7 +62,7 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
         const bool opens = std::holds_alternative<OpenScript>(request) || std::holds_alternative<StartOver>(request) ||
                            std::holds_alternative<OpenBeside>(request) || std::holds_alternative<ShowBranch>(request) || std::holds_alternative<SwapShown>(request);
         const bool writes = std::holds_alternative<WriteDocument>(request);
-        if (opens || (!m_branches.empty() && (!m_broken || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
+        if (opens || std::holds_alternative<SetPacing>(request) || (!m_branches.empty() && (!m_broken || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
     } catch (const std::exception& e) {
         broken(e.what());
     }

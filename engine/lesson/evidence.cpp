@@ -16,6 +16,7 @@ public:
 
     Evidence take() {
         note([](const Event& e) { return !isNoise(e) && !isLessonText(e.kind); });
+        if (m_found.spots.empty()) add({m_decider});
         return std::move(m_found);
     }
 
@@ -66,7 +67,7 @@ public:
     void operator()(const that::PreservesItself& c) { atServers(c.servers, {}); }
     void operator()(const that::Decided& c) {
         const auto isIt = [&](const Event& e) { return e.rule == c.rule && (c.at.empty() || std::ranges::count(c.at, e.actor.server()) > 0); };
-        if (const Event* e = note(isIt)) add({e->actor});
+        if (const Event* e = note(isIt); e && m_decider == ActorId()) m_decider = e->actor;
     }
     void operator()(const that::Violated&) {
         note([](const Event& e) { return e.kind == K::Violation; });
@@ -103,6 +104,7 @@ private:
 
     const Lab& m_lab;
     Evidence m_found;
+    ActorId m_decider;  ///< where a rule has decided is often not what it has decided about: ringed only if nothing else is
 };
 
 }  // namespace

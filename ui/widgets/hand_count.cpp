@@ -15,6 +15,7 @@ HandCount::HandCount(Poll& poll, QWidget& window, QWidget& rest, std::vector<QSp
         connect(m_fields[i], &QSpinBox::valueChanged, this, [this, i](int count) { m_poll.setHands(i, count); });
     }
     connect(&poll, &Poll::changed, this, &HandCount::showPoll);
+    showPoll();
 }
 
 void HandCount::showPoll() {

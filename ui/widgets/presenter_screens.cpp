@@ -41,44 +41,49 @@ void PresenterScreens::setOn(bool wanted) {
         m_presenter = m_make();
         connect(m_presenter.get(), &PresenterWindow::closed, on, [this] { on->setChecked(false); });
     }
-    if (wanted) {
-        m_wasProjector = m_window.bench().appearance.projector();
-        m_window.setProjector(false);
-        m_desk = m_window.saveGeometry();
-        return arrange();
-    }
+    if (wanted) return arrange();
     m_presenter->hide();
     swap->setEnabled(false);
-    m_window.setProjector(false);
-    m_window.restoreGeometry(m_desk);
-    m_window.setProjector(m_wasProjector);
+    bringClassBack();
     m_window.activateWindow();
 }
 
+void PresenterScreens::sendClassTo(QScreen& projector) {
+    if (m_desk.isEmpty()) m_wasProjector = m_window.bench().appearance.projector();
+    m_window.setProjector(false);
+    if (m_desk.isEmpty()) m_desk = m_window.saveGeometry();
+    placeOn(m_window, projector, projector.availableGeometry());
+    m_window.setProjector(true);
+}
+
+void PresenterScreens::bringClassBack() {
+    if (m_desk.isEmpty()) return;
+    m_window.setProjector(false);
+    m_window.restoreGeometry(std::exchange(m_desk, {}));
+    m_window.setProjector(m_wasProjector);
+}
+
 void PresenterScreens::arrange() {
-    constexpr int kStripLines = 12;
+    constexpr int kStripLines = 11;
     if (!on->isChecked()) return;
     const QList<QScreen*> screens = QGuiApplication::screens();  // the primary one first
     const bool two = screens.size() > 1;
-    QScreen &own = *screens.at(two && m_swapped ? 1 : 0), &projector = *screens.at(two && !m_swapped ? 1 : 0);
+    QScreen& own = *screens.at(two && m_swapped ? 1 : 0);
+    QRect place = own.availableGeometry();
     swap->setEnabled(two);
-    m_window.setProjector(false);
     m_presenter->setFolded(!two);
-    QRect strip = own.availableGeometry(), rest = strip;
+    m_presenter->setWindowFlag(Qt::WindowStaysOnTopHint, !two);
     if (two) {
-        placeOn(m_window, projector, projector.availableGeometry());
-        m_window.setProjector(true);
-        placeOn(*m_presenter, own, own.availableGeometry().marginsRemoved(QMargins(1, 1, 1, 1) * 40));
+        sendClassTo(*screens.at(m_swapped ? 0 : 1));
+        placeOn(*m_presenter, own, place.marginsRemoved(QMargins(1, 1, 1, 1) * 40));
         m_presenter->showMaximized();
-        return m_presenter->activateWindow();
+    } else {
+        bringClassBack();
+        place.setTop(place.bottom() - kStripLines * m_presenter->fontMetrics().height());  // over the panels below the stage
+        placeOn(*m_presenter, own, place);
+        m_presenter->show();
     }
-    const int title = m_window.geometry().top() - m_window.frameGeometry().top();
-    strip.setTop(strip.bottom() - kStripLines * m_presenter->fontMetrics().height());
-    rest.setTop(rest.top() + title);
-    rest.setBottom(strip.top() - title - 2);
-    placeOn(m_window, own, rest);
-    placeOn(*m_presenter, own, strip);
-    m_presenter->show();
+    m_presenter->activateWindow();
 }
 
 void PresenterScreens::retranslate() {

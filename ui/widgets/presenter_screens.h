@@ -7,6 +7,8 @@
 #include <functional>
 #include <memory>
 
+class QScreen;
+
 namespace zab {
 
 class MainWindow;
@@ -28,13 +30,15 @@ public:
 
 private:
     void setOn(bool wanted);
+    void sendClassTo(QScreen& projector);
+    void bringClassBack();
     void arrange();
     void retranslate();
 
     MainWindow& m_window;
     std::function<std::unique_ptr<PresenterWindow>()> m_make;
     std::unique_ptr<PresenterWindow> m_presenter;
-    QByteArray m_desk;  ///< the geometry of the class's window before
+    QByteArray m_desk;  ///< the geometry of the class's window, while that is on the projector
     bool m_wasProjector = false, m_swapped = false;
 };
 

@@ -2,11 +2,15 @@
 #include "ui/widgets/teaching_tools.h"
 
 #include "ui/models/poll.h"
+#include "ui/text/engine_text.h"
 #include "ui/widgets/appearance.h"
+#include "ui/widgets/faq_page.h"
 #include "ui/widgets/lesson_menu.h"
 #include "ui/widgets/main_menu.h"
 #include "ui/widgets/main_window.h"
 #include "ui/widgets/message_bar.h"
+#include "ui/widgets/narration_strip.h"
+#include "ui/widgets/phone_room.h"
 #include "ui/widgets/plan_menus.h"
 #include "ui/widgets/presenter_screens.h"
 #include "ui/widgets/presenter_window.h"
@@ -28,14 +32,15 @@ QString studiesAloneKey() { return QStringLiteral("window/studiesAlone"); }
 }  // namespace
 
 TeachingTools::TeachingTools(MainWindow& window, MainMenu& menus)
-    : QObject(&window), poll(new Poll(window.client(), window.feed(), this)), questions(new QuestionActions(window.bench(), *poll, window)), study(new StudyMode(window.bench(), window.documents(), window.runActions(), *poll, window)), map(new QAction(this)), studyBar(new StudyBar(window.bench(), *study, *map)), plans(new PlanMenus(window.documents(), menus.lessons(), *study, window)), m_window(window), m_menu(new QMenu(&window)) {
-    screens = new PresenterScreens(window, [this, &menus] { return std::make_unique<PresenterWindow>(m_window.bench(), m_window, m_window.runActions(), *menus.blank, *poll, *plans); });
+    : QObject(&window), poll(new Poll(window.client(), window.feed(), this)), questions(new QuestionActions(window.bench(), *poll, window)), study(new StudyMode(window.bench(), window.documents(), window.runActions(), *poll, window)), map(new QAction(this)), studyBar(new StudyBar(window.bench(), *study, *map)), plans(new PlanMenus(window.documents(), menus.lessons(), *study, window)), phones(new PhoneRoom(window.bench(), window, window.stage())), m_window(window), m_menu(new QMenu(&window)) {
+    screens = new PresenterScreens(window, [this, &menus] { return makePresenter(*menus.blank); });
     connect(map, &QAction::triggered, this, [this] { (new StudyMap(m_window.bench().appearance, *study, m_window))->open(); });
     connect(screens->on, &QAction::toggled, study->on, [this](bool lectures) { study->on->setChecked(study->on->isChecked() && !lectures); });
     connect(plans, &PlanMenus::failed, &window.messages(), &MessageBar::say);
     connect(plans, &PlanMenus::said, this, [this](const QString& sentence) { m_window.statusBar()->showMessage(sentence); });
     connect(&window.bench().appearance, &Appearance::languageChanged, this, &TeachingTools::retranslate);
     connectQuestions();
+    connectPhones(*menus.blank);
     makeMenus(menus);
     retranslate();
 }
@@ -55,14 +60,40 @@ void TeachingTools::connectQuestions() {
     });
 }
 
+void TeachingTools::connectPhones(const QAction& blank) {
+    const auto showQuestion = [this] {
+        PhoneQuestion shown;
+        if (const Question* question = poll->question()) {
+            shown.id = poll->round();
+            shown.text = lessonText(question->text);
+            for (const Question::Choice& choice : question->choices) shown.options << lessonText(choice.text);
+            shown.open = poll->takesVotes();
+            if (poll->isRevealed()) shown.right = static_cast<int>(question->right), shown.why = lessonText(question->reveal);
+        }
+        phones->setQuestion(shown);
+    };
+    connect(poll, &Poll::changed, phones, showQuestion);
+    connect(&m_window.bench().appearance, &Appearance::languageChanged, phones, showQuestion);
+    connect(phones, &PhoneRoom::voted, poll, &Poll::setPhones);
+    connect(&m_window.narration(), &NarrationStrip::headlineChanged, phones, &PhoneRoom::setSentence);
+    connect(&blank, &QAction::toggled, phones, &PhoneRoom::setBlank);
+}
+
+std::unique_ptr<PresenterWindow> TeachingTools::makePresenter(QAction& blank) {
+    auto presenter = std::make_unique<PresenterWindow>(m_window.bench(), m_window, m_window.runActions(), blank, *poll, *plans);
+    connect(phones, &PhoneRoom::phonesChanged, presenter.get(), [this, own = presenter.get()] { own->setPhones(phones->phones()); });
+    presenter->setPhones(phones->phones());
+    return presenter;
+}
+
 void TeachingTools::makeMenus(MainMenu& menus) {
-    m_menu->addActions({screens->on, screens->swap});
+    m_menu->addActions({screens->on, screens->swap, phones->switchOn, phones->showCode});
     m_menu->addSeparator();
     m_menu->addActions({questions->why, questions->tryIt, questions->voteAgain});
     menus.addMenu(m_menu);
     LessonMenu& lessons = menus.lessons();
     QAction* first = lessons.actions().constFirst();
-    lessons.insertActions(first, {study->on, map});
+    lessons.insertActions(first, {(new FaqPage(m_window.bench(), m_window.documents(), m_window))->action, study->on, map});
     for (QMenu* plan : std::as_const(plans->menus)) lessons.insertMenu(first, plan);
     lessons.insertSeparator(first);
 }

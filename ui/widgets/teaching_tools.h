@@ -4,13 +4,17 @@
 
 #include <QMenu>
 
+#include <memory>
+
 namespace zab {
 
 class MainMenu;
 class MainWindow;
+class PhoneRoom;
 class PlanMenus;
 class Poll;
 class PresenterScreens;
+class PresenterWindow;
 class QuestionActions;
 class StudyBar;
 class StudyMode;
@@ -29,6 +33,7 @@ public:
     QAction* map;
     StudyBar* studyBar;
     PlanMenus* plans;
+    PhoneRoom* phones;
     PresenterScreens* screens = nullptr;
 
     /// The program asks for these two, tests do not.
@@ -41,6 +46,8 @@ signals:
 
 private:
     void connectQuestions();
+    void connectPhones(const QAction& blank);
+    std::unique_ptr<PresenterWindow> makePresenter(QAction& blank);
     void makeMenus(MainMenu& menus);
     void retranslate();
 

@@ -138,7 +138,9 @@ private slots:
         const Question q = questionsAhead(run).at(0);
         run.player.seek(q.revealedStep);
         const auto holdsAtTheEnd = [&](std::size_t option, const Condition& condition) {
-            PlayedRun tried(std::get<Script>(trialOf(run, q, option, english)));
+            const auto made = trialOf(run, q, option, english);
+            if (const auto* why = std::get_if<Phrase>(&made)) return qWarning("%s", english(*why).c_str()), false;
+            PlayedRun tried(std::get<Script>(made));
             return tried.player.play() && tried.player.says() == 2 && script::check(condition, tried.lab).empty();
         };
         QVERIFY(holdsAtTheEnd(1, that::Leads{ServerId{1}}));  // by its lines
@@ -159,7 +161,7 @@ private:
     inline static const std::string kServing = "servers 3\nstart all\nrun until quiet\nC1 connect S3\nrun until quiet\n";
     inline static const std::string kCrash = kServing +
                                              "ask \"Who?\"\noption \"S2\" holds leader S2\n"
-                                             "option \"S1\" believes \"x\" holds leader S1\ntry cut S2-S3\ntry C1 create /a\ntry run 50ms\ntry heal all\n"
+                                             "option \"S1\" believes \"x\" holds leader S1\ntry cut S2-S3\ntry C1 create /a\ntry run 50ms\n"
                                              "option \"Nobody\" believes \"y\" holds no leader\n"
                                              "option \"S3\" believes \"z\" holds leader S3\ntry run 1s\n"
                                              "crash S3\nrun 15s\nreveal \"S2.\"\n";

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A question in class, through the real window: by keys, by hands and by phone; its reveal; the lecturer's own screen.
+#include "tests/ui/widgets/phone_clients.h"
+#include "tests/ui/widgets/question_window.h"
+#include "ui/models/curriculum.h"
+#include "ui/widgets/class_copy.h"
+#include "ui/widgets/inspector_panel.h"
+#include "ui/widgets/message_bar.h"
+#include "ui/widgets/phone_room.h"
+#include "ui/widgets/plan_menus.h"
+#include "ui/widgets/presenter_screens.h"
+#include "ui/widgets/presenter_window.h"
+
+#include <QAccessible>
+#include <QLabel>
+#include <QToolButton>
+
+using namespace zab;
+
+class TestQuestionFlow : public QuestionWindow {
+    Q_OBJECT
+
+private slots:
+    void init() { makeWindow(); }
+    void cleanup() { dropWindow(); }
+
+    void theClassVotesThenSeesThenLearnsWhy() {
+        toTheQuestion();
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_1, Qt::Key_2, Qt::Key_Return, Qt::Key_9, Qt::Key_Return, Qt::Key_Return, Qt::Key_3, Qt::Key_4}) press(key);
+        QVERIFY(poll().votes(0) == 12 && poll().votes(1) == 9 && poll().votes(2) == 1 && poll().total() == 22);
+        QVERIFY(rings().isEmpty() && !tile(4).isVisible());
+        const QRect place = onScreen(tile(2));
+
+        press(Qt::Key_Space);
+        QCOMPARE(headline(), "Equal logs, larger id.");
+        QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; 12 of 22");
+        QCOMPARE(tile(2).accessibleDescription(), "right; 9 of 22");
+        QCOMPARE(onScreen(tile(2)), place);
+        QCOMPARE(rings(), "S2S2");
+        press(Qt::Key_Y);
+        QTRY_COMPARE(m_window->inspector().inspection().event, poll().question()->evidence.event);
+
+        press(Qt::Key_Left);
+        QVERIFY(view().leader == ServerId{3} && poll().isAtQuestion() && poll().total() == 22 && !rings().isEmpty());
+        QCOMPARE(headline(), "Equal logs, larger id.");
+        press(Qt::Key_V);
+        QVERIFY(poll().takesVotes() && poll().total() == 0 && rings().isEmpty() && headline().endsWith('?'));
+    }
+
+    void theNumbersStayBesideAFutureAndGoAtHome() {
+        toTheQuestion();
+        press(Qt::Key_1);
+        m_window->client().execute(CrashServer{ServerId{1}});
+        rest();
+        QVERIFY(!poll().question() && !tile(1).isVisible());
+        press(Qt::Key_L);
+        QCOMPARE(poll().total(), 1);
+        press(Qt::Key_Home);
+        press(Qt::Key_Space);
+        QVERIFY(poll().takesVotes() && poll().total() == 0);
+    }
+
+    void tryItOpensAFutureInWhichTheWrongAnswerIsRight() {
+        toTheQuestion();
+        press(Qt::Key_3);
+        press(Qt::Key_PageDown);
+        press(Qt::Key_T);
+        QVERIFY2(headline().startsWith("The same again"), qPrintable(headline()));
+        press(Qt::Key_Space);
+        QVERIFY(headline().startsWith("Now “<b>Nobody</b>” is right") && !view().leader);
+        press(Qt::Key_L);
+        QTest::mouseClick(tile(1).tryIt, Qt::LeftButton);
+        rest();
+        QCOMPARE(headline(), "The same again, with a change: S2 is behind.");
+        press(Qt::Key_Space);
+        QCOMPARE(view().leader, ServerId{1});
+    }
+
+    void aBrokenQuestionStandsWithoutOptionsAndTheLecturerIsTold() {
+        m_window->documents().open(tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader").toStdString()));
+        press(Qt::Key_Space);
+        QVERIFY(headline().endsWith('?') && !tile(1).isVisible());
+        QVERIFY2(m_window->messages().text().contains("both hold"), qPrintable(m_window->messages().text()));
+    }
+
+    void phonesVoteAndLearnTheAnswerOnlyAtTheReveal() {
+        PhoneRoom& phones = *m_window->teaching().phones;
+        toTheQuestion();
+        phones.switchOn->trigger();
+        click("phoneStart");
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        press(Qt::Key_Q);
+        SocketPhone a(phones.url()), b(phones.url());
+        for (SocketPhone* phone : {&a, &b}) {
+            const QByteArray state = phone->state().body;
+            QVERIFY(state.contains("The second") && !state.contains("Equal logs") && !state.contains("Small ids"));
+            QVERIFY(phone->vote(1) < 300);
+        }
+        press(Qt::Key_1);
+        QTRY_VERIFY(poll().votes(1) == 2 && poll().total() == 3);
+        press(Qt::Key_PageDown);
+        QCOMPARE(tile(2).accessibleDescription(), "right; 2 of 3");
+        QVERIFY(a.state().body.contains("Equal logs") && a.vote(0) >= 400);
+    }
+
+    void theClassSeesNothingOfTheLecturersScreen() {
+        toTheQuestion();
+        press(Qt::Key_F7);
+        PresenterWindow& own = *m_window->teaching().screens->presenter();
+        QVERIFY(own.isVisible() && own.isFolded() && !wordsIn(own).contains("Equal logs"));  // on one screen the class may see the strip
+        own.setFolded(false);
+        own.resize(1366, 700);
+        const QString secret = wordsIn(own), open = wordsIn(*m_window);
+        QVERIFY(open.contains("The second"));
+        for (const char* words : {"Wait a minute.", "Equal logs, larger id.", "Right answer", " used"}) QVERIFY2(secret.contains(words) && !open.contains(words), words);
+        for (const char* words : {"Small ids win.", "Compare the logs.", "The end."}) QVERIFY2(!open.contains(words), words);
+        QCOMPARE(tile(2).accessibleDescription(), tile(1).accessibleDescription());
+
+        own.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&own));
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_7, Qt::Key_PageDown}) press(key);
+        QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; 7 of 7");
+        const auto middle = [&] {
+            const QImage copy = own.findChild<ClassCopy*>()->picture().toImage();
+            return copy.isNull() ? QColor() : copy.pixelColor(copy.rect().center());
+        };
+        QTRY_VERIFY(middle().isValid() && middle() != Qt::black);
+        click("blank", &own);
+        QTRY_COMPARE(middle(), QColor(Qt::black));
+    }
+
+    void aPlanLeadsThroughItsLessonsByOneClock() {
+        PlanMenus& plans = *m_window->teaching().plans;
+        emit plans.menus[0]->aboutToShow();
+        plans.menus[0]->actions().at(1)->trigger();
+        for (const char* number : {"02", "05", "08", "11", "16", "16"}) {
+            rest();
+            QVERIFY2(m_window->documents().name().startsWith(number) && plans.minutesPlanned() == 45, number);
+            press(Qt::Key_PageDown, Qt::ControlModifier);
+        }
+    }
+
+    void aWholeLessonGoesByPageDownAloneInBothLanguages() {
+        m_window->setProjector(true);
+        for (const CourseLesson& lesson : courseLessons()) {
+            if (lesson.number != 9 && !qEnvironmentVariableIsSet("ZAB_ALL")) continue;
+            for (const char* language : {"en", "zh_CN"}) {
+                m_look.setLanguage(language);
+                QVERIFY(m_window->documents().open(lesson.path));
+                rest();
+                std::set<const Question*> asked, revealed;
+                for (int presses = 0; m_window->feed().progress().beat < m_window->feed().progress().beats; ++presses) {
+                    QVERIFY(presses < 200);
+                    press(Qt::Key_PageDown);
+                    if (!poll().question()) continue;
+                    (poll().isRevealed() ? revealed : asked).insert(poll().question());
+                    QCOMPARE(headline().contains(QRegularExpression("\\p{Han}")), language[0] == 'z');
+                }
+                QVERIFY2(asked.size() == lesson.questions.size() && asked == revealed && !asked.empty(), qPrintable(lesson.path));
+            }
+        }
+    }
+
+private:
+    static QRect onScreen(const QWidget& widget) {
+        QCoreApplication::sendPostedEvents();
+        return {widget.mapToGlobal(QPoint()), widget.size()};
+    }
+    QString rings() const {
+        QString servers;
+        for (const ShapeGroup& g : m_window->stage().scene().still)
+            if (g.state.contains("decided the question")) servers += QStringLiteral("S%1").arg(g.target.server.value);
+        return servers;
+    }
+    static void addWords(QAccessibleInterface& thing, QStringList& words) {
+        for (const QAccessible::Text kind : {QAccessible::Name, QAccessible::Description, QAccessible::Value}) words << thing.text(kind);
+        for (int i = 0; i < std::min(thing.childCount(), 500); ++i)
+            if (QAccessibleInterface* child = thing.child(i)) addWords(*child, words);
+    }
+    /// Of hidden widgets too.
+    static QString wordsIn(QWidget& window) {
+        QStringList words;
+        addWords(*QAccessible::queryAccessibleInterface(&window), words);
+        for (const QWidget* part : window.findChildren<QWidget*>()) words << part->property("text").toString() << part->property("plainText").toString() << part->toolTip() << part->accessibleName();
+        return words.join('\n');
+    }
+};
+
+QTEST_MAIN(TestQuestionFlow)
+#include "tst_question_flow.moc"
