@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab: ZabLab on the command line.
 #include "app/zab_chaos.h"
+#include "app/zab_check.h"
 #include "app/zab_explore.h"
 #include "app/zab_options.h"
+#include "app/zab_worksheet.h"
 #include "engine/base/check.h"
 #include "ui/text/language.h"
 
 #include <QCoreApplication>
 #include <QFile>
+#include <QGuiApplication>
 #include <QTextStream>
 
 #include <cstdio>
 #include <filesystem>
+#include <memory>
 #include <new>
 #include <system_error>
 
@@ -37,7 +41,7 @@ int printHelp() {
         "\n"
         "Exit code: 0 every expectation holds, 1 one fails, 2 bad input.\n"
         "The language of .lab files is described in resources/LANGUAGE.md.\n");
-    QTextStream(stdout) << '\n' << chaosHelp() << '\n' << exploreHelp();
+    QTextStream(stdout) << '\n' << checkHelp() << '\n' << worksheetHelp() << '\n' << chaosHelp() << '\n' << exploreHelp();
     return kAllGood;
 }
 
@@ -77,7 +81,7 @@ int bench(const QStringList& words) {
     return problem.isEmpty() ? benchEngine(seconds) : badInput(problem);
 }
 
-int dispatch(const QStringList& words) {
+int dispatch(const QStringList& words, Language& texts) {
     if (words.isEmpty() || words.first() == QLatin1String("--help") || words.first() == QLatin1String("-h") ||
         words.first() == QLatin1String("help"))
         return printHelp();
@@ -86,6 +90,8 @@ int dispatch(const QStringList& words) {
         return kAllGood;
     }
     if (words.first() == QLatin1String("run")) return run(words.mid(1));
+    if (words.first() == QLatin1String("check")) return asksForHelp(words) ? printHelp() : checkFiles(words.mid(1));
+    if (words.first() == QLatin1String("worksheet")) return asksForHelp(words) ? printHelp() : writeWorksheetOfFile(words.mid(1), texts);
     if (words.first() == QLatin1String("chaos")) return hunt(words.mid(1));
     if (words.first() == QLatin1String("explore")) return explore(words.mid(1));
     if (words.first() == QLatin1String("bench")) return bench(words.mid(1));
@@ -93,10 +99,10 @@ int dispatch(const QStringList& words) {
 }
 
 /// What was printed must have arrived, and a run that is too big ends with a sentence as well.
-int guarded(const QStringList& words) {
+int guarded(const QStringList& words, Language& texts) {
     int code = kBadInput;
     try {
-        code = dispatch(words);
+        code = dispatch(words, texts);
     } catch (const std::bad_alloc&) {
         return badInput(QCoreApplication::translate("zab", "There is not enough memory for this run."));
     } catch (const BrokenPromise& e) {
@@ -105,6 +111,19 @@ int guarded(const QStringList& words) {
     const bool arrived = std::fflush(stdout) == 0 && !std::ferror(stdout);
     if (arrived || code == kBadInput) return code;   // one sentence is enough
     return badInput(QCoreApplication::translate("zab", "Standard output cannot be written."));
+}
+
+/// A PDF needs fonts, and so Qt Gui, but no display. All else does without the time that fonts take to load.
+std::unique_ptr<QCoreApplication> applicationFor(int& argc, char** argv) {
+    if (argc < 2 || qstrcmp(argv[1], "worksheet") != 0) return std::make_unique<QCoreApplication>(argc, argv);
+#ifdef Q_OS_LINUX   // elsewhere there is always a display, and only its own platform knows the fonts
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qunsetenv("QT_QPA_PLATFORMTHEME");
+    qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString& text) {   // without a desktop Qt misses a folder that zab does not need
+        if (!text.contains(QLatin1String("XDG_RUNTIME_DIR"))) QTextStream(stderr) << text << '\n';
+    });
+#endif
+    return std::make_unique<QGuiApplication>(argc, argv);
 }
 
 }  // namespace
@@ -133,10 +152,10 @@ QStringList inWords(const QStringList& arguments) {
 }  // namespace zab
 
 int main(int argc, char** argv) {
-    QCoreApplication app(argc, argv);
+    const std::unique_ptr<QCoreApplication> app = zab::applicationFor(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("zab"));
     QCoreApplication::setApplicationVersion(QStringLiteral(ZAB_VERSION));
     zab::Language texts;
     texts.use(zab::Language::ofSystem());
-    return zab::guarded(zab::inWords(app.arguments().mid(1)));
+    return zab::guarded(zab::inWords(QCoreApplication::arguments().mid(1)), texts);
 }

@@ -2,10 +2,13 @@
 // zab run: a file that cannot be read yields its one sentence and nothing else. One that stops at a command tells what was played until then.
 #include "app/zab_options.h"
 #include "engine/compare/difference.h"
+#include "engine/lesson/options.h"
+#include "engine/lesson/question.h"
 #include "engine/script/played_branches.h"
 #include "ui/text/difference_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/text/own_translations.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -14,6 +17,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <map>
 
 namespace zab {
 namespace {
@@ -33,7 +37,8 @@ bool readFile(const QString& name, QByteArray& content, QString& problem) {
     return problem.isEmpty();
 }
 
-void narrateTo(QTextStream& out, const Event& event, const Trace& trace) {
+/// `below`: lines that belong under a text of the lesson.
+void narrateTo(QTextStream& out, const Event& event, const Trace& trace, const QStringList& below) {
     const QString sentence = isNoise(event) ? QString() : narrate(event, trace);
     if (sentence.isEmpty()) return;
     const QString margin = timeText(event.time).rightJustified(16) + QStringLiteral("  ");
@@ -41,10 +46,45 @@ void narrateTo(QTextStream& out, const Event& event, const Trace& trace) {
         out << margin << printable(sentence) << '\n';
         return;
     }
-    QStringList lines = sentence.split(QLatin1Char('\n'));
+    QStringList lines = sentence.split(QLatin1Char('\n')) + below;
     for (QString& line : lines) line = printable(line);
     out << '\n' << margin << lines.join(QLatin1Char('\n') + QString(margin.size(), QLatin1Char(' '))) << '\n';
 }
+
+/// Asks the run the questions with options as it comes to them, and knows what is to be told under them and under their reveals.
+class Examiner {
+public:
+    /// Before every unit of play.
+    void lookAhead(const PlayedRun& run) {
+        m_at = run.player.beat();
+        if (run.player.isOnItsWay() || !questionLinesAt(run.player.script(), m_at)) return;
+        m_question = questionAt(run);
+        if (!m_question->problem.empty()) m_problems.push_back(std::exchange(m_question, std::nullopt)->problem);
+    }
+    /// After a unit that was a text.
+    void hear(const Trace& trace) {
+        const Event* text = trace.lastMoment(m_question && m_at == m_question->askAt ? EventKind::Ask : EventKind::Say, trace.size());
+        if (!text) return;
+        m_below.erase(m_below.lower_bound(text->id), m_below.end());   // of what the script has taken back
+        if (!m_question || (m_at != m_question->askAt && m_at != m_question->revealAt)) return;
+        QStringList& lines = m_below[text->id];
+        for (std::size_t i = 0; i < m_question->choices.size(); ++i) {
+            const Question::Choice& choice = m_question->choices[i];
+            const QString option = QStringLiteral("%1) %2").arg(i + 1).arg(lessonText(choice.text));
+            if (m_at == m_question->askAt) lines << option;
+            else if (i == m_question->right) lines.prepend(QCoreApplication::translate("zab", "Right: %1").arg(option));
+            else if (!choice.belief.empty()) lines << QCoreApplication::translate("zab", "Wrong: %1. The belief behind it: %2").arg(option, lessonText(choice.belief));
+        }
+    }
+    QStringList below(EventId text) const { return m_below.contains(text) ? m_below.at(text) : QStringList(); }
+    const std::vector<Phrase>& problems() const { return m_problems; }
+
+private:
+    std::size_t m_at = 0;
+    std::optional<Question> m_question;
+    std::map<EventId, QStringList> m_below;
+    std::vector<Phrase> m_problems;
+};
 
 volatile std::sig_atomic_t interruptedBy = 0;
 
@@ -57,7 +97,8 @@ extern "C" void interrupt(int signal) {
 /// Tells the run while it goes on.
 class Teller {
 public:
-    Teller(const RunOptions& options, const Lab& lab) : m_options(options), m_lab(lab), m_out(stdout), m_file(options.traceFile.value_or(QString())) {}
+    Teller(const RunOptions& options, const Lab& lab, const Examiner& examiner)
+        : m_options(options), m_lab(lab), m_examiner(examiner), m_out(stdout), m_file(options.traceFile.value_or(QString())) {}
 
     bool toStdout() const { return m_options.traceFile == QStringLiteral("-"); }
     bool open() {
@@ -69,7 +110,7 @@ public:
         std::string lines;
         const bool narrates = !m_options.quiet && !toStdout();
         const auto tellOne = [&](const Event& e) {
-            if (narrates) narrateTo(m_out, e, m_lab.trace());
+            if (narrates) narrateTo(m_out, e, m_lab.trace(), m_examiner.below(e.id));
             if (m_options.traceFile) lines += toJson(e, m_lab.trace()) + "\n";
             return false;
         };
@@ -88,6 +129,7 @@ public:
 private:
     const RunOptions& m_options;
     const Lab& m_lab;
+    const Examiner& m_examiner;
     QTextStream m_out;
     QFile m_file;
     EventId m_told = 0;
@@ -144,13 +186,17 @@ int playAndTell(PlayedRun& run, const RunOptions& options, const QString& name) 
     auto& [lab, player] = run;
     const QString place = name.isEmpty() ? options.file : QStringLiteral("%1 (%2)").arg(options.file, name);
     lab.keepNewest();
-    Teller teller(options, lab);
+    Examiner examiner;
+    Teller teller(options, lab, examiner);
     const std::size_t settled = lastStepBack(player.script());
     bool holds = true, written = teller.open();
     for (const int signal : {SIGINT, SIGTERM})
         if (std::signal(signal, interrupt) == SIG_IGN) std::signal(signal, SIG_IGN);   // a job in the background
     while (written && holds && !interruptedBy && !player.atEnd()) {
-        holds = player.next() != Unit::Failed;
+        examiner.lookAhead(run);
+        const Unit unit = player.next();
+        holds = unit != Unit::Failed;
+        if (unit == Unit::Ask || unit == Unit::Say) examiner.hear(lab.trace());
         if (player.beat() >= settled) written = teller.goOn();
     }
     tellNotes(player, place);
@@ -162,8 +208,12 @@ int playAndTell(PlayedRun& run, const RunOptions& options, const QString& name) 
     if (options.digest && !teller.toStdout()) out << QStringLiteral("%1").arg(lab.trace().digest(), 16, 16, QLatin1Char('0')) << (name.isEmpty() ? name : QStringLiteral("  ") + name) << '\n';
     out.flush();
     tellViolations(lab, player.script(), place);
-    if (holds) return kAllGood;
-    const QString problem = name.isEmpty() ? engineSentence(player.problem()) : QStringLiteral("%1 (%2)").arg(engineSentence(player.problem()), name);
+    const auto inBranch = [&](const Phrase& why) { return name.isEmpty() ? engineSentence(why) : QStringLiteral("%1 (%2)").arg(engineSentence(why), name); };
+    if (holds) {   // else a question may be broken only by the line that has failed
+        for (const Phrase& why : examiner.problems()) QTextStream(stderr) << printable(inBranch(why)) << '\n';
+        return examiner.problems().empty() ? kAllGood : kExpectationFailed;
+    }
+    const QString problem = inBranch(player.problem());
     if (player.isBadInput()) return badInput(problem);
     QTextStream(stderr) << printable(problem) << '\n';
     return kExpectationFailed;
@@ -196,6 +246,12 @@ int compareEnds(const std::deque<PlayedRun>& runs, const RunOptions& options) {
 
 std::optional<Script> readScript(const QString& file, QString& problem) {
     QByteArray content;
+    std::optional<Script> script = readScript(file, content, problem);
+    if (script) useOwnTranslations(*script);
+    return script;
+}
+
+std::optional<Script> readScript(const QString& file, QByteArray& content, QString& problem) {
     if (!readFile(file, content, problem)) return std::nullopt;
     auto parsed = parseScript({content.constData(), static_cast<std::size_t>(content.size())}, file.toStdString());
     if (const auto* error = std::get_if<ScriptError>(&parsed)) {

@@ -3046,6 +3046,82 @@
         <source>Where “%1” is right</source>
         <translation>让“%1”成立</translation>
     </message>
+    <message>
+        <source>The text says “%1”, but %2.</source>
+        <translation>文字说“%1”，实际情况：%2。</translation>
+    </message>
+    <message>
+        <source>the run has no %1</source>
+        <translation>这次运行中没有 %1</translation>
+    </message>
+    <message>
+        <source>the run has had no %1 so far</source>
+        <translation>到此为止运行中还没有 %1</translation>
+    </message>
+    <message>
+        <source>for %1 that does not happen at this place of the run</source>
+        <translation>在运行的这个位置，%1 没有发生这件事</translation>
+    </message>
+    <message>
+        <source>%1 follows %2</source>
+        <translation>%1 跟随 %2</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2</source>
+        <translation>%1 投票给 %2</translation>
+    </message>
+    <message>
+        <source>%1 has a larger id</source>
+        <translation>%1 的 id 更大</translation>
+    </message>
+    <message>
+        <source>the log of %1 ends at %2</source>
+        <translation>%1 的日志止于 %2</translation>
+    </message>
+    <message>
+        <source>no link of %1 is cut</source>
+        <translation>%1 没有链路被切断</translation>
+    </message>
+    <message>
+        <source>the link between %1 and %2 is not cut</source>
+        <translation>%1 与 %2 之间的链路没有被切断</translation>
+    </message>
+    <message>
+        <source>%1 serves no clients</source>
+        <translation>%1 没有为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>%1 has not crashed</source>
+        <translation>%1 没有崩溃</translation>
+    </message>
+    <message>
+        <source>%1 has read “%2”</source>
+        <translation>%1 读到的是“%2”</translation>
+    </message>
+    <message>
+        <source>%1 takes part in no lock and no election</source>
+        <translation>%1 没有参与任何锁或选举</translation>
+    </message>
+    <message>
+        <source>%1 has no Chinese text. Add a line &apos;translate&apos;, or check with --one-language.</source>
+        <translation>%1 没有中文。请加一行 &apos;translate&apos;，或用 --one-language 检查。</translation>
+    </message>
+    <message>
+        <source>%1 has no English text. Write English here and Chinese in a line &apos;translate&apos;, or check with --one-language.</source>
+        <translation>%1 没有英文。请在这里写英文，把中文写在 &apos;translate&apos; 行中，或用 --one-language 检查。</translation>
+    </message>
+    <message>
+        <source>The English text names %1, and the Chinese one does not: %2</source>
+        <translation>英文提到了 %1，中文却没有：%2</translation>
+    </message>
+    <message>
+        <source>The Chinese text names %1, and the English one does not: %2</source>
+        <translation>中文提到了 %1，英文却没有：%2</translation>
+    </message>
+    <message>
+        <source>%1 is translated here, but no text of this file reads so.</source>
+        <translation>这里翻译了 %1，但文件中没有这段文字。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -13683,6 +13759,273 @@
     </message>
 </context>
 <context>
+    <name>Worksheet</name>
+    <message>
+        <source>Key: %1</source>
+        <translation>答案：%1</translation>
+    </message>
+    <message>
+        <source>Worksheet: %1</source>
+        <translation>练习：%1</translation>
+    </message>
+    <message>
+        <source>%1 (given)</source>
+        <translation>%1（已给出）</translation>
+    </message>
+    <message>
+        <source>Key: not for the class</source>
+        <translation>答案：请勿发给学生</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>姓名：</translation>
+    </message>
+    <message>
+        <source>Date:</source>
+        <translation>日期：</translation>
+    </message>
+    <message>
+        <source>Branch: %1</source>
+        <translation>分支：%1</translation>
+    </message>
+    <message>
+        <source>Set-up</source>
+        <translation>初始设置</translation>
+    </message>
+    <message>
+        <source>%1 runs standalone: it elects nobody, and its own ACK is enough.</source>
+        <translation>%1 以单机模式运行：不进行选举，有它自己的 ACK 就够了。</translation>
+    </message>
+    <message>
+        <source>Servers that vote: %1.</source>
+        <translation>有投票权的服务器：%1。</translation>
+    </message>
+    <message>
+        <source>Observers: %1.</source>
+        <translation>observer：%1。</translation>
+    </message>
+    <message>
+        <source>At first all are down.</source>
+        <translation>起初全部停机。</translation>
+    </message>
+    <message>
+        <source>Their disks are empty.</source>
+        <translation>它们的磁盘是空的。</translation>
+    </message>
+    <message>
+        <source>Their disks hold what this table says.</source>
+        <translation>它们磁盘上的内容见下表。</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;This rule is off:&lt;/b&gt; %1 &lt;b&gt;Instead:&lt;/b&gt; %2</source>
+        <translation>&lt;b&gt;这条规则已关闭：&lt;/b&gt;%1 &lt;b&gt;改为：&lt;/b&gt;%2</translation>
+    </message>
+    <message>
+        <source>Not as usual: %1</source>
+        <translation>特殊设置：%1</translation>
+    </message>
+    <message>
+        <source>A packet takes %1, an fsync %2. initLimit: %3. syncLimit: %4. Session timeout, unless a step names another: %5. A zxid is written epoch.counter.</source>
+        <translation>数据包传输需要 %1，一次 fsync 需要 %2。initLimit：%3。syncLimit：%4。会话超时（步骤中另有说明的除外）：%5。zxid 写作“epoch.计数器”。</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>空</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>What happens</source>
+        <translation>运行过程</translation>
+    </message>
+    <message>
+        <source>Nothing is done in this run.</source>
+        <translation>这次运行中没有任何操作。</translation>
+    </message>
+    <message>
+        <source>Work from the top down.</source>
+        <translation>请从上到下依次作答。</translation>
+    </message>
+    <message>
+        <source>Write a vote as server, epoch, zxid.</source>
+        <translation>选票按“服务器、epoch、zxid”的顺序填写。</translation>
+    </message>
+    <message>
+        <source>Where a table needs an earlier answer of yours, it has the letter of that blank, such as &lt;i&gt;e1&lt;/i&gt;.</source>
+        <translation>表格用到你前面的答案时，以那个空的字母表示，例如 &lt;i&gt;e1&lt;/i&gt;。</translation>
+    </message>
+    <message>
+        <source>A leader counts its own ACK, too, and counts none after the commit. A dash: timing decides, so leave it out.</source>
+        <translation>leader 自己的 ACK 也计入，提交之后不再计数。标有短横线的空取决于时序，不必填写。</translation>
+    </message>
+    <message>
+        <source>A question is about the steps that follow it.</source>
+        <translation>每个问题针对的是它后面的步骤。</translation>
+    </message>
+    <message>
+        <source>The run goes on. To keep it short, this worksheet ends at %1.</source>
+        <translation>运行还在继续。为节省篇幅，本练习到 %1 为止。</translation>
+    </message>
+    <message>
+        <source>%1 calls %2 %3.</source>
+        <translation>%1 调用 %2 %3。</translation>
+    </message>
+    <message>
+        <source>%1 begins to write again and again.</source>
+        <translation>%1 开始连续写入。</translation>
+    </message>
+    <message>
+        <source>%1 stops writing.</source>
+        <translation>%1 停止写入。</translation>
+    </message>
+    <message>
+        <source>%1 takes part in the recipe at %2.</source>
+        <translation>%1 参与 %2 上的典型应用。</translation>
+    </message>
+    <message>
+        <source>%1 leaves the recipe at %2.</source>
+        <translation>%1 退出 %2 上的典型应用。</translation>
+    </message>
+    <message>
+        <source>For %1 nothing arrives.</source>
+        <translation>%1 之内没有任何东西到达。</translation>
+    </message>
+    <message>
+        <source>This comes next: %1.</source>
+        <translation>接下来到达的是：%1。</translation>
+    </message>
+    <message>
+        <source>This packet is lost: %1.</source>
+        <translation>这个数据包丢失：%1。</translation>
+    </message>
+    <message>
+        <source>The lecturer gives the command on the right.</source>
+        <translation>讲师执行右侧的命令。</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Election %1&lt;/b&gt;, over at %2. These servers take part.</source>
+        <translation>&lt;b&gt;第 %1 次选举&lt;/b&gt;，于 %2 结束。参加的服务器如下。</translation>
+    </message>
+    <message>
+        <source>Epoch</source>
+        <translation>epoch</translation>
+    </message>
+    <message>
+        <source>Last zxid</source>
+        <translation>最新 zxid</translation>
+    </message>
+    <message>
+        <source>First vote</source>
+        <translation>第一张选票</translation>
+    </message>
+    <message>
+        <source>Final vote</source>
+        <translation>最终选票</translation>
+    </message>
+    <message>
+        <source>Leader: %1</source>
+        <translation>leader：%1</translation>
+    </message>
+    <message>
+        <source>New epoch: %1 = %2</source>
+        <translation>新的 epoch：%1 = %2</translation>
+    </message>
+    <message>
+        <source>What is given does not follow from this table: it was decided by which packets came in time.</source>
+        <translation>已给出的值无法从本表推出：它取决于哪些数据包及时到达。</translation>
+    </message>
+    <message>
+        <source>a client</source>
+        <translation>某个客户端</translation>
+    </message>
+    <message>
+        <source>A session is opened for %1</source>
+        <translation>为 %1 创建会话</translation>
+    </message>
+    <message>
+        <source>The session of %1 expires</source>
+        <translation>%1 的会话过期</translation>
+    </message>
+    <message>
+        <source>The session of %1 is closed</source>
+        <translation>%1 的会话关闭</translation>
+    </message>
+    <message>
+        <source>An empty container is deleted</source>
+        <translation>删除一个空的容器节点</translation>
+    </message>
+    <message>
+        <source>A write of %1</source>
+        <translation>%1 的一次写入</translation>
+    </message>
+    <message>
+        <source>%1 %2, by %3</source>
+        <translation>%3 的 %1 %2</translation>
+    </message>
+    <message>
+        <source>Proposed at</source>
+        <translation>提议时刻</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>ACKs needed</source>
+        <translation>所需 ACK 数</translation>
+    </message>
+    <message>
+        <source>ACKs counted</source>
+        <translation>计入的 ACK 数</translation>
+    </message>
+    <message>
+        <source>Further transactions, not listed here: %1</source>
+        <translation>此处未列出的后续事务：%1</translation>
+    </message>
+    <message>
+        <source>%1, at the leader of election %2</source>
+        <translation>%1，由第 %2 次选举的 leader 提议</translation>
+    </message>
+    <message>
+        <source>%1, no commit</source>
+        <translation>%1，未提交</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Question %1.&lt;/b&gt; %2</source>
+        <translation>&lt;b&gt;问题 %1&lt;/b&gt;　%2</translation>
+    </message>
+    <message>
+        <source>The belief behind it: %1</source>
+        <translation>背后的误解：%1</translation>
+    </message>
+    <message>
+        <source>Answer and reason: %1</source>
+        <translation>答案及理由：%1</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>理由：%1</translation>
+    </message>
+    <message>
+        <source>The lesson gives none.</source>
+        <translation>课程没有给出。</translation>
+    </message>
+    <message>
+        <source>Fill in all that is above before you read on.</source>
+        <translation>请先填完上面的内容，再往下看。</translation>
+    </message>
+</context>
+<context>
     <name>zab</name>
     <message>
         <source>zab plays ZabLab scenarios without a window.
@@ -15033,6 +15376,72 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>two futures: the next one as B</source>
         <translation>两个未来：把下一个作为 B</translation>
+    </message>
+    <message>
+        <source>The folder &apos;%1&apos; has no .lab files.</source>
+        <translation>文件夹 &apos;%1&apos; 中没有 .lab 文件。</translation>
+    </message>
+    <message>
+        <source>not checked (--one-language)</source>
+        <translation>未检查（--one-language）</translation>
+    </message>
+    <message>
+        <source>Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences: %5. Texts in both languages: %7. Findings: %6.</source>
+        <translation>文件：%1。期望：%2。问题：%3。试过的选项：%4。句中的陈述：%5。双语文字：%7。发现的错误：%6。</translation>
+    </message>
+    <message>
+        <source>  zab check FILE... [--one-language]
+      plays every branch of these lessons (a folder: its .lab files), and tells each expectation, question, line &apos;try&apos;
+      and sentence that does not hold, and each text that is missing or differs in English or Chinese
+      --one-language   for a file of your own: translations are not checked
+</source>
+        <translation>  zab check FILE... [--one-language]
+      运行这些课程的每个分支（文件夹：其中的 .lab 文件），报告不成立的期望、问题、&apos;try&apos; 行和句子，
+      以及缺少英文或中文、或两种语言不一致的文字
+      --one-language   用于自己的文件：不检查翻译
+</translation>
+    </message>
+    <message>
+        <source>Which files? zab check FILE... checks them.</source>
+        <translation>哪些文件？zab check FILE... 会检查它们。</translation>
+    </message>
+    <message>
+        <source>Right: %1</source>
+        <translation>正确：%1</translation>
+    </message>
+    <message>
+        <source>Wrong: %1. The belief behind it: %2</source>
+        <translation>错误：%1。背后的误解：%2</translation>
+    </message>
+    <message>
+        <source>Which file? zab worksheet FILE --out OUT.pdf makes a worksheet of it.</source>
+        <translation>哪个文件？zab worksheet FILE --out OUT.pdf 会把它做成练习。</translation>
+    </message>
+    <message>
+        <source>--out takes the name of a file that ends in .pdf or .html.</source>
+        <translation>--out 后面应是以 .pdf 或 .html 结尾的文件名。</translation>
+    </message>
+    <message>
+        <source>--lang takes en or zh_CN, not &apos;%1&apos;.</source>
+        <translation>--lang 只能是 en 或 zh_CN，不能是“%1”。</translation>
+    </message>
+    <message>
+        <source>  zab worksheet FILE --out OUT.pdf|OUT.html [--key] [--lang en|zh_CN] [--branch B]
+      writes a page for students: the steps of the run, blanks for votes, zxids and ACKs, and the questions of a lesson
+      --key         the same page with the answers
+      --lang L      its language (that of the system)
+      --branch B    of this branch of the file (its name, or its number from 1)
+</source>
+        <translation>  zab worksheet FILE --out OUT.pdf|OUT.html [--key] [--lang en|zh_CN] [--branch B]
+      生成给学生的练习：运行的各个步骤，选票、zxid 和 ACK 的填空，以及课程中的问题
+      --key         带答案的同一份练习
+      --lang L      练习的语言（默认为系统语言）
+      --branch B    使用文件中的这个分支（名称，或从 1 开始的编号）
+</translation>
+    </message>
+    <message>
+        <source>The worksheet cannot be written to &apos;%1&apos;: %2.</source>
+        <translation>无法把练习写入 &apos;%1&apos;：%2。</translation>
     </message>
 </context>
 <context>
@@ -19512,6 +19921,61 @@ S%1 多一次写入</translation>
     <message>
         <source>The next future as B</source>
         <translation>把下一个未来作为 B</translation>
+    </message>
+</context>
+<context>
+    <name>zab::WorksheetAction</name>
+    <message>
+        <source>Make a worksheet…</source>
+        <translation>生成练习…</translation>
+    </message>
+    <message>
+        <source>Writes this run as a page for students to fill in, and its key</source>
+        <translation>把这次运行写成供学生填写的练习，并附答案</translation>
+    </message>
+    <message>
+        <source>Save the worksheet, and its key beside it</source>
+        <translation>保存练习，答案存在它旁边</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf)</source>
+        <translation>PDF (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Web page (*.html)</source>
+        <translation>网页 (*.html)</translation>
+    </message>
+    <message>
+        <source>The name of a worksheet ends in .pdf or .html.</source>
+        <translation>练习的文件名应以 .pdf 或 .html 结尾。</translation>
+    </message>
+    <message>
+        <source>Replace what is in this folder already: %1?</source>
+        <translation>要替换这个文件夹中已有的 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
+    </message>
+    <message>
+        <source>Another worksheet is still being made.</source>
+        <translation>另一份练习还在生成中。</translation>
+    </message>
+    <message>
+        <source>No worksheet can be made of this run: %1</source>
+        <translation>无法用这次运行生成练习：%1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>The worksheet is in %1, its key in %2.</source>
+        <translation>练习已存为 %1，答案已存为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 Check the key: %2</source>
+        <translation>%1请核对答案：%2</translation>
     </message>
 </context>
 <context>

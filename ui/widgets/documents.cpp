@@ -5,6 +5,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"
+#include "ui/text/own_translations.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -114,18 +115,21 @@ bool Documents::open(const QString& path) {
 
 void Documents::open(Script script) {
     m_name = QString::fromStdString(script.file);
+    useOwnTranslations(script);
     m_bench.client.openScript(std::move(script));
     emit opened(m_name);
 }
 
 void Documents::openBeside(Script script, bool replaces) {
     m_name = QString::fromStdString(script.file);
+    addOwnTranslations(script);
     m_bench.client.openBeside(std::move(script), replaces);
     emit opened(m_name);
 }
 
 void Documents::show(const BranchInfo& branch, bool dropShown) {
     m_name = QString::fromStdString(branch.script->file);
+    addOwnTranslations(*branch.script);
     m_bench.client.showBranch(branch, dropShown);
     emit opened(m_name);
 }
