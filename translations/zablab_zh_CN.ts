@@ -14002,7 +14002,7 @@
     </message>
     <message>
         <source>&lt;b&gt;Question %1.&lt;/b&gt; %2</source>
-        <translation>&lt;b&gt;问题 %1&lt;/b&gt;　%2</translation>
+        <translation>&lt;b&gt;问题 %1&lt;/b&gt;&#x3000;%2</translation>
     </message>
     <message>
         <source>The belief behind it: %1</source>
@@ -14023,6 +14023,10 @@
     <message>
         <source>Fill in all that is above before you read on.</source>
         <translation>请先填完上面的内容，再往下看。</translation>
+    </message>
+    <message>
+        <source>The lecturer also chooses which packet comes next; not all of these steps are listed.</source>
+        <translation>讲师还会指定下一个到达的数据包，这些步骤没有全部列出。</translation>
     </message>
 </context>
 <context>

@@ -97,7 +97,7 @@ private:
     bool isAsking() const { return m_answerAt && m_run.player.beat() <= *m_answerAt; }
     Worksheet::Write& writeAt(std::size_t item) { return std::get<Worksheet::Write>(m_sheet.items[item]); }
     void add(Worksheet::Item item, int lines) {
-        if (isAsking() || !std::holds_alternative<Worksheet::Deed>(item)) m_needed = m_sheet.items.size() + 1;
+        if (isAsking() || !(std::holds_alternative<Worksheet::Deed>(item) || std::holds_alternative<Worksheet::NewPage>(item))) m_needed = m_sheet.items.size() + 1;
         m_sheet.items.push_back(std::move(item));
         m_lines += lines;
     }
@@ -125,9 +125,9 @@ private:
         m_pageAsks = true;
     }
 
-    /// It names a leader, an epoch or a zxid that is a blank on this page. Options name the losers as well, so a server says nothing there.
-    bool givesAway(const std::string& text, bool isOption = false) const {
-        return std::ranges::any_of(mentionsIn(text), [&](const Mention& m) { return !(isOption && m.kind == Mention::Kind::Server) && m_blanks.contains({m.kind, m.value}); });
+    /// It names a leader, an epoch or a zxid that is a blank on this page. Options and steps name the losers as well, so a server says nothing there.
+    bool givesAway(const std::string& text, bool butServers = false) const {
+        return std::ranges::any_of(mentionsIn(text), [&](const Mention& m) { return !(butServers && m.kind == Mention::Kind::Server) && m_blanks.contains({m.kind, m.value}); });
     }
 
     void turnPage() {
@@ -169,6 +169,11 @@ private:
         const bool ofClient = line.starts_with('C') || line.starts_with("client ");
         for (auto& [zxid, open] : m_open) open.disturbed = open.disturbed || !ofClient;
         m_context.clear();
+        if (line.starts_with("deliver ") && !isAsking()) {
+            m_sheet.skipsDeliveries = true;
+            return;
+        }
+        if (!ofClient && givesAway(line, true)) turnPage();
         m_writesInRow = 0;
         add(Worksheet::Deed{e.time, line}, 1);
     }

@@ -61,6 +61,7 @@ struct Worksheet {
     Scenario scenario;
     std::vector<std::string> unusual;  ///< lines of the set-up for what is not as usual, other than servers, timing, rules and plain disks
     std::vector<Item> items;
+    bool skipsDeliveries = false;  ///< lines `deliver` name the leader and its epoch, so they stand only where a question is about them
     SimTime end;
     bool isCut = false;       ///< the run goes on behind `end`
     Phrase problem;           ///< the first line that has failed, or a broken question; with its place

@@ -103,6 +103,8 @@ private slots:
         QCOMPARE(turns("Next the leader S3 crashes. And then?"), 1U);
         QCOMPARE(turns("What comes after epoch 1?"), 1U);
         QCOMPARE(turns("What if S1 crashes?"), 0U);
+        const QString byHand = worksheetHtml(worksheetOf(scriptOf(contentOf(ZAB_SOURCE_DIR "/tests/engine/script/format-1/chaos-7.lab").toStdString())), SheetSide::Blanks);
+        QVERIFY(byHand.contains("Election 2") && byHand.contains("which packet comes next") && !byHand.contains("NEWLEADER"));
     }
 
     void longRunsAreCutAndSaySo() {
