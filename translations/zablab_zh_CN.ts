@@ -3122,6 +3122,154 @@
         <source>%1 is translated here, but no text of this file reads so.</source>
         <translation>这里翻译了 %1，但文件中没有这段文字。</translation>
     </message>
+    <message>
+        <source>The run no longer passes this moment. Move this text to the present moment, or delete it.</source>
+        <translation>运行已不再经过这个时刻。请把这段文字移到当前时刻，或删除它。</translation>
+    </message>
+    <message>
+        <source>This text is still empty.</source>
+        <translation>这段文字还是空的。</translation>
+    </message>
+    <message>
+        <source>No answer yet. Go on to the moment that answers this question, and add the answer there.</source>
+        <translation>还没有答案。请前进到能回答这个问题的时刻，在那里添加答案。</translation>
+    </message>
+    <message>
+        <source>No question is waiting for this answer: the class reads it as a sentence.</source>
+        <translation>没有问题在等这个答案：学生看到的将是一句讲解。</translation>
+    </message>
+    <message>
+        <source>Nothing happens between the question and this answer. Go on in the run, and move the answer there.</source>
+        <translation>问题和这个答案之间什么也没有发生。请让运行前进，再把答案移到那里。</translation>
+    </message>
+    <message>
+        <source>Option %1 has no text.</source>
+        <translation>选项 %1 没有文字。</translation>
+    </message>
+    <message>
+        <source>A question has %1 to %2 options, or none.</source>
+        <translation>一个问题有 %1 到 %2 个选项，或者没有选项。</translation>
+    </message>
+    <message>
+        <source>The run cannot judge “%1”: it has no condition.</source>
+        <translation>运行无法判定“%1”：它没有条件。</translation>
+    </message>
+    <message>
+        <source>The condition of “%1” cannot be read: %2</source>
+        <translation>无法读懂“%1”的条件：%2</translation>
+    </message>
+    <message>
+        <source>Options %1 and %2 have the same text or the same condition.</source>
+        <translation>选项 %1 和 %2 的文字或条件相同。</translation>
+    </message>
+    <message>
+        <source>Both %1 and %2 are right at the answer. Change or remove one of them.</source>
+        <translation>揭晓答案时 %1 和 %2 都正确。请修改或删除其中一个。</translation>
+    </message>
+    <message>
+        <source>No option is right at the answer. Move the answer, or choose again what the question is about. The run has: %1</source>
+        <translation>揭晓答案时没有正确的选项。请移动答案，或重新选择问什么。运行中的情况：%1</translation>
+    </message>
+    <message>
+        <source>The answer depends on chance: with slightly other delays the run ends differently. Move the answer to where all has settled, or ask something else.</source>
+        <translation>答案取决于偶然：延迟稍有不同，结果就不同。请把答案移到一切稳定之后，或换一个问题。</translation>
+    </message>
+    <message>
+        <source>The run makes %1 right, but you have named a wrong belief for it. Delete that belief.</source>
+        <translation>运行表明 %1 正确，但你为它写了一条误解。请删除这条误解。</translation>
+    </message>
+    <message>
+        <source>This run is too long for a lesson.</source>
+        <translation>这次运行太长，无法做成课程。</translation>
+    </message>
+    <message>
+        <source>Written at moments that this run does not pass:</source>
+        <translation>以下文字写于这次运行不经过的时刻：</translation>
+    </message>
+    <message>
+        <source>Who will lead?</source>
+        <translation>谁会成为 leader？</translation>
+    </message>
+    <message>
+        <source>Nobody</source>
+        <translation>没有 leader</translation>
+    </message>
+    <message>
+        <source>What will become of %1?</source>
+        <translation>%1 会怎样？</translation>
+    </message>
+    <message>
+        <source>Every running server has it</source>
+        <translation>每台运行中的服务器都有它</translation>
+    </message>
+    <message>
+        <source>It holds “%1”</source>
+        <translation>它的值是“%1”</translation>
+    </message>
+    <message>
+        <source>No running server has it</source>
+        <translation>运行中的服务器都没有它</translation>
+    </message>
+    <message>
+        <source>The servers differ</source>
+        <translation>各服务器不一致</translation>
+    </message>
+    <message>
+        <source>Which reply will %1 get?</source>
+        <translation>%1 会得到什么应答？</translation>
+    </message>
+    <message>
+        <source>Success (OK)</source>
+        <translation>成功（OK）</translation>
+    </message>
+    <message>
+        <source>The value “%1”</source>
+        <translation>值“%1”</translation>
+    </message>
+    <message>
+        <source>The error %1</source>
+        <translation>错误 %1</translation>
+    </message>
+    <message>
+        <source>None: it is still waiting</source>
+        <translation>没有应答：它还在等待</translation>
+    </message>
+    <message>
+        <source>Who will believe that it has the lock %1?</source>
+        <translation>谁会认为自己持有锁 %1？</translation>
+    </message>
+    <message>
+        <source>Who will believe that it has won the election %1?</source>
+        <translation>谁会认为自己赢得了选举 %1？</translation>
+    </message>
+    <message>
+        <source>Several clients at once</source>
+        <translation>多个客户端同时</translation>
+    </message>
+    <message>
+        <source>Will the session of %1 be alive?</source>
+        <translation>%1 的会话还会有效吗？</translation>
+    </message>
+    <message>
+        <source>Yes, it is alive</source>
+        <translation>会，仍然有效</translation>
+    </message>
+    <message>
+        <source>No, it has ended</source>
+        <translation>不会，已经结束</translation>
+    </message>
+    <message>
+        <source>Will the watcher of %1 be called for %2?</source>
+        <translation>%1 的 Watcher 会因 %2 被调用吗？</translation>
+    </message>
+    <message>
+        <source>Yes, with %1</source>
+        <translation>会，事件是 %1</translation>
+    </message>
+    <message>
+        <source>No, it is not called</source>
+        <translation>不会被调用</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
