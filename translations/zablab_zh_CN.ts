@@ -17411,6 +17411,92 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::LessonDraft</name>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>zab::LessonEntryEditor</name>
+    <message>
+        <source>Your question to the class</source>
+        <translation>向学生提出的问题</translation>
+    </message>
+    <message>
+        <source>The answer and its reason, in one sentence</source>
+        <translation>用一句话说出答案和理由</translation>
+    </message>
+    <message>
+        <source>What the class reads at this moment</source>
+        <translation>学生在这个时刻看到的讲解</translation>
+    </message>
+    <message>
+        <source>Right in this run</source>
+        <translation>在这次运行中正确</translation>
+    </message>
+    <message>
+        <source>Wrong belief behind it</source>
+        <translation>背后的误解</translation>
+    </message>
+    <message>
+        <source>%1 (no change)</source>
+        <translation>%1（没有变化）</translation>
+    </message>
+    <message>
+        <source>An open question, without options</source>
+        <translation>开放式问题，没有选项</translation>
+    </message>
+    <message>
+        <source>The options below</source>
+        <translation>下面的选项</translation>
+    </message>
+    <message>
+        <source>About</source>
+        <translation>问什么</translation>
+    </message>
+    <message>
+        <source>What the question is about</source>
+        <translation>这个问题问什么</translation>
+    </message>
+    <message>
+        <source>Add an option</source>
+        <translation>添加选项</translation>
+    </message>
+    <message>
+        <source>Conditions (for experts)</source>
+        <translation>条件（高级）</translation>
+    </message>
+    <message>
+        <source>Hint for a student who studies alone</source>
+        <translation>给自学学生的提示</translation>
+    </message>
+    <message>
+        <source>Note that only you see</source>
+        <translation>只有你能看到的备注</translation>
+    </message>
+    <message>
+        <source>Option %1</source>
+        <translation>选项 %1</translation>
+    </message>
+    <message>
+        <source>The wrong belief behind option %1. The class reads it at the answer</source>
+        <translation>选项 %1 背后的误解。学生在揭晓答案时看到它</translation>
+    </message>
+    <message>
+        <source>Right if: leader S1, no znode /a, otherwise</source>
+        <translation>正确的条件，例如 leader S1、no znode /a、otherwise</translation>
+    </message>
+    <message>
+        <source>What makes option %1 right, in the words of &apos;expect&apos;</source>
+        <translation>选项 %1 正确的条件，写法同 &apos;expect&apos;</translation>
+    </message>
+    <message>
+        <source>Remove option %1</source>
+        <translation>删除选项 %1</translation>
+    </message>
+</context>
+<context>
     <name>zab::LessonMenu</name>
     <message>
         <source>&amp;Lessons</source>
@@ -17431,6 +17517,165 @@ S%1 多一次写入</translation>
     <message>
         <source>Previous lesson</source>
         <translation>上一课</translation>
+    </message>
+</context>
+<context>
+    <name>zab::LessonRecorder</name>
+    <message>
+        <source>Saved as %1. Your class opens it with Ctrl+O.</source>
+        <translation>已保存为 %1。学生可用 Ctrl+O 打开。</translation>
+    </message>
+    <message>
+        <source>Saved as %1. Marked texts that the class will not see as you mean them: %2.</source>
+        <translation>已保存为 %1。带标记的文字不会按你的本意显示给学生，共 %2 段。</translation>
+    </message>
+    <message>
+        <source>This lesson is in no file as it is now. Discard it, and begin another one?</source>
+        <translation>这节课程的当前内容还没有保存。放弃它并开始另一节吗？</translation>
+    </message>
+    <message>
+        <source>Discard the lesson</source>
+        <translation>放弃课程</translation>
+    </message>
+    <message>
+        <source>Save lesson as</source>
+        <translation>课程另存为</translation>
+    </message>
+    <message>
+        <source>Lab scripts (*.lab)</source>
+        <translation>实验脚本 (*.lab)</translation>
+    </message>
+    <message>
+        <source>Question: %1</source>
+        <translation>问题：%1</translation>
+    </message>
+    <message>
+        <source>Answer: %1</source>
+        <translation>答案：%1</translation>
+    </message>
+    <message>
+        <source>Sentence: %1</source>
+        <translation>讲解：%1</translation>
+    </message>
+    <message>
+        <source>You are trying the lesson. Page Down goes on.</source>
+        <translation>正在试播课程。按 Page Down 继续。</translation>
+    </message>
+    <message>
+        <source>The stage shows another run than that of this lesson.</source>
+        <translation>演示区显示的不是这节课程的运行。</translation>
+    </message>
+    <message>
+        <source>The stage is here</source>
+        <translation>演示区在这里</translation>
+    </message>
+    <message>
+        <source>Go to a moment: drag the cursor of the time line, step, or click a row. Then add a text there.</source>
+        <translation>先到某个时刻：拖动时间线的游标、单步，或单击一行。然后在那里添加文字。</translation>
+    </message>
+    <message>
+        <source>The run answers: “%1”. With other delays it does the same.</source>
+        <translation>运行给出的答案：“%1”。延迟不同时也是如此。</translation>
+    </message>
+    <message>
+        <source>Make a lesson of this run…</source>
+        <translation>把这次运行做成课程…</translation>
+    </message>
+    <message>
+        <source>Adds sentences and questions to this run, and saves it as a lesson (Ctrl+Shift+N)</source>
+        <translation>为这次运行添加讲解和问题，并保存为课程（Ctrl+Shift+N）</translation>
+    </message>
+    <message>
+        <source>Make a lesson</source>
+        <translation>制作课程</translation>
+    </message>
+    <message>
+        <source>Title of the lesson</source>
+        <translation>课程标题</translation>
+    </message>
+    <message>
+        <source>Texts and actions of the lesson. Enter goes to that moment</source>
+        <translation>课程的文字和操作。按 Enter 转到那个时刻</translation>
+    </message>
+    <message>
+        <source>Sentence here</source>
+        <translation>在此加讲解</translation>
+    </message>
+    <message>
+        <source>The class reads it at the moment that the stage shows</source>
+        <translation>学生在演示区当前显示的时刻看到它</translation>
+    </message>
+    <message>
+        <source>Question here</source>
+        <translation>在此加问题</translation>
+    </message>
+    <message>
+        <source>The lesson stops at this moment, and the class predicts</source>
+        <translation>课程在这个时刻停下，由学生预测</translation>
+    </message>
+    <message>
+        <source>Answer here</source>
+        <translation>在此加答案</translation>
+    </message>
+    <message>
+        <source>At this moment the run shows which option was right</source>
+        <translation>运行在这个时刻揭晓哪个选项正确</translation>
+    </message>
+    <message>
+        <source>Back to my run</source>
+        <translation>回到我的运行</translation>
+    </message>
+    <message>
+        <source>Shows the run of this lesson as you have left it</source>
+        <translation>显示这节课程的运行，停在你离开的地方</translation>
+    </message>
+    <message>
+        <source>Move here</source>
+        <translation>移到此处</translation>
+    </message>
+    <message>
+        <source>Moves the selected text to the moment that the stage shows</source>
+        <translation>把选中的文字移到演示区当前显示的时刻</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Deletes the selected text</source>
+        <translation>删除选中的文字</translation>
+    </message>
+    <message>
+        <source>Bring back</source>
+        <translation>找回</translation>
+    </message>
+    <message>
+        <source>Brings back the text or the options that were deleted last</source>
+        <translation>找回最近删除的文字或选项</translation>
+    </message>
+    <message>
+        <source>New lesson</source>
+        <translation>新课程</translation>
+    </message>
+    <message>
+        <source>Begins another lesson, of the run that the stage shows</source>
+        <translation>用演示区显示的运行开始另一节课程</translation>
+    </message>
+    <message>
+        <source>Try it</source>
+        <translation>试播</translation>
+    </message>
+    <message>
+        <source>Plays the lesson as your class will see it. Your run waits</source>
+        <translation>按学生看到的样子播放课程。你的运行会保留</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>保存…</translation>
+    </message>
+    <message>
+        <source>Writes the lesson to a file</source>
+        <translation>把课程写入文件</translation>
     </message>
 </context>
 <context>
