@@ -49,7 +49,7 @@ std::string optionLines(const std::vector<Choice>& choices) {
     for (const Choice& choice : choices) {
         std::string holds = choice.holds;
         std::ranges::replace_if(
-            holds, [](char c) { return c >= 0 && c < ' '; }, ' ');
+            holds, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
         out.append("option ").append(script::quoted(choice.text)).append(isBlank(choice.belief) ? "" : " believes " + script::quoted(choice.belief)).append(" holds ").append(holds).append("\n");
         for (const std::string& line : choice.tries) out.append(line).append("\n");
     }

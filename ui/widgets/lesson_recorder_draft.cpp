@@ -198,6 +198,7 @@ void LessonDraft::takeLesson(recording::Lesson lesson) {
             item.awaitsOptions = !isHers && next == reviewed.end();  // it may be asked before anything is done
         }
         refillOptions(item);
+        if (item.entry.choices != reviewed[i].choices) item.verdict.right.reset();  // it was one of other options
     }
     m_text = std::move(lesson.text);
     m_reviews = false;
