@@ -3270,6 +3270,650 @@
         <source>No, it is not called</source>
         <translation>不会被调用</translation>
     </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1, %2 and %3</source>
+        <translation>%1、%2 和 %3</translation>
+    </message>
+    <message>
+        <source>%1, %2, %3</source>
+        <translation>%1、%2、%3</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>%1 connects to %2. %3</source>
+        <translation>%1 连接到 %2。%3</translation>
+    </message>
+    <message>
+        <source>This moment has no clear question. Start or thaw servers, heal links, or step on, and ask again.</source>
+        <translation>此刻没有答案明确的问题。请启动或解冻服务器、恢复链路，或者再走几步，然后再问。</translation>
+    </message>
+    <message>
+        <source>This moment has no clear question. Stop the load, heal what is cut, or step on, and ask again.</source>
+        <translation>此刻没有答案明确的问题。请停止负载、恢复被切断的链路，或者再走几步，然后再问。</translation>
+    </message>
+    <message>
+        <source>The election is running. Which server will lead?</source>
+        <translation>选举正在进行。哪台服务器会成为 leader？</translation>
+    </message>
+    <message>
+        <source>We start %1. Which server will lead?</source>
+        <translation>现在启动 %1。哪台服务器会成为 leader？</translation>
+    </message>
+    <message>
+        <source>The leader %1 crashes. Which server will lead next?</source>
+        <translation>leader %1 崩溃。接下来哪台服务器会成为 leader？</translation>
+    </message>
+    <message>
+        <source>Which voters reach each other, and are they enough? Then compare their epochs and the ends of their logs.</source>
+        <translation>哪些投票者彼此连得上？数量够吗？再比较它们的 epoch 和日志末尾。</translation>
+    </message>
+    <message>
+        <source>None of them</source>
+        <translation>哪台都不会</translation>
+    </message>
+    <message>
+        <source>The largest id always wins.</source>
+        <translation>myid 最大的总是当选。</translation>
+    </message>
+    <message>
+        <source>The longest log wins.</source>
+        <translation>日志最长的当选。</translation>
+    </message>
+    <message>
+        <source>The newest round of the election wins.</source>
+        <translation>选举轮次最新的当选。</translation>
+    </message>
+    <message>
+        <source>The server that has the most votes now stays ahead.</source>
+        <translation>现在得票最多的服务器会一直领先。</translation>
+    </message>
+    <message>
+        <source>The first server in the list leads.</source>
+        <translation>列表里的第一台服务器当 leader。</translation>
+    </message>
+    <message>
+        <source>An observer, or a server of weight 0, can lead as well.</source>
+        <translation>observer 或权重为 0 的服务器也能当 leader。</translation>
+    </message>
+    <message>
+        <source>The newest history wins, even with that rule switched off.</source>
+        <translation>即使关闭了这条规则，也是历史最新的当选。</translation>
+    </message>
+    <message>
+        <source>A majority of the servers that are left is enough.</source>
+        <translation>只要在剩下的服务器里过半就够了。</translation>
+    </message>
+    <message>
+        <source>An ensemble needs all its servers.</source>
+        <translation>集群必须所有服务器都在才能工作。</translation>
+    </message>
+    <message>
+        <source>The others wait until their leader is back.</source>
+        <translation>其余服务器会一直等 leader 回来。</translation>
+    </message>
+    <message>
+        <source>Any partition stops the whole ensemble.</source>
+        <translation>只要发生网络分区，整个集群就会停止工作。</translation>
+    </message>
+    <message>
+        <source>Each server votes for itself, so nobody gets a majority.</source>
+        <translation>每台服务器都投自己，所以谁也过不了半。</translation>
+    </message>
+    <message>
+        <source>%1 beats %2: its epoch %3 is higher than %4, and the epoch is compared first.</source>
+        <translation>%1 胜过 %2：它的 epoch %3 高于 %4，而最先比较的就是 epoch。</translation>
+    </message>
+    <message>
+        <source>%1 beats %2: in the same epoch its zxid %3 is newer than %4.</source>
+        <translation>%1 胜过 %2：epoch 相同，而它的 zxid %3 比 %4 新。</translation>
+    </message>
+    <message>
+        <source>%1 beats %2 by its larger id, but only because epoch %3 and zxid %4 are equal.</source>
+        <translation>%1 凭更大的 id 胜过 %2，但这只是因为 epoch %3 和 zxid %4 都相同。</translation>
+    </message>
+    <message>
+        <source>%1 beats %2 by its id alone: the rule that compares histories is switched off.</source>
+        <translation>%1 只凭 id 就胜过 %2：比较历史的规则已关闭。</translation>
+    </message>
+    <message>
+        <source>Cut off from %1: %2. %3</source>
+        <translation>%2 连不上 %1。%3</translation>
+    </message>
+    <message>
+        <source>%1 has a quorum on its side. Voters there: %2 of %3, and %4 needed.</source>
+        <translation>%1 这一侧有 %2 个投票者（共 %3 个），需要 %4 个：已够。</translation>
+    </message>
+    <message>
+        <source>Voters together: at most %1 of %2, and %3 needed. The %2 include those that are down or out of reach.</source>
+        <translation>能连在一起的投票者最多 %1 个（共 %2 个），需要 %3 个。停机或连不上的也计入总数。</translation>
+    </message>
+    <message>
+        <source>The voters with %1 have enough weight in enough groups: that is a quorum.</source>
+        <translation>%1 这边的投票者在足够多的组里有足够的权重：已够。</translation>
+    </message>
+    <message>
+        <source>No server reaches enough weight in enough groups. Voters that are down or out of reach still count.</source>
+        <translation>没有服务器能在足够多的组里凑够权重。停机或连不上的投票者也计入总数。</translation>
+    </message>
+    <message>
+        <source>We crash %1. Is there a leader %2 s later?</source>
+        <translation>现在让 %1 崩溃。%2 秒后是否有 leader？</translation>
+    </message>
+    <message>
+        <source>Count the voters that are left together. Of how many do they have to be a majority?</source>
+        <translation>数一数还连在一起的投票者。“过半”是相对于多少台而言？</translation>
+    </message>
+    <message>
+        <source>A partition cuts %1 off from the others. Who leads %2 s later?</source>
+        <translation>网络分区把 %1 与其余服务器隔开。%2 秒后谁是 leader？</translation>
+    </message>
+    <message>
+        <source>%1, as before</source>
+        <translation>仍然是 %1</translation>
+    </message>
+    <message>
+        <source>A server on the other side</source>
+        <translation>另一侧的某台服务器</translation>
+    </message>
+    <message>
+        <source>One server on each side</source>
+        <translation>两侧各有一个 leader</translation>
+    </message>
+    <message>
+        <source>A leader leads until it crashes.</source>
+        <translation>leader 只要不崩溃就一直是 leader。</translation>
+    </message>
+    <message>
+        <source>Servers that lose their leader elect a new one, and the old one gives way.</source>
+        <translation>失去 leader 的服务器总能选出新 leader，旧 leader 会让位。</translation>
+    </message>
+    <message>
+        <source>Each side needs only a majority of its own servers.</source>
+        <translation>每一侧只要在自己这一侧过半就够了。</translation>
+    </message>
+    <message>
+        <source>%1 steps down. %2</source>
+        <translation>%1 退位。%2</translation>
+    </message>
+    <message>
+        <source>The other side elects %1, and %2 goes on leading: the rule that makes it step down is switched off.</source>
+        <translation>另一侧选出了 %1，而 %2 仍是 leader：让它退位的规则已关闭。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both lead: with the majority rule switched off, half of the voters is a quorum.</source>
+        <translation>%1 和 %2 都是 leader：过半规则已关闭，一半投票者就够了。</translation>
+    </message>
+    <message>
+        <source>%1 starts. Its id is larger than that of the leader %2. What happens?</source>
+        <translation>%1 启动，它的 myid 比 leader %2 的大。会发生什么？</translation>
+    </message>
+    <message>
+        <source>What do the others answer when the vote of the newcomer reaches them?</source>
+        <translation>新来者的选票到达时，其他服务器会怎样应答？</translation>
+    </message>
+    <message>
+        <source>%1 takes over from %2</source>
+        <translation>%1 取代 %2 成为 leader</translation>
+    </message>
+    <message>
+        <source>%1 simply follows %2</source>
+        <translation>%1 直接跟随 %2</translation>
+    </message>
+    <message>
+        <source>All vote again, and %1 wins again</source>
+        <translation>全体重新投票，%1 再次当选</translation>
+    </message>
+    <message>
+        <source>Every server that starts causes a new election.</source>
+        <translation>每有一台服务器启动，就要重新选举。</translation>
+    </message>
+    <message>
+        <source>%1 hears that a quorum follows %2 already, and joins. Ids count only while a leader is sought.</source>
+        <translation>%1 得知已有足够的服务器跟随 %2，于是加入。只有在选 leader 时才比较 id。</translation>
+    </message>
+    <message>
+        <source>%1 is not committed yet, and the leader %2 crashes now. What becomes of %1?</source>
+        <translation>%1 还没有提交，leader %2 此刻崩溃。%1 会怎样？</translation>
+    </message>
+    <message>
+        <source>Which servers have the proposal, or are about to get it? Will one of them win the election?</source>
+        <translation>哪些服务器已有或即将收到这个提议？其中会有一台当选吗？</translation>
+    </message>
+    <message>
+        <source>The next leader commits it</source>
+        <translation>下一任 leader 会提交它</translation>
+    </message>
+    <message>
+        <source>It is dropped for good</source>
+        <translation>它会被永久丢弃</translation>
+    </message>
+    <message>
+        <source>What a leader has proposed is always kept.</source>
+        <translation>leader 提议过的内容总会保留。</translation>
+    </message>
+    <message>
+        <source>What was not committed before a crash is always lost.</source>
+        <translation>崩溃前没有提交的内容总会丢失。</translation>
+    </message>
+    <message>
+        <source>The new leader %1 has %2 in its log, and a new leader commits its whole log.</source>
+        <translation>新 leader %1 的日志里有 %2，而新 leader 会提交自己的全部日志。</translation>
+    </message>
+    <message>
+        <source>The new leader %1 does not have %2, and its log decides what the history is.</source>
+        <translation>新 leader %1 没有 %2，而历史以它的日志为准。</translation>
+    </message>
+    <message>
+        <source>The leader %1 crashes after %2. Later %3 connects, which is a write. Which zxid is given out next?</source>
+        <translation>leader %1 在 %2 之后崩溃。随后 %3 建立会话，这也是一次写入。下一个分配的 zxid 是多少？</translation>
+    </message>
+    <message>
+        <source>A zxid has two parts. What does a change of leader do to each?</source>
+        <translation>zxid 由两部分组成。更换 leader 对每一部分有什么影响？</translation>
+    </message>
+    <message>
+        <source>A new leader counts on where the old one stopped.</source>
+        <translation>新 leader 接着旧 leader 的编号往下数。</translation>
+    </message>
+    <message>
+        <source>The epoch changes, but the counter goes on.</source>
+        <translation>epoch 会变，但计数器接着数。</translation>
+    </message>
+    <message>
+        <source>The first write of an epoch has counter 0.</source>
+        <translation>一个 epoch 里第一次写入的计数器是 0。</translation>
+    </message>
+    <message>
+        <source>The epoch always grows by exactly one.</source>
+        <translation>epoch 每次正好加一。</translation>
+    </message>
+    <message>
+        <source>The new leader %1 has a new epoch, %2, and the first write of an epoch has counter 1.</source>
+        <translation>新 leader %1 使用新的 epoch %2，而每个 epoch 里第一次写入的计数器是 1。</translation>
+    </message>
+    <message>
+        <source>%1 at %2 creates %3 now. Does it get OK within 1 s?</source>
+        <translation>连在 %2 上的 %1 此刻创建 %3。它是否会在 1 秒内得到 OK？</translation>
+    </message>
+    <message>
+        <source>An fsync now takes 2 s on %1. %2 creates %3. Does it get OK within 1 s?</source>
+        <translation>%1 的 fsync 现在要 2 秒。%2 创建 %3，是否会在 1 秒内得到 OK？</translation>
+    </message>
+    <message>
+        <source>Which voters can have the write on disk in time, and tell the leader? Are they enough?</source>
+        <translation>哪些投票者能及时把写入落盘并告诉 leader？数量够吗？</translation>
+    </message>
+    <message>
+        <source>Every voter must acknowledge a write.</source>
+        <translation>每个投票者都必须确认一次写入。</translation>
+    </message>
+    <message>
+        <source>A write always waits for the disk of the leader.</source>
+        <translation>写入总要等 leader 自己的磁盘。</translation>
+    </message>
+    <message>
+        <source>A write is done as soon as the leader has it.</source>
+        <translation>leader 一收到，写入就算完成。</translation>
+    </message>
+    <message>
+        <source>The server of a client can do a write by itself.</source>
+        <translation>客户端所连的服务器自己就能完成写入。</translation>
+    </message>
+    <message>
+        <source>%1 is committed with ACKs from %2 of %3 voters. That is a quorum: the leader does not wait for the rest.</source>
+        <translation>%1 得到 %2 个 ACK（投票者共 %3 个）就提交了：已够，leader 不等其余的。</translation>
+    </message>
+    <message>
+        <source>ACKs for %1: %2 so far, %3 needed. Without a quorum there is no commit, and no OK.</source>
+        <translation>%1 目前有 %2 个 ACK，需要 %3 个。不够就不能提交，也就没有 OK。</translation>
+    </message>
+    <message>
+        <source>ACKs for %1: %2 so far, %3 needed. A server acknowledges a write only after its fsync.</source>
+        <translation>%1 目前有 %2 个 ACK，需要 %3 个。服务器要等 fsync 完成才确认写入。</translation>
+    </message>
+    <message>
+        <source>%1 has to pass every write on to the leader %2, and that link is cut.</source>
+        <translation>%1 必须把每次写入转给 leader %2，而这条链路被切断了。</translation>
+    </message>
+    <message>
+        <source>%1 creates %2. Which trees have it at the moment when the leader commits it?</source>
+        <translation>%1 创建 %2。leader 提交的那一刻，哪些服务器的树里有它？</translation>
+    </message>
+    <message>
+        <source>How does a follower learn that a proposal is committed?</source>
+        <translation>follower 是怎样得知一个提议已提交的？</translation>
+    </message>
+    <message>
+        <source>Only that of the leader</source>
+        <translation>只有 leader</translation>
+    </message>
+    <message>
+        <source>Those of a quorum</source>
+        <translation>过半服务器</translation>
+    </message>
+    <message>
+        <source>Those of all running servers</source>
+        <translation>所有运行中的服务器</translation>
+    </message>
+    <message>
+        <source>A server that has sent its ACK has applied the write.</source>
+        <translation>发出 ACK 的服务器已经应用了这次写入。</translation>
+    </message>
+    <message>
+        <source>Committed means applied on all servers.</source>
+        <translation>已提交就是所有服务器都已应用。</translation>
+    </message>
+    <message>
+        <source>%1 applies %2 as it commits. The others apply it only when they hear of the commit.</source>
+        <translation>%1 在提交的同时应用 %2。其他服务器要等得知提交后才应用。</translation>
+    </message>
+    <message>
+        <source>%1 starts. How does the leader %2 bring it up to date?</source>
+        <translation>%1 启动。leader %2 用什么方式让它同步？</translation>
+    </message>
+    <message>
+        <source>The links of %1 are healed. How does the leader %2 bring it up to date?</source>
+        <translation>%1 的链路恢复。leader %2 用什么方式让它同步？</translation>
+    </message>
+    <message>
+        <source>Where does its log end? Is that entry in the log of the leader?</source>
+        <translation>它的日志到哪里结束？leader 的日志里有这一条吗？</translation>
+    </message>
+    <message>
+        <source>DIFF: it gets only what it lacks</source>
+        <translation>DIFF：只补发它缺少的部分</translation>
+    </message>
+    <message>
+        <source>TRUNC: its log is cut back first</source>
+        <translation>TRUNC：先截断它的日志</translation>
+    </message>
+    <message>
+        <source>SNAP: it gets the whole tree</source>
+        <translation>SNAP：发送整棵树</translation>
+    </message>
+    <message>
+        <source>The leader can always continue from where a server has stopped.</source>
+        <translation>leader 总能从服务器停下的地方接着发。</translation>
+    </message>
+    <message>
+        <source>Cutting the log back is the way to make any returning server fit.</source>
+        <translation>任何回来的服务器，都靠截断日志来对齐。</translation>
+    </message>
+    <message>
+        <source>A server that was away always gets the whole tree.</source>
+        <translation>离开过的服务器总会收到整棵树。</translation>
+    </message>
+    <message>
+        <source>%1 ends at %2 and has missed no commit: an empty DIFF is enough.</source>
+        <translation>%1 到 %2 为止，没有错过任何提交：一个空的 DIFF 就够了。</translation>
+    </message>
+    <message>
+        <source>%1 ends at %2, and the leader can continue from there: DIFF sends what follows, up to %3.</source>
+        <translation>%1 到 %2 为止，leader 能从那里接上：DIFF 补发其后直到 %3 的部分。</translation>
+    </message>
+    <message>
+        <source>%1 has %2, which the leader has not committed: TRUNC cuts its log back to %3.</source>
+        <translation>%1 有 %2，而 leader 没有提交过它：TRUNC 把日志截断到 %3。</translation>
+    </message>
+    <message>
+        <source>%1 has %2, which the leader lacks, and TRUNC cannot cross epochs: SNAP sends the whole tree.</source>
+        <translation>%1 有 leader 没有的 %2，而 TRUNC 不能跨 epoch：SNAP 发送整棵树。</translation>
+    </message>
+    <message>
+        <source>%1 ends at %2, and the leader cannot continue from there with its log: SNAP sends the whole tree.</source>
+        <translation>%1 到 %2 为止，leader 无法用日志从那里接上：SNAP 发送整棵树。</translation>
+    </message>
+    <message>
+        <source>%1 at %2 reads %3 now. What does it get?</source>
+        <translation>连在 %2 上的 %1 此刻读取 %3。它会得到什么？</translation>
+    </message>
+    <message>
+        <source>We cut %1 off. %2 creates %3, then %4 at %1 reads it. What does it get?</source>
+        <translation>切断 %1 的链路。%2 创建 %3，然后连在 %1 上的 %4 读取它。会得到什么？</translation>
+    </message>
+    <message>
+        <source>We cut %1 off. %2 creates %3, then %4 at %1 sends sync and reads it. What does it get?</source>
+        <translation>切断 %1 的链路。%2 创建 %3，然后连在 %1 上的 %4 先 sync 再读取。会得到什么？</translation>
+    </message>
+    <message>
+        <source>Which of these calls does a server answer by itself, and which need the leader?</source>
+        <translation>哪些调用服务器自己就能应答，哪些需要 leader？</translation>
+    </message>
+    <message>
+        <source>The data %1</source>
+        <translation>数据 %1</translation>
+    </message>
+    <message>
+        <source>The znode, with empty data</source>
+        <translation>这个 znode，数据为空</translation>
+    </message>
+    <message>
+        <source>NONODE: there is no such znode</source>
+        <translation>NONODE：没有这个 znode</translation>
+    </message>
+    <message>
+        <source>No reply within 1 s</source>
+        <translation>1 秒内没有应答</translation>
+    </message>
+    <message>
+        <source>Reads are always fresh.</source>
+        <translation>读到的总是最新的。</translation>
+    </message>
+    <message>
+        <source>A server asks the leader before it answers a read.</source>
+        <translation>服务器应答读请求前会先问 leader。</translation>
+    </message>
+    <message>
+        <source>A server answers sync by itself, like a read.</source>
+        <translation>sync 和读请求一样，由服务器自己应答。</translation>
+    </message>
+    <message>
+        <source>%1 answers a read from its own tree, and has not applied %2 yet.</source>
+        <translation>%1 用自己的树应答读请求，而它还没有应用 %2。</translation>
+    </message>
+    <message>
+        <source>sync has to go to the leader, which %1 cannot reach. The read waits behind it.</source>
+        <translation>sync 必须经过 leader，而 %1 连不上 leader。读请求排在它后面等待。</translation>
+    </message>
+    <message>
+        <source>%1 owns the ephemeral %2</source>
+        <translation>%1 拥有临时节点 %2</translation>
+    </message>
+    <message>
+        <source>%1 owns an ephemeral znode</source>
+        <translation>%1 拥有一个临时节点</translation>
+    </message>
+    <message>
+        <source>the znode</source>
+        <translation>这个 znode</translation>
+    </message>
+    <message>
+        <source>%1 creates the ephemeral %2</source>
+        <translation>%1 创建临时节点 %2</translation>
+    </message>
+    <message>
+        <source>%1 and crashes (session timeout %2 s). Is %3 there %4 s later?</source>
+        <translation>%1，随后崩溃（会话超时 %2 秒）。%4 秒后，%3 是否还在？</translation>
+    </message>
+    <message>
+        <source>%1 and calls close (session timeout %2 s). Is %3 there %4 s later?</source>
+        <translation>%1，随后调用 close（会话超时 %2 秒）。%4 秒后，%3 是否还在？</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode belongs to a session. Who ends a session, and when?</source>
+        <translation>临时节点属于会话。会话由谁结束，什么时候结束？</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode vanishes as soon as its client is gone.</source>
+        <translation>客户端一消失，临时节点就立刻消失。</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode always stays until the session timeout.</source>
+        <translation>临时节点总要等到会话超时才消失。</translation>
+    </message>
+    <message>
+        <source>A znode stays until a client deletes it.</source>
+        <translation>znode 会一直保留，直到有客户端删除它。</translation>
+    </message>
+    <message>
+        <source>A crash ends the connection, not the session of %1. The leader waits for the timeout of %2 s.</source>
+        <translation>崩溃结束的是连接，不是 %1 的会话。leader 要等满 %2 秒的超时。</translation>
+    </message>
+    <message>
+        <source>close ends the session of %1 at once, by a write that also deletes its ephemeral znodes.</source>
+        <translation>close 通过一次写入立即结束 %1 的会话，同时删除它的临时节点。</translation>
+    </message>
+    <message>
+        <source>The leader has heard nothing of %1 for %2 s. It ends the session by a write, which deletes the znode.</source>
+        <translation>leader 已有 %2 秒没有 %1 的消息，于是用一次写入结束会话，该节点随之删除。</translation>
+    </message>
+    <message>
+        <source>%1 has read %2 with a watch. %3 sets %2 twice. How often is the watcher called?</source>
+        <translation>%1 读取 %2 时设置了监听。%3 两次修改 %2。Watcher 会被调用几次？</translation>
+    </message>
+    <message>
+        <source>%1 has a persistent watch on %2. %3 sets %2 twice. How often is the watcher called?</source>
+        <translation>%1 在 %2 上有持久监听。%3 两次修改 %2。Watcher 会被调用几次？</translation>
+    </message>
+    <message>
+        <source>%1 creates %2, reads it with a watch, sets it twice. How often is the watcher called?</source>
+        <translation>%1 创建 %2，读取并设置监听，再修改它两次。Watcher 会被调用几次？</translation>
+    </message>
+    <message>
+        <source>%1 creates %2, adds a persistent watch, sets it twice. How often is the watcher called?</source>
+        <translation>%1 创建 %2，添加持久监听，再修改它两次。Watcher 会被调用几次？</translation>
+    </message>
+    <message>
+        <source>What becomes of this kind of watch when it fires?</source>
+        <translation>这种监听触发之后会怎样？</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>一次也不会</translation>
+    </message>
+    <message>
+        <source>Once</source>
+        <translation>一次</translation>
+    </message>
+    <message>
+        <source>Twice</source>
+        <translation>两次</translation>
+    </message>
+    <message>
+        <source>A client is not told of its own changes.</source>
+        <translation>客户端不会收到自己所做修改的通知。</translation>
+    </message>
+    <message>
+        <source>Every kind of watch fires only once.</source>
+        <translation>任何监听都只触发一次。</translation>
+    </message>
+    <message>
+        <source>A watch delivers every change.</source>
+        <translation>监听会通知每一次变化。</translation>
+    </message>
+    <message>
+        <source>The first change uses the watch up. %1 has not set it again, so it hears nothing of the second.</source>
+        <translation>第一次修改就用掉了监听。%1 没有重新设置，所以收不到第二次修改的通知。</translation>
+    </message>
+    <message>
+        <source>A persistent watch stays when it fires, so %1 hears of both changes.</source>
+        <translation>持久监听触发后仍然保留，所以两次修改 %1 都会收到通知。</translation>
+    </message>
+    <message>
+        <source>%1 releases the lock %2. Which client gets it?</source>
+        <translation>%1 释放锁 %2。哪个客户端会得到它？</translation>
+    </message>
+    <message>
+        <source>%1 holds the lock %2 and crashes (session timeout %3 s). Which client has the lock 2 s later?</source>
+        <translation>%1 持有锁 %2 时崩溃（会话超时 %3 秒）。2 秒后哪个客户端持有锁？</translation>
+    </message>
+    <message>
+        <source>Look at the znodes under the lock. Which has the lowest number, and when does it go?</source>
+        <translation>看看锁下面的 znode。哪个编号最小？它什么时候消失？</translation>
+    </message>
+    <message>
+        <source>No waiting client</source>
+        <translation>等待者都得不到</translation>
+    </message>
+    <message>
+        <source>A lock is free as soon as its holder crashes.</source>
+        <translation>持有者一崩溃，锁就立刻释放。</translation>
+    </message>
+    <message>
+        <source>All race for the lock, and a client at the leader is the fastest.</source>
+        <translation>大家一起抢锁，连在 leader 上的客户端最快。</translation>
+    </message>
+    <message>
+        <source>The client that asked last is served first.</source>
+        <translation>最后申请的客户端最先得到。</translation>
+    </message>
+    <message>
+        <source>The client with the lowest id comes first.</source>
+        <translation>id 最小的客户端优先。</translation>
+    </message>
+    <message>
+        <source>A client that waits must ask again to get the lock.</source>
+        <translation>等待的客户端必须重新申请才能得到锁。</translation>
+    </message>
+    <message>
+        <source>The znode of %1 has the lowest number that is left, %2. A lock goes by these numbers, not by speed.</source>
+        <translation>剩下的 znode 中 %1 的编号最小，是 %2。锁按编号交接，不比谁快。</translation>
+    </message>
+    <message>
+        <source>The znode of %1 is still first in line: it stays until the session expires.</source>
+        <translation>%1 的 znode 仍排在最前面：它要到会话过期才消失。</translation>
+    </message>
+    <message>
+        <source>%1 releases the lock %2, and %3 clients wait for it. How many of them are woken?</source>
+        <translation>%1 释放锁 %2，有 %3 个客户端在等。其中几个会被唤醒？</translation>
+    </message>
+    <message>
+        <source>Which znode does each waiting client watch?</source>
+        <translation>每个等待的客户端监听的是哪个 znode？</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>一个也没有</translation>
+    </message>
+    <message>
+        <source>One</source>
+        <translation>一个</translation>
+    </message>
+    <message>
+        <source>All of them</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>Waiting clients are not told: they ask again and again.</source>
+        <translation>没有人通知等待的客户端：它们自己反复查询。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper knows who is next, and wakes only that client.</source>
+        <translation>ZooKeeper 知道下一个是谁，只唤醒那个客户端。</translation>
+    </message>
+    <message>
+        <source>A free lock wakes everybody who waits.</source>
+        <translation>锁一释放，所有等待者都会被唤醒。</translation>
+    </message>
+    <message>
+        <source>Only %1 watches the znode of %2. Each client watches just the one before it.</source>
+        <translation>只有 %1 监听 %2 的 znode。每个客户端只监听排在自己前面的那一个。</translation>
+    </message>
+    <message>
+        <source>In this naive lock every waiting client watches the znode of %1. All are woken, and only one gets the lock.</source>
+        <translation>在这种朴素的锁里，每个等待者都监听 %1 的 znode。它们全被唤醒，却只有一个能得到锁。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -15620,6 +16264,17 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Create it and its parents (Ctrl+Enter)</source>
         <translation>连同父节点一起创建（Ctrl+Enter）</translation>
+    </message>
+</context>
+<context>
+    <name>zab::AskAction</name>
+    <message>
+        <source>Ask about this moment</source>
+        <translation>就此刻提问</translation>
+    </message>
+    <message>
+        <source>Let the class predict what happens next; again for another question</source>
+        <translation>让全班预测接下来会发生什么；再按一次换一个问题</translation>
     </message>
 </context>
 <context>
