@@ -18,7 +18,7 @@ std::string pathThatDiffers(const DataTree& newer, const DataTree& older) {
     constexpr std::size_t kMostLookedAt = 300;
     std::vector<std::string> paths{""};
     for (std::size_t i = 0; i < paths.size(); ++i) {
-        const std::string path = i == 0 ? "/" : paths[i];
+        std::string path = i == 0 ? "/" : paths[i];
         const Znode *now = newer.find(path), *then = older.find(path);
         if (!then || (then->data != now->data && then->mzxid < now->mzxid)) return path;
         if (paths.size() + static_cast<std::size_t>(now->numChildren) > kMostLookedAt) continue;
