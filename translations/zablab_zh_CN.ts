@@ -16239,6 +16239,18 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>The worksheet cannot be written to &apos;%1&apos;: %2.</source>
         <translation>无法把练习写入 &apos;%1&apos;：%2。</translation>
     </message>
+    <message>
+        <source>make a lesson of this run</source>
+        <translation>把这次运行做成一节课</translation>
+    </message>
+    <message>
+        <source>F8, F9, Shift+F9</source>
+        <translation>F8、F9、Shift+F9</translation>
+    </message>
+    <message>
+        <source>while making one: a sentence, a question, its answer here</source>
+        <translation>制作时：在此处添加讲解、问题、答案</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -18650,6 +18662,14 @@ S%1 多一次写入</translation>
         <source>Quit without saving any</source>
         <translation>都不保存，直接退出</translation>
     </message>
+    <message>
+        <source>The lesson that you are making is in no file yet. Save it now?</source>
+        <translation>你正在制作的课还没有保存到文件。现在保存吗？</translation>
+    </message>
+    <message>
+        <source>Quit without saving it</source>
+        <translation>不保存，直接退出</translation>
+    </message>
 </context>
 <context>
     <name>zab::MessageBar</name>
@@ -18856,7 +18876,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Your vote</source>
-        <translation type="unfinished"></translation>
+        <translation>你的选择</translation>
     </message>
     <message>
         <source>Right answer</source>

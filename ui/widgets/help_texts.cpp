@@ -27,6 +27,8 @@ QString keysText() {
         {QStringLiteral("H"), tr("studying alone: a hint")},
         {QStringLiteral("F7"), tr("the lecturer's own screen")},
         {QStringLiteral("Q"), tr("the QR code, while phones are on")},
+        {QStringLiteral("Ctrl+Shift+N"), tr("make a lesson of this run")},
+        {tr("F8, F9, Shift+F9"), tr("while making one: a sentence, a question, its answer here")},
         {QStringLiteral("F4"), tr("questions people ask")},
         {tr("F2"), tr("what colours and signs mean")},
         {tr("F3"), tr("how ZooKeeper works")},

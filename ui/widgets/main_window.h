@@ -12,6 +12,8 @@
 
 #include <QMainWindow>
 
+#include <functional>
+
 class QDockWidget;
 
 namespace zab {
@@ -112,8 +114,10 @@ private:
     void toExpectedViolation();
     void openByDialog();
     void saveByDialog();
-    /// False while a person is asked what shall become of kept futures.
+    /// False while a person is asked what shall become of kept futures, or of a lesson in the making.
     bool mayQuit();
+    /// `discards` becomes true if the answer is to quit all the same.
+    void askBeforeQuitting(const QString& question, const QString& discard, bool& discards, const std::function<void()>& save);
     void openFile(const QString& path);
     void breakSeals();
     void openHunt();
@@ -164,7 +168,7 @@ private:
     QDockWidget *m_timelineDock = nullptr, *m_futureDock = nullptr;
     ElidedLabel* m_problem;
     QString m_hint;   ///< the last one in the status line
-    bool m_discardsFutures = false;
+    bool m_discardsFutures = false, m_discardsLesson = false;
     bool m_recipesSeen = false;  ///< the run has had a recipe
     QByteArray m_savedDocks;     ///< of the last time, until the window has the size of the last time
     QSize m_savedSize;

@@ -4,10 +4,12 @@
 #include "ui/widgets/documents.h"
 #include "ui/widgets/help_texts.h"
 #include "ui/widgets/hunt_dialog.h"
+#include "ui/widgets/lesson_recorder.h"
 #include "ui/widgets/main_window.h"
 #include "ui/widgets/reference_window.h"
 #include "ui/widgets/run_actions.h"
 #include "ui/widgets/seal_dialog.h"
+#include "ui/widgets/teaching_tools.h"
 
 #include <QDialogButtonBox>
 #include <QFileDialog>
@@ -42,23 +44,33 @@ void MainWindow::saveByDialog() {
 }
 
 bool MainWindow::mayQuit() {
+    if (m_teaching->recorder->hasUnsavedWork() && !m_discardsLesson) {
+        askBeforeQuitting(tr("The lesson that you are making is in no file yet. Save it now?"), tr("Quit without saving it"), m_discardsLesson, [this] { m_teaching->recorder->saveByDialog(); });
+        return false;
+    }
     const std::vector<BranchInfo> unsaved = m_documents->unsaved();
     if (unsaved.empty() || m_discardsFutures) return true;
-    const QString text = tr("Kept futures that are in no file yet: %1. Save “%2” now?").arg(unsaved.size()).arg(branchName(unsaved.front()));
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), text, QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, this);
-    box->setTextFormat(Qt::PlainText);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->button(QMessageBox::Discard)->setText(tr("Quit without saving any"));
-    const auto answered = [this, first = unsaved.front()](int answer) {
-        m_discardsFutures = answer == QMessageBox::Discard;
-        if (m_discardsFutures) close();
-        if (answer != QMessageBox::Save) return;
+    const QString question = tr("Kept futures that are in no file yet: %1. Save “%2” now?").arg(unsaved.size()).arg(branchName(unsaved.front()));
+    askBeforeQuitting(question, tr("Quit without saving any"), m_discardsFutures, [this, first = unsaved.front()] {
         m_documents->show(first);
         saveByDialog();
+    });
+    return false;
+}
+
+void MainWindow::askBeforeQuitting(const QString& question, const QString& discard, bool& discards, const std::function<void()>& save) {
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, this);
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->button(QMessageBox::Discard)->setText(discard);
+    const auto answered = [this, &discards, save](int answer) {
+        discards = answer == QMessageBox::Discard;
+        if (discards) close();
+        else m_discardsLesson = false;  // the program goes on, and so may the work on it
+        if (answer == QMessageBox::Save) save();
     };
     connect(box, &QDialog::finished, this, answered, Qt::QueuedConnection);
     box->open();
-    return false;
 }
 
 void MainWindow::breakSeals() {

@@ -4,8 +4,10 @@
 #include "ui/models/poll.h"
 #include "ui/text/engine_text.h"
 #include "ui/widgets/appearance.h"
+#include "ui/widgets/ask_action.h"
 #include "ui/widgets/faq_page.h"
 #include "ui/widgets/lesson_menu.h"
+#include "ui/widgets/lesson_recorder.h"
 #include "ui/widgets/main_menu.h"
 #include "ui/widgets/main_window.h"
 #include "ui/widgets/message_bar.h"
@@ -20,6 +22,7 @@
 #include "ui/widgets/study_bar.h"
 #include "ui/widgets/study_map.h"
 #include "ui/widgets/study_mode.h"
+#include "ui/widgets/worksheet_action.h"
 
 #include <QSettings>
 #include <QStatusBar>
@@ -32,12 +35,12 @@ QString studiesAloneKey() { return QStringLiteral("window/studiesAlone"); }
 }  // namespace
 
 TeachingTools::TeachingTools(MainWindow& window, MainMenu& menus)
-    : QObject(&window), poll(new Poll(window.client(), window.feed(), this)), questions(new QuestionActions(window.bench(), *poll, window)), study(new StudyMode(window.bench(), window.documents(), window.runActions(), *poll, window)), map(new QAction(this)), studyBar(new StudyBar(window.bench(), *study, *map)), plans(new PlanMenus(window.documents(), menus.lessons(), *study, window)), phones(new PhoneRoom(window.bench(), window, window.stage())), m_window(window), m_menu(new QMenu(&window)) {
+    : QObject(&window), poll(new Poll(window.client(), window.feed(), this)), questions(new QuestionActions(window.bench(), *poll, window)), study(new StudyMode(window.bench(), window.documents(), window.runActions(), *poll, window)), map(new QAction(this)), studyBar(new StudyBar(window.bench(), *study, *map)), plans(new PlanMenus(window.documents(), menus.lessons(), *study, window)), phones(new PhoneRoom(window.bench(), window, window.stage())), recorder(new LessonRecorder(window.bench(), window.documents(), window)), m_window(window), m_menu(new QMenu(&window)) {
     screens = new PresenterScreens(window, [this, &menus] { return makePresenter(*menus.blank); });
     connect(map, &QAction::triggered, this, [this] { (new StudyMap(m_window.bench().appearance, *study, m_window))->open(); });
     connect(screens->on, &QAction::toggled, study->on, [this](bool lectures) { study->on->setChecked(study->on->isChecked() && !lectures); });
     connect(plans, &PlanMenus::failed, &window.messages(), &MessageBar::say);
-    connect(plans, &PlanMenus::said, this, [this](const QString& sentence) { m_window.statusBar()->showMessage(sentence); });
+    connect(plans, &PlanMenus::said, this, &TeachingTools::tell);
     connect(&window.bench().appearance, &Appearance::languageChanged, this, &TeachingTools::retranslate);
     connectQuestions();
     connectPhones(*menus.blank);
@@ -89,11 +92,20 @@ std::unique_ptr<PresenterWindow> TeachingTools::makePresenter(QAction& blank) {
 void TeachingTools::makeMenus(MainMenu& menus) {
     m_menu->addActions({screens->on, screens->swap, phones->switchOn, phones->showCode});
     m_menu->addSeparator();
-    m_menu->addActions({questions->why, questions->tryIt, questions->voteAgain});
+    QAction *ask = (new AskAction(m_window.bench(), m_window))->action, *faq = (new FaqPage(m_window.bench(), m_window.documents(), m_window))->action;
+    m_menu->addActions({ask, questions->why, questions->tryIt, questions->voteAgain});
+    m_menu->addSeparator();
+    auto* worksheet = new WorksheetAction(m_window.bench(), m_window);
+    m_menu->addActions({recorder->action, worksheet->action});
+    connect(worksheet, &WorksheetAction::failed, &m_window.messages(), &MessageBar::say);
+    connect(worksheet, &WorksheetAction::written, this, &TeachingTools::tell);
+    connect(&m_window.stage(), &StageView::menuBegun, this, [this, ask, faq](QMenu* menu, ActorId of) {  // the projector has no menu bar
+        if (of == ActorId()) menu->addActions({ask, faq, phones->switchOn});
+    });
     menus.addMenu(m_menu);
     LessonMenu& lessons = menus.lessons();
     QAction* first = lessons.actions().constFirst();
-    lessons.insertActions(first, {(new FaqPage(m_window.bench(), m_window.documents(), m_window))->action, study->on, map});
+    lessons.insertActions(first, {faq, study->on, map});
     for (QMenu* plan : std::as_const(plans->menus)) lessons.insertMenu(first, plan);
     lessons.insertSeparator(first);
 }
@@ -104,6 +116,11 @@ void TeachingTools::restoreSettings(bool firstStart) {
 }
 
 void TeachingTools::saveSettings() const { QSettings().setValue(studiesAloneKey(), study->on->isChecked()); }
+
+void TeachingTools::tell(const QString& sentence) {
+    m_window.statusBar()->showMessage(sentence);
+    emit said(sentence);
+}
 
 void TeachingTools::retranslate() {
     m_menu->setTitle(tr("Teachin&g"));

@@ -8,6 +8,7 @@
 
 namespace zab {
 
+class LessonRecorder;
 class MainMenu;
 class MainWindow;
 class PhoneRoom;
@@ -34,6 +35,7 @@ public:
     StudyBar* studyBar;
     PlanMenus* plans;
     PhoneRoom* phones;
+    LessonRecorder* recorder;
     PresenterScreens* screens = nullptr;
 
     /// The program asks for these two, tests do not.
@@ -49,6 +51,7 @@ private:
     void connectPhones(const QAction& blank);
     std::unique_ptr<PresenterWindow> makePresenter(QAction& blank);
     void makeMenus(MainMenu& menus);
+    void tell(const QString& sentence);
     void retranslate();
 
     MainWindow& m_window;

@@ -72,7 +72,6 @@ private slots:
 private:
     void open(const std::string& afterElection) {
         m_window = shownWindow(m_look);
-        if (!m_window->findChild<AskAction*>()) new AskAction(m_window->bench(), *m_window);
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         m_window->documents().open(tests::scriptOf("servers 3\nstart all\nrun until quiet\n" + afterElection));

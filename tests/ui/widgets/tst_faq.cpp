@@ -200,7 +200,6 @@ private:
         m_window = shownWindow(m_look);
         if (!m_window) return false;
         m_page = m_window->findChild<FaqPage*>();
-        if (!m_page) m_page = new FaqPage(m_window->bench(), m_window->documents(), *m_window);
         return true;
     }
     bool openByKey() {

@@ -24,7 +24,6 @@ private slots:
         m_window = shownWindow(m_look);
         QVERIFY(m_window && m_window->documents().openReadyLesson());
         m_recorder = m_window->findChild<LessonRecorder*>();
-        if (!m_recorder) m_recorder = new LessonRecorder(m_window->bench(), m_window->documents(), *m_window);
         activate(*m_window);
     }
     void cleanup() {
