@@ -48,7 +48,7 @@ Draft readBehind(Rehearsal& r, ClientId client, ServerId leader, const std::stri
     const Client& reader = clientOf(w, client);
     if (reader.state() == Client::State::Connected && reader.server() == server && replicaOf(w, server).serving()) {
         if (replicaOf(w, server).lastProcessed() < written) stale.reason = say::quizReadsOwnTree(server, written);
-        if (syncs && isCut(w, server, leader) && reader.outstanding() == 2) none.reason = say::quizSyncWaits(server);
+        if (syncs && isCut(w, server, leader) && r.wasForwarded(client)) none.reason = say::quizSyncWaits(server);
     }
     stale.because = lineOf(server, "zxid", replicaOf(w, server).lastProcessed(), "and", stale.holds);
     return {std::move(ask), say::quizHintRead, {std::move(fresh), std::move(stale), std::move(none)}};

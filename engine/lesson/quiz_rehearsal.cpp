@@ -99,6 +99,11 @@ const Event* Rehearsal::newest(const std::function<bool(const Event&)>& isIt) co
     return nullptr;
 }
 
+bool Rehearsal::wasForwarded(ClientId client) const {
+    const SessionId session = clientOf(world(), client).session();
+    return newest([&](const Event& e) { return e.kind == EventKind::RequestForwarded && e.args[0] == session.value; }) != nullptr;
+}
+
 ClientId Rehearsal::idleClient(const Servers& at) const {
     for (const auto& host : world().clients()) {
         const Client& c = host->client;

@@ -63,6 +63,8 @@ public:
     bool waitForReply(ClientId client, SimTime within);
     /// The newest such event of the rehearsal; nullptr if there is none. O(its events).
     const Event* newest(const std::function<bool(const Event&)>& isIt) const;
+    /// A call of the client has reached its server, which has passed it on. One that stands beside another server may be cut off before that.
+    bool wasForwarded(ClientId client) const;
 
     /// A connected client with nothing to do, at one of these servers; 0 if there is none.
     ClientId idleClient(const Servers& at) const;

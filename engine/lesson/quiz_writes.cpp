@@ -38,7 +38,7 @@ std::optional<Draft> writeInTime(Rehearsal& r, ClientId client, const std::strin
     } else if (made && replicaOf(w, leader).serving() && replicaOf(w, leader).state() == ServerState::Leading) {
         const bool waitsForDisks = disksAreSlow && r.config().variants.holds(Seal::FsyncBeforeAck);
         no.reason = waitsForDisks ? say::quizAcksWaitForDisks(zxid, acks, needed) : say::quizAcksMissing(zxid, acks, needed);
-    } else if (server != leader && w.line(server, leader).cut) {
+    } else if (server != leader && w.line(server, leader).cut && r.wasForwarded(client)) {
         no.reason = say::quizCannotForward(server, leader);
         yes.belief = say::quizBeliefOwnServerWrites;
     }

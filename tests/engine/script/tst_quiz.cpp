@@ -52,6 +52,12 @@ private slots:
         QVERIFY(outcomes.contains(Outcome::Chance) && !outcomes.contains(Outcome::Asked));
     }
 
+    void aCallThatNeverReachedItsServerDoesNotWaitForTheLeader() {
+        const std::string cut = "servers 3\nstart all\nrun 1s\nC1 at S2\nC1 connect S1\nrun 1s\ncut S1-S3\n";
+        QVERIFY(textOfFirst(played(cut), QuizKind::Write).contains("S1 has to pass every write on"));
+        QVERIFY(!textOfFirst(played(cut + "cut S1-S2\n"), QuizKind::Write).contains("S1 has to pass every write on"));
+    }
+
     void whereNothingCanBeAskedASentenceSaysWhatToDo() {
         const auto answer = Quizmaster().ask(played(kServing + "freeze all\n"), english);
         QVERIFY(english(std::get<Phrase>(answer)).find("thaw") != std::string::npos);
@@ -125,6 +131,13 @@ private:
         run.player.goOnWith(statements);
         const Question question = questionAt(run, 0);
         return QString::fromStdString(formatStatements(statements) + question.choices[question.right].text + " | " + question.reveal);
+    }
+
+    /// Of the first few variations.
+    static QString textOfFirst(const PlayedRun& run, QuizKind kind) {
+        std::string lines;
+        for (std::uint64_t variation = 0; variation < 12; ++variation) lines += formatStatements(quizOf(run, kind, variation, english).statements);
+        return QString::fromStdString(lines);
     }
 
     static void judge(const PlayedRun& run, int seed, std::size_t kind, Tally& tally) {
