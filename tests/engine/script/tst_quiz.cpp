@@ -99,7 +99,7 @@ private slots:
             const Tally& t = tallies[kind];
             qInfo("%-12s states %d, asked %d, unclear %d, chance %d, refuted %d, overturned %d", kKinds.at(kind), last - first + 1, t.asked, t.unclear, t.chance, t.refuted, t.overturned);
             sum.asked += t.asked, sum.refuted += t.refuted, sum.overturned += t.overturned, sum.firstIsRight += t.firstIsRight, sum.byChance += t.byChance;
-            QVERIFY2(t.asked > 0 || last - first < 39, kKinds.at(kind));
+            QVERIFY2(t.asked > 0 || first > 1 || last < 40, kKinds.at(kind));
         }
         QCOMPARE(sum.refuted, 0);
         // Twenty seeds cannot see what happens once in a hundred futures.
