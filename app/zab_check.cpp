@@ -33,7 +33,7 @@ public:
         QStringList counts;
         for (const int count : {m_files, m_sum.expectations, m_sum.questions, m_sum.trials, m_sum.claims, m_findings}) counts << QString::number(count);
         counts << (m_chineseOf ? QString::number(m_sum.texts) : QCoreApplication::translate("zab", "not checked (--one-language)"));
-        QTextStream(stdout) << filled(QCoreApplication::translate("zab", "Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences: %5. Texts in both languages: %7. Findings: %6."), counts) << '\n';
+        QTextStream(stdout) << filled(QCoreApplication::translate("zab", "Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences (of Chinese ones only names and numbers): %5. Texts in both languages: %7. Findings: %6."), counts) << '\n';
         return m_sum.isBadInput ? kBadInput : m_findings > 0 ? kExpectationFailed
                                                              : kAllGood;
     }

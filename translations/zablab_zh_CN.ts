@@ -1170,10 +1170,6 @@
         <translation>先比 epoch，再比 zxid，最后比 id。</translation>
     </message>
     <message>
-        <source>A round sorts votes; an epoch belongs to a leader.</source>
-        <translation>轮次用来整理选票；epoch 属于某一任 leader。</translation>
-    </message>
-    <message>
         <source>A zxid is an epoch and a counter.</source>
         <translation>zxid 由 epoch 和计数器组成。</translation>
     </message>
@@ -1186,10 +1182,6 @@
         <translation>每个 follower 一个队列，所有服务器同一个顺序。</translation>
     </message>
     <message>
-        <source>A quorum is counted of all voters.</source>
-        <translation>过半按全部投票服务器来算。</translation>
-    </message>
-    <message>
         <source>Two quorums always share a server.</source>
         <translation>两批过半服务器总有交集。</translation>
     </message>
@@ -1198,24 +1190,12 @@
         <translation>由下一任 leader 的日志决定。</translation>
     </message>
     <message>
-        <source>A crown commits nothing; a quorum does.</source>
-        <translation>提交靠的不是王冠，而是过半。</translation>
-    </message>
-    <message>
         <source>Reads are local; sync is for one client.</source>
         <translation>读是本地的；sync 只管一个客户端。</translation>
     </message>
     <message>
-        <source>Behind others, yes; behind itself, never.</source>
-        <translation>可以落后于别人，不会落后于自己。</translation>
-    </message>
-    <message>
         <source>Only the leader ends a session, by a write.</source>
         <translation>只有 leader 能结束会话，靠的是一次写入。</translation>
-    </message>
-    <message>
-        <source>A watch says that, not what, and only once.</source>
-        <translation>监听只说变了，不说变成什么，而且只说一次。</translation>
     </message>
     <message>
         <source>One thread talks, one thread calls back.</source>
@@ -1224,10 +1204,6 @@
     <message>
         <source>Watch the one before you, then read again.</source>
         <translation>监听排在前面的那个，醒来后再读一次。</translation>
-    </message>
-    <message>
-        <source>A sleeper keeps believing; a token stops it.</source>
-        <translation>睡着的持有者仍以为自己有锁；令牌能拦住它。</translation>
     </message>
     <message>
         <source>In a partition: no answer, or perhaps a wrong one.</source>
@@ -1270,16 +1246,12 @@
         <translation>课间 5 分钟：从服务器转到客户端</translation>
     </message>
     <message>
-        <source>10 min for a wish of the class: what if S2 had crashed instead?</source>
-        <translation>10 分钟留给同学提问：如果崩溃的是 S2 呢？</translation>
-    </message>
-    <message>
         <source>45 minutes: five lessons</source>
-        <translation>45 分钟：五节课</translation>
+        <translation>45 分钟：共五课</translation>
     </message>
     <message>
         <source>90 minutes: nine lessons</source>
-        <translation>90 分钟：九节课</translation>
+        <translation>90 分钟：共九课</translation>
     </message>
     <message>
         <source>A week alone: all lessons</source>
@@ -1326,7 +1298,35 @@
         <translation>改一改第 14 课：删除之前让 C2 带监听再读一次。它会收到通知吗？</translation>
     </message>
     <message>
-        <source>Days 6 and 7: this one, what you had wrong, and a lesson of your own</source>
+        <source>A round says which votes belong together; an epoch belongs to a leader.</source>
+        <translation>轮次表明哪些选票属于同一轮；epoch 属于某一任 leader。</translation>
+    </message>
+    <message>
+        <source>A quorum is more than half of all voters.</source>
+        <translation>过半按全部投票服务器来算。</translation>
+    </message>
+    <message>
+        <source>A leader commits nothing without a quorum.</source>
+        <translation>没有过半服务器，leader 什么也提交不了。</translation>
+    </message>
+    <message>
+        <source>A client may lag behind others, but never goes back.</source>
+        <translation>客户端可以落后于别人，但不会倒退。</translation>
+    </message>
+    <message>
+        <source>A watch fires once, and does not carry the new value.</source>
+        <translation>监听只触发一次，而且不带新值。</translation>
+    </message>
+    <message>
+        <source>A frozen client still thinks it has the lock; a token stops it.</source>
+        <translation>被冻结的客户端仍以为自己有锁；令牌能拦住它。</translation>
+    </message>
+    <message>
+        <source>10 min for a question from the class: what if S2 had crashed instead?</source>
+        <translation>10 分钟留给同学提问：如果崩溃的是 S2 呢？</translation>
+    </message>
+    <message>
+        <source>Days 6 and 7: this lesson, the questions you got wrong, and a lesson of your own</source>
         <translation>第 6、7 天：这一课、答错的题，再自己做一节课</translation>
     </message>
 </context>
@@ -2992,7 +2992,7 @@
     </message>
     <message>
         <source>the option %1 holds, but the file names a wrong belief behind it</source>
-        <translation>选项 %1 成立，但文件却说它出自错误的想法</translation>
+        <translation>选项 %1 成立，但文件却为它写了一条误区</translation>
     </message>
     <message>
         <source>the option %1 holds, not %2</source>
@@ -3000,7 +3000,7 @@
     </message>
     <message>
         <source>the answer depends on chance: with seed %1 for the future, %2</source>
-        <translation>答案取决于偶然：未来改用种子 %1 时，%2</translation>
+        <translation>答案有随机性：后续改用种子 %1 时，%2</translation>
     </message>
     <message>
         <source>the reveal comes more than %1 steps after the question</source>
@@ -3020,7 +3020,7 @@
     </message>
     <message>
         <source>The lab knows no change of this run that makes this answer right.</source>
-        <translation>实验室找不到任何改动，能让这个答案在这次运行中成立。</translation>
+        <translation>没有找到能让这个答案成立的改动。</translation>
     </message>
     <message>
         <source>%1</source>
@@ -3028,7 +3028,7 @@
     </message>
     <message>
         <source>The same again, with a change: %1.</source>
-        <translation>同样的过程再来一次，只改动：%1。</translation>
+        <translation>再来一次，不同的是：%1。</translation>
     </message>
     <message>
         <source>Now “%1” is right. What was changed: %2.</source>
@@ -3172,11 +3172,11 @@
     </message>
     <message>
         <source>The answer depends on chance: with slightly other delays the run ends differently. Move the answer to where all has settled, or ask something else.</source>
-        <translation>答案取决于偶然：延迟稍有不同，结果就不同。请把答案移到一切稳定之后，或换一个问题。</translation>
+        <translation>答案有随机性：延迟稍有不同，结果就不同。请把答案移到一切稳定之后，或换一个问题。</translation>
     </message>
     <message>
         <source>The run makes %1 right, but you have named a wrong belief for it. Delete that belief.</source>
-        <translation>运行表明 %1 正确，但你为它写了一条误解。请删除这条误解。</translation>
+        <translation>运行表明 %1 正确，但你为它写了一条误区。请删除这条误区。</translation>
     </message>
     <message>
         <source>This run is too long for a lesson.</source>
@@ -3395,10 +3395,6 @@
         <translation>%1 这一侧有 %2 个投票者（共 %3 个），需要 %4 个：已够。</translation>
     </message>
     <message>
-        <source>Voters together: at most %1 of %2, and %3 needed. The %2 include those that are down or out of reach.</source>
-        <translation>能连在一起的投票者最多 %1 个（共 %2 个），需要 %3 个。停机或连不上的也计入总数。</translation>
-    </message>
-    <message>
         <source>The voters with %1 have enough weight in enough groups: that is a quorum.</source>
         <translation>%1 这边的投票者在足够多的组里有足够的权重：已够。</translation>
     </message>
@@ -3409,10 +3405,6 @@
     <message>
         <source>We crash %1. Is there a leader %2 s later?</source>
         <translation>现在让 %1 崩溃。%2 秒后是否有 leader？</translation>
-    </message>
-    <message>
-        <source>Count the voters that are left together. Of how many do they have to be a majority?</source>
-        <translation>数一数还连在一起的投票者。“过半”是相对于多少台而言？</translation>
     </message>
     <message>
         <source>A partition cuts %1 off from the others. Who leads %2 s later?</source>
@@ -3523,10 +3515,6 @@
         <translation>zxid 由两部分组成。更换 leader 对每一部分有什么影响？</translation>
     </message>
     <message>
-        <source>A new leader counts on where the old one stopped.</source>
-        <translation>新 leader 接着旧 leader 的编号往下数。</translation>
-    </message>
-    <message>
         <source>The epoch changes, but the counter goes on.</source>
         <translation>epoch 会变，但计数器接着数。</translation>
     </message>
@@ -3615,10 +3603,6 @@
         <translation>已提交就是所有服务器都已应用。</translation>
     </message>
     <message>
-        <source>%1 applies %2 as it commits. The others apply it only when they hear of the commit.</source>
-        <translation>%1 在提交的同时应用 %2。其他服务器要等得知提交后才应用。</translation>
-    </message>
-    <message>
         <source>%1 starts. How does the leader %2 bring it up to date?</source>
         <translation>%1 启动。leader %2 用什么方式让它同步？</translation>
     </message>
@@ -3665,10 +3649,6 @@
     <message>
         <source>%1 has %2, which the leader has not committed: TRUNC cuts its log back to %3.</source>
         <translation>%1 有 %2，而 leader 没有提交过它：TRUNC 把日志截断到 %3。</translation>
-    </message>
-    <message>
-        <source>%1 has %2, which the leader lacks, and TRUNC cannot cross epochs: SNAP sends the whole tree.</source>
-        <translation>%1 有 leader 没有的 %2，而 TRUNC 不能跨 epoch：SNAP 发送整棵树。</translation>
     </message>
     <message>
         <source>%1 ends at %2, and the leader cannot continue from there with its log: SNAP sends the whole tree.</source>
@@ -3773,10 +3753,6 @@
     <message>
         <source>close ends the session of %1 at once, by a write that also deletes its ephemeral znodes.</source>
         <translation>close 通过一次写入立即结束 %1 的会话，同时删除它的临时节点。</translation>
-    </message>
-    <message>
-        <source>The leader has heard nothing of %1 for %2 s. It ends the session by a write, which deletes the znode.</source>
-        <translation>leader 已有 %2 秒没有 %1 的消息，于是用一次写入结束会话，该节点随之删除。</translation>
     </message>
     <message>
         <source>%1 has read %2 with a watch. %3 sets %2 twice. How often is the watcher called?</source>
@@ -3913,6 +3889,34 @@
     <message>
         <source>In this naive lock every waiting client watches the znode of %1. All are woken, and only one gets the lock.</source>
         <translation>在这种朴素的锁里，每个等待者都监听 %1 的 znode。它们全被唤醒，却只有一个能得到锁。</translation>
+    </message>
+    <message>
+        <source>The lab has stopped looking for this lesson&apos;s answers. Home looks again.</source>
+        <translation>实验室已停止计算这一课的答案。按 Home 会重新计算。</translation>
+    </message>
+    <message>
+        <source>Voters that reach each other: at most %1 of %2, %3 needed. The %2 include those that are down or out of reach.</source>
+        <translation>能连在一起的投票者最多 %1 个（共 %2 个），需要 %3 个。停机或连不上的也计入总数。</translation>
+    </message>
+    <message>
+        <source>Count the voters that still reach each other. A quorum is more than half of which number?</source>
+        <translation>数一数还连在一起的投票者。“过半”是相对于多少台而言？</translation>
+    </message>
+    <message>
+        <source>A new leader continues the old leader&apos;s numbering.</source>
+        <translation>新 leader 接着旧 leader 的编号往下数。</translation>
+    </message>
+    <message>
+        <source>Here %1 applies %2 at once; a real leader may take a moment. The others wait until they hear of the commit.</source>
+        <translation>这里 %1 立即应用 %2；真实的 leader 可能稍晚。其他服务器要等得知提交后才应用。</translation>
+    </message>
+    <message>
+        <source>%1 has %2, which the leader lacks, and the leader&apos;s log goes on in a later epoch: SNAP sends the whole tree.</source>
+        <translation>%1 有 leader 没有的 %2，而 leader 的日志接下来已是更晚的 epoch：SNAP 发送整棵树。</translation>
+    </message>
+    <message>
+        <source>The leader has heard nothing from %1 for %2 s. It ends the session by a write, which deletes the znode.</source>
+        <translation>leader 已有 %2 秒没有 %1 的消息，于是用一次写入结束会话，该节点随之删除。</translation>
     </message>
 </context>
 <context>
@@ -4468,10 +4472,6 @@
         <translation>选举本身不到 1 秒。如果 leader 被冻结或被隔开，follower 要先等 syncLimit 个 tick，这里是 10 秒。数据树很大时，同步还要再花些时间。</translation>
     </message>
     <message>
-        <source>“An election takes 30 to 120 seconds.” No rule of the election waits that long when a quorum is there.</source>
-        <translation>“一次选举需要 30 到 120 秒。”只要过半服务器都在，选举中没有哪条规则要等这么久。</translation>
-    </message>
-    <message>
         <source>Can there be a split brain, with two leaders at once?</source>
         <translation>ZooKeeper 会不会脑裂，同时出现两个 leader？</translation>
     </message>
@@ -4502,10 +4502,6 @@
     <message>
         <source>The old leader comes back: does it lead again?</source>
         <translation>旧 leader 恢复后，会重新当 leader 吗？</translation>
-    </message>
-    <message>
-        <source>Not because it has led before. If there is a leader, it follows. In an election it loses to every server that has followed a newer leader.</source>
-        <translation>不会因为当过 leader 就再当。如果已有 leader，它就跟随。如果要选举，它会输给任何跟随过更新 leader 的服务器。</translation>
     </message>
     <message>
         <source>How many servers must have a write before it succeeds?</source>
@@ -4544,10 +4540,6 @@
         <translation>两个客户端同时修改同一个 znode，最后算谁的？</translation>
     </message>
     <message>
-        <source>Without a version, that of the last one. If both send the version that they have read, that of the first one, and the other gets BADVERSION.</source>
-        <translation>不带版本时，算后到的。如果都带上各自读到的版本，就算先到的，另一个得到 BADVERSION。</translation>
-    </message>
-    <message>
         <source>How does ZooKeeper keep all writes in order?</source>
         <translation>ZooKeeper 怎么保证写入的顺序？</translation>
     </message>
@@ -4576,10 +4568,6 @@
         <translation>不能指望。编号记的是这个父节点下创建过的所有子节点，不管是不是顺序节点；删掉一个就留下一个空缺。</translation>
     </message>
     <message>
-        <source>The leader crashes: is a write lost that had succeeded?</source>
-        <translation>leader 崩溃了，已经写成功的数据会丢吗？</translation>
-    </message>
-    <message>
         <source>No. A quorum has it on disk, and a quorum elects. So at least one voter has the write, and no server without it can win.</source>
         <translation>不会。过半服务器已把它写入磁盘，而选举也需要过半。所以至少有一台投票的服务器有这次写入，没有它的服务器不可能当选。</translation>
     </message>
@@ -4600,16 +4588,8 @@
         <translation>服务器停机后重新加入，怎么补上缺的数据？</translation>
     </message>
     <message>
-        <source>The leader sends what the server lacks (DIFF), or the whole tree if that is too much (SNAP). What the leader does not have, the server must cut from its log (TRUNC).</source>
-        <translation>leader 把缺的部分发给它（DIFF）；缺得太多就发整棵数据树（SNAP）。leader 没有的内容，它必须从日志中截掉（TRUNC）。</translation>
-    </message>
-    <message>
         <source>Do I always read the newest value?</source>
         <translation>读到的一定是最新的数据吗？</translation>
-    </message>
-    <message>
-        <source>No. Each server answers from its own tree, which may be behind. You can be sure only of your own writes, and of what you have seen before.</source>
-        <translation>不一定。每台服务器都用自己的数据树应答，而它可能落后。能确定的只有自己的写入，以及自己已经看到过的内容。</translation>
     </message>
     <message>
         <source>“Yes, all servers show the same data.” A write succeeds before all servers have applied it.</source>
@@ -4716,20 +4696,12 @@
         <translation>重新注册监听之前发生的变化，会不会漏掉？</translation>
     </message>
     <message>
-        <source>Yes, it brings no event. So read again with the new watch: you may miss steps in between, but never the last state.</source>
-        <translation>会，它不会产生事件。所以要带着新的监听再读一次：中间的步骤可能漏掉，最终的状态不会。</translation>
-    </message>
-    <message>
         <source>“A watch reports every change.” It reports the first one, and is used up.</source>
         <translation>“监听会报告每一次变化。”它只报告第一次，然后就用掉了。</translation>
     </message>
     <message>
         <source>Do my watches survive a lost connection?</source>
         <translation>断线重连之后，原来的监听还有效吗？</translation>
-    </message>
-    <message>
-        <source>Yes, in the same session: the Java client sets them again, and a watch from a read fires if its znode has changed. It never hears of a znode that came and went while it was away.</source>
-        <translation>在同一个会话里有效：Java 客户端会重新注册，随读操作注册的监听在 znode 有变化时就会触发。但断线期间创建又删除的 znode，它永远不会知道。</translation>
     </message>
     <message>
         <source>“All missed events are delivered later.” No server keeps events. The new one only looks at its tree as it is now.</source>
@@ -4741,7 +4713,7 @@
     </message>
     <message>
         <source>No. It has a type, a path and the state of the connection. The client has to read again, and may then find a still newer value.</source>
-        <translation>没有。事件里只有类型、路径和连接状态。客户端必须再读一次，那时读到的可能已经是更新的值。</translation>
+        <translation>没有。事件里只有类型、路径和连接状态。客户端必须再读一次，那时值可能已经又变了。</translation>
     </message>
     <message>
         <source>Why is my watcher called so late?</source>
@@ -4750,10 +4722,6 @@
     <message>
         <source>Perhaps another callback is still running. A client has one EventThread, which calls all watchers and callbacks one after another. Leave slow work to another thread.</source>
         <translation>可能是另一个回调还没结束。客户端只有一个 EventThread，所有 Watcher 和回调都由它依次调用。耗时的工作要交给别的线程。</translation>
-    </message>
-    <message>
-        <source>A lock is released: are all who wait woken up?</source>
-        <translation>锁释放时，所有等待的客户端都会被唤醒吗？</translation>
     </message>
     <message>
         <source>Only the next one, if each watches the znode just before its own. If all watch the holder, all are woken: the herd effect.</source>
@@ -4768,16 +4736,12 @@
         <translation>不会。它的 znode 要留到会话超时，其他客户端就得等这么久。</translation>
     </message>
     <message>
-        <source>“Yes, that is its advantage over a lock in Redis.” Both wait for a timeout. A session is only kept alive without any work of yours.</source>
-        <translation>“会，这正是它比 Redis 锁好的地方。”两者都要等超时。区别只是会话会自动续期，不用你操心。</translation>
-    </message>
-    <message>
         <source>Can two clients hold the same lock at the same time?</source>
         <translation>会不会有两个客户端同时持有同一把锁？</translation>
     </message>
     <message>
         <source>Both can think so: a holder that was frozen for longer than its timeout does not know that it has lost the lock. A resource that checks fencing tokens can stop it.</source>
-        <translation>两个都可能这样认为：持有者被冻结的时间超过了超时，却不知道自己已经失去了锁。会检查 fencing token 的资源可以拦住它。</translation>
+        <translation>两个都可能这样认为：持有者冻结太久，会话已超时，却不知道自己已经失去了锁。检查 fencing token 的资源可以拦住它。</translation>
     </message>
     <message>
         <source>“No, never.” That holds for the znodes, but not for what the clients think and do.</source>
@@ -4821,7 +4785,7 @@
     </message>
     <message>
         <source>“Put a majority into each of them.” Two majorities always share a server, and it can be in only one place.</source>
-        <translation>“每个机房都放过半的服务器。”两个过半必有一台重合，而它只能在一个地方。</translation>
+        <translation>“每个机房都放过半的服务器。”两批过半必有一台重合，而它只能在一个地方。</translation>
     </message>
     <message>
         <source>Do more servers make ZooKeeper faster?</source>
@@ -4830,10 +4794,6 @@
     <message>
         <source>It can serve more reads, because each server answers its own clients. Writes get no faster: the leader sends more, and waits for more disks.</source>
         <translation>能承担更多的读，因为每台服务器各自应答自己的客户端。写不会更快：leader 要发得更多，还要等更多的磁盘。</translation>
-    </message>
-    <message>
-        <source>“Adding servers improves the performance.” Only that of reads, and observers do that without a larger quorum.</source>
-        <translation>“加服务器就能提高性能。”只对读成立，而加 observer 同样能做到，还不用等更多的确认。</translation>
     </message>
     <message>
         <source>Can an observer stand in for a server that has failed?</source>
@@ -4890,6 +4850,57 @@
     <message>
         <source>Yes, if the callers have kept the last list. New services are not found, and those that have crashed stay in the list.</source>
         <translation>能，只要调用方缓存了最后一份列表。但新的服务发现不了，已崩溃的服务也还留在列表里。</translation>
+    </message>
+    <message>
+        <source>“An election takes 30 to 120 seconds.” Usually under a second. Only retries, as after a long partition, take that long.</source>
+        <translation>“一次选举需要 30 到 120 秒。”通常不到 1 秒。只有反复重试时（如长时间分区之后）才会这么久。</translation>
+    </message>
+    <message>
+        <source>Not because it has led before. If there is a leader, it follows. Until it has caught up, it loses an election to any server that has followed a newer leader.</source>
+        <translation>不会因为当过 leader 就再当。如果已有 leader，它就跟随。在追上之前，它在选举中会输给任何跟随过更新 leader 的服务器。</translation>
+    </message>
+    <message>
+        <source>Without a version, the last write stays. If both send the version that they have read, the first write stays, and the second gets BADVERSION.</source>
+        <translation>不带版本时，算后到的。如果都带上各自读到的版本，就算先到的，另一个得到 BADVERSION。</translation>
+    </message>
+    <message>
+        <source>The leader crashes: can a successful write be lost?</source>
+        <translation>leader 崩溃了，已经写成功的数据会丢吗？</translation>
+    </message>
+    <message>
+        <source>The leader sends what the server lacks (DIFF), or the whole tree if that is too much (SNAP). What the leader does not have is cut off (TRUNC), or replaced along with the whole tree.</source>
+        <translation>leader 把缺的部分发给它（DIFF），缺得太多就发送整棵数据树（SNAP）。leader 没有的内容会被截掉（TRUNC），或随整棵数据树一起被替换。</translation>
+    </message>
+    <message>
+        <source>No. Each server answers from its own tree, which may be behind. You can be sure only of what you have written or seen in the same session.</source>
+        <translation>不一定。每台服务器都用自己的数据树应答，而它可能落后。能确定的只有自己在同一个会话里写入或看到过的内容。</translation>
+    </message>
+    <message>
+        <source>Yes, such a change sends no notification. So read again with the new watch: you may miss steps in between, but never the last state.</source>
+        <translation>会，这样的变化不会产生通知。所以要带着新的监听再读一次：中间的步骤可能漏掉，最终的状态不会。</translation>
+    </message>
+    <message>
+        <source>Yes, in the same session: the Java client sets them again, and a watch from a read fires if its znode has changed. An exists watch misses a znode that came and went while the client was away.</source>
+        <translation>在同一个会话里仍然有效：Java 客户端会重新注册，读操作设置的监听在 znode 变化过时会被触发。但断线期间创建又删除的 znode，exists 监听不会察觉。</translation>
+    </message>
+    <message>
+        <source>A lock is released: do all waiting clients wake up?</source>
+        <translation>锁释放时，所有等待的客户端都会被唤醒吗？</translation>
+    </message>
+    <message>
+        <source>“Yes, that is its advantage over a lock in Redis.” Both wait for a timeout. The difference: ZooKeeper&apos;s client keeps the session alive for you.</source>
+        <translation>“会，这正是它比 Redis 锁好的地方。”两者都要等超时。区别在于 ZooKeeper 客户端会自动为会话续期。</translation>
+    </message>
+    <message>
+        <source>“Adding servers improves performance.” Only for reads, and observers give you that without a larger quorum.</source>
+        <translation>“加服务器就能提高性能。”只对读成立，而加 observer 同样能做到，还不用等更多的确认。</translation>
+    </message>
+</context>
+<context>
+    <name>File</name>
+    <message>
+        <source>It is not a regular file</source>
+        <translation>它不是普通文件</translation>
     </message>
 </context>
 <context>
@@ -7015,10 +7026,6 @@
         <translation>没有。每边只有 2 票，需要 3 票。哪一边都无法知道对方是崩溃了，还是只是被隔开。</translation>
     </message>
     <message>
-        <source>The network is healed, S4 has crashed, and three go on. Four servers can lose one, just as three can. Five can lose two.</source>
-        <translation>网络已恢复，S4 崩溃了，其余三台继续工作。四台和三台一样，只能坏一台；五台才能坏两台。</translation>
-    </message>
-    <message>
         <source>Does a committed write outlive its leader?</source>
         <translation>leader 崩溃了，已提交的写入还在吗？</translation>
     </message>
@@ -7037,10 +7044,6 @@
     <message>
         <source>That was not luck. A commit needs two of three servers, and so does an election: at least one server is in both.</source>
         <translation>这不是运气。提交需要三台中的两台，选举也一样：两者至少有一台重合。</translation>
-    </message>
-    <message>
-        <source>The server in both never votes for a history older than its own. So a new leader already has every committed write.</source>
-        <translation>那台服务器不会投给历史比自己旧的服务器。所以新 leader 不必再去收集已提交的事务。</translation>
     </message>
     <message>
         <source>S3 is back and follows S1. The payment is on all three servers.</source>
@@ -7151,14 +7154,6 @@
         <translation>客户端看到的数据会倒退吗？</translation>
     </message>
     <message>
-        <source>The price is 10, by write 1.4. Each client keeps the largest zxid that it has seen. S1 hears the leader 400 ms late.</source>
-        <translation>价格是 10，由 1.4 写入。每个客户端都记着自己见过的最大 zxid。leader 的消息要 400 毫秒才到 S1。</translation>
-    </message>
-    <message>
-        <source>Now the price is 20, by write 1.5. C2 has read the new price, C3 has not. S1 does not have it yet.</source>
-        <translation>现在价格是 20，由 1.5 写入。C2 读到了新价格，C3 还没有读。S1 还没有收到它。</translation>
-    </message>
-    <message>
         <source>C2 has seen 1.5. Next it moves to S1, which is at 1.4. Will S1 accept C2?</source>
         <translation>C2 见过 1.5。接下来它转连 S1，而 S1 只到 1.4。S1 会接受 C2 吗？</translation>
     </message>
@@ -7201,10 +7196,6 @@
     <message>
         <source>The timeout has passed, and the leader S2 has closed the session with a write. /here is gone at S2, but not yet at S1.</source>
         <translation>超时时间已过，leader S2 用一次写入关闭了会话。S2 上的 /here 已删除，S1 上的还在。</translation>
-    </message>
-    <message>
-        <source>Only the leader ends a session: when the client asks for that, or has been silent for too long.</source>
-        <translation>只有 leader 能结束会话：要么客户端请求关闭，要么客户端太久没有消息。</translation>
     </message>
     <message>
         <source>What does a watch report, and how often?</source>
@@ -7255,10 +7246,6 @@
         <translation>分布式锁：释放时会唤醒谁？</translation>
     </message>
     <message>
-        <source>Four clients want one lock. Each has created an ephemeral sequential znode. C1 has the lowest number, and so the lock.</source>
-        <translation>四个客户端争一把锁，各自创建了一个临时顺序节点。C1 的编号最小，所以持有锁。</translation>
-    </message>
-    <message>
         <source>Next C1 releases the lock. How many of the three waiting clients wake up?</source>
         <translation>接下来 C1 释放锁。等待的三个客户端中，有几个会被唤醒？</translation>
     </message>
@@ -7301,10 +7288,6 @@
     <message>
         <source>C1 has reached a server again. Only now does it know that its session has expired, and that the lock is lost.</source>
         <translation>C1 重新联系上了服务器。直到这时它才知道会话已过期，锁也失去了。</translation>
-    </message>
-    <message>
-        <source>No answer, or perhaps a wrong one?</source>
-        <translation>CAP：宁可不应答，还是宁可答错？</translation>
     </message>
     <message>
         <source>Three rooms, each with a ZooKeeper and a Eureka server. Both registries know two shops: shop1 at S1, shop3 at S3.</source>
@@ -8091,20 +8074,12 @@
         <translation>要经受两次崩溃，得有第五台服务器。按 N 键，把“五台服务器”这个未来放到三台旁边。</translation>
     </message>
     <message>
-        <source>S1 has crashed, and both commit as fast as before. Among five voters (key N) this write waits for a distant ACK.</source>
-        <translation>S1 崩溃了，两边的提交都和之前一样快。如果五台都参与投票（按 N 键），这次写入就要等远处的 ACK。</translation>
-    </message>
-    <message>
         <source>S1, the smallest id</source>
         <translation>S1，myid 最小</translation>
     </message>
     <message>
         <source>The first server in the list leads.</source>
         <translation>配置里排第一的服务器当 leader。</translation>
-    </message>
-    <message>
-        <source>only S1 has a write on its disk</source>
-        <translation>只有 S1 的磁盘上有一次写入</translation>
     </message>
     <message>
         <source>S5, the largest id</source>
@@ -8263,10 +8238,6 @@
         <translation>leader 仍是 S2</translation>
     </message>
     <message>
-        <source>Nobody: they vote</source>
-        <translation>没有，正在重选</translation>
-    </message>
-    <message>
         <source>Every newcomer starts a new election.</source>
         <translation>每来一台新服务器，就要重新选举。</translation>
     </message>
@@ -8327,10 +8298,6 @@
         <translation>指出 S2 和 S3：现在都到 2.2。做完上一题，有人会以为 myid 从来不起作用。</translation>
     </message>
     <message>
-        <source>S1 and S2 both vote for S2, in round 1. A round, or logical clock, counts a server&apos;s attempts at an election, from 1.</source>
-        <translation>S1 和 S2 在第 1 轮都投给 S2。轮次（逻辑时钟）记录尝试了几次选举；每个进程都从 1 开始。</translation>
-    </message>
-    <message>
         <source>S2, with the newer round</source>
         <translation>S2，轮次较新</translation>
     </message>
@@ -8365,14 +8332,6 @@
     <message>
         <source>Point at the round beside the vote of S2, then at the ends of both logs. Those who have read about ZooKeeper take S2.</source>
         <translation>先指 S2 选票旁的轮次，再指两份日志的末尾。看过资料的人往往会选 S2。</translation>
-    </message>
-    <message>
-        <source>Study notes often call both numbers epoch. A vote carries both: electionEpoch is the round, and peerEpoch decides who wins.</source>
-        <translation>常见笔记把这两个数都叫 epoch。选票上两个都有：electionEpoch 是轮次，比较胜负用的是 peerEpoch。</translation>
-    </message>
-    <message>
-        <source>The leader numbers each write with a zxid: 32 bits of epoch, 32 bits of counter. C1&apos;s session was 1.1, its last write 1.5.</source>
-        <translation>leader 给每次写入一个编号，即 zxid：高 32 位是 epoch，低 32 位是计数器。C1 建立会话是 1.1，最后一次写入是 1.5。</translation>
     </message>
     <message>
         <source>zxid 1.6</source>
@@ -8447,10 +8406,6 @@
         <translation>S3 没有回来，三台中有两台同时停机</translation>
     </message>
     <message>
-        <source>Which is the later write, 2.1 or 1.5? What would be lost with the other log?</source>
-        <translation>2.1 和 1.5，哪次写入在后？如果采用另一份日志，会丢掉什么？</translation>
-    </message>
-    <message>
         <source>Point at the ends of the logs of S1 and S3. S3 has the larger id and the larger counter: neither helps.</source>
         <translation>指出 S1 和 S3 日志的末尾。S3 的 myid 更大，计数也更大，可都没有用。</translation>
     </message>
@@ -8469,10 +8424,6 @@
     <message>
         <source>the disk of S2 is slow as well, so every quorum has a slow disk</source>
         <translation>S2 的磁盘也一样慢，要过半就少不了一块慢磁盘</translation>
-    </message>
-    <message>
-        <source>Some milliseconds</source>
-        <translation>十几毫秒</translation>
     </message>
     <message>
         <source>If S1 had crashed instead, could C1 still write?</source>
@@ -8549,10 +8500,6 @@
     <message>
         <source>Point at a log and at the tree of the same server. Most say two, because two are a quorum.</source>
         <translation>指出同一台服务器的日志和 znode 树。多数人会选两棵，因为两台就是过半。</translation>
-    </message>
-    <message>
-        <source>One: the leader applies the write and sends COMMIT. A follower has it only in its log until that COMMIT arrives.</source>
-        <translation>只有一棵：leader 在本地应用，同时发出 COMMIT。COMMIT 到达之前，follower 只是把它写进了日志。</translation>
     </message>
     <message>
         <source>The COMMIT has arrived, and all three trees hold /a. Just now the link between S3 and S1 was cut.</source>
@@ -8639,10 +8586,6 @@
         <translation>关掉一条规则，恰好一半也算够</translation>
     </message>
     <message>
-        <source>No leader on any side</source>
-        <translation>两边都没有 leader</translation>
-    </message>
-    <message>
         <source>Each half sees the same: two servers are silent. What if both halves did the same thing?</source>
         <translation>两边看到的情形一样：有两台没了消息。如果两边都照同样的办法做，会怎样？</translation>
     </message>
@@ -8651,16 +8594,8 @@
         <translation>指出 leader S4，数一数它这边有几台。问问选 S4 的人：S1 和 S2 怎么知道它还在运行？</translation>
     </message>
     <message>
-        <source>Study notes say that ZooKeeper stops when more than half are down. It stops at exactly half: all voters count, reachable or not.</source>
-        <translation>常见笔记说“一半以上宕机就不可用”。其实恰好一半就不行了：过半按全体投票服务器算，不管连不连得上。</translation>
-    </message>
-    <message>
         <source>S2 leads, and it is lost</source>
         <translation>S2 当选，付款丢失</translation>
-    </message>
-    <message>
-        <source>S1 loses its disk as well, so no copy of the payment is left</source>
-        <translation>S1 的磁盘也被清空，有这笔付款的两台都没了</translation>
     </message>
     <message>
         <source>S1 leads, and it is kept</source>
@@ -8681,10 +8616,6 @@
     <message>
         <source>S2 needs the vote of S1. What does S1 compare before it gives that vote?</source>
         <translation>S2 需要 S1 的那一票。S1 投票之前先比较什么？</translation>
-    </message>
-    <message>
-        <source>Point at /paid in the log of S1, and at S2 without it. Expect: S2 leads and fetches it. In ZooKeeper data only flows from the leader.</source>
-        <translation>指出 S1 日志里的 /paid，而 S2 没有。常见的回答是 S2 当选后再去取。可在 ZooKeeper 里，同步只从 leader 流向 follower。</translation>
     </message>
     <message>
         <source>The order is kept</source>
@@ -8943,10 +8874,6 @@
         <translation>C3 先写入 1.6，而 S2 没有收到，于是 C3 的 zxid 更大</translation>
     </message>
     <message>
-        <source>What was the refusal of C2 good for? Can the same harm come to C3?</source>
-        <translation>刚才拒绝 C2 是为了防止什么？C3 会遇到同样的问题吗？</translation>
-    </message>
-    <message>
         <source>Point at the two zxids again: they differ the other way round. Some conclude that the two must be equal.</source>
         <translation>再指一次两个 zxid：这回大小反过来了。有人会以为两者必须相等。</translation>
     </message>
@@ -9007,10 +8934,6 @@
         <translation>监听分三步：客户端注册，服务器触发，客户端回调 Watcher。</translation>
     </message>
     <message>
-        <source>C2 has read the price, 10, with a watch. Only a flag went to S2, which notes the connection; the watcher stays in C2.</source>
-        <translation>C2 读到价格 10，并注册了监听。发给 S2 的只是一个布尔标记，S2 记下这条连接；Watcher 对象留在 C2。</translation>
-    </message>
-    <message>
         <source>A notification carries the new value.</source>
         <translation>通知里带着新的值。</translation>
     </message>
@@ -9055,10 +8978,6 @@
         <translation>C1 的主线程创建了 ZooKeeper 客户端，随之有了两个线程：SendThread 与 S1 通信，EventThread 回调 Watcher。</translation>
     </message>
     <message>
-        <source>C1 has one default watcher for its whole session. It watches /a and /b, and from now on each callback takes 5 seconds.</source>
-        <translation>C1 有一个默认 Watcher，整个会话期间都有效。它监听着 /a 和 /b；从现在起，每个回调要 5 秒。</translation>
-    </message>
-    <message>
         <source>C2 has changed /a. S1 had that watch in its list and has notified C1, where the callback for /a has begun.</source>
         <translation>C2 修改了 /a。S1 的监听列表里有这一项，于是通知了 C1；/a 的回调已经开始。</translation>
     </message>
@@ -9073,10 +8992,6 @@
     <message>
         <source>The server waits until the first callback has ended.</source>
         <translation>服务器要等上一个回调结束才发通知。</translation>
-    </message>
-    <message>
-        <source>the line between C1 and S1 is cut, so the network holds the notification up</source>
-        <translation>C1 与 S1 之间的链路被切断，通知卡在网络上</translation>
     </message>
     <message>
         <source>Its watcher has been called</source>
@@ -9259,10 +9174,6 @@
         <translation>指出 C1 的令牌，以及打印机见过的最新令牌。有人会说让 C1 先检查一下：可它也可能刚检查完就被冻结。</translation>
     </message>
     <message>
-        <source>Refused: the printer has seen a larger token. A resource that checks tokens can stop C1; ZooKeeper cannot.</source>
-        <translation>被拒绝：打印机见过更大的令牌。检查令牌的资源拦得住 C1，ZooKeeper 拦不住。</translation>
-    </message>
-    <message>
         <source>Both registries</source>
         <translation>两个都应答</translation>
     </message>
@@ -9299,10 +9210,6 @@
         <translation>只有 Eureka</translation>
     </message>
     <message>
-        <source>S1 cannot know what has changed in the other rooms. Which registry minds that?</source>
-        <translation>S1 无法知道别的机房有什么变化。哪个注册中心在意这一点？</translation>
-    </message>
-    <message>
         <source>Point at the last answer of each registry to C2. After lesson 11 many say both: S1 serves reads only while it follows a leader.</source>
         <translation>指出两个注册中心上一次给 C2 的应答。学完第 11 课，很多人会选两个都应答：可 S1 只有在跟随 leader 时才处理读请求。</translation>
     </message>
@@ -9336,7 +9243,7 @@
     </message>
     <message>
         <source>Does a client get the timeout that it asks for?</source>
-        <translation>客户端要多长的超时，就能得到多长吗？</translation>
+        <translation>客户端申请多长超时，就能得到多长吗？</translation>
     </message>
     <message>
         <source>C1 has asked for a timeout of 1 second and owns /short. C2 has asked for 5 minutes and owns /long. A tick is 2 seconds.</source>
@@ -9345,14 +9252,6 @@
     <message>
         <source>Next both clients crash. Is /short still there 3 seconds later?</source>
         <translation>接下来两个客户端都崩溃。3 秒后 /short 还在吗？</translation>
-    </message>
-    <message>
-        <source>Yes</source>
-        <translation>能</translation>
-    </message>
-    <message>
-        <source>No</source>
-        <translation>不能</translation>
     </message>
     <message>
         <source>The timeout that the client asks for is the one that counts.</source>
@@ -9416,7 +9315,7 @@
     </message>
     <message>
         <source>No, it still waits</source>
-        <translation>没有，还在等</translation>
+        <translation>否，还在等</translation>
     </message>
     <message>
         <source>Can a server tell a client that has crashed from one that is about to come back?</source>
@@ -9451,20 +9350,12 @@
         <translation>zxid 最大的总是获胜。</translation>
     </message>
     <message>
-        <source>S2 has reached epoch 2 as well</source>
-        <translation>S2 也进入了 epoch 2</translation>
-    </message>
-    <message>
         <source>S3</source>
         <translation>S3</translation>
     </message>
     <message>
         <source>A vote has three numbers. Which of them is compared first?</source>
         <translation>选票里有三个数。最先比较的是哪一个？</translation>
-    </message>
-    <message>
-        <source>S3 leads. The epoch is compared first, so S2 lost with the largest zxid. Between S1 and S3 the larger id decided.</source>
-        <translation>S3 当选。最先比较的是 epoch，所以 S2 的 zxid 最大也没用。S1 和 S3 之间，id 大的获胜。</translation>
     </message>
     <message>
         <source>S2 has cut 1.3 to 1.9 from its log. No quorum ever had these writes, so none of them was committed.</source>
@@ -9515,10 +9406,6 @@
         <translation>三台服务器停了两台：最后一台还能服务吗？</translation>
     </message>
     <message>
-        <source>S1 has crashed, and C1 has still written 2 into /a: two of three servers are a quorum.</source>
-        <translation>S1 崩溃了，C1 仍然把 2 写进了 /a：三台中的两台已经过半。</translation>
-    </message>
-    <message>
         <source>Next S2 crashes, too. 5 seconds later C1 reads /a from S3. What will it get?</source>
         <translation>接下来 S2 也崩溃。5 秒后 C1 从 S3 读 /a。它会得到什么？</translation>
     </message>
@@ -9536,7 +9423,7 @@
     </message>
     <message>
         <source>An error</source>
-        <translation>一个错误</translation>
+        <translation>报错</translation>
     </message>
     <message>
         <source>Can S3 know whether the others have crashed, or go on without it?</source>
@@ -9551,10 +9438,6 @@
         <translation>S1 回来了，两台服务器恢复了服务。必须有过半在运行：三台可以坏一台，五台可以坏两台。</translation>
     </message>
     <message>
-        <source>The leader fails: how long does nobody serve?</source>
-        <translation>leader 出了故障：服务会中断多久？</translation>
-    </message>
-    <message>
         <source>S3 leads. A tick is 2 seconds here, and syncLimit is 5 ticks.</source>
         <translation>S3 是 leader。这里一个 tick 是 2 秒，syncLimit 是 5 个 tick。</translation>
     </message>
@@ -9564,7 +9447,7 @@
     </message>
     <message>
         <source>No, not for a long time</source>
-        <translation>不会，还要等很久</translation>
+        <translation>否，还要等很久</translation>
     </message>
     <message>
         <source>An election takes 30 to 120 seconds.</source>
@@ -9727,14 +9610,6 @@
         <translation>10，旧价格。sync 不询问过半服务器，而 S3 以为自己还是 leader，于是自己就应答了。</translation>
     </message>
     <message>
-        <source>S3 has stepped down, and the gap has closed. To be sure even here, write before you read: a write needs a quorum.</source>
-        <translation>S3 已经退位，这段空当结束了。要在这种情况下也有把握，就先写再读：写入需要过半服务器。</translation>
-    </message>
-    <message>
-        <source>Two data centres: may either of them fail?</source>
-        <translation>两个机房：任何一个都可以出故障吗？</translation>
-    </message>
-    <message>
         <source>S1, S2 and S3 are in one data centre. S4 and the leader S5 are in the other.</source>
         <translation>S1、S2 和 S3 在一个机房。S4 和 leader S5 在另一个机房。</translation>
     </message>
@@ -9761,14 +9636,6 @@
     <message>
         <source>A quorum is more than half of which servers?</source>
         <translation>过半，指的是哪些服务器的一半以上？</translation>
-    </message>
-    <message>
-        <source>Nobody. S4 and S5 have all the data, but only 2 votes, 3 needed. The second data centre has not helped.</source>
-        <translation>没有 leader。S4 和 S5 有全部数据，但只有 2 票，需要 3 票。第二个机房没起作用。</translation>
-    </message>
-    <message>
-        <source>With S3 there is a leader again. In a third place S3 would have kept running: two, two and one can lose any place.</source>
-        <translation>有了 S3，又选出了 leader。如果 S3 在第三个地点，它就不会停：按两台、两台、一台部署，任何一处都可以出故障。</translation>
     </message>
     <message>
         <source>Two clients change one znode: whose change stays?</source>
@@ -9807,10 +9674,6 @@
         <translation>第二次写入到达时，/stock 的版本是多少？</translation>
     </message>
     <message>
-        <source>9. The write of C1 made it version 1. That of C2 was meant for version 0, so C2 got BADVERSION.</source>
-        <translation>是 9。C1 的写入把版本变成了 1。C2 的写入针对的是版本 0，所以 C2 得到 BADVERSION。</translation>
-    </message>
-    <message>
         <source>Now C2 has written 8 without a version. Nothing is compared, the last write wins, and the sale of C1 is forgotten.</source>
         <translation>现在 C2 不带版本写入了 8。没有任何比较，最后一次写入获胜，C1 卖出的那件就漏记了。</translation>
     </message>
@@ -9827,24 +9690,8 @@
         <translation>S1 崩溃了，C1 连不上别的服务器。此后价格变了，/job 被创建，又被删除。</translation>
     </message>
     <message>
-        <source>Next C1 connects again, in the same session. Of what will it be notified?</source>
-        <translation>接下来 C1 在同一个会话中重新连上。它会收到哪些通知？</translation>
-    </message>
-    <message>
-        <source>Of nothing</source>
-        <translation>什么也收不到</translation>
-    </message>
-    <message>
         <source>Watches are lost with the connection.</source>
         <translation>连接一断，监听就没了。</translation>
-    </message>
-    <message>
-        <source>Only of /price</source>
-        <translation>只有 /price 的</translation>
-    </message>
-    <message>
-        <source>Of /price and /job</source>
-        <translation>/price 和 /job 的都有</translation>
     </message>
     <message>
         <source>The servers keep all events for a client that is away.</source>
@@ -9857,10 +9704,6 @@
     <message>
         <source>The new server has only its tree as it is now. What can it see there?</source>
         <translation>新的服务器只有此刻的数据树。它能从中看出什么？</translation>
-    </message>
-    <message>
-        <source>Only of /price. C1 sent its watches again, and the server looked at its tree: a newer price, and no trace of /job.</source>
-        <translation>只有 /price 的。C1 重新发送了监听，服务器查看自己的数据树：价格更新了，而 /job 没留下任何痕迹。</translation>
     </message>
     <message>
         <source>/job was created once more, and this time C1 has heard of it: the watch has survived the lost connection.</source>
@@ -9909,6 +9752,198 @@
     <message>
         <source>All writes go through the leader, but no client needs to know which server that is.</source>
         <translation>所有写入都经过 leader，但客户端不需要知道谁是 leader。</translation>
+    </message>
+    <message>
+        <source>only S1 has a history: epoch 1, with one write</source>
+        <translation>只有 S1 有历史：epoch 1 和一次写入</translation>
+    </message>
+    <message>
+        <source>Nobody: a new vote</source>
+        <translation>没有，正在重选</translation>
+    </message>
+    <message>
+        <source>S1 and S2 both vote for S2, in round 1. The round, or logical clock, counts a server&apos;s attempts to elect a leader.</source>
+        <translation>S1 和 S2 在第 1 轮都投给 S2。轮次（逻辑时钟）记录一台服务器尝试了几次选举。</translation>
+    </message>
+    <message>
+        <source>Study notes often call both numbers epoch. A vote has both: electionEpoch is the round; peerEpoch is compared before the zxid.</source>
+        <translation>常见笔记把这两个数都叫 epoch。选票上两个都有：electionEpoch 是轮次；peerEpoch 先于 zxid 参与比较。</translation>
+    </message>
+    <message>
+        <source>Each write gets a zxid: 32 bits of epoch, 32 bits of counter. Opening C1&apos;s session was write 1.1; the last write was 1.5.</source>
+        <translation>每次写入都有一个 zxid：高 32 位是 epoch，低 32 位是计数器。C1 建立会话是写入 1.1，最后一次写入是 1.5。</translation>
+    </message>
+    <message>
+        <source>Which is the later write, 2.1 or 1.5? What would be lost if the older log won?</source>
+        <translation>2.1 和 1.5，哪次写入在后？如果较旧的日志胜出，会丢掉什么？</translation>
+    </message>
+    <message>
+        <source>Only milliseconds</source>
+        <translation>只要十几毫秒</translation>
+    </message>
+    <message>
+        <source>One: the leader&apos;s. A follower has the write only in its log until COMMIT arrives.</source>
+        <translation>一棵：leader 的。在 COMMIT 到达之前，这次写入只在 follower 的日志里。</translation>
+    </message>
+    <message>
+        <source>A real leader queues COMMIT first and applies in another thread, so there even its own tree may be a moment late.</source>
+        <translation>真实的 leader 先把 COMMIT 放入队列，再在另一个线程里应用，所以连它自己的数据树也可能稍晚一点。</translation>
+    </message>
+    <message>
+        <source>No leader at all</source>
+        <translation>两边都没有 leader</translation>
+    </message>
+    <message>
+        <source>Study notes say that ZooKeeper stops when more than half are down. Half is enough to stop it: all voters count, reachable or not.</source>
+        <translation>常见笔记说“一半以上宕机就不可用”。其实恰好一半就不行了：过半按全体投票服务器算，不管连不连得上。</translation>
+    </message>
+    <message>
+        <source>The network is healed, S4 has crashed, and three go on. Four servers survive one crash, just as three do. Five survive two.</source>
+        <translation>网络已恢复，S4 崩溃了，其余三台继续工作。四台和三台一样，只能坏一台；五台才能坏两台。</translation>
+    </message>
+    <message>
+        <source>S1 loses its disk, so the crash of S3 will leave no copy of the payment</source>
+        <translation>S1 的磁盘被清空；等 S3 再崩溃，就没有哪台还有这笔付款了</translation>
+    </message>
+    <message>
+        <source>Point at /paid in the log of S1, and at S2 without it. Many wrongly think that S2 leads and fetches it. In ZooKeeper data only flows from the leader.</source>
+        <translation>指出 S1 的日志里有 /paid，而 S2 没有。很多人误以为 S2 会当选再把它取过来。在 ZooKeeper 中，数据只从 leader 流出。</translation>
+    </message>
+    <message>
+        <source>The server in both quorums never votes for a history older than its own. So a new leader already has every committed write.</source>
+        <translation>同属两批过半服务器的那一台，不会投给比自己旧的历史。所以新 leader 已经有全部已提交的写入。</translation>
+    </message>
+    <message>
+        <source>Write 1.4 has set the price to 10. Each client keeps the largest zxid it has seen. The leader&apos;s packets take 400 ms to S1.</source>
+        <translation>价格是 10，由 1.4 写入。每个客户端都记着自己见过的最大 zxid。leader 的消息要 400 毫秒才到 S1。</translation>
+    </message>
+    <message>
+        <source>Write 1.5 has set the price to 20. C2 has read the new price, C3 has not. The write has not reached S1 yet.</source>
+        <translation>写入 1.5 把价格改成了 20。C2 读到了新价格，C3 还没有读。这次写入还没有到达 S1。</translation>
+    </message>
+    <message>
+        <source>What did refusing C2 prevent? Could the same happen to C3?</source>
+        <translation>刚才拒绝 C2 是为了防止什么？C3 会遇到同样的问题吗？</translation>
+    </message>
+    <message>
+        <source>Only the leader ends a session: when the client closes it, or when the client has been silent for the whole timeout.</source>
+        <translation>只有 leader 能结束会话：要么客户端请求关闭，要么客户端在整个超时时间内都没有消息。</translation>
+    </message>
+    <message>
+        <source>C2 has read the price, 10, with a watch. S2 only notes which connection to notify; the watcher stays in C2.</source>
+        <translation>C2 读到价格 10，并注册了监听。S2 只记下该通知哪条连接；Watcher 对象留在 C2。</translation>
+    </message>
+    <message>
+        <source>C1 watches /a and /b, with one default watcher for its whole session. From now on each callback takes 5 seconds.</source>
+        <translation>C1 监听着 /a 和 /b，整个会话都用同一个默认 Watcher。从现在起，每个回调要 5 秒。</translation>
+    </message>
+    <message>
+        <source>the link between C1 and S1 is cut, so the network holds the notification up</source>
+        <translation>C1 与 S1 之间的链路被切断，通知卡在网络上</translation>
+    </message>
+    <message>
+        <source>Four clients want one lock. Each has created an ephemeral sequential znode. The lowest number is C1&apos;s, so C1 has the lock.</source>
+        <translation>四个客户端争一把锁，各自创建了一个临时顺序节点。C1 的编号最小，所以持有锁。</translation>
+    </message>
+    <message>
+        <source>Refused: the printer has already seen a larger token. A resource that checks tokens can stop C1; ZooKeeper cannot.</source>
+        <translation>被拒绝：打印机已经见过更大的令牌。检查令牌的资源拦得住 C1，ZooKeeper 拦不住。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper and Eureka: which one answers in a partition?</source>
+        <translation>ZooKeeper 与 Eureka：网络分区时谁还应答？</translation>
+    </message>
+    <message>
+        <source>S1 cannot know what has changed in the other rooms. Which registry would rather not answer then?</source>
+        <translation>S1 无法知道别的机房有什么变化。这时哪个注册中心宁可不应答？</translation>
+    </message>
+    <message>
+        <source>Yes, it is still there</source>
+        <translation>还在</translation>
+    </message>
+    <message>
+        <source>No, it is gone</source>
+        <translation>不在了</translation>
+    </message>
+    <message>
+        <source>S1 and S3 never reached epoch 2</source>
+        <translation>S1 和 S3 从未进入 epoch 2</translation>
+    </message>
+    <message>
+        <source>S3 leads. The epoch is compared first, so S2 lost despite its larger zxid. Between S1 and S3 the larger id decided.</source>
+        <translation>S3 当选。最先比较的是 epoch，所以 S2 的 zxid 最大也没用。S1 和 S3 之间，id 大的获胜。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed, but C1 could still set /a to 2: two of three servers are a quorum.</source>
+        <translation>S1 崩溃了，C1 仍然把 2 写进了 /a：三台中的两台已经过半。</translation>
+    </message>
+    <message>
+        <source>The leader fails: how long is ZooKeeper out of service?</source>
+        <translation>leader 出了故障：服务会中断多久？</translation>
+    </message>
+    <message>
+        <source>Yes, there is one</source>
+        <translation>会有</translation>
+    </message>
+    <message>
+        <source>Yes, it reaches one</source>
+        <translation>能调用到</translation>
+    </message>
+    <message>
+        <source>No, it finds none</source>
+        <translation>调用不到</translation>
+    </message>
+    <message>
+        <source>S3 has stepped down and answers no more reads. To be sure of the newest value, write before you read: a write needs a quorum.</source>
+        <translation>S3 已经退位，不再应答读请求。要确保读到最新值，就先写再读：写入需要过半服务器。</translation>
+    </message>
+    <message>
+        <source>Two data centres: can ZooKeeper survive the loss of either one?</source>
+        <translation>两个机房：无论哪个出故障，ZooKeeper 都能继续服务吗？</translation>
+    </message>
+    <message>
+        <source>Nobody. S4 and S5 have only 2 votes, 3 needed. They might even lack writes that the other three have committed.</source>
+        <translation>没有 leader。S4 和 S5 只有 2 票，需要 3 票。它们甚至可能缺少另外三台已提交的写入。</translation>
+    </message>
+    <message>
+        <source>S3 is back, and there is a leader. Spread over three data centres (two, two, one), five servers survive the loss of any one.</source>
+        <translation>S3 回来了，又有了 leader。五台服务器按两台、两台、一台分到三个机房，任何一个机房出故障都不怕。</translation>
+    </message>
+    <message>
+        <source>9 stays. C1&apos;s write raised the version to 1. C2&apos;s write was meant for version 0, so C2 got BADVERSION.</source>
+        <translation>是 9。C1 的写入把版本变成了 1。C2 的写入针对的是版本 0，所以 C2 得到 BADVERSION。</translation>
+    </message>
+    <message>
+        <source>Next C1 connects again, in the same session. Which notifications will it get?</source>
+        <translation>接下来 C1 在同一个会话中重新连上。它会收到哪些通知？</translation>
+    </message>
+    <message>
+        <source>None at all</source>
+        <translation>什么也收不到</translation>
+    </message>
+    <message>
+        <source>Only for /price</source>
+        <translation>只有 /price 的</translation>
+    </message>
+    <message>
+        <source>For /price and /job</source>
+        <translation>/price 和 /job 的都有</translation>
+    </message>
+    <message>
+        <source>Only for /price. C1 sent its watches again, and the server looked at its tree: a newer price, and no trace of /job.</source>
+        <translation>只有 /price 的。C1 重新发送了监听，服务器查看自己的数据树：价格更新了，而 /job 没留下任何痕迹。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed, and both commit as fast as before. Among five voters this write would wait for a distant ACK.</source>
+        <translation>S1 已崩溃，两边的提交都和之前一样快。若是五个投票者，这次写入就得等远处的 ACK。</translation>
+    </message>
+    <message>
+        <source>The key N puts five voters beside these three: their writes were slower, but they still have a leader.</source>
+        <translation>按 N 键，把五个投票者放到这三个旁边：它们写得慢一些，但现在仍有 leader。</translation>
+    </message>
+    <message>
+        <source>Yes, it has the lock</source>
+        <translation>拿到了</translation>
     </message>
 </context>
 <context>
@@ -14442,6 +14477,14 @@
         <source>it has decided the question</source>
         <translation>它决定了这道题的答案</translation>
     </message>
+    <message>
+        <source>observer: its vote does not count</source>
+        <translation>observer：选票不计入</translation>
+    </message>
+    <message>
+        <source>no writes</source>
+        <translation>无写入</translation>
+    </message>
 </context>
 <context>
     <name>TwinWords</name>
@@ -14654,7 +14697,7 @@
     </message>
     <message>
         <source>Where a table needs an earlier answer of yours, it has the letter of that blank, such as &lt;i&gt;e1&lt;/i&gt;.</source>
-        <translation>表格用到你前面的答案时，以那个空的字母表示，例如 &lt;i&gt;e1&lt;/i&gt;。</translation>
+        <translation>表格用到你前面的答案时，以该空的代号表示，例如 &lt;i&gt;e1&lt;/i&gt;。</translation>
     </message>
     <message>
         <source>A leader counts its own ACK, too, and counts none after the commit. A dash: timing decides, so leave it out.</source>
@@ -14687,10 +14730,6 @@
     <message>
         <source>%1 leaves the recipe at %2.</source>
         <translation>%1 退出 %2 上的典型应用。</translation>
-    </message>
-    <message>
-        <source>For %1 nothing arrives.</source>
-        <translation>%1 之内没有任何东西到达。</translation>
     </message>
     <message>
         <source>This comes next: %1.</source>
@@ -14798,7 +14837,7 @@
     </message>
     <message>
         <source>The belief behind it: %1</source>
-        <translation>背后的误解：%1</translation>
+        <translation>误区：%1</translation>
     </message>
     <message>
         <source>Answer and reason: %1</source>
@@ -14819,6 +14858,10 @@
     <message>
         <source>The lecturer also chooses which packet comes next; not all of these steps are listed.</source>
         <translation>讲师还会指定下一个到达的数据包，这些步骤没有全部列出。</translation>
+    </message>
+    <message>
+        <source>Nothing arrives during the next %1.</source>
+        <translation>%1 之内没有任何东西到达。</translation>
     </message>
 </context>
 <context>
@@ -16182,10 +16225,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>未检查（--one-language）</translation>
     </message>
     <message>
-        <source>Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences: %5. Texts in both languages: %7. Findings: %6.</source>
-        <translation>文件：%1。期望：%2。问题：%3。试过的选项：%4。句中的陈述：%5。双语文字：%7。发现的错误：%6。</translation>
-    </message>
-    <message>
         <source>  zab check FILE... [--one-language]
       plays every branch of these lessons (a folder: its .lab files), and tells each expectation, question, line &apos;try&apos;
       and sentence that does not hold, and each text that is missing or differs in English or Chinese
@@ -16207,7 +16246,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>Wrong: %1. The belief behind it: %2</source>
-        <translation>错误：%1。背后的误解：%2</translation>
+        <translation>错误：%1。误区：%2</translation>
     </message>
     <message>
         <source>Which file? zab worksheet FILE --out OUT.pdf makes a worksheet of it.</source>
@@ -16250,6 +16289,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>while making one: a sentence, a question, its answer here</source>
         <translation>制作时：在此处添加讲解、问题、答案</translation>
+    </message>
+    <message>
+        <source>Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences (of Chinese ones only names and numbers): %5. Texts in both languages: %7. Findings: %6.</source>
+        <translation>文件：%1。期望：%2。问题：%3。试过的选项：%4。句中的陈述（中文句子只核对名称和数字）：%5。双语文字：%7。发现的错误：%6。</translation>
     </message>
 </context>
 <context>
@@ -16635,7 +16678,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <name>zab::ClassCopy</name>
     <message>
         <source>The class sees nothing.</source>
-        <translation>同学们现在什么也看不到。</translation>
+        <translation>学生现在什么也看不到。</translation>
     </message>
 </context>
 <context>
@@ -18104,7 +18147,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Wrong belief behind it</source>
-        <translation>背后的误解</translation>
+        <translation>背后的误区</translation>
     </message>
     <message>
         <source>%1 (no change)</source>
@@ -18148,7 +18191,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>The wrong belief behind option %1. The class reads it at the answer</source>
-        <translation>选项 %1 背后的误解。学生在揭晓答案时看到它</translation>
+        <translation>选项 %1 背后的误区。学生在揭晓答案时看到它</translation>
     </message>
     <message>
         <source>Right if: leader S1, no znode /a, otherwise</source>
@@ -18193,14 +18236,6 @@ S%1 多一次写入</translation>
         <translation>已保存为 %1。学生可用 Ctrl+O 打开。</translation>
     </message>
     <message>
-        <source>Saved as %1. Marked texts that the class will not see as you mean them: %2.</source>
-        <translation>已保存为 %1。带标记的文字不会按你的本意显示给学生，共 %2 段。</translation>
-    </message>
-    <message>
-        <source>This lesson is in no file as it is now. Discard it, and begin another one?</source>
-        <translation>这节课程的当前内容还没有保存。放弃它并开始另一节吗？</translation>
-    </message>
-    <message>
         <source>Discard the lesson</source>
         <translation>放弃课程</translation>
     </message>
@@ -18229,12 +18264,8 @@ S%1 多一次写入</translation>
         <translation>正在试播课程。按 Page Down 继续。</translation>
     </message>
     <message>
-        <source>The stage shows another run than that of this lesson.</source>
-        <translation>演示区显示的不是这节课程的运行。</translation>
-    </message>
-    <message>
         <source>The stage is here</source>
-        <translation>演示区在这里</translation>
+        <translation>当前时刻</translation>
     </message>
     <message>
         <source>Go to a moment: drag the cursor of the time line, step, or click a row. Then add a text there.</source>
@@ -18294,7 +18325,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Shows the run of this lesson as you have left it</source>
-        <translation>显示这节课程的运行，停在你离开的地方</translation>
+        <translation>显示这节课的运行，停在你离开的地方</translation>
     </message>
     <message>
         <source>Move here</source>
@@ -18326,7 +18357,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Begins another lesson, of the run that the stage shows</source>
-        <translation>用演示区显示的运行开始另一节课程</translation>
+        <translation>用演示区显示的运行开始另一节课</translation>
     </message>
     <message>
         <source>Try it</source>
@@ -18343,6 +18374,18 @@ S%1 多一次写入</translation>
     <message>
         <source>Writes the lesson to a file</source>
         <translation>把课程写入文件</translation>
+    </message>
+    <message>
+        <source>Saved as %1. Texts that still need fixing (marked): %2.</source>
+        <translation>已保存为 %1。还需要修改的文字（已标记）：%2 段。</translation>
+    </message>
+    <message>
+        <source>This lesson has unsaved changes. Discard it and begin a new one?</source>
+        <translation>这节课程的当前内容还没有保存。放弃它并开始另一节吗？</translation>
+    </message>
+    <message>
+        <source>The stage is not showing this lesson&apos;s run.</source>
+        <translation>演示区显示的不是这节课程的运行。</translation>
     </message>
 </context>
 <context>
@@ -18663,12 +18706,12 @@ S%1 多一次写入</translation>
         <translation>都不保存，直接退出</translation>
     </message>
     <message>
-        <source>The lesson that you are making is in no file yet. Save it now?</source>
-        <translation>你正在制作的课还没有保存到文件。现在保存吗？</translation>
-    </message>
-    <message>
         <source>Quit without saving it</source>
         <translation>不保存，直接退出</translation>
+    </message>
+    <message>
+        <source>Your lesson is not saved yet. Save it now?</source>
+        <translation>你正在制作的课还没有保存到文件。现在保存吗？</translation>
     </message>
 </context>
 <context>
@@ -18724,10 +18767,6 @@ S%1 多一次写入</translation>
         <translation>%1/%2 票</translation>
     </message>
     <message>
-        <source>your answer</source>
-        <translation>你的答案</translation>
-    </message>
-    <message>
         <source>%1. %2</source>
         <translation>%1. %2</translation>
     </message>
@@ -18750,6 +18789,10 @@ S%1 多一次写入</translation>
     <message>
         <source>hands</source>
         <translation>人举手</translation>
+    </message>
+    <message>
+        <source>your first choice</source>
+        <translation>你最初的选择</translation>
     </message>
 </context>
 <context>
@@ -19016,10 +19059,6 @@ S%1 多一次写入</translation>
 <context>
     <name>zab::PresenterWindow</name>
     <message>
-        <source>Lecturer&apos;s screen: connect a projector to unfold it</source>
-        <translation>讲师屏幕：接上投影仪后会展开</translation>
-    </message>
-    <message>
         <source>Lecturer&apos;s screen</source>
         <translation>讲师屏幕</translation>
     </message>
@@ -19089,7 +19128,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>What the class sees</source>
-        <translation>同学们看到的画面</translation>
+        <translation>学生看到的画面</translation>
     </message>
     <message>
         <source>Right answer</source>
@@ -19114,6 +19153,10 @@ S%1 多一次写入</translation>
     <message>
         <source>This question: %1</source>
         <translation>本题：%1</translation>
+    </message>
+    <message>
+        <source>Hidden while the class votes.</source>
+        <translation>同学作答期间隐藏。</translation>
     </message>
 </context>
 <context>
@@ -19238,6 +19281,10 @@ S%1 多一次写入</translation>
     <message>
         <source>1–%1 vote, Enter counts hands, Space shows what happens.</source>
         <translation>1–%1 投票，Enter 清点举手，空格看结果。</translation>
+    </message>
+    <message>
+        <source>Votes by phone: %1 · %2</source>
+        <translation>手机票数：%1 · %2</translation>
     </message>
 </context>
 <context>
@@ -20399,7 +20446,7 @@ S%1 多一次写入</translation>
         <translation>欢迎回来。</translation>
     </message>
     <message>
-        <source>%1 Right at once: %2 of %3.</source>
+        <source>%1 Right on the first try: %2 of %3.</source>
         <translation>%1共 %3 题，一次答对 %2 题。</translation>
     </message>
 </context>
@@ -20412,10 +20459,6 @@ S%1 多一次写入</translation>
     <message>
         <source>My progress</source>
         <translation>我的进度</translation>
-    </message>
-    <message>
-        <source>Ask me again what I had wrong</source>
-        <translation>重做答错的题</translation>
     </message>
     <message>
         <source>Delete my progress</source>
@@ -20432,6 +20475,10 @@ S%1 多一次写入</translation>
     <message>
         <source>%1 Your answers are kept on this computer only.</source>
         <translation>%1你的答案只保存在这台电脑上。</translation>
+    </message>
+    <message>
+        <source>Repeat the questions I got wrong</source>
+        <translation>重做答错的题</translation>
     </message>
 </context>
 <context>
@@ -20478,6 +20525,10 @@ S%1 多一次写入</translation>
     <message>
         <source>A map of the ideas, with what you had right and wrong</source>
         <translation>知识点地图，标出你答对和答错的题</translation>
+    </message>
+    <message>
+        <source>Studying alone, and plans</source>
+        <translation>自学与教学计划</translation>
     </message>
 </context>
 <context>

@@ -357,6 +357,7 @@ ZAB_PHRASE(whatIsChanged, 1, QT_TRANSLATE_NOOP("Engine", "The same again, with a
 ZAB_PHRASE(nowItIsRight, 2, QT_TRANSLATE_NOOP("Engine", "Now “%1” is right. What was changed: %2."))
 ZAB_PHRASE(leftOutLine, 1, QT_TRANSLATE_NOOP("Engine", "not “%1”"))
 ZAB_PHRASE(twoChanges, 2, QT_TRANSLATE_NOOP("Engine", "%1; %2"))
+ZAB_PHRASE(answersNotSought, 0, QT_TRANSLATE_NOOP("Engine", "The lab has stopped looking for this lesson's answers. Home looks again."))
 ZAB_PHRASE(whereItIsRight, 1, QT_TRANSLATE_NOOP("Engine", "Where “%1” is right"))
 
 // --- What zab check finds in the texts of a lesson (engine/lesson) ---------------------------------------------------

@@ -87,7 +87,7 @@ private slots:
     void allThatShipsHolds() {
         const Called r = callZab(QStringList{"check"} + shippedFolders());
         QVERIFY2(r.code == 0, qPrintable(r.out + r.err));
-        QVERIFY2(QRegularExpression("^Files: \\d{3}\\..* sentences: \\d{4}\\..* languages: \\d{3,}\\. Findings: 0\\.\n$").match(r.out).hasMatch(), qPrintable(r.out));
+        QVERIFY2(QRegularExpression("^Files: \\d{3}\\..* numbers\\): \\d{4}\\..* languages: \\d{3,}\\. Findings: 0\\.\n$").match(r.out).hasMatch(), qPrintable(r.out));
     }
 
     void sentences_data() {

@@ -17,21 +17,21 @@ struct CourseIdea {
 constexpr CourseIdea kCourseIdeas[] = {
     {0, 4, QT_TRANSLATE_NOOP("Course", "A quorum elects; a newcomer only joins.")},
     {0, 4, QT_TRANSLATE_NOOP("Course", "Epoch, then zxid, then id.")},
-    {0, 3, QT_TRANSLATE_NOOP("Course", "A round sorts votes; an epoch belongs to a leader.")},
+    {0, 3, QT_TRANSLATE_NOOP("Course", "A round says which votes belong together; an epoch belongs to a leader.")},
     {1, 4, QT_TRANSLATE_NOOP("Course", "A zxid is an epoch and a counter.")},
     {1, 4, QT_TRANSLATE_NOOP("Course", "Count disks, the leader's own too.")},
     {1, 4, QT_TRANSLATE_NOOP("Course", "One queue for each follower, one order for all.")},
-    {1, 4, QT_TRANSLATE_NOOP("Course", "A quorum is counted of all voters.")},
+    {1, 4, QT_TRANSLATE_NOOP("Course", "A quorum is more than half of all voters.")},
     {2, 3, QT_TRANSLATE_NOOP("Course", "Two quorums always share a server.")},
     {2, 6, QT_TRANSLATE_NOOP("Course", "The next leader's log decides.")},
-    {2, 4, QT_TRANSLATE_NOOP("Course", "A crown commits nothing; a quorum does.")},
+    {2, 4, QT_TRANSLATE_NOOP("Course", "A leader commits nothing without a quorum.")},
     {3, 4, QT_TRANSLATE_NOOP("Course", "Reads are local; sync is for one client.")},
-    {3, 4, QT_TRANSLATE_NOOP("Course", "Behind others, yes; behind itself, never.")},
+    {3, 4, QT_TRANSLATE_NOOP("Course", "A client may lag behind others, but never goes back.")},
     {4, 4, QT_TRANSLATE_NOOP("Course", "Only the leader ends a session, by a write.")},
-    {4, 4, QT_TRANSLATE_NOOP("Course", "A watch says that, not what, and only once.")},
+    {4, 4, QT_TRANSLATE_NOOP("Course", "A watch fires once, and does not carry the new value.")},
     {4, 4, QT_TRANSLATE_NOOP("Course", "One thread talks, one thread calls back.")},
     {5, 4, QT_TRANSLATE_NOOP("Course", "Watch the one before you, then read again.")},
-    {5, 4, QT_TRANSLATE_NOOP("Course", "A sleeper keeps believing; a token stops it.")},
+    {5, 4, QT_TRANSLATE_NOOP("Course", "A frozen client still thinks it has the lock; a token stops it.")},
     {5, 4, QT_TRANSLATE_NOOP("Course", "In a partition: no answer, or perhaps a wrong one.")},
 };
 
@@ -82,7 +82,7 @@ const std::vector<Plan>& coursePlans() {
     static const Plan::Part opening{0, QT_TRANSLATE_NOOP("Course", "5 min to open: what is ZooKeeper for?")};
     static const Plan::Part closing{0, QT_TRANSLATE_NOOP("Course", "5 min to close: each writes down the answer that surprised most")};
     static const Plan::Part pause{0, QT_TRANSLATE_NOOP("Course", "5 min break: from the servers to the clients")};
-    static const Plan::Part wish{0, QT_TRANSLATE_NOOP("Course", "10 min for a wish of the class: what if S2 had crashed instead?")};
+    static const Plan::Part wish{0, QT_TRANSLATE_NOOP("Course", "10 min for a question from the class: what if S2 had crashed instead?")};
     // clang-format off
     static const std::vector<Plan> plans{
         {QT_TRANSLATE_NOOP("Course", "45 minutes: five lessons"), 45, {opening, {2}, {5}, {8}, {11}, {16}, closing}},
@@ -98,7 +98,7 @@ const std::vector<Plan>& coursePlans() {
           {13, QT_TRANSLATE_NOOP("Course", "Change lesson 13: close C1 and do not crash it. How long does /here stay?")},
           {0, QT_TRANSLATE_NOOP("Course", "Day 5")}, {14}, {15}, {16}, {17},
           {14, QT_TRANSLATE_NOOP("Course", "Change lesson 14: let C2 read with a watch before the delete. Is it notified?")},
-          {0, QT_TRANSLATE_NOOP("Course", "Days 6 and 7: this one, what you had wrong, and a lesson of your own")}, {18}}},
+          {0, QT_TRANSLATE_NOOP("Course", "Days 6 and 7: this lesson, the questions you got wrong, and a lesson of your own")}, {18}}},
     };
     // clang-format on
     return plans;

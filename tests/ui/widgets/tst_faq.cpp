@@ -76,7 +76,7 @@ private slots:
 
     void wordsOfEitherLanguageFindTheQuestion() {
         const std::pair<const char*, const char*> firsts[] = {
-            {"脑裂", "split brain"}, {"Split brain?", "split brain"}, {"herd effect", "woken up"}, {"惊群", "woken up"}, {"２ＰＣ", "two-phase"}, {"奇数", "be odd"}, {"data center", "data centres"}, {"乐观锁", "whose change"}, {"Redis", "free at once"}};
+            {"脑裂", "split brain"}, {"Split brain?", "split brain"}, {"herd effect", "wake up"}, {"惊群", "wake up"}, {"２ＰＣ", "two-phase"}, {"奇数", "be odd"}, {"data center", "data centres"}, {"乐观锁", "whose change"}, {"Redis", "free at once"}};
         for (const char* language : {"en", "zh_CN"}) {
             m_look.setLanguage(language);
             for (const auto& [typed, part] : firsts) {
