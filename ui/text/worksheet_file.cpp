@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/worksheet_file.h"
 
+#include "ui/text/whole_file.h"
+
 #include <QAbstractTextDocumentLayout>
 #include <QBuffer>
 #include <QFileInfo>
 #include <QFontMetrics>
 #include <QPainter>
 #include <QPdfWriter>
-#include <QSaveFile>
 #include <QTextDocument>
 #include <QTextFrame>
 
@@ -74,8 +75,7 @@ bool isWorksheetName(const QString& path) { return QStringList{"pdf", "html", "h
 QString writeWorksheet(const Worksheet& sheet, SheetSide side, const QString& path) {
     const QString html = worksheetHtml(sheet, side);
     const QByteArray bytes = path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive) ? worksheetPdf(html, worksheetTitle(sheet, side)) : html.toUtf8();
-    QSaveFile file(path);
-    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit() ? QString() : file.errorString();
+    return writeWholeFile(path, bytes);
 }
 
 }  // namespace zab

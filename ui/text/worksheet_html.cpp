@@ -177,7 +177,7 @@ private:
         if (const auto* c = std::get_if<ClientLoad>(command)) return (c->outstanding > 0 ? tr("%1 begins to write again and again.") : tr("%1 stops writing.")).arg(actorText(c->client));
         if (const auto* c = std::get_if<StartRecipe>(command)) return tr("%1 takes part in the recipe at %2.").arg(who, QString::fromStdString(c->options.path));
         if (const auto* c = std::get_if<LeaveRecipe>(command)) return tr("%1 leaves the recipe at %2.").arg(who, QString::fromStdString(c->path));
-        if (const auto* c = std::get_if<PassTime>(command)) return tr("For %1 nothing arrives.").arg(durationText(c->time));
+        if (const auto* c = std::get_if<PassTime>(command)) return tr("Nothing arrives during the next %1.").arg(durationText(c->time));
         if (std::get_if<DeliverInput>(command)) return tr("This comes next: %1.").arg(rest);
         if (std::get_if<DropInput>(command)) return tr("This packet is lost: %1.").arg(rest);
         return tr("The lecturer gives the command on the right.");

@@ -6,13 +6,13 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/own_translations.h"
+#include "ui/text/whole_file.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
-#include <QSaveFile>
 #include <QSettings>
 
 #include <algorithm>
@@ -148,10 +148,8 @@ void Documents::save(const QString& path) {
 void Documents::onNotice(const Notice& notice) {
     if (notice.kind != Notice::Kind::Document || m_saveTo.isEmpty()) return;
     const QString path = std::exchange(m_saveTo, QString());
-    QSaveFile file(path);
-    const QByteArray text = QByteArray::fromStdString(notice.text.text);
-    if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit()) {
-        emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), file.errorString()));
+    if (const QString why = writeWholeFile(path, QByteArray::fromStdString(notice.text.text)); !why.isEmpty()) {
+        emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), why));
         return;
     }
     remember(QFileInfo(path).absoluteFilePath());

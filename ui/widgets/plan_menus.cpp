@@ -2,12 +2,12 @@
 #include "ui/widgets/plan_menus.h"
 
 #include "ui/text/engine_text.h"
+#include "ui/text/whole_file.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/lesson_menu.h"
 #include "ui/widgets/study_mode.h"
 
 #include <QFileDialog>
-#include <QSaveFile>
 
 namespace zab {
 
@@ -73,10 +73,10 @@ void PlanMenus::copyForChanging(const CourseLesson& lesson, const QString& task)
     dialog->selectFile(QFileInfo(lesson.path).fileName());
     connect(dialog, &QFileDialog::fileSelected, this, [this, &lesson, task](const QString& path) {
         QFile from(lesson.path);
-        QSaveFile to(path);
         const QString shown = QDir::toNativeSeparators(path);
-        if (!from.open(QIODevice::ReadOnly) || !to.open(QIODevice::WriteOnly) || to.write("# " + task.toUtf8() + '\n' + from.readAll()) < 0 || !to.commit())
-            emit failed(tr("%1 cannot be written: %2").arg(shown, to.errorString()));
+        const QString why = from.open(QIODevice::ReadOnly) ? writeWholeFile(path, "# " + task.toUtf8() + '\n' + from.readAll()) : from.errorString();
+        if (!why.isEmpty())
+            emit failed(tr("%1 cannot be written: %2").arg(shown, why));
         else
             emit said(tr("Change %1 in a text editor, predict what happens, and open it with Ctrl+O.").arg(shown));
     });
