@@ -58,6 +58,7 @@ struct BranchInfo {
     SimTime leftTime;            ///< ... up to this time
     SimTime end;                 ///< how far it has been played
     bool tells = false;          ///< it is its script's own history, and that has texts
+    std::vector<Phrase> broken;  ///< where and why questions of its script have no answer
     bool kept = false;           ///< it stays until it is pruned
     std::string name, note;      ///< as a person has written them; without a name: its script's `branch`, its variation, or what was done
     std::optional<Variation> variation;   ///< of its parent

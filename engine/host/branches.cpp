@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/host/branches.h"
 
+#include "engine/base/phrases.h"
 #include "engine/tree/paths.h"
 
 #include <algorithm>
@@ -27,7 +28,7 @@ bool isOfFile(const BranchInfo& b) { return b.parent != kNone && b.leftAt == kNo
 }  // namespace
 
 BranchInfo& Branches::add(std::unique_ptr<PlayedRun> run, int parent) {
-    const auto mayGo = [this](const auto& b) { return b.first != kLesson && b.first != m_shownId && b.first != m_besideId && !b.second.info.kept && !isOfFile(b.second.info); };
+    const auto mayGo = [this, parent](const auto& b) { return b.first != kLesson && b.first != parent && b.first != m_shownId && b.first != m_besideId && !b.second.info.kept && !isOfFile(b.second.info); };
     if (static_cast<std::size_t>(std::ranges::count_if(m_all, mayGo)) >= kMost) prune(std::ranges::find_if(m_all, mayGo)->first);
     Branch& branch = m_all[m_nextId];
     branch.info.id = m_nextId++;
@@ -79,7 +80,7 @@ void Branches::show(int id, bool dropShown) {
     endComparison();
     const int before = m_shownId;
     setShown(id);
-    if (dropShown) prune(before);
+    if (dropShown || m_all.at(before).isReplaced) prune(before);
     if (id == kLesson) compare(partner());
 }
 
@@ -115,13 +116,13 @@ void Branches::prune(int id) {
     }
 }
 
-BranchInfo& Branches::addCopy() {
-    BranchInfo& info = add(std::make_unique<PlayedRun>(shown()), m_shownId);
-    info.leftAt = shown().lab.trace().size();
-    info.leftTime = shown().lab.world().now();
-    info.text = shown().player.saysDone();
-    info.path = m_all.at(m_shownId).info.path;
-    shown().player.dropGoal();
+BranchInfo& Branches::addCopy(int of) {
+    BranchInfo& info = add(std::make_unique<PlayedRun>(run(of)), of);
+    info.leftAt = run(of).lab.trace().size();
+    info.leftTime = run(of).lab.world().now();
+    info.text = run(of).player.saysDone();
+    info.path = m_all.at(of).info.path;
+    run(of).player.dropGoal();
     return info;
 }
 
@@ -134,7 +135,10 @@ void Branches::addTrial(Script script) {
 }
 
 void Branches::addSequel(const std::vector<Statement>& statements) {
-    BranchInfo& info = addCopy();
+    const int origin = originOfSequel();
+    m_all.at(m_shownId).isReplaced = origin != m_shownId;
+    BranchInfo& info = addCopy(origin);
+    m_all.at(info.id).isSequel = true;
     run(info.id).player.goOnWith(statements);
     info.script = run(info.id).player.sharedScript();
     if (const auto text = std::ranges::find_if(statements, textOf); text != statements.end()) info.name = textOf(*text)->text;
@@ -142,19 +146,25 @@ void Branches::addSequel(const std::vector<Statement>& statements) {
     run(info.id).player.nextBeat();
 }
 
+int Branches::originOfSequel() const {
+    const Branch& branch = m_all.at(m_shownId);
+    const std::optional<Asking> at = askingOf(m_shownId);
+    const bool isOpen = branch.isSequel && !branch.info.kept && at && at->stage == Asking::Stage::Open;
+    return isOpen && branch.info.parent != kNone && run(branch.info.parent).lab.trace().size() == branch.info.leftAt ? branch.info.parent : m_shownId;
+}
+
 std::vector<Phrase> Branches::answerQuestions(const std::function<bool()>& givesUp) {
     std::vector<Phrase> problems;
     for (auto& [id, branch] : m_all) {
-        if (branch.questions) continue;
+        if (branch.questions || !branch.run->player.tells()) continue;
+        std::vector<Question> found = questionsAhead(*branch.run, givesUp);
+        if (givesUp && givesUp()) return {say::answersNotSought};
         branch.questions.emplace();
-        if (!branch.run->player.tells()) continue;
-        for (Question& question : questionsAhead(*branch.run, givesUp)) {
-            if (!question.problem.empty()) {
-                problems.push_back(std::move(question.problem));
-                continue;
-            }
-            branch.questions->push_back(std::make_shared<const Question>(std::move(question)));
+        for (Question& question : found) {
+            if (question.problem.empty()) branch.questions->push_back(std::make_shared<const Question>(std::move(question)));
+            else branch.info.broken.push_back(std::move(question.problem));
         }
+        problems.insert(problems.end(), branch.info.broken.begin(), branch.info.broken.end());
     }
     return problems;
 }
@@ -174,7 +184,7 @@ std::optional<Asking> Branches::askingOf(int id) const {
 /// The new future is B, and A stays A.
 void Branches::fork() {
     const int parent = m_shownId;
-    setShown(addCopy().id);
+    setShown(addCopy(parent).id);
     if (shown().player.tells()) shown().player.leave();
     if (!m_both) return;
     m_besideId = std::min(m_besideId, parent);

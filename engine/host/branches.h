@@ -41,8 +41,10 @@ public:
     void leaveLesson();
     /// A future of the shown one that plays this script, up to its first text.
     void addTrial(Script script);
-    /// A future that leaves the shown one here and goes on with these statements, up to the first text among them.
+    /// A future that leaves originOfSequel() and goes on with these statements, up to the first text among them.
     void addSequel(const std::vector<Statement>& statements);
+    /// What a sequel leaves: the shown one. If that is a sequel whose question is still open, the one that it has left: the new one takes its place.
+    int originOfSequel() const;
     /// Finds the answers of the scripts that were opened or added since; says which questions have none. See questionsAhead.
     std::vector<Phrase> answerQuestions(const std::function<bool()>& givesUp);
     std::optional<Asking> askingOf(int id) const;
@@ -64,9 +66,10 @@ private:
         std::unique_ptr<PlayedRun> run;
         std::shared_ptr<const Script> lesson;                                     ///< that was open when it began
         std::optional<std::vector<std::shared_ptr<const Question>>> questions{};  ///< none: nobody has looked yet
+        bool isSequel = false, isReplaced = false;                                ///< one that is replaced goes when another one is shown
     };
     BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
-    BranchInfo& addCopy();
+    BranchInfo& addCopy(int of);
     void fork();
     void setShown(int id);
     void pairUp();

@@ -32,7 +32,7 @@ void LabHost::carryOutRequest(const TryOption& r) {
 
 void LabHost::carryOutRequest(const BranchOff& r) {
     stopPlaying();
-    auto statements = r.make(m_branches.shown());
+    auto statements = r.make(m_branches.run(m_branches.originOfSequel()));
     if (auto* why = std::get_if<Phrase>(&statements)) return notice(Notice::Kind::Refused, std::move(*why));
     m_branches.addSequel(std::get<std::vector<Statement>>(statements));
     notice(Notice::Kind::Branch, {});

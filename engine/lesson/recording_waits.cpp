@@ -34,6 +34,7 @@ std::vector<WaitGoal> goalsBetween(const Lab& from, const Lab& to) {
         if (before && after && script::knowsSession(from.world(), before, client) && !script::knowsSession(to.world(), after, client)) goals.push_back({"no session " + name, true});
     }
     goals.push_back({"commit"});
+    goals.push_back({"rule FencingRejects"});  // no reply tells of it
     for (const Phase phase : {Phase::Discovery, Phase::Synchronization}) goals.push_back({"phase " + std::string(phaseName(phase))});
     return goals;
 }

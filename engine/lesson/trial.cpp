@@ -29,6 +29,17 @@ Phrase changesInWords(const std::vector<Try>& changes) {
     return all;
 }
 
+std::string_view goalOf(const Statement& line) {
+    const auto* wait = std::get_if<RunUntil>(&line.what);
+    return wait ? std::string_view(wait->goal) : std::string_view();
+}
+
+bool isSameLine(const Statement& one, const Statement& other) {
+    const auto *a = std::get_if<Command>(&one.what), *b = std::get_if<Command>(&other.what);
+    if (a && b) return *a == *b;
+    return goalOf(one).empty() ? one.source == other.source : goalOf(one) == goalOf(other);
+}
+
 class Trial {
 public:
     Trial(const PlayedRun& run, const QuestionLines& lines, Retold before, std::size_t option, const Wording& wording)
@@ -81,12 +92,9 @@ private:
             return {};
         }
         for (const Statement& line : lines) {
-            const auto newest = std::find_if(all.rbegin(), all.rend(), [&](const Statement& s) {
-                const auto *a = std::get_if<Command>(&s.what), *b = std::get_if<Command>(&line.what);
-                return a && b ? *a == *b : s.source == line.source;
-            });
-            if (newest == all.rend()) return say::noLineToOmit("'" + line.source + "'");
-            all.erase(newest.base() - 1);
+            const auto newest = std::find_if(all.rbegin(), all.rend(), [&](const Statement& s) { return isSameLine(s, line); });
+            if (newest != all.rend()) all.erase(newest.base() - 1);
+            else if (goalOf(line).empty()) return say::noLineToOmit("'" + line.source + "'");  // a recorded lesson may come to that moment in other words
         }
         return {};
     }
@@ -113,9 +121,10 @@ private:
             if (run.lab.step() > last) return say::revealIsTooFar(Question::kMostSteps);
         }
         const auto holds = optionThatHolds(m_lines, run.lab, since);
+        if (const auto* which = std::get_if<std::size_t>(&holds); which && *which == m_option) return {};
+        if (run.player.leftOut() > 0) return run.player.takeNotes().back();
         if (const auto* why = std::get_if<Phrase>(&holds)) return *why;
-        const std::size_t which = std::get<std::size_t>(holds);
-        return which == m_option ? Phrase() : say::otherOptionHolds(script::quoted(m_lines.choices[which].option->text), script::quoted(text()));
+        return say::otherOptionHolds(script::quoted(m_lines.choices[std::get<std::size_t>(holds)].option->text), script::quoted(text()));
     }
 
     const QuestionLines& m_lines;

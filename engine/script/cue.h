@@ -15,6 +15,7 @@ struct Option {
     std::string text;
     std::string belief;  ///< what leads to it, if its author takes it for wrong
     Expect holds;        ///< at the reveal; without conditions: if no other option does
+    bool operator==(const Option&) const = default;
 };
 
 /// One change of the lesson, which with its fellows makes the option before it right.
@@ -27,21 +28,25 @@ struct Try {
     } kind = Kind::First;
     std::string line;
     std::string words{};  ///< what a class is told of it; without any in all its fellows, the lines themselves
+    bool operator==(const Try&) const = default;
 };
 
 /// For who studies alone, at the question before it.
 struct Hint {
     std::string text;
+    bool operator==(const Hint&) const = default;
 };
 
 /// For the lecturer's own screen, at the text before it.
 struct LecturerNote {
     std::string text;
+    bool operator==(const LecturerNote&) const = default;
 };
 
 /// A text of the file in Simplified Chinese.
 struct Translation {
     std::string english, chinese;
+    bool operator==(const Translation&) const = default;
 };
 
 using Cue = std::variant<Option, Try, Hint, LecturerNote, Translation>;

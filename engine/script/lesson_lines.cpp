@@ -9,6 +9,7 @@ namespace zab::script {
 namespace {
 
 Option parseOption(LineReader& line) {
+    if (line.peek().text.find_first_not_of(' ') == std::string::npos) line.failExpected(say::inQuotes(say::anAnswer));
     Option option{line.string(say::anAnswer), {}, {}};
     if (line.acceptWord("believes")) option.belief = line.string(say::aSentence);
     if (!line.acceptWord("holds")) line.failExpected(option.belief.empty() ? say::oneOfWords("believes", "holds") : Phrase("holds"));

@@ -161,7 +161,7 @@ private:
     inline static const std::string kServing = "servers 3\nstart all\nrun until quiet\nC1 connect S3\nrun until quiet\n";
     inline static const std::string kCrash = kServing +
                                              "ask \"Who?\"\noption \"S2\" holds leader S2\n"
-                                             "option \"S1\" believes \"x\" holds leader S1\ntry cut S2-S3\ntry C1 create /a\ntry run 50ms\n"
+                                             "option \"S1\" believes \"x\" holds leader S1\ntry crash S2\ntry C1 create /a\ntry run 50ms\ntry start S2\n"
                                              "option \"Nobody\" believes \"y\" holds no leader\n"
                                              "option \"S3\" believes \"z\" holds leader S3\ntry run 1s\n"
                                              "crash S3\nrun 15s\nreveal \"S2.\"\n";

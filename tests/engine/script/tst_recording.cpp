@@ -65,13 +65,13 @@ void improvise(Demonstration& d, Prng& dice) {
 /// "leader: S2", for what changes.
 QStringList changesIn(Demonstration& d) {
     QStringList found;
-    const std::vector<Outcome> outcomes = d.lesson().verdicts.front().outcomes;
-    for (const Outcome& outcome : outcomes) {
+    const std::vector<recording::Outcome> outcomes = d.lesson().verdicts.front().outcomes;
+    for (const recording::Outcome& outcome : outcomes) {
         d.entries.front().choices = outcome.choices;
         const Verdict verdict = outcome.changes ? d.lesson().verdicts.front() : Verdict();
         if (outcome.changes) found << QString::fromStdString(outcome.key + ": " + (verdict.right ? outcome.choices[*verdict.right].text : english(verdict.problem)));
     }
-    return std::ranges::is_partitioned(outcomes, &Outcome::changes) ? found : QStringList();
+    return std::ranges::is_partitioned(outcomes, &recording::Outcome::changes) ? found : QStringList();
 }
 
 }  // namespace

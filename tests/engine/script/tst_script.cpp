@@ -333,7 +333,7 @@ private slots:
         row("servers 3\nfreeze C0", "2:8: expected a client (C1 to C200), found 'C0'");
         row("servers 3\nrestore all", "2:9: expected a server (S1 to S3), found 'all'");
         row("servers 3\nexpect C1 happy", "2:11: expected reply, watch, callback, lookup, at, zxid, knows, a state in a recipe such as holding, frozen, CONNECTED, CONNECTING, CLOSED, NOT_CONNECTED, AUTH_FAILED or no, found 'happy'");
-        row("servers 3\nexpect luck", "2:8: expected what to expect: leader, epoch, znode, rule, session, sync, refused, down, same trees, violation, no, holder, notifications, reads, packets, accepted, rejected, children, eureka, self-preservation, a server or a client, found 'luck'");
+        row("servers 3\nexpect luck", "2:8: expected what to expect: leader, epoch, ACKs, znode, rule, session, sync, refused, down, same trees, violation, no, holder, notifications, reads, packets, accepted, rejected, children, eureka, self-preservation, a server or a client, found 'luck'");
         row("servers 3\nC1-C5 get /a", "2:1: only connect, close, crash and recipes are for several clients at once");
         row("servers 3\nC5-C1 connect", "2:1: expected clients such as C1-C100 (C1 to C200, the first before the last), found 'C5-C1'");
         row("servers 3\nC1-C201 connect", "2:1: expected clients such as C1-C100 (C1 to C200, the first before the last), found 'C1-C201'");

@@ -186,7 +186,7 @@ private slots:
                 QVERIFY2(moved, qPrintable(QStringLiteral("nothing has happened since the last sentence: ") + text));
                 const QString early = toldTooEarly(text, lab.checker().violations());
                 QVERIFY2(early.isEmpty(), qPrintable(QStringLiteral("%1 holds yet: %2").arg(early, text)));
-                asked |= lab.checker().violations().empty() && say->asks;
+                asked |= lab.checker().violations().empty() && say->asks();
                 moved = false;
             } else if (!std::holds_alternative<Expect>(next.what)) {
                 moved = true;

@@ -42,6 +42,7 @@ private slots:
         QVERIFY(QString::fromStdString(first).contains("崩溃"));
         press(Qt::Key_A);
         QTRY_VERIFY(progress().asking && progress().asking->question->text != first);
+        QCOMPARE(progress().branches.size(), 2U);  // the question that was skipped has left no trace
         m_window->client().nextBeat();
         QTRY_VERIFY(progress().asking && progress().asking->stage == Asking::Stage::Revealed);
     }
