@@ -129,6 +129,10 @@ SimTime finalizeLeft(const CardContext& c) {
 
 void drawTally(const Pen& p, const QRectF& row, bool words) {
     const CardContext& c = p.c;
+    if (c.server.observer) {   // its count would be taken for one more vote
+        const QString told = c.draw.firstFitting(FontRole::SmallStrong, row.width(), {StageText::tr("observer: its vote does not count"), StageText::tr("observer")});
+        return p.write(row, {told}, {FontRole::SmallStrong, c.draw.ink(Ink::Text), p.ground(), Qt::AlignRight | Qt::AlignVCenter});
+    }
     const double s = c.draw.scale();
     const bool won = c.server.tally >= c.server.needed && c.server.needed > 0;
     const int all = c.view.voters;
@@ -274,7 +278,10 @@ QString reasonWord(const CardContext& c) {
 void drawDown(const Pen& p, Rows& rows) {
     const CardContext& c = p.c;
     const bool full = c.layout.level == CardLevel::Full;
-    p.pair(rows.next(full ? 18 : 16, 2), {full ? StageText::tr("disk keeps") : StageText::tr("disk")}, FontRole::Small, Ink::TextSoft, {diskWord(c.server), Aspect::OnDisk}, FontRole::MonoStrong, Ink::Text, 0.7);
+    const QRectF first = rows.next(full ? 18 : 16, 2);
+    const bool isEmpty = c.server.diskLast.counter() == 0 && c.server.diskSnapshot.counter() == 0;
+    const QString kept = c.draw.firstFitting(FontRole::MonoStrong, first.width() * 0.7 - 2, {diskWord(c.server), isEmpty ? StageText::tr("no writes") : diskWord(c.server)});
+    p.pair(first, {full ? StageText::tr("disk keeps") : StageText::tr("disk")}, FontRole::Small, Ink::TextSoft, {kept, Aspect::OnDisk}, FontRole::MonoStrong, Ink::Text, 0.7);
     if (c.layout.level == CardLevel::Mini) return;
     const QString reason = c.server.life == ServerLife::Down ? QString() : reasonWord(c);
     p.pair(rows.next(full ? 18 : 15, 2), {}, FontRole::Small, Ink::TextSoft, {epochWord(c.server), Aspect::ServerEpoch}, FontRole::Body, Ink::Text, 1.0);

@@ -138,7 +138,7 @@ Plan bestPlan(const ClusterView& view, const Theme& theme, const QRectF& field, 
         if (level == CardLevel::Full && theme.projector()) continue;
         const double wider = backRow > 0 ? 20 : 0;   // small letters are as large as the others then
         const QSizeF nominal = stage_size::card(level, view.cap.eureka) + QSizeF(wider, static_cast<double>(values) * stage_size::kValueRow);
-        if (level == CardLevel::Compact && theme.projector() && field.height() < 2.2 * nominal.height() * backRow * 0.92) continue;   // above a panel
+        if (level == CardLevel::Compact && theme.projector() && field.height() < (nominal.height() + 1.2 * stage_size::card(level, view.cap.eureka).height()) * backRow * 0.92) continue;   // above a panel
         Plan next = largest(view, field, level, nominal, most, std::max(backRow, halved && level != CardLevel::Mini ? 1.0 : 0.74), halved ? kShortFlight : kClientFlight);
         if (halved && level == CardLevel::Full && next.scale < 0.9) continue;
         if (plan.cards.empty() || next.scale > plan.scale * 1.12) plan = std::move(next);
