@@ -103,6 +103,11 @@ foreach(long IN ITEMS tst_rule_hunts tst_hunt_flow tst_flows tst_room tst_zab)
     endif()
 endforeach()
 
+# Both listen on the ports of the phones.
+if(TEST tst_phones)
+    set_tests_properties(tst_phones tst_question_flow PROPERTIES RESOURCE_LOCK phone_ports)
+endif()
+
 # For tst_builds: plays scripts to their digests.
 add_executable(digests engine/script/digests_main.cpp)
 target_link_libraries(digests PRIVATE zab_engine)

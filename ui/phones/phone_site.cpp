@@ -76,10 +76,7 @@ void PhoneSite::show(const PhoneContent& content) {
 
     const std::scoped_lock lock(m_mutex);
     if (m_version > 0 && content == m_content) return;
-    if (content.question.id != m_content.question.id) {
-        m_votes.clear();
-        ++m_round;
-    }
+    if (content.question.id != m_content.question.id) turnTo(content.question.id);
     std::erase_if(m_votes, [&](const auto& vote) { return vote.second >= content.question.options.size(); });
     m_content = content;
     QJsonObject shown{{"language", language}, {"words", texts}, {"blank", content.blank}};
@@ -88,6 +85,15 @@ void PhoneSite::show(const PhoneContent& content) {
     m_shown = QJsonDocument(shown).toJson(QJsonDocument::Compact);
     m_page = page.toUtf8();
     ++m_version;
+}
+
+void PhoneSite::turnTo(quint64 question) {
+    constexpr std::size_t kMostKept = 16;
+    if (m_content.question.id != 0) m_earlier[m_content.question.id] = {m_round, std::move(m_votes)};
+    auto earlier = m_earlier.extract(question);
+    m_round = earlier ? earlier.mapped().round : ++m_rounds;
+    m_votes = earlier ? std::move(earlier.mapped().votes) : std::map<quint64, int>();
+    if (m_earlier.size() > kMostKept) m_earlier.erase(m_earlier.begin());
 }
 
 void PhoneSite::showPicture(const QByteArray& png) {

@@ -78,16 +78,23 @@ private:
     std::optional<quint64> pageOf(const QByteArray& ticket) const;
     PhoneReply answerPage(const PhoneRequest& request, bool votes, Time now);
     static QJsonObject words();
+    /// A question that the lecturer has left comes back with its votes.
+    void turnTo(quint64 question);
 
     const QByteArray m_host, m_root, m_secret;
     std::mutex m_mutex;
     PhoneContent m_content;
     QByteArray m_page, m_shown, m_picture;
     int m_version = 0, m_pictureVersion = 0;
-    int m_round = 0;  ///< stands for the question's id, and never comes again: a late tap cannot count for a question that is asked anew
+    int m_round = 0, m_rounds = 0;  ///< it stands for the question's id: a late tap cannot count for another one
     quint64 m_revision = 0;
     std::map<quint64, Time> m_heard;
     std::map<quint64, int> m_votes;
+    struct Ballots {
+        int round = 0;
+        std::map<quint64, int> votes;
+    };
+    std::map<quint64, Ballots> m_earlier;  ///< by the ids of questions
 };
 
 }  // namespace zab

@@ -26,7 +26,7 @@ Announcer::Announcer(const Workbench& bench, const NarrationStrip& narration, QW
     QAccessible::installFactory(accessOfAnnouncer);
     setFixedSize(1, 1);
     setAttribute(Qt::WA_TransparentForMouseEvents);
-    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_heard = 0; });
+    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_heard = 0, m_unexplained.reset(); });
     connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_heard = std::min(m_heard, size); });
     connect(&bench.feed, &TraceFeed::batchArrived, this, &Announcer::tellNews);
 }
@@ -38,6 +38,14 @@ void Announcer::say(const QString& words) {
         QAccessibleEvent event(this, kind);
         QAccessible::updateAccessibility(&event);
     }
+}
+
+void Announcer::explain(EventId event) {
+    const Trace& trace = m_bench.feed.trace();
+    m_unexplained = event >= trace.size() ? std::optional(event) : std::nullopt;
+    if (m_unexplained || event < trace.firstKept()) return;
+    const Event& e = trace.at(event);
+    say(e.rule == RuleId::None ? narrate(e, trace) : tr("%1: %2").arg(actorText(e.actor), ruleSentence(e)));
 }
 
 /// Speech is slower than play: while the run moves, only violations and the lesson's texts are told.
@@ -58,9 +66,9 @@ void Announcer::tellNews() {
     if (news.isEmpty() && !progress.playing && trace.size() > m_heard) news << m_narration.sentence();  // no key is answered by silence
     m_heard = trace.size();
     m_text = text;
-    if (news.isEmpty()) return;
     news.removeDuplicates();
-    say(news.join(QLatin1Char('\n')));
+    if (!news.isEmpty()) say(news.join(QLatin1Char('\n')));
+    if (m_unexplained) explain(*m_unexplained);
 }
 
 QStringList Announcer::newViolations() const {

@@ -7,6 +7,8 @@
 
 #include <QWidget>
 
+#include <optional>
+
 namespace zab {
 
 class NarrationStrip;
@@ -19,6 +21,8 @@ public:
     Announcer(const Workbench& bench, const NarrationStrip& narration, QWidget* window);
 
     void say(const QString& words);
+    /// The rule of that event, as soon as the run has come to it.
+    void explain(EventId event);
 
 private:
     void tellNews();
@@ -28,7 +32,8 @@ private:
     Workbench m_bench;
     const NarrationStrip& m_narration;
     EventId m_heard = 0;  ///< events before this one are no news
-    int m_text = 0;       ///< of the lesson's texts so many were told
+    std::optional<EventId> m_unexplained;
+    int m_text = 0;  ///< of the lesson's texts so many were told
     QStringList m_headlines;
 };
 

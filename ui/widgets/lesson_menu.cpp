@@ -15,7 +15,6 @@ LessonMenu::LessonMenu(Documents& documents, QWidget& window) : QMenu(&window), 
         m_lessons << action;
         if (const int number = numberOf(static_cast<int>(m_lessons.size()) - 1); number <= 9) action->setShortcut(QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_0 + number)));
     }
-    addSeparator();
     addActions({m_next, m_previous});
     m_next->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_PageDown));
     m_previous->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_PageUp));

@@ -119,7 +119,7 @@ void LessonRecorder::connectParts() {
         m_path = path;
         const auto marked = std::ranges::count_if(m_draft.items(), needsAttention);
         const QString name = QFileInfo(path).fileName();
-        tell(marked == 0 ? tr("Saved as %1. Your class opens it with Ctrl+O.").arg(name) : filled(tr("Saved as %1. Marked texts that the class will not see as you mean them: %2."), {name, QString::number(marked)}), marked > 0);
+        tell(marked == 0 ? tr("Saved as %1. Your class opens it with Ctrl+O.").arg(name) : filled(tr("Saved as %1. Texts that still need fixing (marked): %2."), {name, QString::number(marked)}), marked > 0);
     });
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, &LessonRecorder::refreshStage);
     connect(&m_bench.appearance, &Appearance::themeChanged, this, &LessonRecorder::applyTheme);
@@ -168,7 +168,8 @@ void LessonRecorder::placeBeside() {
     const QRect screen = m_window.screen()->availableGeometry(), frame = m_window.frameGeometry();
     const int line = fontMetrics().height(), caption = m_window.geometry().top() - frame.top();
     const int wide = std::max(minimumSizeHint().width(), 25 * line);
-    const bool fitsRight = frame.right() + wide<screen.right(), fitsLeft = frame.left() - wide> screen.left();
+    const bool fitsRight = frame.right() + wide < screen.right();
+    const bool fitsLeft = frame.left() - wide > screen.left();
     const int left = fitsRight ? frame.right() + 1 : (fitsLeft ? frame.left() : std::min(frame.right(), screen.right())) - wide - 2;
     const int top = std::max(screen.top(), frame.top()) + (fitsRight || fitsLeft ? 0 : caption);
     resize(wide, std::min(frame.bottom(), screen.bottom()) - top - caption - line / 2);
@@ -238,7 +239,7 @@ void LessonRecorder::askToStartAnew() {
         m_draft.startAnew();
     };
     if (!hasUnsavedWork()) return startAnew();
-    auto* box = new QMessageBox(QMessageBox::Warning, windowTitle(), tr("This lesson is in no file as it is now. Discard it, and begin another one?"), QMessageBox::Discard | QMessageBox::Cancel, this);
+    auto* box = new QMessageBox(QMessageBox::Warning, windowTitle(), tr("This lesson has unsaved changes. Discard it and begin a new one?"), QMessageBox::Discard | QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setDefaultButton(QMessageBox::Cancel);
     box->button(QMessageBox::Discard)->setText(tr("Discard the lesson"));
@@ -318,7 +319,7 @@ void LessonRecorder::refreshStage() {
     if (!isVisible()) return;
     using enum LessonDraft::Shown;
     const LessonDraft::Shown shown = m_draft.shown();
-    const QString away = shown == Trial ? tr("You are trying the lesson. Page Down goes on.") : tr("The stage shows another run than that of this lesson.");
+    const QString away = shown == Trial ? tr("You are trying the lesson. Page Down goes on.") : tr("The stage is not showing this lesson's run.");
     showInLabel(*m_away, shown == ItsRun ? QString() : away, m_bench.appearance.theme().color(Ink::Accent));
     m_back->setVisible(shown != ItsRun);
     m_anew->setEnabled(shown != Trial);
@@ -360,10 +361,12 @@ void LessonRecorder::refreshVerdict() {
         for (const LessonDraft::Item *earlier = items.data(), *answer = item; earlier != answer; ++earlier)
             if (earlier->entry.kind == Say::Kind::Question && m_draft.tape() && m_draft.tape()->passes(earlier->entry.at)) item = earlier;
     const Theme& theme = m_bench.appearance.theme();
+    const QString before = m_verdict->text();
     if (!item) showInLabel(*m_verdict, tr("Go to a moment: drag the cursor of the time line, step, or click a row. Then add a text there."), theme.color(Ink::TextSoft));
     else if (needsAttention(*item)) showInLabel(*m_verdict, engineSentence(item->verdict.problem), theme.color(Ink::DownText));
     else if (const auto right = item->verdict.right) showInLabel(*m_verdict, tr("The run answers: “%1”. With other delays it does the same.").arg(QString::fromStdString(item->entry.choices.at(*right).text)), theme.color(Ink::Text));
     else m_verdict->hide();
+    if (isVisible() && m_verdict->text() != before) emit said(m_verdict->text());
 }
 
 void LessonRecorder::applyTheme() {

@@ -35,6 +35,10 @@ public:
 
     QAction* action;
 
+signals:
+    /// For a screen reader.
+    void said(const QString& words);
+
 protected:
     bool event(QEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;

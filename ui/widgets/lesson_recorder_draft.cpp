@@ -5,11 +5,11 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/ensemble_plan.h"
 #include "ui/text/engine_text.h"
+#include "ui/text/whole_file.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/documents.h"
 
 #include <QDir>
-#include <QSaveFile>
 
 #include <algorithm>
 
@@ -159,10 +159,11 @@ void LessonDraft::takeTape(std::variant<recording::Tape, Phrase> read) {
     m_reads = false;
     if (const auto* why = std::get_if<Phrase>(&read)) {
         ++m_reviewTurn;
-        m_tape.reset(), m_saveTo.clear();
-        m_reviews = m_wantsTrial = false;
+        m_reviews = m_wantsTrial = false;  // the lesson stays that of the run as it was read last, and can be saved
         emit changed();
         emit failed(placedSentence(*why));
+        if (!m_saveTo.isEmpty() && !m_text.empty()) write(m_saveTo);
+        m_saveTo.clear();
         return;
     }
     m_tape = std::make_shared<const recording::Tape>(std::move(std::get<recording::Tape>(read)));
@@ -334,10 +335,8 @@ void LessonDraft::finishWishes() {
 }
 
 void LessonDraft::write(const QString& path) {
-    QSaveFile file(path);
-    const QByteArray text = QByteArray::fromStdString(m_text);
-    if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit()) {
-        emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), file.errorString()));
+    if (const QString why = writeWholeFile(path, QByteArray::fromStdString(m_text)); !why.isEmpty()) {
+        emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), why));
         return;
     }
     m_savedEdits = m_edits;

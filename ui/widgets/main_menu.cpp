@@ -151,7 +151,7 @@ void MainMenu::addOwnTools(const OwnTools& own) {
     m_window.menuBar()->insertMenu(m_faultMenu->menuAction(), own.calls);
 }
 
-void MainMenu::addMenu(QMenu* menu) { m_window.menuBar()->insertMenu(m_scenarioMenu->menuAction(), menu); }
+void MainMenu::addMenu(QMenu* menu) { m_window.menuBar()->insertMenu(m_whatIf.menu->menuAction(), menu); }
 
 void MainMenu::fillRecent() {
     m_recentMenu->clear();

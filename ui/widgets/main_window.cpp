@@ -149,9 +149,13 @@ void MainWindow::addTeachingTools() {
     connect(m_teaching->questions, &QuestionActions::whyWanted, this, [this] {
         if (m_appearance.projector()) m_projector->toggle(m_inspectorDock);
         else showPanel(QStringLiteral("inspector"));
+        m_announcer->explain(m_teaching->poll->question()->evidence.event);
     });
+    connect(m_teaching->screens, &PresenterScreens::stripChanged, this, &MainWindow::fitRoom);
     connect(m_teaching->poll, &Poll::changed, this, [this] {
         if (!m_teaching->poll->isRevealed()) m_projector->dismiss(m_inspectorDock);
+        m_projector->setAsking(m_teaching->poll->question() != nullptr);
+        fitRoom();
     });
 }
 
@@ -169,7 +173,11 @@ void MainWindow::connectTwins() {
 }
 
 void MainWindow::fitRoom() {
-    if (isVisible() && !m_appearance.projector()) m_room.setMade(m_feed.progress().comparison.has_value(), m_projector->picture());
+    constexpr int kHeightForStrip = 900, kHeightForOptions = 700;   // with letters of the normal size
+    if (!isVisible() || m_appearance.projector()) return;
+    const double room = height() / m_docks.textScale();
+    const bool crowded = (m_teaching->screens->hasStrip() && room < kHeightForStrip) || (m_teaching->poll->question() && m_docks.textScale() > 1 && room < kHeightForOptions);
+    m_room.setMade(crowded || m_feed.progress().comparison, m_projector->picture());
 }
 
 void MainWindow::connectParts() {

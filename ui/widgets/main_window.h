@@ -7,7 +7,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
 #include "ui/widgets/dock_layout.h"
-#include "ui/widgets/twin_room.h"
+#include "ui/widgets/stage_room.h"
 #include "ui/widgets/workbench.h"
 
 #include <QMainWindow>
@@ -102,7 +102,7 @@ private:
     void addOwnTools();
     void addTeachingTools();
     void connectTwins();
-    /// The panels go while two futures are compared, and come back. The projector has its own way.
+    /// The panels go while the stage needs their room, and come back. The projector has its own way.
     void fitRoom();
     void connectParts();
     void connectMenu();
@@ -163,7 +163,7 @@ private:
     TeachingTools* m_teaching = nullptr;
     Keyboard* m_keyboard = nullptr;
     DockLayout m_docks{*this};
-    TwinRoom m_room{*this, m_docks};
+    StageRoom m_room{*this, m_docks};
     QDockWidget *m_treeDock, *m_inspectorDock, *m_eventDock, *m_consoleDock, *m_plotDock, *m_recipeDock, *m_capDock, *m_propertyDock;
     QDockWidget *m_timelineDock = nullptr, *m_futureDock = nullptr;
     ElidedLabel* m_problem;

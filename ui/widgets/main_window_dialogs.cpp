@@ -45,7 +45,7 @@ void MainWindow::saveByDialog() {
 
 bool MainWindow::mayQuit() {
     if (m_teaching->recorder->hasUnsavedWork() && !m_discardsLesson) {
-        askBeforeQuitting(tr("The lesson that you are making is in no file yet. Save it now?"), tr("Quit without saving it"), m_discardsLesson, [this] { m_teaching->recorder->saveByDialog(); });
+        askBeforeQuitting(tr("Your lesson is not saved yet. Save it now?"), tr("Quit without saving it"), m_discardsLesson, [this] { m_teaching->recorder->saveByDialog(); });
         return false;
     }
     const std::vector<BranchInfo> unsaved = m_documents->unsaved();
@@ -85,7 +85,7 @@ void MainWindow::openHunt() {
     if (!m_hunt) {
         m_hunt = new HuntDialog(this);
         // It stays open beside what it has found, and keeps the focus.
-        new QShortcut(Qt::Key_PageDown, m_hunt, m_run->stepForward, &QAction::trigger);
+        new QShortcut(Qt::Key_PageDown, m_hunt, m_run->goOn, &QAction::trigger);
         new QShortcut(Qt::Key_PageUp, m_hunt, m_run->stepBack, &QAction::trigger);
         connect(m_hunt, &HuntDialog::wanted, this, [this](const Script& script) {
             m_documents->open(script);

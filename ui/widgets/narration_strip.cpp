@@ -145,8 +145,10 @@ void NarrationStrip::show() {
 void NarrationStrip::fit() {
     const bool asks = m_bench.feed.progress().asks && m_givenHeadline.isEmpty();
     QFont font = asks ? m_askFont : m_sayFont;
-    const auto overflows = [&] { return heightOf(m_headline->text(), font, m_headline->width()) > m_headline->maximumHeight(); };
+    const auto overflows = [&] { return heightOf(m_headline->text(), font, m_headline->width()) > m_reserved; };
     while (font.pixelSize() > m_sentence->font().pixelSize() && overflows()) font.setPixelSize(font.pixelSize() - 1);
+    const int needed = m_whatIf->isVisible() && isInLesson() ? std::min(heightOf(m_headline->text(), font, m_headline->width()), 5 * QFontMetrics(font).lineSpacing()) : 0;
+    for (QWidget* part : {static_cast<QWidget*>(m_headline), m_head->parentWidget()}) part->setFixedHeight(std::max(m_reserved, needed));
     m_headline->setAlignment(Qt::AlignLeft | (overflows() ? Qt::AlignTop : Qt::AlignVCenter));
     const QString colour = asks ? QStringLiteral("color: %1").arg(m_bench.appearance.theme().color(Ink::Accent).name()) : QString();
     if (colour != m_headline->styleSheet()) m_headline->setStyleSheet(colour);
@@ -159,8 +161,7 @@ void NarrationStrip::reserve() {
     for (const Statement& statement : m_bench.client.script().statements)
         if (const Say* text = textOf(statement))
             height = std::max(height, heightOf(QCoreApplication::translate("Lesson", text->text.c_str()), text->asks() ? m_askFont : m_sayFont, room));
-    m_headline->setFixedHeight(std::min(height, heightOf(QStringLiteral("x\nx\nx"), m_sayFont, room)));
-    m_head->parentWidget()->setFixedHeight(m_headline->maximumHeight());
+    m_reserved = std::min(height, heightOf(QStringLiteral("x\nx\nx"), m_sayFont, room));
     m_foot->parentWidget()->setFixedHeight(m_sentence->fontMetrics().height() + 8);   // with the frame of a button
     // A class, or a narrow window, needs the whole width for the caption; else the details get it.
     const int letters = width() / m_progress->font().pixelSize();

@@ -48,7 +48,7 @@ private:
     void applyTheme();
     /// Room for the longest text of the lesson: the stage above must not change its size from text to text.
     void reserve();
-    /// The largest letters in which the headline has room.
+    /// The largest letters in which the headline has room. If it has none in the smallest, as beside the buttons of a future, it takes more lines.
     void fit();
 
     Workbench m_bench;
@@ -63,6 +63,7 @@ private:
     QFont m_sayFont, m_askFont;
     QString m_givenHeadline, m_givenSentence;
     QString m_notice;     ///< why nothing has happened, until something does
+    int m_reserved = 0;   ///< height of the headline
     int m_fontsFor = 0;   ///< height of the window that the letters were chosen for
 };
 

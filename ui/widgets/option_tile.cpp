@@ -36,7 +36,7 @@ void OptionTile::setFace(const Face& face) {
     QStringList state;
     if (face.verdict != None) state << (face.verdict == Right ? tr("right") : tr("wrong")) << face.belief;
     if (face.total > 0) state << (face.verdict == None ? tr("Votes: %1").arg(face.votes) : tr("%1 of %2").arg(face.votes).arg(face.total));
-    if (face.chosen) state << tr("your answer");
+    if (face.chosen) state << tr("your first choice");
     state.removeAll(QString());
     setAccessibleName(tr("%1. %2").arg(m_number).arg(face.text));
     setAccessibleDescription(state.join(QStringLiteral("; ")));
@@ -96,8 +96,7 @@ void OptionTile::paintEvent(QPaintEvent*) {
     const int pad = tilePadding(m_measures);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    Ink edge = underMouse() && m_face.verdict == Face::Verdict::None ? Ink::Text : Ink::LineStrong;
-    if (m_face.chosen) edge = Ink::Accent;
+    const Ink edge = m_face.chosen || (underMouse() && m_face.verdict == Face::Verdict::None) ? Ink::Text : Ink::LineStrong;  // the accent is the focus's
     const double stroke = right || m_face.chosen ? std::max(2.0, m_measures.letters / 8.0) : 1;
     painter.setPen(QPen(theme.color(right ? Ink::Leading : edge), stroke));
     painter.setBrush(theme.color(right ? Ink::Surface : Ink::Raised));
@@ -132,7 +131,7 @@ void OptionTile::paintVotes(QPainter& painter) const {
     QRect foot = footBox();
     painter.setPen(theme.color(m_face.chosen ? Ink::Accent : Ink::Text));
     painter.setFont(letters(m_measures.smallLetters, true));
-    if (m_face.chosen) return painter.drawText(foot, Qt::AlignVCenter, tr("your answer"));
+    if (m_face.chosen) return painter.drawText(foot, Qt::AlignVCenter, tr("your first choice"));
     if (m_face.verdict == Face::Verdict::None) {  // nobody shall follow the crowd
         foot.setLeft(hands->isHidden() ? textBox().left() : hands->geometry().right() + m_measures.smallLetters / 2);
         if (!hands->isHidden()) painter.drawText(foot, Qt::AlignVCenter, tr("hands"));

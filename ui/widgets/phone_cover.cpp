@@ -2,6 +2,7 @@
 #include "ui/widgets/phone_cover.h"
 
 #include "ui/phones/qr_code.h"
+#include "ui/widgets/presenter_window.h"
 
 #include <QApplication>
 #include <QKeyEvent>
@@ -66,7 +67,8 @@ void PhoneCover::retranslate() {
 bool PhoneCover::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize && watched == parentWidget()) setGeometry(parentWidget()->rect());
     if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return false;
-    if (!watched->isWidgetType() || static_cast<QWidget*>(watched)->window() != window()) return false;
+    const QWidget* from = watched->isWidgetType() ? static_cast<QWidget*>(watched)->window() : nullptr;
+    if (from != window() && !qobject_cast<const PresenterWindow*>(from)) return false;  // the clicker may be at either
     const auto& key = *static_cast<QKeyEvent*>(event);
     const bool modifier = (key.key() >= Qt::Key_Shift && key.key() <= Qt::Key_ScrollLock);
     if (modifier || (key.modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier))) return false;

@@ -6,6 +6,7 @@
 #include "ui/widgets/presenter_window.h"
 
 #include <QGuiApplication>
+#include <QLayout>
 #include <QScreen>
 
 namespace zab {
@@ -45,6 +46,7 @@ void PresenterScreens::setOn(bool wanted) {
     m_presenter->hide();
     swap->setEnabled(false);
     bringClassBack();
+    emit stripChanged();
     m_window.activateWindow();
 }
 
@@ -63,27 +65,30 @@ void PresenterScreens::bringClassBack() {
     m_window.setProjector(m_wasProjector);
 }
 
+bool PresenterScreens::hasStrip() const { return on->isChecked() && m_presenter && m_presenter->isFolded(); }
+
 void PresenterScreens::arrange() {
-    constexpr int kStripLines = 11;
     if (!on->isChecked()) return;
     const QList<QScreen*> screens = QGuiApplication::screens();  // the primary one first
     const bool two = screens.size() > 1;
-    QScreen& own = *screens.at(two && m_swapped ? 1 : 0);
-    QRect place = own.availableGeometry();
     swap->setEnabled(two);
     m_presenter->setFolded(!two);
-    m_presenter->setWindowFlag(Qt::WindowStaysOnTopHint, !two);
-    if (two) {
-        sendClassTo(*screens.at(m_swapped ? 0 : 1));
-        placeOn(*m_presenter, own, place.marginsRemoved(QMargins(1, 1, 1, 1) * 40));
-        m_presenter->showMaximized();
-    } else {
+    if (!two) {
         bringClassBack();
-        place.setTop(place.bottom() - kStripLines * m_presenter->fontMetrics().height());  // over the panels below the stage
-        placeOn(*m_presenter, own, place);
+        emit stripChanged();
+        m_presenter->setParent(m_window.centralWidget(), Qt::Widget);
+        m_window.centralWidget()->layout()->addWidget(m_presenter.get());
         m_presenter->show();
+        return m_window.activateWindow();
     }
+    if (!m_presenter->isWindow()) m_presenter->setParent(nullptr);
+    emit stripChanged();
+    QScreen& own = *screens.at(m_swapped ? 1 : 0);
+    sendClassTo(*screens.at(m_swapped ? 0 : 1));
+    placeOn(*m_presenter, own, own.availableGeometry().marginsRemoved(QMargins(1, 1, 1, 1) * 40));
+    m_presenter->showMaximized();
     m_presenter->activateWindow();
+    m_presenter->setFocus();
 }
 
 void PresenterScreens::retranslate() {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which window goes to which screen: the class's to the projector and the lecturer's to the own one; on one screen the lecturer's is a strip below.
+// Which window goes to which screen: the class's to the projector and the lecturer's to the own one; on one screen the lecturer's is a strip below the stage.
 #pragma once
 
 #include <QAction>
@@ -27,6 +27,12 @@ public:
 
     /// Null until it was wanted.
     PresenterWindow* presenter() const { return m_presenter.get(); }
+    /// The lecturer's screen is a part of the class's window.
+    bool hasStrip() const;
+
+signals:
+    /// Before the strip takes its room, and after it has left.
+    void stripChanged();
 
 private:
     void setOn(bool wanted);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/presenter_window.h"
 
-#include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/lecture_cues.h"
 #include "ui/models/poll.h"
@@ -35,7 +34,6 @@ QToolButton* presenterButton(const char* name, QBoxLayout& row, int stretch = 0)
 PresenterWindow::PresenterWindow(const Workbench& bench, QWidget& classWindow, RunActions& run, QAction& blank, Poll& poll, PlanMenus& plans)
     : m_bench(bench), m_poll(poll), m_plans(plans), m_grid(new QGridLayout(this)), m_copy(new ClassCopy(classWindow)), m_votes(new PresenterVotes(poll, *this)), m_notes(makePart("notes")), m_answer(makePart("rightAnswer")), m_next(makePart("nextText")), m_head(makeHead()), m_buttons(makeButtons(run, blank)), m_column(new QWidget) {
     setAttribute(Qt::WA_QuitOnClose, false);
-    setFocusPolicy(Qt::StrongFocus);
     addActions(classWindow.actions());
     auto* column = new QVBoxLayout(m_column);
     column->setContentsMargins({});
@@ -49,12 +47,7 @@ PresenterWindow::PresenterWindow(const Workbench& bench, QWidget& classWindow, R
     connect(&blank, &QAction::toggled, this, [this](bool on) { m_blank->setProperty("blank", on), refresh(); });
     connect(&bench.feed, &TraceFeed::progressChanged, this, &PresenterWindow::refresh);
     connect(&poll, &Poll::changed, this, &PresenterWindow::refresh);
-    connect(&bench.client, &LabClient::runOpened, this, [this] { m_broken.clear(); });
-    connect(&bench.feed, &TraceFeed::noticed, this, [this](const Notice& notice) {
-        if (notice.kind == Notice::Kind::BrokenLesson) m_broken = placedSentence(notice.text), refresh();
-    });
     setFolded(false);
-    setFocus();
 }
 
 PresenterWindow::Part PresenterWindow::makePart(const char* name) {
@@ -88,7 +81,10 @@ QWidget* PresenterWindow::makeHead() {
     head->column()->setContentsMargins(10, 3, 6, 3);
     head->column()->addLayout(row);
     connect(m_clock, &QToolButton::clicked, this, [this] { m_plans.restartClock(), showClocks(); });
-    connect(m_peek, &QToolButton::pressed, this, &PresenterWindow::refresh);
+    connect(m_peek, &QToolButton::pressed, this, [this] {
+        refresh();
+        emit said(m_answer.text->text());
+    });
     connect(m_peek, &QToolButton::released, this, &PresenterWindow::refresh);
     return head;
 }
@@ -112,9 +108,11 @@ QWidget* PresenterWindow::makeButtons(RunActions& run, QAction& blank) {
 
 void PresenterWindow::setFolded(bool folded) {
     m_folded = folded;
+    setFocusPolicy(folded ? Qt::NoFocus : Qt::StrongFocus);
+    setSizePolicy(folded ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
     static_cast<QBoxLayout*>(m_column->layout())->setDirection(folded ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     for (QWidget* part : std::initializer_list<QWidget*>{m_head, m_copy, m_buttons, m_next.card, m_column}) m_grid->removeWidget(part);
-    m_grid->setContentsMargins(QMargins(1, 1, 1, 1) * (folded ? 4 : 10));
+    m_grid->setContentsMargins(QMargins(1, 1, 1, 1) * (folded ? 0 : 10));
     m_grid->setSpacing(folded ? 4 : 10);
     m_grid->addWidget(m_copy, 1, 0);
     m_copy->setHidden(folded);
@@ -131,10 +129,10 @@ void PresenterWindow::setFolded(bool folded) {
     }
     m_grid->setRowStretch(1, 3);
     m_grid->setRowStretch(3, folded ? 0 : 1);
-    m_grid->setColumnStretch(0, folded ? 4 : 3);
+    m_grid->setColumnStretch(0, folded ? 5 : 3);
     m_grid->setColumnStretch(1, folded ? 7 : 2);
-    fitLetters();
     refresh();
+    fitLetters();
 }
 
 void PresenterWindow::setPhones(int phones) {
@@ -145,19 +143,21 @@ void PresenterWindow::setPhones(int phones) {
 void PresenterWindow::refresh() {
     const Progress& progress = m_bench.feed.progress();
     const LectureCues cues = lectureCuesAt(progress);
-    setWindowTitle(m_folded ? tr("Lecturer's screen: connect a projector to unfold it") : tr("Lecturer's screen"));
+    setWindowTitle(tr("Lecturer's screen"));
+    setAccessibleName(windowTitle());
     m_title->setText(progress.branch.tells ? tr("Text %1 of %2 · %3").arg(progress.beat).arg(progress.beats).arg(branchName(progress.branch)) : branchName(progress.branch));
     QStringList notes = cues.notes;
-    if (!m_broken.isEmpty()) notes.prepend(m_broken);
+    for (const Phrase& problem : progress.branch.broken) notes.prepend(placedSentence(problem));
+    const bool hidesReveal = m_folded && !m_peek->isDown() && m_poll.question() && !m_poll.isRevealed();
+    if (hidesReveal) notes = QStringList(tr("Hidden while the class votes."));
     m_notes.heading->setText(tr("Notes"));
     m_notes.text->setText(notes.isEmpty() ? tr("No notes for this text.") : notes.join(m_folded ? QStringLiteral("\n") : QStringLiteral("\n\n")));
-    const bool hidesReveal = m_folded && !m_peek->isDown() && m_poll.question() && !m_poll.isRevealed();
     m_next.heading->setText(tr("Next text"));
     if (hidesReveal) m_next.text->setText(tr("The answer."));
     else m_next.text->setText(cues.next.isEmpty() ? tr("None. Ctrl+Page Down opens the next lesson.") : cues.next);
     m_reset->setText(m_folded ? tr("Reset") : tr("Reset (Home)"));
     m_back->setText(m_folded ? tr("Back") : tr("Back (←)"));
-    m_on->setText(m_poll.isAtQuestion() ? tr("What happens (PgDn)") : tr("Next (PgDn)"));
+    m_on->setText(m_poll.isAtQuestion() && !m_folded ? tr("What happens (PgDn)") : tr("Next (PgDn)"));
     m_blank->setText(m_blank->property("blank").toBool() ? tr("Show (B)") : tr("Blank (B)"));
     m_peek->setText(tr("Hold for the answer"));
     m_peek->setVisible(m_folded);
@@ -165,7 +165,7 @@ void PresenterWindow::refresh() {
     m_clock->setToolTip(tr("Starts the clock anew"));
     m_copy->setAccessibleName(tr("What the class sees"));
     m_votes->refresh(!hidesReveal, m_phones);
-    m_votes->setVisible(m_poll.question() != nullptr);
+    m_votes->setVisible(m_poll.question() && !m_folded);
     m_answer.card->setVisible(m_poll.question() && (!m_folded || m_peek->isDown()));
     showAnswer();
     if (m_poll.question() && std::exchange(m_round, m_poll.round()) != m_poll.round()) m_sinceQuestion.start();
@@ -191,6 +191,9 @@ void PresenterWindow::showClocks() {
 void PresenterWindow::fitLetters() {
     const QString sheet = m_folded ? QString() : QStringLiteral("* { font-size: %1px; } QLabel#rightAnswer { font-weight: 600; }").arg(std::clamp(height() / 42, 14, 30));
     if (sheet != styleSheet()) setStyleSheet(sheet);
+    const int strip = m_head->sizeHint().height() + 3 * fontMetrics().height() + 26;
+    setMinimumHeight(m_folded ? strip : 0);
+    setMaximumHeight(m_folded ? strip : QWIDGETSIZE_MAX);
 }
 
 void PresenterWindow::resizeEvent(QResizeEvent*) { fitLetters(); }
@@ -199,6 +202,7 @@ void PresenterWindow::closeEvent(QCloseEvent*) { emit closed(); }
 
 void PresenterWindow::changeEvent(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) refresh();
+    if (event->type() == QEvent::FontChange && m_folded) QTimer::singleShot(0, this, &PresenterWindow::fitLetters);
     QWidget::changeEvent(event);
 }
 

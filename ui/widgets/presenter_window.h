@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lecturer's own screen: what the class sees, and all that it must not see yet. It is no part of the class's window, not even its child.
+// The lecturer's own screen: what the class sees, and all that it must not see yet. Unfolded it is no part of the class's window, not even its child.
 #pragma once
 
 #include "ui/widgets/workbench.h"
@@ -27,13 +27,15 @@ public:
     /// It has all the keys of `classWindow`.
     PresenterWindow(const Workbench& bench, QWidget& classWindow, RunActions& run, QAction& blank, Poll& poll, PlanMenus& plans);
 
-    /// A strip has no copy of the class's window, and tells the right answer only while a button is down: the class may see that screen too.
+    /// A strip has neither a copy of the class's window nor the votes, which stand right above it, and tells the right answer only while a button is down: the class may see that screen too.
     void setFolded(bool folded);
     bool isFolded() const { return m_folded; }
     void setPhones(int phones);
 
 signals:
     void closed();
+    /// For a screen reader.
+    void said(const QString& words);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -67,7 +69,6 @@ private:
     QWidget *m_head, *m_buttons, *m_column;
     QElapsedTimer m_sinceQuestion;
     quint64 m_round = 0;
-    QString m_broken;  ///< what is wrong with the lesson
     int m_phones = 0;
     bool m_folded = false;
 };

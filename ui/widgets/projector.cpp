@@ -10,6 +10,7 @@
 #include <QDockWidget>
 #include <QEvent>
 #include <QMenuBar>
+#include <QScreen>
 #include <QStatusBar>
 #include <QTimer>
 #include <QToolBar>
@@ -102,16 +103,26 @@ void Projector::onView() {
     showNewestRecipe();
 }
 
+void Projector::setAsking(bool asking) {
+    if (std::exchange(m_asking, asking) != asking && m_bench.appearance.projector()) showPicture();
+}
+
+QDockWidget* Projector::shown() const {
+    constexpr int kHeightForAll = 1000;
+    if (m_guest) return m_guest;
+    return m_asking && m_picture == m_cap && m_window.screen()->geometry().height() < kHeightForAll ? nullptr : m_picture;
+}
+
 void Projector::showPicture() {
-    m_docks.showAlone(m_guest ? m_guest : m_picture);
+    m_docks.showAlone(shown());
     sizePicture();
 }
 
 void Projector::sizePicture() {
-    QDockWidget* shown = m_guest ? m_guest : m_picture;
-    if (!shown || !m_bench.appearance.projector()) return;
-    const bool below = m_window.dockWidgetArea(shown) == Qt::BottomDockWidgetArea;
-    m_window.resizeDocks({shown}, {(below ? m_window.height() : m_window.width()) * kPicturePercent / 100}, below ? Qt::Vertical : Qt::Horizontal);
+    QDockWidget* panel = shown();
+    if (!panel || !m_bench.appearance.projector()) return;
+    const bool below = m_window.dockWidgetArea(panel) == Qt::BottomDockWidgetArea;
+    m_window.resizeDocks({panel}, {(below ? m_window.height() : m_window.width()) * kPicturePercent / 100}, below ? Qt::Vertical : Qt::Horizontal);
 }
 
 /// One that the script does not know is a person's, and newer than all that it knows.

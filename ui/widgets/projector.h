@@ -28,6 +28,8 @@ public:
     bool toggle(QDockWidget* guest);
     /// It goes, if it is there.
     void dismiss(QDockWidget* guest);
+    /// Options stand below the stage. On a low screen the CAP bench then makes way.
+    void setAsking(bool asking);
     /// The panel that the run is about; null: the stage tells all.
     QDockWidget* picture() const { return m_picture; }
 
@@ -44,6 +46,7 @@ private:
     void end();
     void onOpened();
     void onView();
+    QDockWidget* shown() const;
     void showPicture();
     void sizePicture();
     void showNewestRecipe();
@@ -56,6 +59,7 @@ private:
     QDockWidget* m_guest = nullptr;          ///< what the lecturer has asked for instead
     QDockWidget* m_pictureAtDesk = nullptr;  ///< the same when the desk was left
     std::size_t m_recipeCount = 0;
+    bool m_asking = false;
     DockLayout::Desk m_desk;
     Qt::WindowStates m_deskStates;
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/question_panel.h"
 
+#include "ui/bridge/trace_feed.h"
 #include "ui/models/poll.h"
 #include "ui/text/engine_text.h"
 #include "ui/widgets/appearance.h"
@@ -48,7 +49,11 @@ QuestionPanel::QuestionPanel(const Workbench& bench, Poll& poll, QuestionActions
     narration.addQuestion(this, m_buttons);
     m_count = new HandCount(poll, *stage.window(), stage, std::move(fields));
     connect(m_count, &HandCount::countingChanged, this, &QuestionPanel::refresh);
-    connect(&poll, &Poll::changed, this, &QuestionPanel::refresh);
+    connect(&poll, &Poll::changed, this, [this] { m_refusal.clear(), refresh(); });
+    connect(&bench.feed, &TraceFeed::noticed, this, [this](const Notice& notice) {
+        if (notice.kind == Notice::Kind::Refused && m_poll.isRevealed()) m_refusal = placedSentence(notice.text), refresh();
+    });
+    connect(&actions, &QuestionActions::chosen, this, &QuestionPanel::announceChoice, Qt::QueuedConnection);
     connect(&study, &StudyMode::changed, this, &QuestionPanel::refresh);
     connect(&bench.appearance, &Appearance::themeChanged, this, &QuestionPanel::refresh);
     connect(&bench.appearance, &Appearance::languageChanged, this, &QuestionPanel::refresh);
@@ -74,7 +79,7 @@ void QuestionPanel::refresh() {
     m_count->setAllowed(!m_study.isAlone());
     m_actions.prefer(m_study.firstChoice());
     m_narration.setWords(m_poll.isRevealed() && m_poll.isAtQuestion() ? lessonText(question->reveal) : QString(), sentence());
-    m_hint->setText(m_study.words());
+    m_hint->setText(m_refusal.isEmpty() ? m_study.words() : m_refusal);
     m_hint->setHidden(m_hint->text().isEmpty());
     if (question) showTiles(*question);
     else
@@ -93,7 +98,8 @@ void QuestionPanel::showTiles(const Question& question) {
         if (i < question.choices.size()) {
             face.text = lessonText(question.choices[i].text);
             if (m_poll.isRevealed()) face.verdict = i == question.right ? Verdict::Right : Verdict::Wrong, face.belief = beliefWords(question.choices[i]);
-            if (!m_study.isAlone()) face.votes = m_poll.votes(i), face.total = m_poll.total();
+            if (!m_study.isAlone() && m_poll.isRevealed()) face.votes = m_poll.votes(i), face.total = m_poll.total();
+            else if (!m_study.isAlone()) face.votes = m_poll.hands(i), face.total = m_poll.total() - phoneVotes();  // hands the class has seen anyway
             face.chosen = m_study.firstChoice() == i;
         }
         m_tiles[i]->setFace(face);
@@ -126,7 +132,14 @@ QString QuestionPanel::sentence() const {
     if (m_poll.isRevealed()) return lessonText(question->text);
     if (m_study.isAlone()) return tr("What do you think? Click an answer, or press its number.");
     if (m_count->isCounting()) return tr("Type the number of hands; Enter goes on.");
-    return tr("1–%1 vote, Enter counts hands, Space shows what happens.").arg(question->choices.size());
+    const QString keys = tr("1–%1 vote, Enter counts hands, Space shows what happens.").arg(question->choices.size());
+    return phoneVotes() > 0 ? tr("Votes by phone: %1 · %2").arg(phoneVotes()).arg(keys) : keys;
+}
+
+int QuestionPanel::phoneVotes() const {
+    int votes = m_poll.total();
+    for (std::size_t i = 0; i < m_poll.question()->choices.size(); ++i) votes -= m_poll.hands(i);
+    return votes;
 }
 
 /// The options once, and again with their verdicts.
@@ -134,8 +147,17 @@ void QuestionPanel::announce() {
     QStringList lines;
     for (std::size_t i = 0; m_poll.question() && i < m_poll.question()->choices.size(); ++i)
         lines << m_tiles[i]->accessibleName() + (m_poll.isRevealed() ? QStringLiteral("; ") + m_tiles[i]->accessibleDescription() : QString());
-    const QString words = m_hint->text().isEmpty() ? lines.join(QLatin1Char('\n')) : m_hint->text();
-    if (std::exchange(m_announced, words) != words && !words.isEmpty() && !m_poll.isOnItsWay()) emit said(m_hint->text().isEmpty() ? m_narration.headline() + QLatin1Char('\n') + words : words);
+    const QString options = lines.join(QLatin1Char('\n')), hint = m_hint->text();
+    QStringList news;
+    if (std::exchange(m_announced, options) != options && !options.isEmpty()) news << m_narration.headline() << options;
+    if (std::exchange(m_announcedHint, hint) != hint && !hint.isEmpty()) news << hint;
+    if (!news.isEmpty() && !m_poll.isOnItsWay()) emit said(news.join(QLatin1Char('\n')));
+}
+
+/// A hint or the reveal answers a choice by itself.
+void QuestionPanel::announceChoice(std::size_t option) {
+    if (!m_poll.question() || m_poll.isRevealed() || !m_hint->text().isEmpty()) return;
+    emit said(m_study.isAlone() ? m_tiles[option]->accessibleName() : m_tiles[option]->accessibleName() + QStringLiteral("; ") + m_tiles[option]->accessibleDescription());
 }
 
 }  // namespace zab

@@ -40,7 +40,9 @@ private:
     void showTiles(const Question& question);
     void measure();
     QString sentence() const;
+    int phoneVotes() const;
     void announce();
+    void announceChoice(std::size_t option);
 
     Workbench m_bench;
     Poll& m_poll;
@@ -51,7 +53,8 @@ private:
     std::vector<OptionTile*> m_tiles;
     HandCount* m_count = nullptr;
     QWidget* m_buttons;
-    QString m_announced;
+    QString m_refusal;  ///< of "Try it", until the poll changes
+    QString m_announced, m_announcedHint;
 };
 
 }  // namespace zab

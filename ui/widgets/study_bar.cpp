@@ -65,7 +65,7 @@ void StudyBar::refresh() {
         m_text->setText(tr("Welcome back."));
         offerWayOn();
     } else if (ended) {
-        m_text->setText(tr("%1 Right at once: %2 of %3.").arg(courseText(ended->idea)).arg(StudyRecord::count(*ended, StudyRecord::Result::Right)).arg(ended->questions.size()));
+        m_text->setText(tr("%1 Right on the first try: %2 of %3.").arg(courseText(ended->idea)).arg(StudyRecord::count(*ended, StudyRecord::Result::Right)).arg(ended->questions.size()));
         offerWayOn();
     }
     for (std::size_t i = 0; i < m_buttons.size(); ++i) m_buttons[i]->setVisible(i < m_deeds.size());

@@ -69,7 +69,7 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     scroll->setWidgetResizable(true);
     scroll->setWidget(makeMap(appearance));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
-    m_again = buttons->addButton(tr("Ask me again what I had wrong"), QDialogButtonBox::ActionRole);
+    m_again = buttons->addButton(tr("Repeat the questions I got wrong"), QDialogButtonBox::ActionRole);
     m_erase = buttons->addButton(tr("Delete my progress"), QDialogButtonBox::ResetRole);
     m_again->setObjectName(QStringLiteral("again"));
     m_erase->setObjectName(QStringLiteral("erase"));

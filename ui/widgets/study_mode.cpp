@@ -37,7 +37,7 @@ StudyMode::StudyMode(const Workbench& bench, Documents& documents, RunActions& r
 bool StudyMode::isAlone() const { return on->isChecked() && !m_bench.appearance.projector(); }
 
 void StudyMode::onPoll() {
-    if (m_poll.question() && m_poll.round() != m_attempt.round) m_attempt = {m_poll.round()};
+    if (m_poll.question() && m_poll.round() != m_attempt.round) m_attempt = {m_poll.round(), m_poll.question(), m_poll.question() != m_attempt.question};
     showState();
 }
 
@@ -48,11 +48,12 @@ void StudyMode::choose(std::size_t option) {
     const bool isFirst = !m_attempt.first, right = option == question.right;
     if (isFirst) {
         m_attempt.first = option;
-        StudyRecord::note(question.text, right, QDate::currentDate());
+        if (m_attempt.counts) StudyRecord::note(question.text, right, QDate::currentDate());
     }
     const bool hintsFirst = isFirst && !right && !question.hint.empty() && !m_attempt.hinted;
     m_attempt.hinted = m_attempt.hinted || hintsFirst;
-    if (!hintsFirst && !std::exchange(m_attempt.settled, true)) m_bench.client.ask(GoOn{});
+    m_attempt.settled = !hintsFirst;
+    if (m_attempt.settled) m_bench.client.ask(GoOn{});
     emit changed();
 }
 

@@ -14,6 +14,7 @@ namespace zab {
 class Documents;
 class Poll;
 class RunActions;
+struct Question;
 
 class StudyMode : public QObject {
     Q_OBJECT
@@ -48,6 +49,8 @@ private:
     /// What has happened at the question of this round of the poll.
     struct Attempt {
         quint64 round = 0;
+        const Question* question = nullptr;
+        bool counts = true;  ///< not after its answer was seen
         std::optional<std::size_t> first{};
         bool hinted = false, reminded = false, settled = false;
     };

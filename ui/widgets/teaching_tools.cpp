@@ -35,11 +35,12 @@ QString studiesAloneKey() { return QStringLiteral("window/studiesAlone"); }
 }  // namespace
 
 TeachingTools::TeachingTools(MainWindow& window, MainMenu& menus)
-    : QObject(&window), poll(new Poll(window.client(), window.feed(), this)), questions(new QuestionActions(window.bench(), *poll, window)), study(new StudyMode(window.bench(), window.documents(), window.runActions(), *poll, window)), map(new QAction(this)), studyBar(new StudyBar(window.bench(), *study, *map)), plans(new PlanMenus(window.documents(), menus.lessons(), *study, window)), phones(new PhoneRoom(window.bench(), window, window.stage())), recorder(new LessonRecorder(window.bench(), window.documents(), window)), m_window(window), m_menu(new QMenu(&window)) {
+    : QObject(&window), poll(new Poll(window.client(), window.feed(), &window)), questions(new QuestionActions(window.bench(), *poll, window)), study(new StudyMode(window.bench(), window.documents(), window.runActions(), *poll, window)), map(new QAction(this)), studyBar(new StudyBar(window.bench(), *study, *map)), plans(new PlanMenus(window.documents(), menus.lessons(), *study, window)), phones(new PhoneRoom(window.bench(), window, window.stage())), recorder(new LessonRecorder(window.bench(), window.documents(), window)), m_window(window), m_menu(new QMenu(&window)), m_ways(new QMenu(&window)) {
     screens = new PresenterScreens(window, [this, &menus] { return makePresenter(*menus.blank); });
     connect(map, &QAction::triggered, this, [this] { (new StudyMap(m_window.bench().appearance, *study, m_window))->open(); });
     connect(screens->on, &QAction::toggled, study->on, [this](bool lectures) { study->on->setChecked(study->on->isChecked() && !lectures); });
     connect(plans, &PlanMenus::failed, &window.messages(), &MessageBar::say);
+    connect(recorder, &LessonRecorder::said, this, &TeachingTools::said);
     connect(plans, &PlanMenus::said, this, &TeachingTools::tell);
     connect(&window.bench().appearance, &Appearance::languageChanged, this, &TeachingTools::retranslate);
     connectQuestions();
@@ -85,6 +86,7 @@ void TeachingTools::connectPhones(const QAction& blank) {
 std::unique_ptr<PresenterWindow> TeachingTools::makePresenter(QAction& blank) {
     auto presenter = std::make_unique<PresenterWindow>(m_window.bench(), m_window, m_window.runActions(), blank, *poll, *plans);
     connect(phones, &PhoneRoom::phonesChanged, presenter.get(), [this, own = presenter.get()] { own->setPhones(phones->phones()); });
+    connect(presenter.get(), &PresenterWindow::said, this, &TeachingTools::said);
     presenter->setPhones(phones->phones());
     return presenter;
 }
@@ -105,8 +107,10 @@ void TeachingTools::makeMenus(MainMenu& menus) {
     menus.addMenu(m_menu);
     LessonMenu& lessons = menus.lessons();
     QAction* first = lessons.actions().constFirst();
-    lessons.insertActions(first, {faq, study->on, map});
-    for (QMenu* plan : std::as_const(plans->menus)) lessons.insertMenu(first, plan);
+    m_ways->addActions({study->on, map});
+    m_ways->addSeparator();
+    for (QMenu* plan : std::as_const(plans->menus)) m_ways->addMenu(plan);
+    lessons.insertActions(first, {faq, m_ways->menuAction()});
     lessons.insertSeparator(first);
 }
 
@@ -124,6 +128,7 @@ void TeachingTools::tell(const QString& sentence) {
 
 void TeachingTools::retranslate() {
     m_menu->setTitle(tr("Teachin&g"));
+    m_ways->setTitle(tr("Studying alone, and plans"));
     map->setText(tr("My progress…"));
     map->setStatusTip(tr("A map of the ideas, with what you had right and wrong"));
     plans->retranslate();

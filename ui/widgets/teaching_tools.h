@@ -56,6 +56,7 @@ private:
 
     MainWindow& m_window;
     QMenu* m_menu;
+    QMenu* m_ways;  ///< through the lessons
 };
 
 }  // namespace zab

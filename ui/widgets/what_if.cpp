@@ -116,9 +116,14 @@ void WhatIf::toggleComparison() {
 void WhatIf::showNextAsB() {
     const Progress& progress = m_bench.feed.progress();
     const int b = progress.comparison ? std::max(progress.branch.id, progress.comparison->beside) : BranchInfo::kNone;
+    const auto rootOf = [this](const BranchInfo& branch) {
+        const BranchInfo* root = &branch;
+        while (const BranchInfo* parent = find(root->parent)) root = parent;
+        return root->id;
+    };
     std::vector<int> ids;
     for (const BranchInfo& branch : progress.branches)
-        if (branch.parent != BranchInfo::kNone) ids.push_back(branch.id);
+        if (branch.parent != BranchInfo::kNone && rootOf(branch) == rootOf(progress.branch)) ids.push_back(branch.id);
     const auto next = std::ranges::upper_bound(ids, b);
     if (!ids.empty()) showAsB(next == ids.end() ? ids.front() : *next);
 }
@@ -197,8 +202,8 @@ void WhatIf::showState() {
     compare->setEnabled(progress.comparison || branch.parent != BranchInfo::kNone || std::ranges::count(progress.branches, branch.id, &BranchInfo::parent) > 0);
     const bool isNamed = branch.kept || branch.variation || branch.tells;
     m_whose->setText(m_whose->fontMetrics().elidedText(isNamed ? branchName(branch) : branchOrigin(branch), Qt::ElideRight, 14 * m_whose->fontMetrics().height()));
-    const int room = progress.comparison ? 0 : m_room;  // the heads of the two stages say whose they are
-    m_whose->setVisible(room >= 40);
+    const int room = progress.comparison ? 0 : m_room;                       // the heads of the two stages say whose they are
+    m_whose->setVisible(room >= (branch.tells && !branch.kept ? 110 : 40));  // its texts say what it is, and need the room
     m_keep->setText(isKept ? tr("Kept (K)") : tr("Keep (K)"));
     m_keep->setToolTip(keep->text());
     m_compare->setVisible(room >= 60 && compare->isEnabled());

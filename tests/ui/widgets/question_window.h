@@ -24,9 +24,10 @@ run until quiet
 say "Three serve."
 ask "Next S3 crashes. Who leads then?"
 option "The first" believes "Small ids win." holds leader S1
-try "S2 is behind" cut S2-S3
+try "S2 is behind" crash S2
 try C1 create /a
 try run 50ms
+try start S2
 option "The second" holds leader S2
 option "<b>Nobody</b>" believes "All must vote." holds no leader
 hint "Compare the logs."

@@ -157,7 +157,7 @@ private slots:
         QCOMPARE(QAccessible::queryAccessibleInterface(announcer)->role(), QAccessible::Notification);
         press("Ctrl+0, Alt+7, Right");
         QVERIFY(m_window->feed().progress().asks);
-        QCOMPARE(spokenName(announcer), m_window->narration().headline());
+        QVERIFY2(spokenName(announcer).startsWith(m_window->narration().headline() + "\n1. "), qPrintable(spokenName(announcer)));
         press("Right, Alt+3, Right");
         QVERIFY2(spokenName(announcer).contains(QRegularExpression("(^|\n)S\\d: .+")), qPrintable(spokenName(announcer)));
         QVERIFY(m_window->documents().open(":/exhibits/rule-fsync-before-ack.lab"));
@@ -310,7 +310,7 @@ private:
         if (&control == &m_window->stage()) return;
         QVERIFY2(control.grab().toImage().pixelColor(control.width() / 2, 1) == m_look.theme().color(Ink::Accent), told(&control));
         if (control.window() != m_window.get() && !control.window()->inherits("zab::HuntDialog")) return;
-        const QSignalSpy forward(m_window->runActions().stepForward, &QAction::triggered), back(m_window->runActions().stepBack, &QAction::triggered);
+        const QSignalSpy forward(m_window->runActions().goOn, &QAction::triggered), back(m_window->runActions().stepBack, &QAction::triggered);
         press("PgDown, PgUp");
         QVERIFY2(forward.size() == 1 && back.size() == 1, told(&control));
     }

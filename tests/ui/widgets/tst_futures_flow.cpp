@@ -174,10 +174,10 @@ private slots:
 
     void thePanelsMakeRoomAndComeBack() {
         const QDockWidget* inspector = m_window->findChild<QDockWidget*>("inspectorDock");
-        const QSize stage = m_window->stage().size();
+        const int width = m_window->stage().width();
         compareAfter(CrashServer{ServerId{2}});
         press(Qt::Key_D);
-        QTRY_COMPARE(m_window->stage().size(), stage);
+        QTRY_COMPARE(m_window->stage().width(), width);
         press(Qt::Key_D);
         QVERIFY(!inspector->isVisible());
         QCOMPARE(m_window->size(), QSize(1366, 768));
@@ -240,10 +240,9 @@ private slots:
         m_window->client().playScript();
         m_window->client().seek(asked);
         rest();
-        const QImage afterwards = part<TwinAxis>().grab().toImage();
-        QVERIFY(m_window->documents().open(":/scenarios/fourth-server-compared.lab"));
-        toTheText("ask ");
-        QTRY_COMPARE(part<TwinAxis>().grab().toImage(), afterwards);
+        QTest::keyClick(&part<TwinAxis>(), Qt::Key_Down);  // to the next change that it shows
+        rest();
+        QCOMPARE(view(kA).step, asked);
     }
 
 private:

@@ -21,14 +21,17 @@ private slots:
     void cleanup() { m_window.reset(); }
 
     void playStopsAtEveryQuestionAndRevealHoweverFast() {
-        for (int pass = 0; pass < 2; ++pass) {
+        std::array<QList<std::int64_t>, 2> stops;
+        for (const std::size_t pass : {0U, 1U}) {
             for (const char* end : {"will lead?", "S5 leads.", "it commits?", "other two.", "write lost?", "connection broke.", "leads then?"}) {
                 press(Qt::Key_Space);
-                QVERIFY2(headline().endsWith(end), qPrintable(headline()));
+                stops.at(pass) << view().step;
+                QVERIFY2(pass == 1 || headline().endsWith(end), qPrintable(headline()));  // a question that was answered shows its answer
                 QVERIFY(m_window->stage().scene().bubbles.empty());
             }
             m_window->client().seek(0);
         }
+        QCOMPARE(stops[1], stops[0]);
     }
 
     void questionCrashAndElectionAreThreeThings() {
@@ -56,11 +59,12 @@ private slots:
         toTheCrash();
         const QString question = headline();
         const std::uint64_t lesson = digest();
-        const QSize stage = m_window->stage().size();
         m_window->client().execute(StartServers{{ServerId{1}}});  // refused: it runs
         rest();
         QCOMPARE(headline(), question);
         m_window->client().execute(CrashServer{ServerId{2}});
+        rest();
+        const QSize stage = m_window->stage().size();
         for (int i = 0; i < 8; ++i) press(Qt::Key_Right);
         QVERIFY(headline() != question);
         QCOMPARE(view().servers[4].life, ServerLife::Up);  // nothing of the lesson runs on

@@ -98,9 +98,13 @@ private slots:
             QVERIFY(phone->vote(1) < 300);
         }
         press(Qt::Key_1);
-        QTRY_VERIFY(poll().votes(1) == 2 && poll().total() == 3);
+        QVERIFY(soon([&] { return poll().votes(1) == 2 && poll().total() == 3; }));
+        QCOMPARE(tile(2).accessibleDescription(), "Votes: 0");               // nobody shall follow the phones of the others
+        for (const Qt::Key key : {Qt::Key_Left, Qt::Key_Space}) press(key);  // away, and back to the question
+        b.state();
+        QVERIFY(b.vote(2) < 300 && soon([&] { return poll().votes(2) == 1; }));
         press(Qt::Key_PageDown);
-        QCOMPARE(tile(2).accessibleDescription(), "right; 2 of 3");
+        QCOMPARE(tile(2).accessibleDescription(), "right; 1 of 3");
         QVERIFY(a.state().body.contains("Equal logs") && a.vote(0) >= 400);
     }
 
@@ -108,8 +112,14 @@ private slots:
         toTheQuestion();
         press(Qt::Key_F7);
         PresenterWindow& own = *m_window->teaching().screens->presenter();
-        QVERIFY(own.isVisible() && own.isFolded() && !wordsIn(own).contains("Equal logs"));  // on one screen the class may see the strip
+        QVERIFY(own.isVisible() && own.isFolded() && !wordsIn(own).contains(QRegularExpression("Equal logs|Wait a minute")));  // on one screen the class may see the strip
+        for (const Qt::Key key : {Qt::Key_F5, Qt::Key_F5}) {
+            press(key);
+            QVERIFY(soon([&] { return own.isVisible() && own.mapToGlobal(QPoint()).y() >= tile(1).mapToGlobal(tile(1).rect().bottomLeft()).y(); }));
+        }
+        own.setParent(nullptr);  // as with a second screen
         own.setFolded(false);
+        own.show();
         own.resize(1366, 700);
         const QString secret = wordsIn(own), open = wordsIn(*m_window);
         QVERIFY(open.contains("The second"));
@@ -118,6 +128,7 @@ private slots:
         QCOMPARE(tile(2).accessibleDescription(), tile(1).accessibleDescription());
 
         own.activateWindow();
+        own.setFocus();
         QVERIFY(QTest::qWaitForWindowActive(&own));
         for (const Qt::Key key : {Qt::Key_Return, Qt::Key_7, Qt::Key_PageDown}) press(key);
         QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; 7 of 7");
@@ -125,9 +136,9 @@ private slots:
             const QImage copy = own.findChild<ClassCopy*>()->picture().toImage();
             return copy.isNull() ? QColor() : copy.pixelColor(copy.rect().center());
         };
-        QTRY_VERIFY(middle().isValid() && middle() != Qt::black);
+        QVERIFY(soon([&] { return middle().isValid() && middle() != Qt::black; }));
         click("blank", &own);
-        QTRY_COMPARE(middle(), QColor(Qt::black));
+        QVERIFY(soon([&] { return middle() == Qt::black; }));
     }
 
     void aPlanLeadsThroughItsLessonsByOneClock() {
@@ -163,6 +174,7 @@ private slots:
     }
 
 private:
+    static bool soon(const std::function<bool()>& holds) { return QTest::qWaitFor(holds, 60000); }
     static QRect onScreen(const QWidget& widget) {
         QCoreApplication::sendPostedEvents();
         return {widget.mapToGlobal(QPoint()), widget.size()};

@@ -40,14 +40,15 @@ private slots:
         QVERIFY(poll().takesVotes());
         QCOMPARE(hint(), "Think again: Compare the logs.");
         press(Qt::Key_2);
-        QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; your answer");
+        QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; your first choice");
         QCOMPARE(StudyRecord::resultOf(poll().question()->text), StudyRecord::Result::Wrong);
 
         press(Qt::Key_V);
         press(Qt::Key_H);
         QCOMPARE(hint(), "Hint: Compare the logs.");
         press(Qt::Key_2);
-        QCOMPARE(StudyRecord::resultOf(poll().question()->text), StudyRecord::Result::Right);
+        QVERIFY(poll().isRevealed());
+        QCOMPARE(StudyRecord::resultOf(poll().question()->text), StudyRecord::Result::Wrong);  // the answer was known
     }
 
     void onTheProjectorNothingWaitsAndNothingIsKept() {
@@ -79,6 +80,7 @@ private slots:
         const CourseLesson& fifth = courseLessons().at(4);
         StudyRecord::note(fifth.questions[0].text, true, QDate::currentDate());
         StudyRecord::note(fifth.questions[1].text, false, QDate::currentDate());
+        toTheQuestion();
         m_window->teaching().map->trigger();
         const auto* idea = m_window->findChild<StudyMap*>()->findChild<QWidget*>("idea5");
         QCOMPARE(idea->accessibleDescription(), "Right: 1. Wrong: 1. Not asked yet: 0.");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/twin_room.h"
+#include "ui/widgets/stage_room.h"
 
 #include <QDockWidget>
 
@@ -7,7 +7,7 @@
 
 namespace zab {
 
-void TwinRoom::setMade(bool made, QDockWidget* picture) {
+void StageRoom::setMade(bool made, QDockWidget* picture) {
     constexpr int kLettersForTree = 115;
     if (made == m_desk.has_value() && (!made || (picture == m_picture && m_textScale == m_docks.textScale()))) return;
     m_textScale = m_docks.textScale();

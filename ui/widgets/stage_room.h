@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two stages need the room of the panels. The desk comes back as it was.
+// Two stages need the room of the panels; in a low window so do the lecturer's strip and a question in large letters. The desk comes back as it was.
 #pragma once
 
 #include "ui/widgets/dock_layout.h"
@@ -8,9 +8,9 @@
 
 namespace zab {
 
-class TwinRoom {
+class StageRoom {
 public:
-    TwinRoom(QMainWindow& window, DockLayout& docks) : m_window(window), m_docks(docks) {}
+    StageRoom(QMainWindow& window, DockLayout& docks) : m_window(window), m_docks(docks) {}
 
     /// `picture`: the panel that the run is about, which stays; may be null. A panel that is called up later stays too.
     void setMade(bool made, QDockWidget* picture);
