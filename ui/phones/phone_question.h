@@ -8,7 +8,7 @@
 namespace zab {
 
 struct PhoneQuestion {
-    quint64 id = 0;  ///< 0: none; another id forgets all votes
+    quint64 id = 0;  ///< 0: none; the votes for an id are there again when it returns
     QString text;
     QStringList options;
     bool open = false;  ///< takes votes
