@@ -1437,7 +1437,7 @@
     </message>
     <message>
         <source>%1 at %2</source>
-        <translation>%2 的 %1</translation>
+        <translation>%2 的%1</translation>
     </message>
     <message>
         <source>%1 differs: A %2, B %3</source>
@@ -3032,7 +3032,7 @@
     </message>
     <message>
         <source>Now “%1” is right. What was changed: %2.</source>
-        <translation>现在“%1”是对的了。改动是：%2。</translation>
+        <translation>这次正确的是“%1”，因为改了条件（%2）。</translation>
     </message>
     <message>
         <source>not “%1”</source>
@@ -8071,7 +8071,7 @@
     </message>
     <message>
         <source>It takes a fifth server to survive two crashes. The key N puts the future Five servers beside these three.</source>
-        <translation>要经受两次崩溃，得有第五台服务器。按 N 键，把“五台服务器”这个未来放到三台旁边。</translation>
+        <translation>要经受两次崩溃，得有第五台服务器。按 N 键，把“五台服务器”这个分支放到三台旁边。</translation>
     </message>
     <message>
         <source>S1, the smallest id</source>
@@ -13978,7 +13978,7 @@
     </message>
     <message>
         <source>%1 of %2</source>
-        <translation>%2 的 %1</translation>
+        <translation>%2 的%1</translation>
     </message>
     <message>
         <source>call xid %1 of %2: %3</source>
@@ -14386,7 +14386,7 @@
     </message>
     <message>
         <source>in log: %1</source>
-        <translation>日志：%1</translation>
+        <translation>日志有 %1</translation>
     </message>
     <message>
         <source>no %1</source>
@@ -16214,7 +16214,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>two futures: the next one as B</source>
-        <translation>两个未来：把下一个作为 B</translation>
+        <translation>两个分支：把下一个作为 B</translation>
     </message>
     <message>
         <source>The folder &apos;%1&apos; has no .lab files.</source>
@@ -18780,7 +18780,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Opens a future in which this answer is right (T)</source>
-        <translation>打开一个让这个答案成立的未来（T）</translation>
+        <translation>打开一个让这个答案成立的分支（T）</translation>
     </message>
     <message>
         <source>This is right.</source>
@@ -19261,7 +19261,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Opens a future in which the wrong answer with the most votes is right</source>
-        <translation>打开一个未来，让得票最多的错误答案在其中成立</translation>
+        <translation>打开一个分支，让得票最多的错误答案在其中成立</translation>
     </message>
 </context>
 <context>
@@ -19285,6 +19285,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Votes by phone: %1 · %2</source>
         <translation>手机票数：%1 · %2</translation>
+    </message>
+    <message>
+        <source>Later: %1</source>
+        <translation>之后：%1</translation>
     </message>
 </context>
 <context>
@@ -20449,6 +20453,10 @@ S%1 多一次写入</translation>
         <source>%1 Right on the first try: %2 of %3.</source>
         <translation>%1共 %3 题，一次答对 %2 题。</translation>
     </message>
+    <message>
+        <source>No class in front of you? Questions can wait for your answer, and give hints.</source>
+        <translation>不是在上课？问题可以等你作答，还会给出提示。</translation>
+    </message>
 </context>
 <context>
     <name>zab::StudyMap</name>
@@ -21043,7 +21051,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>The next future as B</source>
-        <translation>把下一个未来作为 B</translation>
+        <translation>把下一个分支作为 B</translation>
     </message>
 </context>
 <context>

@@ -95,8 +95,7 @@ int Branches::partner() const {
 void Branches::keep(int id, std::string name, std::string note) {
     if (!m_all.contains(id) || id == kLesson) return;
     BranchInfo& info = m_all.at(id).info;
-    info.kept = true;
-    info.name = std::move(name);
+    if (std::exchange(info.kept, true) || !name.empty()) info.name = std::move(name);  // a trial has come with a name
     info.note = std::move(note);
 }
 

@@ -91,12 +91,12 @@ Moment momentOf(const Scenario& scenario, const Trace& trace, std::int64_t step,
 }
 
 std::size_t placeFor(const std::vector<Entry>& entries, const Entry& entry) {
-    const auto same = std::ranges::equal_range(entries, entry.at.steps, {}, [](const Entry& e) { return e.at.steps; });
+    const auto [first, last] = std::equal_range(entries.begin(), entries.end(), entry, [](const Entry& a, const Entry& b) { return a.at.steps < b.at.steps; });
     const auto isQuestion = [](const Entry& e) { return e.kind == Say::Kind::Question; };
-    const auto before = std::find_if(std::make_reverse_iterator(same.begin()), entries.rend(), [](const Entry& e) { return e.kind != Say::Kind::Sentence; });
-    auto place = same.end();
-    if (entry.kind == Say::Kind::Sentence) place = std::ranges::find_if(same, isQuestion);
-    if (entry.kind == Say::Kind::Reveal && before != entries.rend() && isQuestion(*before)) place = same.begin();
+    const auto before = std::find_if(std::make_reverse_iterator(first), entries.rend(), [](const Entry& e) { return e.kind != Say::Kind::Sentence; });
+    auto place = last;
+    if (entry.kind == Say::Kind::Sentence) place = std::find_if(first, last, isQuestion);
+    if (entry.kind == Say::Kind::Reveal && before != entries.rend() && isQuestion(*before)) place = first;
     return static_cast<std::size_t>(place - entries.begin());
 }
 

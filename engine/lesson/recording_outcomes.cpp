@@ -9,7 +9,6 @@
 #include "engine/tree/paths.h"
 
 #include <algorithm>
-#include <ranges>
 
 namespace zab::recording {
 namespace {
@@ -27,8 +26,8 @@ public:
 
     std::vector<Outcome> find() {
         std::vector<std::string> paths = m_revealed.scenario().shown.paths;
-        for (const LoggedCommand& logged : m_revealed.commands() | std::views::reverse)
-            if (const Request* write = writeOf(logged.command)) addUpTo(paths, kMost, write->path);
+        for (auto logged = m_revealed.commands().rbegin(); logged != m_revealed.commands().rend(); ++logged)
+            if (const Request* write = writeOf(logged->command)) addUpTo(paths, kMost, write->path);
         leader();
         for (const std::string& path : paths) znode(path);
         for (const RecipeView& recipe : m_after.recipes) holder(recipe);
@@ -36,7 +35,7 @@ public:
         for (const LoggedCommand& logged : m_revealed.commands())
             if (const auto* call = std::get_if<ClientCall>(&logged.command)) watches(*call, paths);
         for (const ClientView& client : m_after.clients) session(client.id);
-        std::ranges::stable_partition(m_found, &Outcome::changes);
+        std::stable_partition(m_found.begin(), m_found.end(), [](const Outcome& outcome) { return outcome.changes; });
         m_found.resize(std::min(m_found.size(), kMost));
         return std::move(m_found);
     }
@@ -71,8 +70,8 @@ private:
         std::vector<ServerId> candidates;
         for (const Lab* lab : {&m_revealed, &m_asked})
             if (const ServerId leads = script::leaderOf(lab->world())) addUpTo(candidates, Option::kMost - 1, leads);
-        for (const ServerView& server : m_after.servers | std::views::reverse)
-            if (!server.observer) addUpTo(candidates, Option::kMost - 1, server.id);
+        for (auto server = m_after.servers.rbegin(); server != m_after.servers.rend(); ++server)
+            if (!server->observer) addUpTo(candidates, Option::kMost - 1, server->id);
         std::ranges::sort(candidates, {}, &ServerId::value);
         std::vector<Choice> choices;
         choices.reserve(Option::kMost);
@@ -86,8 +85,8 @@ private:
         for (const ClusterView* view : {&m_after, &m_before})
             for (const ServerView& server : view->servers)
                 if (const Znode* found = server.tree.find(path); found && (server.life == ServerLife::Up || server.life == ServerLife::Frozen)) addUpTo(values, 2, std::string(found->data));
-        for (const LoggedCommand& logged : m_revealed.commands() | std::views::reverse)
-            if (const Request* write = writeOf(logged.command); write && write->path == path && write->op != OpCode::Delete) addUpTo(values, 2, write->data);
+        for (auto logged = m_revealed.commands().rbegin(); logged != m_revealed.commands().rend(); ++logged)
+            if (const Request* write = writeOf(logged->command); write && write->path == path && write->op != OpCode::Delete) addUpTo(values, 2, write->data);
         std::ranges::sort(values);
         return values;
     }
@@ -132,7 +131,8 @@ private:
         const bool several = std::ranges::count_if(recipe.parts, isHolding) > 1;
         const std::size_t most = Option::kMost - (several ? 2 : 1);
         std::vector<ClientId> candidates;
-        for (const RecipePartView& part : recipe.parts | std::views::filter(isHolding)) addUpTo(candidates, most, part.client);
+        for (const RecipePartView& part : recipe.parts)
+            if (isHolding(part)) addUpTo(candidates, most, part.client);
         const auto earlier = std::ranges::find(m_before.recipes, recipe.path, &RecipeView::path);
         for (const RecipeView* view : {earlier == m_before.recipes.end() ? &recipe : &*earlier, &recipe})
             for (const RecipePartView& part : view->parts) addUpTo(candidates, most, part.client);

@@ -7,6 +7,8 @@
 #include <QFile>
 #include <QRegularExpression>
 
+#include <map>
+
 #include <algorithm>
 #include <array>
 
@@ -68,6 +70,28 @@ QString faqFurtherWords(const FaqEntry& entry) {
     return QStringList{QString::fromUtf8(entry.keywords), faqWords(entry.answer), faqWords(entry.usual), faqTopicTitle(entry.topic), faqVerdictWord(entry.verdict)}.join(QLatin1Char('\n'));
 }
 
+namespace {
+
+/// For a whole question in other words: the entries that have at least half of its longer words, or of its pairs of Chinese characters; the best first.
+std::vector<const FaqEntry*> faqNearest(const QString& typed) {
+    constexpr std::size_t kMost = 5;
+    static const QRegularExpression piece(QStringLiteral(R"((?|([a-z]{4,})|(?=(\p{Han}{2}))))"));
+    QStringList pieces;
+    for (auto all = piece.globalMatch(typed.normalized(QString::NormalizationForm_KC).toCaseFolded()); all.hasNext();) pieces << all.next().captured(1);
+    std::multimap<std::ptrdiff_t, const FaqEntry*, std::greater<>> ranked;
+    for (const FaqEntry& entry : faqEntries()) {
+        const QString text = (faqWords(entry.question) + QLatin1Char('\n') + QString::fromUtf8(entry.keywords)).toCaseFolded();
+        const std::ptrdiff_t hits = std::ranges::count_if(pieces, [&](const QString& p) { return text.contains(p); });
+        if (hits > 0 && 2 * hits >= pieces.size()) ranked.emplace(hits, &entry);
+    }
+    std::vector<const FaqEntry*> found;
+    for (const auto& each : ranked)
+        if (found.size() < kMost) found.push_back(each.second);
+    return found;
+}
+
+}  // namespace
+
 std::vector<const FaqEntry*> findFaq(const QString& typed, const QString& language) {
     static const QRegularExpression marks(QStringLiteral("[?,:;!？，：；！。、\"“”]"));  // people type questions
     const SearchWords words(QString(typed).replace(marks, QStringLiteral(" ")), language);
@@ -81,7 +105,7 @@ std::vector<const FaqEntry*> findFaq(const QString& typed, const QString& langua
     }
     found.insert(found.end(), byKeyword.begin(), byKeyword.end());
     found.insert(found.end(), byAnswer.begin(), byAnswer.end());
-    return found;
+    return found.empty() ? faqNearest(typed) : found;
 }
 
 std::optional<FaqPlace> faqPlaceIn(const Script& script, FaqMoment moment) {

@@ -208,9 +208,10 @@ void addProposalRow(std::vector<ShapeGroup>& groups, const CardContext& c, const
     g.state = StageText::tr("ACKs: %1 so far, %2 needed").arg(count).arg(proposal.needed);
     const double wanted = textWidth(FontRole::MonoStrong, draw.pixels(FontRole::MonoStrong), zxidWord(proposal.zxid)) + 7 * s;
     const double least = c.place.panel.isEmpty() ? 0 : 50 * s;   // in a panel the lamps of all rows are in columns
-    const double head = std::clamp(wanted, least, std::max(least, row.width() * 0.36)), tail = std::clamp(row.width() * 0.24, 38 * s, 54 * s);
-    draw.label(g, QRectF(row.left(), row.top(), head, row.height()), zxidWord(proposal.zxid),
-               {FontRole::MonoStrong, draw.ink(Ink::Text), ground});
+    const double named = std::clamp(wanted, least, std::max(least, row.width() * 0.36)), tail = std::clamp(row.width() * 0.24, 38 * s, 54 * s);
+    const double spare = row.width() - tail - draw.least() * 1.1 * static_cast<double>(voters.size());
+    const double head = c.layout.level == CardLevel::Mini && spare >= 0 && spare < named ? 0 : named;   // of a single proposal the lamps tell more than the zxid
+    if (head > 0) draw.label(g, QRectF(row.left(), row.top(), head, row.height()), zxidWord(proposal.zxid), {FontRole::MonoStrong, draw.ink(Ink::Text), ground});
     const bool done = c.server.decided && c.server.decided->zxid == proposal.zxid;
     if (done) g.state = StageText::tr("committed; ACKs: %1, %2 needed").arg(count).arg(proposal.needed);
     const bool oldest = done || (!c.server.outstanding.empty() && c.server.outstanding.front().zxid == proposal.zxid);

@@ -6,6 +6,7 @@
 
 #include <vector>
 
+class QKeyEvent;
 class QSpinBox;
 
 namespace zab {
@@ -32,6 +33,7 @@ protected:
 private:
     void goTo(std::size_t option);
     void end();
+    bool onKeyIn(std::size_t option, const QKeyEvent& key);
     void showPoll();
 
     Poll& m_poll;

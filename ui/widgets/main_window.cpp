@@ -27,6 +27,7 @@
 #include "ui/widgets/projector.h"
 #include "ui/widgets/property_panel.h"
 #include "ui/widgets/question_actions.h"
+#include "ui/widgets/question_panel.h"
 #include "ui/widgets/recipe_canvas.h"
 #include "ui/widgets/recipe_panel.h"
 #include "ui/widgets/run_actions.h"
@@ -151,6 +152,7 @@ void MainWindow::addTeachingTools() {
         else showPanel(QStringLiteral("inspector"));
         m_announcer->explain(m_teaching->poll->question()->evidence.event);
     });
+    connect(m_projector, &Projector::crowdedChanged, m_teaching->panel, &QuestionPanel::setMakesWay);
     connect(m_teaching->screens, &PresenterScreens::stripChanged, this, &MainWindow::fitRoom);
     connect(m_teaching->poll, &Poll::changed, this, [this] {
         if (!m_teaching->poll->isRevealed()) m_projector->dismiss(m_inspectorDock);

@@ -88,9 +88,8 @@ void NarrationStrip::addQuestion(QWidget* options, QWidget* buttons) {
     m_foot->insertWidget(m_foot->indexOf(m_progress), buttons);
 }
 
-void NarrationStrip::setWords(const QString& headline, const QString& sentence) {
-    if (headline == m_givenHeadline && sentence == m_givenSentence) return;
-    m_givenHeadline = headline;
+void NarrationStrip::setSentence(const QString& sentence) {
+    if (sentence == m_givenSentence) return;
     m_givenSentence = sentence;
     show();
 }
@@ -132,7 +131,7 @@ void NarrationStrip::show() {
         m_twins->setVisible(compares);
         reserve();
     }
-    const QString text = m_givenHeadline.isEmpty() ? headlineOf(n, m_bench.feed) : m_givenHeadline, sentence = sentenceOf(n);
+    const QString text = headlineOf(n, m_bench.feed), sentence = sentenceOf(n);
     m_sentence->setText(sentence == text ? QString() : sentence);
     m_progress->setText((progress.playing ? tr("playing · text %1/%2") : tr("text %1/%2")).arg(progress.beat).arg(progress.beats));
     m_progress->setVisible(isInLesson());
@@ -143,7 +142,7 @@ void NarrationStrip::show() {
 }
 
 void NarrationStrip::fit() {
-    const bool asks = m_bench.feed.progress().asks && m_givenHeadline.isEmpty();
+    const bool asks = m_bench.feed.progress().asks;
     QFont font = asks ? m_askFont : m_sayFont;
     const auto overflows = [&] { return heightOf(m_headline->text(), font, m_headline->width()) > m_reserved; };
     while (font.pixelSize() > m_sentence->font().pixelSize() && overflows()) font.setPixelSize(font.pixelSize() - 1);

@@ -26,8 +26,8 @@ public:
     void setStepAction(QAction* step);
     /// `options` stand between its two rows, `buttons` in the lower one.
     void addQuestion(QWidget* options, QWidget* buttons);
-    /// In place of what the run tells; an empty one changes nothing.
-    void setWords(const QString& headline, const QString& sentence);
+    /// In small type, in place of what the run tells; an empty one changes nothing.
+    void setSentence(const QString& sentence);
     /// What stands in large type: a text of the lesson, what has just happened, or a caption of the state.
     QString headline() const;
     QString sentence() const;
@@ -61,7 +61,7 @@ private:
     QHBoxLayout *m_head, *m_foot;
     QMargins m_margins;   ///< of the card outside projector mode
     QFont m_sayFont, m_askFont;
-    QString m_givenHeadline, m_givenSentence;
+    QString m_givenSentence;
     QString m_notice;     ///< why nothing has happened, until something does
     int m_reserved = 0;   ///< height of the headline
     int m_fontsFor = 0;   ///< height of the window that the letters were chosen for

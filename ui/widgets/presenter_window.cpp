@@ -117,10 +117,10 @@ void PresenterWindow::setFolded(bool folded) {
     m_grid->addWidget(m_copy, 1, 0);
     m_copy->setHidden(folded);
     if (folded) {
-        m_grid->addWidget(m_buttons, 0, 0);
-        m_grid->addWidget(m_head, 0, 1);
         m_grid->addWidget(m_next.card, 1, 0);
         m_grid->addWidget(m_column, 1, 1);
+        m_grid->addWidget(m_buttons, 2, 0);  // below: the strip grows while one of them is held
+        m_grid->addWidget(m_head, 2, 1);
     } else {
         m_grid->addWidget(m_head, 0, 0, 1, 2);
         m_grid->addWidget(m_buttons, 2, 0);
@@ -132,7 +132,6 @@ void PresenterWindow::setFolded(bool folded) {
     m_grid->setColumnStretch(0, folded ? 5 : 3);
     m_grid->setColumnStretch(1, folded ? 7 : 2);
     refresh();
-    fitLetters();
 }
 
 void PresenterWindow::setPhones(int phones) {
@@ -170,6 +169,7 @@ void PresenterWindow::refresh() {
     showAnswer();
     if (m_poll.question() && std::exchange(m_round, m_poll.round()) != m_poll.round()) m_sinceQuestion.start();
     showClocks();
+    fitLetters();
 }
 
 void PresenterWindow::showAnswer() {
@@ -191,7 +191,7 @@ void PresenterWindow::showClocks() {
 void PresenterWindow::fitLetters() {
     const QString sheet = m_folded ? QString() : QStringLiteral("* { font-size: %1px; } QLabel#rightAnswer { font-weight: 600; }").arg(std::clamp(height() / 42, 14, 30));
     if (sheet != styleSheet()) setStyleSheet(sheet);
-    const int strip = m_head->sizeHint().height() + 3 * fontMetrics().height() + 26;
+    const int strip = m_head->sizeHint().height() + (m_peek->isDown() ? 8 : 3) * fontMetrics().height() + 26;
     setMinimumHeight(m_folded ? strip : 0);
     setMaximumHeight(m_folded ? strip : QWIDGETSIZE_MAX);
 }

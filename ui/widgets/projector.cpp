@@ -53,6 +53,7 @@ void Projector::setGuest(QDockWidget* guest) {
     if (m_guest) m_guest->widget()->setStyleSheet({});
     m_guest = guest;
     if (m_guest) setRoomFont(*m_guest->widget(), m_bench.appearance.theme(), m_window);
+    emit crowdedChanged(m_guest && m_window.dockWidgetArea(m_guest) == Qt::BottomDockWidgetArea && isLow());
 }
 
 void Projector::begin() {
@@ -107,10 +108,14 @@ void Projector::setAsking(bool asking) {
     if (std::exchange(m_asking, asking) != asking && m_bench.appearance.projector()) showPicture();
 }
 
-QDockWidget* Projector::shown() const {
+bool Projector::isLow() const {
     constexpr int kHeightForAll = 1000;
+    return m_window.screen()->geometry().height() < kHeightForAll;
+}
+
+QDockWidget* Projector::shown() const {
     if (m_guest) return m_guest;
-    return m_asking && m_picture == m_cap && m_window.screen()->geometry().height() < kHeightForAll ? nullptr : m_picture;
+    return m_asking && m_picture == m_cap && isLow() ? nullptr : m_picture;
 }
 
 void Projector::showPicture() {

@@ -36,6 +36,8 @@ public:
 signals:
     /// The class is to see this one: the projector has no list to choose from.
     void recipeWanted(const std::string& path);
+    /// The lecturer has asked for a panel below the stage, and the screen is too low for options as well.
+    void crowdedChanged(bool crowded);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -46,6 +48,7 @@ private:
     void end();
     void onOpened();
     void onView();
+    bool isLow() const;
     QDockWidget* shown() const;
     void showPicture();
     void sizePicture();

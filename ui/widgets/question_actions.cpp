@@ -36,6 +36,7 @@ QuestionActions::QuestionActions(const Workbench& bench, Poll& poll, QWidget& wi
     });
     connect(tryIt, &QAction::triggered, this, [this] { tryOption(wrongOption()); });
     connect(&poll, &Poll::changed, this, &QuestionActions::showState);
+    connect(&poll, &Poll::changed, this, &QuestionActions::selectReason);
     connect(&bench.appearance, &Appearance::languageChanged, this, &QuestionActions::retranslate);
     retranslate();
     showState();
@@ -56,6 +57,16 @@ void QuestionActions::showState() {
     for (int i = 0; i < votes.size(); ++i) votes[i]->setEnabled(m_poll.takesVotes() && i < std::ssize(m_poll.question()->choices));
     voteAgain->setEnabled(m_poll.question() != nullptr);
     for (QAction* action : {why, tryIt}) action->setEnabled(m_poll.isRevealed());
+}
+
+void QuestionActions::selectReason() {
+    const bool atReveal = m_poll.isRevealed() && !m_poll.isAtQuestion() && !m_poll.isOnItsWay();
+    if (atReveal == m_reason.has_value()) return;
+    Lens& lens = m_bench.lens;
+    if (atReveal) m_reason = m_poll.question()->evidence.event;
+    const Selection reason = Selection::ofEvent(*m_reason);
+    if (*m_reason != kNoEvent && lens.selection() == (atReveal ? Selection() : reason)) lens.select(atReveal ? reason : Selection());
+    if (!atReveal) m_reason.reset();
 }
 
 void QuestionActions::retranslate() {

@@ -33,10 +33,13 @@ signals:
 private:
     std::size_t wrongOption() const;
     void showState();
+    /// At the reveal the inspector tells of what has decided, not of whatever came last.
+    void selectReason();
     void retranslate();
 
     Workbench m_bench;
     Poll& m_poll;
+    std::optional<EventId> m_reason;  ///< while it is selected
     std::optional<std::size_t> m_preferred;
 };
 

@@ -78,15 +78,19 @@ void QuestionPanel::refresh() {
     const Question* question = m_poll.question();
     m_count->setAllowed(!m_study.isAlone());
     m_actions.prefer(m_study.firstChoice());
-    m_narration.setWords(m_poll.isRevealed() && m_poll.isAtQuestion() ? lessonText(question->reveal) : QString(), sentence());
+    m_narration.setSentence(sentence());
     m_hint->setText(m_refusal.isEmpty() ? m_study.words() : m_refusal);
     m_hint->setHidden(m_hint->text().isEmpty());
     if (question) showTiles(*question);
     else
         for (OptionTile* tile : m_tiles) tile->setFace({});
     measure();
-    setVisible(question != nullptr);
+    setVisible(question && !m_makesWay);
     announce();
+}
+
+void QuestionPanel::setMakesWay(bool makesWay) {
+    if (std::exchange(m_makesWay, makesWay) != makesWay) refresh();
 }
 
 void QuestionPanel::showTiles(const Question& question) {
@@ -129,7 +133,7 @@ void QuestionPanel::resizeEvent(QResizeEvent*) { measure(); }
 QString QuestionPanel::sentence() const {
     const Question* question = m_poll.question();
     if (!question || m_poll.isOnItsWay()) return {};
-    if (m_poll.isRevealed()) return lessonText(question->text);
+    if (m_poll.isRevealed()) return m_poll.isAtQuestion() ? tr("Later: %1").arg(lessonText(question->reveal)) : lessonText(question->text);
     if (m_study.isAlone()) return tr("What do you think? Click an answer, or press its number.");
     if (m_count->isCounting()) return tr("Type the number of hands; Enter goes on.");
     const QString keys = tr("1–%1 vote, Enter counts hands, Space shows what happens.").arg(question->choices.size());

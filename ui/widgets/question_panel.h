@@ -27,6 +27,9 @@ public:
     /// It becomes a part of `narration`. `stage` has the keys while nobody counts.
     QuestionPanel(const Workbench& bench, Poll& poll, QuestionActions& actions, StudyMode& study, NarrationStrip& narration, QWidget& stage);
 
+    /// It is hidden while a panel below the stage needs its room; the keys work on.
+    void setMakesWay(bool makesWay);
+
 signals:
     /// For a screen reader.
     void said(const QString& words);
@@ -53,6 +56,7 @@ private:
     std::vector<OptionTile*> m_tiles;
     HandCount* m_count = nullptr;
     QWidget* m_buttons;
+    bool m_makesWay = false;
     QString m_refusal;  ///< of "Try it", until the poll changes
     QString m_announced, m_announcedHint;
 };

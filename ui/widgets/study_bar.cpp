@@ -27,7 +27,9 @@ StudyBar::StudyBar(const Workbench& bench, StudyMode& study, QAction& map) : m_b
     }
     column()->setContentsMargins(10, 4, 6, 4);
     column()->addLayout(row);
-    connect(&bench.client, &LabClient::asked, this, [this] { m_greeting = Greeting::None; });
+    connect(&bench.client, &LabClient::asked, this, [this] {
+        if (m_greeting != Greeting::Undecided) m_greeting = m_greeting == Greeting::Stranger ? Greeting::Undecided : Greeting::None;
+    });
     connect(&bench.feed, &TraceFeed::progressChanged, this, &StudyBar::refresh);
     connect(&study, &StudyMode::changed, this, &StudyBar::refresh);
     connect(&bench.appearance, &Appearance::themeChanged, this, &StudyBar::refresh);
@@ -57,9 +59,14 @@ void StudyBar::refresh() {
     const bool atEnd = m_study.isAlone() && progress.branch.tells && progress.beat == progress.beats;
     const CourseLesson* ended = atEnd && progress.branch.id == BranchInfo::kLesson ? courseLessonOf(progress.branch.script->file) : nullptr;
     m_deeds.clear();
+    if (m_greeting == Greeting::Undecided && (m_study.isAlone() || m_bench.appearance.projector())) m_greeting = Greeting::None;
     if (m_greeting == Greeting::Stranger) {
         m_text->setText(tr("New to ZooKeeper? %1 short lessons ask you what will happen, and then show it.").arg(courseLessons().size()));
         offer(tr("Start with lesson 1"), [this] { m_study.study(courseLessons().front()); });
+        offer(tr("No, thanks"), [this] { m_greeting = Greeting::None, refresh(); });
+    } else if (m_greeting == Greeting::Undecided && progress.asking && progress.asking->stage == Asking::Stage::Open) {
+        m_text->setText(tr("No class in front of you? Questions can wait for your answer, and give hints."));
+        offer(m_study.on->text(), [this] { m_study.on->setChecked(true); });
         offer(tr("No, thanks"), [this] { m_greeting = Greeting::None, refresh(); });
     } else if (m_greeting == Greeting::Student) {
         m_text->setText(tr("Welcome back."));

@@ -27,6 +27,7 @@ private:
     enum class Greeting : std::uint8_t {
         None,
         Stranger,
+        Undecided,  ///< a stranger who has gone another way: asked again at a question
         Student,
     };
     void refresh();

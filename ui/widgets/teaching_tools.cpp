@@ -38,7 +38,10 @@ TeachingTools::TeachingTools(MainWindow& window, MainMenu& menus)
     : QObject(&window), poll(new Poll(window.client(), window.feed(), &window)), questions(new QuestionActions(window.bench(), *poll, window)), study(new StudyMode(window.bench(), window.documents(), window.runActions(), *poll, window)), map(new QAction(this)), studyBar(new StudyBar(window.bench(), *study, *map)), plans(new PlanMenus(window.documents(), menus.lessons(), *study, window)), phones(new PhoneRoom(window.bench(), window, window.stage())), recorder(new LessonRecorder(window.bench(), window.documents(), window)), m_window(window), m_menu(new QMenu(&window)), m_ways(new QMenu(&window)) {
     screens = new PresenterScreens(window, [this, &menus] { return makePresenter(*menus.blank); });
     connect(map, &QAction::triggered, this, [this] { (new StudyMap(m_window.bench().appearance, *study, m_window))->open(); });
-    connect(screens->on, &QAction::toggled, study->on, [this](bool lectures) { study->on->setChecked(study->on->isChecked() && !lectures); });
+    connect(screens->on, &QAction::toggled, study->on, [this, studied = false](bool lectures) mutable {
+        if (lectures) studied = study->on->isChecked();
+        study->on->setChecked(!lectures && (studied || study->on->isChecked()));
+    });
     connect(plans, &PlanMenus::failed, &window.messages(), &MessageBar::say);
     connect(recorder, &LessonRecorder::said, this, &TeachingTools::said);
     connect(plans, &PlanMenus::said, this, &TeachingTools::tell);
@@ -52,7 +55,7 @@ TeachingTools::TeachingTools(MainWindow& window, MainMenu& menus)
 TeachingTools::~TeachingTools() { delete screens; }
 
 void TeachingTools::connectQuestions() {
-    auto* panel = new QuestionPanel(m_window.bench(), *poll, *questions, *study, m_window.narration(), m_window.stage());
+    panel = new QuestionPanel(m_window.bench(), *poll, *questions, *study, m_window.narration(), m_window.stage());
     connect(panel, &QuestionPanel::said, this, &TeachingTools::said);
     connect(questions, &QuestionActions::chosen, this, [this](std::size_t option) {
         if (study->isAlone()) study->choose(option);

@@ -17,6 +17,7 @@ class Poll;
 class PresenterScreens;
 class PresenterWindow;
 class QuestionActions;
+class QuestionPanel;
 class StudyBar;
 class StudyMode;
 
@@ -36,6 +37,7 @@ public:
     PlanMenus* plans;
     PhoneRoom* phones;
     LessonRecorder* recorder;
+    QuestionPanel* panel = nullptr;
     PresenterScreens* screens = nullptr;
 
     /// The program asks for these two, tests do not.

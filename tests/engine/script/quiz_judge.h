@@ -103,7 +103,7 @@ private:
             if (!std::holds_alternative<Command>(statement.what) || textOf(statement)) continue;
             const QStringList words = QString::fromStdString(statement.source).split(' ');
             const bool ofClient = words[0].startsWith('C');
-            const QString verb = words[ofClient ? 1 : 0];
+            const QString& verb = words[ofClient ? 1 : 0];
             if (!ask.contains(verb == "get" ? "read" : verb) || !ask.contains(QRegularExpression(words[ofClient ? 0 : 1] + "\\b"))) return "the question does not tell of " + words.join(' ');
         }
         return {};

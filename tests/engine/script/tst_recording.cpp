@@ -135,7 +135,7 @@ private slots:
             QCOMPARE(std::ssize(tape.texts), d.run.player.says());
             const Lesson lesson = lessonOf(tape, tape.title, tape.texts, english);
             const Tape again = std::get<Tape>(tapeOf(lesson.text));
-            const auto isSame = [](Entry a, Entry b) { return a.at.time = b.at.time, a == b; };
+            const auto isSame = [](Entry a, const Entry& b) { return a.at.time = b.at.time, a == b; };
             QVERIFY2(std::ranges::equal(again.texts, tape.texts, isSame), qPrintable(info.fileName()));
             for (std::size_t i = 0; i < tape.texts.size(); ++i)
                 QVERIFY2(tape.texts[i].choices.empty() || lesson.verdicts[i].right, (info.fileName().toStdString() + english(lesson.verdicts[i].problem)).c_str());

@@ -43,7 +43,7 @@ QStringList smallerThan(double pixels, const StageScene& scene) {
 
 /// By lesson and question: what a class needs for its prediction, as patterns for writtenIn().
 const QMap<QString, QList<QStringList>> kNeeded{
-    {"01-first-election", {{"^S1.*(nothing logged|no writes)"}, {"^S5.*LEADING"}, {"^S5.*1/3.*/app = hello"}}},
+    {"01-first-election", {{"^S1.*(nothing logged|no writes)"}, {"^S5.*LEADING"}, {"^S5.*1/3.1.2.3.4.5./app = hello"}}},
     {"01-largest-id", {{"^S1.*→ S1.*1/2"}, {"^S2.*LEADING", "^S3.*DOWN"}}},
     {"02-newest-history", {{"^S1.*– 2.2", "^S2.*– 1.9", "^S3.*– 2.1"}, {"^S2.*snapshot 2.2"}}},
     {"03-round-and-epoch", {{"^S2.*round 2.*1.2", "^S3.*– 1.5"}}},

@@ -83,6 +83,8 @@ private slots:
                 const auto found = findFaq(typed, language);
                 QVERIFY2(!found.empty() && found.size() < 6 && QString(found.front()->question).contains(part), typed);
             }
+            const auto nearest = findFaq(*language == 'e' ? "ephemeral node disappear" : "为什么是奇数台", language);
+            QVERIFY(!nearest.empty() && QString(nearest.front()->question).contains(*language == 'e' ? "ephemeral" : "be odd"));
             for (const FaqEntry& entry : faqEntries()) QVERIFY2(std::ranges::count(findFaq(entry.question, language), &entry) == 1, entry.question);
         }
     }

@@ -21,17 +21,14 @@ private slots:
     void cleanup() { m_window.reset(); }
 
     void playStopsAtEveryQuestionAndRevealHoweverFast() {
-        std::array<QList<std::int64_t>, 2> stops;
-        for (const std::size_t pass : {0U, 1U}) {
+        for (int pass = 0; pass < 2; ++pass) {
             for (const char* end : {"will lead?", "S5 leads.", "it commits?", "other two.", "write lost?", "connection broke.", "leads then?"}) {
                 press(Qt::Key_Space);
-                stops.at(pass) << view().step;
-                QVERIFY2(pass == 1 || headline().endsWith(end), qPrintable(headline()));  // a question that was answered shows its answer
+                QVERIFY2(headline().endsWith(end), qPrintable(headline()));
                 QVERIFY(m_window->stage().scene().bubbles.empty());
             }
             m_window->client().seek(0);
         }
-        QCOMPARE(stops[1], stops[0]);
     }
 
     void questionCrashAndElectionAreThreeThings() {
@@ -56,6 +53,7 @@ private slots:
     }
 
     void aFaultOfOnesOwnLeavesTheLessonAndLFindsItAgain() {
+        const QSize stage = m_window->stage().size();  // without options
         toTheCrash();
         const QString question = headline();
         const std::uint64_t lesson = digest();
@@ -63,12 +61,10 @@ private slots:
         rest();
         QCOMPARE(headline(), question);
         m_window->client().execute(CrashServer{ServerId{2}});
-        rest();
-        const QSize stage = m_window->stage().size();
         for (int i = 0; i < 8; ++i) press(Qt::Key_Right);
         QVERIFY(headline() != question);
         QCOMPARE(view().servers[4].life, ServerLife::Up);  // nothing of the lesson runs on
-        QCOMPARE(m_window->stage().size(), stage);
+        QTRY_COMPARE(m_window->stage().size(), stage);
         const std::uint64_t own = digest();
 
         press(Qt::Key_L);

@@ -42,7 +42,8 @@ private slots:
 
         press(Qt::Key_Left);
         QVERIFY(view().leader == ServerId{3} && poll().isAtQuestion() && poll().total() == 22 && !rings().isEmpty());
-        QCOMPARE(headline(), "Equal logs, larger id.");
+        QCOMPARE(headline(), "Next S3 crashes. Who leads then?");  // the large type is true of the picture
+        QCOMPARE(m_window->narration().sentence(), "Later: Equal logs, larger id.");
         press(Qt::Key_V);
         QVERIFY(poll().takesVotes() && poll().total() == 0 && rings().isEmpty() && headline().endsWith('?'));
     }
@@ -74,6 +75,24 @@ private slots:
         QCOMPARE(headline(), "The same again, with a change: S2 is behind.");
         press(Qt::Key_Space);
         QCOMPARE(view().leader, ServerId{1});
+        press(Qt::Key_K);
+        QCOMPARE(m_window->feed().progress().branch.name, "Where “The first” is right");
+    }
+
+    void theOptionsMakeWayForTheTimeLineOnALowProjector() {
+        toTheQuestion();
+        press(Qt::Key_F5);
+        for (const bool seen : {false, true}) {
+            press(Qt::Key_M, Qt::AltModifier);
+            QCOMPARE(tile(1).isVisible(), seen);
+        }
+    }
+
+    void handsAreCountedWithTabAndWithWideDigits() {
+        toTheQuestion();
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_9, Qt::Key_Tab, Qt::Key_1, Qt::Key_Tab}) press(key);
+        QTest::sendKeyEvent(QTest::Click, m_window->focusWidget(), Qt::Key_unknown, QString("２"), Qt::NoModifier);
+        QCOMPARE(QList<int>({poll().hands(0), poll().hands(1), poll().hands(2)}), QList<int>({9, 1, 2}));
     }
 
     void aBrokenQuestionStandsWithoutOptionsAndTheLecturerIsTold() {

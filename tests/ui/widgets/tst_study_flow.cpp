@@ -60,6 +60,16 @@ private slots:
         QVERIFY(poll().isRevealed() && StudyRecord::isEmpty());
     }
 
+    void aStrangerWhoOpensALessonIsOfferedItAgainAndTheStripOnlyInterruptsIt() {
+        m_window->teaching().restoreSettings(true);
+        toTheQuestion();
+        click("studyOffer1");
+        for (const bool alone : {false, true}) {
+            press(Qt::Key_F7);
+            QCOMPARE(study().isAlone(), alone);
+        }
+    }
+
     void whatWasWrongComesBackLater() {
         const CourseLesson& first = courseLessons().front();
         study().study(first);

@@ -86,7 +86,7 @@ void TestWindow::theStageKeepsItsSizeThroughTheLesson() {
         next(RunActions::Step::Beat);
         if (m_window->feed().progress().beat < beat) next(RunActions::Step::Beat);   // behind a question its command comes alone
         QCOMPARE(m_window->feed().progress().beat, beat);
-        if (!m_window->feed().progress().asking) QCOMPARE(m_window->stage().size(), size);   // options take their room from it
+        if (!m_window->feed().progress().asking) QTRY_COMPARE(m_window->stage().size(), size);   // options take their room from it
     }
 }
 
