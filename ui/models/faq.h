@@ -40,7 +40,7 @@ struct FaqMoment {
 };
 
 /// Its texts are English; faqWords() translates them.
-struct FaqEntry {
+struct FaqEntry {  // NOLINT(clang-analyzer-optin.performance.Padding): in the order in which a person reads the table
     FaqTopic topic = FaqTopic::Election;
     const char* run = "";  ///< among the resources, without ".lab": "lessons/04-zxid"
     FaqMoment moment;

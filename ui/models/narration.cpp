@@ -5,6 +5,7 @@
 #include "engine/zab/rules.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/caption_words.h"
+#include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/text/milestone_words.h"
 #include "ui/text/property_words.h"
@@ -96,11 +97,14 @@ QString headlineOf(const Narration& n, const TraceFeed& feed) {
     const Trace& trace = feed.trace();
     const Progress& progress = feed.progress();
     const bool inLesson = progress.branch.tells;
-    if (n.text && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison))) return narrate(*n.text, trace);
+    // A comparison takes the lesson along, also past questions that nobody has seen: their answers are not told.
+    const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < feed.view()->now;
+    if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison))) return narrate(*n.text, trace);
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
     if (progress.comparison) return twinHeadline(feed);
     if (progress.caption && !(inLesson && (n.milestone || n.question))) return captionText(*progress.caption);
     if (n.milestone) return milestoneSentence(*n.milestone, trace);
+    if (progress.asking) return lessonText(progress.asking->question->text);
     return n.question && inLesson ? narrate(*n.question, trace) : QString();
 }
 

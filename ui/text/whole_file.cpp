@@ -12,7 +12,7 @@ QString writeWholeFile(const QString& path, const QByteArray& bytes) {
     QSaveFile file(path);
     // Without a buffer: commit() would not notice that its last bytes found no room.
     const bool written = file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) && file.write(bytes) == bytes.size() && file.flush();
-    const QString why = file.errorString();
+    QString why = file.errorString();
     if (!written) return why;
     return file.commit() ? QString() : file.errorString();
 }

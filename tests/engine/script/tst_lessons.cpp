@@ -105,7 +105,7 @@ private slots:
                 yes += q.choices[q.right].text.starts_with("Yes, ") ? 1 : 0;
                 no += q.choices[q.right].text.starts_with("No, ") ? 1 : 0;
             }
-        for (std::size_t i = 0; i < 3; ++i) QVERIFY2(rightAt.at(i) * 6 >= places.size() && rightAt.at(i) * 2 < places.size(), qPrintable(places));
+        for (std::size_t i = 0; i < 3; ++i) QVERIFY2(rightAt.at(i) * 6LL >= places.size() && rightAt.at(i) * 2LL < places.size(), qPrintable(places));
         QVERIFY2(!places.contains(QRegularExpression("(.)\\1{3}")), qPrintable(places));
         QVERIFY2(yes > 0 && std::abs(yes - no) <= 1, qPrintable(QString("yes %1, no %2").arg(yes).arg(no)));
     }

@@ -3,6 +3,7 @@
 #include "tests/ui/widgets/phone_clients.h"
 #include "tests/ui/widgets/question_window.h"
 #include "ui/models/curriculum.h"
+#include "ui/models/narration.h"
 #include "ui/widgets/class_copy.h"
 #include "ui/widgets/inspector_panel.h"
 #include "ui/widgets/message_bar.h"
@@ -86,6 +87,29 @@ private slots:
             press(Qt::Key_M, Qt::AltModifier);
             QCOMPARE(tile(1).isVisible(), seen);
         }
+    }
+
+    void optionsNeverStandWithoutWordsAboveThem() {
+        QVERIFY(m_window->documents().openReadyLesson());
+        for (int i = 0; i < 2; ++i) press(Qt::Key_Space);
+        for (std::int64_t step = view().step; step > 0; --step) {
+            m_window->client().seek(step);
+            rest();
+            QVERIFY2(!headline().isEmpty(), qPrintable(QString::number(step)));
+        }
+    }
+
+    void aComparisonTellsNoAnswerThatItHasJumpedTo() {
+        m_window->documents().open(tests::scriptOf(QString(kLesson).replace("run 1s", "run 5s").toStdString()));
+        m_window->client().nextBeat();
+        m_window->client().execute(CrashServer{ServerId{1}});
+        m_window->client().runAtOnce(tests::scriptOf("servers 3\nrun 15001ms").statements.front());
+        rest();
+        press(Qt::Key_D);
+        QVERIFY(m_window->feed().progress().comparison);
+        const TraceFeed& lesson = m_window->feed().beside();
+        const Narration n = narrationOf(lesson.trace());
+        QVERIFY(n.text && !headlineOf(n, lesson).contains("Equal logs"));
     }
 
     void handsAreCountedWithTabAndWithWideDigits() {
