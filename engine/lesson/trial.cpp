@@ -40,10 +40,21 @@ bool isSameLine(const Statement& one, const Statement& other) {
     return goalOf(one).empty() ? one.source == other.source : goalOf(one) == goalOf(other);
 }
 
+/// The question has told of its deeds as done: no call may fail while another deed is still to come.
+bool keepsPremise(const PlayedRun& run, EventId since) {
+    bool hasFailed = false;
+    return run.player.leftOut() == 0 && !run.lab.anyEvent(since, [&](const Event& e) {
+        hasFailed = hasFailed || (e.kind == EventKind::ClientReply && e.args[3] != 0);
+        return hasFailed && e.kind == EventKind::Command;
+    });
+}
+
+bool looksAlike(const ServerView& a, const ServerView& b) { return a.life == b.life && a.state == b.state && a.lastProcessed == b.lastProcessed; }
+
 class Trial {
 public:
-    Trial(const PlayedRun& run, const QuestionLines& lines, Retold before, std::size_t option, const Wording& wording)
-        : m_lines(lines), m_option(option), m_wording(wording), m_firstLeader(before.firstLeader) {
+    Trial(const PlayedRun& run, const Lab& asked, const QuestionLines& lines, Retold before, std::size_t option, const Wording& wording)
+        : m_lines(lines), m_option(option), m_wording(wording), m_firstLeader(before.firstLeader), m_asked(asked.view().servers) {
         const Script& lesson = run.player.script();
         m_base.file = lesson.file;
         m_base.title = lesson.title;
@@ -71,6 +82,8 @@ public:
 
 private:
     const std::string& text() const { return m_lines.choices[m_option].option->text; }
+
+    bool isByAuthor() const { return !m_lines.choices[m_option].tries.empty(); }
 
     /// A goal that does not come any more is waited for as long as an election may take.
     void addToBase(Statement statement) {
@@ -117,11 +130,14 @@ private:
         for (std::int64_t last = INT64_MAX; !run.player.atEnd();) {
             const Unit unit = run.player.next();
             if (unit == Unit::Failed) return run.player.problem();
+            // A rule whose lack has done harm before the question is not the reason of its answer.
+            const bool lacksRule = unit == Unit::Say && !isByAuthor() && script.scenario != m_base.scenario;
+            if (lacksRule && !std::ranges::equal(run.lab.view().servers, m_asked, looksAlike)) return say::noWayToMakeRight;
             if (unit == Unit::Say) since = run.lab.trace().size(), last = run.lab.step() + Question::kMostSteps;
             if (run.lab.step() > last) return say::revealIsTooFar(Question::kMostSteps);
         }
         const auto holds = optionThatHolds(m_lines, run.lab, since);
-        if (const auto* which = std::get_if<std::size_t>(&holds); which && *which == m_option) return {};
+        if (const auto* which = std::get_if<std::size_t>(&holds); which && *which == m_option) return isByAuthor() || keepsPremise(run, since) ? Phrase() : Phrase(say::noWayToMakeRight);
         if (run.player.leftOut() > 0) return run.player.takeNotes().back();
         if (const auto* why = std::get_if<Phrase>(&holds)) return *why;
         return say::otherOptionHolds(script::quoted(m_lines.choices[std::get<std::size_t>(holds)].option->text), script::quoted(text()));
@@ -131,7 +147,8 @@ private:
     std::size_t m_option;
     const Wording& m_wording;
     ServerId m_firstLeader;
-    Script m_base;  ///< with an empty text where the question was
+    std::vector<ServerView> m_asked;  ///< at the question
+    Script m_base;                    ///< with an empty text where the question was
 };
 
 /// The rules first: that an answer is wrong is mostly their doing.
@@ -156,7 +173,7 @@ std::variant<Script, Phrase> trialOf(const PlayedRun& run, const Question& quest
     asked.player.leave();
     std::optional<Retold> before = retold(asked);
     if (!before) return Phrase(say::tooLongToVary);
-    const Trial trial(run, *lines, std::move(*before), option, wording);
+    const Trial trial(run, asked.lab, *lines, std::move(*before), option, wording);
 
     const std::vector<const Statement*>& tries = lines->choices[option].tries;
     if (!tries.empty()) {

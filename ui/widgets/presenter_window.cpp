@@ -12,7 +12,9 @@
 #include "ui/widgets/presenter_votes.h"
 #include "ui/widgets/run_actions.h"
 
+#include <QEvent>
 #include <QScrollArea>
+#include <QTimer>
 #include <QToolButton>
 
 namespace zab {

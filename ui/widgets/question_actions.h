@@ -2,6 +2,7 @@
 // What can be done at a question, by the same keys in the class's window and on the lecturer's own screen.
 #pragma once
 
+#include "engine/base/types.h"
 #include "ui/widgets/workbench.h"
 
 #include <QAction>

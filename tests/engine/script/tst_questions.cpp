@@ -148,6 +148,14 @@ private slots:
         QVERIFY(english(std::get<Phrase>(trialOf(run, q, 3, english))).find("does not hold") != std::string::npos);
     }
 
+    void theLabMakesNoOptionRightByLettingTheQuestionsOwnCallsFail() {
+        PlayedRun run(scriptOf(kServing + "ask \"C1 creates /a and freezes. Is it there?\"\noption \"Yes\" holds znode /a on S3\noption \"No\" believes \"x\" holds otherwise\n"
+                                          "C1 create /a\nrun until C1 reply OK\nfreeze C1\nrun 1s\nreveal \"Yes.\"\n"));
+        const Question q = questionsAhead(run).at(0);
+        run.player.seek(q.revealedStep);
+        QVERIFY(std::holds_alternative<Phrase>(trialOf(run, q, 1, english)));
+    }
+
     void aRunGoesOnWithAQuestionThatNoFileHas() {
         PlayedRun run(scriptOf(kServing + "say \"Here.\"\ncrash S1\nsay \"Never.\""));
         run.player.nextBeat();
