@@ -25,6 +25,11 @@ bool isSameLesson(const Script& a, const Script& b) {
 /// A branch of a file, as the file has it.
 bool isOfFile(const BranchInfo& b) { return b.parent != kNone && b.leftAt == kNoEvent && !b.variation && b.deeds.empty(); }
 
+/// A sequential znode gets another name.
+void notePath(BranchInfo& info, const Command* command) {
+    if (const auto* call = std::get_if<ClientCall>(command); call && isValidPath(call->request.path) && !isSequential(call->request.mode)) info.path = call->request.path;
+}
+
 }  // namespace
 
 BranchInfo& Branches::add(std::unique_ptr<PlayedRun> run, int parent) {
@@ -129,6 +134,7 @@ void Branches::addTrial(Script script) {
     BranchInfo& info = add(runOf(std::move(script)), m_shownId);
     run(info.id).player.nextBeat();
     info.name = info.script->branch;
+    info.path = m_all.at(m_shownId).info.path;
     info.leftAt = 0;  // its set-up may be another one
     info.text = shown().player.saysDone();
 }
@@ -138,6 +144,7 @@ void Branches::addSequel(const std::vector<Statement>& statements) {
     m_all.at(m_shownId).isReplaced = origin != m_shownId;
     BranchInfo& info = addCopy(origin);
     m_all.at(info.id).isSequel = true;
+    for (const Statement& statement : statements) notePath(info, std::get_if<Command>(&statement.what));
     run(info.id).player.goOnWith(statements);
     info.script = run(info.id).player.sharedScript();
     if (const auto text = std::ranges::find_if(statements, textOf); text != statements.end()) info.name = textOf(*text)->text;
@@ -204,8 +211,7 @@ Phrase Branches::execute(const Command& command) {
     const std::int64_t step = shown().lab.step();
     if (Phrase why = shown().player.execute(command); !why.empty()) return why;
     BranchInfo& info = m_all.at(m_shownId).info;
-    // A sequential znode gets another name.
-    if (const auto* call = std::get_if<ClientCall>(&command); call && isValidPath(call->request.path) && !isSequential(call->request.mode)) info.path = call->request.path;
+    notePath(info, &command);
     info.deeds.push_back({step, shown().lab.commands().back().line});
     if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin() + 1);
     if (m_both) pairUp();

@@ -49,6 +49,11 @@ bool keepsPremise(const PlayedRun& run, EventId since) {
     });
 }
 
+bool hasDeedAhead(const ScriptPlayer& player) {
+    const std::vector<Statement>& all = player.script().statements;
+    return std::any_of(all.begin() + static_cast<std::ptrdiff_t>(player.beat()), all.end(), [](const Statement& s) { return std::holds_alternative<Command>(s.what) && !textOf(s); });
+}
+
 bool looksAlike(const ServerView& a, const ServerView& b) { return a.life == b.life && a.state == b.state && a.lastProcessed == b.lastProcessed; }
 
 class Trial {
@@ -130,6 +135,7 @@ private:
         for (std::int64_t last = INT64_MAX; !run.player.atEnd();) {
             const Unit unit = run.player.next();
             if (unit == Unit::Failed) return run.player.problem();
+            if (!isByAuthor() && !run.player.takeNotes().empty() && hasDeedAhead(run.player)) return say::noWayToMakeRight;  // a wait has been in vain
             // A rule whose lack has done harm before the question is not the reason of its answer.
             const bool lacksRule = unit == Unit::Say && !isByAuthor() && script.scenario != m_base.scenario;
             if (lacksRule && !std::ranges::equal(run.lab.view().servers, m_asked, looksAlike)) return say::noWayToMakeRight;
@@ -138,7 +144,7 @@ private:
         }
         const auto holds = optionThatHolds(m_lines, run.lab, since);
         if (const auto* which = std::get_if<std::size_t>(&holds); which && *which == m_option) return isByAuthor() || keepsPremise(run, since) ? Phrase() : Phrase(say::noWayToMakeRight);
-        if (run.player.leftOut() > 0) return run.player.takeNotes().back();
+        if (isByAuthor() && run.player.leftOut() > 0) return run.player.takeNotes().back();
         if (const auto* why = std::get_if<Phrase>(&holds)) return *why;
         return say::otherOptionHolds(script::quoted(m_lines.choices[std::get<std::size_t>(holds)].option->text), script::quoted(text()));
     }

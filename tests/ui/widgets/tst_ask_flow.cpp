@@ -47,6 +47,16 @@ private slots:
         QTRY_VERIFY(progress().asking && progress().asking->stage == Asking::Stage::Revealed);
     }
 
+    void theCardsShowTheZnodeThatIsAskedAbout() {
+        open("C1 connect S1\nrun until quiet\n");
+        for (int i = 0; i < 18 && !(progress().asking && progress().asking->question->text.find("/new") != std::string::npos); ++i) {
+            const int before = progress().branch.id;
+            press(Qt::Key_A);
+            QTRY_VERIFY(progress().branch.id > before && progress().asking);
+        }
+        QCOMPARE(progress().branch.path, "/new");
+    }
+
     void whereNothingCanBeAskedTheWindowSaysWhatToDo() {
         open("freeze all\n");
         QString said;
