@@ -196,7 +196,11 @@ void FaqPage::choose(const FaqEntry* entry) {
 }
 
 void FaqPage::openRun(int text) {
-    if (text == 0 || !m_documents.open(m_chosen->path())) return;
+    std::optional<Script> script = text > 0 ? faqScript(*m_chosen) : std::nullopt;
+    if (!script) return;
+    // A student asks in the middle of a lesson, to which L leads back. Only a file with branches needs the place of the lesson.
+    if (script->others.empty()) m_documents.openBeside(std::move(*script));
+    else m_documents.open(m_chosen->path());
     for (int i = 0; i < text; ++i) m_bench.client.nextBeat();
     // Desktops keep a window above its parent. On another screen it may stay.
     if (frameGeometry().intersects(m_window.frameGeometry())) hide();

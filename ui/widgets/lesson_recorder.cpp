@@ -135,7 +135,7 @@ void LessonRecorder::connectParts() {
         connect(key, &QShortcut::activated, add, &QPushButton::click);
     }
     connect(m_back, &QPushButton::clicked, &m_draft, &LessonDraft::comeBack);
-    connect(m_move, &QPushButton::clicked, this, [this] { m_draft.moveHere(m_selected); });
+    connect(m_move, &QPushButton::clicked, this, &LessonRecorder::moveHere);
     connect(m_delete, &QPushButton::clicked, this, [this] { m_draft.remove(m_selected); });
     connect(m_undo, &QPushButton::clicked, this, [this] { select(m_draft.undo()); });
     connect(m_anew, &QPushButton::clicked, this, &LessonRecorder::askToStartAnew);
@@ -209,12 +209,29 @@ bool LessonRecorder::eventFilter(QObject* watched, QEvent* event) {
     return false;
 }
 
-void LessonRecorder::addHere(Say::Kind kind) {
-    m_bench.client.pause();
+std::string LessonRecorder::offeredText() const {
     Narration told = narrationOf(m_bench.feed.trace());
     told.text = told.question = nullptr;  // what a lesson has said there is an entry already
-    const bool isOffered = kind != Say::Kind::Question && m_bench.feed.trace().size() > 0;
-    select(m_draft.add(kind, isOffered ? headlineOf(told, m_bench.feed).toStdString() : std::string()));
+    return m_bench.feed.trace().size() > 0 ? headlineOf(told, m_bench.feed).toStdString() : std::string();
+}
+
+/// Words that were offered tell of their moment: unless somebody has changed them, they give way to those of the new one.
+void LessonRecorder::moveHere() {
+    const int id = m_selected;
+    m_draft.moveHere(id);
+    const LessonDraft::Item* item = m_draft.find(id);
+    if (!item || !m_offered.contains(id) || m_offered.value(id) != item->entry.text) return;
+    recording::Entry entry = item->entry;
+    entry.text = m_offered[id] = offeredText();
+    m_draft.change(id, std::move(entry));
+}
+
+void LessonRecorder::addHere(Say::Kind kind) {
+    m_bench.client.pause();
+    const std::string offered = kind == Say::Kind::Question ? std::string() : offeredText();
+    const int id = m_draft.add(kind, offered);
+    if (!offered.empty()) m_offered.insert(id, offered);
+    select(id);
     activateWindow();
     m_editor->beginTyping();
 }

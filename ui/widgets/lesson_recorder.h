@@ -4,6 +4,7 @@
 
 #include "ui/widgets/lesson_recorder_draft.h"
 
+#include <QHash>
 #include <QWidget>
 
 #include <array>
@@ -51,7 +52,9 @@ private:
     void placeBeside();
     void makeRoom();
     void setRoom(int pixels);
+    std::string offeredText() const;
     void addHere(Say::Kind kind);
+    void moveHere();
     void select(int id);
     void goToRow(const QListWidgetItem* row);
     void askToStartAnew();
@@ -73,6 +76,7 @@ private:
     LessonEntryEditor* m_editor;
     QScrollArea* m_scroll;
     QLabel *m_away, *m_verdict, *m_status;
+    QHash<int, std::string> m_offered;  ///< by the id of a text
     QPushButton *m_back, *m_move, *m_delete, *m_undo, *m_anew, *m_try, *m_save;
     std::shared_ptr<const recording::Tape> m_worded;
     QStringList m_deedWords;        ///< of that tape

@@ -103,6 +103,7 @@ private slots:
             QVERIFY(m_page->isHidden());
             QTRY_VERIFY(m_window->isActiveWindow());
         }
+        QVERIFY(m_window->feed().progress().branch.id != BranchInfo::kLesson);  // that waits for L
     }
 
     void everyQuestionOpensAtItsMoment() {
