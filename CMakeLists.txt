@@ -148,6 +148,8 @@ if(NOT ZAB_PURE_ENGINE)
     zab_library(zab_ui_core FOLDERS ui/bridge ui/lens ui/models ui/scene ui/text ui/theme LINK zab_host zab_resources Qt6::Gui)
     zab_library(zab_ui FOLDERS ui/phones ui/widgets LINK zab_ui_core Qt6::Widgets Qt6::Svg QCustomPlotQt6::QCustomPlotQt6
         PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
+    # Widgets mostly call Qt, and what costs time in a frame stands below them: a third less to compile.
+    target_compile_options(zab_ui PRIVATE $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU,Clang>>:-O1>)
 endif()
 
 # --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------

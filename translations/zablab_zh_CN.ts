@@ -7246,14 +7246,6 @@
         <translation>分布式锁：释放时会唤醒谁？</translation>
     </message>
     <message>
-        <source>Next C1 releases the lock. How many of the three waiting clients wake up?</source>
-        <translation>接下来 C1 释放锁。等待的三个客户端中，有几个会被唤醒？</translation>
-    </message>
-    <message>
-        <source>One. Each client watches only the znode before its own, so there is no herd effect, even if a thousand wait.</source>
-        <translation>一个。每个客户端只监听自己前面的那个节点，即使有一千个在等，也没有羊群效应。</translation>
-    </message>
-    <message>
         <source>C2 has the lock. C3 watches C2&apos;s znode, and C4 watches C3&apos;s.</source>
         <translation>C2 持有锁。C3 监听 C2 的节点，C4 监听 C3 的节点。</translation>
     </message>
@@ -7300,22 +7292,6 @@
     <message>
         <source>Only Eureka, from the copy that C2 has fetched. ZooKeeper does not serve here: one server of three is not a quorum.</source>
         <translation>只有 Eureka，用的是 C2 先前拉取的列表。ZooKeeper 在这一边不再服务：三台中只有一台，未过半。</translation>
-    </message>
-    <message>
-        <source>Eureka has named both shops, and C2 is calling shop3, on the other side. Will C2 get to a shop?</source>
-        <translation>Eureka 给出了两家商店，C2 正在调用另一边的 shop3。C2 最终能连上一家商店吗？</translation>
-    </message>
-    <message>
-        <source>Yes. C2 called shop3 in vain, and then shop1. A list that is partly wrong can still lead to a shop.</source>
-        <translation>能。C2 调用 shop3 失败后，改为调用 shop1。即使列表有一部分是错的，C2 也可能找到商店。</translation>
-    </message>
-    <message>
-        <source>On the larger side both registries have answered C4. ZooKeeper names only shop3, which C4 can reach. Eureka still names both.</source>
-        <translation>在多数派一边，两个注册中心都应答了 C4。ZooKeeper 只给出 C4 能连上的 shop3，Eureka 仍给出两家。</translation>
-    </message>
-    <message>
-        <source>To find a shop, an old list is better than none. For a lock it would be a disaster.</source>
-        <translation>查找商店时，旧列表总比没有强。换成锁，这就是灾难。</translation>
     </message>
     <message>
         <source>Which comes first: the notification or the new data?</source>
@@ -7926,18 +7902,6 @@
         <translation>从 ZooKeeper 3.6 起，addWatch 可以注册持久监听，但它的通知同样不带数据。</translation>
     </message>
     <message>
-        <source>The customers here ask ZooKeeper every time, but keep a copy of Eureka&apos;s list.</source>
-        <translation>这里的顾客每次都重新询问 ZooKeeper，而 Eureka 的列表会缓存在本地。</translation>
-    </message>
-    <message>
-        <source>ZooKeeper stays consistent: its minority stops once it notices the partition. Eureka stays available, and may be wrong.</source>
-        <translation>ZooKeeper 保证一致：少数派察觉网络分区后就停止服务。Eureka 保证可用，但可能答错。</translation>
-    </message>
-    <message>
-        <source>A ZooKeeper client can keep a copy, too, as Curator does. Then it has an answer, and may be just as wrong.</source>
-        <translation>ZooKeeper 客户端也可以缓存列表，Curator 就是这样。这时它也有答案，但同样可能答错。</translation>
-    </message>
-    <message>
         <source>It does: C2&apos;s write is 2.1, and it is delivered, though 2.0 of the same leader is not. LocalPrimaryOrder is violated. Now the leader crashes, and S2 starts. The promised epoch is still 1. Which epoch will the next leader take?</source>
         <translation>顺利：C2 的写是 2.1，它被交付了，而同一个 leader 的 2.0 没有。LocalPrimaryOrder 被违反。现在 leader 崩溃，S2 启动。承诺过的 epoch 仍是 1。下一任 leader 会取哪个 epoch？</translation>
     </message>
@@ -8288,10 +8252,6 @@
     <message>
         <source>S3: it has the larger id</source>
         <translation>S3：myid 较大</translation>
-    </message>
-    <message>
-        <source>Compare the two logs as they are now, not as they were.</source>
-        <translation>比较两份日志现在的样子，而不是原来的样子。</translation>
     </message>
     <message>
         <source>Point at S2 and S3: both end at 2.2 now. After the last answer some believe that the id never counts.</source>
@@ -9046,24 +9006,8 @@
         <translation>指出两个线程：一个忙，一个闲。做完上一题，很多人会以为什么都得等。</translation>
     </message>
     <message>
-        <source>One wakes up</source>
-        <translation>唤醒一个</translation>
-    </message>
-    <message>
-        <source>Three wake up</source>
-        <translation>唤醒三个</translation>
-    </message>
-    <message>
-        <source>Every waiting client watches the holder.</source>
-        <translation>等锁的客户端都监听持有者。</translation>
-    </message>
-    <message>
         <source>all waiting clients watch the holder, which causes the herd effect</source>
         <translation>等待的客户端都监听持有者，这就是羊群效应</translation>
-    </message>
-    <message>
-        <source>How many of them can get the lock next? Which znode does each need to watch?</source>
-        <translation>接下来能拿到锁的有几个？每个客户端需要监听哪个节点？</translation>
     </message>
     <message>
         <source>Let the class read the four numbers aloud. Those who know notifyAll say three: ask what a thousand clients would do then.</source>
@@ -9212,34 +9156,6 @@
     <message>
         <source>Point at the last answer of each registry to C2. After lesson 11 many say both: S1 serves reads only while it follows a leader.</source>
         <translation>指出两个注册中心上一次给 C2 的应答。学完第 11 课，很多人会选两个都应答：可 S1 只有在跟随 leader 时才处理读请求。</translation>
-    </message>
-    <message>
-        <source>Yes, C2 reaches a shop</source>
-        <translation>能，C2 连上一家商店</translation>
-    </message>
-    <message>
-        <source>No, C2 reaches no shop</source>
-        <translation>不能，C2 一家也连不上</translation>
-    </message>
-    <message>
-        <source>One wrong address makes the whole list useless.</source>
-        <translation>错了一个地址，整个列表就没用了。</translation>
-    </message>
-    <message>
-        <source>shop1 has crashed too, so both addresses are wrong</source>
-        <translation>shop1 也崩溃了，两个地址都是错的</translation>
-    </message>
-    <message>
-        <source>C2 cannot see the partition. How does it learn that an address is wrong, and what then?</source>
-        <translation>C2 看不到网络分区。它怎样才知道一个地址是错的？知道之后呢？</translation>
-    </message>
-    <message>
-        <source>Point at the two addresses, and at the call across the partition. Ask what the wrong address costs C2: one second.</source>
-        <translation>指出两个地址，以及那次跨越网络分区的调用。问问大家：错误的地址让 C2 付出了什么？一秒钟。</translation>
-    </message>
-    <message>
-        <source>That is CAP: in a partition (P), a system can stay consistent (C) or available on every side (A), but not both.</source>
-        <translation>这就是 CAP：网络分区（P）时，系统要么保持一致（C），要么两边都可用（A），不能兼得。</translation>
     </message>
     <message>
         <source>Does a client get the timeout that it asks for?</source>
@@ -9944,6 +9860,98 @@
     <message>
         <source>Yes, it has the lock</source>
         <translation>拿到了</translation>
+    </message>
+    <message>
+        <source>Compare the last zxids of the two as they are now, not as they were.</source>
+        <translation>比较两台服务器现在的最后一个 zxid，而不是以前的。</translation>
+    </message>
+    <message>
+        <source>None of them</source>
+        <translation>都不读</translation>
+    </message>
+    <message>
+        <source>One of them</source>
+        <translation>只有一个</translation>
+    </message>
+    <message>
+        <source>All of them</source>
+        <translation>全都读</translation>
+    </message>
+    <message>
+        <source>Do the servers know what a lock is? And which znode does each client watch?</source>
+        <translation>服务器知道什么是锁吗？每个客户端监听的是哪个节点？</translation>
+    </message>
+    <message>
+        <source>One. Only C2 watched C1&apos;s znode: it woke up, read the list and is first now. So there is no herd effect.</source>
+        <translation>只有一个。只有 C2 监听 C1 的节点：它被唤醒，读了列表，发现自己排第一。所以没有羊群效应。</translation>
+    </message>
+    <message>
+        <source>The customers C2 and C4 ask ZooKeeper every time, but keep a copy of Eureka&apos;s list.</source>
+        <translation>顾客 C2 和 C4 每次都去问 ZooKeeper，但会缓存 Eureka 的列表。</translation>
+    </message>
+    <message>
+        <source>C2 called shop3 in vain, and then shop1. A list that is partly wrong can still lead to a shop.</source>
+        <translation>C2 调用 shop3 没有成功，接着调用了 shop1。列表即使部分有误，也仍能找到商店。</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode stays as long as its client runs.</source>
+        <translation>只要客户端还在运行，它的临时节点就一直在。</translation>
+    </message>
+    <message>
+        <source>the session timeout is 40 seconds, longer than the partition so far</source>
+        <translation>会话超时是 40 秒，比网络分区至今的时间长</translation>
+    </message>
+    <message>
+        <source>The znode of shop1 is ephemeral. When did the leader last hear of its session?</source>
+        <translation>shop1 的节点是临时节点。leader 上一次收到它的会话消息是什么时候？</translation>
+    </message>
+    <message>
+        <source>Point at shop1, which runs and has served C2. The leader cannot tell a client that is cut off from one that has crashed.</source>
+        <translation>指向 shop1：它还在运行，刚为 C2 提供过服务。leader 分不清客户端是被隔开了，还是崩溃了。</translation>
+    </message>
+    <message>
+        <source>That is CAP: in a partition (P), ZooKeeper stays consistent (C) and its minority stops. Eureka stays available (A).</source>
+        <translation>这就是 CAP：网络分区（P）时，ZooKeeper 保持一致（C），少数派停止服务；Eureka 保持可用（A）。</translation>
+    </message>
+    <message>
+        <source>The partition has healed, and both agree again. To find a shop, an old list is better than none; for a lock it is not.</source>
+        <translation>网络分区已恢复，两者又一致了。找商店时，旧列表好过没有；对锁来说则不然。</translation>
+    </message>
+    <message>
+        <source>Next C1 releases the lock. How many clients read the list again?</source>
+        <translation>接下来 C1 释放锁。有几个客户端会重新读取节点列表？</translation>
+    </message>
+    <message>
+        <source>ZooKeeper hands the lock on.</source>
+        <translation>ZooKeeper 会把锁直接交给下一个。</translation>
+    </message>
+    <message>
+        <source>the other three have given up, so nobody watches</source>
+        <translation>另外三个都已放弃，所以没人监听</translation>
+    </message>
+    <message>
+        <source>C5 keeps a copy of ZooKeeper&apos;s list, as Curator does. So it has an answer, too, and one as old as Eureka&apos;s.</source>
+        <translation>C5 像 Curator 那样缓存着 ZooKeeper 的列表，所以它也有答案，只是和 Eureka 的一样旧。</translation>
+    </message>
+    <message>
+        <source>shop1 runs, but is cut off from the leader. Next C4 asks on the leader&apos;s side. Has shop1 left ZooKeeper&apos;s list?</source>
+        <translation>shop1 仍在运行，但连不上 leader。接下来 C4 在 leader 一侧查询。shop1 从 ZooKeeper 的列表里消失了吗？</translation>
+    </message>
+    <message>
+        <source>No, both shops are in it</source>
+        <translation>没有，两家都还在</translation>
+    </message>
+    <message>
+        <source>Yes, only shop3 is in it</source>
+        <translation>是的，只剩 shop3</translation>
+    </message>
+    <message>
+        <source>Yes. The session of shop1 has expired, and its znode has gone. Eureka still names both shops.</source>
+        <translation>是的。shop1 的会话已过期，它的节点已被删除。Eureka 仍然列出两家商店。</translation>
+    </message>
+    <message>
+        <source>Everybody watches the holder.</source>
+        <translation>等锁的客户端都监听持有者。</translation>
     </message>
 </context>
 <context>
@@ -17898,6 +17906,14 @@ S%1 多一次写入</translation>
         <source>How ZooKeeper works, §%1</source>
         <translation>ZooKeeper 的工作原理，§%1</translation>
     </message>
+    <message>
+        <source>Why is that the answer?</source>
+        <translation>为什么是这个答案？</translation>
+    </message>
+    <message>
+        <source>The deciding event in detail</source>
+        <translation>起决定作用的事件（详情）</translation>
+    </message>
 </context>
 <context>
     <name>zab::LampButton</name>
@@ -18747,6 +18763,10 @@ S%1 多一次写入</translation>
         <source>What do you think? Page Down goes on.</source>
         <translation>你怎么看？按 Page Down 继续。</translation>
     </message>
+    <message>
+        <source>Right-click a server to try a fault of your own.</source>
+        <translation>右键单击一台服务器，自己试一个故障。</translation>
+    </message>
 </context>
 <context>
     <name>zab::OptionTile</name>
@@ -18793,6 +18813,10 @@ S%1 多一次写入</translation>
     <message>
         <source>your first choice</source>
         <translation>你最初的选择</translation>
+    </message>
+    <message>
+        <source>your second choice</source>
+        <translation>你的第二次选择</translation>
     </message>
 </context>
 <context>
@@ -20450,12 +20474,16 @@ S%1 多一次写入</translation>
         <translation>欢迎回来。</translation>
     </message>
     <message>
-        <source>%1 Right on the first try: %2 of %3.</source>
-        <translation>%1共 %3 题，一次答对 %2 题。</translation>
-    </message>
-    <message>
         <source>No class in front of you? Questions can wait for your answer, and give hints.</source>
         <translation>不是在上课？问题可以等你作答，还会给出提示。</translation>
+    </message>
+    <message>
+        <source>%1 You have %2 of %3 right.</source>
+        <translation>%1 共 %3 题，你答对了 %2 题。</translation>
+    </message>
+    <message>
+        <source>Questions that you still have wrong: %1</source>
+        <translation>仍未答对的问题：%1</translation>
     </message>
 </context>
 <context>
@@ -21052,6 +21080,18 @@ S%1 多一次写入</translation>
     <message>
         <source>The next future as B</source>
         <translation>把下一个分支作为 B</translation>
+    </message>
+    <message>
+        <source>Back to your run</source>
+        <translation>回到你的运行</translation>
+    </message>
+    <message>
+        <source>Back to your run (L)</source>
+        <translation>回到你的运行（L）</translation>
+    </message>
+    <message>
+        <source>Back (L)</source>
+        <translation>返回（L）</translation>
     </message>
 </context>
 <context>

@@ -8,8 +8,10 @@
 #include "engine/compare/variation.h"
 #include "engine/lab/cluster_view.h"
 #include "engine/lesson/question.h"
+#include "engine/script/cue.h"
 #include "engine/trace/trace.h"
 
+#include <bitset>
 #include <cstdint>
 #include <memory>
 #include <mutex>
@@ -81,6 +83,7 @@ struct Asking {
     enum class Stage : std::uint8_t { Open, Playing, Revealed };
     std::shared_ptr<const Question> question;   ///< the same object for as long as its branch lives; never a broken one
     Stage stage = Stage::Open;
+    std::bitset<Option::kMost> canBeTried{};    ///< the options for which a change is known that makes them right; it is looked for at the reveal
     bool operator==(const Asking&) const = default;
 };
 

@@ -2,6 +2,7 @@
 #include "engine/host/branches.h"
 
 #include "engine/base/phrases.h"
+#include "engine/lesson/trial.h"
 #include "engine/tree/paths.h"
 
 #include <algorithm>
@@ -131,6 +132,8 @@ BranchInfo& Branches::addCopy(int of) {
 }
 
 void Branches::addTrial(Script script) {
+    for (const BranchInfo& b : infos())  // the same one once more takes its place
+        if (b.parent == m_shownId && !b.kept && b.leftAt == 0 && b.name == script.branch && b.text == shown().player.saysDone()) prune(b.id);
     BranchInfo& info = add(runOf(std::move(script)), m_shownId);
     run(info.id).player.nextBeat();
     info.name = info.script->branch;
@@ -167,7 +170,9 @@ std::vector<Phrase> Branches::answerQuestions(const std::function<bool()>& gives
         if (givesUp && givesUp()) return {say::answersNotSought};
         branch.questions.emplace();
         for (Question& question : found) {
-            if (question.problem.empty()) branch.questions->push_back(std::make_shared<const Question>(std::move(question)));
+            std::bitset<Option::kMost> written;
+            for (std::size_t i = 0; i < question.choices.size(); ++i) written[i] = question.choices[i].hasTry && i != question.right;
+            if (question.problem.empty()) branch.questions->push_back({std::make_shared<const Question>(std::move(question)), written});
             else branch.info.broken.push_back(std::move(question.problem));
         }
         problems.insert(problems.end(), branch.info.broken.begin(), branch.info.broken.end());
@@ -179,12 +184,23 @@ std::optional<Asking> Branches::askingOf(int id) const {
     const Branch& branch = m_all.at(id);
     if (!branch.questions || m_both) return std::nullopt;
     const std::int64_t step = branch.run->lab.step();
-    for (const auto& question : *branch.questions) {
-        if (step == question->askedStep) return Asking{question, Asking::Stage::Open};
-        if (step == question->revealedStep) return Asking{question, Asking::Stage::Revealed};
-        if (step > question->askedStep && step < question->revealedStep) return Asking{question, Asking::Stage::Playing};
+    for (const auto& [question, canBeTried, sought] : *branch.questions) {
+        if (step == question->askedStep) return Asking{question, Asking::Stage::Open, canBeTried};
+        if (step == question->revealedStep) return Asking{question, Asking::Stage::Revealed, canBeTried};
+        if (step > question->askedStep && step < question->revealedStep) return Asking{question, Asking::Stage::Playing, canBeTried};
     }
     return std::nullopt;
+}
+
+bool Branches::seekTrial() {
+    const std::optional<Asking> at = empty() ? std::nullopt : askingOf(m_shownId);
+    if (!at || at->stage != Asking::Stage::Revealed) return false;
+    auto& [question, canBeTried, sought] = *std::ranges::find(*m_all.at(m_shownId).questions, at->question, &Answered::question);
+    while (sought < question->choices.size() && (canBeTried[sought] || sought == question->right)) ++sought;
+    if (sought == question->choices.size()) return false;
+    canBeTried[sought] = std::holds_alternative<Script>(trialOf(shown(), *question, sought, english));
+    ++sought;
+    return true;
 }
 
 /// The new future is B, and A stays A.

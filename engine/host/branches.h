@@ -48,6 +48,8 @@ public:
     /// Finds the answers of the scripts that were opened or added since; says which questions have none. See questionsAhead.
     std::vector<Phrase> answerQuestions(const std::function<bool()>& givesUp);
     std::optional<Asking> askingOf(int id) const;
+    /// At a reveal of the shown one: looks for a change that makes one more of the wrong options right. False if none was left. Costs a trialOf().
+    bool seekTrial();
     /// The lesson first. O(branches).
     std::vector<BranchInfo> infos() const;
 
@@ -61,12 +63,17 @@ public:
     const std::optional<Parting>& parting() const { return m_parting; }
 
 private:
+    struct Answered {
+        std::shared_ptr<const Question> question;
+        std::bitset<Option::kMost> canBeTried{};
+        std::size_t sought = 0;  ///< so many of its options
+    };
     struct Branch {
         BranchInfo info;
         std::unique_ptr<PlayedRun> run;
-        std::shared_ptr<const Script> lesson;                                     ///< that was open when it began
-        std::optional<std::vector<std::shared_ptr<const Question>>> questions{};  ///< none: nobody has looked yet
-        bool isSequel = false, isReplaced = false;                                ///< one that is replaced goes when another one is shown
+        std::shared_ptr<const Script> lesson;              ///< that was open when it began
+        std::optional<std::vector<Answered>> questions{};  ///< none: nobody has looked yet
+        bool isSequel = false, isReplaced = false;         ///< one that is replaced goes when another one is shown
     };
     BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
     BranchInfo& addCopy(int of);

@@ -221,8 +221,9 @@ void LabHost::carryOutRequest(const ToViolation& r) {
     else goOn(unit);
 }
 
-void LabHost::carryOutRequest(const Play&) {
+void LabHost::carryOutRequest(const Play& r) {
     startPlaying();
+    m_stopAtText = m_stopAtText || r.toText;
     if (!player().isPreparing()) return;
     goOn(player().nextBeat());
     takeBesideAlong();
@@ -434,6 +435,7 @@ void LabHost::handOver() {
     addBeside(batch);
     batch.samples = std::exchange(m_samples, {});
     batch.notices = std::exchange(m_notices, {});
+    if (batch.progress.asking && batch.progress.asking->stage == Asking::Stage::Revealed) QTimer::singleShot(0, this, &LabHost::seekTrials);
     if (m_slot.put(std::move(batch))) emit batchReady();
 }
 

@@ -76,6 +76,8 @@ private:
     bool backToQuestion();
     /// Between a question and its reveal play is as quick as it has to be: a class waits for its answer.
     void hurryToReveal();
+    /// For one option at a time, between the requests of a person.
+    void seekTrials();
     /// The shown run has jumped: the one beside it follows.
     void takeBesideAlong();
     Unit next(SimTime limit = kNever);

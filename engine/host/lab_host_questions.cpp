@@ -38,6 +38,15 @@ void LabHost::carryOutRequest(const BranchOff& r) {
     notice(Notice::Kind::Branch, {});
 }
 
+void LabHost::seekTrials() {
+    try {
+        if (m_broken || m_playing || !m_branches.seekTrial()) return;
+    } catch (const std::exception& e) {
+        broken(e.what());
+    }
+    handOver();
+}
+
 bool LabHost::backToQuestion() {
     const std::optional<Asking> at = asking();
     if (!at || at->stage != Asking::Stage::Revealed) return false;

@@ -55,7 +55,7 @@ struct SeekToTime { SimTime time; };                          ///< behind all th
 struct SeekToEvent { EventId event; };                        ///< to the end of the step that the event belongs to
 /// The script is played on to where a further property is violated; with `wanted`, to where this one is, whatever falls before.
 struct ToViolation { std::optional<Property> wanted = {}; };
-struct Play {};
+struct Play { bool toText = false; };                         ///< `toText`: it stops at the next text of the lesson
 struct Pause {};
 struct Cancel {};                                             ///< pause, and drop the goal of a person; see EngineThread::cancel
 struct SetPacing { Pacing pacing; bool readingPauses = true; };

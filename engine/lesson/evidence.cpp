@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lesson/evidence.h"
 
+#include "engine/lab/milestone.h"
 #include "engine/script/condition.h"
 #include "engine/script/until.h"
 
@@ -12,10 +13,11 @@ namespace {
 class EvidenceFinder {
 public:
     using K = EventKind;
-    explicit EvidenceFinder(const Lab& lab) : m_lab(lab) {}
+    EvidenceFinder(const Lab& lab, EventId since) : m_lab(lab), m_since(since) {}
 
     Evidence take() {
-        note([](const Event& e) { return !isNoise(e) && !isLessonText(e.kind); });
+        if (m_found.event == kNoEvent) note([](const Event& e) { return !isNoise(e) && !isLessonText(e.kind); });
+        completeStory();
         if (m_found.spots.empty()) add({m_decider});
         return std::move(m_found);
     }
@@ -26,7 +28,13 @@ public:
     void operator()(const that::EpochRuns&) { atServers({script::leaderOf(m_lab.world())}, {K::EpochDecided}); }
     void operator()(const that::HasEpoch& c) { atServers(c.servers, {K::CurrentEpochWritten}); }
     void operator()(const that::HasZxid& c) { atServers(c.servers, {K::TxnApplied, K::TxnReplayed}, c.zxid); }
-    void operator()(const that::Logged& c) { atServers(c.servers, {c.fsynced ? K::FsyncDone : K::LogAppended, K::LogTruncated}, c.zxid); }
+    void operator()(const that::Logged& c) {
+        const auto isOnDisk = [&](const Event& e) { return e.kind == K::FsyncDone && e.args[0] == c.zxid.value && std::ranges::count(c.servers, e.actor.server()) > 0; };
+        const Event* written = note(isOnDisk);
+        if (written) tell(written->id);  // also from before the question: that it was there then is the reason
+        if (written) atServers(c.servers, {}, c.zxid);
+        else atServers(c.servers, {K::LogAppended, K::LogTruncated}, c.zxid);
+    }
     void operator()(const that::Acks& c) {
         if (const Event* e = note([&](const Event& x) { return x.kind == K::AckCounted && x.args[0] == c.zxid.value; })) add({e->actor, c.zxid});
     }
@@ -82,10 +90,25 @@ private:
         for (EventId id = trace.size() - 1; id >= std::max(trace.firstKept(), trace.size() - kMostRead); --id) {
             if (!isIt(trace.at(id))) continue;
             if (m_found.event == kNoEvent) m_found.event = id;
+            if (id >= m_since || id == m_found.event) tell(id);
             return &trace.at(id);
         }
         return nullptr;
     }
+    void tell(EventId id) {
+        constexpr std::size_t kLongestStory = 5;
+        if (m_found.story.size() < kLongestStory && std::ranges::count(m_found.story, id) == 0) m_found.story.push_back(id);
+    }
+
+    void completeStory() {
+        const Trace& trace = m_lab.trace();
+        const auto isTold = [&](const Event& e) { return std::ranges::any_of(m_found.story, [&](EventId id) { return trace.at(id).kind == e.kind && trace.at(id).rule == e.rule; }); };
+        if (const Event* deed = trace.lastMoment(K::Command, trace.size()); deed && deed->id >= m_since && trace.has(deed->id)) tell(deed->id);
+        for (const Event* e = trace.find(m_found.event); e && e->id >= m_since; e = trace.find(e->cause))
+            if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e)) tell(e->id);
+        std::ranges::sort(m_found.story);
+    }
+
     void add(Evidence::Spot spot) {
         if (spot.actor != ActorId() && std::ranges::count(m_found.spots, spot) == 0) m_found.spots.push_back(std::move(spot));
     }
@@ -103,14 +126,15 @@ private:
     }
 
     const Lab& m_lab;
+    EventId m_since;
     Evidence m_found;
     ActorId m_decider;  ///< where a rule has decided is often not what it has decided about: ringed only if nothing else is
 };
 
 }  // namespace
 
-Evidence evidenceFor(const Expect& expect, const Lab& lab) {
-    EvidenceFinder finder(lab);
+Evidence evidenceFor(const Expect& expect, const Lab& lab, EventId since) {
+    EvidenceFinder finder(lab, since);
     for (const Condition& condition : expect.all) std::visit(finder, condition);
     return finder.take();
 }

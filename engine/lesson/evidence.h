@@ -22,11 +22,14 @@ struct Evidence {
     };
     std::vector<Spot> spots;
     EventId event = kNoEvent;
+    /// How it came about, in as many events as a class reads at once, oldest first. `event` is one of them.
+    std::vector<EventId> story{};
     bool operator==(const Evidence&) const = default;
 };
 
 /// The event is the newest one that has to do with the first condition that has any, else the newest one of all that is no text and no ping.
+/// The story has such an event for each condition, what was done from `since` on, and as far as there is room the decisions among the causes.
 /// Reads at most the newest 100,000 events.
-Evidence evidenceFor(const Expect& expect, const Lab& lab);
+Evidence evidenceFor(const Expect& expect, const Lab& lab, EventId since);
 
 }  // namespace zab

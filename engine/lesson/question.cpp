@@ -50,7 +50,7 @@ Phrase findAnswer(Question& question, const PlayedRun& run, const QuestionLines&
     question.revealedStep = silent.lab.step();
     const Option& right = *lines.choices[question.right].option;
     if (!right.belief.empty()) return say::rightOptionIsBelief(script::quoted(right.text));
-    question.evidence = evidenceFor(lines.because ? *lines.because : right.holds, silent.lab);
+    question.evidence = evidenceFor(lines.because ? *lines.because : right.holds, silent.lab, run.lab.trace().size());
     return problemWithSeeds(run, lines, question.right, otherSeeds);
 }
 
@@ -65,7 +65,7 @@ Question questionAt(const PlayedRun& run, int otherSeeds) {
     question.text = textOf(ask)->text;
     question.hint = lines->hint;
     question.reveal = textOf(script.statements[lines->revealAt])->text;
-    for (const QuestionLines::Choice& choice : lines->choices) question.choices.push_back({choice.option->text, choice.option->belief});
+    for (const QuestionLines::Choice& choice : lines->choices) question.choices.push_back({choice.option->text, choice.option->belief, !choice.tries.empty()});
     question.askAt = lines->askAt;
     question.revealAt = lines->revealAt;
     question.askedStep = run.lab.step() + 1;

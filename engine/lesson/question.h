@@ -20,6 +20,7 @@ struct Question {
     static constexpr std::int64_t kMostSteps = 200'000;
     struct Choice {
         std::string text, belief;
+        bool hasTry = false;  ///< its author has written a change that makes it right
         bool operator==(const Choice&) const = default;
     };
 

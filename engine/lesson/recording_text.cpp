@@ -2,6 +2,7 @@
 // From deeds and entries to the text of a lesson, and what its run says of them.
 #include "engine/base/check.h"
 #include "engine/base/phrases.h"
+#include "engine/lesson/claim_judge.h"
 #include "engine/lesson/question.h"
 #include "engine/lesson/recording_outcomes.h"
 #include "engine/lesson/recording_waits.h"
@@ -90,7 +91,7 @@ Phrase forTheAuthor(Phrase why) {
 class LessonWriter {
 public:
     LessonWriter(const Tape& tape, const std::vector<Entry>& entries, const Wording& wording, const GivesUp& givesUp)
-        : m_tape(tape), m_entries(entries), m_wording(wording), m_givesUp(givesUp), m_lab(tape.scenario), m_verdicts(entries.size()), m_isPaired(entries.size()) {
+        : m_tape(tape), m_entries(entries), m_wording(wording), m_givesUp(givesUp), m_lab(tape.scenario), m_claims(tape.scenario), m_verdicts(entries.size()), m_isPaired(entries.size()) {
         m_lab.keepNewest();
     }
 
@@ -107,6 +108,7 @@ public:
         closeQuestion();
         addRest();
         judge();
+        judgeClaims();
         return {std::move(m_text), std::move(m_verdicts)};
     }
 
@@ -144,6 +146,7 @@ private:
             if (givesUp()) return;
             const std::string line = formatCommand(deed.command);
             ZAB_CHECK(m_lab.execute(deed.command, line).empty());
+            m_claims.look(m_lab);
             const auto* start = std::get_if<StartServers>(&deed.command);
             const bool startsAll = start && std::ssize(start->servers) == m_tape.scenario.ensemble.serverCount() && std::ranges::is_sorted(start->servers, {}, &ServerId::value);
             m_text.append(startsAll ? "start all" : line).append("\n");
@@ -163,6 +166,8 @@ private:
         if (entry.kind != Say::Kind::Sentence) closeQuestion();
         if (asks) m_asked.emplace(i, m_lab);
         if (asks && hasOptions(i)) m_judged.push_back(i);
+        m_claims.nextText(m_lab);
+        m_claims.hear(claimsIn(entry.text), i, m_lab);
         Entry told = entry;
         if (!holdsNow(told.because)) told.because.clear();  // the answer was moved, and a false expectation would stop the class
         const std::string lines = entryLines(told, asks || m_isPaired[i] ? entry.kind : Say::Kind::Sentence, hasOptions(i));
@@ -206,11 +211,18 @@ private:
         }
     }
 
+    /// What is only announced may still be done: the author is in the middle of the work.
+    void judgeClaims() {
+        for (const auto& [claim, entry, seen] : m_claims.refuted())
+            if (claim.due == Claim::Due::Now && m_verdicts[entry].problem.empty()) m_verdicts[entry].problem = say::claimIsFalse(claim.words, seen);
+    }
+
     const Tape& m_tape;
     const std::vector<Entry>& m_entries;
     const Wording& m_wording;
     const GivesUp& m_givesUp;
     Lab m_lab;  ///< where the text ends; it has no texts, so its steps are those of a Moment
+    ClaimJudge m_claims;
     std::string m_text;
     std::vector<Verdict> m_verdicts;
     std::vector<bool> m_isPaired;                        ///< a question that has an answer, or that answer

@@ -171,7 +171,7 @@ std::vector<Try> singleChanges(const Lab& atQuestion) {
 }  // namespace
 
 std::variant<Script, Phrase> trialOf(const PlayedRun& run, const Question& question, std::size_t option, const Wording& wording) {
-    constexpr std::int64_t kMostSearchedSteps = 100'000;
+    constexpr std::int64_t kMostSearchedSteps = 10'000;  // nobody has asked for the search, so nobody may have to wait for it
     const std::optional<QuestionLines> lines = questionLinesAt(run.player.script(), question.askAt);
     if (!lines || option >= lines->choices.size()) return Phrase(say::noWayToMakeRight);
     PlayedRun asked(run);

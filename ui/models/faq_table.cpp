@@ -201,7 +201,7 @@ constexpr FaqEntry kFaqEntries[] = {
      QT_TRANSLATE_NOOP("Faq", "CP: without a quorum it refuses to serve. But only writes are strongly consistent; a read may be old."),
      "CAP theorem, consistency, availability, partition tolerance; 一致性, 可用性, 分区容错",
      UsualAnswer::HalfTrue, QT_TRANSLATE_NOOP("Faq", "“CP, so everybody always reads the same.” A read asks one server, which may be behind.")},
-    {FaqTopic::Cap, "lessons/18-consistent-or-available", faqAnswerTo(2),
+    {FaqTopic::Cap, "lessons/18-consistent-or-available", faqAnswerTo(1),
      QT_TRANSLATE_NOOP("Faq", "Why do many prefer Eureka to ZooKeeper for finding services?"),
      QT_TRANSLATE_NOOP("Faq", "Eureka answers even when it is cut off. If its list is old, the caller tries the next address. ZooKeeper without a quorum names nobody."),
      "service discovery, registry, Spring Cloud, Nacos; 注册中心, 区别, 自我保护",

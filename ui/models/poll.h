@@ -31,6 +31,8 @@ public:
     /// The class has seen the answer, also if the run has gone back since.
     bool isRevealed() const { return m_asking && m_tally->revealed; }
     bool takesVotes() const { return isAtQuestion() && !isRevealed(); }
+    /// The answer was seen, that option is wrong, and a change is known that makes it right.
+    bool canBeTried(std::size_t option) const { return isRevealed() && m_asking && m_asking->canBeTried.test(option); }
     /// Another number for each question, and each time that it is voted on; 0 without a question.
     quint64 round() const { return m_asking ? m_tally->round : 0; }
 

@@ -53,11 +53,29 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
     }
 }
 
+/// A class knows a session by its client.
+QString withClientsForSessions(QString sentence, EventId before, const Trace& trace) {
+    constexpr EventId kMostRead = 100'000;
+    for (EventId id = before; sentence.contains(QLatin1String("0x")) && trace.has(id) && id > before - kMostRead; --id)
+        if (const Event& e = trace.at(id); e.kind == EventKind::ClientConnected) sentence.replace(operandText(e.args[0], OperandType::Session), actorText(e.actor));
+    return sentence;
+}
+
 }  // namespace
 
 QString milestoneSentence(const Event& event, const Trace& trace) {
     const QString sentence = event.actor.isServer() ? MilestoneText::ofServer(event) : MilestoneText::ofClient(event, QString::fromStdString(trace.text(event.text)));
     return sentence.isEmpty() ? narrate(event, trace) : sentence;
+}
+
+QStringList storySentences(const std::vector<EventId>& story, const Trace& trace) {
+    QStringList sentences;
+    for (const EventId id : story) {
+        const Event* e = trace.find(id);
+        if (!e) break;
+        sentences << withClientsForSessions(shortNames(e->rule == RuleId::None ? milestoneSentence(*e, trace) : narrate(*e, trace)), id, trace);
+    }
+    return sentences;
 }
 
 }  // namespace zab

@@ -4,11 +4,14 @@
 
 #include "engine/trace/trace.h"
 
-#include <QString>
+#include <QStringList>
 
 namespace zab {
 
 /// It tells what has happened, not what is, so it stays true while the run goes on. Where there is no shorter sentence, that of narrate().
 QString milestoneSentence(const Event& event, const Trace& trace);
+
+/// One sentence for each of these events, up to the first that the trace does not have. A decision is told with its reason.
+QStringList storySentences(const std::vector<EventId>& story, const Trace& trace);
 
 }  // namespace zab

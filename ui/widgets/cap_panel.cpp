@@ -235,6 +235,7 @@ void CapPanel::build() {
     benchColumn->addLayout(m_row, 1);
     m_stack->addWidget(none);
     m_stack->addWidget(bench);
+    bench->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     column()->addWidget(m_stack, 1);
 }
 
@@ -268,6 +269,8 @@ void CapPanel::refresh() {
     if (!isVisible()) return;
     const ClusterView& view = *m_bench.feed.view();
     m_stack->setCurrentIndex(view.cap.eureka ? 1 : 0);
+    // A bench that the run does not have takes no width from the panels at the sides.
+    m_stack->widget(1)->setSizePolicy(view.cap.eureka ? QSizePolicy::Preferred : QSizePolicy::Ignored, QSizePolicy::Preferred);
     if (!view.cap.eureka) return;
     m_controls->show(view);
     m_outcomes.show(view.cap);

@@ -146,6 +146,19 @@ void DockLayout::setTextScale(double scale) {
     fit();
 }
 
+DockLayout::Desk DockLayout::desk() const {
+    Desk desk{m_window.saveState(), isSmall(), m_textScale, m_window.size()};
+    for (QDockWidget* dock : m_docks)
+        if (isInFront(dock) && (m_window.dockWidgetArea(dock) & (Qt::LeftDockWidgetArea | Qt::RightDockWidgetArea))) desk.sides << dock, desk.widths << dock->width();
+    return desk;
+}
+
+void DockLayout::restoreWidths(const Desk& desk) {
+    if (desk.textScale != m_textScale || desk.sides.isEmpty()) return;
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+    m_window.resizeDocks(desk.sides, desk.widths, Qt::Horizontal);
+}
+
 void DockLayout::restore(const Desk& desk) {
     QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);   // what has just gone claims no room any more
     if (desk.small != isSmall()) place();

@@ -32,8 +32,13 @@ public:
         QByteArray state;
         bool small = false;
         double textScale = 1;
+        QSize size{};                  ///< of the window
+        QList<QDockWidget*> sides{};   ///< the panels that were seen left and right,
+        QList<int> widths{};           ///< and how wide each was
     };
-    Desk desk() const { return {m_window.saveState(), isSmall(), m_textScale}; }
+    Desk desk() const;
+    /// What has been squeezed while the window changed does not grow again by itself.
+    void restoreWidths(const Desk& desk);
     /// Where it has no room any more, the panels come as the window has room for them.
     void restore(const Desk& desk);
     /// A tab to the front. Opens it only if all are folded away: otherwise a person has closed it.

@@ -6,6 +6,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/event_list_model.h"
 #include "ui/text/event_text.h"
+#include "ui/text/milestone_words.h"
 #include "ui/text/property_words.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/elided_label.h"
@@ -88,7 +89,7 @@ void InspectorPanel::update() {
     if (!isVisible()) return;
     const Inspection next = look();
     const bool pinned = m_bench.lens.selection().kind != Selection::Kind::None;
-    if (next == m_inspection && pinned == m_pinned) return;
+    if (next == m_inspection && pinned == m_pinned && story() == m_story) return;
     m_pinned = pinned;
     const bool same = next.badge == m_inspection.badge && next.title == m_inspection.title;
     const int scrolled = m_text->verticalScrollBar()->value();
@@ -98,12 +99,16 @@ void InspectorPanel::update() {
 
 void InspectorPanel::show(const Inspection& inspection) {
     m_inspection = inspection;
-    m_badge->setVisible(!inspection.isEmpty());
+    m_story = story();
+    const bool storyAlone = !m_story.empty() && m_bench.appearance.projector();   // the details are for the desk
+    m_badge->setVisible(!inspection.isEmpty() && m_story.empty());
+    m_when->setVisible(m_story.empty());
     m_badge->setText(inspection.badge);
     m_title->setText(inspection.isEmpty() ? tr("Click anything on the stage or in a list") : inspection.title);
+    if (!m_story.empty()) m_title->setText(tr("Why is that the answer?"));
     m_when->setText(inspection.event >= 0 && inspection.time != kNever ? tr("event %1 · %2").arg(inspection.event).arg(timeText(inspection.time)) : QString());
     arrangeHead();
-    m_text->setHtml(html(inspection));
+    m_text->setHtml(storyAlone ? storyHtml() : html(inspection));
     m_text->setAccessibleName(tr("Why did this happen?"));
     m_text->setAccessibleDescription(toText(inspection));
 }
@@ -113,6 +118,24 @@ void InspectorPanel::arrangeHead() {
     const bool together = m_badge->sizeHint().width() + m_head->spacing() + m_when->sizeHint().width() <= room;
     m_head->setDirection(together ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_when->setAlignment(Qt::AlignVCenter | (together ? Qt::AlignRight : Qt::AlignLeft));
+}
+
+std::vector<EventId> InspectorPanel::story() const {
+    const std::optional<Asking>& asking = m_bench.feed.progress().asking;
+    if (!asking || asking->stage != Asking::Stage::Revealed || m_bench.lens.selection() != Selection::ofEvent(asking->question->evidence.event)) return {};
+    return asking->question->evidence.story;
+}
+
+QString InspectorPanel::storyHtml() const {
+    const Theme& theme = m_bench.appearance.theme();
+    const QStringList sentences = storySentences(m_story, m_bench.feed.trace());
+    QString rows;
+    for (qsizetype i = 0; i < sentences.size(); ++i) {
+        const EventId id = m_story[static_cast<std::size_t>(i)];
+        rows += QStringLiteral("<tr><td style='color:%1; padding-right:8px'>%2</td><td style='font-weight:%3; padding-bottom:8px'><a href='event:%4' style='color:%5; text-decoration:none'>%6</a></td></tr>")
+                    .arg(theme.color(Ink::TextSoft).name(), QString::number(i + 1), QString::number(id == m_inspection.event ? 600 : 400), QString::number(id), theme.color(Ink::Text).name(), sentences[i].toHtmlEscaped());
+    }
+    return QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
 }
 
 QString InspectorPanel::html(const Inspection& i) const {
@@ -126,7 +149,8 @@ QString InspectorPanel::html(const Inspection& i) const {
         const QString hint = tr("A server, a packet, a queue cell, a vote, a lamp, a znode, a line of the event list: each answers here what it is, why it came to be and what it led to.");
         return out + QStringLiteral("<p style='color:%1'>%2</p>").arg(soft, hint.toHtmlEscaped());
     }
-    if (m_bench.lens.selection().kind != Selection::Kind::None)
+    if (!m_story.empty()) out += storyHtml() + heading(tr("The deciding event in detail"));
+    else if (m_bench.lens.selection().kind != Selection::Kind::None)
         out += QStringLiteral("<p style='margin-bottom:6px'><a href='latest:'>%1</a></p>").arg(tr("Back to the latest decision (Esc)").toHtmlEscaped());
     if (m_bench.lens.selection().kind != Selection::Kind::None && i.event >= 0)
         out += QStringLiteral("<p style='margin-bottom:6px'><a href='goto:%1'>%2</a></p>").arg(i.event).arg(tr("Go to this moment of the run").toHtmlEscaped());

@@ -41,12 +41,16 @@ private:
     void update();
     void show(const Inspection& inspection);
     QString html(const Inspection& inspection) const;
+    /// Of the question whose deciding event is selected; else nothing.
+    std::vector<EventId> story() const;
+    QString storyHtml() const;
     void follow(const QUrl& link);
     /// A long badge, as that of a path, has a line for itself.
     void arrangeHead();
 
     Workbench m_bench;
     Inspection m_inspection;
+    std::vector<EventId> m_story;
     bool m_pinned = false;   ///< something is selected: the newest decision is not followed
     QBoxLayout* m_head;
     ElidedLabel* m_badge;

@@ -113,11 +113,14 @@ QString NarrationStrip::sentenceOf(const Narration& n) const {
     const Trace& trace = m_bench.feed.trace();
     const Progress& progress = m_bench.feed.progress();
     if (!m_notice.isEmpty()) return m_notice;
-    if (!m_givenSentence.isEmpty()) return m_givenSentence;
+    const bool isLongQuestion = progress.asking && m_givenSentence == lessonText(progress.asking->question->text) && m_sentence->fontMetrics().horizontalAdvance(m_givenSentence) > width() * 2 / 3;
+    if (!m_givenSentence.isEmpty()) return isLongQuestion ? lastSentenceOf(m_givenSentence) : m_givenSentence;
     if (trace.size() == 0) return tr("Page Down makes one step, Space plays.");
     if (progress.asks || m_bench.feed.beside().progress().asks) return tr("What do you think? Page Down goes on.");
     if (progress.comparison) return sentenceOfTwins(n);
-    if (isInLesson() && n.text && progress.beat == progress.beats && progress.nextBeat.empty()) return tr("The lesson ends here. Right-click a server to try a fault of your own.");
+    if (isInLesson() && n.text && progress.beat == progress.beats && progress.nextBeat.empty())
+        return progress.branch.id == BranchInfo::kLesson ? tr("The lesson ends here. Right-click a server to try a fault of your own.") : tr("Right-click a server to try a fault of your own.");
+    if (progress.asking && (n.text || n.milestone)) return tr("The question was: %1").arg(lastSentenceOf(lessonText(progress.asking->question->text)));
     if (isInLesson() && n.question && n.milestone) return tr("The question was: %1").arg(lastSentenceOf(narrate(*n.question, trace)));
     if (!n.latest || (n.text && (m_bench.appearance.projector() || n.latest->kind == EventKind::Ignored))) return {};   // the class reads one thing at a time
     return narrate(*n.latest, trace);

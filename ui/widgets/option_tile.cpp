@@ -11,6 +11,8 @@
 namespace zab {
 namespace {
 
+QString choiceWords(const OptionTile::Face& face) { return face.chosen == 1 ? OptionTile::tr("your first choice") : OptionTile::tr("your second choice"); }
+
 int tilePadding(const OptionTile::Measures& m) { return m.letters / 3; }
 int tileKeySize(const OptionTile::Measures& m) { return m.letters * 7 / 5; }
 int tileIndent(const OptionTile::Measures& m) { return tileKeySize(m) + tilePadding(m) * 5 / 2; }
@@ -36,14 +38,14 @@ void OptionTile::setFace(const Face& face) {
     QStringList state;
     if (face.verdict != None) state << (face.verdict == Right ? tr("right") : tr("wrong")) << face.belief;
     if (face.total > 0) state << (face.verdict == None ? tr("Votes: %1").arg(face.votes) : tr("%1 of %2").arg(face.votes).arg(face.total));
-    if (face.chosen) state << tr("your first choice");
+    if (face.chosen) state << choiceWords(face);
     state.removeAll(QString());
     setAccessibleName(tr("%1. %2").arg(m_number).arg(face.text));
     setAccessibleDescription(state.join(QStringLiteral("; ")));
     hands->setAccessibleName(tr("Hands for %1").arg(accessibleName()));
     tryIt->setText(tr("Try it"));
     tryIt->setToolTip(tr("Opens a future in which this answer is right (T)"));
-    tryIt->setVisible(face.verdict == Wrong);
+    tryIt->setVisible(face.canBeTried);
     placeParts();
     update();
 }
@@ -131,7 +133,7 @@ void OptionTile::paintVotes(QPainter& painter) const {
     QRect foot = footBox();
     painter.setPen(theme.color(m_face.chosen ? Ink::Accent : Ink::Text));
     painter.setFont(letters(m_measures.smallLetters, true));
-    if (m_face.chosen) return painter.drawText(foot, Qt::AlignVCenter, tr("your first choice"));
+    if (m_face.chosen) return painter.drawText(foot, Qt::AlignVCenter, choiceWords(m_face));
     if (m_face.verdict == Face::Verdict::None) {  // nobody shall follow the crowd
         foot.setLeft(hands->isHidden() ? textBox().left() : hands->geometry().right() + m_measures.smallLetters / 2);
         if (!hands->isHidden()) painter.drawText(foot, Qt::AlignVCenter, tr("hands"));

@@ -25,7 +25,8 @@ public:
         Verdict verdict = Verdict::None;
         QString belief;
         int votes = 0, total = 0;  ///< a plain number without a verdict, a bar with one; nothing where nobody has voted
-        bool chosen = false;       ///< by somebody who studies alone
+        int chosen = 0;            ///< by somebody who studies alone: first, or second
+        bool canBeTried = false;
         bool operator==(const Face&) const = default;
     };
     /// What the tiles of one question share, in pixels.
@@ -44,7 +45,7 @@ public:
     void setMeasures(const Measures& measures);
 
     QSpinBox* hands;     ///< hidden until somebody counts
-    QToolButton* tryIt;  ///< seen on a wrong one
+    QToolButton* tryIt;  ///< seen where the face says so
 
 protected:
     void paintEvent(QPaintEvent* event) override;

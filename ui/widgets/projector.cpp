@@ -82,6 +82,13 @@ void Projector::end() {
     if (m_desk.textScale == m_docks.textScale()) m_desk.small = m_docks.isSmall();  // the window gets its old size a moment later
     m_docks.restore(m_desk);
     if (m_picture && m_picture != m_pictureAtDesk) m_docks.bringForward(m_picture);
+    m_returns = true;
+    QTimer::singleShot(0, this, &Projector::settleDesk);
+}
+
+void Projector::settleDesk() {
+    if (m_bench.appearance.projector() || m_window.size() != m_desk.size || !std::exchange(m_returns, false)) return;
+    m_docks.restoreWidths(m_desk);
 }
 
 /// By the whole script, not by the moment: a picture that came in mid-lesson would make the stage jump.
@@ -146,7 +153,7 @@ void Projector::showNewestRecipe() {
 
 bool Projector::eventFilter(QObject* watched, QEvent* event) {
     // Full screen comes a moment after it was asked for.
-    if (event->type() == QEvent::Resize) QTimer::singleShot(0, this, &Projector::sizePicture);
+    if (event->type() == QEvent::Resize) QTimer::singleShot(0, this, [this] { sizePicture(), settleDesk(); });
     return QObject::eventFilter(watched, event);
 }
 

@@ -52,6 +52,7 @@ private:
     QDockWidget* shown() const;
     void showPicture();
     void sizePicture();
+    void settleDesk();
     void showNewestRecipe();
 
     Workbench m_bench;
@@ -63,6 +64,7 @@ private:
     QDockWidget* m_pictureAtDesk = nullptr;  ///< the same when the desk was left
     std::size_t m_recipeCount = 0;
     bool m_asking = false;
+    bool m_returns = false;  ///< to the desk, whose size the window does not have yet
     DockLayout::Desk m_desk;
     Qt::WindowStates m_deskStates;
 };

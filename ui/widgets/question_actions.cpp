@@ -34,7 +34,9 @@ QuestionActions::QuestionActions(const Workbench& bench, Poll& poll, QWidget& wi
         m_bench.lens.select(Selection::ofEvent(m_poll.question()->evidence.event));
         emit whyWanted();
     });
-    connect(tryIt, &QAction::triggered, this, [this] { tryOption(wrongOption()); });
+    connect(tryIt, &QAction::triggered, this, [this] {
+        if (const auto option = wrongOption()) tryOption(*option);
+    });
     connect(&poll, &Poll::changed, this, &QuestionActions::showState);
     connect(&poll, &Poll::changed, this, &QuestionActions::selectReason);
     connect(&bench.appearance, &Appearance::languageChanged, this, &QuestionActions::retranslate);
@@ -44,19 +46,19 @@ QuestionActions::QuestionActions(const Workbench& bench, Poll& poll, QWidget& wi
 
 void QuestionActions::tryOption(std::size_t option) { m_bench.client.ask(TryOption{option, inPresentLanguage}); }
 
-std::size_t QuestionActions::wrongOption() const {
-    const Question& question = *m_poll.question();
-    if (m_preferred && m_preferred != question.right) return *m_preferred;
-    std::size_t most = question.right == 0 ? 1 : 0;
-    for (std::size_t i = 0; i < question.choices.size(); ++i)
-        if (i != question.right && m_poll.votes(i) > m_poll.votes(most)) most = i;
+std::optional<std::size_t> QuestionActions::wrongOption() const {
+    if (m_preferred && m_poll.canBeTried(*m_preferred)) return m_preferred;
+    std::optional<std::size_t> most;
+    for (std::size_t i = 0; i < Poll::kMostOptions; ++i)
+        if (m_poll.canBeTried(i) && (!most || m_poll.votes(i) > m_poll.votes(*most))) most = i;
     return most;
 }
 
 void QuestionActions::showState() {
     for (int i = 0; i < votes.size(); ++i) votes[i]->setEnabled(m_poll.takesVotes() && i < std::ssize(m_poll.question()->choices));
     voteAgain->setEnabled(m_poll.question() != nullptr);
-    for (QAction* action : {why, tryIt}) action->setEnabled(m_poll.isRevealed());
+    why->setEnabled(m_poll.isRevealed());
+    tryIt->setEnabled(wrongOption().has_value());
 }
 
 void QuestionActions::selectReason() {

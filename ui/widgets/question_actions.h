@@ -32,7 +32,8 @@ signals:
     void whyWanted();
 
 private:
-    std::size_t wrongOption() const;
+    /// Of those that can be tried.
+    std::optional<std::size_t> wrongOption() const;
     void showState();
     /// At the reveal the inspector tells of what has decided, not of whatever came last.
     void selectReason();

@@ -49,10 +49,7 @@ QuestionPanel::QuestionPanel(const Workbench& bench, Poll& poll, QuestionActions
     narration.addQuestion(this, m_buttons);
     m_count = new HandCount(poll, *stage.window(), stage, std::move(fields));
     connect(m_count, &HandCount::countingChanged, this, &QuestionPanel::refresh);
-    connect(&poll, &Poll::changed, this, [this] { m_refusal.clear(), refresh(); });
-    connect(&bench.feed, &TraceFeed::noticed, this, [this](const Notice& notice) {
-        if (notice.kind == Notice::Kind::Refused && m_poll.isRevealed()) m_refusal = placedSentence(notice.text), refresh();
-    });
+    connect(&poll, &Poll::changed, this, &QuestionPanel::refresh);
     connect(&actions, &QuestionActions::chosen, this, &QuestionPanel::announceChoice, Qt::QueuedConnection);
     connect(&study, &StudyMode::changed, this, &QuestionPanel::refresh);
     connect(&bench.appearance, &Appearance::themeChanged, this, &QuestionPanel::refresh);
@@ -79,7 +76,7 @@ void QuestionPanel::refresh() {
     m_count->setAllowed(!m_study.isAlone());
     m_actions.prefer(m_study.firstChoice());
     m_narration.setSentence(sentence());
-    m_hint->setText(m_refusal.isEmpty() ? m_study.words() : m_refusal);
+    m_hint->setText(m_study.words());
     m_hint->setHidden(m_hint->text().isEmpty());
     if (question) showTiles(*question);
     else
@@ -104,7 +101,8 @@ void QuestionPanel::showTiles(const Question& question) {
             if (m_poll.isRevealed()) face.verdict = i == question.right ? Verdict::Right : Verdict::Wrong, face.belief = beliefWords(question.choices[i]);
             if (!m_study.isAlone() && m_poll.isRevealed()) face.votes = m_poll.votes(i), face.total = m_poll.total();
             else if (!m_study.isAlone()) face.votes = m_poll.hands(i), face.total = m_poll.total() - phoneVotes();  // hands the class has seen anyway
-            face.chosen = m_study.firstChoice() == i;
+            face.chosen = m_study.choiceOf(i);
+            face.canBeTried = m_poll.canBeTried(i);
         }
         m_tiles[i]->setFace(face);
     }

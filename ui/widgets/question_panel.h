@@ -57,7 +57,6 @@ private:
     HandCount* m_count = nullptr;
     QWidget* m_buttons;
     bool m_makesWay = false;
-    QString m_refusal;  ///< of "Try it", until the poll changes
     QString m_announced, m_announcedHint;
 };
 

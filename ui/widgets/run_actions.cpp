@@ -49,7 +49,7 @@ RunActions::RunActions(const Workbench& bench, QObject* parent)
     });
     connect(play, &QAction::triggered, this, [this] {
         if (m_bench.feed.progress().playing) m_bench.client.pause();
-        else if (m_mayGoOn()) m_bench.client.play();
+        else if (m_mayGoOn()) m_bench.client.ask(Play{m_restsAtTexts});
     });
     connect(toViolation, &QAction::triggered, this, [this] { m_bench.client.toViolation(); });
     connect(stop, &QAction::triggered, this, [this] { m_bench.client.cancel(); });

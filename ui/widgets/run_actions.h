@@ -41,6 +41,8 @@ public:
     QString speedText() const;
     /// Asked before the run goes forward; no keeps it where it is.
     void setGate(std::function<bool()> mayGoOn) { m_mayGoOn = std::move(mayGoOn); }
+    /// Play stops at the next text, instead of waiting there for a moment.
+    void setRestsAtTexts(bool rests) { m_restsAtTexts = rests; }
     void retranslate();
 
     static constexpr int kSpeedSteps = 60;
@@ -62,6 +64,7 @@ private:
     Workbench m_bench;
     Step m_size = Step::Milestone;
     Pacing m_pacing;
+    bool m_restsAtTexts = false;
     std::function<bool()> m_mayGoOn = [] { return true; };
 };
 

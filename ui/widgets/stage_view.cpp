@@ -273,7 +273,7 @@ QSize StageView::sizeHint() const {
 }
 
 QSize StageView::minimumSizeHint() const {
-    return {300, 48};   // of a window of 960x540 above a panel and a question with options
+    return {300, 32};   // of a window of 960x540 above a panel and a question with options
 }
 
 // --- the picture ------------------------------------------------------------------------------------------------------

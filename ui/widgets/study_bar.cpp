@@ -32,6 +32,7 @@ StudyBar::StudyBar(const Workbench& bench, StudyMode& study, QAction& map) : m_b
     });
     connect(&bench.feed, &TraceFeed::progressChanged, this, &StudyBar::refresh);
     connect(&study, &StudyMode::changed, this, &StudyBar::refresh);
+
     connect(&bench.appearance, &Appearance::themeChanged, this, &StudyBar::refresh);
     connect(&bench.appearance, &Appearance::languageChanged, this, &StudyBar::refresh);
     hide();
@@ -47,8 +48,11 @@ void StudyBar::offer(const QString& words, std::function<void()> deed) {
     m_deeds.push_back(std::move(deed));
 }
 
-void StudyBar::offerWayOn() {
-    if (const auto due = StudyRecord::wrong(StudyRecord::nextLesson() ? QDate::currentDate() : QDate()); !due.empty())
+void StudyBar::offerWayOn(bool repeats) {
+    auto due = StudyRecord::wrong(StudyRecord::nextLesson() && !repeats ? QDate::currentDate() : QDate());
+    const std::optional<Asking>& asking = m_bench.feed.progress().asking;
+    if (repeats && asking) std::stable_partition(due.begin(), due.end(), [&](const auto& item) { return item.question->text != asking->question->text; });  // its answer stands there
+    if (!due.empty())
         offer(tr("Once more: a question of lesson %1").arg(due.front().lesson->number), [this, item = due.front()] { m_study.study(*item.lesson, item.question); });
     if (const CourseLesson* next = StudyRecord::nextLesson()) offer(tr("On to lesson %1").arg(next->number), [this, next] { m_study.study(*next); });
     offer(tr("My progress"), [this] { m_map.trigger(); });
@@ -72,8 +76,11 @@ void StudyBar::refresh() {
         m_text->setText(tr("Welcome back."));
         offerWayOn();
     } else if (ended) {
-        m_text->setText(tr("%1 Right on the first try: %2 of %3.").arg(courseText(ended->idea)).arg(StudyRecord::count(*ended, StudyRecord::Result::Right)).arg(ended->questions.size()));
+        m_text->setText(tr("%1 You have %2 of %3 right.").arg(courseText(ended->idea)).arg(StudyRecord::count(*ended, StudyRecord::Result::Right)).arg(ended->questions.size()));
         offerWayOn();
+    } else if (m_study.hasRepeated()) {
+        m_text->setText(tr("Questions that you still have wrong: %1").arg(StudyRecord::wrong().size()));
+        offerWayOn(true);
     }
     for (std::size_t i = 0; i < m_buttons.size(); ++i) m_buttons[i]->setVisible(i < m_deeds.size());
     setVisible(!m_deeds.empty() && !m_bench.appearance.projector());

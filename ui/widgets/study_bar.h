@@ -32,7 +32,8 @@ private:
     };
     void refresh();
     void offer(const QString& words, std::function<void()> deed);
-    void offerWayOn();
+    /// `repeats`: the student is going through what was wrong, due or not.
+    void offerWayOn(bool repeats = false);
 
     Workbench m_bench;
     StudyMode& m_study;

@@ -14,7 +14,7 @@
 namespace zab {
 
 StudyMode::StudyMode(const Workbench& bench, Documents& documents, RunActions& run, Poll& poll, QWidget& window)
-    : QObject(&window), on(new QAction(this)), hint(new QAction(this)), goOn(new QAction(this)), m_bench(bench), m_documents(documents), m_poll(poll) {
+    : QObject(&window), on(new QAction(this)), hint(new QAction(this)), goOn(new QAction(this)), m_bench(bench), m_documents(documents), m_run(run), m_poll(poll) {
     on->setCheckable(true);
     hint->setShortcut(Qt::Key_H);
     window.addAction(hint);
@@ -38,10 +38,17 @@ bool StudyMode::isAlone() const { return on->isChecked() && !m_bench.appearance.
 
 void StudyMode::onPoll() {
     if (m_poll.question() && m_poll.round() != m_attempt.round) m_attempt = {m_poll.round(), m_poll.question(), m_poll.question() != m_attempt.question};
-    showState();
+    emit changed();
 }
 
 std::optional<std::size_t> StudyMode::firstChoice() const { return isAlone() && m_poll.question() ? m_attempt.first : std::nullopt; }
+
+int StudyMode::choiceOf(std::size_t option) const {
+    if (firstChoice() == option) return 1;
+    return firstChoice() && m_attempt.second == option ? 2 : 0;
+}
+
+bool StudyMode::hasRepeated() const { return isAlone() && m_repeated && m_poll.isRevealed() && m_poll.question()->text == m_repeated->text; }
 
 void StudyMode::choose(std::size_t option) {
     const Question& question = *m_poll.question();
@@ -49,6 +56,8 @@ void StudyMode::choose(std::size_t option) {
     if (isFirst) {
         m_attempt.first = option;
         if (m_attempt.counts) StudyRecord::note(question.text, right, QDate::currentDate());
+    } else {
+        m_attempt.second = option;
     }
     const bool hintsFirst = isFirst && !right && !question.hint.empty() && !m_attempt.hinted;
     m_attempt.hinted = m_attempt.hinted || hintsFirst;
@@ -74,6 +83,7 @@ QString StudyMode::words() const {
 
 void StudyMode::study(const CourseLesson& lesson, const CourseLesson::Asked* question) {
     on->setChecked(true);
+    m_repeated = question;
     if (!m_documents.open(lesson.path)) return;
     for (int texts = question ? question->place : 1; texts > 0; --texts) m_bench.client.nextBeat();
 }
@@ -81,6 +91,7 @@ void StudyMode::study(const CourseLesson& lesson, const CourseLesson::Asked* que
 void StudyMode::showState() {
     const Progress& progress = m_bench.feed.progress();
     const bool asked = m_poll.takesVotes() && !m_attempt.first;
+    m_run.setRestsAtTexts(isAlone());  // one person reads at his or her own pace
     hint->setEnabled(isAlone() && asked && !m_attempt.hinted && !m_poll.question()->hint.empty());
     goOn->setEnabled(isAlone() && !asked && !progress.playing && progress.branch.tells && progress.beat < progress.beats);
 }

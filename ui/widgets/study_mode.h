@@ -31,6 +31,10 @@ public:
     void choose(std::size_t option);
     /// At the present question.
     std::optional<std::size_t> firstChoice() const;
+    /// 1 for the first choice, 2 for another one after the hint, else 0.
+    int choiceOf(std::size_t option) const;
+    /// The run stands at the answer to a question that was opened for a repeat.
+    bool hasRepeated() const;
     /// What the lab has to say to the student at the present question; mostly nothing.
     QString words() const;
 
@@ -51,13 +55,15 @@ private:
         quint64 round = 0;
         const Question* question = nullptr;
         bool counts = true;  ///< not after its answer was seen
-        std::optional<std::size_t> first{};
+        std::optional<std::size_t> first{}, second{};
         bool hinted = false, reminded = false, settled = false;
     };
 
     Workbench m_bench;
     Documents& m_documents;
+    RunActions& m_run;
     Poll& m_poll;
+    const CourseLesson::Asked* m_repeated = nullptr;
     Attempt m_attempt;
 };
 

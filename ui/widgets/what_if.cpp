@@ -55,7 +55,7 @@ void WhatIf::makeMenu() {
     compare->setShortcut(Qt::Key_D);
     nextAsB->setShortcut(Qt::Key_N);
     connect(nextAsB, &QAction::triggered, this, &WhatIf::showNextAsB);
-    connect(toLesson, &QAction::triggered, this, [this] { showAlone(BranchInfo::kLesson); });
+    connect(toLesson, &QAction::triggered, this, [this] { showAlone(wayBack()); });
     connect(toOwn, &QAction::triggered, this, [this] { showAlone(lastOwn()); });
     connect(keep, &QAction::triggered, this, &WhatIf::keepOrRename);
     connect(compare, &QAction::triggered, this, &WhatIf::toggleComparison);
@@ -90,6 +90,12 @@ int WhatIf::subject() const {
 }
 
 int WhatIf::lastOwn() const { return m_lastOwn != BranchInfo::kLesson && find(m_lastOwn) ? m_lastOwn : m_bench.feed.progress().branches.back().id; }
+
+int WhatIf::wayBack() const {
+    const BranchInfo* at = &m_bench.feed.progress().branch;
+    while (at->tells && find(at->parent)) at = find(at->parent);
+    return at->id == m_bench.feed.progress().branch.id || m_bench.feed.progress().comparison ? BranchInfo::kLesson : at->id;
+}
 
 void WhatIf::showAlone(int id) {
     if (const BranchInfo* branch = find(id)) m_documents.show(*branch);
@@ -207,7 +213,10 @@ void WhatIf::showState() {
     m_keep->setText(isKept ? tr("Kept (K)") : tr("Keep (K)"));
     m_keep->setToolTip(keep->text());
     m_compare->setVisible(room >= 60 && compare->isEnabled());
-    m_back->setText(m_room >= 90 ? tr("Back to the lesson (L)") : tr("Lesson (L)"));
+    const bool toOwnRun = wayBack() != BranchInfo::kLesson;
+    toLesson->setText(toOwnRun ? tr("Back to your run") : tr("Back to the lesson"));
+    if (toOwnRun) m_back->setText(m_room >= 90 ? tr("Back to your run (L)") : tr("Back (L)"));
+    else m_back->setText(m_room >= 90 ? tr("Back to the lesson (L)") : tr("Lesson (L)"));
     for (std::size_t i = 0; i < m_deeds.size(); ++i) {
         m_deeds[i]->setVisible(i < branch.deeds.size() && room >= 80 + 9 * std::ssize(branch.deeds) - 9 * static_cast<std::ptrdiff_t>(i));
         if (i < branch.deeds.size()) m_deeds[i]->setText(deedWords(branch.deeds[i].line).replace(QLatin1Char('&'), QLatin1String("&&")));
@@ -222,7 +231,6 @@ void WhatIf::showState() {
 
 void WhatIf::retranslate() {
     menu->setTitle(tr("F&utures"));
-    toLesson->setText(tr("Back to the lesson"));
     toLesson->setStatusTip(tr("Goes back to exactly where the lesson was left. Your own run stays (L)"));
     toOwn->setText(tr("Back to your own run"));
     keep->setStatusTip(tr("A kept future stays until you quit. Ctrl+S saves the shown one as a file"));

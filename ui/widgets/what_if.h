@@ -66,6 +66,8 @@ private:
     int subject() const;
     /// The future that was shown last, else the newest.
     int lastOwn() const;
+    /// Where L leads: from a question or a trial to the run of one's own that it has left; else to the lesson.
+    int wayBack() const;
 
     Workbench m_bench;
     Documents& m_documents;

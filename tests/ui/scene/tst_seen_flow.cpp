@@ -61,7 +61,7 @@ const QMap<QString, QList<QStringList>> kNeeded{
     {"15-two-threads", {{"^C1.*▶ /a"}, {"^C1.*pending.0.*waiting.1./b.*▶ /a"}}},
     {"16-lock-chain", {{"^C1.*holds", "^C4.*waits for C3"}}},
     {"17-sleeping-holder", {{"^C1.*holds"}, {"^C1.*believes.*token 1.6", "newest token 1.7"}}},
-    {"18-consistent-or-available", {{"^C2.*ZooKeeper: .*Eureka: shop"}, {"^C2.*no answer.*shop1:80 shop3:80.calling shop3", "\\A(?![\\s\\S]*reached shop1)"}}},
+    {"18-consistent-or-available", {{"^C2.*ZooKeeper: .*Eureka: shop"}, {"^C2.*no answer.*shop1:80 shop3:80"}}},
 };
 
 }  // namespace

@@ -32,6 +32,19 @@ private slots:
         QVERIFY(!progress().asking && m_window->feed().view()->step == step);
     }
 
+    void fromAQuestionAboutOnesOwnRunLGoesBackToThat() {
+        open("");
+        m_window->client().execute(CrashServer{ServerId{1}});
+        settle();
+        const int own = progress().branch.id;
+        press(Qt::Key_A);
+        QTRY_VERIFY(progress().asking);
+        for (const int id : {own, BranchInfo::kLesson}) {
+            press(Qt::Key_L);
+            QTRY_COMPARE(progress().branch.id, id);
+        }
+    }
+
     void onTheProjectorItAsksAgainInChineseAndTheRunAnswers() {
         open("");
         m_look.setLanguage("zh_CN");

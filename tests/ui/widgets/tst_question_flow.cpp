@@ -16,6 +16,8 @@
 #include <QLabel>
 #include <QToolButton>
 
+#include <QTextBrowser>
+
 using namespace zab;
 
 class TestQuestionFlow : public QuestionWindow {
@@ -66,6 +68,7 @@ private slots:
         toTheQuestion();
         press(Qt::Key_3);
         press(Qt::Key_PageDown);
+        QVERIFY(soon([&] { return tile(3).tryIt->isVisible(); }));  // nobody has written a change for it
         press(Qt::Key_T);
         QVERIFY2(headline().startsWith("The same again"), qPrintable(headline()));
         press(Qt::Key_Space);
@@ -78,6 +81,33 @@ private slots:
         QCOMPARE(view().leader, ServerId{1});
         press(Qt::Key_K);
         QCOMPARE(m_window->feed().progress().branch.name, "Where “The first” is right");
+    }
+
+    void whyTellsTheStoryOfTheAnswer() {
+        QVERIFY(m_window->documents().open(":/lessons/09-no-answer.lab"));
+        m_window->setProjector(true);
+        for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Y}) press(key);
+        const auto* told = m_window->inspector().findChild<QTextBrowser*>();
+        const QRegularExpression story("^\\s*1\\s.*1\\.2.*crashes S3.*S2", QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
+        QTRY_VERIFY2(told->isVisible() && told->toPlainText().contains(story), qPrintable(told->toPlainText()));
+        QVERIFY(!told->toPlainText().contains("§"));
+    }
+
+    void tryItIsOfferedOnlyWhereAChangeIsKnown() {
+        m_window->documents().open(tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader S3").toStdString()));
+        for (const Qt::Key key : {Qt::Key_Space, Qt::Key_3, Qt::Key_PageDown}) press(key);
+        QVERIFY(tile(1).tryIt->isVisible() && !tile(2).tryIt->isVisible() && !tile(3).tryIt->isVisible());
+        for (const Qt::Key key : {Qt::Key_T, Qt::Key_L, Qt::Key_T}) press(key);
+        QCOMPARE(headline(), "The same again, with a change: S2 is behind.");
+        QCOMPARE(m_window->feed().progress().branches.size(), 2U);
+    }
+
+    void thePanelsComeBackFromTheProjectorAsWideAsTheyWere() {
+        toTheQuestion();
+        const int wide = m_window->inspector().width();
+        for (const Qt::Key key : {Qt::Key_F5, Qt::Key_Escape}) press(key);
+        m_window->resize(1366, 768);  // as a window manager does, a moment later
+        QTRY_COMPARE(m_window->inspector().width(), wide);
     }
 
     void theOptionsMakeWayForTheTimeLineOnALowProjector() {

@@ -64,6 +64,21 @@ private slots:
         QCOMPARE(asking->question->choices[asking->question->right].text, "S2");
     }
 
+    void anOfferedSentenceFollowsItsMomentAndAFalseOneIsMarked() {
+        demonstrate();
+        click("sentence");
+        QVERIFY2(text().contains("S2"), qPrintable(text()));
+        clickRow("crashes S3");
+        clickRow("Sentence");
+        m_window->client().ask(SeekToTime{sec(3)});
+        rest();
+        click("move");
+        QVERIFY2(text().contains("S3") && marked() == 0, qPrintable(text()));
+        part<QPlainTextEdit>("text")->setPlainText("S1 leads.");
+        rest();
+        QVERIFY2(marked() == 1 && part<QLabel>("verdict")->text().contains("FOLLOWING"), qPrintable(part<QLabel>("verdict")->text()));
+    }
+
     void sheTriesItAndComesBack() {
         askAboutTheCrash();
         const std::uint64_t hers = m_window->feed().trace().digest();

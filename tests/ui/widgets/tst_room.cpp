@@ -316,6 +316,8 @@ void TestRoom::theNarrationTellsTheCommand() {
 
 void TestRoom::theNarrationIsCutWithDots() {
     QVERIFY(openFile(QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/16-lock-chain.lab"), 3));
+    m_window->client().previousBeat();   // below the question stands its long answer
+    QTRY_VERIFY(!m_window->feed().waits());
     int cut = 0;
     for (const int width : {1366, 1200, 1100}) {
         m_window->resize(width, 768);

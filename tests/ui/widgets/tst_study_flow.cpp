@@ -32,8 +32,8 @@ private slots:
     }
 
     void aQuestionWaitsAndAWrongAnswerGetsAHintFirst() {
-        study().on->setChecked(true);
         toTheQuestion();
+        study().on->setChecked(true);
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_Right, Qt::Key_PageDown}) press(key);
         QVERIFY(poll().takesVotes() && hint().startsWith("Choose an answer first"));
         click("option1");
@@ -41,6 +41,7 @@ private slots:
         QCOMPARE(hint(), "Think again: Compare the logs.");
         press(Qt::Key_2);
         QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; your first choice");
+        QCOMPARE(tile(2).accessibleDescription(), "right; your second choice");
         QCOMPARE(StudyRecord::resultOf(poll().question()->text), StudyRecord::Result::Wrong);
 
         press(Qt::Key_V);
@@ -84,6 +85,22 @@ private slots:
         QCOMPARE(poll().question()->text, first.questions.front().text);
         answerAll(-1);
         QVERIFY(StudyRecord::wrong().empty());
+    }
+
+    void playStopsAtEachText() {
+        study().on->setChecked(true);
+        m_window->documents().open(tests::scriptOf(kLesson));
+        press(Qt::Key_Space);
+        QCOMPARE(headline(), "Three serve.");
+    }
+
+    void aRepeatLeadsOnToTheNextWrongAnswer() {
+        for (const int lesson : {0, 4}) StudyRecord::note(courseLessons().at(lesson).questions[0].text, false, QDate::currentDate());
+        study().study(courseLessons().front(), &courseLessons().front().questions[0]);
+        rest();
+        press(static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(poll().question()->right)));
+        click("studyOffer1");
+        QCOMPARE(poll().question()->text, courseLessons().at(4).questions[0].text);
     }
 
     void theMapShowsTheRecordAndOneClickDeletesIt() {
