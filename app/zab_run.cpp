@@ -8,6 +8,7 @@
 #include "ui/text/difference_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/text/milestone_words.h"
 #include "ui/text/own_translations.h"
 
 #include <QCoreApplication>
@@ -75,6 +76,8 @@ public:
             else if (i == m_question->right) lines.prepend(QCoreApplication::translate("zab", "Right: %1").arg(option));
             else if (!choice.belief.empty()) lines << QCoreApplication::translate("zab", "Wrong: %1. The belief behind it: %2").arg(option, lessonText(choice.belief));
         }
+        if (m_at == m_question->revealAt)
+            for (const QString& sentence : storySentences(m_question->evidence.story, trace)) lines << QCoreApplication::translate("zab", "Why: %1").arg(sentence);
     }
     QStringList below(EventId text) const { return m_below.contains(text) ? m_below.at(text) : QStringList(); }
     const std::vector<Phrase>& problems() const { return m_problems; }

@@ -7282,10 +7282,6 @@
         <translation>C1 重新联系上了服务器。直到这时它才知道会话已过期，锁也失去了。</translation>
     </message>
     <message>
-        <source>Three rooms, each with a ZooKeeper and a Eureka server. Both registries know two shops: shop1 at S1, shop3 at S3.</source>
-        <translation>三个机房，各有一台 ZooKeeper 和一台 Eureka 服务器。两个注册中心都知道两家商店：S1 旁的 shop1，S3 旁的 shop3。</translation>
-    </message>
-    <message>
         <source>Next the room of S1 is cut off. 12 seconds later customer C2 in that room asks for a shop. Which registry answers?</source>
         <translation>接下来 S1 的机房被隔开。12 秒后，那里的顾客 C2 查找商店。哪个注册中心会应答？</translation>
     </message>
@@ -9930,14 +9926,6 @@
         <translation>另外三个都已放弃，所以没人监听</translation>
     </message>
     <message>
-        <source>C5 keeps a copy of ZooKeeper&apos;s list, as Curator does. So it has an answer, too, and one as old as Eureka&apos;s.</source>
-        <translation>C5 像 Curator 那样缓存着 ZooKeeper 的列表，所以它也有答案，只是和 Eureka 的一样旧。</translation>
-    </message>
-    <message>
-        <source>shop1 runs, but is cut off from the leader. Next C4 asks on the leader&apos;s side. Has shop1 left ZooKeeper&apos;s list?</source>
-        <translation>shop1 仍在运行，但连不上 leader。接下来 C4 在 leader 一侧查询。shop1 从 ZooKeeper 的列表里消失了吗？</translation>
-    </message>
-    <message>
         <source>No, both shops are in it</source>
         <translation>没有，两家都还在</translation>
     </message>
@@ -9946,12 +9934,24 @@
         <translation>是的，只剩 shop3</translation>
     </message>
     <message>
-        <source>Yes. The session of shop1 has expired, and its znode has gone. Eureka still names both shops.</source>
-        <translation>是的。shop1 的会话已过期，它的节点已被删除。Eureka 仍然列出两家商店。</translation>
-    </message>
-    <message>
         <source>Everybody watches the holder.</source>
         <translation>等锁的客户端都监听持有者。</translation>
+    </message>
+    <message>
+        <source>Three rooms, each with a ZooKeeper and a Eureka server. Both know two shops: C1 is shop1, and C3 is shop3.</source>
+        <translation>三个机房，各有一台 ZooKeeper 和一台 Eureka 服务器。两个注册中心都知道两家商店：C1 是 shop1，C3 是 shop3。</translation>
+    </message>
+    <message>
+        <source>C1 runs, but is cut off from the leader. Next C4 asks on the leader&apos;s side. Has shop1 left ZooKeeper&apos;s list?</source>
+        <translation>C1 仍在运行，但连不上 leader。接下来 C4 在 leader 一侧查找。shop1 从 ZooKeeper 的列表里消失了吗？</translation>
+    </message>
+    <message>
+        <source>Yes. The session of C1 has expired, and the znode of shop1 went with it. Eureka still names both shops.</source>
+        <translation>是的。C1 的会话已过期，shop1 的节点随之被删除。Eureka 仍然列出两家商店。</translation>
+    </message>
+    <message>
+        <source>Be fair: a ZooKeeper client can keep a copy, too, as Curator does. Then it has an answer, and may be just as wrong.</source>
+        <translation>公平地说：ZooKeeper 的客户端也可以像 Curator 那样缓存列表。那样它也有答案，也同样可能出错。</translation>
     </message>
 </context>
 <context>
@@ -10043,6 +10043,14 @@
     <message>
         <source>%1 has not heard of a session for too long, and wants to end it.</source>
         <translation>%1 太久没有收到某个会话的消息，准备结束它。</translation>
+    </message>
+    <message>
+        <source>%1 notifies %2: %3. That watch is used up.</source>
+        <translation>%1 向 %2 发送 %3 通知，这个监听随即失效。</translation>
+    </message>
+    <message>
+        <source>%1 has heard nothing from %2 for a whole timeout. It ends the session, and its ephemeral znodes go.</source>
+        <translation>%1 在整个超时时间内都没收到 %2 的消息，于是结束这个会话，它的临时节点随之被删除。</translation>
     </message>
 </context>
 <context>
@@ -12826,7 +12834,7 @@
     </message>
     <message>
         <source>ZooKeeper: the client has no connection, so the lookup is refused.</source>
-        <translation>ZooKeeper：客户端没有连接，查找被拒绝。</translation>
+        <translation>ZooKeeper：客户端连不上服务器，无法应答。</translation>
     </message>
     <message>
         <source>ZooKeeper: the connection was lost before the answer came: the lookup is refused.</source>
@@ -13338,7 +13346,7 @@
     </message>
     <message>
         <source>%2: a watch is only a hint. Number %1 reads the children again to find its place.</source>
-        <translation>%2：监听通知只是一个提示。编号 %1 重新读取子节点，看自己排在哪里。</translation>
+        <translation>%2：监听只是提示。它（编号 %1）重新读取子节点列表，确认自己的位置。</translation>
     </message>
     <message>
         <source>No writer comes before number %2: it reads, together with all other readers that have none before them.</source>
@@ -16302,6 +16310,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences (of Chinese ones only names and numbers): %5. Texts in both languages: %7. Findings: %6.</source>
         <translation>文件：%1。期望：%2。问题：%3。试过的选项：%4。句中的陈述（中文句子只核对名称和数字）：%5。双语文字：%7。发现的错误：%6。</translation>
     </message>
+    <message>
+        <source>Why: %1</source>
+        <translation>原因：%1</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -18799,10 +18811,6 @@ S%1 多一次写入</translation>
         <translation>试一试</translation>
     </message>
     <message>
-        <source>Opens a future in which this answer is right (T)</source>
-        <translation>打开一个让这个答案成立的分支（T）</translation>
-    </message>
-    <message>
         <source>This is right.</source>
         <translation>这是正确答案。</translation>
     </message>
@@ -18817,6 +18825,10 @@ S%1 多一次写入</translation>
     <message>
         <source>your second choice</source>
         <translation>你的第二次选择</translation>
+    </message>
+    <message>
+        <source>Opens a future in which this answer is right</source>
+        <translation>打开一个分支，其中这个答案是对的</translation>
     </message>
 </context>
 <context>
@@ -19313,6 +19325,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Later: %1</source>
         <translation>之后：%1</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
     </message>
 </context>
 <context>

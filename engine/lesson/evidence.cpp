@@ -50,7 +50,12 @@ public:
     void operator()(const that::HasChildren& c) { atServers({}, {K::TxnApplied}, {}, c.path); }
     void operator()(const that::HasSession& c) {
         add({c.client});
-        note([&](const Event& e) { return c.wanted ? e.kind == K::ClientConnected && e.actor == ActorId(c.client) : e.kind == K::SessionClosed || e.kind == K::SessionExpired; });
+        const auto& clients = m_lab.world().clients();
+        const SessionId session = c.client.value <= std::ssize(clients) ? clients[static_cast<std::size_t>(c.client.value - 1)]->client.lastSession() : SessionId();
+        const auto ends = [&](K kind) { return note([&](const Event& e) { return e.kind == kind && e.args[0] == session.value; }); };
+        if (c.wanted) note([&](const Event& e) { return e.kind == K::ClientConnected && e.actor == ActorId(c.client); });
+        else if (const Event* end = ends(K::SessionExpired)) tell(end->id);
+        else ends(K::SessionClosed);
     }
     void operator()(const that::SameTrees& c) { atServers(c.servers, {K::TxnApplied}); }
     void operator()(const that::Replied& c) { atClient(c.client, {K::ClientReply}); }
@@ -70,7 +75,16 @@ public:
         const K kind = c.of == "accepted" || c.of == "rejected" ? K::ResourceAnswered : K::ClientWatchEvent;
         if (const Event* e = note([&](const Event& x) { return x.kind == kind; })) add({e->actor});
     }
-    void operator()(const that::LookedUp& c) { atClient(c.client, {K::LookupAnswered, K::LookupRefused, K::InstanceCalled}); }
+    void operator()(const that::LookedUp& c) {
+        if (c.outcome == "found" || c.outcome == "retried" || c.outcome == "lost") return atClient(c.client, {K::InstanceCalled});
+        add({c.client});
+        const auto isOfRegistry = [&](const Event& e) {
+            const Event* started = m_lab.trace().find(e.cause);
+            while (started && started->kind != K::LookupStarted) started = m_lab.trace().find(started->cause);
+            return started && started->args[1] == static_cast<std::int64_t>(c.registry);
+        };
+        note([&](const Event& e) { return e.actor == ActorId(c.client) && (e.kind == K::LookupAnswered || e.kind == K::LookupRefused) && isOfRegistry(e); });
+    }
     void operator()(const that::HasLease& c) { atServers(c.servers, {}); }
     void operator()(const that::PreservesItself& c) { atServers(c.servers, {}); }
     void operator()(const that::Decided& c) {
@@ -103,7 +117,9 @@ private:
     void completeStory() {
         const Trace& trace = m_lab.trace();
         const auto isTold = [&](const Event& e) { return std::ranges::any_of(m_found.story, [&](EventId id) { return trace.at(id).kind == e.kind && trace.at(id).rule == e.rule; }); };
-        if (const Event* deed = trace.lastMoment(K::Command, trace.size()); deed && deed->id >= m_since && trace.has(deed->id)) tell(deed->id);
+        std::vector<EventId> deeds;  // the newest first
+        for (const Event* e = trace.lastMoment(K::Command, trace.size()); e && e->id >= m_since && trace.has(e->id); e = trace.lastMoment(K::Command, e->id)) deeds.push_back(e->id);
+        if (!deeds.empty()) tell(deeds.back()), tell(deeds.front());
         for (const Event* e = trace.find(m_found.event); e && e->id >= m_since; e = trace.find(e->cause))
             if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e)) tell(e->id);
         std::ranges::sort(m_found.story);

@@ -112,6 +112,15 @@ BoxPlacer placerOfAnswers(const ClusterView& view, const StageLayout& layout, co
     return placer;
 }
 
+/// The last resort: anywhere but on a card or another note.
+QRectF overLinks(QSizeF size, const QRectF& chip, const StageLayout& layout, const std::vector<QRectF>& notes) {
+    BoxPlacer placer(layout.field);
+    placer.keepOut(chip, 4);
+    for (const CardPlace& place : layout.cards) placer.keepOut(place.card, 4);
+    for (const QRectF& note : notes) placer.keepOut(note, 3);
+    return placer.place(size, chip, layout.field.width()).box;
+}
+
 ShapeGroup answerNote(ClientId client, const AnswerLines& lines, const QRectF& box, double indent, const ShapeBuilder& draw) {
     const double s = draw.scale();
     const QColor ground = draw.ink(Ink::Surface);
@@ -140,7 +149,12 @@ void addAnswers(StageScene& scene, const ClusterView& view, const StageLayout& l
     const ShapeBuilder words(draw.theme(), s, draw.words());
     std::optional<BoxPlacer> placer;
     std::size_t tried = 0;
-    for (const ClientView& client : view.clients) {
+    // Those that have decided a question have the first choice of a place.
+    std::vector<const ClientView*> order;
+    for (const ClientView& client : view.clients) order.push_back(&client);
+    std::stable_partition(order.begin(), order.end(), [&](const ClientView* c) { return std::ranges::count(options.evidence, ActorId(c->id), &Evidence::Spot::actor) > 0; });
+    for (const ClientView* each : order) {
+        const ClientView& client = *each;
         const auto place = clients.find(client.id.value);
         if (place == clients.end() || (place->second.folded && clients.size() > kMostAnswers)) continue;
         const AnswerLines lines = answerLinesOf(client, view, options);
@@ -159,6 +173,7 @@ void addAnswers(StageScene& scene, const ClusterView& view, const StageLayout& l
             // Below two stages the answers that differ stand in words.
             if (box.isEmpty() && !options.differences) box = tight.place(size, place->second.chip, 3 * kAnswerReach * s).box;
         }
+        if (box.isEmpty() && std::ranges::count(options.evidence, ActorId(client.id), &Evidence::Spot::actor) > 0) box = overLinks(size, place->second.chip, layout, scene.answers);
         if (box.isEmpty()) continue;
         placer->keepOut(box, 3 * s);
         scene.answers.push_back(box);

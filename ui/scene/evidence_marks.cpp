@@ -22,7 +22,9 @@ void markEvidence(std::vector<ShapeGroup>& groups, const std::vector<Evidence::S
         const bool whole = marked == groups.end();
         if (whole) marked = std::ranges::find_if(groups, isWhole);
         if (marked == groups.end()) continue;
-        markWithRing(*marked, marked->bounds, whole ? 8 : 3, whole ? 7 : 3.5, draw);
+        markWithRing(*marked, marked->bounds, whole ? 8 : 3, whole ? 7 : marked->target.kind == HitKind::Value ? 1
+                                                                                                               : 2.5,
+                     draw);  // rows and cells have close neighbours
         if (draw.words()) marked->state += QStringLiteral("; ") + StageText::tr("it has decided the question");
     }
 }

@@ -268,10 +268,11 @@ void Picture::arrow(std::size_t from, std::size_t to) {
     ShapeGroup g = arrowGroup(from, to);
     const bool sameRow = std::abs(a.top() - b.top()) < 1, next = sameRow && a.left() > b.left() && a.left() - b.right() < m_grid.gapX + 1;
     const double lane = m_grid.gapY * 0.45, side = m_grid.gapX * 0.45;
+    const bool isRay = m_recipe.naive && !sameRow;   // within a row it would run behind the others, and look like a chain
     QPolygonF path;
     if (next) {
         path << QPointF(a.left(), a.center().y()) << QPointF(b.right(), b.center().y());
-    } else if (m_recipe.naive) {   // the star: straight to the holder
+    } else if (isRay) {   // the star: straight to the holder
         path << a.center() << b.center();
     } else {
         // Over the row of the one that waits, along the gap, and into the other from below or from above.
@@ -283,12 +284,12 @@ void Picture::arrow(std::size_t from, std::size_t to) {
     }
     const bool selected = m_options.selected.client == m_recipe.parts[from].client && m_options.selected.kind == HitKind::RecipePart;
     QColor ink = m_draw.ink(selected ? Ink::Accent : Ink::TextSoft);
-    if (m_recipe.naive && !next && !selected) ink.setAlpha(150);
+    if (isRay && !selected) ink.setAlpha(150);
     m_draw.line(g, path, ink, (selected ? 2.6 : 1.5) * m_s);
     // The head stands where the way leaves the other's card.
     QPointF tip = path.last();
     const QPointF last = path[path.size() - 2], v = tip - last;
-    if (m_recipe.naive && !next) {
+    if (isRay) {
         const double tx = std::abs(v.x()) < 1e-6 ? 1e9 : b.width() / 2 / std::abs(v.x()), ty = std::abs(v.y()) < 1e-6 ? 1e9 : b.height() / 2 / std::abs(v.y());
         tip -= v * std::min({tx, ty, 1.0});
     }
@@ -361,7 +362,10 @@ void Picture::part(std::size_t index) {
     QString word = recipePartWord(m_recipe, p);
     const bool roomy = m_grid.full || card.width() > 150 * m_s;
     if (!m_grid.full && isOutdated(m_recipe, p)) word = m_draw.firstFitting(FontRole::Small, row.width() - used - 6 * m_s, {word, RecipeText::tr("believes")});
-    if (p.state == RecipeState::Waiting && p.waitsFor && roomy) word = RecipeText::tr("waits for %1").arg(clientWord(p.waitsFor));
+    if (p.state == RecipeState::Waiting && p.waitsFor) {
+        const QString whom = RecipeText::tr("waits for %1").arg(clientWord(p.waitsFor));
+        word = roomy ? whom : m_draw.firstFitting(FontRole::Small, row.width() - used - 6 * m_s, {whom, word});
+    }
     if (!p.role.empty() && isChain(m_recipe.kind)) word = recipeRoleWord(p.role) + QStringLiteral(" · ") + word;
     m_draw.label(g, row.adjusted(used + 6 * m_s, 0, 0, 0), word, {FontRole::Small, on, fill, Qt::AlignRight | Qt::AlignVCenter});
     const bool selected = m_options.selected.client == p.client && m_options.selected.kind == HitKind::RecipePart, hovered = m_options.hovered == g.target;

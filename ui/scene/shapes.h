@@ -101,6 +101,7 @@ struct StageScene {
     std::vector<ShapeGroup> packets;   ///< queue cells and packets in flight: move with time
     std::vector<ShapeGroup> bubbles;   ///< decisions
     std::vector<QRectF> answers;       ///< where the answers of clients are written: nothing is to cover them
+    bool isRoll = false;               ///< too low for cards: it only names the servers and their states
     bool moves = false;                ///< something in flight: a later time gives another picture
 
     /// The topmost thing at that place; nullptr = empty stage.

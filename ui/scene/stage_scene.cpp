@@ -84,6 +84,31 @@ double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, con
     return end;
 }
 
+/// Where cards would be a smudge: each server in one row, by its name and its state. False if there is room for cards.
+bool addRoll(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout, const Theme& theme) {
+    constexpr double kLinesForCards = 5.5;
+    const int letters = std::max(theme.leastPixels(), 11);
+    if (layout.field.height() >= kLinesForCards * letters || view.servers.empty()) return false;
+    const ShapeBuilder draw(theme, 1);
+    const double pitch = std::min(layout.field.width() / static_cast<double>(view.servers.size()), 12.0 * letters), high = std::min(layout.field.height(), 1.8 * letters);
+    QRectF box(layout.field.center() - QPointF(pitch * static_cast<double>(view.servers.size()) - 6, high) / 2, QSizeF(pitch - 6, high));
+    for (const ServerView& server : view.servers) {
+        if (high < letters) break;
+        ShapeGroup& g = groups.emplace_back();
+        g.target.kind = HitKind::Server;
+        g.target.server = server.id;
+        g.bounds = box;
+        g.name = serverWord(server.id);
+        g.state = stateWord(server);
+        const QString whole = g.name + QLatin1Char(' ') + g.state;
+        const QColor& fill = theme.server(server.life, server.state);
+        draw.rect(g, box, 6, fill);
+        draw.labelAt(g, box, textWidth(FontRole::Strong, letters, whole) + 8 <= box.width() ? whole : g.name, {FontRole::Strong, theme.onServer(server.life, server.state), fill, Qt::AlignCenter}, letters);
+        box.translate(pitch, 0);
+    }
+    return true;
+}
+
 ShapeBuilder builder(const StageLayout& layout, const Theme& theme, const StageOptions& options) {
     return {theme, layout.scale, options.words};
 }
@@ -116,6 +141,8 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
     const ShapeBuilder draw = builder(layout, theme, options);
     const double end = addHeadline(scene.still, view, layout, theme, options.differences.get());
     addBanner(scene.still, view, layout, theme, options, end);
+    scene.isRoll = addRoll(scene.still, view, layout, theme);
+    if (scene.isRoll) return scene;
     for (const LinkView& link : view.links) addLink(scene.still, view, link, layout, draw, options);
     scene.ground = scene.still.size();
     const ClientPlaces clients = placeClients(view, layout);
@@ -140,7 +167,7 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
 
 void updatePackets(StageScene& scene, const ClusterView& view, const StageLayout& layout, const Theme& theme, SimTime now,
                    const StageOptions& options) {
-    addPackets(scene, view, layout, placeClients(view, layout), builder(layout, theme, options), now, options);
+    if (!scene.isRoll) addPackets(scene, view, layout, placeClients(view, layout), builder(layout, theme, options), now, options);
 }
 
 StageScene buildStage(const ClusterView& view, const Theme& theme, QSizeF size, SimTime now, const StageOptions& options) {

@@ -13,6 +13,7 @@ struct MilestoneText {
     Q_DECLARE_TR_FUNCTIONS(Milestone)
 
 public:
+    static QString inStory(const Event& e, const Trace& trace);
     static QString ofServer(const Event& e);
     static QString ofClient(const Event& e, const QString& path);
 };
@@ -53,6 +54,13 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
     }
 }
 
+QString MilestoneText::inStory(const Event& e, const Trace& trace) {
+    const QString who = actorText(e.actor), session = operandText(e.args[0], OperandType::Session);
+    if (e.rule == RuleId::WatchTriggered) return tr("%1 notifies %2: %3. That watch is used up.").arg(who, session, operandText(e.args[1], OperandType::Watch));
+    if (e.kind == EventKind::SessionExpired) return tr("%1 has heard nothing from %2 for a whole timeout. It ends the session, and its ephemeral znodes go.").arg(who, session);
+    return e.rule == RuleId::None ? milestoneSentence(e, trace) : narrate(e, trace);
+}
+
 /// A class knows a session by its client.
 QString withClientsForSessions(QString sentence, EventId before, const Trace& trace) {
     constexpr EventId kMostRead = 100'000;
@@ -73,7 +81,7 @@ QStringList storySentences(const std::vector<EventId>& story, const Trace& trace
     for (const EventId id : story) {
         const Event* e = trace.find(id);
         if (!e) break;
-        sentences << withClientsForSessions(shortNames(e->rule == RuleId::None ? milestoneSentence(*e, trace) : narrate(*e, trace)), id, trace);
+        sentences << withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace)), id, trace);
     }
     return sentences;
 }

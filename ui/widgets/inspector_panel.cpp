@@ -100,7 +100,6 @@ void InspectorPanel::update() {
 void InspectorPanel::show(const Inspection& inspection) {
     m_inspection = inspection;
     m_story = story();
-    const bool storyAlone = !m_story.empty() && m_bench.appearance.projector();   // the details are for the desk
     m_badge->setVisible(!inspection.isEmpty() && m_story.empty());
     m_when->setVisible(m_story.empty());
     m_badge->setText(inspection.badge);
@@ -108,7 +107,7 @@ void InspectorPanel::show(const Inspection& inspection) {
     if (!m_story.empty()) m_title->setText(tr("Why is that the answer?"));
     m_when->setText(inspection.event >= 0 && inspection.time != kNever ? tr("event %1 · %2").arg(inspection.event).arg(timeText(inspection.time)) : QString());
     arrangeHead();
-    m_text->setHtml(storyAlone ? storyHtml() : html(inspection));
+    m_text->setHtml(html(inspection));
     m_text->setAccessibleName(tr("Why did this happen?"));
     m_text->setAccessibleDescription(toText(inspection));
 }

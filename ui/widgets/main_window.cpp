@@ -148,14 +148,13 @@ void MainWindow::addTeachingTools() {
     static_cast<QVBoxLayout*>(centralWidget()->layout())->insertWidget(0, m_teaching->studyBar);
     connect(m_teaching, &TeachingTools::said, m_announcer, &Announcer::say);
     connect(m_teaching->questions, &QuestionActions::whyWanted, this, [this] {
-        if (m_appearance.projector()) m_projector->toggle(m_inspectorDock);
+        if (m_appearance.projector()) m_teaching->panel->toggleStory();
         else showPanel(QStringLiteral("inspector"));
         m_announcer->explain(m_teaching->poll->question()->evidence.event);
     });
     connect(m_projector, &Projector::crowdedChanged, m_teaching->panel, &QuestionPanel::setMakesWay);
     connect(m_teaching->screens, &PresenterScreens::stripChanged, this, &MainWindow::fitRoom);
     connect(m_teaching->poll, &Poll::changed, this, [this] {
-        if (!m_teaching->poll->isRevealed()) m_projector->dismiss(m_inspectorDock);
         m_projector->setAsking(m_teaching->poll->question() != nullptr);
         fitRoom();
     });
@@ -179,7 +178,8 @@ void MainWindow::fitRoom() {
     if (!isVisible() || m_appearance.projector()) return;
     const double room = height() / m_docks.textScale();
     const bool crowded = (m_teaching->screens->hasStrip() && room < kHeightForStrip) || (m_teaching->poll->question() && m_docks.textScale() > 1 && room < kHeightForOptions);
-    m_room.setMade(crowded || m_feed.progress().comparison, m_projector->picture());
+    const bool benchMakesWay = crowded && m_teaching->poll->question() && m_projector->picture() == m_capDock;   // as on a low projector
+    m_room.setMade(crowded || m_feed.progress().comparison, benchMakesWay ? nullptr : m_projector->picture());
 }
 
 void MainWindow::connectParts() {

@@ -95,7 +95,7 @@ void MainWindow::showFirstRecipe() {
     if (m_recipesSeen || m_feed.view()->recipes.empty()) return;
     m_recipesSeen = true;
     if (m_appearance.projector()) return;
-    if (!m_client.scenario().eureka.on && (m_docks.isFolded() || DockLayout::isInFront(m_timelineDock))) m_docks.bringForward(m_recipeDock);
+    if (!m_client.scenario().eureka.on && (m_docks.isFolded() || DockLayout::isInFront(m_timelineDock) || DockLayout::isInFront(m_capDock))) m_docks.bringForward(m_recipeDock);
 }
 
 }  // namespace zab

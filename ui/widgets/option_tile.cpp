@@ -44,7 +44,7 @@ void OptionTile::setFace(const Face& face) {
     setAccessibleDescription(state.join(QStringLiteral("; ")));
     hands->setAccessibleName(tr("Hands for %1").arg(accessibleName()));
     tryIt->setText(tr("Try it"));
-    tryIt->setToolTip(tr("Opens a future in which this answer is right (T)"));
+    tryIt->setToolTip(tr("Opens a future in which this answer is right"));
     tryIt->setVisible(face.canBeTried);
     placeParts();
     update();
@@ -57,9 +57,10 @@ QFont OptionTile::letters(int pixels, bool strong) const {
 }
 
 void OptionTile::makeRoom(Measures& m, const QString& text, const QString& belief, int width) const {
+    constexpr int kMostLines = 6;  // what ships needs at most four, in the narrowest tile
     const auto heightOf = [](const QFont& font, const QString& words, int room) {
         const QFontMetrics metrics(font);
-        return std::min(3 * metrics.lineSpacing(), metrics.boundingRect(QRect(0, 0, std::max(room, 40), 10000), Qt::TextWordWrap, words).height());
+        return std::min(kMostLines * metrics.lineSpacing(), metrics.boundingRect(QRect(0, 0, std::max(room, 40), 10000), Qt::TextWordWrap, words).height());
     };
     m.textHeight = std::max({m.textHeight, tileKeySize(m), heightOf(letters(m.letters, true), text, width - tileIndent(m) - tilePadding(m))});
     if (!belief.isEmpty()) m.beliefHeight = std::max(m.beliefHeight, heightOf(letters(m.smallLetters, false), belief, width - 3 * tilePadding(m)));

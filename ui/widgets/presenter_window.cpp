@@ -63,7 +63,7 @@ PresenterWindow::Part PresenterWindow::makePart(const char* name) {
     scroll->setWidget(part.text);
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setFocusPolicy(Qt::TabFocus);
     scroll->setStyleSheet(QStringLiteral("QScrollArea, QScrollArea > QWidget#qt_scrollarea_viewport { background: transparent; }"));
     scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     part.card->column()->setSpacing(2);
@@ -100,7 +100,6 @@ QWidget* PresenterWindow::makeButtons(RunActions& run, QAction& blank) {
     m_blank = presenterButton("blank", *row, 2);
     m_on->setProperty("plain", false);
     for (const auto& [button, action] : {std::pair(m_reset, run.reset), std::pair(m_back, run.stepBack), std::pair(m_on, run.goOn), std::pair(m_blank, &blank)}) {
-        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // no word moves a button
         connect(button, &QToolButton::clicked, action, &QAction::trigger);
     }
     card->column()->setContentsMargins(4, 3, 4, 3);
@@ -118,6 +117,9 @@ void PresenterWindow::setFolded(bool folded) {
     m_grid->setSpacing(folded ? 4 : 10);
     m_grid->addWidget(m_copy, 1, 0);
     m_copy->setHidden(folded);
+    for (QToolButton* button : {m_reset, m_back, m_on, m_blank})  // in a window of its own no word moves a button; in the strip none is cut
+        button->setSizePolicy(folded ? QSizePolicy::Minimum : QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_head->setSizePolicy(folded ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
     if (folded) {
         m_grid->addWidget(m_next.card, 1, 0);
         m_grid->addWidget(m_column, 1, 1);
@@ -131,8 +133,8 @@ void PresenterWindow::setFolded(bool folded) {
     }
     m_grid->setRowStretch(1, 3);
     m_grid->setRowStretch(3, folded ? 0 : 1);
-    m_grid->setColumnStretch(0, folded ? 5 : 3);
-    m_grid->setColumnStretch(1, folded ? 7 : 2);
+    m_grid->setColumnStretch(0, folded ? 1 : 3);
+    m_grid->setColumnStretch(1, folded ? 1 : 2);
     refresh();
 }
 
@@ -161,6 +163,7 @@ void PresenterWindow::refresh() {
     m_on->setText(m_poll.isAtQuestion() && !m_folded ? tr("What happens (PgDn)") : tr("Next (PgDn)"));
     m_blank->setText(m_blank->property("blank").toBool() ? tr("Show (B)") : tr("Blank (B)"));
     m_peek->setText(tr("Hold for the answer"));
+    for (const Part& part : {m_notes, m_next}) part.text->parentWidget()->parentWidget()->setAccessibleName(part.heading->text());
     m_peek->setVisible(m_folded);
     m_peek->setEnabled(m_poll.question() != nullptr);
     m_clock->setToolTip(tr("Starts the clock anew"));
@@ -187,18 +190,23 @@ void PresenterWindow::showClocks() {
     const QString words = left >= 0 ? tr("%1 used · %2 left") : tr("%1 used · %2 over");
     m_clock->setText(m_plans.minutesPlanned() == 0 ? tr("%1 used").arg(minutesAndSeconds(used)) : words.arg(minutesAndSeconds(used), minutesAndSeconds(std::abs(left))));
     m_questionClock->setText(m_poll.question() ? tr("This question: %1").arg(minutesAndSeconds(m_sinceQuestion.elapsed() / 1000)) : QString());
+    int room = m_folded ? width() - m_buttons->minimumSizeHint().width() - m_peek->sizeHint().width() - 40 : INT_MAX;  // a clock goes before a button is cut
+    for (QWidget* clock : std::initializer_list<QWidget*>{m_clock, m_questionClock}) clock->setVisible((room -= clock->sizeHint().width() + 12) >= 0);
 }
 
 /// It is read standing, from a step away.
 void PresenterWindow::fitLetters() {
     const QString sheet = m_folded ? QString() : QStringLiteral("* { font-size: %1px; } QLabel#rightAnswer { font-weight: 600; }").arg(std::clamp(height() / 42, 14, 30));
     if (sheet != styleSheet()) setStyleSheet(sheet);
-    const int strip = m_head->sizeHint().height() + (m_peek->isDown() ? 8 : 3) * fontMetrics().height() + 26;
+    const int strip = m_head->sizeHint().height() + (m_peek->isDown() ? 8 : 3) * fontMetrics().lineSpacing() + 40;
     setMinimumHeight(m_folded ? strip : 0);
     setMaximumHeight(m_folded ? strip : QWIDGETSIZE_MAX);
 }
 
-void PresenterWindow::resizeEvent(QResizeEvent*) { fitLetters(); }
+void PresenterWindow::resizeEvent(QResizeEvent*) {
+    fitLetters();
+    showClocks();
+}
 
 void PresenterWindow::closeEvent(QCloseEvent*) { emit closed(); }
 

@@ -45,10 +45,6 @@ bool Projector::toggle(QDockWidget* guest) {
     return m_guest != nullptr;
 }
 
-void Projector::dismiss(QDockWidget* guest) {
-    if (m_guest == guest) toggle(guest);
-}
-
 void Projector::setGuest(QDockWidget* guest) {
     if (m_guest) m_guest->widget()->setStyleSheet({});
     m_guest = guest;

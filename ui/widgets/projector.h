@@ -26,8 +26,6 @@ public:
     void setOn(bool on);
     /// In projector mode: that panel comes in the place of the picture, or goes again. False if it has gone.
     bool toggle(QDockWidget* guest);
-    /// It goes, if it is there.
-    void dismiss(QDockWidget* guest);
     /// Options stand below the stage. On a low screen the CAP bench then makes way.
     void setAsking(bool asking);
     /// The panel that the run is about; null: the stage tells all.

@@ -4,6 +4,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/poll.h"
 #include "ui/text/engine_text.h"
+#include "ui/text/milestone_words.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/hand_count.h"
 #include "ui/widgets/narration_strip.h"
@@ -26,16 +27,20 @@ QString beliefWords(const Question::Choice& choice) { return choice.belief.empty
 }  // namespace
 
 QuestionPanel::QuestionPanel(const Workbench& bench, Poll& poll, QuestionActions& actions, StudyMode& study, NarrationStrip& narration, QWidget& stage)
-    : m_bench(bench), m_poll(poll), m_actions(actions), m_study(study), m_narration(narration), m_hint(new QLabel), m_buttons(new QWidget) {
+    : m_bench(bench), m_poll(poll), m_actions(actions), m_study(study), m_narration(narration), m_hint(new QLabel), m_story(new QLabel), m_buttons(new QWidget) {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_hint->setObjectName(QStringLiteral("hint"));
-    m_hint->setTextFormat(Qt::PlainText);
-    m_hint->setWordWrap(true);
+    m_story->setObjectName(QStringLiteral("story"));
+    for (QLabel* label : {m_hint, m_story}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+    }
     auto* row = new QHBoxLayout;
     row->setSpacing(kTileGap);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 2, 0, 4);
     column->addWidget(m_hint);
+    column->addWidget(m_story);
     column->addLayout(row);
     std::vector<QSpinBox*> fields;
     for (std::size_t i = 0; i < Poll::kMostOptions; ++i) {
@@ -49,7 +54,10 @@ QuestionPanel::QuestionPanel(const Workbench& bench, Poll& poll, QuestionActions
     narration.addQuestion(this, m_buttons);
     m_count = new HandCount(poll, *stage.window(), stage, std::move(fields));
     connect(m_count, &HandCount::countingChanged, this, &QuestionPanel::refresh);
-    connect(&poll, &Poll::changed, this, &QuestionPanel::refresh);
+    connect(&poll, &Poll::changed, this, [this] {
+        m_tellsStory = m_tellsStory && m_poll.isRevealed() && !m_poll.isAtQuestion() && !m_poll.isOnItsWay();
+        refresh();
+    });
     connect(&actions, &QuestionActions::chosen, this, &QuestionPanel::announceChoice, Qt::QueuedConnection);
     connect(&study, &StudyMode::changed, this, &QuestionPanel::refresh);
     connect(&bench.appearance, &Appearance::themeChanged, this, &QuestionPanel::refresh);
@@ -78,6 +86,10 @@ void QuestionPanel::refresh() {
     m_narration.setSentence(sentence());
     m_hint->setText(m_study.words());
     m_hint->setHidden(m_hint->text().isEmpty());
+    QStringList story = question && m_tellsStory && m_bench.appearance.projector() ? storySentences(question->evidence.story, m_bench.feed.trace()) : QStringList();
+    for (qsizetype i = 0; i < story.size(); ++i) story[i] = tr("%1. %2").arg(i + 1).arg(story[i]);
+    m_story->setText(story.join(QLatin1Char('\n')));
+    m_story->setHidden(story.isEmpty());
     if (question) showTiles(*question);
     else
         for (OptionTile* tile : m_tiles) tile->setFace({});
@@ -90,11 +102,16 @@ void QuestionPanel::setMakesWay(bool makesWay) {
     if (std::exchange(m_makesWay, makesWay) != makesWay) refresh();
 }
 
+void QuestionPanel::toggleStory() {
+    m_tellsStory = !m_tellsStory;
+    refresh();
+}
+
 void QuestionPanel::showTiles(const Question& question) {
     using Verdict = OptionTile::Face::Verdict;
     for (std::size_t i = 0; i < m_tiles.size(); ++i) {
         OptionTile::Face face;
-        m_tiles[i]->setVisible(i < question.choices.size());
+        m_tiles[i]->setVisible(i < question.choices.size() && m_story->isHidden());
         m_tiles[i]->hands->setVisible(m_count->isCounting());
         if (i < question.choices.size()) {
             face.text = lessonText(question.choices[i].text);
@@ -124,6 +141,17 @@ void QuestionPanel::measure() {
     QFont font = theme.font(FontRole::Body);
     font.setPixelSize(measures.letters);
     m_hint->setFont(font);
+    fitStory(measures.letters, room);
+}
+
+/// As high as the options, if smaller letters can do it: then nothing else moves.
+void QuestionPanel::fitStory(int letters, int width) {
+    QFont font = m_hint->font();
+    const auto needed = [&] { return QFontMetrics(font).boundingRect(QRect(0, 0, std::max(width, 40), 10000), Qt::TextWordWrap, m_story->text()).height(); };
+    const int room = m_tiles[0]->maximumHeight(), least = std::min(letters, (window()->height() + 39) / 40);
+    while (font.pixelSize() > least && needed() > room) font.setPixelSize(font.pixelSize() - 1);
+    m_story->setFont(font);
+    m_story->setFixedHeight(std::max(room, needed()));
 }
 
 void QuestionPanel::resizeEvent(QResizeEvent*) { measure(); }

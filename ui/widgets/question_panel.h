@@ -29,6 +29,8 @@ public:
 
     /// It is hidden while a panel below the stage needs its room; the keys work on.
     void setMakesWay(bool makesWay);
+    /// At the answer: how it came about, in the place of the options; or the options again. For the projector, where a panel would squeeze all else.
+    void toggleStory();
 
 signals:
     /// For a screen reader.
@@ -42,6 +44,7 @@ private:
     void refresh();
     void showTiles(const Question& question);
     void measure();
+    void fitStory(int letters, int width);
     QString sentence() const;
     int phoneVotes() const;
     void announce();
@@ -52,11 +55,11 @@ private:
     QuestionActions& m_actions;
     StudyMode& m_study;
     NarrationStrip& m_narration;
-    QLabel* m_hint;
+    QLabel *m_hint, *m_story;
     std::vector<OptionTile*> m_tiles;
     HandCount* m_count = nullptr;
     QWidget* m_buttons;
-    bool m_makesWay = false;
+    bool m_makesWay = false, m_tellsStory = false;
     QString m_announced, m_announcedHint;
 };
 

@@ -43,6 +43,11 @@ void StudyBar::greet(bool firstStart) {
     refresh();
 }
 
+void StudyBar::endGreeting() {
+    m_greeting = Greeting::None;
+    refresh();
+}
+
 void StudyBar::offer(const QString& words, std::function<void()> deed) {
     m_buttons.at(m_deeds.size())->setText(words);
     m_deeds.push_back(std::move(deed));
@@ -67,11 +72,11 @@ void StudyBar::refresh() {
     if (m_greeting == Greeting::Stranger) {
         m_text->setText(tr("New to ZooKeeper? %1 short lessons ask you what will happen, and then show it.").arg(courseLessons().size()));
         offer(tr("Start with lesson 1"), [this] { m_study.study(courseLessons().front()); });
-        offer(tr("No, thanks"), [this] { m_greeting = Greeting::None, refresh(); });
+        offer(tr("No, thanks"), [this] { endGreeting(); });
     } else if (m_greeting == Greeting::Undecided && progress.asking && progress.asking->stage == Asking::Stage::Open) {
         m_text->setText(tr("No class in front of you? Questions can wait for your answer, and give hints."));
         offer(m_study.on->text(), [this] { m_study.on->setChecked(true); });
-        offer(tr("No, thanks"), [this] { m_greeting = Greeting::None, refresh(); });
+        offer(tr("No, thanks"), [this] { endGreeting(); });
     } else if (m_greeting == Greeting::Student) {
         m_text->setText(tr("Welcome back."));
         offerWayOn();

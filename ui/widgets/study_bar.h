@@ -22,6 +22,7 @@ public:
 
     /// Until the first thing is done. A student is led on; a stranger is asked what he or she has come for; a lecturer is left alone.
     void greet(bool firstStart);
+    void endGreeting();
 
 private:
     enum class Greeting : std::uint8_t {

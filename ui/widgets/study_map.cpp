@@ -22,7 +22,8 @@ public:
         setObjectName(QStringLiteral("idea%1").arg(lesson.number));
         setAttribute(Qt::WA_Hover);
         setToolTip(lessonText(lesson.title));
-        setMinimumSize(QSize(12, 5) * fontMetrics().height() * 9 / 10);
+        const int line = fontMetrics().height(), wide = line * 11;
+        setMinimumSize(wide, 2 * line + 2 + fontMetrics().boundingRect(QRect(0, 0, wide - line, 10000), Qt::TextWordWrap, courseText(lesson.idea)).height());
         setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     }
 

@@ -59,7 +59,7 @@ void StudyMode::choose(std::size_t option) {
     } else {
         m_attempt.second = option;
     }
-    const bool hintsFirst = isFirst && !right && !question.hint.empty() && !m_attempt.hinted;
+    const bool hintsFirst = isFirst && !right && !question.hint.empty();
     m_attempt.hinted = m_attempt.hinted || hintsFirst;
     m_attempt.settled = !hintsFirst;
     if (m_attempt.settled) m_bench.client.ask(GoOn{});

@@ -39,7 +39,7 @@ TeachingTools::TeachingTools(MainWindow& window, MainMenu& menus)
     screens = new PresenterScreens(window, [this, &menus] { return makePresenter(*menus.blank); });
     connect(map, &QAction::triggered, this, [this] { (new StudyMap(m_window.bench().appearance, *study, m_window))->open(); });
     connect(screens->on, &QAction::toggled, study->on, [this, studied = false](bool lectures) mutable {
-        if (lectures) studied = study->on->isChecked();
+        if (lectures) studied = study->on->isChecked(), studyBar->endGreeting();
         study->on->setChecked(!lectures && (studied || study->on->isChecked()));
     });
     connect(plans, &PlanMenus::failed, &window.messages(), &MessageBar::say);

@@ -94,6 +94,14 @@ private slots:
         }
     }
 
+    /// Two sessions expire in the partition, and the customer's is the later one.
+    void whyTellsOfTheSessionThatIsAskedAbout() {
+        const auto& [script, questions] = m_lessons.at("18-consistent-or-available.lab");
+        PlayedRun run(script);
+        run.player.seek(questions.back().revealedStep);
+        QCOMPARE(run.lab.trace().at(questions.back().evidence.event).args[0], run.lab.world().clients().front()->client.lastSession().value);
+    }
+
     void thePlaceOfAnOptionTellsNothing() {
         std::array<int, Option::kMost> rightAt{};
         QString places;

@@ -16,7 +16,7 @@
 #include <QLabel>
 #include <QToolButton>
 
-#include <QTextBrowser>
+#include <QLabel>
 
 using namespace zab;
 
@@ -87,10 +87,11 @@ private slots:
         QVERIFY(m_window->documents().open(":/lessons/09-no-answer.lab"));
         m_window->setProjector(true);
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Y}) press(key);
-        const auto* told = m_window->inspector().findChild<QTextBrowser*>();
-        const QRegularExpression story("^\\s*1\\s.*1\\.2.*crashes S3.*S2", QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
-        QTRY_VERIFY2(told->isVisible() && told->toPlainText().contains(story), qPrintable(told->toPlainText()));
-        QVERIFY(!told->toPlainText().contains("§"));
+        const auto* told = m_window->findChild<QLabel*>("story");
+        const QRegularExpression story("^1\\. .*1\\.2.*crashes S3.*S2", QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
+        QTRY_VERIFY2(told->isVisible() && told->text().contains(story), qPrintable(told->text()));
+        press(Qt::Key_Y);
+        QVERIFY(!told->isVisible() && tile(1).isVisible());
     }
 
     void tryItIsOfferedOnlyWhereAChangeIsKnown() {
