@@ -1183,7 +1183,7 @@
     </message>
     <message>
         <source>Two quorums always share a server.</source>
-        <translation>两批过半服务器总有交集。</translation>
+        <translation>任意两个多数派必有交集。</translation>
     </message>
     <message>
         <source>The next leader&apos;s log decides.</source>
@@ -1303,7 +1303,7 @@
     </message>
     <message>
         <source>A quorum is more than half of all voters.</source>
-        <translation>过半按全部投票服务器来算。</translation>
+        <translation>“过半”以全部有投票权的服务器为基数。</translation>
     </message>
     <message>
         <source>A leader commits nothing without a quorum.</source>
@@ -9006,10 +9006,6 @@
         <translation>等待的客户端都监听持有者，这就是羊群效应</translation>
     </message>
     <message>
-        <source>Let the class read the four numbers aloud. Those who know notifyAll say three: ask what a thousand clients would do then.</source>
-        <translation>让大家念一遍四个编号。熟悉 notifyAll 的人会选三个：问问他们，要是有一千个客户端呢？</translation>
-    </message>
-    <message>
         <source>Yes, C4 has the lock</source>
         <translation>是，C4 持有锁</translation>
     </message>
@@ -9895,7 +9891,7 @@
     </message>
     <message>
         <source>the session timeout is 40 seconds, longer than the partition so far</source>
-        <translation>会话超时是 40 秒，比网络分区至今的时间长</translation>
+        <translation>会话超时是 40 秒，网络分区还没持续这么久</translation>
     </message>
     <message>
         <source>The znode of shop1 is ephemeral. When did the leader last hear of its session?</source>
@@ -9952,6 +9948,10 @@
     <message>
         <source>Be fair: a ZooKeeper client can keep a copy, too, as Curator does. Then it has an answer, and may be just as wrong.</source>
         <translation>公平地说：ZooKeeper 的客户端也可以像 Curator 那样缓存列表。那样它也有答案，也同样可能出错。</translation>
+    </message>
+    <message>
+        <source>Let the class read the four numbers aloud. Those who know notifyAll say all: ask what a thousand clients would do then.</source>
+        <translation>让同学们念出四个编号。熟悉 notifyAll 的人会选“全都读”：问问他们，如果有一千个客户端会怎样。</translation>
     </message>
 </context>
 <context>
@@ -10051,6 +10051,22 @@
     <message>
         <source>%1 has heard nothing from %2 for a whole timeout. It ends the session, and its ephemeral znodes go.</source>
         <translation>%1 在整个超时时间内都没收到 %2 的消息，于是结束这个会话，它的临时节点随之被删除。</translation>
+    </message>
+    <message>
+        <source>A notification is only a hint, so %1 reads the list of znodes again.</source>
+        <translation>通知只是提醒，所以 %1 重新读取子节点列表。</translation>
+    </message>
+    <message>
+        <source>%1 reaches no ZooKeeper server that serves, and gets no list.</source>
+        <translation>%1 连不上任何在提供服务的 ZooKeeper 服务器，查不到列表。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper names to %1: %2.</source>
+        <translation>%1 从 ZooKeeper 查到：%2。</translation>
+    </message>
+    <message>
+        <source>%1 takes Eureka&apos;s list from its own copy: %2.</source>
+        <translation>%1 直接使用本地缓存的 Eureka 列表：%2。</translation>
     </message>
 </context>
 <context>
@@ -20467,7 +20483,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>On to lesson %1</source>
-        <translation>继续第 %1 课</translation>
+        <translation>去学第 %1 课</translation>
     </message>
     <message>
         <source>My progress</source>

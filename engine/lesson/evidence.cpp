@@ -120,6 +120,10 @@ private:
         std::vector<EventId> deeds;  // the newest first
         for (const Event* e = trace.lastMoment(K::Command, trace.size()); e && e->id >= m_since && trace.has(e->id); e = trace.lastMoment(K::Command, e->id)) deeds.push_back(e->id);
         if (!deeds.empty()) tell(deeds.back()), tell(deeds.front());
+        // A cut that was made before the question, and still holds, is a part of every answer.
+        const Event* cut = trace.lastMoment(K::LinkCut, trace.size());
+        const Event* cutting = cut ? trace.lastMoment(K::Command, cut->id) : nullptr;
+        if (cutting && trace.has(cutting->id) && std::ranges::any_of(m_lab.view().links, [](const LinkView& l) { return l.cutAB || l.cutBA; })) tell(cutting->id);
         for (const Event* e = trace.find(m_found.event); e && e->id >= m_since; e = trace.find(e->cause))
             if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e)) tell(e->id);
         std::ranges::sort(m_found.story);

@@ -84,28 +84,28 @@ double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, con
     return end;
 }
 
-/// Where cards would be a smudge: each server in one row, by its name and its state. False if there is room for cards.
-bool addRoll(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout, const Theme& theme) {
-    constexpr double kLinesForCards = 5.5;
+/// Where cards would be a smudge: one row with each server and its state, and the clients that have decided a question. False if there is room for cards.
+bool addRoll(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout, const Theme& theme, const std::vector<Evidence::Spot>& evidence) {
+    constexpr double kLinesForCards = 5.5, kGap = 14;
     const int letters = std::max(theme.leastPixels(), 11);
     if (layout.field.height() >= kLinesForCards * letters || view.servers.empty()) return false;
+    const auto hasDecided = [&](ActorId who) { return std::ranges::count(evidence, who, &Evidence::Spot::actor) > 0; };
+    const auto count = static_cast<double>(std::ssize(view.servers) + std::ranges::count_if(view.clients, [&](const ClientView& c) { return hasDecided(c.id); }));
+    const double pitch = std::min(layout.field.width() / count, 12.0 * letters), high = std::min(layout.field.height(), 1.8 * letters);
+    if (high < letters) return true;
     const ShapeBuilder draw(theme, 1);
-    const double pitch = std::min(layout.field.width() / static_cast<double>(view.servers.size()), 12.0 * letters), high = std::min(layout.field.height(), 1.8 * letters);
-    QRectF box(layout.field.center() - QPointF(pitch * static_cast<double>(view.servers.size()) - 6, high) / 2, QSizeF(pitch - 6, high));
-    for (const ServerView& server : view.servers) {
-        if (high < letters) break;
-        ShapeGroup& g = groups.emplace_back();
-        g.target.kind = HitKind::Server;
-        g.target.server = server.id;
-        g.bounds = box;
-        g.name = serverWord(server.id);
-        g.state = stateWord(server);
-        const QString whole = g.name + QLatin1Char(' ') + g.state;
-        const QColor& fill = theme.server(server.life, server.state);
+    QRectF box(layout.field.center() - QPointF(pitch * count - kGap, high) / 2, QSizeF(pitch - kGap, high));
+    const auto add = [&](const HitTarget& target, ActorId who, const QString& name, const QString& state, const QColor& fill, const QColor& ink) {
+        ShapeGroup& g = groups.emplace_back(ShapeGroup{target, box, {}, name, state, {}, {}});
+        const QString whole = QString(name + QLatin1Char(' ') + state).trimmed();
         draw.rect(g, box, 6, fill);
-        draw.labelAt(g, box, textWidth(FontRole::Strong, letters, whole) + 8 <= box.width() ? whole : g.name, {FontRole::Strong, theme.onServer(server.life, server.state), fill, Qt::AlignCenter}, letters);
+        draw.labelAt(g, box, textWidth(FontRole::Strong, letters, whole) + 8 <= box.width() ? whole : name, {FontRole::Strong, ink, fill, Qt::AlignCenter}, letters);
+        if (hasDecided(who)) markWithRing(g, box, 6, 5, draw);
         box.translate(pitch, 0);
-    }
+    };
+    for (const ServerView& s : view.servers) add({HitKind::Server, s.id}, s.id, serverWord(s.id), stateWord(s), theme.server(s.life, s.state), theme.onServer(s.life, s.state));
+    for (const ClientView& c : view.clients)
+        if (hasDecided(c.id)) add({HitKind::Client, {}, {}, 0, {}, c.id}, c.id, clientWord(c.id), {}, theme.color(Ink::Client), theme.color(Ink::OnClient));
     return true;
 }
 
@@ -141,7 +141,7 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
     const ShapeBuilder draw = builder(layout, theme, options);
     const double end = addHeadline(scene.still, view, layout, theme, options.differences.get());
     addBanner(scene.still, view, layout, theme, options, end);
-    scene.isRoll = addRoll(scene.still, view, layout, theme);
+    scene.isRoll = addRoll(scene.still, view, layout, theme, options.evidence);
     if (scene.isRoll) return scene;
     for (const LinkView& link : view.links) addLink(scene.still, view, link, layout, draw, options);
     scene.ground = scene.still.size();

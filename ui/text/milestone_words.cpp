@@ -58,6 +58,11 @@ QString MilestoneText::inStory(const Event& e, const Trace& trace) {
     const QString who = actorText(e.actor), session = operandText(e.args[0], OperandType::Session);
     if (e.rule == RuleId::WatchTriggered) return tr("%1 notifies %2: %3. That watch is used up.").arg(who, session, operandText(e.args[1], OperandType::Watch));
     if (e.kind == EventKind::SessionExpired) return tr("%1 has heard nothing from %2 for a whole timeout. It ends the session, and its ephemeral znodes go.").arg(who, session);
+    if (e.rule == RuleId::LockReadsAgain) return tr("A notification is only a hint, so %1 reads the list of znodes again.").arg(who);
+    if (e.rule == RuleId::LookupNotConnected) return tr("%1 reaches no ZooKeeper server that serves, and gets no list.").arg(who);
+    const QStringList named = QString::fromStdString(trace.text(e.text)).split(QLatin1Char(' ')).mid(1);
+    if (e.rule == RuleId::LookupFromServer && !named.isEmpty()) return tr("ZooKeeper names to %1: %2.").arg(who, listText(named));
+    if (e.rule == RuleId::LookupFromClientCache && !named.isEmpty()) return tr("%1 takes Eureka's list from its own copy: %2.").arg(who, listText(named));
     return e.rule == RuleId::None ? milestoneSentence(e, trace) : narrate(e, trace);
 }
 

@@ -420,19 +420,20 @@ void LessonRecorder::retranslate() {
     refresh();
 }
 
-/// The keys of the main window count in its tool windows as well. Here only a clicker's do, and Ctrl+S saves the lesson, not the run.
+/// The keys of the main window count in its tool windows as well. Here only a clicker's do, and Ctrl+S and Ctrl+Z are about the lesson, not the run.
 bool LessonRecorder::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide) m_draft.setFollowing(event->type() == QEvent::Show);
     if (event->type() == QEvent::Show) refreshStage();
     if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return QWidget::event(event);
     const auto* key = static_cast<QKeyEvent*>(event);
-    const bool saves = key->matches(QKeySequence::Save), isPlain = !key->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
+    const bool saves = key->matches(QKeySequence::Save), undoes = key->matches(QKeySequence::Undo), isPlain = !key->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
     if (event->type() == QEvent::ShortcutOverride) {
-        event->setAccepted(saves || (isPlain && key->key() != Qt::Key_PageDown && key->key() != Qt::Key_PageUp && (key->key() < Qt::Key_F1 || key->key() > Qt::Key_F12)));
+        event->setAccepted(saves || undoes || (isPlain && key->key() != Qt::Key_PageDown && key->key() != Qt::Key_PageUp && (key->key() < Qt::Key_F1 || key->key() > Qt::Key_F12)));
         return event->isAccepted();
     }
     if (saves && m_save->isEnabled()) saveByDialog();
+    else if (undoes) select(m_draft.undo());
     else if (key->key() == Qt::Key_Escape) m_window.activateWindow();
     else return QWidget::event(event);
     return true;

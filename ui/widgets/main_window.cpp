@@ -221,6 +221,7 @@ void MainWindow::connectParts() {
     connect(m_documents, &Documents::opened, this, [this] {
         m_recipesSeen = false;
         if (m_client.scenario().eureka.on && !m_appearance.projector()) m_docks.bringForward(m_capDock);
+        else if (DockLayout::isInFront(m_capDock) && !m_appearance.projector()) m_timelineDock->raise();   // the bench of the lesson before
     });
     connect(&m_feed, &TraceFeed::viewChanged, this, &MainWindow::showFirstRecipe);
     connect(m_documents, &Documents::opened, m_stage, &StageView::closeClients);   // those of another run

@@ -144,6 +144,7 @@ void OptionTile::paintVotes(QPainter& painter) const {
     if (m_face.total == 0) return;
     foot.setRight(tryIt->x() - m_measures.smallLetters / 2);  // also where it is hidden: all bars have one scale
     const int number = painter.fontMetrics().horizontalAdvance(tr("%1 of %2").arg(m_face.total).arg(m_face.total)) + m_measures.smallLetters / 2;
+    if (number > foot.width()) return painter.drawText(foot, Qt::AlignVCenter | Qt::TextDontClip, QString::number(m_face.votes));
     painter.drawText(foot, Qt::AlignVCenter | Qt::AlignRight, tr("%1 of %2").arg(m_face.votes).arg(m_face.total));
     const double high = m_measures.smallLetters * 0.6;
     QRectF bar(foot.left(), foot.center().y() - high / 2 + 1, foot.width() - number, high);

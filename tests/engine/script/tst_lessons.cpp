@@ -102,6 +102,13 @@ private slots:
         QCOMPARE(run.lab.trace().at(questions.back().evidence.event).args[0], run.lab.world().clients().front()->client.lastSession().value);
     }
 
+    void whyTellsOfACutThatStillHolds() {
+        const auto& [script, questions] = m_lessons.at("09-no-answer.lab");
+        PlayedRun run(script);
+        run.player.seek(questions.back().revealedStep);
+        QCOMPARE(run.lab.trace().text(run.lab.trace().at(questions.back().evidence.story.front()).text), "cut S2");
+    }
+
     void thePlaceOfAnOptionTellsNothing() {
         std::array<int, Option::kMost> rightAt{};
         QString places;
