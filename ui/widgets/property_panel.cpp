@@ -182,6 +182,7 @@ void PropertyPanel::fitColumns() {
     const int group = width(propertyGroupWord(PropertyGroup::Ensemble)), sentence = widest(propertySentence), source = widest(propertySource);
     take(PropertyModel::Group, left - group > 480 ? group : 0);
     take(PropertyModel::Meaning, std::max(120, std::max(left * 2 / 3, std::min(sentence, left - source))));
+    take(PropertyModel::Source, std::max(60, left));  // the last column stretches, but does not shrink by itself
 }
 
 bool PropertyPanel::eventFilter(QObject* watched, QEvent* event) {
