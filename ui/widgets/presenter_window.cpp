@@ -10,6 +10,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/plan_menus.h"
 #include "ui/widgets/presenter_votes.h"
+#include "ui/widgets/room_font.h"
 #include "ui/widgets/run_actions.h"
 
 #include <QEvent>
@@ -171,6 +172,7 @@ void PresenterWindow::refresh() {
     m_votes->refresh(!hidesReveal, m_phones);
     m_votes->setVisible(m_poll.question() && !m_folded);
     m_answer.card->setVisible(m_poll.question() && (!m_folded || m_peek->isDown()));
+    m_notes.card->setHidden(m_folded && m_peek->isDown() && isLow(*window()));
     showAnswer();
     if (m_poll.question() && std::exchange(m_round, m_poll.round()) != m_poll.round()) m_sinceQuestion.start();
     showClocks();
@@ -198,7 +200,11 @@ void PresenterWindow::showClocks() {
 void PresenterWindow::fitLetters() {
     const QString sheet = m_folded ? QString() : QStringLiteral("* { font-size: %1px; } QLabel#rightAnswer { font-weight: 600; }").arg(std::clamp(height() / 42, 14, 30));
     if (sheet != styleSheet()) setStyleSheet(sheet);
-    const int strip = m_head->sizeHint().height() + (m_peek->isDown() ? 8 : 3) * fontMetrics().lineSpacing() + 40;
+    const int strip = m_head->sizeHint().height() + (isLow(*window()) ? 2 : m_peek->isDown() ? 8
+                                                                                             : 3) *
+                                                        fontMetrics().lineSpacing() +
+                      40;
+    for (QToolButton* button : {m_reset, m_blank}) button->setHidden(m_folded && width() < 40 * fontMetrics().height());  // they have keys
     setMinimumHeight(m_folded ? strip : 0);
     setMaximumHeight(m_folded ? strip : QWIDGETSIZE_MAX);
 }

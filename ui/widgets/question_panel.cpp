@@ -125,7 +125,7 @@ void QuestionPanel::showTiles(const Question& question) {
     }
 }
 
-/// With room for the beliefs from the beginning: no option moves at the reveal.
+/// With room for the beliefs from the beginning: no option moves at the reveal. In a low window the stage needs that room more.
 void QuestionPanel::measure() {
     const Theme& theme = m_bench.appearance.theme();
     setRoomFont(*m_buttons, theme, *window());
@@ -136,7 +136,8 @@ void QuestionPanel::measure() {
     measures.letters = measures.smallLetters * 8 / 7;
     const int count = static_cast<int>(question->choices.size());
     const int room = m_narration.contentsRect().marginsRemoved(m_narration.layout()->contentsMargins()).width();
-    for (const Question::Choice& choice : question->choices) m_tiles[0]->makeRoom(measures, lessonText(choice.text), beliefWords(choice), (room - (count - 1) * kTileGap) / count - 1);
+    const bool reserves = m_poll.isRevealed() || !isLow(*window());
+    for (const Question::Choice& choice : question->choices) m_tiles[0]->makeRoom(measures, lessonText(choice.text), reserves ? beliefWords(choice) : QString(), (room - (count - 1) * kTileGap) / count - 1);
     for (OptionTile* tile : m_tiles) tile->setMeasures(measures);
     QFont font = theme.font(FontRole::Body);
     font.setPixelSize(measures.letters);
