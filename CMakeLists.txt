@@ -57,6 +57,7 @@ if(ZAB_PURE_ENGINE)
     find_package(Qt6 6.4 REQUIRED COMPONENTS Core Test)
 else()
     find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Svg PrintSupport Test LinguistTools)
+    find_package(GIF 5.1 REQUIRED)
     find_package(PkgConfig REQUIRED)
     pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.74)
     pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
@@ -140,16 +141,19 @@ endfunction()
 
 # The engine: the standard library only. Naming the folders keeps engine/host, which is Qt, out.
 set(engineFolders engine/base engine/tree engine/zab engine/server engine/client engine/eureka engine/lookup engine/world engine/trace engine/check
-    engine/script engine/lab engine/hunt engine/caption engine/compare engine/lesson)
+    engine/script engine/lab engine/hunt engine/caption engine/compare engine/lesson engine/document)
 zab_library(zab_engine FOLDERS ${engineFolders} LINK Threads::Threads)
 
 if(NOT ZAB_PURE_ENGINE)
     zab_library(zab_host FOLDERS engine/host LINK zab_engine Qt6::Core Qt6::Network)
-    zab_library(zab_ui_core FOLDERS ui/bridge ui/lens ui/models ui/scene ui/text ui/theme LINK zab_host zab_resources Qt6::Gui)
-    zab_library(zab_ui FOLDERS ui/phones ui/widgets LINK zab_ui_core Qt6::Widgets Qt6::Svg QCustomPlotQt6::QCustomPlotQt6
+    zab_library(zab_ui_core FOLDERS ui/bridge ui/lens ui/models ui/paint ui/scene ui/text ui/theme LINK zab_host zab_resources Qt6::Gui Qt6::Svg)
+    zab_library(zab_export FOLDERS ui/export LINK zab_ui_core GIF::GIF)
+    zab_library(zab_ui FOLDERS ui/phones ui/widgets LINK zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6
         PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
-    # Widgets mostly call Qt, and what costs time in a frame stands below them: a third less to compile.
-    target_compile_options(zab_ui PRIVATE $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU,Clang>>:-O1>)
+    # These mostly call Qt, and what costs time in a frame stands below them: a third less to compile.
+    foreach(library IN ITEMS zab_export zab_ui)
+        target_compile_options(${library} PRIVATE $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU,Clang>>:-O1>)
+    endforeach()
 endif()
 
 # --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------
@@ -159,7 +163,7 @@ if(NOT ZAB_PURE_ENGINE)
     qt_add_library(zab_resources STATIC "${PROJECT_BINARY_DIR}/resources.cpp")
     target_link_libraries(zab_resources PUBLIC Qt6::Core)
     file(GLOB resourceFiles CONFIGURE_DEPENDS resources/lessons/*.lab resources/scenarios/*.lab resources/exhibits/*.lab resources/icons/*
-        resources/questions/*.lab resources/phone/* resources/ZOOKEEPER*.md)
+        resources/questions/*.lab resources/phone/* resources/page/* resources/ZOOKEEPER*.md)
     if(resourceFiles)
         qt_add_resources(zab_resources files PREFIX "/" BASE resources FILES ${resourceFiles})
     endif()
@@ -195,7 +199,8 @@ if(NOT ZAB_PURE_ENGINE)
     endif()
     if(zabSources)
         qt_add_executable(zab ${zabSources})
-        target_link_libraries(zab PRIVATE zab_ui_core)
+        target_link_libraries(zab PRIVATE zab_export)
+        add_dependencies(zablab zab)  # it exports by way of zab
     endif()
     set_target_properties(zablab zab PROPERTIES UNITY_BUILD ${ZAB_UNITY})
     include(app/package/install.cmake)

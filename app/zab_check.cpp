@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/zab_check.h"
 
-#include "app/zab_options.h"
+#include "app/zab_files.h"
 #include "engine/lesson/lesson_check.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
@@ -47,11 +47,15 @@ private:
 
     void checkFile(const QString& file) {
         ++m_files;
-        QByteArray content;
         QString problem;
-        const std::optional<Script> script = readScript(file, content, problem);
-        if (!script) return refuse(problem);
-        const LessonCheck check = checkLesson(*script, {content.constData(), static_cast<std::size_t>(content.size())}, m_chineseOf);
+        const std::optional<Document> document = readDocument(file, problem);
+        if (!document) return refuse(problem);
+        if (document->damage) return refuse(engineSentence(document->damage->phrase()));
+        for (const SavedFuture& future : document->futures)
+            if (future.fileBranch == 0) tell(checkLesson(*future.info.script, document->isScript ? future.text : std::string(), m_chineseOf));
+    }
+
+    void tell(const LessonCheck& check) {
         QTextStream out(stdout);
         for (const LessonCheck::Finding& finding : check.findings) {
             QStringList branches;

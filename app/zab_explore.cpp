@@ -2,7 +2,7 @@
 // zab explore: every order in which the inputs of a small ensemble can come.
 #include "app/zab_explore.h"
 
-#include "app/zab_options.h"
+#include "app/zab_files.h"
 #include "engine/hunt/coverage.h"
 #include "engine/zab/rules.h"
 #include "ui/text/engine_text.h"
@@ -89,8 +89,7 @@ int report(const ExploreResult& result, const ExploreWords& words, QTextStream& 
 
 int exploreFile(const ExploreWords& words) {
     QString problem;
-    std::optional<Script> script = readScript(words.file, problem);
-    if (script) script = chooseBranch(std::move(*script), words.branch, problem);
+    std::optional<Script> script = readOneScript(words.file, words.branch, problem);
     if (!script) return badInput(problem);
     ExploreOptions options = words.options;
     options.budgets = script->scenario.explore.value_or(ExploreBudgets());

@@ -67,13 +67,6 @@ double processorSeconds();               ///< of all threads of this process unt
 bool writeRun(const QString& name, const std::string& text, QString& problem);
 QString fromStd(std::string_view text);
 
-/// The script of a file ("-": standard input); nothing, and one sentence why.
-std::optional<Script> readScript(const QString& file, QString& problem);
-/// The same; `content` becomes the bytes that were read.
-std::optional<Script> readScript(const QString& file, QByteArray& content, QString& problem);
-/// One branch alone, by its name or its number from 1; a file without branches needs neither. Else nothing, and one sentence why.
-std::optional<Script> chooseBranch(Script script, const std::optional<QString>& wanted, QString& problem);
-
 int runFile(const RunOptions& options);
 int benchEngine(double seconds);
 int benchUi(EventId events);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab run: a file that cannot be read yields its one sentence and nothing else. One that stops at a command tells what was played until then.
-#include "app/zab_options.h"
+#include "app/zab_files.h"
 #include "engine/compare/difference.h"
 #include "engine/lesson/options.h"
 #include "engine/lesson/question.h"
@@ -9,7 +9,6 @@
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/text/milestone_words.h"
-#include "ui/text/own_translations.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -22,21 +21,6 @@
 
 namespace zab {
 namespace {
-
-constexpr qint64 kLargestFile = 64 * 1024 * 1024;
-
-bool readFile(const QString& name, QByteArray& content, QString& problem) {
-    QFile file(name);
-    const bool opened = name == QLatin1String("-") ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly);
-    if (!opened || QFileInfo(name).isDir()) {
-        problem = QCoreApplication::translate("zab", "The file '%1' cannot be read: %2.")
-                      .arg(name, QFileInfo(name).isDir() ? QCoreApplication::translate("zab", "it is a folder") : file.errorString());
-        return false;
-    }
-    content = file.read(kLargestFile + 1);
-    if (content.size() > kLargestFile) problem = QCoreApplication::translate("zab", "The file '%1' is larger than 64 MB.").arg(name);
-    return problem.isEmpty();
-}
 
 /// `below`: lines that belong under a text of the lesson.
 void narrateTo(QTextStream& out, const Event& event, const Trace& trace, const QStringList& below) {
@@ -182,8 +166,6 @@ std::size_t lastStepBack(const Script& script) {
     return static_cast<std::size_t>(script.statements.rend() - back);
 }
 
-QString spokenName(const Script& script) { return printable(QCoreApplication::translate("Lesson", script.branch.c_str())); }
-
 /// `name`: of one branch among several.
 int playAndTell(PlayedRun& run, const RunOptions& options, const QString& name) {
     auto& [lab, player] = run;
@@ -247,45 +229,13 @@ int compareEnds(const std::deque<PlayedRun>& runs, const RunOptions& options) {
 
 }  // namespace
 
-std::optional<Script> readScript(const QString& file, QString& problem) {
-    QByteArray content;
-    std::optional<Script> script = readScript(file, content, problem);
-    if (script) useOwnTranslations(*script);
-    return script;
-}
-
-std::optional<Script> readScript(const QString& file, QByteArray& content, QString& problem) {
-    if (!readFile(file, content, problem)) return std::nullopt;
-    auto parsed = parseScript({content.constData(), static_cast<std::size_t>(content.size())}, file.toStdString());
-    if (const auto* error = std::get_if<ScriptError>(&parsed)) {
-        problem = engineSentence(error->phrase());
-        return std::nullopt;
-    }
-    return std::get<Script>(std::move(parsed));
-}
-
-std::optional<Script> chooseBranch(Script script, const std::optional<QString>& wanted, QString& problem) {
-    if (!wanted && script.others.empty()) return script;
-    if (script.branch.empty()) {
-        problem = QCoreApplication::translate("zab", "This file has no branches.");
-        return std::nullopt;
-    }
-    std::vector<Script> all = branchesOf(std::move(script));
-    QStringList names;
-    for (Script& branch : all) {
-        if (wanted == fromStd(branch.branch) || wanted == spokenName(branch)) return std::move(branch);
-        names << QStringLiteral("%1 '%2'").arg(names.size() + 1).arg(spokenName(branch).left(40));
-    }
-    if (const std::size_t number = wanted.value_or(QString()).toUInt(); number >= 1 && number <= all.size()) return std::move(all[number - 1]);
-    problem = QCoreApplication::translate("zab", "Choose one branch of this file with --branch: %1.").arg(names.join(QStringLiteral(", ")));
-    return std::nullopt;
-}
-
 int runFile(const RunOptions& options) {
     QString problem;
-    std::optional<Script> read = readScript(options.file, problem);
-    if (read && (options.branch || options.traceFile)) read = chooseBranch(std::move(*read), options.branch, problem);
+    const std::optional<Document> document = readDocument(options.file, problem);
+    if (!document) return badInput(problem);
+    std::optional<Script> read = options.branch || options.traceFile ? oneScriptOf(*document, options.branch, problem) : scriptOfAll(*document);
     if (!read) return badInput(problem);
+    if (document->damage) badInput(damageSentence(*document->damage));
 
     const bool isAlone = read->others.empty();
     std::deque<PlayedRun> runs;
@@ -297,6 +247,7 @@ int runFile(const RunOptions& options) {
         result = std::max(result, playAndTell(runs.emplace_back(std::move(script)), options, name));
         if (result == kBadInput) break;
     }
+    if (document->damage) return kBadInput;
     return isAlone || result != kAllGood ? result : compareEnds(runs, options);
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/zab_worksheet.h"
 
-#include "app/zab_options.h"
+#include "app/zab_files.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/language.h"
 #include "ui/text/worksheet_file.h"
@@ -52,8 +52,7 @@ QString worksheetHelp() {
 int writeWorksheetOfFile(const QStringList& words, Language& texts) {
     QString problem;
     const WorksheetWords read = parseWorksheetWords(words, problem);
-    std::optional<Script> script = problem.isEmpty() ? readScript(read.file, problem) : std::nullopt;
-    if (script) script = chooseBranch(std::move(*script), read.branch, problem);
+    std::optional<Script> script = problem.isEmpty() ? readOneScript(read.file, read.branch, problem) : std::nullopt;
     if (!script) return badInput(problem);
     const Worksheet sheet = worksheetOf(*script);
     const QString flaw = engineSentence(sheet.problem);

@@ -6,6 +6,8 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/text/language.h"
 #include "ui/widgets/appearance.h"
+#include "ui/bridge/moment_text.h"
+#include "ui/widgets/document_actions.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/main_window.h"
 #include "ui/widgets/stage_view.h"
@@ -15,6 +17,7 @@
 #include <QFontDatabase>
 #include <QIcon>
 #include <QSettings>
+#include <QStandardPaths>
 
 #include <cstdlib>
 
@@ -61,11 +64,13 @@ int openWindow(const Options& options) {
     MainWindow window(look);
     QString problem;
     QObject::connect(&window.documents(), &Documents::failed, &window, [&problem](const QString& sentence) { problem = sentence; });
-    const bool opened = options.file.isEmpty() ? window.documents().openReadyLesson() : window.documents().open(options.file);
+    const bool isMoment = hasMoment(options.file) && !QFileInfo::exists(options.file);
+    const bool opened = options.file.isEmpty() ? window.documents().openReadyLesson() : isMoment ? window.openMoment(options.file) : window.documents().open(options.file);
     if (!opened) return complain(problem.isEmpty() ? QCoreApplication::translate("Options", "There is no lesson to open.") : problem);
     if (!options.headless.isEmpty()) return playHeadless(window, options.headless, options.pictures);
     if (!options.screenshot.isEmpty()) return takePicture(window, options.screenshot, options.pictures);
     window.restoreLayout();
+    window.files().keepJournal(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + QStringLiteral("/journal"));
     for (const ClientId client : options.pictures.opened) window.stage().openClient(client);
     window.show();
     goTo(window, options.pictures);

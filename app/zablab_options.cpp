@@ -41,7 +41,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.setApplicationDescription(Text::tr("A whole ZooKeeper ensemble in slow motion."));
     parser.addOption({{QStringLiteral("h"), QStringLiteral("help")}, Text::tr("Show this help and end.")});
     parser.addVersionOption();
-    parser.addPositionalArgument(QStringLiteral("FILE"), Text::tr("A .lab script or a saved run; without it the ready lesson."), QStringLiteral("[FILE]"));
+    parser.addPositionalArgument(QStringLiteral("FILE"), Text::tr("A .lab document or script, or a copied moment (zab1:…); without it the ready lesson."), QStringLiteral("[FILE]"));
     parser.addOption({QStringLiteral("lang"), Text::tr("Language: en or zh_CN."), QStringLiteral("LANGUAGE")});
     parser.addOption({QStringLiteral("theme"), Text::tr("Theme: light, dark or system."), QStringLiteral("THEME")});
     parser.addOption({QStringLiteral("headless"), Text::tr("Play the lesson without a display: narration here, pictures of the window into DIR."), QStringLiteral("DIR")});

@@ -78,7 +78,7 @@ else()
     # What stands below the widgets does not link them.
     zab_tests(GLOB ui/tst_*.cpp EXCEPT "/tests/ui/(scene|theme|widgets)/" LINK zab_ui_core SHARED model_tests)
     zab_tests(GLOB ui/scene/tst_*.cpp ui/theme/tst_*.cpp LINK zab_ui SHARED scene_tests)
-    zab_tests(GLOB ui/widgets/tst_*.cpp LINK zab_ui SHARED window_tests)
+    zab_tests(GLOB ui/widgets/tst_*.cpp LINK zab_ui RUNS zab zablab SHARED window_tests)
     zab_tests(GLOB app/tst_*.cpp LINK zab_ui_core RUNS zab zablab)
     target_compile_definitions(tst_install PRIVATE ZAB_CMAKE="${CMAKE_COMMAND}")
     zab_tests(GLOB tidy/tst_*.cpp mutation/tst_*.cpp LINK Qt6::Core)

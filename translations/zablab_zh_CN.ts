@@ -55,6 +55,10 @@
         <source>A future from the file</source>
         <translation>文件中的分支</translation>
     </message>
+    <message>
+        <source>An earlier lesson</source>
+        <translation>之前的课程</translation>
+    </message>
 </context>
 <context>
     <name>Cap</name>
@@ -3918,6 +3922,42 @@
         <source>The leader has heard nothing from %1 for %2 s. It ends the session by a write, which deletes the znode.</source>
         <translation>leader 已有 %2 秒没有 %1 的消息，于是用一次写入结束会话，该节点随之删除。</translation>
     </message>
+    <message>
+        <source>&apos;version %1&apos; works only as the first line of a document</source>
+        <translation>“version %1”只能写在文档的第一行</translation>
+    </message>
+    <message>
+        <source>the number of a future</source>
+        <translation>分支的编号</translation>
+    </message>
+    <message>
+        <source>a line &apos;future&apos;</source>
+        <translation>一行“future”</translation>
+    </message>
+    <message>
+        <source>what is varied</source>
+        <translation>改变的内容</translation>
+    </message>
+    <message>
+        <source>the file is cut off here: its last line &apos;end&apos; is missing</source>
+        <translation>文件在这里中断了：缺少最后一行“end”</translation>
+    </message>
+    <message>
+        <source>This moment is not whole. Copy all of it, from &apos;zab1:&apos; to its last sign.</source>
+        <translation>这个时刻的文本不完整。请从“zab1:”一直复制到最后一个字符。</translation>
+    </message>
+    <message>
+        <source>This moment is of a lesson that this release of the lab does not have.</source>
+        <translation>这个时刻所属的课程，在这个版本的 ZabLab 里没有。</translation>
+    </message>
+    <message>
+        <source>Another release of the lab has made this moment: the run goes another way here, so the picture may differ.</source>
+        <translation>这个时刻来自另一个版本的 ZabLab：运行在这里走向不同，画面可能有差别。</translation>
+    </message>
+    <message>
+        <source>Future %1 goes another way than when it was saved, so its marks may stand at other moments.</source>
+        <translation>分支 %1 的走向与保存时不同，它的标记可能落在别的时刻。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -4387,6 +4427,149 @@
     <message>
         <source>client placed</source>
         <translation>客户端的位置</translation>
+    </message>
+</context>
+<context>
+    <name>Export</name>
+    <message>
+        <source>A strip has at most %1 moments, and this one would have %2.</source>
+        <translation>一组连续画面最多 %1 个时刻，而这一组有 %2 个。</translation>
+    </message>
+    <message>
+        <source>This PNG would have more than 120 million pixels. Choose SVG or PDF, or fewer moments.</source>
+        <translation>这张 PNG 会超过 1.2 亿像素。请选 SVG 或 PDF，或减少时刻。</translation>
+    </message>
+    <message>
+        <source>The GIF could not be made.</source>
+        <translation>无法生成 GIF。</translation>
+    </message>
+    <message>
+        <source>A WebM film needs the program ffmpeg, which is not installed. A GIF needs nothing.</source>
+        <translation>生成 WebM 视频需要 ffmpeg，但它没有安装。GIF 不需要其他程序。</translation>
+    </message>
+    <message>
+        <source>There is no room for the pictures of the film in the folder for temporary files.</source>
+        <translation>临时文件夹里放不下视频的画面。</translation>
+    </message>
+    <message>
+        <source>ffmpeg could not make the film: %1</source>
+        <translation>ffmpeg 无法生成视频：%1</translation>
+    </message>
+    <message>
+        <source>right</source>
+        <translation>正确</translation>
+    </message>
+    <message>
+        <source>Myth: %1</source>
+        <translation>误区：%1</translation>
+    </message>
+    <message>
+        <source>Votes: %1</source>
+        <translation>%1 票</translation>
+    </message>
+    <message>
+        <source>Previous text (Page Up)</source>
+        <translation>上一段讲解（Page Up）</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Back (left arrow)</source>
+        <translation>后退（左方向键）</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Next (right arrow)</source>
+        <translation>继续（右方向键）</translation>
+    </message>
+    <message>
+        <source>Next text (Page Down)</source>
+        <translation>下一段讲解（Page Down）</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>This is right.</source>
+        <translation>这是正确答案。</translation>
+    </message>
+    <message>
+        <source>This is wrong.</source>
+        <translation>这个答案不对。</translation>
+    </message>
+    <message>
+        <source>your choice</source>
+        <translation>你的选择</translation>
+    </message>
+    <message>
+        <source>In class: %1 of %2</source>
+        <translation>课堂上：%1/%2 票</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>The question was: %1</source>
+        <translation>刚才的问题：%1</translation>
+    </message>
+    <message>
+        <source>The picture in words</source>
+        <translation>画面的文字说明</translation>
+    </message>
+    <message>
+        <source>Let me predict first</source>
+        <translation>让我先预测</translation>
+    </message>
+    <message>
+        <source>Show it in a run</source>
+        <translation>在运行中查看</translation>
+    </message>
+    <message>
+        <source>Each lesson asks what a ZooKeeper ensemble will do, and then shows it step by step.</source>
+        <translation>每一课先问你 ZooKeeper 集群会怎么做，再一步步演示。</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>Questions people ask</source>
+        <translation>常见问题</translation>
+    </message>
+    <message>
+        <source>ZooKeeper in slow motion</source>
+        <translation>慢镜头看 ZooKeeper</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is no moment. Write start, end, here, text3, mark2, step839, 4.2s, or a copied moment.</source>
+        <translation>“%1”不是一个时刻。请写 start、end、here、text3、mark2、step839、4.2s，或复制来的时刻。</translation>
+    </message>
+    <message>
+        <source>This run has no &apos;%1&apos;. Texts: %2. Marks: %3. Steps: %4. It ends at %5.</source>
+        <translation>这次运行里没有“%1”。讲解：%2 段。标记：%3 个。步数：%4。运行在 %5 结束。</translation>
+    </message>
+    <message>
+        <source>All lessons</source>
+        <translation>全部课程</translation>
+    </message>
+    <message>
+        <source>Light or dark</source>
+        <translation>浅色或深色</translation>
     </message>
 </context>
 <context>
@@ -11207,10 +11390,6 @@
         <translation>用慢动作运行整个 ZooKeeper 集群。</translation>
     </message>
     <message>
-        <source>A .lab script or a saved run; without it the ready lesson.</source>
-        <translation>.lab 脚本或保存的运行；不给则打开预备的课程。</translation>
-    </message>
-    <message>
         <source>Language: en or zh_CN.</source>
         <translation>语言：en 或 zh_CN。</translation>
     </message>
@@ -11305,6 +11484,10 @@
     <message>
         <source>--panel takes timeline, future, event, property, console, plot, recipe or cap, not &apos;%1&apos;.</source>
         <translation>--panel 只接受 timeline、future、event、property、console、plot、recipe 或 cap，不能是“%1”。</translation>
+    </message>
+    <message>
+        <source>A .lab document or script, or a copied moment (zab1:…); without it the ready lesson.</source>
+        <translation>.lab 文档、脚本，或复制的时刻（zab1:…）；省略时打开现成的课程。</translation>
     </message>
 </context>
 <context>
@@ -14517,6 +14700,22 @@
         <source>no writes</source>
         <translation>无写入</translation>
     </message>
+    <message>
+        <source>%1 decides</source>
+        <translation>%1 的判定</translation>
+    </message>
+    <message>
+        <source>%1: ignored</source>
+        <translation>%1：已忽略</translation>
+    </message>
+    <message>
+        <source>switched off: %1</source>
+        <translation>已关闭：%1</translation>
+    </message>
+    <message>
+        <source>as in %1: %2</source>
+        <translation>%1 的缺陷：%2</translation>
+    </message>
 </context>
 <context>
     <name>TwinWords</name>
@@ -15399,10 +15598,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Ctrl+O, Ctrl+S</source>
         <translation>Ctrl+O、Ctrl+S</translation>
-    </message>
-    <message>
-        <source>open a script, save the run</source>
-        <translation>打开脚本、保存运行</translation>
     </message>
     <message>
         <source>Ctrl+K, Ctrl+R</source>
@@ -16330,6 +16525,118 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>Why: %1</source>
         <translation>原因：%1</translation>
     </message>
+    <message>
+        <source>This passage is too long to be shown whole, so a part of it is left out. A shorter one has every step.</source>
+        <translation>这一段太长，无法完整呈现，所以略去了一部分。选短一些的一段，就能保留每一步。</translation>
+    </message>
+    <message>
+        <source>The passage &apos;%1&apos; ends before it begins.</source>
+        <translation>片段“%1”的结束早于开始。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; cannot be written: %2.</source>
+        <translation>无法写入“%1”：%2。</translation>
+    </message>
+    <message>
+        <source>The folder &apos;%1&apos; cannot be made.</source>
+        <translation>无法创建文件夹“%1”。</translation>
+    </message>
+    <message>
+        <source>--size takes width and height from %1 to %2, such as 1280x720, not &apos;%3&apos;.</source>
+        <translation>--size 的宽和高须在 %1 到 %2 之间，例如 1280x720，而不是“%3”。</translation>
+    </message>
+    <message>
+        <source>zab export writes one file at a time, and %1 would be the second.</source>
+        <translation>zab export 一次只写一个文件，%1 会是第二个。</translation>
+    </message>
+    <message>
+        <source>--theme takes light or dark, not &apos;%1&apos;.</source>
+        <translation>--theme 只接受 light 或 dark，而不是“%1”。</translation>
+    </message>
+    <message>
+        <source>In which format? Give one of %1, and the name of the file to be written.</source>
+        <translation>要哪种格式？请给出 %1 中的一个，以及要写入的文件名。</translation>
+    </message>
+    <message>
+        <source>--all goes with nothing but --html FOLDER.</source>
+        <translation>--all 只能这样使用：--all --html 文件夹。</translation>
+    </message>
+    <message>
+        <source>Which file? zab export FILE --svg OUT.svg draws its stage.</source>
+        <translation>哪个文件？zab export FILE --svg OUT.svg 会画出它的演示区。</translation>
+    </message>
+    <message>
+        <source>--timeline goes with --svg, --png or --pdf.</source>
+        <translation>--timeline 只能和 --svg、--png 或 --pdf 一起使用。</translation>
+    </message>
+    <message>
+        <source>Several --at make a strip of stages. A passage is written --at FROM..TO.</source>
+        <translation>多个 --at 用于生成演示区的连续画面。片段请写成 --at FROM..TO。</translation>
+    </message>
+    <message>
+        <source>  zab export FILE [--at MOMENT] --svg|--png|--pdf|--html|--gif|--webm|--mermaid|--shiviz|--markdown OUT
+      writes a picture, the lecture as a web page, a film, the messages or the narration (OUT &apos;-&apos;: standard output)
+      --at MOMENT   start, end, here, text3, mark2, step839, 4.2s, or a moment copied in the window, which needs no FILE
+      --at A..B     a passage; as a picture a strip of its texts and marks. Several --at make a strip, too
+      --timeline    the time line instead of the stage
+      --branch B    of this future (its name, or its number from 1)
+      --size WxH    of the stage (1280x720; in a strip or a film 960x540); --scale 1 to 4 multiplies the pixels of a PNG
+      --theme light|dark, --lang en|zh_CN
+      --projector   large letters, a fortieth of the height that --screen N gives (that of the stage)
+      --progress    prints how far it is, in percent, to standard error
+  zab export --all --html FOLDER
+      writes all lessons and the questions that people ask as a web site
+</source>
+        <translation>  zab export FILE [--at MOMENT] --svg|--png|--pdf|--html|--gif|--webm|--mermaid|--shiviz|--markdown OUT
+      导出图片、整堂课的网页、视频、消息序列或讲解（OUT 为“-”：标准输出）
+      --at MOMENT   start、end、here、text3、mark2、step839、4.2s，或在窗口里复制的时刻（此时不需要 FILE）
+      --at A..B     一个片段；导出图片时是其中各段讲解和标记的连续画面。多个 --at 也会生成连续画面
+      --timeline    画时间线，而不是演示区
+      --branch B    取这个分支（名称，或从 1 开始的编号）
+      --size WxH    演示区的大小（1280x720；连续画面和视频为 960x540）；--scale 1 到 4 成倍增加 PNG 的像素
+      --theme light|dark, --lang en|zh_CN
+      --projector   大字，字高为 --screen N 所给高度的四十分之一（默认是演示区的高度）
+      --progress    把进度的百分比输出到标准错误
+  zab export --all --html FOLDER
+      把全部课程和常见问题导出为一个网站
+</translation>
+    </message>
+    <message>
+        <source>The file is damaged, and what could be read is used: %1</source>
+        <translation>文件已损坏，只使用了能读出的部分：%1</translation>
+    </message>
+    <message>
+        <source>open a file, save the document</source>
+        <translation>打开文件，保存文档</translation>
+    </message>
+    <message>
+        <source>export a web page, a picture, a film or text</source>
+        <translation>导出网页、图片、视频或文本</translation>
+    </message>
+    <message>
+        <source>Ctrl+C, Ctrl+V</source>
+        <translation>Ctrl+C、Ctrl+V</translation>
+    </message>
+    <message>
+        <source>copy this moment as a short text, show a copied one</source>
+        <translation>把这个时刻复制为一小段文本，显示复制来的时刻</translation>
+    </message>
+    <message>
+        <source>M, Shift+M</source>
+        <translation>M、Shift+M</translation>
+    </message>
+    <message>
+        <source>mark this moment, write a note on it</source>
+        <translation>标记这个时刻，为它写笔记</translation>
+    </message>
+    <message>
+        <source>J, Shift+J</source>
+        <translation>J、Shift+J</translation>
+    </message>
+    <message>
+        <source>next mark, previous mark</source>
+        <translation>下一个标记，上一个标记</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -16366,6 +16673,61 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Let the class predict what happens next; again for another question</source>
         <translation>让全班预测接下来会发生什么；再按一次换一个问题</translation>
+    </message>
+</context>
+<context>
+    <name>zab::BookmarkActions</name>
+    <message>
+        <source>The mark is removed.</source>
+        <translation>标记已删除。</translation>
+    </message>
+    <message>
+        <source>This moment is marked. Shift+M adds a note, J goes from mark to mark.</source>
+        <translation>已标记这个时刻。按 Shift+M 写笔记，按 J 在标记之间跳转。</translation>
+    </message>
+    <message>
+        <source>Note on this moment</source>
+        <translation>这个时刻的笔记</translation>
+    </message>
+    <message>
+        <source>Everybody who comes to %1 in this run reads:</source>
+        <translation>运行到 %1 时显示这条笔记：</translation>
+    </message>
+    <message>
+        <source>This run has no marks yet. M sets one.</source>
+        <translation>这次运行还没有标记。按 M 添加一个。</translation>
+    </message>
+    <message>
+        <source>Mark %1 of %2</source>
+        <translation>第 %1 个标记（共 %2 个）</translation>
+    </message>
+    <message>
+        <source>Remove this mark</source>
+        <translation>删除这个标记</translation>
+    </message>
+    <message>
+        <source>Mark this moment</source>
+        <translation>标记这个时刻</translation>
+    </message>
+    <message>
+        <source>Note: %1</source>
+        <translation>笔记：%1</translation>
+    </message>
+    <message>
+        <source>Marks and notes</source>
+        <translation>标记与笔记</translation>
+    </message>
+    <message>
+        <source>Note on this moment…</source>
+        <translation>为这个时刻写笔记…</translation>
+    </message>
+    <message>
+        <source>Next mark</source>
+        <translation>下一个标记</translation>
+    </message>
+    <message>
+        <source>Previous mark</source>
+        <translation>上一个标记</translation>
     </message>
 </context>
 <context>
@@ -16982,14 +17344,97 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
 </context>
 <context>
+    <name>zab::DocumentActions</name>
+    <message>
+        <source>Open a document, a lesson or a script</source>
+        <translation>打开文档、课程或脚本</translation>
+    </message>
+    <message>
+        <source>ZabLab files (*.lab)</source>
+        <translation>ZabLab 文件 (*.lab)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Save the lesson with its futures, notes and votes</source>
+        <translation>保存课程及其分支、笔记和投票</translation>
+    </message>
+    <message>
+        <source>lecture-%1</source>
+        <translation>课堂-%1</translation>
+    </message>
+    <message>
+        <source>Save your futures, notes and votes? They are in no file yet.</source>
+        <translation>要保存你的分支、笔记和投票吗？它们还没有存入任何文件。</translation>
+    </message>
+    <message>
+        <source>Save the changes to %1?</source>
+        <translation>要保存对 %1 的更改吗？</translation>
+    </message>
+    <message>
+        <source>Do&amp;n&apos;t save</source>
+        <translation>不保存(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Your lesson in the making</source>
+        <translation>你正在制作的课程</translation>
+    </message>
+    <message>
+        <source>The folder %1 cannot be written. If ZabLab ends unexpectedly, what you have not saved is lost.</source>
+        <translation>无法写入文件夹 %1。如果 ZabLab 意外退出，未保存的内容会丢失。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>ZabLab ended unexpectedly (%1). It has kept “%2” as you left it.</source>
+        <translation>ZabLab 上次意外退出（%1）。“%2”有未保存的内容，要恢复吗？</translation>
+    </message>
+    <message>
+        <source>Recover</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+    <message>
+        <source>New document</source>
+        <translation>新建文档</translation>
+    </message>
+    <message>
+        <source>Closes the lesson and all futures, and begins with the introduction</source>
+        <translation>关闭课程和所有分支，从入门课开始</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>打开…</translation>
+    </message>
+    <message>
+        <source>Opens a .lab file: a document where it was left, a lesson or a script at its beginning</source>
+        <translation>打开 .lab 文件：文档回到上次离开的地方，课程或脚本从头开始</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Saves the lesson with all futures, marks, notes and votes as one .lab file</source>
+        <translation>把课程连同所有分支、标记、笔记和投票保存为一个 .lab 文件</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>另存为…</translation>
+    </message>
+</context>
+<context>
     <name>zab::Documents</name>
     <message>
         <source>%1 cannot be opened: %2</source>
         <translation>无法打开 %1：%2</translation>
-    </message>
-    <message>
-        <source>%1 is too large to be a script.</source>
-        <translation>%1 太大，不可能是脚本。</translation>
     </message>
     <message>
         <source>%1 cannot be written: %2</source>
@@ -17030,6 +17475,14 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>CAP: ZooKeeper and Eureka</source>
         <translation>CAP：ZooKeeper 与 Eureka</translation>
+    </message>
+    <message>
+        <source>%1 is larger than 64 MB.</source>
+        <translation>%1 超过了 64 MB。</translation>
+    </message>
+    <message>
+        <source>The file is damaged. What could be read is open, and the file stays as it is. %1</source>
+        <translation>文件已损坏。能读出的部分已打开，原文件保持不变。%1</translation>
     </message>
 </context>
 <context>
@@ -17492,6 +17945,160 @@ S%1 多一次写入</translation>
     <message>
         <source>How many leaders are elected in one run at most; elections make the search many times larger</source>
         <translation>一次运行中最多选出多少任 leader；选举使搜索大许多倍</translation>
+    </message>
+</context>
+<context>
+    <name>zab::ExportAction</name>
+    <message>
+        <source>The program zab is missing beside ZabLab.</source>
+        <translation>ZabLab 所在的文件夹里缺少程序 zab。</translation>
+    </message>
+    <message>
+        <source>The folder for the web site</source>
+        <translation>网站的文件夹</translation>
+    </message>
+    <message>
+        <source>Export as</source>
+        <translation>导出为</translation>
+    </message>
+    <message>
+        <source>Exporting %1…</source>
+        <translation>正在导出 %1…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Exported: %1</source>
+        <translation>已导出：%1</translation>
+    </message>
+    <message>
+        <source>Not exported: %1</source>
+        <translation>未能导出：%1</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>The lecture as a web page; pictures, a film, the messages or the narration (Ctrl+E)</source>
+        <translation>把整堂课导出为网页，或导出图片、视频、消息序列、讲解（Ctrl+E）</translation>
+    </message>
+</context>
+<context>
+    <name>zab::ExportDialog</name>
+    <message>
+        <source>The lecture as a web page</source>
+        <translation>整堂课（网页）</translation>
+    </message>
+    <message>
+        <source>One file for your class: every text with its stage, the questions, your futures, notes and votes. In both languages; it runs on a phone and needs no network.</source>
+        <translation>发给同学的一个文件：每段讲解及其画面、问题，还有你的分支、笔记和投票。中英双语，手机上也能看，不需要网络。</translation>
+    </message>
+    <message>
+        <source>A picture of the stage</source>
+        <translation>演示区的图片</translation>
+    </message>
+    <message>
+        <source>This moment as you see it. SVG and PDF stay sharp on a slide, and their text stays text.</source>
+        <translation>你现在看到的这个时刻。SVG 和 PDF 放到幻灯片上依然清晰，文字仍是文字。</translation>
+    </message>
+    <message>
+        <source>A picture of the time line</source>
+        <translation>时间线的图片</translation>
+    </message>
+    <message>
+        <source>The stretch that the time line shows now, with all its lanes.</source>
+        <translation>时间线当前显示的这一段，包含所有泳道。</translation>
+    </message>
+    <message>
+        <source>A strip of several moments</source>
+        <translation>多个时刻的连续画面</translation>
+    </message>
+    <message>
+        <source>The stage at each text and each mark of a passage, with its sentence. M marks a moment.</source>
+        <translation>片段中每段讲解和每个标记处的演示区，配上当时的那句话。按 M 可以标记一个时刻。</translation>
+    </message>
+    <message>
+        <source>A film</source>
+        <translation>视频</translation>
+    </message>
+    <message>
+        <source>A passage in motion, with its sentences. WebM needs the program ffmpeg.</source>
+        <translation>一个片段的动画，配有讲解。WebM 需要程序 ffmpeg。</translation>
+    </message>
+    <message>
+        <source>The messages as a sequence</source>
+        <translation>消息序列</translation>
+    </message>
+    <message>
+        <source>Who sends what to whom in a passage, for Mermaid or ShiViz to draw.</source>
+        <translation>这一段的消息时序图，可用 Mermaid 或 ShiViz 打开。</translation>
+    </message>
+    <message>
+        <source>The narration as text</source>
+        <translation>讲解（文本）</translation>
+    </message>
+    <message>
+        <source>Texts, key moments, answers, votes and notes of the lecture.</source>
+        <translation>整堂课的讲解、关键时刻、答案、投票和笔记。</translation>
+    </message>
+    <message>
+        <source>All lessons as a web site</source>
+        <translation>全部课程（网站）</translation>
+    </message>
+    <message>
+        <source>A folder for any web server: all lessons that come with ZabLab, and the questions that people ask.</source>
+        <translation>可放到任何 Web 服务器上的文件夹：ZabLab 自带的全部课程，以及常见问题。</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>What is exported</source>
+        <translation>导出的内容</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>到</translation>
+    </message>
+    <message>
+        <source>The beginning</source>
+        <translation>开头</translation>
+    </message>
+    <message>
+        <source>This moment</source>
+        <translation>这个时刻</translation>
+    </message>
+    <message>
+        <source>Text %1: %2</source>
+        <translation>讲解 %1：%2</translation>
+    </message>
+    <message>
+        <source>Mark %1</source>
+        <translation>标记 %1</translation>
+    </message>
+    <message>
+        <source>The end</source>
+        <translation>结尾</translation>
     </message>
 </context>
 <context>
@@ -18163,6 +18770,10 @@ S%1 多一次写入</translation>
         <source>a text or a question of the lesson</source>
         <translation>课程的讲解或提问</translation>
     </message>
+    <message>
+        <source>a moment that you have marked (M)</source>
+        <translation>你标记的时刻（M）</translation>
+    </message>
 </context>
 <context>
     <name>zab::LessonDraft</name>
@@ -18471,22 +19082,6 @@ S%1 多一次写入</translation>
         <translation>帮助(&amp;H)</translation>
     </message>
     <message>
-        <source>Open script or run…</source>
-        <translation>打开脚本或运行…</translation>
-    </message>
-    <message>
-        <source>Opens a .lab file, paused at its beginning</source>
-        <translation>打开 .lab 文件，停在开头</translation>
-    </message>
-    <message>
-        <source>Save run as…</source>
-        <translation>运行另存为…</translation>
-    </message>
-    <message>
-        <source>Saves what was done in this run as a .lab file that replays it exactly</source>
-        <translation>把本次运行中做过的事存为 .lab 文件，可精确重放</translation>
-    </message>
-    <message>
         <source>Quit</source>
         <translation>退出</translation>
     </message>
@@ -18650,6 +19245,22 @@ S%1 多一次写入</translation>
         <source>Same as the system</source>
         <translation>跟随系统</translation>
     </message>
+    <message>
+        <source>Copy this moment</source>
+        <translation>复制这个时刻</translation>
+    </message>
+    <message>
+        <source>Copies a short text that shows this very picture in any ZabLab (Ctrl+C)</source>
+        <translation>复制一小段文本，在任何 ZabLab 里都能显示同样的画面（Ctrl+C）</translation>
+    </message>
+    <message>
+        <source>Paste a moment</source>
+        <translation>粘贴时刻</translation>
+    </message>
+    <message>
+        <source>Shows the moment whose text was copied; your futures stay (Ctrl+V)</source>
+        <translation>显示复制来的时刻；你的分支都会保留（Ctrl+V）</translation>
+    </message>
 </context>
 <context>
     <name>zab::MainWindow</name>
@@ -18684,26 +19295,6 @@ S%1 多一次写入</translation>
     <message>
         <source>The lesson ends here. Play goes on freely; try a fault.</source>
         <translation>课程到此结束。可以继续播放，也可以试试故障。</translation>
-    </message>
-    <message>
-        <source>The lab has found an error in itself and stopped this run: %1. Please save the run (Ctrl+S); the file reproduces it.</source>
-        <translation>实验室发现自身有错，已停止本次运行：%1。请保存运行（Ctrl+S），该文件可重现这个错误。</translation>
-    </message>
-    <message>
-        <source>Open script or run</source>
-        <translation>打开脚本或运行</translation>
-    </message>
-    <message>
-        <source>Lab scripts (*.lab)</source>
-        <translation>实验室脚本 (*.lab)</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Save run as</source>
-        <translation>运行另存为</translation>
     </message>
     <message>
         <source>Keys</source>
@@ -18742,20 +19333,28 @@ S%1 多一次写入</translation>
         <translation>分支</translation>
     </message>
     <message>
-        <source>Kept futures that are in no file yet: %1. Save “%2” now?</source>
-        <translation>还有 %1 个已保留的分支没有存为文件。现在保存“%2”吗？</translation>
-    </message>
-    <message>
-        <source>Quit without saving any</source>
-        <translation>都不保存，直接退出</translation>
-    </message>
-    <message>
         <source>Quit without saving it</source>
         <translation>不保存，直接退出</translation>
     </message>
     <message>
         <source>Your lesson is not saved yet. Save it now?</source>
         <translation>你正在制作的课还没有保存到文件。现在保存吗？</translation>
+    </message>
+    <message>
+        <source>This run is too long to be copied as a text. Save it, and send the file.</source>
+        <translation>这次运行太长，无法复制为文本。请保存后发送文件。</translation>
+    </message>
+    <message>
+        <source>This moment is copied: %1 characters. Ctrl+V shows it in any ZabLab.</source>
+        <translation>已复制这个时刻：%1 个字符。在任何 ZabLab 里按 Ctrl+V 即可显示。</translation>
+    </message>
+    <message>
+        <source>There is no moment in what was copied. A moment begins with “zab1:”; Ctrl+C copies one.</source>
+        <translation>复制的内容里没有时刻。时刻以“zab1:”开头，按 Ctrl+C 可以复制。</translation>
+    </message>
+    <message>
+        <source>The lab has found an error in itself and stopped this run: %1. Please save the document (Ctrl+S); the file reproduces it.</source>
+        <translation>实验室发现自身有错，已停止本次运行：%1。请保存文档（Ctrl+S），该文件可重现这个错误。</translation>
     </message>
 </context>
 <context>
@@ -20068,26 +20667,6 @@ S%1 多一次写入</translation>
 <context>
     <name>zab::StageController</name>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 decides</source>
-        <translation>%1 的判定</translation>
-    </message>
-    <message>
-        <source>switched off: %1</source>
-        <translation>已关闭：%1</translation>
-    </message>
-    <message>
-        <source>as in %1: %2</source>
-        <translation>%1 的缺陷：%2</translation>
-    </message>
-    <message>
-        <source>%1: ignored</source>
-        <translation>%1：已忽略</translation>
-    </message>
-    <message>
         <source>This future takes no commands: choose it first</source>
         <translation>此分支不接受命令：请先选中它</translation>
     </message>
@@ -20772,6 +21351,10 @@ S%1 多一次写入</translation>
         <source>text %1</source>
         <translation>讲解 %1</translation>
     </message>
+    <message>
+        <source>mark %1</source>
+        <translation>标记 %1</translation>
+    </message>
 </context>
 <context>
     <name>zab::TimelineView</name>
@@ -21102,10 +21685,6 @@ S%1 多一次写入</translation>
         <translation>回到离开课程时的位置。你自己的运行仍在（L）</translation>
     </message>
     <message>
-        <source>A kept future stays until you quit. Ctrl+S saves the shown one as a file</source>
-        <translation>保留的分支在退出前一直都在。按 Ctrl+S 可把当前分支存为文件</translation>
-    </message>
-    <message>
         <source>Choose future B</source>
         <translation>选择分支 B</translation>
     </message>
@@ -21124,6 +21703,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Back (L)</source>
         <translation>返回（L）</translation>
+    </message>
+    <message>
+        <source>A kept future never goes by itself. Ctrl+S saves all futures in one file</source>
+        <translation>保留的分支不会被自动清除。按 Ctrl+S 把所有分支保存到一个文件</translation>
     </message>
 </context>
 <context>

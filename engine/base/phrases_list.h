@@ -418,5 +418,15 @@ ZAB_PHRASE(outcomeHasEnded, 0, QT_TRANSLATE_NOOP("Engine", "No, it has ended"))
 ZAB_PHRASE(outcomeOfWatch, 2, QT_TRANSLATE_NOOP("Engine", "Will the watcher of %1 be called for %2?"))
 ZAB_PHRASE(outcomeIsCalled, 1, QT_TRANSLATE_NOOP("Engine", "Yes, with %1"))
 ZAB_PHRASE(outcomeIsNotCalled, 0, QT_TRANSLATE_NOOP("Engine", "No, it is not called"))
+// --- Documents and moments (engine/document) -------------------------------------------------------------------------
+ZAB_PHRASE(versionComesFirst, 1, QT_TRANSLATE_NOOP("Engine", "'version %1' works only as the first line of a document"))
+ZAB_PHRASE(aFutureNumber, 0, QT_TRANSLATE_NOOP("Engine", "the number of a future"))
+ZAB_PHRASE(aFutureLine, 0, QT_TRANSLATE_NOOP("Engine", "a line 'future'"))
+ZAB_PHRASE(aVariation, 0, QT_TRANSLATE_NOOP("Engine", "what is varied"))
+ZAB_PHRASE(documentIsCutOff, 0, QT_TRANSLATE_NOOP("Engine", "the file is cut off here: its last line 'end' is missing"))
+ZAB_PHRASE(futureDiffers, 1, QT_TRANSLATE_NOOP("Engine", "Future %1 goes another way than when it was saved, so its marks may stand at other moments."))
+ZAB_PHRASE(momentIsDamaged, 0, QT_TRANSLATE_NOOP("Engine", "This moment is not whole. Copy all of it, from 'zab1:' to its last sign."))
+ZAB_PHRASE(momentOfUnknownLesson, 0, QT_TRANSLATE_NOOP("Engine", "This moment is of a lesson that this release of the lab does not have."))
+ZAB_PHRASE(momentDiffers, 0, QT_TRANSLATE_NOOP("Engine", "Another release of the lab has made this moment: the run goes another way here, so the picture may differ."))
 // --- Questions about any moment (engine/lesson/quiz*) ----------------------------------------------------------------
 #include "engine/base/quiz_phrases_list.h"

@@ -17,6 +17,7 @@ bool BatchSlot::put(Batch batch) {
     if (batch.beside && m_batch->beside) batch.beside->first = std::min(batch.beside->first, m_batch->beside->first);
     std::swap(batch.notices, m_batch->notices);   // the older ones come first
     std::move(m_batch->notices.begin(), m_batch->notices.end(), std::back_inserter(batch.notices));
+    batch.answers.insert(batch.answers.begin(), m_batch->answers.begin(), m_batch->answers.end());
     m_batch = std::move(batch);
     return false;
 }

@@ -5,7 +5,7 @@
 #include "engine/base/phrase.h"
 #include "engine/caption/caption.h"
 #include "engine/compare/alignment.h"
-#include "engine/compare/variation.h"
+#include "engine/document/branch_info.h"
 #include "engine/lab/cluster_view.h"
 #include "engine/lesson/question.h"
 #include "engine/script/cue.h"
@@ -13,6 +13,7 @@
 
 #include <bitset>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -40,34 +41,6 @@ struct Notice {
 };
 
 struct Differences;
-struct Script;
-
-/// The opened lesson, a future of one's own that has left it, or an ensemble of one's own beside it.
-struct BranchInfo {
-    static constexpr int kLesson = 0, kNone = -1;
-    static constexpr std::size_t kMostDeeds = 3;
-    /// A command of a person.
-    struct Deed {
-        std::int64_t step = 0;   ///< so many steps were before it
-        std::string line;
-        bool operator==(const Deed&) const = default;
-    };
-    int id = kLesson;
-    std::shared_ptr<const Script> script;
-    int parent = kNone;          ///< whose future it is; none for the lesson, an ensemble of one's own, and a future of a lesson that is closed
-    EventId leftAt = kNoEvent;   ///< a future: so many events it shares with the run that it has left ...
-    int text = 0;                ///< ... and so many of its texts,
-    SimTime leftTime;            ///< ... up to this time
-    SimTime end;                 ///< how far it has been played
-    bool tells = false;          ///< it is its script's own history, and that has texts
-    std::vector<Phrase> broken;  ///< where and why questions of its script have no answer
-    bool kept = false;           ///< it stays until it is pruned
-    std::string name, note;      ///< as a person has written them; without a name: its script's `branch`, its variation, or what was done
-    std::optional<Variation> variation;   ///< of its parent
-    std::vector<Deed> deeds;     ///< since it has left its parent: the first and the newest, oldest first
-    std::string path;            ///< of the last call that a person has made
-    bool operator==(const BranchInfo&) const = default;
-};
 
 /// Two futures side by side: the shown one, which takes the commands, and one beside it. A is the one with the smaller id.
 struct SideBySide {
@@ -114,6 +87,7 @@ struct Batch {
     std::vector<PlotSample> samples;     ///< up to `view`, if they were asked for; a newer batch drops them
     Progress progress;
     std::uint64_t answered = 0;          ///< requests that were carried out so far, see EngineThread::posted
+    std::vector<std::function<void()>> answers;   ///< to requests that bring a function: the taker calls them, also of a run that is over
     std::shared_ptr<Batch> beside;       ///< in a comparison the other future; its `run` changes whenever it is another one
     std::shared_ptr<const Differences> differences;   ///< between A and B now
 };

@@ -13,19 +13,6 @@ namespace {
 
 constexpr int kLesson = BranchInfo::kLesson, kNone = BranchInfo::kNone;
 
-std::unique_ptr<PlayedRun> runOf(Script script) {
-    auto run = std::make_unique<PlayedRun>(std::move(script));
-    run->lab.keepNewest();
-    return run;
-}
-
-bool isSameLesson(const Script& a, const Script& b) {
-    return &a == &b || (a.file == b.file && a.scenario == b.scenario && std::ranges::equal(a.statements, b.statements, {}, &Statement::source, &Statement::source));
-}
-
-/// A branch of a file, as the file has it.
-bool isOfFile(const BranchInfo& b) { return b.parent != kNone && b.leftAt == kNoEvent && !b.variation && b.deeds.empty(); }
-
 /// A sequential znode gets another name.
 void notePath(BranchInfo& info, const Command* command) {
     if (const auto* call = std::get_if<ClientCall>(command); call && isValidPath(call->request.path) && !isSequential(call->request.mode)) info.path = call->request.path;
@@ -33,8 +20,16 @@ void notePath(BranchInfo& info, const Command* command) {
 
 }  // namespace
 
+std::unique_ptr<PlayedRun> Branches::runOf(Script script) {
+    auto run = std::make_unique<PlayedRun>(std::move(script));
+    run->lab.keepNewest();
+    return run;
+}
+
+bool Branches::isOfFile(const BranchInfo& info) { return info.parent != kNone && info.leftAt == kNoEvent && !info.variation && info.deeds.empty(); }
+
 BranchInfo& Branches::add(std::unique_ptr<PlayedRun> run, int parent) {
-    const auto mayGo = [this, parent](const auto& b) { return b.first != kLesson && b.first != parent && b.first != m_shownId && b.first != m_besideId && !b.second.info.kept && !isOfFile(b.second.info); };
+    const auto mayGo = [this, parent](const auto& b) { return b.first != kLesson && b.first != parent && b.first != m_shownId && b.first != m_besideId && !b.second.info.kept && !b.second.isSaved && !isOfFile(b.second.info); };
     if (static_cast<std::size_t>(std::ranges::count_if(m_all, mayGo)) >= kMost) prune(std::ranges::find_if(m_all, mayGo)->first);
     Branch& branch = m_all[m_nextId];
     branch.info.id = m_nextId++;
@@ -50,15 +45,18 @@ void Branches::setShown(int id) {
     m_shown = &run(id);
 }
 
-void Branches::open(Script script) {
+void Branches::open(Script script, std::string text) {
     endComparison();
     m_shownId = kLesson;
     for (const BranchInfo& b : infos())
-        if (!b.kept && (isOfFile(b) || run(b.id).player.frontier() > kShortRun)) prune(b.id);
+        if (!b.kept && (isOfFile(b) || (run(b.id).player.frontier() > kShortRun && !m_all.at(b.id).isSaved))) prune(b.id);
+    std::vector<Bookmark> bookmarks = retireLesson(script);
     Branch& lesson = m_all[kLesson] = {BranchInfo(), runOf(std::move(script)), nullptr};
+    lesson.source = std::move(text);
+    lesson.info.bookmarks = std::move(bookmarks);
     lesson.lesson = lesson.info.script = lesson.run->player.sharedScript();
     for (auto& [id, branch] : m_all)  // its futures of an earlier time are its own again
-        if (isSameLesson(*branch.lesson, *lesson.lesson)) branch.lesson = lesson.lesson;
+        if (isSameScript(*branch.lesson, *lesson.lesson)) branch.lesson = lesson.lesson;
     setShown(kLesson);
     const int second = m_nextId;
     for (const Script& other : lesson.info.script->others) add(runOf(other), kLesson);
@@ -72,7 +70,15 @@ void Branches::openBeside(Script script) {
 
 void Branches::startOver() {
     if (m_shownId == kLesson && !m_both) {  // anew, so that nothing shows what is to come
-        m_all.at(kLesson).run = runOf(shown().player.script());
+        Branch& lesson = m_all.at(kLesson);
+        std::unique_ptr<PlayedRun> before = std::exchange(lesson.run, runOf(shown().player.script()));
+        if (!lesson.info.votes.empty()) {  // the next class votes anew, and what this one has answered stays
+            Branch& stays = m_all[m_nextId] = {lesson.info, std::move(before), lesson.lesson};
+            stays.source = lesson.source;
+            stays.info.id = m_nextId++;
+            stays.info.kept = stays.info.wasLesson = true;
+            lesson.info.votes.clear();
+        }
         return setShown(kLesson);
     }
     shown().player.seek(0);
@@ -220,7 +226,7 @@ void Branches::leaveLesson() {
 }
 
 Phrase Branches::execute(const Command& command) {
-    if (m_shownId == kLesson || isOfFile(m_all.at(m_shownId).info) || shown().player.tells() || shown().player.isReplaying()) {
+    if (const BranchInfo& info = m_all.at(m_shownId).info; m_shownId == kLesson || info.wasLesson || isOfFile(info) || shown().player.tells() || shown().player.isReplaying()) {
         if (Phrase why = Lab(shown().lab).execute(command); !why.empty()) return why;  // what is refused changes nothing
         fork();
     }

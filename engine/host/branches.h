@@ -3,6 +3,8 @@
 #pragma once
 
 #include "engine/compare/lock_step.h"
+#include "engine/document/document.h"
+#include "engine/document/moment.h"
 #include "engine/host/batch.h"
 #include "engine/script/played_run.h"
 
@@ -25,8 +27,9 @@ public:
     /// Whose texts a step by texts goes to: the shown one, unless only the one beside it has any.
     PlayedRun& teller() const { return m_both && !shown().player.tells() && run(m_besideId).player.tells() ? run(m_besideId) : shown(); }
 
-    /// Another lesson in the place of the last one, and the second branch of its file beside it. Kept and short runs of one's own stay.
-    void open(Script script);
+    /// Another lesson in the place of the last one, and the second branch of its file beside it. Kept, saved and short runs of one's own stay, and
+    /// so does a lesson that has marks or votes, or is saved. `text`: what the script was read from.
+    void open(Script script, std::string text = {});
     /// An ensemble of one's own; all else stays.
     void openBeside(Script script);
     /// To the beginning of what is shown. What a person has done is not lost by that.
@@ -53,6 +56,25 @@ public:
     /// The lesson first. O(branches).
     std::vector<BranchInfo> infos() const;
 
+    // What is kept in a file (branches_document.cpp).
+    /// Instead of all that there is. No run is played yet: playSaved() brings each to where it was, or as far as `givesUp` lets it.
+    void load(const Document& document);
+    /// What is to be said of it: lines that fail, and futures that go another way now.
+    std::vector<Notice> playSaved(const Document& document, const std::function<bool()>& givesUp);
+    /// O(commands of the runs that have changed since the last call).
+    Document document();
+    /// No branch that there is now goes by itself.
+    void noteSaved();
+    /// Of the shown one; the note of a bookmark at that step is replaced.
+    void setBookmark(Bookmark bookmark);
+    void dropBookmark(std::int64_t step);
+    /// Without any the question has none.
+    void setVotes(int id, std::int64_t step, std::vector<int> counts);
+    /// The shown run, and the one beside it.
+    SharedMoment moment(std::span<const ShippedScript> shipped) const;
+    /// Shows it, in futures of the lesson if that is the one that it has come from. False if a run goes another way than when it was told.
+    bool retell(const SharedMoment& moment, const std::function<bool()>& givesUp);
+
     /// See Compare, Vary and SwapShown.
     void compare(int id);
     void compareWith(Script varied, const Variation& variation);
@@ -74,10 +96,22 @@ private:
         std::shared_ptr<const Script> lesson;              ///< that was open when it began
         std::optional<std::vector<Answered>> questions{};  ///< none: nobody has looked yet
         bool isSequel = false, isReplaced = false;         ///< one that is replaced goes when another one is shown
+        bool isSaved = false;
+        std::string source{};  ///< what its script was read from, if its run is nothing but that script's
+        /// Its run as it was written last, and how far that had come.
+        std::string written{};
+        std::tuple<std::size_t, RunPlace, bool> writtenAt{};
     };
     BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
     BranchInfo& addCopy(int of);
     void fork();
+    /// The lesson is about to be replaced by `next`; gives the marks that go over to that.
+    std::vector<Bookmark> retireLesson(const Script& next);
+    static const std::string& linesOf(Branch& branch);
+    int retell(const ToldRun& told, const std::function<bool()>& givesUp);
+    static std::unique_ptr<PlayedRun> runOf(Script script);
+    /// A branch of a file, as the file has it.
+    static bool isOfFile(const BranchInfo& info);
     void setShown(int id);
     void pairUp();
     void endComparison();
@@ -92,6 +126,7 @@ private:
     std::optional<Parting> m_parting;
     std::unique_ptr<PlayedRun> m_lessonAsLeft;  ///< while a comparison moves the lesson
     int m_nextId = BranchInfo::kLesson + 1;
+    std::vector<int> m_loaded;  ///< the ids of the futures of the document that was loaded last
 };
 
 }  // namespace zab

@@ -38,6 +38,9 @@ std::int64_t readingTimeUs(const Trace& trace) {
     return 0;
 }
 
+template <class... Kinds>
+bool isOneOf(const EngineRequest& request) { return (std::holds_alternative<Kinds>(request) || ...); }
+
 /// Timers and pings, from that event on.
 bool isAllNoise(const Trace& trace, EventId first) {
     for (EventId id = first; id < trace.size(); ++id)
@@ -47,7 +50,9 @@ bool isAllNoise(const Trace& trace, EventId first) {
 
 }  // namespace
 
-LabHost::LabHost(BatchSlot& slot) : m_slot(slot), m_timer(new QTimer(this)) {
+LabHost::LabHost(BatchSlot& slot) : m_slot(slot), m_timer(new QTimer(this)), m_journalTimer(new QTimer(this)) {
+    m_journalTimer->setSingleShot(true);
+    connect(m_journalTimer, &QTimer::timeout, this, [this] { writeJournal(true); });
     m_timer->setTimerType(Qt::PreciseTimer);
     m_timer->setInterval(kSlice);
     connect(m_timer, &QTimer::timeout, this, &LabHost::slice);
@@ -59,13 +64,14 @@ LabHost::~LabHost() = default;
 void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
     m_request = number;
     try {
-        const bool opens = std::holds_alternative<OpenScript>(request) || std::holds_alternative<StartOver>(request) ||
-                           std::holds_alternative<OpenBeside>(request) || std::holds_alternative<ShowBranch>(request) || std::holds_alternative<SwapShown>(request);
-        const bool writes = std::holds_alternative<WriteDocument>(request);
-        if (opens || std::holds_alternative<SetPacing>(request) || (!m_branches.empty() && (!m_broken || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
+        const bool needsNoRun = isOneOf<OpenScript, OpenDocument, OpenMoment, OpenBeside, StartOver, ShowBranch, SwapShown, SetPacing, KeepJournal>(request);
+        const bool writes = isOneOf<WriteDocument, FetchDocument>(request);
+        if (needsNoRun || (!m_branches.empty() && (!m_broken || writes))) std::visit([this](const auto& r) { carryOutRequest(r); }, request);
     } catch (const std::exception& e) {
         broken(e.what());
     }
+    m_loads = false;
+    if (isOneOf<Execute, RunStatement, KeepBranch, SetBookmark, OpenDocument, KeepJournal>(request)) writeJournal(true);   // the next request may take long
     m_changed = true;
     m_answered = number;
     handOver();
@@ -74,12 +80,14 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
 bool LabHost::interrupted() {
     if (m_answered == m_request) return false;   // play is no request
     if (m_cancelled.load(std::memory_order_relaxed) >= m_request || lab().isFull()) return true;
-    if ((++m_looks & 63) == 0 && !m_branches.both() && m_clock.nsecsElapsed() / 1000 - m_lastHandOverUs > kShowEveryUs && m_slot.empty()) handOver();
+    if ((++m_looks & 63) != 0 || m_clock.nsecsElapsed() / 1000 - m_lastHandOverUs <= kShowEveryUs) return false;
+    if (!m_branches.both() && m_slot.empty()) handOver();
+    else writeJournal(false);
     return false;
 }
 
 void LabHost::carryOutRequest(const OpenScript& r) {
-    m_branches.open(r.script);
+    m_branches.open(r.script, r.text);
     m_alignment = Alignment::Time;
     begin(r.run);
 }
@@ -244,10 +252,7 @@ void LabHost::carryOutRequest(const SetPacing& r) {
     m_readingPauses = r.readingPauses;
 }
 
-void LabHost::carryOutRequest(const WriteDocument&) {
-    const BranchInfo branch = progressOf(m_branches.shownId()).branch;
-    notice(Notice::Kind::Document, player().document(branch.name) + (branch.note.empty() ? "" : "# " + script::quoted(branch.note) + "\n"));
-}
+void LabHost::carryOutRequest(const WriteDocument&) { notice(Notice::Kind::Document, player().document(progressOf(m_branches.shownId()).branch.name)); }
 
 void LabHost::carryOutRequest(const SamplePlots& r) { m_samples = plotHistory(lab(), r.length); }
 
@@ -288,6 +293,7 @@ void LabHost::slice() {
     }
     // A window that has not taken the last batch yet gets no newer one: making it would only cost time.
     if (m_changed && (m_slot.empty() || !m_playing)) handOver();
+    else writeJournal(false);
 }
 
 void LabHost::playFor(std::int64_t wallUs) {
@@ -435,8 +441,10 @@ void LabHost::handOver() {
     addBeside(batch);
     batch.samples = std::exchange(m_samples, {});
     batch.notices = std::exchange(m_notices, {});
+    batch.answers = std::exchange(m_answers, {});
     if (batch.progress.asking && batch.progress.asking->stage == Asking::Stage::Revealed) QTimer::singleShot(0, this, &LabHost::seekTrials);
     if (m_slot.put(std::move(batch))) emit batchReady();
+    writeJournal(false);
 }
 
 }  // namespace zab

@@ -67,6 +67,19 @@ private:
     void carryOutRequest(const Align& r);
     void carryOutRequest(const ToParting& r);
     void carryOutRequest(const ToDifference& r);
+    // Documents (lab_host_documents.cpp)
+    void carryOutRequest(const OpenDocument& r);
+    void carryOutRequest(const OpenMoment& r);
+    void carryOutRequest(const SeekToPlace& r);
+    void carryOutRequest(const SetBookmark& r);
+    void carryOutRequest(const DropBookmark& r);
+    void carryOutRequest(const SetVotes& r);
+    void carryOutRequest(const FetchDocument& r);
+    void carryOutRequest(const FetchMoment& r);
+    void carryOutRequest(const KeepJournal& r);
+    /// Now, or when the last time is long enough ago.
+    void writeJournal(bool atOnce);
+
     // Questions (lab_host_questions.cpp)
     void carryOutRequest(const GoOn& r);
     void carryOutRequest(const TryOption& r);
@@ -134,6 +147,11 @@ private:
     std::uint64_t m_run = 0;
     std::vector<Notice> m_notices;
     std::vector<PlotSample> m_samples;
+    std::vector<std::function<void()>> m_answers;
+    std::function<void(const std::string&)> m_journal;
+    QTimer* m_journalTimer;
+    std::int64_t m_journalUs = 0;     ///< when it was written last
+    bool m_loads = false;             ///< the runs are not yet what their document says
     std::atomic<std::uint64_t> m_cancelled{0};
     std::uint64_t m_request = 0;      ///< number of the request that is being carried out, or was
     std::uint64_t m_answered = 0;

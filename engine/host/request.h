@@ -4,6 +4,8 @@
 
 #include "engine/compare/alignment.h"
 #include "engine/compare/variation.h"
+#include "engine/document/document.h"
+#include "engine/document/moment.h"
 #include "engine/host/pacing.h"
 #include "engine/lesson/wording.h"
 #include "engine/script/script.h"
@@ -16,7 +18,11 @@ namespace zab {
 
 struct PlayedRun;
 
-struct OpenScript { std::uint64_t run = 0; Script script; };  ///< a new document; batches carry this run number from now on
+/// Another lesson; batches carry this run number from now on. `text`: what it was read from.
+struct OpenScript { std::uint64_t run = 0; Script script; std::string text = {}; };
+struct OpenDocument { std::uint64_t run = 0; Document document; };   ///< in the place of the lesson and all futures
+/// Opens the lesson that it has come from; with `alone` all futures go before.
+struct OpenMoment { std::uint64_t run = 0; SharedMoment moment; bool alone = false; };
 /// An ensemble of one's own beside the lesson, which stays where it is. With `replaces` it takes the place of the one that is shown.
 struct OpenBeside { std::uint64_t run = 0; Script script; bool replaces = false; };
 /// One of Progress::branches, alone and as it was left. With `dropShown` what was shown is pruned.
@@ -60,10 +66,19 @@ struct Pause {};
 struct Cancel {};                                             ///< pause, and drop the goal of a person; see EngineThread::cancel
 struct SetPacing { Pacing pacing; bool readingPauses = true; };
 struct SamplePlots { SimTime length; };                       ///< answered by Batch::samples; it changes nothing
-struct WriteDocument {};                                      ///< answered by a Notice::Kind::Document
+struct WriteDocument {};                                      ///< the shown run alone; answered by a Notice::Kind::Document
+struct SeekToPlace { RunPlace place; };
+struct SetBookmark { Bookmark bookmark; };                    ///< of the shown future, as the next one
+struct DropBookmark { std::int64_t step = 0; };
+struct SetVotes { int id = 0; std::int64_t step = 0; std::vector<int> counts; };   ///< see BranchInfo::votes
+/// `take` is called by whoever takes the batch, as that of the next one. `saves`: what is in it now never goes by itself.
+struct FetchDocument { std::function<void(Document)> take; bool saves = false; };
+struct FetchMoment { std::span<const ShippedScript> shipped; std::function<void(SharedMoment)> take; };
+/// From now on `write` gets the text of the document, in the engine's thread: at once for what a person adds, and a few times a second while the run moves.
+struct KeepJournal { std::function<void(const std::string&)> write; };
 
 using EngineRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                    Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
-                                   GoOn, TryOption, BranchOff>;
+                                   GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal>;
 
 }  // namespace zab

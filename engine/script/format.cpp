@@ -317,8 +317,22 @@ std::string formatStatements(const std::vector<Statement>& statements) {
 
 std::string formatCommand(const Command& command) { return std::visit(Formatter{}, command); }
 
+std::string withoutDefaults(const std::string& script) {
+    const std::string usual = "\n" + formatScript(Scenario(), {}, {});
+    std::string out;
+    for (std::size_t at = 0, end = 0; (end = script.find('\n', at)) != std::string::npos; at = end + 1) {
+        const std::string line = script.substr(at, end + 1 - at);
+        if (line.starts_with("version ") || line.starts_with("servers ") || usual.find("\n" + line) == std::string::npos) out += line;
+    }
+    return out;
+}
+
+bool isSameScript(const Script& a, const Script& b) {
+    return &a == &b || (a.title == b.title && a.branch == b.branch && a.scenario == b.scenario && std::ranges::equal(a.statements, b.statements, {}, &Statement::source, &Statement::source));
+}
+
 std::string formatScript(const Scenario& scenario, const std::vector<LoggedCommand>& commands, const std::string& title, const std::vector<KeptLine>& kept) {
-    std::string out = "version " + std::to_string(script::kDocumentVersion) + "\n" + SetupWriter().write(scenario, title) + "\n";
+    std::string out = "version " + std::to_string(script::kRunVersion) + "\n" + SetupWriter().write(scenario, title) + "\n";
     auto line = kept.begin();
     const auto keptUpTo = [&](std::int64_t step) {
         for (; line != kept.end() && line->step <= step; ++line) out += (line->step == KeptLine::kLast ? "" : script::momentText(line->time, line->step, 0) + " ") + line->text + "\n";

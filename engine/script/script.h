@@ -104,6 +104,12 @@ struct KeptLine {
 /// A whole document (scenario and commands at their virtual times) as a script that replays it. `kept` is in the order of the run.
 std::string formatScript(const Scenario& scenario, const std::vector<LoggedCommand>& commands, const std::string& title, const std::vector<KeptLine>& kept = {});
 
+/// A saved run without the lines of its set-up that say what holds anyway.
+std::string withoutDefaults(const std::string& script);
+
+/// They have the same name, set-up and statements, from whatever file.
+bool isSameScript(const Script& a, const Script& b);
+
 /// Carries out one statement on a lab, at once. Empty = fine; else why not, which is an expectation that does not hold, or bad input.
 Phrase carryOut(const Statement& statement, Lab& lab, bool& expectationFailed);
 

@@ -113,6 +113,7 @@ int parseVersion(LineReader& line) {
     const std::int64_t version = line.number(say::aVersion, 1, 1000000);
     if (version > kDocumentVersion)
         line.fail(where, say::newerVersion(version, kDocumentVersion));
+    if (version > kRunVersion) line.fail(where, say::versionComesFirst(version));
     return static_cast<int>(version);
 }
 

@@ -16,7 +16,9 @@ namespace zab::script {
 
 constexpr SimTime kLongestTime = sec(1000000);
 /// Of the runs that this lab saves: raised where the same lines mean something else than before. All older ones are read as they were meant.
-constexpr std::int64_t kDocumentVersion = 2;
+constexpr std::int64_t kRunVersion = 2;
+/// Of a file with several runs, their marks and their votes (engine/document).
+constexpr std::int64_t kDocumentVersion = 3;
 
 /// In small letters. A word of the language means the same in either.
 std::string lowered(std::string_view word);

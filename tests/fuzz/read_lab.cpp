@@ -3,6 +3,8 @@
 // written down and read again as the same, or one sentence with a place.
 #include "engine/base/utf8.h"
 #include "engine/script/lexer.h"
+#include "engine/document/document.h"
+#include "engine/document/moment.h"
 #include "engine/script/script.h"
 
 #include <algorithm>
@@ -62,11 +64,25 @@ void checkBranches(const std::vector<Script>& branches) {
     demand(std::ranges::equal(branches, branchesOf(std::get<Script>(parsed)), isSame), "a branch changes when it is written down", text);
 }
 
+void checkDocument(std::string_view bytes) {
+    const auto moment = unpacked(bytes, {});
+    if (const auto* why = std::get_if<Phrase>(&moment)) demand(!english(*why).empty(), "a moment is refused without a sentence", "");
+    const auto parsed = parseDocument(bytes, "fuzz.lab");
+    const auto* document = std::get_if<Document>(&parsed);
+    if (!document) return checkError(std::get<ScriptError>(parsed));
+    if (document->damage) checkError(*document->damage);
+    const std::string text = formatDocument(*document);
+    const auto again = parseDocument(text, "fuzz.lab");
+    const auto* read = std::get_if<Document>(&again);
+    demand(read && !read->damage && read->futures.size() == document->futures.size(), "a document that was saved is not whole", text);
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char* data, std::size_t size) {
     const auto parsed = parseScript({reinterpret_cast<const char*>(data), size}, "fuzz.lab");
     if (const auto* error = std::get_if<ScriptError>(&parsed)) checkError(*error);
     else checkBranches(branchesOf(std::get<Script>(parsed)));
+    checkDocument({reinterpret_cast<const char*>(data), size});
     return 0;
 }

@@ -61,14 +61,15 @@ const QHash<QString, int>& levels() {
         {"engine/script", 9},
         {"engine/hunt", 10},
         {"engine/compare", 10},
-        {"engine/lesson", 11},
+        {"engine/lesson", 11}, {"engine/document", 11},
         {"engine/host", 12},
         {"ui/lens", 13},      {"ui/text", 13},      {"ui/theme", 13},
         {"ui/bridge", 14},
         {"ui/models", 15},    {"ui/phones", 15},
         {"ui/scene", 16},
-        {"ui/widgets", 17},
-        {"app", 18},
+        {"ui/paint", 17},
+        {"ui/export", 18},    {"ui/widgets", 18},
+        {"app", 19},
     };
     return table;
 }

@@ -19,10 +19,24 @@ void LabClient::cancel() {
     emit asked();
 }
 
-void LabClient::openScript(Script script) {
+void LabClient::post(EngineRequest request) { m_engine.post(std::move(request)); }
+
+void LabClient::openDocument(Document document) {
+    m_script = *document.futures.at(static_cast<std::size_t>(document.shown)).info.script;
+    ask(OpenDocument{++m_run, std::move(document)});
+    emit runOpened(m_run);
+}
+
+void LabClient::openMoment(SharedMoment moment, bool alone) {
+    m_script = moment.runs.at(moment.shown).script();
+    ask(OpenMoment{++m_run, std::move(moment), alone});
+    emit runOpened(m_run);
+}
+
+void LabClient::openScript(Script script, std::string text) {
     m_script = std::move(script);
     ++m_run;
-    ask(OpenScript{m_run, m_script});
+    ask(OpenScript{m_run, m_script, std::move(text)});
     emit runOpened(m_run);
 }
 

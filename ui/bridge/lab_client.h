@@ -23,7 +23,10 @@ public:
     const Scenario& scenario() const { return m_script.scenario; }
     const Script& script() const { return m_script; }
 
-    void openScript(Script script);
+    void openScript(Script script, std::string text = {});
+    /// See OpenDocument and OpenMoment.
+    void openDocument(Document document);
+    void openMoment(SharedMoment moment, bool alone);
     /// See OpenBeside and ShowBranch.
     void openBeside(Script script, bool replaces);
     void showBranch(const BranchInfo& branch, bool dropShown);
@@ -31,6 +34,8 @@ public:
     void swapShown(const BranchInfo& beside);
     /// Any request that has no run number.
     void ask(EngineRequest request);
+    /// The same for one that moves no run: asked() does not come.
+    void post(EngineRequest request);
     /// Answered by TraceFeed::sampled(). No person has asked for it: asked() does not come.
     void samplePlots(SimTime length);
     void startOver();

@@ -40,6 +40,7 @@ bool TraceFeed::waits() const { return m_engine.posted() > m_answered; }
 
 bool TraceFeed::receive(Batch batch, std::uint64_t currentRun) {
     m_answered = std::max(m_answered, batch.answered);
+    for (const auto& answer : batch.answers) answer();
     if (batch.run < currentRun) {
         ++m_stale;
         for (const Notice& n : batch.notices)

@@ -11,7 +11,7 @@
 namespace zab {
 namespace {
 
-QString say(const char* text) { return QCoreApplication::translate("Cap", text); }
+QString capWords(const char* text) { return QCoreApplication::translate("Cap", text); }
 
 QString joined(const std::vector<std::string>& words) {
     QStringList all;
@@ -19,7 +19,7 @@ QString joined(const std::vector<std::string>& words) {
     return listText(all);
 }
 
-QString seconds(SimTime t) { return say(QT_TRANSLATE_NOOP("Cap", "%1 s")).arg(QString::number(static_cast<double>(t.us) / 1e6, 'f', 1)); }
+QString seconds(SimTime t) { return capWords(QT_TRANSLATE_NOOP("Cap", "%1 s")).arg(QString::number(static_cast<double>(t.us) / 1e6, 'f', 1)); }
 
 QString percent(std::int64_t part, std::int64_t whole) {
     return whole == 0 ? QStringLiteral("–") : QCoreApplication::translate("Narration", "%1 %").arg(QString::number(100.0 * static_cast<double>(part) / static_cast<double>(whole), 'f', 1));
@@ -28,7 +28,7 @@ QString percent(std::int64_t part, std::int64_t whole) {
 }  // namespace
 
 QString sideName(const CapSideView& side) {
-    if (side.servers.empty()) return say(QT_TRANSLATE_NOOP("Cap", "anywhere"));
+    if (side.servers.empty()) return capWords(QT_TRANSLATE_NOOP("Cap", "anywhere"));
     QStringList names;
     for (const ServerId s : side.servers) names << actorText(s);
     return names.join(QLatin1Char(' '));
@@ -37,7 +37,7 @@ QString sideName(const CapSideView& side) {
 QString registryTitle(Registry r) {
     switch (r) {
         case Registry::ZooKeeper: return QStringLiteral("ZooKeeper");
-        case Registry::ZooKeeperCache: return say(QT_TRANSLATE_NOOP("Cap", "ZooKeeper, cached"));
+        case Registry::ZooKeeperCache: return capWords(QT_TRANSLATE_NOOP("Cap", "ZooKeeper, cached"));
         case Registry::Eureka: return QStringLiteral("Eureka");
         case Registry::Count_: break;
     }
@@ -93,7 +93,7 @@ QVariant CapOutcomeModel::data(const QModelIndex& index, int role) const {
     if (role == Qt::DisplayRole) return text(row, index.column());
     if (role == Qt::TextAlignmentRole) return QVariant(index.column() < Asked ? Qt::AlignLeft | Qt::AlignVCenter : Qt::AlignRight | Qt::AlignVCenter);
     if (role == PresentRole) return row.present;
-    if (role == Qt::ToolTipRole && !row.present) return say(QT_TRANSLATE_NOOP("Cap", "The network is not cut like that any more."));
+    if (role == Qt::ToolTipRole && !row.present) return capWords(QT_TRANSLATE_NOOP("Cap", "The network is not cut like that any more."));
     return {};
 }
 
@@ -111,7 +111,7 @@ QVariant CapOutcomeModel::headerData(int section, Qt::Orientation orientation, i
         QT_TRANSLATE_NOOP("Cap", "The answer named one that is gone or cannot be reached, or lacked one"),
         QT_TRANSLATE_NOOP("Cap", "No connection, or no answer in time"), QT_TRANSLATE_NOOP("Cap", "A wrong instance was called before the right one"),
         QT_TRANSLATE_NOOP("Cap", "Of the stale answers: how old the oldest mistake was"), QT_TRANSLATE_NOOP("Cap", "The oldest mistake in any answer")};
-    return say(role == Qt::DisplayRole ? names[section] : tips[section]);
+    return capWords(role == Qt::DisplayRole ? names[section] : tips[section]);
 }
 
 // --- contents ---------------------------------------------------------------------------------------------------------------
@@ -125,27 +125,27 @@ void CapContentModel::show(const CapView& view, SimTime now) {
     }
     std::vector<Row> rows(instances.size() + (view.eureka ? 1 : 0));
     std::vector<QString> servers;
-    if (view.eureka) rows[0].name = say(QT_TRANSLATE_NOOP("Cap", "self-preservation"));
+    if (view.eureka) rows[0].name = capWords(QT_TRANSLATE_NOOP("Cap", "self-preservation"));
     for (const CapServerView& s : view.servers) {
         servers.push_back(actorText(s.id));
         std::size_t r = 0;
         if (view.eureka) {
-            const QString renews = say(QT_TRANSLATE_NOOP("Cap", "%1, needs >%2")).arg(s.renewsLastMinute).arg(s.threshold);
-            const QString state = say(s.selfPreserving ? QT_TRANSLATE_NOOP("Cap", "on, %1") : QT_TRANSLATE_NOOP("Cap", "off, %1")).arg(renews);
-            rows[r++].cells.push_back({s.eureka ? state : say(QT_TRANSLATE_NOOP("Cap", "down")),
-                                       say(QT_TRANSLATE_NOOP("Cap", "Renewals in the last minute, and how many more than which are needed")), s.selfPreserving});
+            const QString renews = capWords(QT_TRANSLATE_NOOP("Cap", "%1, needs >%2")).arg(s.renewsLastMinute).arg(s.threshold);
+            const QString state = capWords(s.selfPreserving ? QT_TRANSLATE_NOOP("Cap", "on, %1") : QT_TRANSLATE_NOOP("Cap", "off, %1")).arg(renews);
+            rows[r++].cells.push_back({s.eureka ? state : capWords(QT_TRANSLATE_NOOP("Cap", "down")),
+                                       capWords(QT_TRANSLATE_NOOP("Cap", "Renewals in the last minute, and how many more than which are needed")), s.selfPreserving});
         }
         for (const auto& [instance, lives] : instances) {
             const bool znode = std::find(s.znodes.begin(), s.znodes.end(), instance) != s.znodes.end();
             const auto lease = std::find_if(s.leases.begin(), s.leases.end(), [&name = instance](const CapLeaseView& l) { return l.instance == name; });
             const bool leased = lease != s.leases.end();
-            const QString left = !leased ? QStringLiteral("–") : lease->expiry < now ? say(QT_TRANSLATE_NOOP("Cap", "expired")) : seconds(lease->expiry - now);
+            const QString left = !leased ? QStringLiteral("–") : lease->expiry < now ? capWords(QT_TRANSLATE_NOOP("Cap", "expired")) : seconds(lease->expiry - now);
             Cell cell;
             cell.text = znode ? QStringLiteral("znode") : QStringLiteral("–");
-            if (view.eureka) cell.text += QStringLiteral(" · ") + (leased ? say(QT_TRANSLATE_NOOP("Cap", "lease %1")).arg(left) : left);
-            cell.tip = say(QT_TRANSLATE_NOOP("Cap", "ZooKeeper: %1. Eureka: %2."))
-                           .arg(znode ? say(QT_TRANSLATE_NOOP("Cap", "has its znode")) : say(QT_TRANSLATE_NOOP("Cap", "no znode")),
-                                leased ? say(QT_TRANSLATE_NOOP("Cap", "a lease, left: %1")).arg(left) : say(QT_TRANSLATE_NOOP("Cap", "no lease")));
+            if (view.eureka) cell.text += QStringLiteral(" · ") + (leased ? capWords(QT_TRANSLATE_NOOP("Cap", "lease %1")).arg(left) : left);
+            cell.tip = capWords(QT_TRANSLATE_NOOP("Cap", "ZooKeeper: %1. Eureka: %2."))
+                           .arg(znode ? capWords(QT_TRANSLATE_NOOP("Cap", "has its znode")) : capWords(QT_TRANSLATE_NOOP("Cap", "no znode")),
+                                leased ? capWords(QT_TRANSLATE_NOOP("Cap", "a lease, left: %1")).arg(left) : capWords(QT_TRANSLATE_NOOP("Cap", "no lease")));
             cell.wrong = (znode != (lives == 1) && s.zooKeeper) || (view.eureka && s.eureka && leased != (lives == 1));
             rows[r].name = QString::fromStdString(instance) + (lives ? QString() : QStringLiteral(" †"));
             rows[r++].cells.push_back(cell);
@@ -184,7 +184,7 @@ QVariant CapContentModel::data(const QModelIndex& index, int role) const {
 
 QVariant CapContentModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (role == Qt::TextAlignmentRole) return QVariant::fromValue(Qt::Alignment(Qt::AlignLeft | Qt::AlignVCenter));
-    if (role == Qt::ToolTipRole && orientation == Qt::Horizontal) return say(QT_TRANSLATE_NOOP("Cap", "What this server has: whether its ZooKeeper tree has the znode of the instance, and how long its Eureka keeps the lease without a renewal"));
+    if (role == Qt::ToolTipRole && orientation == Qt::Horizontal) return capWords(QT_TRANSLATE_NOOP("Cap", "What this server has: whether its ZooKeeper tree has the znode of the instance, and how long its Eureka keeps the lease without a renewal"));
     if (role != Qt::DisplayRole || section < 0) return {};
     if (orientation == Qt::Horizontal) return section < columnCount() ? m_servers[static_cast<std::size_t>(section)] : QVariant();
     return section < rowCount() ? m_rows[static_cast<std::size_t>(section)].name : QVariant();
@@ -214,7 +214,7 @@ QVariant CapClientModel::data(const QModelIndex& index, int role) const {
     const QString none = QStringLiteral("–");
     switch (index.column()) {
         case Client: return actorText(c.id);
-        case At: return c.at ? actorText(c.at) : say(QT_TRANSLATE_NOOP("Cap", "anywhere"));
+        case At: return c.at ? actorText(c.at) : capWords(QT_TRANSLATE_NOOP("Cap", "anywhere"));
         case Provides: return c.provides.empty() ? none : joined(c.provides);
         case Every: return c.every.us > 0 ? seconds(c.every) : none;
         case Cache: return !c.fetched ? none : role == Qt::ToolTipRole ? joined(c.cache) : QString::number(c.cache.size());
@@ -229,7 +229,7 @@ QVariant CapClientModel::headerData(int section, Qt::Orientation orientation, in
     static constexpr const char* names[] = {QT_TRANSLATE_NOOP("Cap", "Client"), QT_TRANSLATE_NOOP("Cap", "Beside"), QT_TRANSLATE_NOOP("Cap", "Provides"),
                                             QT_TRANSLATE_NOOP("Cap", "Looks up every"), QT_TRANSLATE_NOOP("Cap", "In its cache"),
                                             QT_TRANSLATE_NOOP("Cap", "Cache age"), QT_TRANSLATE_NOOP("Cap", "Asks Eureka at")};
-    return say(names[section]);
+    return capWords(names[section]);
 }
 
 }  // namespace zab

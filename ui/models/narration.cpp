@@ -66,12 +66,10 @@ const Event* newestMilestone(const Trace& trace, EventId first) {
 }
 
 /// By one rule in both futures, whether one is a lesson or not: two sentences are read as a difference.
-QString twinHeadline(const TraceFeed& feed) {
+QString twinHeadline(const Trace& trace, SimTime now, const std::optional<Caption>& caption) {
     constexpr SimTime kNews = msec(100);
-    const Trace& trace = feed.trace();
     const Event* milestone = newestMilestone(trace, std::max(trace.firstKept(), trace.size() - kNarrated));
-    const std::optional<Caption>& caption = feed.progress().caption;
-    if (milestone && (!caption || feed.view()->now - milestone->time <= kNews)) return milestoneSentence(*milestone, trace);
+    if (milestone && (!caption || now - milestone->time <= kNews)) return milestoneSentence(*milestone, trace);
     return caption ? captionText(*caption) : QString();
 }
 
@@ -93,15 +91,15 @@ Narration narrationOf(const Trace& trace) {
     return n;
 }
 
-QString headlineOf(const Narration& n, const TraceFeed& feed) {
-    const Trace& trace = feed.trace();
-    const Progress& progress = feed.progress();
+QString headlineOf(const Narration& n, const TraceFeed& feed) { return headlineOf(n, feed.trace(), feed.view()->now, feed.progress()); }
+
+QString headlineOf(const Narration& n, const Trace& trace, SimTime now, const Progress& progress) {
     const bool inLesson = progress.branch.tells;
     // A comparison takes the lesson along, also past questions that nobody has seen: their answers are not told.
-    const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < feed.view()->now;
+    const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < now;
     if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison))) return narrate(*n.text, trace);
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
-    if (progress.comparison) return twinHeadline(feed);
+    if (progress.comparison) return twinHeadline(trace, now, progress.caption);
     if (progress.caption && !(inLesson && (n.milestone || n.question))) return captionText(*progress.caption);
     if (n.milestone) return milestoneSentence(*n.milestone, trace);
     if (progress.asking) return lessonText(progress.asking->question->text);

@@ -9,6 +9,7 @@
 namespace zab {
 
 class TraceFeed;
+struct Progress;
 
 /// Each is nullptr where there is none, and valid as long as the trace stays as it is.
 struct Narration {
@@ -23,6 +24,7 @@ Narration narrationOf(const Trace& trace);
 
 /// What is said of that run in large type: a text of the lesson, what has just happened, or a caption of the state.
 QString headlineOf(const Narration& n, const TraceFeed& feed);
+QString headlineOf(const Narration& n, const Trace& trace, SimTime now, const Progress& progress);
 
 /// How much an event deserves to be told when several happened at once; 0 = never alone.
 int importance(const Event& event);

@@ -21,7 +21,7 @@ public:
     static constexpr int kMostHands = 9999;
     static constexpr std::size_t kMostOptions = 4;
 
-    Poll(const LabClient& client, const TraceFeed& feed, QObject* parent = nullptr);
+    Poll(LabClient& client, const TraceFeed& feed, QObject* parent = nullptr);
 
     /// At which the run stands, up to its reveal; else nullptr, and nothing below counts.
     const Question* question() const { return m_asking ? m_asking->question.get() : nullptr; }
@@ -57,7 +57,11 @@ private:
         bool revealed = false;
     };
     void follow(const std::optional<Asking>& asking);
+    /// The numbers have changed: the document keeps them.
+    void noteVotes();
 
+    LabClient& m_client;
+    const TraceFeed& m_feed;
     std::optional<Asking> m_asking;
     std::map<std::weak_ptr<const Question>, Tally, std::owner_less<>> m_tallies;
     Tally m_none;

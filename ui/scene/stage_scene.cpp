@@ -134,6 +134,20 @@ QString headlineText(const ClusterView& view) {
     return parts.join(QStringLiteral(" · "));
 }
 
+StageLayout layoutFitting(const ClusterView& view, Theme& theme, QSizeF size, const StageOptions& options, int screenHeight) {
+    const Theme plain = theme.isDark() ? Theme::dark(theme.projector()) : Theme::light(theme.projector());
+    StageLayout layout = layoutStage(view, theme, size, options);
+    while (theme.textScale() > 1 && layout.scale < 0.92 * backRowScale(theme)) {
+        theme = plain.withTextScale(std::max(1.0, theme.textScale() - 0.125)).onScreen(screenHeight);
+        layout = layoutStage(view, theme, size, options);
+    }
+    if (options.differences && theme.projector() && layout.scale < 0.92 * backRowScale(theme)) {   // on half a screen: rather smaller letters than empty cards
+        theme = plain.onScreen(static_cast<int>(screenHeight * layout.scale / backRowScale(theme)));
+        layout = layoutStage(view, theme, size, options);
+    }
+    return layout;
+}
+
 StageScene buildStill(const ClusterView& view, const StageLayout& layout, const Theme& theme, SimTime now, const StageOptions& options) {
     StageScene scene;
     scene.size = layout.size;

@@ -10,6 +10,9 @@ namespace zab {
 /// Everything in one go (tests, exports, still pictures).
 StageScene buildStage(const ClusterView& view, const Theme& theme, QSizeF size, SimTime now, const StageOptions& options);
 
+/// layoutStage; where the letters of `theme` would find no room in a card, it gets smaller ones.
+StageLayout layoutFitting(const ClusterView& view, Theme& theme, QSizeF size, const StageOptions& options, int screenHeight);
+
 /// The same in parts, for a widget that repaints while only time moves on: all but the packets ...
 StageScene buildStill(const ClusterView& view, const StageLayout& layout, const Theme& theme, SimTime now, const StageOptions& options);
 /// ... and the packets at `now`.

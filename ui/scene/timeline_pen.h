@@ -44,6 +44,7 @@ private:
     // timeline_scene.cpp
     void drawRuler();
     void drawFlags();
+    void drawBookmarks();
     void drawCursor();
     void drawCursorTime();
     void drawRange();

@@ -98,6 +98,7 @@ StageScene TimelinePen::draw() {
     hatch(between(m_horizon, m_line.end()), tr("Hidden while the question is open"));
     drawRange();  // in the ruler, the first to come has its words
     drawCursor();
+    drawBookmarks();
     drawFlags();
     drawRuler();
     drawMarks();
@@ -223,6 +224,18 @@ void TimelinePen::drawFlags() {
             else if (isLessonText(e.kind) && !says((e.kind == EventKind::Ask ? tr("text %1: question") : tr("text %1")).arg(mark.beat))) says(flagNumber(mark));
         }
         if (look.kind == EventKind::Violation) drawCursorTime();
+    }
+}
+
+void TimelinePen::drawBookmarks() {
+    int number = 0;
+    for (const Bookmark& mark : m_options.bookmarks) {
+        const double x = std::round(xOf(m_line.spotAt(static_cast<double>(mark.at.time.us), AxisMeasure::Time)));
+        const QString word = tr("mark %1").arg(++number);
+        if (x != inLanes(x) || mark.at.time > m_horizon.time) continue;
+        ShapeGroup& g = group();
+        m_b.rect(g, {x, m_frame.ruler.bottom() - 2, 2, m_frame.lanes.height() + 3}, 0, m_b.ink(Ink::Looking));
+        tag(g, m_frame.ruler, x, word, Ink::Looking, Ink::OnLooking);
     }
 }
 

@@ -2,6 +2,7 @@
 // The time line as neutral shapes: the overview, the ruler with its flags, and the lanes.
 #pragma once
 
+#include "engine/document/branch_info.h"
 #include "ui/models/pointing.h"
 #include "ui/models/timeline.h"
 #include "ui/scene/shapes.h"
@@ -20,6 +21,7 @@ struct TimelineOptions {
     RunSpot cursor;
     bool asks = false;                                 ///< at a question: nothing after the cursor is shown
     std::optional<std::pair<RunSpot, RunSpot>> range;  ///< measured; in either order
+    std::vector<Bookmark> bookmarks;
     EventId selected = kNoEvent;
     Pointing pointed;
     bool words = false;  ///< things get their names, for tooltips and screen readers

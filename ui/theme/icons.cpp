@@ -8,9 +8,8 @@
 
 namespace zab {
 
-namespace {
 
-QByteArray svgSource(const QString& name) {
+QByteArray iconSource(const QString& name) {
     static QHash<QString, QByteArray> read;
     const auto known = read.constFind(name);
     if (known != read.constEnd()) return *known;
@@ -21,10 +20,8 @@ QByteArray svgSource(const QString& name) {
     return data;
 }
 
-}  // namespace
-
 QPixmap iconPixmap(const QString& name, const QColor& color, double pixels, double devicePixelRatio) {
-    QByteArray svg = svgSource(name);
+    QByteArray svg = iconSource(name);
     if (svg.isEmpty()) return {};
     svg.replace("currentColor", color.name(QColor::HexRgb).toLatin1());
     QBuffer buffer(&svg);

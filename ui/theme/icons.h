@@ -10,6 +10,9 @@
 
 namespace zab {
 
+/// Its SVG, whose ink is "currentColor"; empty if there is no such icon.
+QByteArray iconSource(const QString& name);
+
 /// The icon `name` ("crash", "crown", ...; see resources/icons) in that colour, `pixels` wide and high in device-independent
 /// pixels. Null if there is no such icon.
 QPixmap iconPixmap(const QString& name, const QColor& color, double pixels, double devicePixelRatio = 1.0);

@@ -3,6 +3,7 @@
 
 #include "engine/host/batch.h"
 #include "ui/bridge/lab_client.h"
+#include "ui/bridge/moment_text.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/own_translations.h"
@@ -14,6 +15,7 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QSettings>
+#include <QTimer>
 
 #include <algorithm>
 #include <iterator>
@@ -23,7 +25,7 @@ namespace zab {
 namespace {
 
 constexpr int kMostRecent = 8;
-constexpr qint64 kMostBytes = 16 * 1024 * 1024;   ///< no script of a person is that large
+constexpr qint64 kMostBytes = 64 * 1024 * 1024;   ///< as for zab
 
 /// What scenarios are about, in the order of the menu. A scenario names its topic, and its place there, in its own text.
 constexpr std::pair<const char*, const char*> kTopics[] = {
@@ -54,7 +56,7 @@ Documents::Documents(const Workbench& bench, QObject* parent)
     : QObject(parent), m_bench(bench), m_lessons(scriptsIn(QStringLiteral(":/lessons"))), m_scenarios(scriptsIn(QStringLiteral(":/scenarios"))) {
     std::stable_sort(m_scenarios.begin(), m_scenarios.end(), [](const Lesson& a, const Lesson& b) { return std::pair(a.topic, a.place) < std::pair(b.topic, b.place); });
     sortExhibits();
-    connect(&m_bench.feed, &TraceFeed::noticed, this, &Documents::onNotice);
+    connect(&m_bench.feed, &TraceFeed::batchArrived, this, &Documents::lookForChanges);
 }
 
 std::vector<Documents::Lesson> Documents::scriptsIn(const QString& folder) {
@@ -99,24 +101,66 @@ bool Documents::open(const QString& path) {
         return false;
     }
     if (file.size() > kMostBytes) {
-        emit failed(tr("%1 is too large to be a script.").arg(QDir::toNativeSeparators(path)));
+        emit failed(tr("%1 is larger than 64 MB.").arg(QDir::toNativeSeparators(path)));
         return false;
     }
     const QFileInfo info(path);
-    auto parsed = parseScript(file.readAll().toStdString(), info.fileName().toStdString());
+    auto parsed = parseDocument(file.readAll().toStdString(), info.fileName().toStdString());
     if (const auto* error = std::get_if<ScriptError>(&parsed)) {
         emit failed(placedSentence(error->phrase()));
         return false;
     }
-    if (!path.startsWith(QLatin1Char(':'))) remember(info.absoluteFilePath());
-    open(std::move(std::get<Script>(parsed)));
-    return true;
+    const Document& document = std::get<Document>(parsed);
+    const bool ships = path.startsWith(QLatin1Char(':')), replaces = !ships && (!document.isScript || !m_path.isEmpty());
+    const auto deed = [this, document, ships, replaces, whole = info.absoluteFilePath()] {
+        const SavedFuture& lesson = document.futures.front();
+        if (!ships) remember(whole);
+        if (replaces) replaceBy(document, document.isScript || document.damage ? QString() : whole);
+        else open(*lesson.info.script, lesson.text);
+        if (document.damage) emit failed(tr("The file is damaged. What could be read is open, and the file stays as it is. %1").arg(placedSentence(document.damage->phrase())));
+    };
+    return replaces ? guarded(deed) : (deed(), true);
 }
 
-void Documents::open(Script script) {
+bool Documents::guarded(const std::function<void()>& deed) {
+    const bool asks = m_isModified && m_guard;
+    asks ? m_guard(deed) : deed();
+    return !asks;
+}
+
+void Documents::replaceBy(Document document, const QString& path) {
+    const std::string view = document.view;
+    m_name = QString::fromStdString(document.futures.front().info.script->file);
+    useOwnTranslations(scriptOfAll(document));
+    setSaved(path, document.futures);
+    m_bench.client.openDocument(std::move(document));
+    emit opened(m_name);
+    if (!view.empty()) emit viewWanted(view);
+}
+
+void Documents::startAnew() {
+    const ShippedScript& ready = shippedScripts().front();
+    guarded([this, &ready] { replaceBy(documentOf(*ready.script, ready.text), {}); });
+}
+
+void Documents::recover(Document document, const QString& path) {
+    replaceBy(std::move(document), path);
+    setSaved(path, {});
+}
+
+void Documents::open(SharedMoment moment) {
+    const std::string view = moment.view;
+    m_name = QString::fromStdString(moment.runs.front().file->file);
+    for (const ToldRun& run : moment.runs) addOwnTranslations(*run.file);
+    m_bench.client.openMoment(std::move(moment), false);
+    emit opened(m_name);
+    emit viewWanted(view);
+}
+
+void Documents::open(Script script, std::string text) {
     m_name = QString::fromStdString(script.file);
     useOwnTranslations(script);
-    m_bench.client.openScript(std::move(script));
+    m_bench.client.openScript(std::move(script), std::move(text));
     emit opened(m_name);
 }
 
@@ -139,29 +183,43 @@ QString Documents::title() const {
     return title.empty() ? m_name : QCoreApplication::translate("Lesson", title.c_str());
 }
 
-void Documents::save(const QString& path) {
-    m_saveTo = path;
-    m_saving = m_bench.feed.progress().branch;
-    m_bench.client.requestDocument();
+void Documents::save(const QString& path, const std::function<void()>& then) {
+    const auto write = [this, path, then, view = m_view ? m_view() : std::string()](Document document) {
+        document.view = view;
+        if (const QString why = writeWholeFile(path, QByteArray::fromStdString(formatDocument(document))); !why.isEmpty())
+            return emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), why));
+        remember(QFileInfo(path).absoluteFilePath());
+        setSaved(QFileInfo(path).absoluteFilePath(), document.futures);
+        emit saved(path);
+        if (then) QTimer::singleShot(0, this, then);   // not in the middle of a batch
+    };
+    m_bench.client.post(FetchDocument{write, true});
 }
 
-void Documents::onNotice(const Notice& notice) {
-    if (notice.kind != Notice::Kind::Document || m_saveTo.isEmpty()) return;
-    const QString path = std::exchange(m_saveTo, QString());
-    if (const QString why = writeWholeFile(path, QByteArray::fromStdString(notice.text.text)); !why.isEmpty()) {
-        emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), why));
-        return;
-    }
-    remember(QFileInfo(path).absoluteFilePath());
-    m_saved.push_back(m_saving);
-    emit saved(path);
+void Documents::fetchText(const std::function<void(const QByteArray&)>& take) {
+    m_bench.client.post(FetchDocument{[take, view = m_view ? m_view() : std::string()](Document document) {
+        document.view = view;
+        take(QByteArray::fromStdString(formatDocument(document)));
+    }});
 }
 
-std::vector<BranchInfo> Documents::unsaved() const {
-    const auto workOf = [](const BranchInfo& b) { return std::tie(b.id, b.name, b.note, b.deeds); };
-    std::vector<BranchInfo> all = m_bench.feed.progress().branches;
-    std::erase_if(all, [&](const BranchInfo& b) { return !b.kept || std::ranges::count(m_saved, workOf(b), workOf) > 0; });
-    return all;
+void Documents::setSaved(const QString& path, const std::vector<SavedFuture>& futures) {
+    m_path = path;
+    m_saved.clear();
+    for (const SavedFuture& future : futures)
+        if (future.info.hasWork()) m_saved.push_back(future.info);
+    m_isModified = false;
+    emit stateChanged();
+}
+
+void Documents::lookForChanges() {
+    if (m_bench.feed.waits()) return;   // it may still tell of the document before
+    const auto isSame = [](const BranchInfo* a, const BranchInfo& b) { return std::tie(a->name, a->note, a->kept, a->deeds, a->bookmarks, a->votes) == std::tie(b.name, b.note, b.kept, b.deeds, b.bookmarks, b.votes); };
+    std::vector<const BranchInfo*> worked;
+    for (const BranchInfo& branch : m_bench.feed.progress().branches)
+        if (branch.hasWork()) worked.push_back(&branch);
+    const bool isModified = !std::ranges::equal(worked, m_saved, isSame);
+    if (std::exchange(m_isModified, isModified) != isModified) emit stateChanged();
 }
 
 QStringList Documents::recentFiles() const { return QSettings().value(recentKey()).toStringList(); }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Opens lessons and files, saves the run, remembers recent files. Bad input is one sentence, and what was open stays open.
+// The one document of the window: the lesson and all futures. Opens lessons and files, saves, remembers recent files.
+// Bad input is one sentence, and what was open stays open.
 #pragma once
 
 #include "engine/host/batch.h"
-#include "engine/script/script.h"
+#include "engine/document/document.h"
+#include "engine/document/moment.h"
 #include "ui/widgets/workbench.h"
 
 #include <QObject>
@@ -14,8 +16,6 @@
 
 namespace zab {
 
-struct BranchInfo;
-struct Notice;
 
 class Documents : public QObject {
     Q_OBJECT
@@ -41,39 +41,63 @@ public:
     /// Runs that end in a violation: one for each rule that is switched off, and the defects of releases.
     const std::vector<Lesson>& rules() const { return m_rules; }
     const std::vector<Lesson>& museum() const { return m_museum; }
-    /// Opens a lesson or a file. False, and failed() was emitted, if it cannot be read.
+    /// What ships becomes the lesson of this document, and so does a script while the document has no file. Any other file takes its place.
+    /// False if it cannot be read, and then failed() was emitted; or while the guard asks. A damaged file opens, and failed() says so.
     bool open(const QString& path);
     bool openReadyLesson();
-    /// Opens what no file holds.
-    void open(Script script);
+    /// As the lesson. `text`: what it was read from, if anything.
+    void open(Script script, std::string text = {});
+    /// As a lesson.
+    void open(SharedMoment moment);
+    /// An empty document with the ready lesson.
+    void startAnew();
+    /// What a journal has kept: it is not saved. `path` may be empty.
+    void recover(Document document, const QString& path);
     /// An ensemble of one's own; the lesson stays where it is. `replaces`: in the place of the one that is shown.
     void openBeside(Script script, bool replaces = false);
     /// One of Progress::branches, as it was left.
     void show(const BranchInfo& branch, bool dropShown = false);
-    /// Writes the run, as a script that replays it, when the engine has handed it over.
-    void save(const QString& path);
-    /// The futures that a person has kept, and that are in no file as they are now.
-    std::vector<BranchInfo> unsaved() const;
+    /// Writes the document when the engine has handed it over; that file is its file from then on. `then` is called if that has worked.
+    void save(const QString& path, const std::function<void()>& then = {});
+    /// Its text, as a file would have it.
+    void fetchText(const std::function<void(const QByteArray&)>& take);
+    /// Empty: it has no file yet, or that is a script or damaged, and must not be written over.
+    QString path() const { return m_path; }
+    /// Deeds, kept futures, marks, notes or votes are in no file as they are now. Moving in a run is no change.
+    bool isModified() const { return m_isModified; }
+    /// It is asked before changes would be lost, and calls what it is given if they may be. Without one they are.
+    void setGuard(std::function<void(std::function<void()>)> guard) { m_guard = std::move(guard); }
+    void setViewSource(std::function<std::string()> view) { m_view = std::move(view); }
     QStringList recentFiles() const;
     QString name() const { return m_name; }
 
 signals:
     void opened(const QString& name);
     void saved(const QString& path);
+    /// path() or isModified().
+    void stateChanged();
+    /// What was opened just now was looked at like this, see ViewState.
+    void viewWanted(const std::string& view);
     void failed(const QString& sentence);
 
 private:
     static std::vector<Lesson> scriptsIn(const QString& folder);
-    void onNotice(const Notice& notice);
+    /// `deed` loses what is not saved.
+    bool guarded(const std::function<void()>& deed);
+    void replaceBy(Document document, const QString& path);
+    void setSaved(const QString& path, const std::vector<SavedFuture>& futures);
+    void lookForChanges();
     void remember(const QString& path);
 
     Workbench m_bench;
     void sortExhibits();
     std::vector<Lesson> m_lessons, m_scenarios, m_rules, m_museum;
     QString m_name;
-    QString m_saveTo;
-    BranchInfo m_saving;
-    std::vector<BranchInfo> m_saved;
+    QString m_path;
+    std::vector<BranchInfo> m_saved;   ///< those with work in them, as the file has them
+    bool m_isModified = false;
+    std::function<void(std::function<void()>)> m_guard;
+    std::function<std::string()> m_view;
 };
 
 }  // namespace zab

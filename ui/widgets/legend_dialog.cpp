@@ -6,7 +6,7 @@
 #include "ui/scene/stage_words.h"
 #include "ui/scene/timeline_pen.h"
 #include "ui/widgets/lamp_strip.h"
-#include "ui/widgets/stage_painter.h"
+#include "ui/paint/stage_painter.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>
@@ -302,6 +302,7 @@ void LegendDialog::addTimelineMarks() {
     };
     flag(TimelinePen::tr("epoch %1").arg(2), Ink::Leading, Ink::OnLeading, tr("a leader is established"));
     flag(TimelinePen::tr("text %1").arg(3), Ink::Commit, Ink::OnCommit, tr("a text or a question of the lesson"));
+    flag(TimelinePen::tr("mark %1").arg(1), Ink::Looking, Ink::OnLooking, tr("a moment that you have marked (M)"));
     flag(QStringLiteral("!"), Ink::Down, Ink::OnDown, tr("a property of the protocol is violated"));
 }
 

@@ -48,6 +48,8 @@ public:
     const std::vector<Item>& items() const { return m_items; }
     const Item* find(int id) const;
     const std::string& title() const { return m_title; }
+    /// As a file, when it was judged last.
+    const std::string& text() const { return m_text; }
     Shown shown() const;
     /// Of the stage. O(commands and key moments).
     recording::Moment present() const;

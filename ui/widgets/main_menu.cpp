@@ -7,6 +7,7 @@
 #include "ui/widgets/call_actions.h"
 #include "ui/widgets/calm_menu.h"
 #include "ui/widgets/documents.h"
+#include "ui/widgets/document_actions.h"
 #include "ui/widgets/fault_actions.h"
 #include "ui/widgets/lesson_menu.h"
 #include "ui/widgets/own_tools.h"
@@ -35,9 +36,9 @@ MainMenu::MainMenu(const Workbench& bench, QMainWindow& window, Documents& docum
 }
 
 void MainMenu::makeActions() {
-    for (QAction** a : {&open, &save, &quit, &projector, &blank, &toRecipe, &resetLayout, &resetStage, &pings, &keys, &legend, &reference, &about, &breakSeals, &hunt, &startRecipe, &nextPart, &previousPart, &atViolation}) *a = new QAction(this);
-    open->setShortcut(QKeySequence::Open);
-    save->setShortcut(QKeySequence::Save);
+    for (QAction** a : {&copyMoment, &pasteMoment, &quit, &projector, &blank, &toRecipe, &resetLayout, &resetStage, &pings, &keys, &legend, &reference, &about, &breakSeals, &hunt, &startRecipe, &nextPart, &previousPart, &atViolation}) *a = new QAction(this);
+    copyMoment->setShortcut(QKeySequence::Copy);
+    pasteMoment->setShortcut(QKeySequence::Paste);
     quit->setShortcut(QKeySequence::Quit);
     quit->setMenuRole(QAction::QuitRole);
     about->setMenuRole(QAction::AboutRole);
@@ -86,9 +87,8 @@ void MainMenu::makeTextSizes() {
 void MainMenu::makeMenus() {
     QMenuBar* bar = m_window.menuBar();
     m_fileMenu = bar->addMenu(QString());
-    m_fileMenu->addAction(open);
     m_recentMenu = m_fileMenu->addMenu(QString());
-    m_fileMenu->addAction(save);
+    m_fileMenu->addActions({copyMoment, pasteMoment});
     m_fileMenu->addSeparator();
     m_fileMenu->addAction(quit);
     m_runMenu = bar->addMenu(QString());
@@ -132,7 +132,7 @@ void MainMenu::makeMenus() {
     m_helpMenu->addActions({reference, legend, keys, about});
     connect(m_recentMenu, &QMenu::aboutToShow, this, &MainMenu::fillRecent);
     // Without a menu bar (projector mode) the keys go on working: the window owns the actions too.
-    m_window.addActions({open, save, quit, projector, blank, keys, legend, reference, toRecipe, breakSeals, hunt, m_run.play, m_run.goOn, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation, m_run.faster, m_run.slower});
+    m_window.addActions({copyMoment, pasteMoment, quit, projector, blank, keys, legend, reference, toRecipe, breakSeals, hunt, m_run.play, m_run.goOn, m_run.stepForward, m_run.stepBack, m_run.stop, m_run.reset, m_run.toViolation, m_run.faster, m_run.slower});
     m_window.addActions({m_whatIf.toLesson, m_whatIf.toOwn, m_whatIf.keep, m_whatIf.compare, m_whatIf.nextAsB, nextPart, previousPart, largerText, smallerText});
     m_window.addActions(m_run.sizes->actions());
     m_window.addActions({m_faults.crash, m_faults.restart, m_faults.cut, m_faults.partition, m_faults.sides, m_faults.healAll, m_faults.drop});
@@ -146,9 +146,16 @@ QAction* MainMenu::addPanel(QDockWidget& dock, const QKeySequence& key) {
 }
 
 void MainMenu::addOwnTools(const OwnTools& own) {
-    m_fileMenu->insertActions(open, {own.newEnsemble, own.search});
-    m_fileMenu->insertSeparator(open);
+    m_fileMenu->insertActions(m_recentMenu->menuAction(), {own.newEnsemble, own.search});
+    m_fileMenu->insertSeparator(m_recentMenu->menuAction());
     m_window.menuBar()->insertMenu(m_faultMenu->menuAction(), own.calls);
+}
+
+void MainMenu::addFileTools(const DocumentActions& files, QAction* exports, QMenu* marks) {
+    m_fileMenu->insertActions(m_recentMenu->menuAction(), {files.startAnew, files.open});
+    m_fileMenu->insertActions(copyMoment, {files.save, files.saveAs, exports});
+    for (QAction* first : {exports, copyMoment}) m_fileMenu->insertSeparator(first);
+    m_runMenu->insertMenu(m_stepMenu->menuAction(), marks);
 }
 
 void MainMenu::addMenu(QMenu* menu) { m_window.menuBar()->insertMenu(m_whatIf.menu->menuAction(), menu); }
@@ -237,10 +244,10 @@ void MainMenu::retranslate() {
     m_themeMenu->setTitle(tr("Theme"));
     m_languageMenu->setTitle(QStringLiteral("Language / 语言"));
     m_helpMenu->setTitle(tr("&Help"));
-    open->setText(tr("Open script or run…"));
-    open->setStatusTip(tr("Opens a .lab file, paused at its beginning"));
-    save->setText(tr("Save run as…"));
-    save->setStatusTip(tr("Saves what was done in this run as a .lab file that replays it exactly"));
+    copyMoment->setText(tr("Copy this moment"));
+    copyMoment->setStatusTip(tr("Copies a short text that shows this very picture in any ZabLab (Ctrl+C)"));
+    pasteMoment->setText(tr("Paste a moment"));
+    pasteMoment->setStatusTip(tr("Shows the moment whose text was copied; your futures stay (Ctrl+V)"));
     quit->setText(tr("Quit"));
     projector->setText(tr("Projector mode"));
     projector->setStatusTip(tr("Only the stage, the narration and the step button, in large letters (F5)"));

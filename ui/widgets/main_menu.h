@@ -17,6 +17,7 @@ class QMenu;
 
 namespace zab {
 
+class DocumentActions;
 class FaultActions;
 class LessonMenu;
 class OwnTools;
@@ -29,7 +30,7 @@ class MainMenu : public QObject {
 public:
     MainMenu(const Workbench& bench, QMainWindow& window, Documents& documents, RunActions& run, FaultActions& faults, WhatIf& whatIf);
 
-    QAction *open, *save, *quit, *projector, *blank, *toRecipe, *resetLayout, *resetStage, *pings, *keys, *legend, *reference, *about;
+    QAction *copyMoment, *pasteMoment, *quit, *projector, *blank, *toRecipe, *resetLayout, *resetStage, *pings, *keys, *legend, *reference, *about;
     QAction *breakSeals, *hunt, *startRecipe, *nextPart, *previousPart, *largerText, *smallerText, *normalText;
     QAction* atViolation;   ///< ticked: an exhibit opens where its property falls
     QActionGroup *themes, *languages;
@@ -37,6 +38,7 @@ public:
     /// Lists a panel in the View menu, to be shown and hidden. Returns the action that asks to go there.
     QAction* addPanel(QDockWidget& dock, const QKeySequence& key);
     void addOwnTools(const OwnTools& own);
+    void addFileTools(const DocumentActions& files, QAction* exports, QMenu* marks);
     /// Behind the lessons.
     void addMenu(QMenu* menu);
     LessonMenu& lessons() const { return *m_lessonMenu; }

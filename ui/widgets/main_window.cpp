@@ -47,10 +47,8 @@
 #include <QApplication>
 #include <QDir>
 #include <QDockWidget>
-#include <QDragEnterEvent>
 #include <QKeyEvent>
 #include <QLabel>
-#include <QMimeData>
 #include <QScreen>
 #include <QSettings>
 #include <QStatusBar>
@@ -86,6 +84,7 @@ MainWindow::MainWindow(Appearance& appearance)
     m_announcer = new Announcer(m_bench, *m_narration, this);
     addOwnTools();
     addTeachingTools();
+    addFileTools();
     m_keyboard = new Keyboard(*this, *m_stage, appearance);
     connectTwins();
     connectParts();
@@ -235,8 +234,6 @@ void MainWindow::connectParts() {
 }
 
 void MainWindow::connectMenu() {
-    connect(m_menu->open, &QAction::triggered, this, &MainWindow::openByDialog);
-    connect(m_menu->save, &QAction::triggered, this, &MainWindow::saveByDialog);
     connect(m_menu->quit, &QAction::triggered, this, &QWidget::close);
     connect(m_menu, &MainMenu::fileWanted, this, &MainWindow::openFile);
     connect(m_menu, &MainMenu::exhibitWanted, this, [this](const QString& path) {
@@ -280,11 +277,6 @@ void MainWindow::retranslate() {
     showTitle();
 }
 
-void MainWindow::showTitle() {
-    const QString shown = m_documents->title();
-    setWindowTitle(shown.isEmpty() ? QStringLiteral("ZabLab") : tr("%1 – ZabLab").arg(shown));
-}
-
 void MainWindow::onNotice(const Notice& notice) {
     const QString text = placedSentence(notice.text);
     switch (notice.kind) {
@@ -293,7 +285,7 @@ void MainWindow::onNotice(const Notice& notice) {
         case Notice::Kind::Stopped: showProblem(text); break;
         case Notice::Kind::LessonEnded: statusBar()->showMessage(tr("The lesson ends here. Play goes on freely; try a fault."), 15000); break;
         case Notice::Kind::BrokenPromise:
-            showProblem(tr("The lab has found an error in itself and stopped this run: %1. Please save the run (Ctrl+S); the file reproduces it.").arg(text));
+            showProblem(tr("The lab has found an error in itself and stopped this run: %1. Please save the document (Ctrl+S); the file reproduces it.").arg(text));
             break;
         case Notice::Kind::Outcome: statusBar()->showMessage(text, 8000); break;
         case Notice::Kind::BrokenLesson:
@@ -409,15 +401,6 @@ void MainWindow::showEvent(QShowEvent* event) {
     }
     m_layoutDone = true;
     fitRoom();
-}
-
-void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
-    if (event->mimeData()->hasUrls() && event->mimeData()->urls().constFirst().isLocalFile()) event->acceptProposedAction();
-}
-
-void MainWindow::dropEvent(QDropEvent* event) {
-    event->acceptProposedAction();
-    openFile(event->mimeData()->urls().constFirst().toLocalFile());
 }
 
 void MainWindow::keyPressEvent(QKeyEvent* event) {

@@ -22,9 +22,11 @@ class Announcer;
 class Appearance;
 class BlankCover;
 class ConsolePanel;
+class DocumentActions;
 class Documents;
 class ElidedLabel;
 class EventPanel;
+class ExportAction;
 class FaultActions;
 class FaultBar;
 class HuntDialog;
@@ -49,6 +51,7 @@ class TreePanel;
 class TwinActions;
 class TwinStages;
 class WhatIf;
+struct ViewState;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -58,6 +61,8 @@ public:
     ~MainWindow() override;
 
     Documents& documents() { return *m_documents; }
+    DocumentActions& files() { return *m_files; }
+    ExportAction& exports() { return *m_export; }
     StageView& stage() { return *m_stage; }
     RunActions& runActions() { return *m_run; }
     FaultActions& faultActions() { return *m_faults; }
@@ -83,6 +88,9 @@ public:
     bool showPanel(const QString& name);
     /// From what is selected to the part in a recipe that it belongs to.
     void showPart();
+    /// Shows the copied moment that is in this text. False, and Documents::failed() was emitted, if there is none.
+    bool openMoment(const QString& text);
+    ViewState viewState() const;
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -101,6 +109,11 @@ private:
     void nameDocks();
     void addOwnTools();
     void addTeachingTools();
+    void addFileTools();
+    void showViewState(const ViewState& view);
+    void copyMoment();
+    /// In the status line, and to a screen reader.
+    void tell(const QString& sentence);
     void connectTwins();
     /// The panels go while the stage needs their room, and come back. The projector has its own way.
     void fitRoom();
@@ -112,12 +125,9 @@ private:
     void onNotice(const Notice& notice);
     void showProblem(const QString& sentence);
     void toExpectedViolation();
-    void openByDialog();
-    void saveByDialog();
-    /// False while a person is asked what shall become of kept futures, or of a lesson in the making.
+    /// False while a person is asked what shall become of the document, or of a lesson in the making.
     bool mayQuit();
-    /// `discards` becomes true if the answer is to quit all the same.
-    void askBeforeQuitting(const QString& question, const QString& discard, bool& discards, const std::function<void()>& save);
+    void askAboutLesson();
     void openFile(const QString& path);
     void breakSeals();
     void openHunt();
@@ -161,6 +171,8 @@ private:
     Projector* m_projector;
     Announcer* m_announcer;
     TeachingTools* m_teaching = nullptr;
+    DocumentActions* m_files = nullptr;
+    ExportAction* m_export = nullptr;
     Keyboard* m_keyboard = nullptr;
     DockLayout m_docks{*this};
     StageRoom m_room{*this, m_docks};
@@ -168,7 +180,8 @@ private:
     QDockWidget *m_timelineDock = nullptr, *m_futureDock = nullptr;
     ElidedLabel* m_problem;
     QString m_hint;   ///< the last one in the status line
-    bool m_discardsFutures = false, m_discardsLesson = false;
+    std::optional<std::string> m_wantedView;   ///< until what was opened has been played
+    bool m_discardsDocument = false, m_discardsLesson = false;
     bool m_recipesSeen = false;  ///< the run has had a recipe
     QByteArray m_savedDocks;     ///< of the last time, until the window has the size of the last time
     QSize m_savedSize;

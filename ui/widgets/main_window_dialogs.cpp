@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The dialogs and the other windows that the main window opens.
-#include "ui/text/branch_words.h"
+#include "ui/widgets/document_actions.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/help_texts.h"
 #include "ui/widgets/hunt_dialog.h"
@@ -12,7 +12,6 @@
 #include "ui/widgets/teaching_tools.h"
 
 #include <QDialogButtonBox>
-#include <QFileDialog>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QScreen>
@@ -24,50 +23,24 @@
 
 namespace zab {
 
-void MainWindow::openByDialog() {
-    auto* dialog = new QFileDialog(this, tr("Open script or run"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setNameFilters({tr("Lab scripts (*.lab)"), tr("All files (*)")});
-    dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, &MainWindow::openFile);
-    dialog->open();
-}
-
-void MainWindow::saveByDialog() {
-    auto* dialog = new QFileDialog(this, tr("Save run as"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("lab"));
-    dialog->setNameFilters({tr("Lab scripts (*.lab)")});
-    connect(dialog, &QFileDialog::fileSelected, m_documents, &Documents::save);
-    dialog->open();
-}
-
 bool MainWindow::mayQuit() {
-    if (m_teaching->recorder->hasUnsavedWork() && !m_discardsLesson) {
-        askBeforeQuitting(tr("Your lesson is not saved yet. Save it now?"), tr("Quit without saving it"), m_discardsLesson, [this] { m_teaching->recorder->saveByDialog(); });
-        return false;
-    }
-    const std::vector<BranchInfo> unsaved = m_documents->unsaved();
-    if (unsaved.empty() || m_discardsFutures) return true;
-    const QString question = tr("Kept futures that are in no file yet: %1. Save “%2” now?").arg(unsaved.size()).arg(branchName(unsaved.front()));
-    askBeforeQuitting(question, tr("Quit without saving any"), m_discardsFutures, [this, first = unsaved.front()] {
-        m_documents->show(first);
-        saveByDialog();
+    if (m_teaching->recorder->hasUnsavedWork() && !m_discardsLesson) return askAboutLesson(), false;
+    if (!m_documents->isModified() || m_discardsDocument) return true;
+    m_files->askToSave([this, discardsLesson = std::exchange(m_discardsLesson, false)] {  // if the program goes on, so may the work on the lesson
+        m_discardsDocument = true, m_discardsLesson = discardsLesson;
+        close();
     });
     return false;
 }
 
-void MainWindow::askBeforeQuitting(const QString& question, const QString& discard, bool& discards, const std::function<void()>& save) {
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, this);
-    box->setTextFormat(Qt::PlainText);
+void MainWindow::askAboutLesson() {
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), tr("Your lesson is not saved yet. Save it now?"), QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    box->button(QMessageBox::Discard)->setText(discard);
-    const auto answered = [this, &discards, save](int answer) {
-        discards = answer == QMessageBox::Discard;
-        if (discards) close();
-        else m_discardsLesson = false;  // the program goes on, and so may the work on it
-        if (answer == QMessageBox::Save) save();
+    box->button(QMessageBox::Discard)->setText(tr("Quit without saving it"));
+    const auto answered = [this](int answer) {
+        m_discardsLesson = answer == QMessageBox::Discard;
+        if (m_discardsLesson) close();
+        if (answer == QMessageBox::Save) m_teaching->recorder->saveByDialog();
     };
     connect(box, &QDialog::finished, this, answered, Qt::QueuedConnection);
     box->open();

@@ -4,7 +4,7 @@
 
 #include "engine/lab/cluster_view.h"
 #include "ui/scene/recipe_scene.h"
-#include "ui/widgets/stage_painter.h"
+#include "ui/paint/stage_painter.h"
 
 #include <QAbstractScrollArea>
 #include <QVariantAnimation>

@@ -3,7 +3,7 @@
 
 #include "ui/scene/recipe_compare.h"
 #include "ui/text/recipe_words.h"
-#include "ui/widgets/stage_painter.h"
+#include "ui/paint/stage_painter.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>

@@ -2,13 +2,10 @@
 #include "ui/widgets/stage_controller.h"
 
 #include "engine/script/script.h"
-#include "engine/zab/rules.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
-#include "ui/text/eureka_words.h"
-#include "ui/text/event_text.h"
-#include "ui/text/property_words.h"
+#include "ui/scene/stage_news.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/stage_view.h"
 
@@ -19,30 +16,6 @@
 #include <vector>
 
 namespace zab {
-namespace {
-
-/// A decision is shown while it is news: for this long in virtual time, or while hardly anything happened since.
-constexpr SimTime kNews = msec(60);
-constexpr EventId kNewsEvents = 40;
-constexpr std::size_t kMostBubbles = 3;
-constexpr std::ptrdiff_t kMostShownPaths = 4;   ///< each is a row of every card
-constexpr EventId kStepEvents = 300;        ///< hardly any step has more
-constexpr EventId kRequestWindow = 50000;   ///< a call that waits was made not long ago
-
-/// Something reaches a server: a step of it begins.
-bool isInput(EventKind kind) {
-    return kind == EventKind::PacketDelivered || kind == EventKind::TimerFired || kind == EventKind::FsyncDone || kind == EventKind::ServerStarted || kind == EventKind::Command;
-}
-
-/// A class reads one thing at a time: no callback for a change of state, and beside a lesson's text nothing older than it.
-bool distracts(const Event& decision, const Trace& trace) {
-    if (decision.kind == EventKind::CallbackStarted && decision.args[1] == static_cast<std::int64_t>(WatchEventType::None)) return true;
-    const Event& newest = trace.at(trace.size() - 1);
-    return newest.kind == EventKind::Say && decision.time < newest.time && !isOfVariant(decision.rule);
-}
-
-}  // namespace
-
 StageController::StageController(const Workbench& bench, StageView& stage, QObject* parent) : QObject(parent), m_bench(bench), m_stage(stage) {
     connect(&bench.feed, &TraceFeed::viewChanged, this, &StageController::showView);
     connect(&bench.appearance, &Appearance::themeChanged, this, &StageController::showTheme);
@@ -136,11 +109,14 @@ void StageController::followCall() {
     showPaths();
 }
 
+void StageController::follow(std::string path) {
+    m_followed = std::move(path);
+    showPaths();
+}
+
 void StageController::showPaths() {
     if (m_isBeside) return;   // it has the rows of the shown one
-    const std::vector<std::string>& shown = scenario().shown.paths;
-    std::vector<std::string> paths(shown.begin(), shown.begin() + std::min(std::ssize(shown), kMostShownPaths));
-    if (!m_followed.empty() && std::ranges::count(paths, m_followed) == 0) paths.push_back(m_followed);
+    std::vector<std::string> paths = stagePaths(scenario(), m_followed);
     if (other()) other()->m_stage.setPaths(paths);
     m_stage.setPaths(std::move(paths));
 }
@@ -191,50 +167,9 @@ Selection StageController::selectionOf(const HitTarget& t) {
     return {};
 }
 
-HitTarget StageController::targetOf(const Selection& s) {
-    HitTarget t;
-    t.server = s.server;
-    switch (s.kind) {
-        case Selection::Kind::Server: t.kind = HitKind::Server; break;
-        case Selection::Kind::Client:
-        case Selection::Kind::RecipePart: t.kind = HitKind::Client; t.client = s.client; break;
-        case Selection::Kind::Link:
-            t.kind = HitKind::Link;
-            t.server = std::min(s.server, s.other);
-            t.other = std::max(s.server, s.other);
-            break;
-        case Selection::Kind::Packet: t.kind = HitKind::Packet; t.sequence = s.packet; t.event = s.event; break;
-        case Selection::Kind::Proposal: t.kind = HitKind::Proposal; t.zxid = s.zxid; break;
-        case Selection::Kind::Event: t.kind = HitKind::Decision; t.event = s.event; break;
-        case Selection::Kind::Property:
-        case Selection::Kind::Variant:
-            t.kind = s.kind == Selection::Kind::Property ? HitKind::Property : HitKind::Variant;
-            t.path = s.path;
-            break;
-        case Selection::Kind::Znode:
-        case Selection::Kind::None: return {};
-    }
-    return t;
-}
-
-std::vector<StageVariant> StageController::variants() const {
-    const Variants& v = scenario().ensemble.variants;
-    std::vector<StageVariant> shown;
-    for (std::size_t i = 0; i < static_cast<std::size_t>(Seal::Count_); ++i) {
-        const std::string name(sealInfo(static_cast<Seal>(i)).id);
-        if (!v.holds(static_cast<Seal>(i))) shown.push_back({name, tr("switched off: %1").arg(QString::fromStdString(name))});
-    }
-    for (std::size_t i = 0; i < static_cast<std::size_t>(Defect::Count_); ++i) {
-        const std::string name = toString(static_cast<Defect>(i));
-        if (v.has(static_cast<Defect>(i)))
-            shown.push_back({name, v.release ? tr("as in %1: %2").arg(releaseText(*v.release), QString::fromStdString(name)) : QString::fromStdString(name)});
-    }
-    return shown;
-}
-
 void StageController::showVariants() {
-    m_stage.setVariants(variants(), other() && !other()->variants().empty());
-    if (other()) other()->m_stage.setVariants(other()->variants(), !variants().empty());
+    m_stage.setVariants(stageVariants(scenario()), other() && !stageVariants(other()->scenario()).empty());
+    if (other()) other()->m_stage.setVariants(stageVariants(other()->scenario()), !stageVariants(scenario()).empty());
 }
 
 void StageController::showView() {
@@ -242,8 +177,9 @@ void StageController::showView() {
         for (const ClientId client : scenario().shown.clients) m_stage.openClient(client);
     showPaths();
     showVariants();
-    showReasons();
-    showDecisions();
+    const TraceFeed& feed = m_bench.feed;
+    m_stage.setReasons(stageReasons(*feed.view(), feed.trace()));
+    m_stage.setDecisions(stageDecisions(*feed.view(), feed.trace(), feed.progress(), m_stories, m_bench.appearance.projector()));
     showStories();
     if (m_isBeside && m_other) m_stage.setPingsVisible(m_other->m_stage.pingsVisible());
     if (m_bench.lens.pointed() != Selection()) showPointed();
@@ -258,6 +194,7 @@ void StageController::onClick(const HitTarget& t) {
 }
 
 EventId StageController::requestOf(ClientId client, std::uint64_t xid) const {
+    constexpr EventId kRequestWindow = 50000;   // a call that waits was made not long ago
     const Trace& trace = m_bench.feed.trace();
     for (EventId id = trace.size() - 1; id >= trace.firstKept() && id > trace.size() - kRequestWindow; --id) {
         const Event& e = trace.at(id);
@@ -270,64 +207,6 @@ void StageController::showStories() {
     std::map<int, ClientStory> stories;
     for (const ClientId client : m_stage.openedClients()) stories[client.value] = m_stories.of(client, m_bench.feed.trace());
     m_stage.setStories(std::move(stories));
-}
-
-EventId StageController::decisionOf(EventId id) const {
-    const Trace& trace = m_bench.feed.trace();
-    if (!trace.has(id) || trace.at(id).rule == RuleId::None) return kNoEvent;
-    const bool old = trace.at(id).time + kNews < m_bench.feed.view()->now && id + kNewsEvents < trace.size();
-    return old ? kNoEvent : id;
-}
-
-EventId StageController::decisionOf(const ServerView& server) const {
-    // What a broken rule or a defect has decided stands until the next input of that server: what the same step decides after it is
-    // what the protocol does anyway, and would hide the one thing that the run is about.
-    const Trace& trace = m_bench.feed.trace();
-    for (EventId id = trace.size() - 1; id >= trace.firstKept() && id > server.lastDecision - kStepEvents; --id) {
-        const Event& e = trace.at(id);
-        if (e.actor != ActorId(server.id)) continue;
-        if (isOfVariant(e.rule)) return decisionOf(id);
-        if (id <= server.lastDecision && isInput(e.kind)) break;
-    }
-    return decisionOf(server.lastDecision);
-}
-
-void StageController::showDecisions() {
-    const Trace& trace = m_bench.feed.trace();
-    const ClusterView& view = *m_bench.feed.view();
-    std::vector<EventId> news;
-    for (const ServerView& s : view.servers)
-        if (const EventId id = decisionOf(s); id != kNoEvent) news.push_back(id);
-    for (const ClientView& c : view.clients)
-        if (const EventId id = decisionOf(m_stories.lastDecision(c.id)); id != kNoEvent) news.push_back(id);
-    const std::optional<Asking>& asking = m_bench.feed.progress().asking;
-    if (m_bench.feed.progress().asks || (asking && asking->stage == Asking::Stage::Revealed)) news.clear();   // nothing gives the answer away, or hides its rings
-    if (const Event* command = trace.lastMoment(EventKind::Command, trace.size()))   // it may have made them false
-        std::erase_if(news, [&](EventId id) { return id < command->id && !isOfVariant(trace.at(id).rule); });
-    if (m_bench.appearance.projector()) std::erase_if(news, [&](EventId id) { return distracts(trace.at(id), trace); });
-    std::sort(news.rbegin(), news.rend());
-    if (news.size() > kMostBubbles) news.resize(kMostBubbles);
-    std::vector<StageDecision> decisions;
-    for (const EventId id : news) {
-        const Event& e = trace.at(id);
-        const QString title = isOfEureka(e)                  ? deciderText(e)
-                              : e.kind == EventKind::Decided ? tr("%1 decides").arg(actorText(e.actor))
-                              : e.kind == EventKind::Ignored ? tr("%1: ignored").arg(actorText(e.actor))
-                                                             : tr("%1: %2").arg(actorText(e.actor), kindName(e.kind));
-        decisions.push_back({e.actor.server(), id, title, ruleSentence(e), e.actor.client()});
-    }
-    m_stage.setDecisions(std::move(decisions));
-}
-
-void StageController::showReasons() {
-    std::map<int, QString> reasons;
-    for (const ServerView& s : m_bench.feed.view()->servers) {
-        if (s.refusal == RuleId::None) continue;
-        const EventId id = s.lastDecision;
-        const Trace& trace = m_bench.feed.trace();
-        if (trace.has(id) && trace.at(id).rule == s.refusal) reasons[s.id.value] = ruleSentence(trace.at(id));
-    }
-    m_stage.setReasons(std::move(reasons));
 }
 
 void StageController::retranslate() { showView(); }

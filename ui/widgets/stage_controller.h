@@ -24,12 +24,14 @@ class StageController : public QObject {
 public:
     StageController(const Workbench& bench, StageView& stage, QObject* parent = nullptr);
 
-    /// The stage's names for things in the lens's, and back.
+    /// The stage's names for things in the lens's.
     static Selection selectionOf(const HitTarget& target);
-    static HitTarget targetOf(const Selection& selection);
 
     /// `beside` shows the other future of a comparison: both stages get the same rows and places, and that one gives no commands.
     void pairWith(StageController& beside);
+    /// The znode that every server shows beside those of the lesson.
+    const std::string& followed() const { return m_followed; }
+    void follow(std::string path);
     void retranslate();
 
 signals:
@@ -57,11 +59,6 @@ private:
     void onClick(const HitTarget& target);
     /// Where a call of an opened client stands in the trace.
     EventId requestOf(ClientId client, std::uint64_t xid) const;
-    EventId decisionOf(EventId id) const;   ///< `id` if it is news, else kNoEvent
-    EventId decisionOf(const ServerView& server) const;
-    void showDecisions();
-    void showReasons();
-    std::vector<StageVariant> variants() const;
     void showVariants();
 
     Workbench m_bench;

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/scene/stage_scene.h"
-#include "ui/widgets/stage_painter.h"
+#include "ui/paint/stage_painter.h"
 #include "ui/widgets/stage_view.h"
 
 #include <QElapsedTimer>

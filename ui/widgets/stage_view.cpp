@@ -298,16 +298,7 @@ void StageView::Private::rebuildPicture() {
     if (wanted != key) {
         key = wanted;
         theme = chosen;
-        const Theme plain = theme.isDark() ? Theme::dark(theme.projector()) : Theme::light(theme.projector());
-        layout = layoutStage(*view, theme, q->size(), options);
-        while (theme.textScale() > 1 && layout.scale < 0.92 * backRowScale(theme)) {
-            theme = plain.withTextScale(std::max(1.0, theme.textScale() - 0.125)).onScreen(q->window()->height());
-            layout = layoutStage(*view, theme, q->size(), options);
-        }
-        if (options.differences && theme.projector() && layout.scale < 0.92 * backRowScale(theme)) {   // on half a screen: rather smaller letters than empty cards
-            theme = plain.onScreen(static_cast<int>(q->window()->height() * layout.scale / backRowScale(theme)));
-            layout = layoutStage(*view, theme, q->size(), options);
-        }
+        layout = layoutFitting(*view, theme, q->size(), options, q->window()->height());
         options.bubblePlaces.clear();
         options.decisionPlaces.clear();
         stillDirty = true;

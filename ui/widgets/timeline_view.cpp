@@ -3,10 +3,10 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/paint/timeline_painter.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/pointer_watch.h"
 #include "ui/widgets/scene_access.h"
-#include "ui/widgets/timeline_painter.h"
 
 #include <QContextMenuEvent>
 #include <QCoreApplication>
@@ -106,6 +106,7 @@ void TimelineView::catchUp() {
 void TimelineView::refresh() {
     m_options.size = size();
     m_options.asks = m_bench.feed.progress().asks && m_drag != Drag::Cursor;
+    m_options.bookmarks = m_bench.feed.progress().branch.bookmarks;
     m_options.selected = m_bench.lens.selection().event;
     m_options.pointed = Pointing::at(m_bench.lens.pointed(), m_bench.feed.trace(), *m_bench.feed.view());
     m_scene.reset();
@@ -153,6 +154,12 @@ void TimelineView::lookAt(double from, double span) {
     const double first = -m_options.span / 50;
     m_options.from = std::clamp(from, first, std::max(first, end - m_options.span / 2));
     refresh();
+}
+
+void TimelineView::showAxis(AxisMeasure measure, double from, double span) {
+    catchUp();
+    m_options.measure = measure;
+    lookAt(from, span);
 }
 
 void TimelineView::showStretch(RunSpot a, RunSpot b) {

@@ -2,8 +2,8 @@
 // The picture of the time line, and the hands on it. Its cursor is the moment of the stage: whichever is moved, the other follows.
 #pragma once
 
+#include "ui/paint/stage_painter.h"
 #include "ui/scene/timeline_scene.h"
-#include "ui/widgets/stage_painter.h"
 #include "ui/widgets/workbench.h"
 
 #include <QWidget>
@@ -35,6 +35,8 @@ public:
     void zoom(double factor, double x);
     void pan(double pixels);
     void showWhole();
+    /// As TimelineOptions has them.
+    void showAxis(AxisMeasure measure, double from, double span);
     /// As a click on it: the inspector explains it, and everything shows its moment.
     void choose(const HitTarget& thing);
 

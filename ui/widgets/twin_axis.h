@@ -2,8 +2,8 @@
 // One axis of time with a track for each of two futures. Its cursor moves both.
 #pragma once
 
+#include "ui/paint/stage_painter.h"
 #include "ui/scene/twin_scene.h"
-#include "ui/widgets/stage_painter.h"
 #include "ui/widgets/workbench.h"
 
 #include <QWidget>

@@ -233,7 +233,7 @@ void WhatIf::retranslate() {
     menu->setTitle(tr("F&utures"));
     toLesson->setStatusTip(tr("Goes back to exactly where the lesson was left. Your own run stays (L)"));
     toOwn->setText(tr("Back to your own run"));
-    keep->setStatusTip(tr("A kept future stays until you quit. Ctrl+S saves the shown one as a file"));
+    keep->setStatusTip(tr("A kept future never goes by itself. Ctrl+S saves all futures in one file"));
     futures->setTitle(tr("Your own runs"));
     nextAsB->setText(tr("The next future as B"));
     m_asB->setTitle(tr("Choose future B"));

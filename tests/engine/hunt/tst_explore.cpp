@@ -321,8 +321,8 @@ private slots:
         QCOMPARE(english(exploreText("servers 3\nexplore heals 1\nstart all\n").problem), std::string("There is nothing to heal: the budget has no cuts, and the script cuts no link."));
         QVERIFY(exploreText("servers 3\nC1 lock /a\n").problem == Phrase(say::explorerKnowsNoSuchLine(2)));
         QVERIFY(!exploreText("servers 3\nstart all\nexpect leader\n").problem.empty());
-        const auto parsed = parseScript("version 3\nservers 3\n", "x.lab");
-        QCOMPARE(std::get<ScriptError>(parsed).text(), std::string("x.lab:1:9: a newer lab has written this file: it is of version 3, and this lab reads versions up to 2"));
+        const auto parsed = parseScript("version 4\nservers 3\n", "x.lab");
+        QCOMPARE(std::get<ScriptError>(parsed).text(), std::string("x.lab:1:9: a newer lab has written this file: it is of version 4, and this lab reads versions up to 3"));
     }
 };
 

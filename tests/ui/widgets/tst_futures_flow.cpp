@@ -110,10 +110,11 @@ private slots:
         const QTemporaryDir folder;
         QFile file(folder.filePath("mine.lab"));
         m_window->documents().save(file.fileName());
-        QTRY_VERIFY(m_window->documents().unsaved().empty());
+        QTRY_VERIFY(!m_window->documents().isModified());
         QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("look at S2"));
         QVERIFY(m_window->documents().open(file.fileName()));
-        QCOMPARE(m_window->documents().title(), "Class 3");
+        rest();
+        QCOMPARE(feed().progress().branch.name, "Class 3");
     }
 
     void aKeptFutureOpensAgain() {

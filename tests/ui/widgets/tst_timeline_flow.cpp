@@ -3,12 +3,12 @@
 #include "engine/lab/plot_history.h"
 #include "engine/script/played_run.h"
 #include "tests/ui/widgets/shown_window.h"
+#include "ui/paint/timeline_painter.h"
 #include "ui/scene/shape_builder.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/event_panel.h"
 #include "ui/widgets/inspector_panel.h"
 #include "ui/widgets/plot_panel.h"
-#include "ui/widgets/timeline_painter.h"
 #include "ui/widgets/timeline_view.h"
 
 #include <QAbstractButton>

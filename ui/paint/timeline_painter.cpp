@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/timeline_painter.h"
+#include "ui/paint/timeline_painter.h"
 
 #include <algorithm>
 #include <cmath>

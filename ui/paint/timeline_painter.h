@@ -2,7 +2,7 @@
 // Paints the shapes of the time line within a frame, however long its lines are.
 #pragma once
 
-#include "ui/widgets/stage_painter.h"
+#include "ui/paint/stage_painter.h"
 
 namespace zab {
 

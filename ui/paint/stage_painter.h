@@ -22,6 +22,8 @@ public:
     void paint(QPainter& painter, const std::vector<ShapeGroup>& groups);
     void paint(QPainter& painter, const ShapeGroup& group);
     void paint(QPainter& painter, const Shape& shape);
+    /// The same without any copied picture, for paper.
+    void paintAsVectors(QPainter& painter, const Shape& shape);
     /// The same for what moves, and so lies between the pixels anew each time: by arithmetic of its own. Only for pictures that are painted as a whole.
     void paintMoving(QPainter& painter, const std::vector<ShapeGroup>& groups);
     /// The same for groups whose labels stand well inside one colour: they are written once on it and then copied, until one of them changes.

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/stage_painter.h"
+#include "ui/paint/stage_painter.h"
 
+#include "ui/paint/shape_geometry.h"
 #include "ui/scene/text_fit.h"
 #include "ui/theme/icons.h"
 
 #include <QFontMetricsF>
 #include <QPainterPath>
+#include <QSvgRenderer>
 
 #include <algorithm>
 #include <array>
@@ -48,15 +50,6 @@ QBrush brushOf(const Shape& shape) {
     return shape.fill.isValid() ? QBrush(shape.fill) : QBrush(Qt::NoBrush);
 }
 
-bool inside(const Shape& shape, QPointF p) {
-    const QRectF r = shape.rect.adjusted(1, 1, -1, -1);
-    if (!r.contains(p)) return false;
-    const double radius = std::min({shape.radius, r.width() / 2, r.height() / 2});
-    const double x = std::max({0.0, r.left() + radius - p.x(), p.x() - r.right() + radius});
-    const double y = std::max({0.0, r.top() + radius - p.y(), shape.squareBottom ? 0.0 : p.y() - r.bottom() + radius});
-    return x * x + y * y <= radius * radius + 0.01;
-}
-
 /// A frame of one colour, around a ground of another or around nothing: filled, which is much quicker than a pen. False where it is something else.
 bool paintFramed(QPainter& painter, const Shape& shape) {
     const double half = shape.strokeWidth / 2;
@@ -82,21 +75,9 @@ bool paintFramed(QPainter& painter, const Shape& shape) {
     return true;
 }
 
-/// Diagonal lines: pen and hatch stay the same at any zoom, unlike Qt's bitmap patterns. Cut by hand and not by a clip path:
-/// a part of the picture painted anew then equals the whole to the pixel.
 void paintHatch(QPainter& painter, const Shape& shape) {
-    const QRectF& r = shape.rect;
-    QVector<QLineF> lines;
-    for (double x = r.left() - r.height(); x < r.right(); x += shape.hatchStep) {
-        const double from = std::max(0.0, r.left() - x), to = std::min(r.height(), r.right() - x);
-        QPointF a(x + from, r.bottom() - from), b(x + to, r.bottom() - to);
-        const QPointF step(0.5, -0.5);
-        while (a.x() < b.x() && !inside(shape, a)) a += step;
-        while (a.x() < b.x() && !inside(shape, b)) b -= step;
-        if (b.x() - a.x() > 1) lines << QLineF(a, b);
-    }
-    painter.setPen(QPen(shape.hatch, std::max(1.0, shape.hatchStep * 0.34), Qt::SolidLine, Qt::FlatCap));
-    painter.drawLines(lines);
+    painter.setPen(QPen(shape.hatch, hatchWidth(shape), Qt::SolidLine, Qt::FlatCap));
+    painter.drawLines(hatchLines(shape));
 }
 
 void paintAnew(QPainter& painter, const Shape& shape) {
@@ -155,6 +136,15 @@ void StagePainter::paint(QPainter& painter, const Shape& shape) {
             else painter.drawPolyline(shape.points);
             return;
     }
+}
+
+void StagePainter::paintAsVectors(QPainter& painter, const Shape& shape) {
+    if (shape.kind == ShapeKind::Rect) return paintAnew(painter, shape);
+    if (shape.kind == ShapeKind::Icon) return QSvgRenderer(iconSource(shape.text).replace("currentColor", shape.color.name().toLatin1())).render(&painter, shape.rect);
+    if (shape.kind != ShapeKind::Label) return paint(painter, shape);
+    painter.setPen(shape.color);
+    painter.setFont(fontOf(shape));
+    painter.drawText(baselineOf(shape).p1(), shape.text);
 }
 
 /// False where it is one of a kind, or too large to be kept.

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/bridge/journal.h"
+
+#include <QDir>
+#include <QLockFile>
+#include <QMutex>
+#include <QUuid>
+
+#include <algorithm>
+#include <filesystem>
+
+namespace zab {
+namespace {
+
+constexpr const char *kRunEnding = ".lab", *kDraftEnding = ".draft", *kNewEnding = ".new";
+
+std::shared_ptr<QLockFile> lockOfJournal(const QString& stem) {
+    auto lock = std::make_shared<QLockFile>(stem + QLatin1String(".lock"));
+    lock->setStaleLockTime(0);  // it is stale when its program is gone, however old it is
+    return lock->tryLock(0) ? lock : nullptr;
+}
+
+QByteArray readJournalFile(const QString& stem, const char* ending) {
+    QFile file(stem + QLatin1String(ending));
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+void removeJournal(const QString& stem) {
+    for (const char* ending : {kRunEnding, kDraftEnding, kNewEnding}) QFile::remove(stem + QLatin1String(ending));
+}
+
+void addDraft(Document& document, const std::string& text, const std::string& name) {
+    auto parsed = parseScript(text, {});
+    if (!std::holds_alternative<Script>(parsed)) return;
+    BranchInfo& info = document.futures.emplace_back(SavedFuture{BranchInfo(), text}).info;
+    info.id = static_cast<int>(document.futures.size()) - 1;
+    info.script = std::make_shared<const Script>(std::get<Script>(std::move(parsed)));
+    info.name = name;
+    info.kept = info.wasLesson = true;
+}
+
+}  // namespace
+
+struct Journal::Files {
+    QString stem;
+    std::shared_ptr<QLockFile> lock;  ///< null: nothing is written
+    QMutex mutex;
+    std::map<std::string_view, std::string> written;
+    int writers = 0;
+
+    /// `writer`: which one it is; 0 for the program itself.
+    void write(const char* ending, const std::string& text, int writer = 0) {
+        const QMutexLocker guard(&mutex);
+        if (!lock || (writer != 0 && writer != writers) || written[ending] == text) return;
+        QFile file(stem + QLatin1String(kNewEnding));
+        const auto size = static_cast<qint64>(text.size());
+        if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) || file.write(text.data(), size) != size) return;
+        file.close();
+        std::error_code failure;  // QFile::rename does not replace a file
+        std::filesystem::rename(file.filesystemFileName(), QFileInfo(stem + QLatin1String(ending)).filesystemFilePath(), failure);
+        if (!failure) written[ending] = text;
+    }
+};
+
+Journal::Journal(const QString& folder) : m_files(std::make_shared<Files>()), m_folder(folder) {
+    QDir().mkpath(folder);
+    m_files->stem = QDir(folder).filePath(QUuid::createUuid().toString(QUuid::Id128));
+    m_files->lock = lockOfJournal(m_files->stem);
+}
+
+Journal::~Journal() {
+    const QMutexLocker guard(&m_files->mutex);
+    removeJournal(m_files->stem);
+    m_files->lock.reset();
+}
+
+bool Journal::works() const { return m_files->lock != nullptr; }
+
+std::function<void(const std::string&)> Journal::writerFor(const QString& path) {
+    const QMutexLocker guard(&m_files->mutex);
+    const std::string head = "# " + path.toUtf8().toPercentEncoding("/").toStdString() + "\n";
+    return [files = m_files, head, writer = ++m_files->writers](const std::string& text) { files->write(kRunEnding, head + text, writer); };
+}
+
+void Journal::setDraft(const std::string& lesson) { m_files->write(kDraftEnding, lesson); }
+
+void Journal::Orphan::discard() const { removeJournal(stem); }
+
+std::vector<Journal::Orphan> Journal::orphans(const std::string& draftName) const {
+    std::vector<Orphan> found;
+    for (const QFileInfo& info : QDir(m_folder).entryInfoList({QStringLiteral("*.lab")}, QDir::Files, QDir::Time)) {
+        const QString stem = info.dir().filePath(info.completeBaseName());
+        std::shared_ptr<QLockFile> lock = stem == m_files->stem ? nullptr : lockOfJournal(stem);
+        if (!lock) continue;
+        const QByteArray text = readJournalFile(stem, kRunEnding), head = text.left(text.indexOf('\n') + 1);
+        const QString path = QString::fromUtf8(QByteArray::fromPercentEncoding(head.mid(1).trimmed()));
+        auto parsed = parseDocument(text.mid(head.size()).toStdString(), QFileInfo(path).fileName().toStdString());
+        auto* document = std::get_if<Document>(&parsed);
+        if (!document) continue;  // perhaps a later release can read it
+        addDraft(*document, readJournalFile(stem, kDraftEnding).toStdString(), draftName);
+        const auto isWorth = [](const SavedFuture& future) { return future.info.hasWork() || future.played.step > 0; };
+        if (std::ranges::any_of(document->futures, isWorth)) found.push_back({std::move(*document), path, stem, std::move(lock)});
+        else removeJournal(stem);
+    }
+    return found;
+}
+
+}  // namespace zab

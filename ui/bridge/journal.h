@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What is not saved yet, kept in a folder of the program's own, so that the next start finds it if this one does not end well.
+#pragma once
+
+#include "engine/document/document.h"
+
+#include <QString>
+
+#include <functional>
+
+class QLockFile;
+
+namespace zab {
+
+/// Each program has files of its own there, and a lock that says that it still runs. The whole document is written anew and renamed: so there is
+/// always a whole one. It is not synced: that would stall the engine, and is needless against the end of a program.
+class Journal {
+public:
+    /// What a program has left that runs no more. Nobody else is offered it while this lives.
+    struct Orphan {
+        Document document;  ///< a lesson in the making is its last future
+        QString path;       ///< of the file that it belongs to; may be empty
+        QString stem;
+        std::shared_ptr<QLockFile> lock;
+
+        void discard() const;
+    };
+
+    /// Makes the folder.
+    explicit Journal(const QString& folder);
+    /// Takes its files away.
+    ~Journal();
+    Journal(const Journal&) = delete;
+    Journal& operator=(const Journal&) = delete;
+
+    /// False if the folder cannot be written.
+    bool works() const;
+    /// For KeepJournal, of the document of that file (empty: it has none): for any thread, and harmless when the journal is gone.
+    /// Earlier writers write no more, so that no document is ever found with the file of another.
+    std::function<void(const std::string&)> writerFor(const QString& path);
+    /// Empty: there is none.
+    void setDraft(const std::string& lesson);
+
+    /// The newest first. Those in which nothing was done or played are taken away.
+    std::vector<Orphan> orphans(const std::string& draftName) const;
+
+private:
+    struct Files;
+    std::shared_ptr<Files> m_files;
+    QString m_folder;
+};
+
+}  // namespace zab

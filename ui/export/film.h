@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A passage as a moving picture: packets travel, and every sentence stays as long as it takes to read.
+#pragma once
+
+#include "ui/export/still_pictures.h"
+
+namespace zab {
+
+/// The bytes of a file, or one sentence why there are none.
+using Made = std::variant<QByteArray, QString>;
+
+class Film {
+public:
+    /// A longer passage shows its key moments only, and a still longer one some of those.
+    static constexpr std::size_t kMostStills = 400;
+
+    Film(Reel& reel, Passage passage, Look look);
+
+    /// It shows every key moment.
+    bool isWhole() const { return m_isWhole; }
+
+    /// Plays for ever. The same film gives the same bytes, as for the next one.
+    Made gif(const Pulse& pulse) const;
+    /// VP9, by the program ffmpeg, which has to be on the PATH.
+    Made webm(const Pulse& pulse) const;
+
+private:
+    /// `take` gets each picture and how long it stays. False as soon as that or the pulse says no.
+    bool play(const Pulse& pulse, const std::function<bool(const QImage&, int milliseconds)>& take) const;
+
+    Look m_look;
+    std::vector<Batch> m_stills;
+    QSize m_size;
+    double m_wordsTop = 0;
+    bool m_isWhole = true;
+};
+
+}  // namespace zab

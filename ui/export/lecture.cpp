@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A lecture's slides, and their words as Markdown.
+#include "ui/export/lecture.h"
+
+#include "ui/text/branch_words.h"
+#include "ui/text/engine_text.h"
+#include "ui/text/event_text.h"
+#include "ui/text/milestone_words.h"
+
+#include <QRegularExpression>
+
+namespace zab {
+namespace {
+
+Chapter chapterOf(Reel& reel, Passage passage, bool& isWhole) {
+    const std::vector<RunPlace> stops = reel.stops(passage);
+    isWhole = isWhole && stops.back().step == passage.to.step;
+    Chapter chapter;
+    for (std::size_t i = 0; i < stops.size(); ++i) {
+        chapter.slides.push_back({reel.goTo(stops[i])});
+        if (i + 1 == stops.size()) break;
+        for (Batch& still : reel.steps({stops[i], stops[i + 1]}, StepSize::Milestone, Lecture::kMostSteps, isWhole)) chapter.slides.push_back({std::move(still), true});
+    }
+    return chapter;
+}
+
+/// One line in which nothing is markup, a link, a formula or the beginning of a list.
+QString asMarkdownText(const QString& text) {
+    static const QRegularExpression sign(QStringLiteral(R"(([\\`*_{}\[\]<>#|$~&@^]|^[-+=:!]|:(?=//|\w+:)|(?<=www)\.))"), QRegularExpression::CaseInsensitiveOption), number(QStringLiteral(R"(^(\d+)([.)]))")),
+        control(QStringLiteral("\\p{Cc}"));
+    return text.simplified().replace(control, QChar(QChar::ReplacementCharacter)).replace(sign, QStringLiteral("\\\\1")).replace(number, QStringLiteral("\\1\\\\2"));
+}
+
+QString markdownOfOptions(const Batch& still, const Asking& asking) {
+    const Question& question = *asking.question;
+    const bool isRevealed = asking.stage == Asking::Stage::Revealed;
+    const std::vector<int> votes = votesAt(still);
+    QString out;
+    for (std::size_t i = 0; i < question.choices.size(); ++i) {
+        QStringList parts(asMarkdownText(lessonText(question.choices[i].text)));
+        if (isRevealed && i == question.right) parts << QStringLiteral("**%1**").arg(ExportText::tr("right"));
+        else if (isRevealed && !question.choices[i].belief.empty()) parts << ExportText::tr("Myth: %1").arg(asMarkdownText(lessonText(question.choices[i].belief)));
+        if (isRevealed && i < votes.size()) parts << ExportText::tr("Votes: %1").arg(votes[i]);
+        out += QStringLiteral("%1. %2\n").arg(i + 1).arg(parts.join(QStringLiteral(" — ")));
+    }
+    out += QLatin1Char('\n');
+    if (!isRevealed) return out;
+    out += QStringLiteral("**%1**\n\n").arg(ExportText::tr("Why?"));
+    for (const QString& sentence : storySentences(question.evidence.story, still.trace)) out += QStringLiteral("- %1\n").arg(asMarkdownText(sentence));
+    return out + QLatin1Char('\n');
+}
+
+QString markdownOfStop(const Batch& still) {
+    const std::optional<Asking>& asking = still.progress.asking;
+    const QString sentence = asMarkdownText(sentenceOf(still)), note = asMarkdownText(noteOf(still));
+    QString out = still.progress.asks ? QStringLiteral("### %1\n\n").arg(sentence) : sentence + QLatin1String("\n\n");
+    if (asking && asking->stage != Asking::Stage::Playing) out += markdownOfOptions(still, *asking);
+    return note.isEmpty() ? out : out + QStringLiteral("> %1\n\n").arg(note);
+}
+
+}  // namespace
+
+Lecture lectureOf(Reel& reel, std::optional<Passage> passage) {
+    Lecture lecture;
+    const int shown = reel.now().progress.branch.id;
+    if (passage) lecture.chapters.push_back(chapterOf(reel, *passage, lecture.isWhole));
+    std::vector<BranchInfo> all = passage ? std::vector<BranchInfo>() : reel.now().progress.branches;
+    std::stable_partition(all.begin(), all.end(), [](const BranchInfo& b) { return b.wasLesson; });  // they were given first
+    for (const BranchInfo& branch : all) {
+        const auto hasGivenIt = [&](const BranchInfo& b) { return b.wasLesson && b.bookmarks == branch.bookmarks && isSameScript(*b.script, *branch.script); };
+        if (branch.id == BranchInfo::kLesson ? branch.votes.empty() && std::ranges::any_of(all, hasGivenIt) : !branch.hasWork() && branch.name.empty() && branch.id != shown) continue;
+        reel.show(branch.id);
+        lecture.chapters.push_back(chapterOf(reel, reel.own(), lecture.isWhole));
+    }
+    return lecture;
+}
+
+QByteArray markdownOf(const Lecture& lecture) {
+    QString out;
+    for (const Chapter& chapter : lecture.chapters) {
+        const BranchInfo& branch = chapter.slides.front().still.progress.branch;
+        out += QStringLiteral("%1 %2\n\n").arg(QLatin1String(out.isEmpty() ? "#" : "##"), asMarkdownText(branchName(branch)));
+        if (branch.leftAt != kNoEvent) out += asMarkdownText(branchOrigin(branch)) + QLatin1String("\n\n");
+        if (!branch.note.empty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
+        QString last;
+        for (const auto& [still, isStep] : chapter.slides) {
+            const QString sentence = sentenceOf(still);
+            if (!isStep && !out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
+            if (!isStep) out += markdownOfStop(still);
+            else if (sentence != last) out += QStringLiteral("- `%1` %2\n").arg(timeText(still.view->now), asMarkdownText(sentence));
+            last = sentence;
+        }
+    }
+    return out.chopped(1).toUtf8();
+}
+
+}  // namespace zab

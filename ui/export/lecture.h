@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A lecture as a row of slides: every text with its stage, and the steps that lead from one to the next.
+#pragma once
+
+#include "ui/export/reel.h"
+
+namespace zab {
+
+class Language;
+
+struct Slide {
+    Batch still;
+    bool isStep = false;  ///< on the way to the next text, bookmark or end
+};
+
+/// One future.
+struct Chapter {
+    std::vector<Slide> slides;
+};
+
+struct Lecture {
+    /// Between two texts.
+    static constexpr std::size_t kMostSteps = 40;
+
+    std::vector<Chapter> chapters;
+    bool isWhole = true;  ///< it has every key moment
+};
+
+/// Of that passage of the shown future. Without one: every lesson of the document, and each future that is shown, has a name or has work in it, from where it begins.
+Lecture lectureOf(Reel& reel, std::optional<Passage> passage);
+
+/// Texts, questions with their answers and votes, notes, and the key moments between them, in the present language.
+QByteArray markdownOf(const Lecture& lecture);
+
+struct PageOptions {
+    QString language;       ///< in which it opens, and which is in use again afterwards
+    bool hasIndex = false;  ///< it is a page of the site
+};
+
+/// One HTML file that needs no other, in both languages and both themes. Steps are left out until it is below kLargestPage, if that helps; then `isWhole` becomes false.
+constexpr qsizetype kLargestPage = 1'900'000;
+QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse, bool& isWhole);
+
+/// By their names: index.html, and a page for each lesson and for each run that answers a question that people ask.
+std::map<QString, QByteArray> lectureSite(const QString& language, Language& texts, const Pulse& pulse);
+
+}  // namespace zab

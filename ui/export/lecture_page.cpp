@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A lecture as one web page, and all that ships as a site.
+#include "ui/bridge/moment_text.h"
+#include "ui/export/lecture.h"
+#include "ui/export/still_pictures.h"
+#include "ui/export/web_page.h"
+#include "ui/models/curriculum.h"
+#include "ui/models/faq.h"
+#include "ui/text/branch_words.h"
+#include "ui/text/engine_text.h"
+#include "ui/text/event_text.h"
+#include "ui/text/milestone_words.h"
+
+#include <numeric>
+
+namespace zab {
+namespace {
+
+QString webClass(const char* name) { return QStringLiteral("class=\"%1\"").arg(QLatin1String(name)); }
+
+QString webList(const char* tag, const QStringList& items) {
+    QString out;
+    for (const QString& item : items) out += webElement("li", item);
+    return QStringLiteral("<%1>%2</%1>").arg(QLatin1String(tag), out);
+}
+
+QString webDetails(const QString& summary, const QString& markup, const char* className = "") { return QStringLiteral("<details %1>%2%3</details>").arg(webClass(className), webElement("summary", summary), markup); }
+
+class PageWriter {
+public:
+    /// Of the steps every `stride`th is kept.
+    PageWriter(const Lecture& lecture, std::size_t stride, const Pulse& pulse) : m_lecture(lecture), m_stride(stride), m_pulse(pulse) {
+        for (const Chapter& chapter : lecture.chapters) m_all += 2 * chapter.slides.size();
+    }
+
+    WebBody body() {
+        QString slides;
+        m_stops = 0;
+        for (const Chapter& chapter : m_lecture.chapters) slides += chapterMarkup(chapter);
+        const auto button = [](const char* deed, const QString& sign, const QString& words) {
+            return webElement("button", sign, QStringLiteral("data-do=\"%1\" aria-label=\"%2\" title=\"%2\"").arg(QLatin1String(deed), asXmlText(words)));
+        };
+        const QString buttons = button("previous-text", QStringLiteral("«"), ExportText::tr("Previous text (Page Up)")) + button("back", ExportText::tr("Back"), ExportText::tr("Back (left arrow)")) +
+                                QLatin1String("<span class=\"place\"></span>") + button("on", ExportText::tr("Next"), ExportText::tr("Next (right arrow)")) +
+                                button("next-text", QStringLiteral("»"), ExportText::tr("Next text (Page Down)"));
+        const QString main = QStringLiteral("<main>\n%1</main>\n<nav>%2</nav>\n<p class=\"spoken\" role=\"status\"></p>\n").arg(slides, buttons);
+        return {branchName(m_lecture.chapters.front().slides.front().still.progress.branch), main};
+    }
+
+    PictureParts parts;
+
+private:
+    QString chapterMarkup(const Chapter& chapter) {
+        const BranchInfo& branch = chapter.slides.front().still.progress.branch;
+        QString heading, out;
+        if (m_lecture.chapters.size() > 1) heading = webElement("h2", branch.leftAt == kNoEvent ? branchName(branch) : QStringLiteral("%1 (%2)").arg(branchName(branch), branchOrigin(branch)));
+        if (!branch.note.empty()) heading += webElement("p", QString::fromStdString(branch.note), webClass("note"));
+        for (std::size_t i = 0, step = 0; i < chapter.slides.size() && m_pulse(static_cast<double>(++m_done) / static_cast<double>(m_all)); ++i) {
+            step = chapter.slides[i].isStep ? step + 1 : 0;
+            if (step % m_stride == 0) out += slideMarkup(chapter.slides[i]);
+        }
+        return QStringLiteral("<article>%1\n%2</article>\n").arg(heading, out);
+    }
+
+    QString figure(const Slide& slide, QStringList& inWords) {
+        struct Format {
+            const char* name;
+            QSize size;
+            int screenHeight;
+        };
+        QString out;
+        for (const Format& format : {Format{"wide", {960, 470}, 580}, Format{"narrow", slide.still.view->cap.eureka ? QSize(440, 520) : QSize(380, 400), 440}}) {
+            const auto pictureIn = [&](const Theme& theme) {
+                const Look look{theme, format.size, format.screenHeight};
+                Picture picture = stagePicture(slide.still, look, slide.still.view->now);
+                std::stable_partition(picture.groups.begin(), picture.groups.end(), [](const ShapeGroup& g) { return g.target.kind != HitKind::Answer; });  // a packet that stands still would hide it for good
+                picture.addBelow(recipePicture(slide.still, look));
+                return picture;
+            };
+            const Picture light = pictureIn(Theme::light(true));
+            out += parts.svg(light, pictureIn(Theme::dark(true)), QLatin1String(format.name), !slide.isStep);
+            for (const ShapeGroup& g : light.groups) {
+                constexpr std::array kTold{HitKind::Stage, HitKind::Server, HitKind::Client, HitKind::Value, HitKind::Answer, HitKind::Eureka, HitKind::RecipePart, HitKind::Property};
+                if (format.size.width() > format.size.height() && !g.state.isEmpty() && std::ranges::count(kTold, g.target.kind) > 0) inWords << ExportText::tr("%1: %2").arg(g.name, g.state);
+            }
+        }
+        return QStringLiteral("<figure role=\"img\" aria-label=\"%1\">%2</figure>").arg(asXmlText(inWords.value(0)), out);
+    }
+
+    static QString optionsMarkup(const Batch& still, const Question& question, bool isRevealed) {
+        const std::vector<int> votes = isRevealed ? votesAt(still) : std::vector<int>();
+        QString out;
+        for (std::size_t i = 0; i < question.choices.size(); ++i) {
+            const Question::Choice& choice = question.choices[i];
+            if (!isRevealed) {
+                out += QStringLiteral("<li>%1</li>").arg(webElement("button", lessonText(choice.text), QStringLiteral("data-option=\"%1\" aria-pressed=\"false\"").arg(i)));
+                continue;
+            }
+            const QString verdict = i == question.right ? ExportText::tr("This is right.") : choice.belief.empty() ? ExportText::tr("This is wrong.")
+                                                                                                                   : ExportText::tr("Myth: %1").arg(lessonText(choice.belief));
+            QString item = webElement("b", lessonText(choice.text)) + QLatin1Char(' ') + webElement("em", ExportText::tr("your choice")) + webElement("span", verdict);
+            if (i < votes.size()) item += webElement("small", ExportText::tr("In class: %1 of %2").arg(votes[i]).arg(std::accumulate(votes.begin(), votes.end(), 0)));
+            out += QStringLiteral("<li %1>%2</li>").arg(webClass(i == question.right ? "right" : "wrong"), item);
+        }
+        out = QStringLiteral("<ol class=\"options\">%1</ol>").arg(out);
+        if (isRevealed) return out + webDetails(ExportText::tr("Why?"), webList("ol", storySentences(question.evidence.story, still.trace)));
+        return question.hint.empty() ? out : out + webDetails(ExportText::tr("Hint"), webElement("p", lessonText(question.hint)));
+    }
+
+    QString slideMarkup(const Slide& slide) {
+        const Batch& still = slide.still;
+        const std::optional<Asking>& asking = still.progress.asking;
+        const bool isRevealed = asking && asking->stage == Asking::Stage::Revealed, isOpen = asking && asking->stage == Asking::Stage::Open;
+        QStringList inWords;
+        QString words = webElement("p", sentenceOf(still), webClass("says"));
+        const QString picture = figure(slide, inWords);
+        if (asking && !isOpen) words += webElement("p", ExportText::tr("The question was: %1").arg(lessonText(asking->question->text)), webClass("asked"));
+        if (!slide.isStep && !noteOf(still).isEmpty()) words += webElement("p", noteOf(still), webClass("note"));
+        if (asking && (isOpen || isRevealed)) words += optionsMarkup(still, *asking->question, isRevealed);
+        if (!slide.isStep) words += webDetails(ExportText::tr("The picture in words"), webList("ul", inWords), "in-words");
+        const char* kind = slide.isStep ? "step" : isRevealed        ? "text answer"
+                                               : still.progress.asks ? "text question"
+                                                                     : "text";
+        const QString number = slide.isStep ? QString() : QStringLiteral(" data-stop=\"%1\"").arg(++m_stops) + (isAtText(still) ? QStringLiteral(" data-text=\"%1\"").arg(still.progress.beat) : QString());
+        return QStringLiteral("<section %1%2>%3<div>%4</div></section>\n").arg(webClass(kind), number, picture, words);
+    }
+
+    const Lecture& m_lecture;
+    std::size_t m_stride;
+    const Pulse& m_pulse;
+    std::size_t m_done = 0, m_all = 1;
+    int m_stops = 0;
+};
+
+QString pageOfShipped(const QString& name) { return name.section(QLatin1Char('/'), -1).remove(QLatin1String(".lab")) + QLatin1String(".html"); }
+
+QString webLink(const QString& text, const QString& target) { return webElement("a", text, QStringLiteral("href=\"%1\"").arg(target)); }
+
+QString faqMarkup(const FaqEntry& entry) {
+    const std::optional<Script> script = faqScript(entry);
+    const FaqPlace place = script ? faqPlaceIn(*script, entry.moment).value_or(FaqPlace()) : FaqPlace();
+    const QString page = pageOfShipped(entry.path()) + QLatin1String("#text%1");
+    QString out = webElement("p", faqWords(entry.answer));
+    if (entry.verdict != UsualAnswer::Unremarkable) out += QStringLiteral("<p>%1<br>%2</p>").arg(webElement("b", faqVerdictHeading(entry.verdict), webClass("wrong")), asXmlText(faqWords(entry.usual)));
+    const QString predict = place.question > 0 ? QStringLiteral(" · ") + webLink(ExportText::tr("Let me predict first"), page.arg(place.question)) : QString();
+    return webDetails(faqWords(entry.question), out + QStringLiteral("<p>%1%2</p>").arg(webLink(ExportText::tr("Show it in a run"), page.arg(place.answer)), predict), "faq") + QLatin1Char('\n');
+}
+
+WebBody indexBody() {
+    const ShippedScript& introduction = shippedScripts().front();
+    QString out = webElement("p", ExportText::tr("Each lesson asks what a ZooKeeper ensemble will do, and then shows it step by step.")) + webElement("h2", ExportText::tr("Lessons"));
+    out += QStringLiteral("<p>%1</p>\n").arg(webLink(lessonText(introduction.script->title), pageOfShipped(QString::fromStdString(introduction.name))));
+    int topic = -1;
+    for (const CourseLesson& lesson : courseLessons()) {
+        if (std::exchange(topic, lesson.topic) != lesson.topic) out += webElement("h3", courseText(courseTopics().at(static_cast<std::size_t>(topic))));
+        out += QStringLiteral("<p>%1</p>\n").arg(webLink(ExportText::tr("%1. %2").arg(lesson.number).arg(lessonText(lesson.title)), pageOfShipped(lesson.path)));
+    }
+    out += webElement("h2", ExportText::tr("Questions people ask"));
+    FaqTopic last = FaqTopic::Count_;
+    for (const FaqEntry& entry : faqEntries()) {
+        if (std::exchange(last, entry.topic) != entry.topic) out += webElement("h3", faqTopicTitle(entry.topic));
+        out += faqMarkup(entry);
+    }
+    return {ExportText::tr("ZooKeeper in slow motion"), QStringLiteral("<main class=\"index\">%1</main>\n").arg(out)};
+}
+
+}  // namespace
+
+QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse, bool& isWhole) {
+    for (std::size_t stride = 1;; stride *= 2) {
+        PageWriter writer(lecture, stride, pulse);
+        QByteArray page = webPage([&] { return writer.body(); }, writer.parts, options.language, options.hasIndex, texts);
+        if (page.size() <= kLargestPage || stride > Lecture::kMostSteps / 8) return page;
+        isWhole = false;
+    }
+}
+
+std::map<QString, QByteArray> lectureSite(const QString& language, Language& texts, const Pulse& pulse) {
+    std::vector<const ShippedScript*> wanted;
+    for (const ShippedScript& each : shippedScripts())
+        if (each.name.starts_with("lessons/") || std::ranges::any_of(faqEntries(), [&](const FaqEntry& entry) { return each.name == entry.run; })) wanted.push_back(&each);
+    std::map<QString, QByteArray> pages{{QStringLiteral("index.html"), webPage(indexBody, {}, language, false, texts)}};
+    for (std::size_t i = 0; i < wanted.size(); ++i) {
+        const Pulse ofPage = [&](double part) { return pulse((static_cast<double>(i) + part) / static_cast<double>(wanted.size())); };
+        if (!ofPage(0)) break;
+        bool isWhole = true;
+        Reel reel(OpenDocument{1, documentOf(*wanted[i]->script)});
+        pages[pageOfShipped(QString::fromStdString(wanted[i]->name))] = lecturePage(lectureOf(reel, {}), {language, true}, texts, ofPage, isWhole);
+    }
+    return pages;
+}
+
+}  // namespace zab

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/export/sequences.h"
+
+#include "ui/models/narration.h"
+#include "ui/text/event_text.h"
+#include "ui/text/milestone_words.h"
+
+#include <QRegularExpression>
+
+#include <set>
+
+namespace zab {
+namespace {
+
+/// Whatever could mean something to Mermaid stands as its number.
+QString asMermaidText(const QString& text) {
+    constexpr qsizetype kLine = 48;
+    QString out;
+    qsizetype filled = 0;
+    for (const QChar c : text.simplified().left(400)) {
+        const bool isWide = c.unicode() >= 0x2e80;
+        if (filled > kLine && (c == QLatin1Char(' ') || (isWide && c.isLetter()))) out += QLatin1String("<br/>"), filled = 0;
+        filled += isWide ? 2 : 1;
+        const bool isPlain = c.unicode() >= 0xa0 || c.isLetterOrNumber() || QStringView(u" .,/?!'=").contains(c);
+        out += isPlain ? QString(c) : QStringLiteral("#%1;").arg(c.unicode());
+    }
+    return out;
+}
+
+/// kNoEvent if it has left memory.
+EventId sendingOf(const Event& arrival, const Trace& trace) {
+    EventId id = arrival.cause;
+    while (trace.has(id) && trace.at(id).kind == EventKind::PacketRetransmitted) id = trace.at(id).cause;
+    return trace.has(id) && trace.at(id).kind == EventKind::PacketSent ? id : kNoEvent;
+}
+
+/// "PROPOSAL 1.2", without whom it goes to.
+QString packetWords(const Event& e, const Trace& trace) {
+    const EventId sent = sendingOf(e, trace);
+    return sent == kNoEvent ? messageText(e.message) : describe(trace.at(sent), trace).section(QStringLiteral(" → "), 0, -2);
+}
+
+bool isNoteworthy(const Event& e) {
+    return e.kind == EventKind::LeaderEstablished || e.kind == EventKind::Committed || e.kind == EventKind::QuorumLost || e.kind == EventKind::SessionExpired;
+}
+
+/// Servers first, each kind by its numbers.
+struct InStageOrder {
+    bool operator()(ActorId a, ActorId b) const { return std::pair(a.isClient(), std::abs(a.value)) < std::pair(b.isClient(), std::abs(b.value)); }
+};
+
+}  // namespace
+
+QByteArray mermaidOf(const Trace& trace, EventId first, bool& isAll) {
+    constexpr qsizetype kMostLetters = 45'000;  // of Mermaid's 50,000
+    const QString everybody = QStringLiteral("\1");
+    std::set<ActorId, InStageOrder> actors;
+    QString body;
+    int lines = 0;
+    EventId id = std::max(first, trace.firstKept());
+    for (; id < trace.size() && lines < kMostMermaidLines && body.size() < kMostLetters; ++id) {
+        const Event& e = trace.at(id);
+        const bool arrives = e.kind == EventKind::PacketDelivered, isMessage = (arrives || e.kind == EventKind::PacketLost) && e.peer != ActorId();
+        const bool isOfAll = isLessonText(e.kind) || e.kind == EventKind::Command || e.kind == EventKind::Violation;
+        if (isNoise(e) || !(isMessage || isOfAll || isNoteworthy(e))) continue;
+        ++lines;
+        if (!isOfAll) actors.insert({e.actor, isMessage ? e.peer : e.actor});
+        if (isMessage) body += QStringLiteral("    %1%2%3: %4\n").arg(actorText(arrives ? e.peer : e.actor), QLatin1String(arrives ? "->>" : "--x"), actorText(arrives ? e.actor : e.peer), asMermaidText(packetWords(e, trace)));
+        else body += QStringLiteral("    Note over %1: %2\n").arg(isOfAll ? everybody : actorText(e.actor), asMermaidText(milestoneSentence(e, trace)));
+    }
+    isAll = id >= trace.size() && first >= trace.firstKept();
+    if (actors.empty()) actors.insert(ServerId{1});
+    QString head = QStringLiteral("sequenceDiagram\n");
+    for (const ActorId actor : actors) head += QStringLiteral("    participant %1\n").arg(actorText(actor));
+    return (head + body.replace(everybody, actorText(*actors.begin()) + QLatin1Char(',') + actorText(*actors.rbegin()))).toUtf8();
+}
+
+QByteArray shivizOf(const Trace& trace, EventId first) {
+    using Clock = std::map<ActorId, std::int64_t, InStageOrder>;
+    std::map<ActorId, Clock> clocks;
+    std::map<EventId, Clock> onTheirWay;
+    QByteArray out = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n";
+    for (EventId id = std::max(first, trace.firstKept()); id < trace.size(); ++id) {
+        const Event& e = trace.at(id);
+        const bool sends = e.kind == EventKind::PacketSent, arrives = e.kind == EventKind::PacketDelivered;
+        if (e.actor == ActorId() || isNoise(e) || !(sends || arrives || importance(e) >= 58)) continue;
+        Clock& clock = clocks[e.actor];
+        ++clock[e.actor];
+        if (const auto sent = arrives ? onTheirWay.find(sendingOf(e, trace)) : onTheirWay.end(); sent != onTheirWay.end()) {
+            for (const auto& [actor, count] : sent->second) clock[actor] = std::max(clock[actor], count);
+            onTheirWay.erase(sent);
+        }
+        if (sends) onTheirWay[id] = clock;
+        QStringList counts;
+        for (const auto& [actor, count] : clock) counts << QStringLiteral("\"%1\":%2").arg(actorText(actor)).arg(count);
+        // ShiViz is a web page: the signs of markup stand in their wide forms.
+        QString words = QStringLiteral("%1 %2").arg(timeText(e.time), describe(e, trace)).simplified();
+        for (QChar& c : words)
+            if (QStringView(u"<>&{}").contains(c)) c = QChar(c.unicode() + 0xfee0);
+            else if (c.category() == QChar::Other_Control) c = QChar::ReplacementCharacter;
+        out += QStringLiteral("%1 {%2}\n%3\n").arg(actorText(e.actor), counts.join(QLatin1Char(',')), words).toUtf8();
+    }
+    return out;
+}
+
+}  // namespace zab

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A still as a picture: the stage, the time line, and the words below them.
+#pragma once
+
+#include "ui/export/reel.h"
+#include "ui/lens/view_state.h"
+#include "ui/paint/picture.h"
+
+namespace zab {
+
+struct Look {
+    Theme theme = Theme::light();
+    QSize size{1280, 720};            ///< of the stage
+    int screenHeight = 720;           ///< by which a projector's letters are measured
+    std::optional<ViewState> view{};  ///< none: as a lesson opens
+
+    Theme onScreen() const { return theme.onScreen(screenHeight); }
+};
+
+/// As the window shows it; two futures side by side, or in an upright picture one above the other. Its packets are where they are at `now`.
+Picture stagePicture(const Batch& still, const Look& look, SimTime now);
+
+/// Who waits for whom in the newest recipe, as wide as the stage; of no height if there is none, or if it is higher than the stage.
+Picture recipePicture(const Batch& still, const Look& look);
+
+/// The sentence of that moment, the options of its question and its note; as wide as the stage, and at least so many lines high.
+Picture wordsPicture(const Batch& still, const Look& look, int leastLines);
+
+/// `whole`: the run at its end. As high as its lanes need.
+Picture timelinePicture(const Batch& whole, const Batch& from, const Batch& to, const Look& look);
+
+/// Each with its words, in rows.
+Picture stripPicture(const std::vector<Batch>& stills, const Look& look);
+
+}  // namespace zab

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/paint/picture.h"
+
+#include "ui/paint/stage_painter.h"
+
+#include <QBuffer>
+#include <QPdfWriter>
+
+namespace zab {
+
+void Picture::add(const Picture& part, QPointF at) {
+    for (ShapeGroup group : part.groups) {
+        for (Shape& shape : group.shapes) {
+            shape.rect.translate(at);
+            shape.points.translate(at);
+        }
+        groups.push_back(std::move(group));
+    }
+    size = size.expandedTo(part.size + QSizeF(at.x(), at.y()));
+}
+
+Picture pictureOf(StageScene scene, const Theme& theme) {
+    Picture picture{scene.size, theme.color(Ink::Surface), std::move(scene.still)};
+    for (std::vector<ShapeGroup>* above : {&scene.packets, &scene.bubbles}) std::ranges::move(*above, std::back_inserter(picture.groups));
+    return picture;
+}
+
+QImage imageOf(const Picture& picture, double scale, StagePainter& painter) {
+    QImage image((picture.size * scale).toSize(), QImage::Format_RGB32);
+    image.setDevicePixelRatio(scale);
+    image.fill(picture.ground);
+    QPainter on(&image);
+    on.setRenderHint(QPainter::Antialiasing);
+    painter.paint(on, picture.groups);
+    on.end();
+    return image;
+}
+
+QByteArray pdfOf(const Picture& picture) {
+    constexpr int kPixelsPerInch = 96;
+    QBuffer bytes;
+    bytes.open(QIODevice::WriteOnly);
+    QPdfWriter pdf(&bytes);
+    pdf.setPageLayout(QPageLayout(QPageSize(picture.size / kPixelsPerInch, QPageSize::Inch, {}, QPageSize::ExactMatch), QPageLayout::Portrait, {}));
+    pdf.setResolution(kPixelsPerInch);
+    pdf.setTitle(picture.title);
+    pdf.setCreator(QStringLiteral("ZabLab"));
+    QPainter on(&pdf);
+    on.fillRect(QRectF(QPointF(), picture.size + QSizeF(2, 2)), picture.ground);
+    StagePainter painter;
+    for (const ShapeGroup& group : picture.groups)
+        for (const Shape& shape : group.shapes) painter.paintAsVectors(on, shape);
+    on.end();
+    return bytes.data();
+}
+
+}  // namespace zab

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What is to be exported: a kind, a format and a passage, as words for "zab export".
+#pragma once
+
+#include <QDialog>
+
+class QComboBox;
+class QLabel;
+class QListWidget;
+
+namespace zab {
+
+struct Progress;
+
+/// Deletes itself when it is closed.
+class ExportDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    struct Choice {
+        enum class Kind : std::uint8_t {
+            Lecture,
+            Stage,
+            Timeline,
+            Strip,
+            Film,
+            Messages,
+            Narration,
+            Site,
+        } kind = Kind::Lecture;
+        QString format;   ///< "svg"
+        QString ending;   ///< of its file: "svg"
+        QString passage;  ///< "text2..end"; empty for a kind that has none
+    };
+
+    ExportDialog(const Progress& progress, QWidget& window);
+
+    Choice choice() const;
+
+private:
+    void fillMoments(const Progress& progress);
+    void showKind();
+
+    QListWidget* m_kinds;
+    QLabel* m_meaning;
+    QComboBox *m_formats, *m_from, *m_to;
+};
+
+}  // namespace zab
