@@ -6,7 +6,7 @@ set(CMAKE_INSTALL_DOCDIR "${CMAKE_INSTALL_DATAROOTDIR}/doc/zablab")
 install(TARGETS zab RUNTIME)
 install(TARGETS zablab BUNDLE DESTINATION . RUNTIME)
 install(DIRECTORY resources/lessons resources/scenarios resources/exhibits resources/questions DESTINATION "${CMAKE_INSTALL_DATADIR}/zablab" FILES_MATCHING PATTERN "*.lab")
-install(FILES README.md resources/LANGUAGE.md resources/TEACHING.md app/package/copyright DESTINATION "${CMAKE_INSTALL_DOCDIR}")
+install(FILES README.md resources/LANGUAGE.md resources/TEACHING.md resources/TAKE_HOME.md app/package/copyright DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 
 if(UNIX AND NOT APPLE)
     # Manuals and the list of changes are compressed, as Debian demands it.
@@ -34,8 +34,9 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-qpa-plugins, libqt6svg6")                                       # loaded, not linked
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-qpa-plugins")                                                   # loaded, not linked
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "qt6-translations-l10n, qt6-wayland, fonts-inter, fonts-jetbrains-mono, fonts-dejavu-core, fonts-wqy-microhei")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "ffmpeg")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "whole ZooKeeper ensemble in slow motion")
 set(CPACK_PACKAGE_DESCRIPTION "ZabLab runs a ZooKeeper ensemble in one window: every vote, packet, fsync,
 acknowledgement and commit is seen, servers are crashed by a click, and the run
