@@ -114,7 +114,7 @@ Picture stagePicture(const Batch& still, const Look& look, SimTime now) {
 
 Picture recipePicture(const Batch& still, const Look& look) {
     const std::vector<RecipeView>& all = still.view->recipes;
-    const Picture none{{static_cast<double>(look.size.width()), 0}, look.theme.color(Ink::Surface)};
+    Picture none{{static_cast<double>(look.size.width()), 0}, look.theme.color(Ink::Surface)};
     if (all.empty() || still.beside || still.view->cap.eureka) return none;
     const auto newestOf = [&](const RecipeView& recipe) {  // the last event about it
         EventId id = still.trace.size() - 1;

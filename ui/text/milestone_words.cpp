@@ -2,6 +2,7 @@
 #include "ui/text/milestone_words.h"
 
 #include "engine/tree/request.h"
+#include "engine/zab/rules.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>
