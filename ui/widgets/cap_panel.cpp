@@ -262,7 +262,8 @@ void CapPanel::connectControls() {
 // --- what is shown --------------------------------------------------------------------------------------------------------------
 
 void CapPanel::takeSoon() {
-    if (!m_soon->isActive()) m_soon->start();
+    if (isVisible() && m_bench.feed.view()->cap.eureka != (m_stack->currentIndex() == 1)) refresh();   // only numbers may lag behind
+    else if (!m_soon->isActive()) m_soon->start();
 }
 
 void CapPanel::refresh() {
