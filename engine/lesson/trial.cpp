@@ -54,6 +54,12 @@ bool hasDeedAhead(const ScriptPlayer& player) {
     return std::any_of(all.begin() + static_cast<std::ptrdiff_t>(player.beat()), all.end(), [](const Statement& s) { return std::holds_alternative<Command>(s.what) && !textOf(s); });
 }
 
+/// "Nobody leads" beside a server that is drawn LEADING teaches nothing.
+bool hasUnfinishedLeader(const Lab& lab) {
+    const ClusterView view = lab.view();
+    return std::ranges::any_of(view.servers, [&](const ServerView& s) { return s.life == ServerLife::Up && s.state == ServerState::Leading && s.id != view.leader; });
+}
+
 bool looksAlike(const ServerView& a, const ServerView& b) { return a.life == b.life && a.state == b.state && a.lastProcessed == b.lastProcessed; }
 
 class Trial {
@@ -142,6 +148,7 @@ private:
             if (unit == Unit::Say) since = run.lab.trace().size(), last = run.lab.step() + Question::kMostSteps;
             if (run.lab.step() > last) return say::revealIsTooFar(Question::kMostSteps);
         }
+        if (!isByAuthor() && hasUnfinishedLeader(run.lab)) return say::noWayToMakeRight;
         const auto holds = optionThatHolds(m_lines, run.lab, since);
         if (const auto* which = std::get_if<std::size_t>(&holds); which && *which == m_option) return isByAuthor() || keepsPremise(run, since) ? Phrase() : Phrase(say::noWayToMakeRight);
         if (isByAuthor() && run.player.leftOut() > 0) return run.player.takeNotes().back();
