@@ -2,6 +2,7 @@
 #include "app/zab_export.h"
 
 #include "app/zab_files.h"
+#include "app/zab_signals.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/export/film.h"
 #include "ui/export/lecture.h"
@@ -17,18 +18,8 @@
 #include <QDir>
 #include <QTextStream>
 
-#include <csignal>
-
 namespace zab {
 namespace {
-
-volatile std::sig_atomic_t exportEndedBy = 0;
-
-/// The export ends at its next look, and takes its temporary files along. A second time ends it at once.
-extern "C" void endExport(int signal) {
-    exportEndedBy = signal;
-    std::signal(signal, SIG_DFL);
-}
 
 class Exporter {
 public:
@@ -40,7 +31,7 @@ public:
         m_texts.use(m_language);
         const Made made = make();
         m_texts.use(Language::ofSystem());
-        if (exportEndedBy) std::raise(exportEndedBy);
+        endIfInterrupted();
         if (const auto* why = std::get_if<QString>(&made)) return badInput(*why);
         if (!write(m_words.out, std::get<QByteArray>(made))) return badInput(m_problem);
         if (!m_isWhole) remark(QCoreApplication::translate("zab", "This passage is too long to be shown whole, so a part of it is left out. A shorter one has every step."));
@@ -53,12 +44,11 @@ private:
     static void remark(const QString& sentence) { QTextStream(stderr) << printable(sentence) << '\n'; }
 
     Pulse pulse() {
-        for (const int signal : {SIGINT, SIGTERM})
-            if (std::signal(signal, endExport) == SIG_IGN) std::signal(signal, SIG_IGN);  // a job in the background
+        deferSignals();
         return [this](double part) {
             const int percent = static_cast<int>(part * 100);
             if (m_words.progress && percent > m_percent) QTextStream(stderr) << (m_percent = percent) << "%\n";
-            return exportEndedBy == 0;
+            return !isInterrupted();
         };
     }
 
@@ -157,7 +147,7 @@ private:
         if (m_words.out == QLatin1String("-") || !QDir().mkpath(m_words.out)) return badInput(QCoreApplication::translate("zab", "The folder '%1' cannot be made.").arg(m_words.out));
         const std::map<QString, QByteArray> pages = lectureSite(m_language, m_texts, pulse());
         m_texts.use(Language::ofSystem());
-        if (exportEndedBy) std::raise(exportEndedBy);
+        endIfInterrupted();
         for (const auto& [name, page] : pages)
             if (!write(QDir(m_words.out).filePath(name), page)) return badInput(m_problem);
         return kAllGood;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab run: a file that cannot be read yields its one sentence and nothing else. One that stops at a command tells what was played until then.
 #include "app/zab_files.h"
+#include "app/zab_signals.h"
 #include "engine/compare/difference.h"
 #include "engine/lesson/options.h"
 #include "engine/lesson/question.h"
@@ -16,7 +17,6 @@
 #include <QTextStream>
 
 #include <algorithm>
-#include <csignal>
 #include <map>
 
 namespace zab {
@@ -72,14 +72,6 @@ private:
     std::map<EventId, QStringList> m_below;
     std::vector<Phrase> m_problems;
 };
-
-volatile std::sig_atomic_t interruptedBy = 0;
-
-/// The run ends behind its present input, and tells what was played until then. A second time ends it at once.
-extern "C" void interrupt(int signal) {
-    interruptedBy = signal;
-    std::signal(signal, SIG_DFL);
-}
 
 /// Tells the run while it goes on.
 class Teller {
@@ -175,9 +167,8 @@ int playAndTell(PlayedRun& run, const RunOptions& options, const QString& name) 
     Teller teller(options, lab, examiner);
     const std::size_t settled = lastStepBack(player.script());
     bool holds = true, written = teller.open();
-    for (const int signal : {SIGINT, SIGTERM})
-        if (std::signal(signal, interrupt) == SIG_IGN) std::signal(signal, SIG_IGN);   // a job in the background
-    while (written && holds && !interruptedBy && !player.atEnd()) {
+    deferSignals();
+    while (written && holds && !isInterrupted() && !player.atEnd()) {
         examiner.lookAhead(run);
         const Unit unit = player.next();
         holds = unit != Unit::Failed;
@@ -186,7 +177,7 @@ int playAndTell(PlayedRun& run, const RunOptions& options, const QString& name) 
     }
     tellNotes(player, place);
     if (!written || !teller.tell()) return badInput(teller.problem());
-    if (interruptedBy) std::raise(interruptedBy);
+    endIfInterrupted();
 
     QTextStream& out = teller.out();
     if (!options.quiet && !teller.toStdout() && holds) printEnd(lab, player.script(), out);
