@@ -146,12 +146,22 @@ void Picture::resource() {
     g.state = words.join(QStringLiteral(", "));
     const bool stopped = m_recipe.rejected > 0;
     const QColor ground = m_draw.ink(Ink::Raised);
-    m_draw.rect(g, g.bounds, 6 * m_s, ground, m_draw.ink(stopped ? Ink::Down : Ink::Border), 1.3 * m_s);
+    const QString title = RecipeText::tr("Resource"), dot = QStringLiteral("  ·  ");
+    const auto widthOf = [&](FontRole role, const QString& text) { return textWidth(role, std::max(m_draw.pixels(role), m_draw.least()), text); };
     const QRectF text = g.bounds.adjusted(10 * m_s, 0, -10 * m_s, 0);
-    const double used = m_draw.label(g, text, RecipeText::tr("Resource"), {FontRole::Strong, m_draw.ink(Ink::Text), ground});
-    m_draw.label(g, text.adjusted(used + 12 * m_s, 0, 0, 0), words.join(QStringLiteral("  ·  ")), {FontRole::Small, m_draw.ink(stopped ? Ink::DownText : Ink::TextSoft), ground});
+    const double indent = widthOf(FontRole::Strong, title) + 12 * m_s, pitch = 20 * m_s;
+    QStringList rows(words.takeFirst());
+    for (const QString& fact : std::as_const(words)) {   // in a narrow picture they take more rows
+        if (widthOf(FontRole::Small, rows.last() + dot + fact) <= text.width() - indent) rows.last() += dot + fact;
+        else rows << fact;
+    }
+    g.bounds.adjust(0, 0, 0, static_cast<double>(rows.size() - 1) * pitch);
+    m_draw.rect(g, g.bounds, 6 * m_s, ground, m_draw.ink(stopped ? Ink::Down : Ink::Border), 1.3 * m_s);
+    m_draw.label(g, text, title, {FontRole::Strong, m_draw.ink(Ink::Text), ground});
+    for (int i = 0; i < rows.size(); ++i)
+        m_draw.label(g, text.adjusted(indent, i * pitch, 0, i * pitch), rows[i], {FontRole::Small, m_draw.ink(stopped ? Ink::DownText : Ink::TextSoft), ground});
+    m_top = g.bounds.bottom() + 12 * m_s;
     m_groups.push_back(std::move(g));
-    m_top += 30 * m_s + 12 * m_s;
 }
 
 /// Those in line row by row; below them who does not stand in it.

@@ -85,6 +85,7 @@ private slots:
     void nobodyIsMovedByAnother_data();
     void nobodyIsMovedByAnother();
     void anOutdatedHolderIsWarnedOf();
+    void aNarrowResourceSaysAsMuchAsAWideOne();
     void sectionsSayWhatEachDoes();
     void comparisonIsNumbersAndBars();
 };
@@ -265,6 +266,13 @@ void TestRecipeScene::anOutdatedHolderIsWarnedOf() {
     const StageScene scene = draw(recipe);
     QVERIFY(std::any_of(partOf(scene, 1)->shapes.begin(), partOf(scene, 1)->shapes.end(), [](const Shape& s) { return s.text == QLatin1String("warning"); }));
     QVERIFY(!isOutdated(sample::readWrite(), sample::readWrite().parts[0]));   // readers share
+}
+
+void TestRecipeScene::aNarrowResourceSaysAsMuchAsAWideOne() {
+    const StageScene scene = draw(everything().back(), 380, Theme::light(true).onScreen(440));
+    QString words;
+    for (const Shape& shape : all(scene, HitKind::RecipeResource).at(0)->shapes) words += shape.text;
+    for (const char* fact : {"token 1.99", "accepted 5", "rejected 1", "by C2"}) QVERIFY2(words.contains(fact), qPrintable(words));
 }
 
 void TestRecipeScene::sectionsSayWhatEachDoes() {
