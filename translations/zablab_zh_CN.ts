@@ -3958,6 +3958,14 @@
         <source>Future %1 goes another way than when it was saved, so its marks may stand at other moments.</source>
         <translation>分支 %1 的走向与保存时不同，它的标记可能落在别的时刻。</translation>
     </message>
+    <message>
+        <source>a line of a future&apos;s head, such as &apos;cursor&apos; or &apos;bookmark&apos;</source>
+        <translation>分支头部的一行，例如“cursor”或“bookmark”</translation>
+    </message>
+    <message>
+        <source>nothing may follow the line &apos;end&apos;</source>
+        <translation>“end”这一行之后不能再有内容</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -4570,6 +4578,22 @@
     <message>
         <source>Light or dark</source>
         <translation>浅色或深色</translation>
+    </message>
+    <message>
+        <source>A lecture in %1 lessons</source>
+        <translation>本次授课：共 %1 课</translation>
+    </message>
+    <message>
+        <source>An earlier class: %1</source>
+        <translation>之前的班级：%1</translation>
+    </message>
+    <message>
+        <source>Right: you chose “%1”.</source>
+        <translation>答对了：你选的是“%1”。</translation>
+    </message>
+    <message>
+        <source>Not right: you chose “%1”.</source>
+        <translation>答错了：你选的是“%1”。</translation>
     </message>
 </context>
 <context>
@@ -16637,6 +16661,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>next mark, previous mark</source>
         <translation>下一个标记，上一个标记</translation>
     </message>
+    <message>
+        <source>held down: the answer and the notes in the lecturer&apos;s strip</source>
+        <translation>按住：在讲师栏中显示答案和备注</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -19730,10 +19758,6 @@ S%1 多一次写入</translation>
         <translation>下一段讲解</translation>
     </message>
     <message>
-        <source>The answer.</source>
-        <translation>揭晓答案。</translation>
-    </message>
-    <message>
         <source>None. Ctrl+Page Down opens the next lesson.</source>
         <translation>没有了。Ctrl+Page Down 打开下一课。</translation>
     </message>
@@ -19770,10 +19794,6 @@ S%1 多一次写入</translation>
         <translation>黑屏（B）</translation>
     </message>
     <message>
-        <source>Hold for the answer</source>
-        <translation>按住看答案</translation>
-    </message>
-    <message>
         <source>Starts the clock anew</source>
         <translation>重新计时</translation>
     </message>
@@ -19806,8 +19826,16 @@ S%1 多一次写入</translation>
         <translation>本题：%1</translation>
     </message>
     <message>
-        <source>Hidden while the class votes.</source>
-        <translation>同学作答期间隐藏。</translation>
+        <source>Hidden until the answer.</source>
+        <translation>揭晓答案前隐藏。</translation>
+    </message>
+    <message>
+        <source>Hold for the answer (I)</source>
+        <translation>按住看答案（I）</translation>
+    </message>
+    <message>
+        <source>Hold for the notes (I)</source>
+        <translation>按住看备注（I）</translation>
     </message>
 </context>
 <context>

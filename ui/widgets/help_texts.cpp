@@ -26,6 +26,7 @@ QString keysText() {
         {QStringLiteral("A"), tr("ask a question about this moment")},
         {QStringLiteral("H"), tr("studying alone: a hint")},
         {QStringLiteral("F7"), tr("the lecturer's own screen")},
+        {QStringLiteral("I"), tr("held down: the answer and the notes in the lecturer's strip")},
         {QStringLiteral("Q"), tr("the QR code, while phones are on")},
         {QStringLiteral("Ctrl+Shift+N"), tr("make a lesson of this run")},
         {tr("F8, F9, Shift+F9"), tr("while making one: a sentence, a question, its answer here")},

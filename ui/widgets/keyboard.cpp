@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 namespace zab {
@@ -81,13 +82,13 @@ bool pressByEnter(QWidget& control, const QKeyEvent& event) {
 
 }  // namespace
 
-Keyboard::Keyboard(QWidget& window, QWidget& stage, const Appearance& appearance) : QObject(&window), m_window(window), m_stage(stage), m_appearance(appearance) {
+Keyboard::Keyboard(QMainWindow& window, QWidget& stage, const Appearance& appearance) : QObject(&window), m_window(window), m_stage(stage), m_appearance(appearance) {
     for (QWidget* control : window.findChildren<QWidget*>()) adoptControl(*control);
     qApp->installEventFilter(this);
 }
 
 const QWidget* Keyboard::partOf(const QWidget* control) const {
-    while (control && control->parentWidget() != &m_window) control = control->parentWidget();
+    while (control && control->parentWidget() != &m_window && control->parentWidget() != m_window.centralWidget()) control = control->parentWidget();
     return control;
 }
 
@@ -113,10 +114,13 @@ bool Keyboard::toNextControl(bool forward) {
 void Keyboard::toNextPart(bool forward) {
     std::vector<QWidget*> parts;
     const std::vector<QWidget*> all = controls(true);
-    for (QWidget* part : m_window.findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
+    for (QWidget* part : m_window.findChildren<QWidget*>(Qt::FindDirectChildrenOnly) + m_window.centralWidget()->findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
         if (std::any_of(all.begin(), all.end(), [&](const QWidget* control) { return partOf(control) == part; })) parts.push_back(part);
     if (parts.empty()) return;
-    std::sort(parts.begin(), parts.end(), [](const QWidget* a, const QWidget* b) { return std::pair(a->y(), a->x()) < std::pair(b->y(), b->x()); });
+    std::ranges::sort(parts, {}, [this](const QWidget* part) {
+        const QWidget* outer = part->parentWidget() == &m_window ? part : part->parentWidget();
+        return std::tuple(outer->y(), outer->x(), part->y());
+    });
     const auto at = static_cast<std::size_t>(std::find(parts.begin(), parts.end(), partOf(m_window.focusWidget())) - parts.begin());
     enter(parts[(at + (forward ? 1 : parts.size() - 1)) % parts.size()]);
 }

@@ -3,9 +3,8 @@
 // which keys a control may keep from the run. No control has to know them.
 #pragma once
 
-#include <QObject>
+#include <QMainWindow>
 #include <QPointer>
-#include <QWidget>
 
 #include <vector>
 
@@ -20,11 +19,11 @@ class Keyboard : public QObject {
 
 public:
     /// `stage` draws its own frame.
-    Keyboard(QWidget& window, QWidget& stage, const Appearance& appearance);
+    Keyboard(QMainWindow& window, QWidget& stage, const Appearance& appearance);
 
     /// Tab: to the next control that is seen. Qt's own walk also enters the panels that lie behind a tab.
     bool toNextControl(bool forward);
-    /// F6: to the next bar or panel, past all that is left of this one. What is selected on the stage stays so.
+    /// F6: to the next bar, panel or strip, past all that is left of this one. What is selected on the stage stays so.
     void toNextPart(bool forward);
     /// To what that bar or panel is there for: a panel's largest control, a bar's first.
     void enter(QWidget* part);
@@ -38,7 +37,7 @@ private:
     const QWidget* partOf(const QWidget* control) const;
     void onFocusIn(QWidget& control, const QFocusEvent& event);
 
-    QWidget& m_window;
+    QMainWindow& m_window;
     QWidget& m_stage;
     const Appearance& m_appearance;
     QPointer<QWidget> m_ring;  ///< a child of the control that keys have led to

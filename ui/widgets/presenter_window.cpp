@@ -13,8 +13,9 @@
 #include "ui/widgets/room_font.h"
 #include "ui/widgets/run_actions.h"
 
-#include <QEvent>
+#include <QKeyEvent>
 #include <QScrollArea>
+#include <QShortcut>
 #include <QTimer>
 #include <QToolButton>
 
@@ -89,7 +90,23 @@ QWidget* PresenterWindow::makeHead() {
         emit said(m_answer.text->text());
     });
     connect(m_peek, &QToolButton::released, this, &PresenterWindow::refresh);
+    auto* key = new QShortcut(QKeySequence(Qt::Key_I), m_peek);
+    key->setAutoRepeat(false);
+    connect(key, &QShortcut::activated, this, [this] {
+        qApp->installEventFilter(this);  // a shortcut tells nobody of its end
+        m_peek->setDown(true);
+        emit m_peek->pressed();
+    });
     return head;
+}
+
+bool PresenterWindow::eventFilter(QObject*, QEvent* event) {
+    const bool isReleased = event->type() == QEvent::KeyRelease && !static_cast<QKeyEvent*>(event)->isAutoRepeat();
+    if (!isReleased && event->type() != QEvent::WindowDeactivate) return false;
+    qApp->removeEventFilter(this);
+    m_peek->setDown(false);
+    refresh();
+    return false;
 }
 
 QWidget* PresenterWindow::makeButtons(RunActions& run, QAction& blank) {
@@ -112,7 +129,9 @@ void PresenterWindow::setFolded(bool folded) {
     m_folded = folded;
     setFocusPolicy(folded ? Qt::NoFocus : Qt::StrongFocus);
     setSizePolicy(folded ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
-    static_cast<QBoxLayout*>(m_column->layout())->setDirection(folded ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    auto* cards = static_cast<QBoxLayout*>(m_column->layout());
+    cards->setDirection(folded ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    cards->removeWidget(m_next.card);
     for (QWidget* part : std::initializer_list<QWidget*>{m_head, m_copy, m_buttons, m_next.card, m_column}) m_grid->removeWidget(part);
     m_grid->setContentsMargins(QMargins(1, 1, 1, 1) * (folded ? 0 : 10));
     m_grid->setSpacing(folded ? 4 : 10);
@@ -122,8 +141,8 @@ void PresenterWindow::setFolded(bool folded) {
         button->setSizePolicy(folded ? QSizePolicy::Minimum : QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_head->setSizePolicy(folded ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
     if (folded) {
-        m_grid->addWidget(m_next.card, 1, 0);
-        m_grid->addWidget(m_column, 1, 1);
+        cards->insertWidget(0, m_next.card, 3);
+        m_grid->addWidget(m_column, 1, 0, 1, 2);
         m_grid->addWidget(m_buttons, 2, 0);  // below: the strip grows while one of them is held
         m_grid->addWidget(m_head, 2, 1);
     } else {
@@ -153,30 +172,28 @@ void PresenterWindow::refresh() {
     QStringList notes = cues.notes;
     for (const Phrase& problem : progress.branch.broken) notes.prepend(placedSentence(problem));
     const bool hidesReveal = m_folded && !m_peek->isDown() && m_poll.question() && !m_poll.isRevealed();
-    if (hidesReveal) notes = QStringList(tr("Hidden while the class votes."));
+    if (hidesReveal) notes = QStringList(tr("Hidden until the answer."));
     m_notes.heading->setText(tr("Notes"));
     m_notes.text->setText(notes.isEmpty() ? tr("No notes for this text.") : notes.join(m_folded ? QStringLiteral("\n") : QStringLiteral("\n\n")));
     m_next.heading->setText(tr("Next text"));
-    if (hidesReveal) m_next.text->setText(tr("The answer."));
+    if (hidesReveal) m_next.text->setText(tr("Hidden until the answer."));
     else m_next.text->setText(cues.next.isEmpty() ? tr("None. Ctrl+Page Down opens the next lesson.") : cues.next);
     m_reset->setText(m_folded ? tr("Reset") : tr("Reset (Home)"));
     m_back->setText(m_folded ? tr("Back") : tr("Back (←)"));
     m_on->setText(m_poll.isAtQuestion() && !m_folded ? tr("What happens (PgDn)") : tr("Next (PgDn)"));
     m_blank->setText(m_blank->property("blank").toBool() ? tr("Show (B)") : tr("Blank (B)"));
-    m_peek->setText(tr("Hold for the answer"));
+    m_peek->setText(m_poll.question() && !m_poll.isRevealed() ? tr("Hold for the answer (I)") : tr("Hold for the notes (I)"));
     for (const Part& part : {m_notes, m_next}) part.text->parentWidget()->parentWidget()->setAccessibleName(part.heading->text());
     m_peek->setVisible(m_folded);
-    m_peek->setEnabled(m_poll.question() != nullptr);
     m_clock->setToolTip(tr("Starts the clock anew"));
     m_copy->setAccessibleName(tr("What the class sees"));
     m_votes->refresh(!hidesReveal, m_phones);
     m_votes->setVisible(m_poll.question() && !m_folded);
-    m_answer.card->setVisible(m_poll.question() && (!m_folded || m_peek->isDown()));
-    m_notes.card->setHidden(m_folded && m_peek->isDown() && isLow(*window()));
+    m_answer.card->setVisible(m_poll.question() && (!m_folded || (m_peek->isDown() && !m_poll.isRevealed())));
     showAnswer();
     if (m_poll.question() && std::exchange(m_round, m_poll.round()) != m_poll.round()) m_sinceQuestion.start();
-    showClocks();
     fitLetters();
+    showClocks();
 }
 
 void PresenterWindow::showAnswer() {
@@ -192,18 +209,21 @@ void PresenterWindow::showClocks() {
     const QString words = left >= 0 ? tr("%1 used · %2 left") : tr("%1 used · %2 over");
     m_clock->setText(m_plans.minutesPlanned() == 0 ? tr("%1 used").arg(minutesAndSeconds(used)) : words.arg(minutesAndSeconds(used), minutesAndSeconds(std::abs(left))));
     m_questionClock->setText(m_poll.question() ? tr("This question: %1").arg(minutesAndSeconds(m_sinceQuestion.elapsed() / 1000)) : QString());
-    int room = m_folded ? width() - m_buttons->minimumSizeHint().width() - m_peek->sizeHint().width() - 40 : INT_MAX;  // a clock goes before a button is cut
+    const int beside = std::max(width() / 2, m_buttons->minimumSizeHint().width());
+    int room = m_folded ? width() - beside - m_peek->sizeHint().width() - 60 : INT_MAX;  // a clock goes before a button is cut
     for (QWidget* clock : std::initializer_list<QWidget*>{m_clock, m_questionClock}) clock->setVisible((room -= clock->sizeHint().width() + 12) >= 0);
+    m_title->setVisible(room >= 4 * fontMetrics().height());
 }
 
-/// It is read standing, from a step away.
+/// It is read standing, from a step away. In a low window the strip is its buttons alone.
 void PresenterWindow::fitLetters() {
     const QString sheet = m_folded ? QString() : QStringLiteral("* { font-size: %1px; } QLabel#rightAnswer { font-weight: 600; }").arg(std::clamp(height() / 42, 14, 30));
     if (sheet != styleSheet()) setStyleSheet(sheet);
-    const int strip = m_head->sizeHint().height() + (isLow(*window()) ? 2 : m_peek->isDown() ? 8
-                                                                                             : 3) *
-                                                        fontMetrics().lineSpacing() +
-                      40;
+    const bool isLowStrip = m_folded && isLow(*window()), isOneRow = isLowStrip && !m_peek->isDown();
+    m_column->setHidden(isOneRow);
+    m_next.card->setHidden(isLowStrip && !m_answer.card->isHidden());
+    const int lines = m_peek->isDown() && !isLowStrip ? 8 : 3;
+    const int strip = std::max(m_head->sizeHint().height(), m_buttons->sizeHint().height()) + (isOneRow ? 0 : lines * fontMetrics().lineSpacing() + 40);
     for (QToolButton* button : {m_reset, m_blank}) button->setHidden(m_folded && width() < 40 * fontMetrics().height());  // they have keys
     setMinimumHeight(m_folded ? strip : 0);
     setMaximumHeight(m_folded ? strip : QWIDGETSIZE_MAX);

@@ -27,7 +27,7 @@ public:
     /// It has all the keys of `classWindow`.
     PresenterWindow(const Workbench& bench, QWidget& classWindow, RunActions& run, QAction& blank, Poll& poll, PlanMenus& plans);
 
-    /// A strip has neither a copy of the class's window nor the votes, which stand right above it, and tells the right answer only while a button is down: the class may see that screen too.
+    /// A strip has neither a copy of the class's window nor the votes, which stand right above it, and tells the right answer only while a button or I is down: the class may see that screen too.
     void setFolded(bool folded);
     bool isFolded() const { return m_folded; }
     void setPhones(int phones);
@@ -38,6 +38,7 @@ signals:
     void said(const QString& words);
 
 protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void changeEvent(QEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;

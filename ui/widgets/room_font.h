@@ -12,8 +12,8 @@
 
 namespace zab {
 
-/// A small screen at a large scale: whatever can give way to the stage does.
-inline bool isLow(const QWidget& window) { return window.height() < 600; }
+/// A small screen at a large scale or with large letters: whatever can give way to the stage does.
+inline bool isLow(const QWidget& window) { return window.height() < 46 * QFontInfo(QApplication::font()).pixelSize(); }
 
 /// In projector mode `part` and all in it get letters of a fortieth of the height of `window`. `sheet`: further style of its own.
 inline void setRoomFont(QWidget& part, const Theme& theme, const QWidget& window, QString sheet = {}) {

@@ -49,7 +49,7 @@ struct Hall {
     Appearance look;
     MainWindow lab{look};
     CountedPicture picture;
-    QWidget window;
+    QMainWindow window;
     QWidget stage{&window};
     Keyboard keyboard{window, stage, look};
     PhoneRoom room;

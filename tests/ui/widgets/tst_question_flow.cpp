@@ -182,6 +182,18 @@ private slots:
         QVERIFY(a.state().body.contains("Equal logs") && a.vote(0) >= 400);
     }
 
+    void theStripTellsTheAnswerWhileAKeyIsHeld() {
+        toTheQuestion();
+        press(Qt::Key_F7);
+        PresenterWindow& own = *m_window->teaching().screens->presenter();
+        QTest::keyPress(m_window->windowHandle(), Qt::Key_I);
+        QVERIFY(wordsIn(own).contains("Equal logs"));
+        QTest::keyRelease(m_window->windowHandle(), Qt::Key_I);
+        QVERIFY(!wordsIn(own).contains("Equal logs"));
+        for (int i = 0; i < 8 && !own.isAncestorOf(QApplication::focusWidget()); ++i) press(Qt::Key_F6);
+        QVERIFY(own.isAncestorOf(QApplication::focusWidget()));
+    }
+
     void theClassSeesNothingOfTheLecturersScreen() {
         toTheQuestion();
         press(Qt::Key_F7);
