@@ -118,6 +118,17 @@ private slots:
         QCOMPARE(callZab({"check", "--one-language", fileWith(m_folder, "version 3\nfuture 1\nservers 3\nfuture 2\nservers 3\nexpect leader S1\nend\n")}).code, 1);
     }
 
+    void thePresentClassStandsBeforeAnEarlierOne() {
+        const auto future = [](const char* head, const char* title) { return QStringLiteral("future %1\ntitle \"%2\"\nservers 3\nsay \"Text.\"\n").arg(head, title); };
+        const QString now = future("1\n bookmark 0s after 0 \"Tuesday\"", "B"), before = future("2\n lesson\n bookmark 0s after 0 \"Monday\"", "B");
+        const auto outline = [&](const QString& futures) {
+            const QString text = exported(fileWith(m_folder, ("version 3\n" + futures + "end\n").toUtf8()), "markdown");
+            return text.split('\n').filter(QRegularExpression("^[#>]"));
+        };
+        QCOMPARE(outline(now + before), (QStringList{"# B", "> Tuesday", "## An earlier class: B", "> Monday"}));
+        QCOMPARE(outline(now + future("2\n lesson\n kept", "A")), (QStringList{"# A lecture in 2 lessons", "## A", "## B", "> Tuesday"}));
+    }
+
     void aDocumentThatWasChangedByHandSaysSoAndKeepsItsNotes() {
         const QString file = fileWith(m_folder, "version 3\nfuture 1\n played 1s after 9000\n bookmark 1s after 8000 \"mine\"\nservers 3\nstart all\nrun 1s\nexpect leader S1\nrun 1s\nend\n");
         const Called called = callZab({"export", file, "--markdown", "-"});
@@ -158,6 +169,8 @@ private slots:
         QCOMPARE(says(), question);
         phone.tap(".page.shown section.shown [data-option]");
         QVERIFY(comesToHave(phone, ".page.shown .answer.shown .chosen"));
+        QVERIFY(phone.text(".page.shown .answer.shown .verdict.chosen").contains("you chose"));
+        QVERIFY(phone.valueOf("document.querySelector('.page.shown .answer.shown .verdict.chosen').getBoundingClientRect().bottom").toDouble() < 200);
         phone.tap(".page.shown [data-do=language]");
         QVERIFY(comesToHave(phone, ".page.shown:lang(zh)") && says().contains(QRegularExpression("\\p{Han}")));
         phone.tap(".page.shown [data-do=theme]");

@@ -12,6 +12,8 @@
 namespace zab {
 namespace {
 
+bool isLesson(const Chapter& chapter) { return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson; }
+
 Chapter chapterOf(Reel& reel, Passage passage, bool& isWhole) {
     const std::vector<RunPlace> stops = reel.stops(passage);
     isWhole = isWhole && stops.back().step == passage.to.step;
@@ -72,15 +74,32 @@ Lecture lectureOf(Reel& reel, std::optional<Passage> passage) {
         reel.show(branch.id);
         lecture.chapters.push_back(chapterOf(reel, reel.own(), lecture.isWhole));
     }
+    for (auto chapter = lecture.chapters.begin(); chapter != lecture.chapters.end(); ++chapter) {
+        const auto givesItAgain = [&](const Chapter& later) { return isLesson(later) && isSameScript(*later.branch().script, *chapter->branch().script); };
+        chapter->isOfEarlierClass = chapter->branch().wasLesson && std::any_of(chapter + 1, lecture.chapters.end(), givesItAgain);
+    }
+    std::stable_partition(lecture.chapters.begin(), lecture.chapters.end(), [](const Chapter& chapter) { return !chapter.isOfEarlierClass; });
     return lecture;
 }
 
+QString Lecture::title() const {
+    const auto lessons = std::ranges::count_if(chapters, [](const Chapter& chapter) { return isLesson(chapter) && !chapter.isOfEarlierClass; });
+    return lessons > 1 ? ExportText::tr("A lecture in %1 lessons").arg(lessons) : branchName(chapters.front().branch());
+}
+
+QString Lecture::headingOf(const Chapter& chapter) const {
+    const BranchInfo& branch = chapter.branch();
+    const QString name = branchName(branch);
+    if (chapter.isOfEarlierClass) return ExportText::tr("An earlier class: %1").arg(name);
+    if (branch.leftAt != kNoEvent) return QStringLiteral("%1 (%2)").arg(name, branchOrigin(branch));
+    return &chapter == &chapters.front() && name == title() ? QString() : name;
+}
+
 QByteArray markdownOf(const Lecture& lecture) {
-    QString out;
+    QString out = QStringLiteral("# %1\n\n").arg(asMarkdownText(lecture.title()));
     for (const Chapter& chapter : lecture.chapters) {
-        const BranchInfo& branch = chapter.slides.front().still.progress.branch;
-        out += QStringLiteral("%1 %2\n\n").arg(QLatin1String(out.isEmpty() ? "#" : "##"), asMarkdownText(branchName(branch)));
-        if (branch.leftAt != kNoEvent) out += asMarkdownText(branchOrigin(branch)) + QLatin1String("\n\n");
+        const BranchInfo& branch = chapter.branch();
+        if (const QString heading = lecture.headingOf(chapter); !heading.isEmpty()) out += QStringLiteral("## %1\n\n").arg(asMarkdownText(heading));
         if (!branch.note.empty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
         QString last;
         for (const auto& [still, isStep] : chapter.slides) {

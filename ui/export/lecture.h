@@ -16,6 +16,9 @@ struct Slide {
 /// One future.
 struct Chapter {
     std::vector<Slide> slides;
+    bool isOfEarlierClass = false;  ///< the same lesson was given once more after it
+
+    const BranchInfo& branch() const { return slides.front().still.progress.branch; }
 };
 
 struct Lecture {
@@ -24,9 +27,15 @@ struct Lecture {
 
     std::vector<Chapter> chapters;
     bool isWhole = true;  ///< it has every key moment
+
+    /// In the present language: that of its lesson, if it has only one.
+    QString title() const;
+    /// Empty where the title says it.
+    QString headingOf(const Chapter& chapter) const;
 };
 
 /// Of that passage of the shown future. Without one: every lesson of the document, and each future that is shown, has a name or has work in it, from where it begins.
+/// Lessons stand in the order in which they were given; what an earlier class has answered in the same lesson stands last.
 Lecture lectureOf(Reel& reel, std::optional<Passage> passage);
 
 /// Texts, questions with their answers and votes, notes, and the key moments between them, in the present language.

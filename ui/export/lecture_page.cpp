@@ -44,16 +44,16 @@ public:
                                 QLatin1String("<span class=\"place\"></span>") + button("on", ExportText::tr("Next"), ExportText::tr("Next (right arrow)")) +
                                 button("next-text", QStringLiteral("»"), ExportText::tr("Next text (Page Down)"));
         const QString main = QStringLiteral("<main>\n%1</main>\n<nav>%2</nav>\n<p class=\"spoken\" role=\"status\"></p>\n").arg(slides, buttons);
-        return {branchName(m_lecture.chapters.front().slides.front().still.progress.branch), main};
+        return {m_lecture.title(), main};
     }
 
     PictureParts parts;
 
 private:
     QString chapterMarkup(const Chapter& chapter) {
-        const BranchInfo& branch = chapter.slides.front().still.progress.branch;
-        QString heading, out;
-        if (m_lecture.chapters.size() > 1) heading = webElement("h2", branch.leftAt == kNoEvent ? branchName(branch) : QStringLiteral("%1 (%2)").arg(branchName(branch), branchOrigin(branch)));
+        const BranchInfo& branch = chapter.branch();
+        QString heading = m_lecture.headingOf(chapter), out;
+        if (!heading.isEmpty()) heading = webElement("h2", heading);
         if (!branch.note.empty()) heading += webElement("p", QString::fromStdString(branch.note), webClass("note"));
         for (std::size_t i = 0, step = 0; i < chapter.slides.size() && m_pulse(static_cast<double>(++m_done) / static_cast<double>(m_all)); ++i) {
             step = chapter.slides[i].isStep ? step + 1 : 0;
@@ -107,12 +107,22 @@ private:
         return question.hint.empty() ? out : out + webDetails(ExportText::tr("Hint"), webElement("p", lessonText(question.hint)));
     }
 
+    /// One for each option, of which the script shows the reader's: on a phone the options stand below the edge.
+    static QString verdictsMarkup(const Question& question) {
+        QString out;
+        for (std::size_t i = 0; i < question.choices.size(); ++i) {
+            const QString words = i == question.right ? ExportText::tr("Right: you chose “%1”.") : ExportText::tr("Not right: you chose “%1”.");
+            out += webElement("p", words.arg(lessonText(question.choices[i].text)), webClass(i == question.right ? "verdict right" : "verdict wrong"));
+        }
+        return out;
+    }
+
     QString slideMarkup(const Slide& slide) {
         const Batch& still = slide.still;
         const std::optional<Asking>& asking = still.progress.asking;
         const bool isRevealed = asking && asking->stage == Asking::Stage::Revealed, isOpen = asking && asking->stage == Asking::Stage::Open;
         QStringList inWords;
-        QString words = webElement("p", sentenceOf(still), webClass("says"));
+        QString words = (isRevealed ? verdictsMarkup(*asking->question) : QString()) + webElement("p", sentenceOf(still), webClass("says"));
         const QString picture = figure(slide, inWords);
         if (asking && !isOpen) words += webElement("p", ExportText::tr("The question was: %1").arg(lessonText(asking->question->text)), webClass("asked"));
         if (!slide.isStep && !noteOf(still).isEmpty()) words += webElement("p", noteOf(still), webClass("note"));
