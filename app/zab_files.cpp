@@ -11,8 +11,6 @@
 namespace zab {
 namespace {
 
-constexpr qint64 kLargestFile = qint64{64} * 1024 * 1024;
-
 bool readFile(const QString& name, QByteArray& content, QString& problem) {
     QFile file(name);
     const bool opened = name == QLatin1String("-") ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly);
@@ -21,8 +19,8 @@ bool readFile(const QString& name, QByteArray& content, QString& problem) {
                       .arg(name, QFileInfo(name).isDir() ? QCoreApplication::translate("zab", "it is a folder") : file.errorString());
         return false;
     }
-    content = file.read(kLargestFile + 1);
-    if (content.size() > kLargestFile) problem = QCoreApplication::translate("zab", "The file '%1' is larger than 64 MB.").arg(name);
+    content = file.read(Document::kMostBytes + 1);
+    if (content.size() > Document::kMostBytes) problem = QCoreApplication::translate("zab", "The file '%1' is larger than 64 MB.").arg(name);
     return problem.isEmpty();
 }
 

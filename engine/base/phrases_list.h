@@ -423,6 +423,8 @@ ZAB_PHRASE(versionComesFirst, 1, QT_TRANSLATE_NOOP("Engine", "'version %1' works
 ZAB_PHRASE(aFutureNumber, 0, QT_TRANSLATE_NOOP("Engine", "the number of a future"))
 ZAB_PHRASE(aFutureLine, 0, QT_TRANSLATE_NOOP("Engine", "a line 'future'"))
 ZAB_PHRASE(aVariation, 0, QT_TRANSLATE_NOOP("Engine", "what is varied"))
+ZAB_PHRASE(aHeadLine, 0, QT_TRANSLATE_NOOP("Engine", "a line of a future's head, such as 'cursor' or 'bookmark'"))
+ZAB_PHRASE(documentGoesOn, 0, QT_TRANSLATE_NOOP("Engine", "nothing may follow the line 'end'"))
 ZAB_PHRASE(documentIsCutOff, 0, QT_TRANSLATE_NOOP("Engine", "the file is cut off here: its last line 'end' is missing"))
 ZAB_PHRASE(futureDiffers, 1, QT_TRANSLATE_NOOP("Engine", "Future %1 goes another way than when it was saved, so its marks may stand at other moments."))
 ZAB_PHRASE(momentIsDamaged, 0, QT_TRANSLATE_NOOP("Engine", "This moment is not whole. Copy all of it, from 'zab1:' to its last sign."))

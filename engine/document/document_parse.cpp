@@ -142,6 +142,7 @@ public:
             const std::string_view raw = takeRawLine(text);
             std::optional<LineReader> line = readerOfRaw(raw);
             const bool ends = line && line->isWord("end") && line->peek(1).kind == script::Token::Kind::End;
+            if (hasEnd && !(line && line->atEnd()) && !m_document.damage) m_document.damage = {m_file, m_line, 1, say::documentGoesOn};
             if (!line || !line->atEnd()) hasEnd = ends;
             const bool isTorn = !hasEnd && !raw.ends_with('\n') && !raw.ends_with('\r');  // "crash S1" may have been "crash S12"
             if (isTorn) break;
@@ -167,11 +168,18 @@ private:
             if (m_firstLine == 0 && !line) script::takeLine(raw);  // says why it cannot be read
             if (!m_future) return line ? takeTopLine(*line) : void();
             const bool isComment = raw.find('#') != std::string_view::npos && line && line->atEnd();
-            if (m_firstLine == 0 && (isComment || !takeHeadLine(*line, *m_future))) m_firstLine = m_line;
+            if (m_firstLine == 0 && (isComment || !takeHeadLine(*line, *m_future))) beginScript(raw, *line);
             if (m_firstLine > 0) m_future->text += raw;
         } catch (const ParseFailure& f) {
             if (!m_document.damage) m_document.damage = {m_file, m_line, f.column, f.message};
         }
+    }
+
+    /// A misspelt line of the head must not cost the whole future.
+    void beginScript(std::string_view raw, LineReader& line) {
+        const bool isIndented = raw.starts_with(' ') || raw.starts_with('\t');
+        if (isIndented && !line.atEnd() && !line.isWord("ask") && std::holds_alternative<ScriptError>(parseScript(raw, m_file))) line.failExpected(say::aHeadLine);
+        m_firstLine = m_line;
     }
 
     void takeTopLine(LineReader& line) {

@@ -73,10 +73,7 @@ void Branches::startOver() {
         Branch& lesson = m_all.at(kLesson);
         std::unique_ptr<PlayedRun> before = std::exchange(lesson.run, runOf(shown().player.script()));
         if (!lesson.info.votes.empty()) {  // the next class votes anew, and what this one has answered stays
-            Branch& stays = m_all[m_nextId] = {lesson.info, std::move(before), lesson.lesson};
-            stays.source = lesson.source;
-            stays.info.id = m_nextId++;
-            stays.info.kept = stays.info.wasLesson = true;
+            keepAsEarlier({.info = lesson.info, .run = std::move(before), .lesson = lesson.lesson, .source = lesson.source});
             lesson.info.votes.clear();
         }
         return setShown(kLesson);

@@ -67,6 +67,7 @@ public:
     void noteSaved();
     /// Of the shown one; the note of a bookmark at that step is replaced.
     void setBookmark(Bookmark bookmark);
+    void markHere();
     void dropBookmark(std::int64_t step);
     /// Without any the question has none.
     void setVotes(int id, std::int64_t step, std::vector<int> counts);
@@ -105,6 +106,8 @@ private:
     BranchInfo& add(std::unique_ptr<PlayedRun> run, int parent);
     BranchInfo& addCopy(int of);
     void fork();
+    /// As a future of its own, under a new id.
+    void keepAsEarlier(Branch lesson);
     /// The lesson is about to be replaced by `next`; gives the marks that go over to that.
     std::vector<Bookmark> retireLesson(const Script& next);
     static const std::string& linesOf(Branch& branch);

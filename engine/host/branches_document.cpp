@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The tree of futures as a document, and a moment of it.
+#include "engine/base/phrases.h"
 #include "engine/document/run_place.h"
 #include "engine/host/branches.h"
 
@@ -24,13 +25,15 @@ std::vector<Bookmark> marksFoundAgain(PlayedRun run, const std::vector<Bookmark>
 
 }  // namespace
 
+void Branches::keepAsEarlier(Branch lesson) {
+    lesson.info.id = m_nextId++;
+    lesson.info.kept = lesson.info.wasLesson = true;
+    m_all.emplace(lesson.info.id, std::move(lesson));
+}
+
 std::vector<Bookmark> Branches::retireLesson(const Script& next) {
     if (empty()) return {};
-    if (Branch& lesson = m_all.at(BranchInfo::kLesson); lesson.info.hasWork() || lesson.isSaved) {
-        Branch& stays = m_all[m_nextId] = std::exchange(lesson, {});
-        stays.info.id = m_nextId++;
-        stays.info.kept = stays.info.wasLesson = true;
-    }
+    if (Branch& lesson = m_all.at(BranchInfo::kLesson); lesson.info.hasWork() || lesson.isSaved) keepAsEarlier(std::exchange(lesson, {}));
     const auto earlier = std::ranges::find_if(m_all, [&](const auto& b) { return b.second.info.wasLesson && isSameScript(*b.second.info.script, next); });
     if (earlier == m_all.end()) return {};
     BranchInfo& info = earlier->second.info;
@@ -129,6 +132,11 @@ void Branches::setBookmark(Bookmark bookmark) {
     BranchInfo& info = m_all.at(m_shownId).info;
     info.bookmarks.insert(std::ranges::upper_bound(info.bookmarks, bookmark.at, {}, &Bookmark::at), std::move(bookmark));
     info.kept = info.id != BranchInfo::kLesson;
+}
+
+void Branches::markHere() {
+    const RunPlace here = placeOf(shown());
+    if (std::ranges::none_of(m_all.at(m_shownId).info.bookmarks, [&](const Bookmark& mark) { return mark.at.step == here.step; })) setBookmark({here, {}});
 }
 
 void Branches::dropBookmark(std::int64_t step) {

@@ -71,7 +71,7 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
         broken(e.what());
     }
     m_loads = false;
-    if (isOneOf<Execute, RunStatement, KeepBranch, SetBookmark, OpenDocument, KeepJournal>(request)) writeJournal(true);   // the next request may take long
+    if (isOneOf<Execute, RunStatement, KeepBranch, SetBookmark, MarkHere, OpenDocument, KeepJournal>(request)) writeJournal(true);   // the next request may take long
     m_changed = true;
     m_answered = number;
     handOver();

@@ -72,6 +72,7 @@ private:
     void carryOutRequest(const OpenMoment& r);
     void carryOutRequest(const SeekToPlace& r);
     void carryOutRequest(const SetBookmark& r);
+    void carryOutRequest(const MarkHere& r);
     void carryOutRequest(const DropBookmark& r);
     void carryOutRequest(const SetVotes& r);
     void carryOutRequest(const FetchDocument& r);

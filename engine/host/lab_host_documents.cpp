@@ -42,6 +42,8 @@ void LabHost::carryOutRequest(const SeekToPlace& r) {
 
 void LabHost::carryOutRequest(const SetBookmark& r) { m_branches.setBookmark(r.bookmark); }
 
+void LabHost::carryOutRequest(const MarkHere&) { m_branches.markHere(); }
+
 void LabHost::carryOutRequest(const DropBookmark& r) { m_branches.dropBookmark(r.step); }
 
 void LabHost::carryOutRequest(const SetVotes& r) { m_branches.setVotes(r.id, r.step, r.counts); }

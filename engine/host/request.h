@@ -69,6 +69,7 @@ struct SamplePlots { SimTime length; };                       ///< answered by B
 struct WriteDocument {};                                      ///< the shown run alone; answered by a Notice::Kind::Document
 struct SeekToPlace { RunPlace place; };
 struct SetBookmark { Bookmark bookmark; };                    ///< of the shown future, as the next one
+struct MarkHere {};                                           ///< where the requests before it have led, unless there is a mark
 struct DropBookmark { std::int64_t step = 0; };
 struct SetVotes { int id = 0; std::int64_t step = 0; std::vector<int> counts; };   ///< see BranchInfo::votes
 /// `take` is called by whoever takes the batch, as that of the next one. `saves`: what is in it now never goes by itself.
@@ -79,6 +80,6 @@ struct KeepJournal { std::function<void(const std::string&)> write; };
 
 using EngineRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                    Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
-                                   GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal>;
+                                   GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal>;
 
 }  // namespace zab

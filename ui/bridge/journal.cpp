@@ -37,6 +37,9 @@ void addDraft(Document& document, const std::string& text, const std::string& na
     info.script = std::make_shared<const Script>(std::get<Script>(std::move(parsed)));
     info.name = name;
     info.kept = info.wasLesson = true;
+    document.shown = info.id;  // among the futures nobody looks for it
+    document.beside = BranchInfo::kNone;
+    document.view.clear();
 }
 
 }  // namespace

@@ -12,8 +12,7 @@ QString writeWholeFile(const QString& path, const QByteArray& bytes) {
     QSaveFile file(path);
     // Without a buffer: commit() would not notice that its last bytes found no room.
     const bool written = file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) && file.write(bytes) == bytes.size() && file.flush();
-    QString why = file.errorString();
-    if (!written) return why;
+    if (!written) return file.error() == QFile::NoError ? qt_error_string() : file.errorString();  // of a write that has found room for a part Qt says nothing
     return file.commit() ? QString() : file.errorString();
 }
 

@@ -43,9 +43,11 @@ const Bookmark* BookmarkActions::present() const {
 
 /// One key never takes a note away.
 void BookmarkActions::toggleMark() {
-    const Bookmark* there = present();
+    const bool isBehind = m_bench.feed.waits();  // the picture, behind the keys that were pressed
+    const Bookmark* there = isBehind ? nullptr : present();
     if (there && !there->note.empty()) return askForNote();
     if (there) m_bench.client.post(DropBookmark{there->at.step});
+    else if (isBehind) m_bench.client.post(MarkHere{});
     else m_bench.client.post(SetBookmark{{here(), {}}});
     emit said(there ? tr("The mark is removed.") : tr("This moment is marked. Shift+M adds a note, J goes from mark to mark."));
 }

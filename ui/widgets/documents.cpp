@@ -25,7 +25,6 @@ namespace zab {
 namespace {
 
 constexpr int kMostRecent = 8;
-constexpr qint64 kMostBytes = 64 * 1024 * 1024;   ///< as for zab
 
 /// What scenarios are about, in the order of the menu. A scenario names its topic, and its place there, in its own text.
 constexpr std::pair<const char*, const char*> kTopics[] = {
@@ -100,7 +99,7 @@ bool Documents::open(const QString& path) {
         emit failed(tr("%1 cannot be opened: %2").arg(QDir::toNativeSeparators(path), file.errorString()));
         return false;
     }
-    if (file.size() > kMostBytes) {
+    if (file.size() > Document::kMostBytes) {
         emit failed(tr("%1 is larger than 64 MB.").arg(QDir::toNativeSeparators(path)));
         return false;
     }

@@ -137,6 +137,16 @@ private slots:
         QCOMPARE(futures, here.now().progress.branches.size());
     }
 
+    void aMisspeltLineOfAHeadCostsThatLineAlone() {
+        const std::string script = "\nservers 3\nstart all\nrun 1s\nend\n";
+        const Document read = std::get<Document>(parseDocument("version 3\nfuture 1\n  cursxr 0s after 0\n  bookmark 0s after 0\n  plaied 1s" + script, "typo.lab"));
+        QCOMPARE(read.damage->line, 3);
+        QCOMPARE(read.futures.at(0).info.bookmarks.size(), 1U);
+        QCOMPARE(read.futures.at(0).info.script->statements.size(), 2U);
+        QVERIFY(!std::get<Document>(parseDocument("version 3\nfuture 1\n  servers 3\n  start all\nend\n", "indented.lab")).damage);
+        QVERIFY(std::get<Document>(parseDocument("version 3\nfuture 1" + script + "crash S1\n", "more.lab")).damage->text().find("may follow") != std::string::npos);
+    }
+
     void aFileInAnOddFormIsTheSameDocument() {
         Demonstration here(5);
         here.improvise(20);

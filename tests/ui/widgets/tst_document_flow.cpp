@@ -207,6 +207,8 @@ private slots:
     void theStageOnASlideLooksAsOnTheScreen() {
         const QTemporaryDir folder;
         giveALecture();
+        QTRY_VERIFY(!tile(1).isVisible());
+        QTest::qWait(100);  // the stage takes the room of the options
         const QImage screen = m_window->stage().grab().toImage().convertToFormat(QImage::Format_RGB32);
         m_window->exports().start({ExportDialog::Choice::Kind::Stage, "svg", "svg", {}}, folder.filePath("stage.svg"));
         QTRY_VERIFY_WITH_TIMEOUT(m_window->exports().bar->text().startsWith("Exported"), 60'000);
@@ -220,8 +222,16 @@ private slots:
         const QImage seen = fromAfar(screen), shown = fromAfar(slide);
         for (int y = 0; y < seen.height(); ++y)
             for (int x = 0; x < seen.width(); ++x) inked += qGray(seen.pixel(x, y))<220, other += std::abs(qGray(seen.pixel(x, y)) - qGray(shown.pixel(x, y)))> 50;
-        if (!qEnvironmentVariableIsSet("ZAB_ALL")) QSKIP("in some runs a sixth differs from the screen, and the cause is not found yet: ZAB_ALL=1");
         QVERIFY2(other < inked / 10, qPrintable(QStringLiteral("%1 of %2").arg(other).arg(inked)));
+    }
+
+    void aMarkStandsWhereTheKeysHaveLed() {
+        m_window->documents().open(tests::scriptOf(kLesson));
+        rest();
+        for (const Qt::Key key : {Qt::Key_Right, Qt::Key_Right, Qt::Key_M}) QTest::keyClick(m_window.get(), key);
+        rest();
+        QTRY_COMPARE(progress().branch.bookmarks.size(), 1U);
+        QVERIFY(view().step > 0 && progress().branch.bookmarks.front().at.step == view().step);
     }
 
     void anExportThatIsCancelledLeavesNothing() {
