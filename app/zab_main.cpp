@@ -130,6 +130,8 @@ std::unique_ptr<QCoreApplication> applicationFor(int& argc, char** argv) {
 
 }  // namespace
 
+bool isLabFile(const QString& path) { return path.endsWith(QLatin1String(".lab"), Qt::CaseInsensitive) && QFile::exists(path); }
+
 bool isSameFile(const QString& a, const QString& b) {
     std::error_code missing;
     return std::filesystem::equivalent(QFile::encodeName(a).toStdString(), QFile::encodeName(b).toStdString(), missing);

@@ -59,6 +59,8 @@ EventId parseBenchEvents(const QStringList& words, QString& problem);
 QString printable(const QString& text);
 /// Do both names lead to one file that is there?
 bool isSameFile(const QString& a, const QString& b);
+/// Is there a .lab file of that name? After `--html *.lab` it is somebody's work, not a place for an export.
+bool isLabFile(const QString& path);
 /// One sentence on standard error; returns kBadInput.
 int badInput(const QString& sentence);
 
