@@ -130,7 +130,7 @@ void Keyboard::enter(QWidget* part) {
     inside << part;
     inside.removeIf([](const QWidget* w) { return !(w->focusPolicy() & Qt::TabFocus) || !w->isEnabled() || !w->isVisible(); });
     if (inside.isEmpty()) return;
-    const auto smaller = [](const QWidget* a, const QWidget* b) { return a->width() * a->height() < b->width() * b->height(); };
+    const auto smaller = [](const QWidget* a, const QWidget* b) { return a->width() * a->height() * 1.1 < b->width() * b->height(); };  // of options the first
     QWidget* control = part->inherits("QToolBar") ? inside.front() : *std::max_element(inside.begin(), inside.end(), smaller);
     if (control->window() != QApplication::activeWindow()) control->activateWindow();  // a panel may be a window of its own
     control->setFocus(Qt::ShortcutFocusReason);

@@ -16,7 +16,6 @@
 #include <QKeyEvent>
 #include <QScrollArea>
 #include <QShortcut>
-#include <QTimer>
 #include <QToolButton>
 
 namespace zab {
@@ -97,15 +96,19 @@ QWidget* PresenterWindow::makeHead() {
         m_peek->setDown(true);
         emit m_peek->pressed();
     });
+    m_letGo.setSingleShot(true);
+    m_letGo.setInterval(100);  // a key that repeats is let go and pressed again, and X does not always say that it repeats
+    connect(&m_letGo, &QTimer::timeout, this, [this] {
+        qApp->removeEventFilter(this);
+        m_peek->setDown(false);
+        refresh();
+    });
     return head;
 }
 
 bool PresenterWindow::eventFilter(QObject*, QEvent* event) {
-    const bool isReleased = event->type() == QEvent::KeyRelease && !static_cast<QKeyEvent*>(event)->isAutoRepeat();
-    if (!isReleased && event->type() != QEvent::WindowDeactivate) return false;
-    qApp->removeEventFilter(this);
-    m_peek->setDown(false);
-    refresh();
+    if (event->type() == QEvent::KeyRelease || event->type() == QEvent::WindowDeactivate) m_letGo.start();
+    if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_I) m_letGo.stop();
     return false;
 }
 

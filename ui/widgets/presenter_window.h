@@ -5,6 +5,7 @@
 #include "ui/widgets/workbench.h"
 
 #include <QElapsedTimer>
+#include <QTimer>
 #include <QWidget>
 
 class QGridLayout;
@@ -67,6 +68,7 @@ private:
     QLabel *m_title = nullptr, *m_questionClock = nullptr;
     QToolButton *m_clock = nullptr, *m_peek = nullptr;
     QToolButton *m_reset = nullptr, *m_back = nullptr, *m_on = nullptr, *m_blank = nullptr;
+    QTimer m_letGo;
     QWidget *m_head, *m_buttons, *m_column;
     QElapsedTimer m_sinceQuestion;
     quint64 m_round = 0;

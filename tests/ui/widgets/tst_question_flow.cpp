@@ -189,7 +189,7 @@ private slots:
         QTest::keyPress(m_window->windowHandle(), Qt::Key_I);
         QVERIFY(wordsIn(own).contains("Equal logs"));
         QTest::keyRelease(m_window->windowHandle(), Qt::Key_I);
-        QVERIFY(!wordsIn(own).contains("Equal logs"));
+        QVERIFY(soon([&] { return !wordsIn(own).contains("Equal logs"); }));
         for (int i = 0; i < 8 && !own.isAncestorOf(QApplication::focusWidget()); ++i) press(Qt::Key_F6);
         QVERIFY(own.isAncestorOf(QApplication::focusWidget()));
     }
