@@ -35,7 +35,7 @@ void addDraft(Document& document, const std::string& text, const std::string& na
     BranchInfo& info = document.futures.emplace_back(SavedFuture{BranchInfo(), text}).info;
     info.id = static_cast<int>(document.futures.size()) - 1;
     info.script = std::make_shared<const Script>(std::get<Script>(std::move(parsed)));
-    info.name = name;
+    if (info.script->title.empty()) info.name = name;
     info.kept = info.wasLesson = true;
     document.shown = info.id;  // among the futures nobody looks for it
     document.beside = BranchInfo::kNone;
@@ -86,6 +86,8 @@ std::function<void(const std::string&)> Journal::writerFor(const QString& path) 
 }
 
 void Journal::setDraft(const std::string& lesson) { m_files->write(kDraftEnding, lesson); }
+
+QDateTime Journal::Orphan::writtenAt() const { return QFileInfo(stem + QLatin1String(kRunEnding)).lastModified(); }
 
 void Journal::Orphan::discard() const { removeJournal(stem); }
 

@@ -4,6 +4,7 @@
 
 #include "engine/document/document.h"
 
+#include <QDateTime>
 #include <QString>
 
 #include <functional>
@@ -23,6 +24,7 @@ public:
         QString stem;
         std::shared_ptr<QLockFile> lock;
 
+        QDateTime writtenAt() const;
         void discard() const;
     };
 

@@ -7,6 +7,7 @@
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/notice_bar.h"
+#include "ui/widgets/save_dialog.h"
 
 #include <QAbstractButton>
 #include <QAction>
@@ -41,15 +42,27 @@ void DocumentActions::openByDialog() {
 }
 
 void DocumentActions::saveThen(bool asksForName, const std::function<void()>& then) {
-    if (!asksForName && !m_documents.path().isEmpty()) return m_documents.save(m_documents.path(), then);
-    auto* dialog = new QFileDialog(&m_window, tr("Save the lesson with its futures, notes and votes"), QFileInfo(m_documents.recentFiles().value(0)).path());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("lab"));
-    dialog->setNameFilters({tr("ZabLab files (*.lab)")});
-    dialog->selectFile(!m_documents.path().isEmpty() ? m_documents.path() : tr("lecture-%1").arg(QDate::currentDate().toString(Qt::ISODate)) + QLatin1String(".lab"));
-    connect(dialog, &QFileDialog::fileSelected, this, [this, then](const QString& path) { m_documents.save(path, then); });
-    dialog->open();
+    const QString path = m_documents.path();
+    if (!asksForName && !path.isEmpty()) return m_documents.hasChangedOnDisk() ? askToWriteOver(then) : m_documents.save(path, then);
+    const QString name = tr("lecture-%1").arg(QDate::currentDate().toString(Qt::ISODate)) + QLatin1String(".lab");
+    const QString proposal = path.isEmpty() ? QDir(QFileInfo(m_documents.recentFiles().value(0)).path()).absoluteFilePath(name) : path;
+    askWhereToSave(m_window, tr("Save the lesson with its futures, notes and votes"), proposal, QStringLiteral("lab"), [this, then](const QString& chosen) { m_documents.save(chosen, then); });
+}
+
+void DocumentActions::askToWriteOver(const std::function<void()>& then) {
+    const QString question = tr("Another program has changed %1. If you replace the file, those changes are lost.").arg(QFileInfo(m_documents.path()).fileName());
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Save | QMessageBox::Yes | QMessageBox::Cancel, &m_window);
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->button(QMessageBox::Save)->setText(tr("Save as…"));
+    box->button(QMessageBox::Yes)->setText(tr("Replace"));
+    box->setDefaultButton(QMessageBox::Save);
+    const auto answered = [this, then](int answer) {
+        if (answer == QMessageBox::Save) saveThen(true, then);
+        if (answer == QMessageBox::Yes) m_documents.save(m_documents.path(), then);
+    };
+    connect(box, &QDialog::finished, this, answered, Qt::QueuedConnection);
+    box->open();
 }
 
 void DocumentActions::askToSave(const std::function<void()>& then) {
@@ -88,7 +101,7 @@ void DocumentActions::offerOrphan() {
     if (m_orphans.empty()) return recovery->hide();
     const Journal::Orphan& orphan = m_orphans.front();
     const QString name = orphan.path.isEmpty() ? branchName(orphan.document.futures.front().info) : QFileInfo(orphan.path).fileName();
-    const QString when = QLocale().toString(QFileInfo(orphan.stem + QLatin1String(".lab")).lastModified(), QStringLiteral("yyyy-MM-dd HH:mm"));
+    const QString when = QLocale().toString(orphan.writtenAt(), QStringLiteral("yyyy-MM-dd HH:mm"));
     const auto discard = [this] {
         m_orphans.front().discard();
         m_orphans.erase(m_orphans.begin());
@@ -104,7 +117,7 @@ void DocumentActions::recover() {
     if (m_orphans.empty()) return;
     Journal::Orphan orphan = std::move(m_orphans.front());
     m_orphans.erase(m_orphans.begin());
-    m_documents.recover(std::exchange(orphan.document, {}), orphan.path);
+    m_documents.recover(std::exchange(orphan.document, {}), orphan.path, orphan.writtenAt());
     QTimer::singleShot(0, this, [this, orphan] { m_documents.fetchText([orphan](const QByteArray&) { orphan.discard(); }); });  // by then this program's journal has it
     offerOrphan();
 }

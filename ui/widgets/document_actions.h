@@ -39,6 +39,7 @@ signals:
 private:
     void openByDialog();
     void saveThen(bool asksForName, const std::function<void()>& then);
+    void askToWriteOver(const std::function<void()>& then);
     void offerOrphan();
     void recover();
     void retranslate();

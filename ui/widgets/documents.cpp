@@ -142,10 +142,13 @@ void Documents::startAnew() {
     guarded([this, &ready] { replaceBy(documentOf(*ready.script, ready.text), {}); });
 }
 
-void Documents::recover(Document document, const QString& path) {
+void Documents::recover(Document document, const QString& path, const QDateTime& keptAt) {
     replaceBy(std::move(document), path);
     setSaved(path, {});
+    m_knownAt = std::min(m_knownAt, keptAt);
 }
+
+bool Documents::hasChangedOnDisk() const { return QFileInfo::exists(m_path) && QFileInfo(m_path).lastModified() != m_knownAt; }
 
 void Documents::open(SharedMoment moment) {
     const std::string view = moment.view;
@@ -204,6 +207,7 @@ void Documents::fetchText(const std::function<void(const QByteArray&)>& take) {
 
 void Documents::setSaved(const QString& path, const std::vector<SavedFuture>& futures) {
     m_path = path;
+    m_knownAt = QFileInfo(path).lastModified();
     m_saved.clear();
     for (const SavedFuture& future : futures)
         if (future.info.hasWork()) m_saved.push_back(future.info);

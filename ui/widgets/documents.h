@@ -8,6 +8,7 @@
 #include "engine/document/moment.h"
 #include "ui/widgets/workbench.h"
 
+#include <QDateTime>
 #include <QObject>
 #include <QString>
 #include <QStringList>
@@ -52,7 +53,7 @@ public:
     /// An empty document with the ready lesson.
     void startAnew();
     /// What a journal has kept: it is not saved. `path` may be empty.
-    void recover(Document document, const QString& path);
+    void recover(Document document, const QString& path, const QDateTime& keptAt);
     /// An ensemble of one's own; the lesson stays where it is. `replaces`: in the place of the one that is shown.
     void openBeside(Script script, bool replaces = false);
     /// One of Progress::branches, as it was left.
@@ -63,6 +64,8 @@ public:
     void fetchText(const std::function<void(const QByteArray&)>& take);
     /// Empty: it has no file yet, or that is a script or damaged, and must not be written over.
     QString path() const { return m_path; }
+    /// By somebody else, since it was read or written here.
+    bool hasChangedOnDisk() const;
     /// Deeds, kept futures, marks, notes or votes are in no file as they are now. Moving in a run is no change.
     bool isModified() const { return m_isModified; }
     /// It is asked before changes would be lost, and calls what it is given if they may be. Without one they are.
@@ -94,6 +97,7 @@ private:
     std::vector<Lesson> m_lessons, m_scenarios, m_rules, m_museum;
     QString m_name;
     QString m_path;
+    QDateTime m_knownAt;               ///< the time of change that its file had
     std::vector<BranchInfo> m_saved;   ///< those with work in them, as the file has them
     bool m_isModified = false;
     std::function<void(std::function<void()>)> m_guard;

@@ -7,9 +7,10 @@
 #include "ui/widgets/documents.h"
 #include "ui/widgets/notice_bar.h"
 #include "ui/widgets/room_font.h"
+#include "ui/widgets/save_dialog.h"
 
 #include <QAction>
-#include <QFileDialog>
+#include <QDir>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTimer>
@@ -62,13 +63,10 @@ void ExportAction::askForFile(const ExportDialog::Choice& choice) {
     static const QRegularExpression noPartOfName(QStringLiteral("[^\\p{L}\\p{N}]+"));
     const bool isSite = choice.kind == ExportDialog::Choice::Kind::Site;
     const QString title = m_documents.path().isEmpty() ? m_documents.title().toLower().left(50).split(noPartOfName, Qt::SkipEmptyParts).join(QLatin1Char('-')) : QFileInfo(m_documents.path()).completeBaseName();
-    auto* dialog = new QFileDialog(&m_window, isSite ? tr("The folder for the web site") : tr("Export as"), m_folder.isEmpty() ? QFileInfo(m_documents.path()).path() : m_folder);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);  // the site, too, gets a name: in a folder that is there it would replace an index.html
-    if (!isSite) dialog->setDefaultSuffix(choice.ending), dialog->setNameFilter(QStringLiteral("*.") + choice.ending);
-    dialog->selectFile(isSite ? QStringLiteral("zablab-lessons") : (title.isEmpty() ? QStringLiteral("zablab") : title) + QLatin1Char('.') + choice.ending);
-    connect(dialog, &QFileDialog::fileSelected, this, [this, choice](const QString& path) { start(choice, path); });
-    dialog->open();
+    // The site, too, gets a name: in a folder that is there it would replace an index.html.
+    const QString name = isSite ? QStringLiteral("zablab-lessons") : (title.isEmpty() ? QStringLiteral("zablab") : title) + QLatin1Char('.') + choice.ending;
+    const QString proposal = QDir(m_folder.isEmpty() ? QFileInfo(m_documents.path()).path() : m_folder).absoluteFilePath(name);
+    askWhereToSave(m_window, isSite ? tr("The folder for the web site") : tr("Export as"), proposal, isSite ? QString() : choice.ending, [this, choice](const QString& path) { start(choice, path); });
 }
 
 QStringList ExportAction::wordsFor(const ExportDialog::Choice& choice, const QString& path) const {

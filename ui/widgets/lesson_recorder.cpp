@@ -10,11 +10,12 @@
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/lesson_recorder_editor.h"
 #include "ui/widgets/room_font.h"
+#include "ui/widgets/save_dialog.h"
 
 #include <QAction>
 #include <QBoxLayout>
+#include <QDir>
 #include <QDockWidget>
-#include <QFileDialog>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -268,15 +269,9 @@ void LessonRecorder::saveByDialog() {
     static const QRegularExpression noPartOfName(QStringLiteral("[^\\p{L}\\p{N}]+"));
     constexpr qsizetype kLongestName = 60;
     comeForward();
-    auto* dialog = new QFileDialog(this, tr("Save lesson as"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("lab"));
-    dialog->setNameFilters({tr("Lab scripts (*.lab)")});
     const QString name = m_title->text().toLower().left(kLongestName).split(noPartOfName, Qt::SkipEmptyParts).join(QLatin1Char('-'));
-    dialog->selectFile(!m_path.isEmpty() ? m_path : (name.isEmpty() ? QStringLiteral("lesson") : name) + QStringLiteral(".lab"));
-    connect(dialog, &QFileDialog::fileSelected, &m_draft, &LessonDraft::save);
-    dialog->open();
+    const QString proposal = !m_path.isEmpty() ? m_path : (name.isEmpty() ? QStringLiteral("lesson") : name) + QStringLiteral(".lab");
+    askWhereToSave(*this, tr("Save lesson as"), proposal, QStringLiteral("lab"), [this](const QString& path) { m_draft.save(path); });
 }
 
 void LessonRecorder::tell(const QString& sentence, bool isProblem) { showInLabel(*m_status, sentence, m_bench.appearance.theme().color(isProblem ? Ink::DownText : Ink::Text)); }

@@ -5,9 +5,10 @@
 #include "ui/text/whole_file.h"
 #include "ui/widgets/documents.h"
 #include "ui/widgets/lesson_menu.h"
+#include "ui/widgets/save_dialog.h"
 #include "ui/widgets/study_mode.h"
 
-#include <QFileDialog>
+#include <QDir>
 
 namespace zab {
 
@@ -66,12 +67,7 @@ void PlanMenus::follow(const Plan* plan) {
 }
 
 void PlanMenus::copyForChanging(const CourseLesson& lesson, const QString& task) {
-    auto* dialog = new QFileDialog(&m_window, tr("Save a copy of the lesson"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QStringLiteral("lab"));
-    dialog->selectFile(QFileInfo(lesson.path).fileName());
-    connect(dialog, &QFileDialog::fileSelected, this, [this, &lesson, task](const QString& path) {
+    askWhereToSave(m_window, tr("Save a copy of the lesson"), QFileInfo(lesson.path).fileName(), QStringLiteral("lab"), [this, &lesson, task](const QString& path) {
         QFile from(lesson.path);
         const QString shown = QDir::toNativeSeparators(path);
         const QString why = from.open(QIODevice::ReadOnly) ? writeWholeFile(path, "# " + task.toUtf8() + '\n' + from.readAll()) : from.errorString();
@@ -80,7 +76,6 @@ void PlanMenus::copyForChanging(const CourseLesson& lesson, const QString& task)
         else
             emit said(tr("Change %1 in a text editor, predict what happens, and open it with Ctrl+O.").arg(shown));
     });
-    dialog->open();
 }
 
 }  // namespace zab

@@ -10,12 +10,11 @@
 #include "ui/text/event_text.h"
 #include "ui/text/worksheet_file.h"
 #include "ui/widgets/appearance.h"
+#include "ui/widgets/save_dialog.h"
 
 #include <QAction>
 #include <QDir>
 #include <QFileDialog>
-#include <QMessageBox>
-#include <QPushButton>
 #include <QThread>
 
 namespace zab {
@@ -72,19 +71,7 @@ void WorksheetAction::choose() {
 
 void WorksheetAction::writeTo(const QString& path) {
     if (!isWorksheetName(path)) return emit failed(tr("The name of a worksheet ends in .pdf or .html."));
-    QStringList there;
-    for (const QString& file : {path, keyPathOf(path)})
-        if (QFileInfo::exists(file)) there << QFileInfo(file).fileName();
-    if (there.isEmpty()) return begin(path);
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), tr("Replace what is in this folder already: %1?").arg(listText(there)), QMessageBox::Yes | QMessageBox::Cancel, &m_window);
-    box->setTextFormat(Qt::PlainText);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->button(QMessageBox::Yes)->setText(tr("Replace"));
-    box->setDefaultButton(QMessageBox::Cancel);
-    connect(box, &QDialog::finished, this, [this, path](int answer) {
-        if (answer == QMessageBox::Yes) begin(path);
-    });
-    box->open();
+    askToReplace(m_window, {path, keyPathOf(path)}, [this, path] { begin(path); });
 }
 
 void WorksheetAction::begin(const QString& path) {

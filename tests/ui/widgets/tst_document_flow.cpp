@@ -114,6 +114,22 @@ private slots:
         QVERIFY(hasStar());
     }
 
+    void aNameWithADotGetsItsEndingAndAnEditorsChangeIsNotWrittenOver() {
+        const QTemporaryDir folder;
+        toTheQuestion();
+        m_window->files().save->trigger();
+        emit m_window->findChild<QFileDialog*>()->fileSelected(folder.filePath("week 3.2"));
+        QTRY_COMPARE(m_window->documents().path(), folder.filePath("week 3.2.lab"));
+        QFile file(m_window->documents().path());
+        QVERIFY(file.open(QIODevice::Append) && file.write("# mine\n") > 0 && file.flush() && file.setFileTime(QDateTime::currentDateTime().addSecs(5), QFile::FileModificationTime));
+        m_window->files().save->trigger();
+        answer(QMessageBox::Cancel);
+        QVERIFY(tests::contentOf(file.fileName()).endsWith("# mine\n"));
+        m_window->files().save->trigger();
+        answer(QMessageBox::Yes);
+        QTRY_VERIFY(tests::contentOf(file.fileName()).endsWith("end\n"));
+    }
+
     void aDamagedFileOpensUpToTheDamageAndIsNotWrittenOver() {
         giveALecture();
         const QTemporaryDir folder;
