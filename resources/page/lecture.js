@@ -109,17 +109,23 @@ const deeds = {
 };
 const keys = {ArrowRight: "on", " ": "on", ArrowLeft: "back", PageDown: "next-text", PageUp: "previous-text", Home: "first", End: "last"};
 
+// On a small screen nobody should pass a question, or what was wrong with an answer, unseen.
+function act(deed) {
+  const options = slides[at]?.querySelector(".options"), hidden = options ? options.getBoundingClientRect().bottom - button("on").getBoundingClientRect().top : 0;
+  const mustSee = deed === "on" || (deed === "next-text" && slides[at].classList.contains("question"));
+  if (mustSee && hidden > 0 && scrollY === 0) scrollBy(0, hidden + 16);
+  else deeds[deed]?.();
+}
+
 addEventListener("click", event => {
   const {do: deed, option} = event.target.closest("button")?.dataset ?? {};
-  const options = slides[at]?.querySelector(".options"), hidden = options ? options.getBoundingClientRect().bottom - button("on").getBoundingClientRect().top : 0;
   if (option) choose(Number(option));
-  else if (deed === "on" && hidden > 0 && scrollY === 0) scrollBy(0, hidden + 16);  // on a small screen nobody should pass a question unseen
-  else deeds[deed]?.();
+  else act(deed);
 });
 addEventListener("keydown", event => {
   if (!slides.length || event.ctrlKey || event.altKey || event.metaKey || (event.key === " " && event.target.closest("button, summary, a"))) return;
   if (/^[1-4]$/.test(event.key)) choose(event.key - 1);
-  else if (keys[event.key]) deeds[keys[event.key]]();
+  else if (keys[event.key]) act(keys[event.key]);
   else return;
   event.preventDefault();
 });
@@ -127,7 +133,7 @@ addEventListener("touchstart", event => { touched = event.touches.length === 1 ?
 addEventListener("touchend", event => {
   if (!touched || (window.visualViewport?.scale ?? 1) > 1.05) return;  // whoever has zoomed in moves the picture
   const x = event.changedTouches[0].clientX - touched.clientX, y = event.changedTouches[0].clientY - touched.clientY;
-  if (Math.abs(x) > 50 && Math.abs(x) > 2 * Math.abs(y)) deeds[x < 0 ? "on" : "back"]();
+  if (Math.abs(x) > 50 && Math.abs(x) > 2 * Math.abs(y)) act(x < 0 ? "on" : "back");
 });
 addEventListener("beforeprint", () => page.querySelectorAll(".faq, .answer details").forEach(each => { each.open = true; }));
 addEventListener("hashchange", () => followAddress(location.hash));

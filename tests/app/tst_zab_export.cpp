@@ -101,7 +101,7 @@ private slots:
 
     void badInputIsOneSentenceAndNothingIsLost() {
         const QString out = fileWith(m_folder, "mine", "kept.svg"), own = fileWith(m_folder, "servers 3\n");
-        for (const QStringList& words : {QStringList{lesson()}, {"--svg", out}, {"missing.lab", "--svg", out}, {lesson(), "--svg", out, "--at", "text99"}, {lesson(), "--svg", out, "--at", "soon"}, {lesson(), "--gif", out, "--at", "end..start"}, {lesson(), "--svg", out, "--size", "9x9"}, {"zab1:AAAA", "--svg", out}, {own, "--svg", own}, {lesson(), "--svg", m_folder.filePath("no/such.svg")}}) {
+        for (const QStringList& words : {QStringList{lesson()}, {"--svg", out}, {"missing.lab", "--svg", out}, {lesson(), "--svg", out, "--at", "text99"}, {lesson(), "--svg", out, "--at", "soon"}, {lesson(), "--gif", out, "--at", "end..start"}, {lesson(), "--svg", out, "--size", "9x9"}, {"zab1:AAAA", "--svg", out}, {own, "--svg", own}, {"--html", own, lesson()}, {lesson(), "--svg", m_folder.filePath("no/such.svg")}}) {
             const Called called = callZab(QStringList("export") + words);
             QVERIFY2(called.code == 2 && called.err.count('\n') == 1, qPrintable("build/zab export " + words.join(' ') + ": " + called.err));
         }
@@ -127,6 +127,11 @@ private slots:
         };
         QCOMPARE(outline(now + before), (QStringList{"# B", "> Tuesday", "## An earlier class: B", "> Monday"}));
         QCOMPARE(outline(now + future("2\n lesson\n kept", "A")), (QStringList{"# A lecture in 2 lessons", "## A", "## B", "> Tuesday"}));
+    }
+
+    void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {
+        const QByteArray told = exported(fileWith(m_folder, "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\n"), "markdown");
+        QVERIFY2(told.contains("crashes S5") && told.contains("has become the leader of epoch 2"), told);
     }
 
     void aDocumentThatWasChangedByHandSaysSoAndKeepsItsNotes() {
@@ -163,6 +168,7 @@ private slots:
         }
         press("Home"), press("PageDown");
         const QString question = says();
+        QVERIFY(phone.valueOf("document.querySelector('.page.shown .shown.question .options').getBoundingClientRect().bottom").toDouble() < 400);
         press("ArrowRight");
         QVERIFY(phone.valueOf("document.querySelector('.page.shown .step.shown .narrow').getBBox().width").toDouble() > 300);
         press("ArrowLeft");
@@ -170,7 +176,7 @@ private slots:
         phone.tap(".page.shown section.shown [data-option]");
         QVERIFY(comesToHave(phone, ".page.shown .answer.shown .chosen"));
         QVERIFY(phone.text(".page.shown .answer.shown .verdict.chosen").contains("you chose"));
-        QVERIFY(phone.valueOf("document.querySelector('.page.shown .answer.shown .verdict.chosen').getBoundingClientRect().bottom").toDouble() < 200);
+        QVERIFY(phone.valueOf("document.querySelector('.page.shown .answer.shown .verdict.chosen').getBoundingClientRect().bottom").toDouble() < 300);
         phone.tap(".page.shown [data-do=language]");
         QVERIFY(comesToHave(phone, ".page.shown:lang(zh)") && says().contains(QRegularExpression("\\p{Han}")));
         phone.tap(".page.shown [data-do=theme]");

@@ -2,6 +2,7 @@
 // A lecture's slides, and their words as Markdown.
 #include "ui/export/lecture.h"
 
+#include "ui/models/narration.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
@@ -14,6 +15,26 @@ namespace {
 
 bool isLesson(const Chapter& chapter) { return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson; }
 
+/// Where there are too many, commands and changes of phase come first: a load must not crowd out the new leader.
+std::vector<Batch> stepsOf(Reel& reel, Passage passage, bool& isWhole) {
+    bool isAll = true;
+    std::vector<Batch> steps = reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps, isAll);
+    if (isAll) return steps;
+    isWhole = false;
+    steps = reel.steps(passage, StepSize::Phase, Lecture::kMostSteps, isAll);
+    std::ranges::move(reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps - steps.size(), isAll), std::back_inserter(steps));
+    const auto stepOf = [](const Batch& still) { return still.view->step; };
+    std::ranges::sort(steps, {}, stepOf);
+    steps.erase(std::ranges::unique(steps, {}, stepOf).begin(), steps.end());
+    return steps;
+}
+
+/// Without a picture, what has happened says more than how things stand.
+QString newsOf(const Batch& still) {
+    const Event* milestone = narrationOf(still.trace).milestone;
+    return milestone ? milestoneSentence(*milestone, still.trace) : sentenceOf(still);
+}
+
 Chapter chapterOf(Reel& reel, Passage passage, bool& isWhole) {
     const std::vector<RunPlace> stops = reel.stops(passage);
     isWhole = isWhole && stops.back().step == passage.to.step;
@@ -21,7 +42,7 @@ Chapter chapterOf(Reel& reel, Passage passage, bool& isWhole) {
     for (std::size_t i = 0; i < stops.size(); ++i) {
         chapter.slides.push_back({reel.goTo(stops[i])});
         if (i + 1 == stops.size()) break;
-        for (Batch& still : reel.steps({stops[i], stops[i + 1]}, StepSize::Milestone, Lecture::kMostSteps, isWhole)) chapter.slides.push_back({std::move(still), true});
+        for (Batch& still : stepsOf(reel, {stops[i], stops[i + 1]}, isWhole)) chapter.slides.push_back({std::move(still), true});
     }
     return chapter;
 }
@@ -55,7 +76,7 @@ QString markdownOfOptions(const Batch& still, const Asking& asking) {
 QString markdownOfStop(const Batch& still) {
     const std::optional<Asking>& asking = still.progress.asking;
     const QString sentence = asMarkdownText(sentenceOf(still)), note = asMarkdownText(noteOf(still));
-    QString out = still.progress.asks ? QStringLiteral("### %1\n\n").arg(sentence) : sentence + QLatin1String("\n\n");
+    QString out = sentence.isEmpty() ? QString() : QLatin1String(still.progress.asks ? "### " : "") + sentence + QLatin1String("\n\n");
     if (asking && asking->stage != Asking::Stage::Playing) out += markdownOfOptions(still, *asking);
     return note.isEmpty() ? out : out + QStringLiteral("> %1\n\n").arg(note);
 }
@@ -103,7 +124,7 @@ QByteArray markdownOf(const Lecture& lecture) {
         if (!branch.note.empty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
         QString last;
         for (const auto& [still, isStep] : chapter.slides) {
-            const QString sentence = sentenceOf(still);
+            const QString sentence = isStep ? newsOf(still) : sentenceOf(still);
             if (!isStep && !out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
             if (!isStep) out += markdownOfStop(still);
             else if (sentence != last) out += QStringLiteral("- `%1` %2\n").arg(timeText(still.view->now), asMarkdownText(sentence));

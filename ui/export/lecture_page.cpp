@@ -122,9 +122,10 @@ private:
         const std::optional<Asking>& asking = still.progress.asking;
         const bool isRevealed = asking && asking->stage == Asking::Stage::Revealed, isOpen = asking && asking->stage == Asking::Stage::Open;
         QStringList inWords;
-        QString words = (isRevealed ? verdictsMarkup(*asking->question) : QString()) + webElement("p", sentenceOf(still), webClass("says"));
+        QString words = webElement("p", sentenceOf(still), webClass("says"));
         const QString picture = figure(slide, inWords);
-        if (asking && !isOpen) words += webElement("p", ExportText::tr("The question was: %1").arg(lessonText(asking->question->text)), webClass("asked"));
+        const QString asked = asking && !isOpen ? webElement("p", ExportText::tr("The question was: %1").arg(lessonText(asking->question->text)), webClass("asked")) : QString();
+        words = isRevealed ? asked + verdictsMarkup(*asking->question) + words : words + asked;
         if (!slide.isStep && !noteOf(still).isEmpty()) words += webElement("p", noteOf(still), webClass("note"));
         if (asking && (isOpen || isRevealed)) words += optionsMarkup(still, *asking->question, isRevealed);
         if (!slide.isStep) words += webDetails(ExportText::tr("The picture in words"), webList("ul", inWords), "in-words");

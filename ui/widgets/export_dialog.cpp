@@ -52,7 +52,7 @@ ExportDialog::ExportDialog(const Progress& progress, QWidget& window) : QDialog(
     m_kinds->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
     m_meaning->setWordWrap(true);
     m_meaning->setAlignment(Qt::AlignTop);
-    m_meaning->setMinimumHeight(3 * fontMetrics().lineSpacing());
+    m_meaning->setMinimumHeight(5 * fontMetrics().lineSpacing());
     m_formats->setObjectName(QStringLiteral("format"));
     m_from->setObjectName(QStringLiteral("from"));
     m_to->setObjectName(QStringLiteral("to"));
@@ -96,7 +96,8 @@ void ExportDialog::fillMoments(const Progress& progress) {
 
 void ExportDialog::showKind() {
     const ExportKind& kind = kExportKinds[std::max(0, m_kinds->currentRow())];
-    m_meaning->setText(tr(kind.meaning));
+    const bool isOfLecture = &kind == &kExportKinds[0] || QLatin1String(kind.formats) == QLatin1String("markdown");
+    m_meaning->setText(isOfLecture ? tr(kind.meaning) + QLatin1Char('\n') + tr("Of the lessons before this one it has those in which you have voted or marked a moment (M).") : tr(kind.meaning));
     m_formats->clear();
     for (const QByteArray& option : QByteArray(kind.formats).split(' ')) {
         const auto* format = std::ranges::find_if(kExportFormats, [&](const ExportFormat& f) { return option == f.option; });
