@@ -3315,10 +3315,6 @@
         <translation>现在启动 %1。哪台服务器会成为 leader？</translation>
     </message>
     <message>
-        <source>The leader %1 crashes. Which server will lead next?</source>
-        <translation>leader %1 崩溃。接下来哪台服务器会成为 leader？</translation>
-    </message>
-    <message>
         <source>Which voters reach each other, and are they enough? Then compare their epochs and the ends of their logs.</source>
         <translation>哪些投票者彼此连得上？数量够吗？再比较它们的 epoch 和日志末尾。</translation>
     </message>
@@ -3381,10 +3377,6 @@
     <message>
         <source>%1 beats %2: in the same epoch its zxid %3 is newer than %4.</source>
         <translation>%1 胜过 %2：epoch 相同，而它的 zxid %3 比 %4 新。</translation>
-    </message>
-    <message>
-        <source>%1 beats %2 by its larger id, but only because epoch %3 and zxid %4 are equal.</source>
-        <translation>%1 凭更大的 id 胜过 %2，但这只是因为 epoch %3 和 zxid %4 都相同。</translation>
     </message>
     <message>
         <source>%1 beats %2 by its id alone: the rule that compares histories is switched off.</source>
@@ -3965,6 +3957,14 @@
     <message>
         <source>nothing may follow the line &apos;end&apos;</source>
         <translation>“end”这一行之后不能再有内容</translation>
+    </message>
+    <message>
+        <source>Next the leader %1 crashes. Which server will lead?</source>
+        <translation>接下来 leader %1 崩溃，谁会当选？</translation>
+    </message>
+    <message>
+        <source>%1 beats %2 by its larger id, but only because both have epoch %3 and zxid %4.</source>
+        <translation>%1 凭更大的 id 胜过 %2，但这只是因为两者都是 epoch %3、zxid %4。</translation>
     </message>
 </context>
 <context>
@@ -5108,6 +5108,14 @@
     <message>
         <source>It is not a regular file</source>
         <translation>它不是普通文件</translation>
+    </message>
+    <message>
+        <source>Replace what is in this folder already: %1?</source>
+        <translation>要替换这个文件夹中已有的 %1 吗？</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
     </message>
 </context>
 <context>
@@ -7185,10 +7193,6 @@
         <translation>现在 leader 的磁盘也一样慢。接下来 C1 创建 /b。S2 的 ACK 一到，写入就提交了吗？</translation>
     </message>
     <message>
-        <source>No. The leader counts itself only when its own disk has the write. ACKs: 1 so far, 2 needed.</source>
-        <translation>没有。leader 要等自己落盘，才把自己算进去。ACK：已有 1 个，需要 2 个。</translation>
-    </message>
-    <message>
         <source>After 2 seconds a second disk had the write, and C1 got its answer. A write is safe when a quorum of disks has it.</source>
         <translation>2 秒后第二块磁盘写完，C1 才得到应答。过半磁盘写完，写入才算安全。</translation>
     </message>
@@ -7305,26 +7309,6 @@
         <translation>S1 和 S2 有 10 秒没收到 leader 的消息，于是选出了 S2。S3 仍以为自己是 leader。</translation>
     </message>
     <message>
-        <source>Next C1 creates /left through S3, and C2 creates /right through S1. Which of the writes will be committed?</source>
-        <translation>接下来 C1 通过 S3 创建 /left，C2 通过 S1 创建 /right。哪些写入会被提交？</translation>
-    </message>
-    <message>
-        <source>Only /right. A leader commits nothing without a quorum, and S3 reaches only one disk: its own.</source>
-        <translation>只有 /right。没有过半确认，leader 什么也提交不了，而 S3 只能写自己这一块磁盘。</translation>
-    </message>
-    <message>
-        <source>S3 has finally noticed that it has no quorum, and has stepped down. Its log holds /left, which nobody else has.</source>
-        <translation>S3 终于发现自己没有过半支持，于是退位。它的事务日志里有 /left，别的服务器都没有。</translation>
-    </message>
-    <message>
-        <source>Next the network heals. S3 has the largest id and a write of its own. What becomes of /left?</source>
-        <translation>接下来网络恢复。S3 的 myid 最大，还有一次独有的写入。/left 会怎样？</translation>
-    </message>
-    <message>
-        <source>/left is gone: S3 follows S2 and has taken over its history. The write was never committed, so C1 was promised nothing.</source>
-        <translation>/left 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
-    </message>
-    <message>
         <source>The protocol makes two promises: what was committed is never lost, and what was discarded never comes back.</source>
         <translation>协议有两条保证：已提交的不会丢失，已丢弃的不会再出现。</translation>
     </message>
@@ -7365,16 +7349,8 @@
         <translation>C2 见过 1.5。接下来它转连 S1，而 S1 只到 1.4。S1 会接受 C2 吗？</translation>
     </message>
     <message>
-        <source>No, S1 has closed the connection. C2 has seen newer data, and at S1 it would see the price go back to 10.</source>
-        <translation>不会，S1 关闭了连接。C2 见过的 zxid 比 S1 的大，在 S1 上它会看到价格退回 10。</translation>
-    </message>
-    <message>
         <source>C3 has seen only 1.4. Next it moves to S2, which is at 1.5. Will S2 accept C3?</source>
         <translation>C3 只见过 1.4。接下来它转连 S2，而 S2 已到 1.5。S2 会接受 C3 吗？</translation>
-    </message>
-    <message>
-        <source>Yes. Seeing newer data is not a step back. A server refuses a client that is ahead, not one that is behind.</source>
-        <translation>会。看到较新的数据不是倒退。服务器拒绝的是 zxid 比自己大的客户端，而不是比自己小的。</translation>
     </message>
     <message>
         <source>C2 has found a server in its list that has 1.5, and has read 20 again.</source>
@@ -7389,16 +7365,8 @@
         <translation>C1 有一个超时时间为 6 秒的会话，还有一个临时节点 /here：会话在，它就在。</translation>
     </message>
     <message>
-        <source>Yes. A write created the session, so the other servers know it. C1 has moved to one of them, in the same session.</source>
-        <translation>还在。会话是通过一次写入建立的，其他服务器也知道它。C1 已转连另一台，会话不变。</translation>
-    </message>
-    <message>
         <source>Next C1 itself crashes, and its connection closes. Is /here still there 3 seconds later?</source>
         <translation>接下来 C1 自己崩溃，连接随之关闭。3 秒后 /here 还在吗？</translation>
-    </message>
-    <message>
-        <source>Yes. No server can know whether a silent client will come back, so the leader waits for the whole timeout.</source>
-        <translation>还在。服务器无法知道失联的客户端会不会回来，所以 leader 要等满整个超时时间。</translation>
     </message>
     <message>
         <source>The timeout has passed, and the leader S2 has closed the session with a write. /here is gone at S2, but not yet at S1.</source>
@@ -7421,10 +7389,6 @@
         <translation>C2 暂时什么也不做。接下来 C1 删除 /price，C2 会收到通知吗？</translation>
     </message>
     <message>
-        <source>No. The first event has used the watch up, at the server and in the client.</source>
-        <translation>不会。第一个事件之后监听就失效了，服务器和客户端两边都是如此。</translation>
-    </message>
-    <message>
         <source>C2 set a new watch with exists, and has heard that /price was created. Three reads set watches: getData, exists, getChildren.</source>
         <translation>C2 用 exists 重新注册监听，得知 /price 已被创建。三种读请求能注册监听：getData、exists、getChildren。</translation>
     </message>
@@ -7439,10 +7403,6 @@
     <message>
         <source>Next the main thread of C1 reads /b. Does it get an answer while the callback still runs?</source>
         <translation>接下来 C1 的主线程读取 /b。回调还没结束，它能得到应答吗？</translation>
-    </message>
-    <message>
-        <source>Yes, the SendThread is free. C1 has the new value of /b, although its watcher has not been called for /b yet.</source>
-        <translation>能，SendThread 是空闲的。C1 已读到 /b 的新值，而 /b 的 Watcher 还没有被回调。</translation>
     </message>
     <message>
         <source>The first callback has ended, and the one for /b has begun, 5 seconds late. Leave slow work to another thread.</source>
@@ -8121,10 +8081,6 @@
         <translation>S3 把第一个 ACK 当成 NEWLEADER 的 ACK，发现 zxid 不对，不算数。于是过半服务器在运行，却没有 leader 正式就任，C1 也找不到服务器。leaderElected 被违反。这会持续多久？</translation>
     </message>
     <message>
-        <source>No. Three disks have acknowledged the write: committed. The leader does not wait for the other two.</source>
-        <translation>不会。三块磁盘已确认，写入提交。leader 不等另外两块。</translation>
-    </message>
-    <message>
         <source>Next C1 creates /app. Will the leader wait for all five ACKs before it commits?</source>
         <translation>接下来 C1 创建 /app。leader 会等齐五个 ACK 才提交吗？</translation>
     </message>
@@ -8407,10 +8363,6 @@
     <message>
         <source>Every newcomer starts a new election.</source>
         <translation>每来一台新服务器，就要重新选举。</translation>
-    </message>
-    <message>
-        <source>S2 has just crashed, and only that starts a new election</source>
-        <translation>S2 刚刚崩溃，这才会引起重新选举</translation>
     </message>
     <message>
         <source>S3 will ask the others for their votes. Are they still LOOKING?</source>
@@ -8697,10 +8649,6 @@
         <translation>指出被切断的链路。有人以为保证顺序就得等所有人：让他们留意发给 S1 的数据包。</translation>
     </message>
     <message>
-        <source>Yes. S2 and S3 are a quorum: all three writes are committed. The packets for S1 wait, in their order.</source>
-        <translation>能。S2 和 S3 已过半：三次写入都已提交。发给 S1 的数据包按顺序排队等待。</translation>
-    </message>
-    <message>
         <source>Less than 0.1 seconds</source>
         <translation>不到 0.1 秒</translation>
     </message>
@@ -8845,10 +8793,6 @@
         <translation>指出被切断的链路，以及唯一有 /cola 的那份日志。有了比萨的先例，很多人会说保留。</translation>
     </message>
     <message>
-        <source>Only /right</source>
-        <translation>只有 /right</translation>
-    </message>
-    <message>
         <source>Both writes</source>
         <translation>两次写入都提交</translation>
     </message>
@@ -8885,10 +8829,6 @@
         <translation>写进磁盘的就不会丢。</translation>
     </message>
     <message>
-        <source>C1 sends /left again, and it becomes a new write of epoch 2</source>
-        <translation>C1 重新发送 /left，它成为 epoch 2 里的一次新写入</translation>
-    </message>
-    <message>
         <source>Only S3 still has it</source>
         <translation>只有 S3 还留着它</translation>
     </message>
@@ -8897,20 +8837,12 @@
         <translation>回来的服务器只需补上缺的部分。</translation>
     </message>
     <message>
-        <source>a rule is off, so S3 keeps what its leader lacks, and /right was never written</source>
-        <translation>关掉一条规则，S3 保留 leader 没有的事务，而且没有写过 /right</translation>
-    </message>
-    <message>
         <source>No server has it</source>
         <translation>哪台都没有它</translation>
     </message>
     <message>
         <source>Was C1 ever told OK? And whose history counts when S3 joins the others?</source>
         <translation>C1 收到过 OK 吗？S3 重新加入时，以谁的历史为准？</translation>
-    </message>
-    <message>
-        <source>Point at /left in the log of S3. Many expect a merge, as in Git: ask where /left would go in the order of the writes.</source>
-        <translation>指出 S3 日志里的 /left。很多人以为会像 Git 那样合并：问问他们，/left 该排在写入顺序的哪个位置？</translation>
     </message>
     <message>
         <source>Here a snapshot (SNAP) has replaced the tree of S3. Without a write in epoch 2, TRUNC would have cut its log instead.</source>
@@ -8979,10 +8911,6 @@
     <message>
         <source>Neither client</source>
         <translation>两个都读不到</translation>
-    </message>
-    <message>
-        <source>A sync returns at once, so the next read is still old.</source>
-        <translation>sync 是异步的，紧接着读到的还是旧值。</translation>
     </message>
     <message>
         <source>C2 sends no sync</source>
@@ -9087,10 +9015,6 @@
     <message>
         <source>Point at how long C1 has been silent. Expect no, since the server sees the connection close. Ask what that means for a lock.</source>
         <translation>指出 C1 已经多久没有消息。很多人会说不在，因为服务器看到连接关了。再问：这对分布式锁意味着什么？</translation>
-    </message>
-    <message>
-        <source>Now S1 has applied that write, too. /here outlived C1 by the timeout, and each server deleted it in its own time.</source>
-        <translation>现在 S1 也应用了这次写入。C1 崩溃后，/here 一直留到超时；各台服务器删除它的时刻也有先后。</translation>
     </message>
     <message>
         <source>A watch has three steps: a client registers it, the server triggers it, and the client calls its watcher.</source>
@@ -9237,10 +9161,6 @@
         <translation>指出排在中间的 C3。问问选“是”的人：那一刻 C2 在做什么？</translation>
     </message>
     <message>
-        <source>No. C4 has read the children again, and now waits for C2. Only the lowest number has the lock.</source>
-        <translation>不持有。C4 重新读取了子节点，改为监听 C2 的节点。只有编号最小的才持有锁。</translation>
-    </message>
-    <message>
         <source>Only C1 thinks so</source>
         <translation>只有 C1 这样认为</translation>
     </message>
@@ -9381,10 +9301,6 @@
         <translation>超时是客户端提出的。由谁决定？</translation>
     </message>
     <message>
-        <source>Yes. The server grants at least 2 ticks, so the timeout of C1 is 4 seconds, not 1.</source>
-        <translation>还在。服务器至少给 2 个 tick，所以 C1 的超时是 4 秒，而不是 1 秒。</translation>
-    </message>
-    <message>
         <source>Now /short is gone. The leader ends sessions only once a tick, so that can take a tick longer than the timeout.</source>
         <translation>现在 /short 消失了。leader 每个 tick 才清理一次会话，所以可能比超时再晚一个 tick。</translation>
     </message>
@@ -9403,10 +9319,6 @@
     <message>
         <source>The server has a lower limit. Might it have an upper one?</source>
         <translation>服务器有下限。会不会也有上限？</translation>
-    </message>
-    <message>
-        <source>No. The server grants at most 20 ticks, here 40 seconds. minSessionTimeout and maxSessionTimeout set the limits.</source>
-        <translation>不在了。服务器最多给 20 个 tick，这里是 40 秒。上下限由 minSessionTimeout 和 maxSessionTimeout 设定。</translation>
     </message>
     <message>
         <source>The holder of a lock crashes: is the lock free at once?</source>
@@ -9435,10 +9347,6 @@
     <message>
         <source>Can a server tell a client that has crashed from one that is about to come back?</source>
         <translation>服务器分得清客户端是崩溃了，还是马上就会回来吗？</translation>
-    </message>
-    <message>
-        <source>No. The znode of C1 stays as long as its session, and the leader waits for the whole timeout.</source>
-        <translation>没有。只要 C1 的会话还在，它的 znode 就在，而 leader 要等满整个超时。</translation>
     </message>
     <message>
         <source>The session of C1 has expired, its znode is gone, and C2 has the lock. A crash costs the others a session timeout.</source>
@@ -9545,10 +9453,6 @@
         <translation>S3 能知道另外两台是崩溃了，还是撇开它继续工作吗？</translation>
     </message>
     <message>
-        <source>CONNECTIONLOSS. S3 has all the data, but one of three is no quorum: it serves nobody, not even reads.</source>
-        <translation>CONNECTIONLOSS。S3 有全部数据，但三台中的一台未过半：它不再提供服务，连读也不行。</translation>
-    </message>
-    <message>
         <source>S1 is back, and two servers serve again. More than half must run: three can lose one, five can lose two.</source>
         <translation>S1 回来了，两台服务器恢复了服务。必须有过半在运行：三台可以坏一台，五台可以坏两台。</translation>
     </message>
@@ -9577,10 +9481,6 @@
         <translation>如果连接立刻关闭，S1 和 S2 还需要等什么？</translation>
     </message>
     <message>
-        <source>Yes, S2 leads. S1 and S2 saw their connections close, and the election took less than a second.</source>
-        <translation>会，S2 已经当选。S1 和 S2 发现连接关闭，选举用了不到 1 秒。</translation>
-    </message>
-    <message>
         <source>S3 is back and follows S2.</source>
         <translation>S3 回来了，跟随 S2。</translation>
     </message>
@@ -9607,10 +9507,6 @@
     <message>
         <source>How can a follower tell a frozen leader from a slow one?</source>
         <translation>follower 怎么区分 leader 是被冻结了，还是只是慢？</translation>
-    </message>
-    <message>
-        <source>No. S1 and S3 hear nothing, but they wait for syncLimit ticks before they give up: 10 seconds.</source>
-        <translation>不会。S1 和 S3 收不到任何消息，但要等满 syncLimit 个 tick，也就是 10 秒，才会放弃。</translation>
     </message>
     <message>
         <source>S3 leads now. The election was as quick as before: what took long was to notice that the leader was gone.</source>
@@ -9645,10 +9541,6 @@
         <translation>/shop 是哪个会话创建的？</translation>
     </message>
     <message>
-        <source>No. /shop belonged to the session of C1, and went when that expired. Writing to a znode does not change its owner.</source>
-        <translation>不在了。/shop 属于 C1 的会话，会话过期时就被删除了。写入数据不会改变 znode 的所有者。</translation>
-    </message>
-    <message>
         <source>C2 has created a /shop of its own, and this one stays. After a restart, delete the old znode and create your own.</source>
         <translation>C2 创建了自己的 /shop，这一个会一直在。重启之后，应当删除旧的 znode，再创建自己的。</translation>
     </message>
@@ -9675,10 +9567,6 @@
     <message>
         <source>What does C2 need for a call, and where does it have that from?</source>
         <translation>C2 发起调用需要什么？它是从哪里得到的？</translation>
-    </message>
-    <message>
-        <source>Yes. ZooKeeper did not answer, but C2 took the address from its copy, and called the shop directly.</source>
-        <translation>能。ZooKeeper 没有应答，但 C2 从缓存里取出地址，直接调用了商店。</translation>
     </message>
     <message>
         <source>Now the shop has crashed, and C2 has called it in vain. Until ZooKeeper is back, nobody brings the copy up to date.</source>
@@ -9897,10 +9785,6 @@
         <translation>只要十几毫秒</translation>
     </message>
     <message>
-        <source>One: the leader&apos;s. A follower has the write only in its log until COMMIT arrives.</source>
-        <translation>一棵：leader 的。在 COMMIT 到达之前，这次写入只在 follower 的日志里。</translation>
-    </message>
-    <message>
         <source>A real leader queues COMMIT first and applies in another thread, so there even its own tree may be a moment late.</source>
         <translation>真实的 leader 先把 COMMIT 放入队列，再在另一个线程里应用，所以连它自己的数据树也可能稍晚一点。</translation>
     </message>
@@ -9926,7 +9810,7 @@
     </message>
     <message>
         <source>The server in both quorums never votes for a history older than its own. So a new leader already has every committed write.</source>
-        <translation>同属两批过半服务器的那一台，不会投给比自己旧的历史。所以新 leader 已经有全部已提交的写入。</translation>
+        <translation>既参与了提交、又参与了选举的那一台，不会投给比自己旧的历史。所以新 leader 已经有全部已提交的写入。</translation>
     </message>
     <message>
         <source>Write 1.4 has set the price to 10. Each client keeps the largest zxid it has seen. The leader&apos;s packets take 400 ms to S1.</source>
@@ -10017,10 +9901,6 @@
         <translation>两个机房：无论哪个出故障，ZooKeeper 都能继续服务吗？</translation>
     </message>
     <message>
-        <source>Nobody. S4 and S5 have only 2 votes, 3 needed. They might even lack writes that the other three have committed.</source>
-        <translation>没有 leader。S4 和 S5 只有 2 票，需要 3 票。它们甚至可能缺少另外三台已提交的写入。</translation>
-    </message>
-    <message>
         <source>S3 is back, and there is a leader. Spread over three data centres (two, two, one), five servers survive the loss of any one.</source>
         <translation>S3 回来了，又有了 leader。五台服务器按两台、两台、一台分到三个机房，任何一个机房出故障都不怕。</translation>
     </message>
@@ -10043,10 +9923,6 @@
     <message>
         <source>For /price and /job</source>
         <translation>/price 和 /job 的都有</translation>
-    </message>
-    <message>
-        <source>Only for /price. C1 sent its watches again, and the server looked at its tree: a newer price, and no trace of /job.</source>
-        <translation>只有 /price 的。C1 重新发送了监听，服务器查看自己的数据树：价格更新了，而 /job 没留下任何痕迹。</translation>
     </message>
     <message>
         <source>S1 has crashed, and both commit as fast as before. Among five voters this write would wait for a distant ACK.</source>
@@ -10109,12 +9985,8 @@
         <translation>指向 shop1：它还在运行，刚为 C2 提供过服务。leader 分不清客户端是被隔开了，还是崩溃了。</translation>
     </message>
     <message>
-        <source>That is CAP: in a partition (P), ZooKeeper stays consistent (C) and its minority stops. Eureka stays available (A).</source>
-        <translation>这就是 CAP：网络分区（P）时，ZooKeeper 保持一致（C），少数派停止服务；Eureka 保持可用（A）。</translation>
-    </message>
-    <message>
         <source>The partition has healed, and both agree again. To find a shop, an old list is better than none; for a lock it is not.</source>
-        <translation>网络分区已恢复，两者又一致了。找商店时，旧列表好过没有；对锁来说则不然。</translation>
+        <translation>网络分区已恢复，两者又一致了。对服务发现来说，旧列表总比没有好；对锁来说则不然。</translation>
     </message>
     <message>
         <source>Next C1 releases the lock. How many clients read the list again?</source>
@@ -10149,16 +10021,156 @@
         <translation>C1 仍在运行，但连不上 leader。接下来 C4 在 leader 一侧查找。shop1 从 ZooKeeper 的列表里消失了吗？</translation>
     </message>
     <message>
-        <source>Yes. The session of C1 has expired, and the znode of shop1 went with it. Eureka still names both shops.</source>
-        <translation>是的。C1 的会话已过期，shop1 的节点随之被删除。Eureka 仍然列出两家商店。</translation>
-    </message>
-    <message>
         <source>Be fair: a ZooKeeper client can keep a copy, too, as Curator does. Then it has an answer, and may be just as wrong.</source>
         <translation>公平地说：ZooKeeper 的客户端也可以像 Curator 那样缓存列表。那样它也有答案，也同样可能出错。</translation>
     </message>
     <message>
         <source>Let the class read the four numbers aloud. Those who know notifyAll say all: ask what a thousand clients would do then.</source>
         <translation>让同学们念出四个编号。熟悉 notifyAll 的人会选“全都读”：问问他们，如果有一千个客户端会怎样。</translation>
+    </message>
+    <message>
+        <source>Three disks have acknowledged the write: committed. The leader does not wait for the other two.</source>
+        <translation>三块磁盘已确认，写入提交。leader 不等另外两块。</translation>
+    </message>
+    <message>
+        <source>S2 has just crashed, and losing the leader starts an election</source>
+        <translation>S2 刚刚崩溃，失去 leader 才会引起重新选举</translation>
+    </message>
+    <message>
+        <source>Not committed yet. The leader counts itself only when its own disk has the write. ACKs: 1 so far, 2 needed.</source>
+        <translation>还没有提交。leader 要等自己落盘，才把自己算进去。ACK：已有 1 个，需要 2 个。</translation>
+    </message>
+    <message>
+        <source>Only the leader&apos;s tree has it. A follower has the write only in its log until COMMIT arrives.</source>
+        <translation>只有 leader 的树里有。在 COMMIT 到达之前，这次写入只在 follower 的日志里。</translation>
+    </message>
+    <message>
+        <source>All three writes are committed without S1: S2 and S3 are a quorum. The packets for S1 wait, in their order.</source>
+        <translation>没有 S1，三次写入也都已提交：S2 和 S3 已过半。发给 S1 的数据包按顺序排队等待。</translation>
+    </message>
+    <message>
+        <source>Next C1 creates /tea through S3, and C2 creates /milk through S1. Which of the writes will be committed?</source>
+        <translation>接下来 C1 通过 S3 创建 /tea，C2 通过 S1 创建 /milk。哪些写入会被提交？</translation>
+    </message>
+    <message>
+        <source>Only /milk</source>
+        <translation>只有 /milk</translation>
+    </message>
+    <message>
+        <source>Only /milk. A leader commits nothing without a quorum, and S3 reaches only one disk: its own.</source>
+        <translation>只有 /milk。没有过半确认，leader 什么也提交不了，而 S3 只能写自己这一块磁盘。</translation>
+    </message>
+    <message>
+        <source>S3 has no quorum, and has finally stepped down. It has read /tea from its log into its tree, but serves it to nobody.</source>
+        <translation>S3 不再过半，终于退位了。它把日志里的 /tea 读进了自己的树，但不向任何客户端提供。</translation>
+    </message>
+    <message>
+        <source>Next the network heals. S3 has the largest id and a write of its own. What becomes of /tea?</source>
+        <translation>接下来网络恢复。S3 的 myid 最大，还有一次独有的写入。/tea 会怎样？</translation>
+    </message>
+    <message>
+        <source>C1 sends /tea again, and it becomes a new write of epoch 2</source>
+        <translation>C1 重新发送 /tea，它成为 epoch 2 里的一次新写入</translation>
+    </message>
+    <message>
+        <source>a rule is off, so S3 keeps what its leader lacks, and /milk was never written</source>
+        <translation>关掉一条规则，S3 保留 leader 没有的事务，而且没有写过 /milk</translation>
+    </message>
+    <message>
+        <source>Point at /tea in the log of S3. Many expect a merge, as in Git: ask where /tea would go in the order of the writes.</source>
+        <translation>指出 S3 日志里的 /tea。很多人以为会像 Git 那样合并：问问他们，/tea 该排在写入顺序的哪个位置？</translation>
+    </message>
+    <message>
+        <source>/tea is gone: S3 follows S2 and has taken over its history. The write was never committed, so C1 was promised nothing.</source>
+        <translation>/tea 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
+    </message>
+    <message>
+        <source>A read does not wait for the sync before it.</source>
+        <translation>读不会等待它前面的 sync。</translation>
+    </message>
+    <message>
+        <source>S1 has refused C2. C2 has seen newer data, and at S1 it would see the price go back to 10.</source>
+        <translation>S1 拒绝了 C2。C2 见过的 zxid 比 S1 的大，在 S1 上它会看到价格退回 10。</translation>
+    </message>
+    <message>
+        <source>S2 has accepted C3: newer data is no step back. A server refuses a client that is ahead, not one that is behind.</source>
+        <translation>S2 接受了 C3：看到较新的数据不是倒退。服务器拒绝的是 zxid 比自己大的客户端，而不是比自己小的。</translation>
+    </message>
+    <message>
+        <source>/here stays. A write created the session, so the other servers know it. C1 has moved to one of them, in the same session.</source>
+        <translation>/here 还在。会话是通过一次写入建立的，其他服务器也知道它。C1 已转连另一台，会话不变。</translation>
+    </message>
+    <message>
+        <source>/here is still there. No server can know whether a silent client will come back, so the leader waits for the whole timeout.</source>
+        <translation>/here 还在。服务器无法知道失联的客户端会不会回来，所以 leader 要等满整个超时时间。</translation>
+    </message>
+    <message>
+        <source>Now S1 has applied that write, too. /here outlived C1 by about the timeout, and each server deleted it in its own time.</source>
+        <translation>现在 S1 也应用了这次写入。C1 崩溃后，/here 一直留到超时；各台服务器删除它的时刻也有先后。</translation>
+    </message>
+    <message>
+        <source>C2 is not notified. The first event has used the watch up, at the server and in the client.</source>
+        <translation>C2 收不到通知。第一个事件之后监听就失效了，服务器和客户端两边都是如此。</translation>
+    </message>
+    <message>
+        <source>The SendThread is free, so C1 has the new value of /b, although its watcher has not been called for /b yet.</source>
+        <translation>SendThread 是空闲的，所以 C1 已读到 /b 的新值，而 /b 的 Watcher 还没有被回调。</translation>
+    </message>
+    <message>
+        <source>C4 still waits. It has read the children again, and now watches C2. Only the lowest number has the lock.</source>
+        <translation>C4 还要等。它重新读取了子节点，改为监听 C2 的节点。只有编号最小的才持有锁。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper has dropped shop1: the session of C1 has expired, and its znode went with it. Eureka still names both shops.</source>
+        <translation>ZooKeeper 已去掉 shop1：C1 的会话已过期，它的节点随之被删除。Eureka 仍然列出两家商店。</translation>
+    </message>
+    <message>
+        <source>That is CAP: in a partition ZooKeeper keeps its writes consistent, and its minority soon stops (CP). Eureka goes on (AP).</source>
+        <translation>这就是 CAP：网络分区时，ZooKeeper 保证写入一致，少数派很快停止服务（CP）；Eureka 继续应答（AP）。</translation>
+    </message>
+    <message>
+        <source>/short is still there. The server grants at least 2 ticks, so the timeout of C1 is 4 seconds, not 1.</source>
+        <translation>/short 还在。服务器至少给 2 个 tick，所以 C1 的超时是 4 秒，而不是 1 秒。</translation>
+    </message>
+    <message>
+        <source>/long is gone. The server grants at most 20 ticks, here 40 seconds. minSessionTimeout and maxSessionTimeout set the limits.</source>
+        <translation>/long 不在了。服务器最多给 20 个 tick，这里是 40 秒。上下限由 minSessionTimeout 和 maxSessionTimeout 设定。</translation>
+    </message>
+    <message>
+        <source>C2 still waits. The znode of C1 stays as long as its session, and the leader waits for the whole timeout.</source>
+        <translation>C2 还在等。只要 C1 的会话还在，它的 znode 就在，而 leader 要等满整个超时。</translation>
+    </message>
+    <message>
+        <source>CONNECTIONLOSS. S3 has all the data, but one of three is no quorum: by default it serves nobody, not even reads.</source>
+        <translation>CONNECTIONLOSS。S3 有全部数据，但三台中的一台未过半：默认情况下它不再提供服务，连读也不行。</translation>
+    </message>
+    <message>
+        <source>S2 leads. S1 and S2 saw their connections close, and the election took less than a second.</source>
+        <translation>S2 已经当选。S1 和 S2 发现连接关闭，选举用了不到 1 秒。</translation>
+    </message>
+    <message>
+        <source>There is no new leader yet. S1 and S3 hear nothing, but they wait for syncLimit ticks before they give up: 10 seconds.</source>
+        <translation>还没有新 leader。S1 和 S3 收不到任何消息，但要等满 syncLimit 个 tick，也就是 10 秒，才会放弃。</translation>
+    </message>
+    <message>
+        <source>/shop is gone: it belonged to the session of C1, which has expired. Writing to a znode does not change its owner.</source>
+        <translation>/shop 不在了：它属于 C1 的会话，而这个会话已过期。写入数据不会改变 znode 的所有者。</translation>
+    </message>
+    <message>
+        <source>C2 has reached a shop. ZooKeeper did not answer, but C2 took the address from its copy, and called the shop directly.</source>
+        <translation>C2 调用到了商店。ZooKeeper 没有应答，但 C2 从缓存里取出地址，直接调用了商店。</translation>
+    </message>
+    <message>
+        <source>Nobody leads. S4 and S5 have only 2 votes, 3 needed. For all they know, the other three go on without them.</source>
+        <translation>没有 leader。S4 和 S5 只有 2 票，需要 3 票。它们无法排除另外三台还在继续工作。</translation>
+    </message>
+    <message>
+        <source>Only for /price. A Java client sends its watches again, and the server looks at its tree: a newer price, no trace of /job.</source>
+        <translation>只有 /price 的通知。Java 客户端会重新发送监听，服务器查看自己的树：价格更新了，/job 则没有任何痕迹。</translation>
+    </message>
+    <message>
+        <source>That is the protocol. Releases have had bugs in just this recovery: search for ZOOKEEPER-4643 with Ctrl+F.</source>
+        <translation>这是协议的保证。实际的版本恰恰在这种恢复过程中出过缺陷：可以按 Ctrl+F 搜索 ZOOKEEPER-4643。</translation>
     </message>
 </context>
 <context>
@@ -10274,6 +10286,14 @@
     <message>
         <source>%1 takes Eureka&apos;s list from its own copy: %2.</source>
         <translation>%1 直接使用本地缓存的 Eureka 列表：%2。</translation>
+    </message>
+    <message>
+        <source>%1 has applied its log up to %2.</source>
+        <translation>%1 已把日志应用到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has connected to %2. Its session ends after %3 of silence.</source>
+        <translation>%1 连上了 %2。失联 %3 后，它的会话才会结束。</translation>
     </message>
 </context>
 <context>
@@ -11364,11 +11384,11 @@
     </message>
     <message>
         <source>%A counts the ACK from %P for %1: %2 so far, %3 needed.</source>
-        <translation>%A 统计 %P 对 %1 的确认：已有 %2 个，需要 %3 个。</translation>
+        <translation>%A 计入 %P 对 %1 的确认：已有 %2 个，需要 %3 个。</translation>
     </message>
     <message>
         <source>%A counts the ACK from %P</source>
-        <translation>%A 统计 %P 的确认</translation>
+        <translation>%A 计入 %P 的确认</translation>
     </message>
     <message>
         <source>quorum lost: %2 left, %3 needed</source>
@@ -12301,11 +12321,11 @@
     </message>
     <message>
         <source>%1 leads already: it says so itself, and a quorum follows it. No new election.</source>
-        <translation>%1 已经在领导：它自己这样说，跟随它的服务器也已够数。不必重新选举。</translation>
+        <translation>%1 已经在领导：它自己这样说，支持它的服务器也已过半。不必重新选举。</translation>
     </message>
     <message>
         <source>%1 leads already: it says so itself, and a quorum follows it. Joined in round %4.</source>
-        <translation>%1 已经在领导：它自己这样说，跟随它的服务器也已够数。加入，并采用第 %4 轮。</translation>
+        <translation>%1 已经在领导：它自己这样说，支持它的服务器也已过半。加入，并采用第 %4 轮。</translation>
     </message>
     <message>
         <source>A quorum says that %1 leads, but %1 itself has not said so: hearsay is not enough.</source>
@@ -12577,7 +12597,7 @@
     </message>
     <message>
         <source>A new leader restarts the timeout of every session. Sessions: %1.</source>
-        <translation>新的 leader 让每个会话重新计时。会话：%1。</translation>
+        <translation>新 leader 让所有会话（共 %1 个）重新计时。</translation>
     </message>
     <message>
         <source>Session %1 is unknown or closed: the client is told that it has expired.</source>
@@ -16665,6 +16685,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>held down: the answer and the notes in the lecturer&apos;s strip</source>
         <translation>按住：在讲师栏中显示答案和备注</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos; would be overwritten: it is a .lab file.</source>
+        <translation>“%1”会被覆盖：它是一个 .lab 文件。</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -17457,6 +17481,14 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>Save as…</source>
         <translation>另存为…</translation>
     </message>
+    <message>
+        <source>Another program has changed %1. If you replace the file, those changes are lost.</source>
+        <translation>其他程序修改过 %1。如果替换这个文件，那些修改就会丢失。</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
+    </message>
 </context>
 <context>
     <name>zab::Documents</name>
@@ -18127,6 +18159,10 @@ S%1 多一次写入</translation>
     <message>
         <source>The end</source>
         <translation>结尾</translation>
+    </message>
+    <message>
+        <source>Of the lessons before this one it has those in which you have voted or marked a moment (M).</source>
+        <translation>之前上过的课，只包含投过票或标记过时刻（M）的那些。</translation>
     </message>
 </context>
 <context>
@@ -18925,10 +18961,6 @@ S%1 多一次写入</translation>
     <message>
         <source>Save lesson as</source>
         <translation>课程另存为</translation>
-    </message>
-    <message>
-        <source>Lab scripts (*.lab)</source>
-        <translation>实验脚本 (*.lab)</translation>
     </message>
     <message>
         <source>Question: %1</source>
@@ -21124,6 +21156,10 @@ S%1 多一次写入</translation>
         <source>Questions that you still have wrong: %1</source>
         <translation>仍未答对的问题：%1</translation>
     </message>
+    <message>
+        <source>Finish lesson %1</source>
+        <translation>学完第 %1 课</translation>
+    </message>
 </context>
 <context>
     <name>zab::StudyMap</name>
@@ -21741,7 +21777,7 @@ S%1 多一次写入</translation>
     <name>zab::WorksheetAction</name>
     <message>
         <source>Make a worksheet…</source>
-        <translation>生成练习…</translation>
+        <translation>生成练习题…</translation>
     </message>
     <message>
         <source>Writes this run as a page for students to fill in, and its key</source>
@@ -21762,14 +21798,6 @@ S%1 多一次写入</translation>
     <message>
         <source>The name of a worksheet ends in .pdf or .html.</source>
         <translation>练习的文件名应以 .pdf 或 .html 结尾。</translation>
-    </message>
-    <message>
-        <source>Replace what is in this folder already: %1?</source>
-        <translation>要替换这个文件夹中已有的 %1 吗？</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <translation>替换</translation>
     </message>
     <message>
         <source>Another worksheet is still being made.</source>

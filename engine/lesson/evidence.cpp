@@ -114,18 +114,26 @@ private:
         if (m_found.story.size() < kLongestStory && std::ranges::count(m_found.story, id) == 0) m_found.story.push_back(id);
     }
 
+    bool isAmongDeeds(EventId id) const {
+        const Trace& trace = m_lab.trace();
+        return std::ranges::any_of(m_found.story, [&](EventId told) { return trace.at(told).kind == K::Command && std::ranges::count(deedsFrom(told, trace), id) > 0; });
+    }
+
     void completeStory() {
         const Trace& trace = m_lab.trace();
         const auto isTold = [&](const Event& e) { return std::ranges::any_of(m_found.story, [&](EventId id) { return trace.at(id).kind == e.kind && trace.at(id).rule == e.rule; }); };
         std::vector<EventId> deeds;  // the newest first
-        for (const Event* e = trace.lastMoment(K::Command, trace.size()); e && e->id >= m_since && trace.has(e->id); e = trace.lastMoment(K::Command, e->id)) deeds.push_back(e->id);
+        for (const Event* e = trace.lastMoment(K::Command, trace.size()); e && e->id >= m_since && trace.has(e->id); e = trace.lastMoment(K::Command, e->id)) {
+            if (!deeds.empty() && deedsFrom(e->id, trace).size() > 1) deeds.pop_back();
+            deeds.push_back(e->id);
+        }
         if (!deeds.empty()) tell(deeds.back()), tell(deeds.front());
         // A cut that was made before the question, and still holds, is a part of every answer.
         const Event* cut = trace.lastMoment(K::LinkCut, trace.size());
         const Event* cutting = cut ? trace.lastMoment(K::Command, cut->id) : nullptr;
-        if (cutting && trace.has(cutting->id) && std::ranges::any_of(m_lab.view().links, [](const LinkView& l) { return l.cutAB || l.cutBA; })) tell(cutting->id);
+        if (cutting && trace.has(cutting->id) && !isAmongDeeds(cutting->id) && std::ranges::any_of(m_lab.view().links, [](const LinkView& l) { return l.cutAB || l.cutBA; })) tell(cutting->id);
         for (const Event* e = trace.find(m_found.event); e && e->id >= m_since; e = trace.find(e->cause))
-            if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e)) tell(e->id);
+            if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e) && !isAmongDeeds(e->id)) tell(e->id);
         std::ranges::sort(m_found.story);
     }
 
@@ -152,6 +160,13 @@ private:
 };
 
 }  // namespace
+
+std::vector<EventId> deedsFrom(EventId first, const Trace& trace) {
+    std::vector<EventId> deeds{first};
+    for (EventId id = first + 1; trace.has(id) && trace.at(id).time == trace.at(first).time && !isLessonText(trace.at(id).kind); ++id)
+        if (trace.at(id).kind == EventKind::Command) deeds.push_back(id);
+    return deeds;
+}
 
 Evidence evidenceFor(const Expect& expect, const Lab& lab, EventId since) {
     EvidenceFinder finder(lab, since);

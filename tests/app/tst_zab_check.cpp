@@ -84,6 +84,12 @@ class TestZabCheck : public QObject {
     Q_OBJECT
 
 private slots:
+    void whyLeavesOutNoDeedOfAMomentAndNamesTheRightState() {
+        const auto told = [](const char* name) { return callZab({"run", QStringLiteral(ZAB_SOURCE_DIR "/resources/questions/%1.lab").arg(name)}).out; };
+        QVERIFY(told("two-rooms").contains("Why: The lecturer crashes S1, S2, S3."));
+        QVERIFY(told("leader-fails").contains("Why: S3 has chosen S2 as its leader."));
+    }
+
     void allThatShipsHolds() {
         const Called r = callZab(QStringList{"check"} + shippedFolders());
         QVERIFY2(r.code == 0, qPrintable(r.out + r.err));

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/milestone_words.h"
 
+#include "engine/lesson/evidence.h"
 #include "engine/tree/request.h"
 #include "engine/zab/rules.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace zab {
 namespace {
@@ -22,7 +24,9 @@ public:
 QString MilestoneText::ofServer(const Event& e) {
     const QString who = actorText(e.actor), server = operandText(e.args[0], OperandType::Server), zxid = operandText(e.args[0], OperandType::Zxid);
     switch (e.kind) {
-        case EventKind::StateChanged: return tr("%1 has begun to look for a leader.").arg(who);
+        case EventKind::StateChanged:
+            if (e.args[0] == static_cast<std::int64_t>(ServerState::Looking)) return tr("%1 has begun to look for a leader.").arg(who);
+            return e.args[0] == static_cast<std::int64_t>(ServerState::Leading) ? tr("%1 has won the election.").arg(who) : tr("%1 has chosen %2 as its leader.").arg(who, operandText(e.args[1], OperandType::Server));
         case EventKind::RoundJumped: return tr("%1 has jumped to election round %2.").arg(who).arg(e.args[0]);
         case EventKind::VoteChanged: return tr("%1 has changed its vote to %2.").arg(who, server);
         case EventKind::LeaderElected: return who == server ? tr("%1 has won the election.").arg(who) : tr("%1 has chosen %2 as its leader.").arg(who, server);
@@ -55,8 +59,27 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
     }
 }
 
+/// Crashes in a row are one sentence.
+QString deedSentences(EventId first, const Trace& trace) {
+    constexpr qsizetype kMostTold = 4;
+    static const QRegularExpression crash(QStringLiteral("^crash (S\\d+)$"));
+    QStringList sentences, crashed;
+    for (const EventId id : deedsFrom(first, trace)) {
+        const QString server = crash.match(QString::fromStdString(trace.text(trace.at(id).text))).captured(1);
+        if (server.isEmpty()) crashed.clear();
+        else crashed << server;
+        if (crashed.size() > 1) sentences.last() = narrate(trace.at(id), trace).replace(server, listText(crashed));
+        else sentences << narrate(trace.at(id), trace);
+    }
+    if (sentences.size() > kMostTold) sentences = sentences.mid(0, kMostTold) << QStringLiteral("…");
+    return sentences.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。"));
+}
+
 QString MilestoneText::inStory(const Event& e, const Trace& trace) {
     const QString who = actorText(e.actor), session = operandText(e.args[0], OperandType::Session);
+    if (e.kind == EventKind::Command) return deedSentences(e.id, trace);
+    if (e.kind == EventKind::TxnApplied) return tr("%1 has applied its log up to %2.").arg(who, operandText(e.args[0], OperandType::Zxid));  // a refused write is among it
+    if (e.kind == EventKind::ClientConnected) return tr("%1 has connected to %2. Its session ends after %3 of silence.").arg(who, actorText(e.peer), durationText(msec(e.args[2])));
     if (e.rule == RuleId::WatchTriggered) return tr("%1 notifies %2: %3. That watch is used up.").arg(who, session, operandText(e.args[1], OperandType::Watch));
     if (e.kind == EventKind::SessionExpired) return tr("%1 has heard nothing from %2 for a whole timeout. It ends the session, and its ephemeral znodes go.").arg(who, session);
     if (e.rule == RuleId::LockReadsAgain) return tr("A notification is only a hint, so %1 reads the list of znodes again.").arg(who);

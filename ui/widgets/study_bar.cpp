@@ -59,7 +59,11 @@ void StudyBar::offerWayOn(bool repeats) {
     if (repeats && asking) std::stable_partition(due.begin(), due.end(), [&](const auto& item) { return item.question->text != asking->question->text; });  // its answer stands there
     if (!due.empty())
         offer(tr("Once more: a question of lesson %1").arg(due.front().lesson->number), [this, item = due.front()] { m_study.study(*item.lesson, item.question); });
-    if (const CourseLesson* next = StudyRecord::nextLesson()) offer(tr("On to lesson %1").arg(next->number), [this, next] { m_study.study(*next); });
+    if (const CourseLesson* next = StudyRecord::nextLesson()) {
+        const auto& script = m_bench.feed.progress().branch.script;
+        const CourseLesson* open = script ? courseLessonOf(script->file) : nullptr;
+        offer((open && next->number <= open->number ? tr("Finish lesson %1") : tr("On to lesson %1")).arg(next->number), [this, next] { m_study.study(*next); });
+    }
     offer(tr("My progress"), [this] { m_map.trigger(); });
 }
 

@@ -218,7 +218,7 @@ private:
         return {
             claim("S# beats S#: its epoch # is higher than #", [](J j, M m) { return j.won(m) && j.vote(m, 1).peerEpoch == number(m, 3) && j.vote(m, 2).peerEpoch == number(m, 4) && number(m, 3) > number(m, 4); }),
             claim("S# beats S#: in the same epoch its zxid ~ is newer than ~", [](J j, M m) { return j.won(m) && j.vote(m, 1).peerEpoch == j.vote(m, 2).peerEpoch && j.vote(m, 1).zxid == zxid(m, 3) && j.vote(m, 2).zxid == zxid(m, 4) && zxid(m, 3) > zxid(m, 4); }),
-            claim("S# beats S# by its larger id, but only because epoch # and zxid ~ are equal", [](J j, M m) { return j.won(m) && id(m, 1) > id(m, 2) && std::ranges::all_of(std::array{1, 2}, [&](int i) { return j.vote(m, i).peerEpoch == number(m, 3) && j.vote(m, i).zxid == zxid(m, 4); }); }),
+            claim("S# beats S# by its larger id, but only because both have epoch # and zxid ~", [](J j, M m) { return j.won(m) && id(m, 1) > id(m, 2) && std::ranges::all_of(std::array{1, 2}, [&](int i) { return j.vote(m, i).peerEpoch == number(m, 3) && j.vote(m, i).zxid == zxid(m, 4); }); }),
             claim("S# beats S# by its id alone", [](J j, M m) { return j.won(m) && id(m, 1) > id(m, 2) && j.isOff(Seal::VoteOrder); }),
             claim("Cut off from S#: S#*", [](J j, M m) { return j.isCut(id(m, 1), id(m, 2)) && j.isTrue(m.captured(0).section(". ", 1)); }),
             claim("S# has a quorum on its side. Voters there: # of #, and # needed", [](J j, M m) { return j.m_after.leader == id(m, 1) && j.around(id(m, 1)).count() == number(m, 2) && j.m_after.voters == number(m, 3) && j.needed() == number(m, 4) && number(m, 2) >= number(m, 4); }),

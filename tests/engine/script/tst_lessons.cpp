@@ -56,6 +56,7 @@ private slots:
             QVERIFY2(q.text.size() <= 115, q.text.c_str());
             QVERIFY2(q.hint.size() <= 100, q.hint.c_str());
             QVERIFY2(q.reveal.size() <= 125, q.reveal.c_str());
+            for (const char* bare : {"Yes", "No.", "No,"}) QVERIFY2(!q.reveal.starts_with(bare), q.reveal.c_str());  // it is also read by who came with another question
             for (const Question::Choice& choice : q.choices) {
                 QVERIFY2(choice.text.size() <= 42, choice.text.c_str());
                 QVERIFY2(choice.belief.size() <= 60, choice.belief.c_str());

@@ -53,7 +53,7 @@ const QMap<QString, QList<QStringList>> kNeeded{
     {"07-fourth-server", {{"^S4(?!.*✓)"}}},
     {"08-committed-survives", {{"^S1.*/paid.*in log", "^S2.*no /paid$"}}},
     {"09-no-answer", {{"^S1.*no /pizza.in log", "^S3.*1/2", "^-.*A(CK)? 1.2.*A(CK)? 1.2"}, {"^S2.*/pizza = one", "^C1.*CONNECTIONLOSS"}, {"^S2.*no /cola.in log"}}},
-    {"10-two-crowns", {{"^S3.*LEADING.epoch 1", "^S2.*LEADING.epoch 2"}, {"^S3.*/left[^/]*in log", "^S2.*no /left./right"}}},
+    {"10-two-crowns", {{"^S3.*LEADING.epoch 1", "^S2.*LEADING.epoch 2"}, {"^S3.*/tea[^/]*in log", "^S2.*no /tea./milk"}}},
     {"11-old-reads", {{"^S1.*/price = 10", "^S3.*/price = 20", "^-.*COMMIT 1.5"}, {"^C2.*read /price = 10"}}},
     {"12-never-back", {{"^C2.*has seen 1.5", "^S1.*1.4"}, {"^C3.*has seen 1.4"}}},
     {"13-sessions", {{"^S3.*/here.*owner C1"}, {"^C1.*silent for"}}},
