@@ -5,6 +5,7 @@
 #include "app/zab_explore.h"
 #include "app/zab_export.h"
 #include "app/zab_options.h"
+#include "app/zab_signals.h"
 #include "app/zab_worksheet.h"
 #include "engine/base/check.h"
 #include "ui/text/language.h"
@@ -156,6 +157,7 @@ QStringList inWords(const QStringList& arguments) {
 }  // namespace zab
 
 int main(int argc, char** argv) {
+    zab::letWritesFail();
     const std::unique_ptr<QCoreApplication> app = zab::applicationFor(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("zab"));
     QCoreApplication::setApplicationVersion(QStringLiteral(ZAB_VERSION));

@@ -27,4 +27,10 @@ void endIfInterrupted() {
     if (isInterrupted()) std::raise(notedSignal);
 }
 
+void letWritesFail() {
+#ifdef SIGXFSZ
+    std::signal(SIGXFSZ, SIG_IGN);
+#endif
+}
+
 }  // namespace zab

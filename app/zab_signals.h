@@ -10,4 +10,7 @@ bool isInterrupted();
 /// Ends the program by the signal that was noted, if one was.
 void endIfInterrupted();
 
+/// A file that passes the size that the shell allows is an error with its sentence, as a full disk is.
+void letWritesFail();
+
 }  // namespace zab

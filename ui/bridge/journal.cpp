@@ -7,6 +7,7 @@
 #include <QUuid>
 
 #include <algorithm>
+#include <atomic>
 #include <filesystem>
 
 namespace zab {
@@ -50,6 +51,7 @@ struct Journal::Files {
     QMutex mutex;
     std::map<std::string_view, std::string> written;
     int writers = 0;
+    std::atomic<bool> hasFailed = false;  ///< its last write
 
     /// `writer`: which one it is; 0 for the program itself.
     void write(const char* ending, const std::string& text, int writer = 0) {
@@ -57,10 +59,12 @@ struct Journal::Files {
         if (!lock || (writer != 0 && writer != writers) || written[ending] == text) return;
         QFile file(stem + QLatin1String(kNewEnding));
         const auto size = static_cast<qint64>(text.size());
-        if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) || file.write(text.data(), size) != size) return;
+        hasFailed = !file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) || file.write(text.data(), size) != size;
+        if (hasFailed) return;
         file.close();
         std::error_code failure;  // QFile::rename does not replace a file
         std::filesystem::rename(file.filesystemFileName(), QFileInfo(stem + QLatin1String(ending)).filesystemFilePath(), failure);
+        hasFailed = static_cast<bool>(failure);
         if (!failure) written[ending] = text;
     }
 };
@@ -77,7 +81,7 @@ Journal::~Journal() {
     m_files->lock.reset();
 }
 
-bool Journal::works() const { return m_files->lock != nullptr; }
+bool Journal::works() const { return m_files->lock && !m_files->hasFailed; }
 
 std::function<void(const std::string&)> Journal::writerFor(const QString& path) {
     const QMutexLocker guard(&m_files->mutex);

@@ -35,7 +35,7 @@ public:
     Journal(const Journal&) = delete;
     Journal& operator=(const Journal&) = delete;
 
-    /// False if the folder cannot be written.
+    /// False while the folder cannot be written, or has no room.
     bool works() const;
     /// For KeepJournal, of the document of that file (empty: it has none): for any thread, and harmless when the journal is gone.
     /// Earlier writers write no more, so that no document is ever found with the file of another.

@@ -2,6 +2,7 @@
 #include "ui/widgets/document_actions.h"
 
 #include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/appearance.h"
@@ -89,7 +90,13 @@ void DocumentActions::keepJournal(const QString& folder) {
     });
     m_orphans = m_journal->orphans(tr("Your lesson in the making").toStdString());
     offerOrphan();
-    if (!m_journal->works())
+    connect(&m_bench.feed, &TraceFeed::batchArrived, this, [this, folder] { watchJournal(folder); });
+    watchJournal(folder);
+}
+
+void DocumentActions::watchJournal(const QString& folder) {
+    const bool fails = !m_journal->works() && m_orphans.empty();  // an offer is not pushed aside
+    if (!std::exchange(m_journalFails, fails) && fails)
         recovery->say(tr("The folder %1 cannot be written. If ZabLab ends unexpectedly, what you have not saved is lost.").arg(QDir::toNativeSeparators(folder)), {{tr("Close"), [this] { recovery->hide(); }}});
 }
 
@@ -118,7 +125,10 @@ void DocumentActions::recover() {
     Journal::Orphan orphan = std::move(m_orphans.front());
     m_orphans.erase(m_orphans.begin());
     m_documents.recover(std::exchange(orphan.document, {}), orphan.path, orphan.writtenAt());
-    QTimer::singleShot(0, this, [this, orphan] { m_documents.fetchText([orphan](const QByteArray&) { orphan.discard(); }); });  // by then this program's journal has it
+    const auto discard = [this, orphan](const QByteArray&) {
+        if (m_journal->works()) orphan.discard();
+    };
+    QTimer::singleShot(0, this, [this, discard] { m_documents.fetchText(discard); });  // by then this program's journal has it, if there is room
     offerOrphan();
 }
 

@@ -40,6 +40,7 @@ private:
     void openByDialog();
     void saveThen(bool asksForName, const std::function<void()>& then);
     void askToWriteOver(const std::function<void()>& then);
+    void watchJournal(const QString& folder);
     void offerOrphan();
     void recover();
     void retranslate();
@@ -49,6 +50,7 @@ private:
     QWidget& m_window;
     std::unique_ptr<Journal> m_journal;
     std::vector<Journal::Orphan> m_orphans;
+    bool m_journalFails = false;
 };
 
 }  // namespace zab

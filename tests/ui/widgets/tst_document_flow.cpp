@@ -17,6 +17,9 @@
 #include <QPushButton>
 #include <QSvgRenderer>
 
+#include <sys/resource.h>
+#include <csignal>
+
 using namespace zab;
 
 class TestDocumentFlow : public QuestionWindow {
@@ -239,6 +242,27 @@ private slots:
         for (int y = 0; y < seen.height(); ++y)
             for (int x = 0; x < seen.width(); ++x) inked += qGray(seen.pixel(x, y))<220, other += std::abs(qGray(seen.pixel(x, y)) - qGray(shown.pixel(x, y)))> 50;
         QVERIFY2(other < inked / 10, qPrintable(QStringLiteral("%1 of %2").arg(other).arg(inked)));
+    }
+
+    void onAFullDiskARecoveredJournalStays() {
+        const QTemporaryDir folder;
+        const QString old = tests::fileWith(folder, "# \nversion 3\nfuture 1\n bookmark 0s after 0 \"mine\"\nservers 3\nend\n", "old.lab");
+        toTheQuestion();
+        m_window->files().keepJournal(folder.path());
+        rest();
+        rlimit usual{};
+        getrlimit(RLIMIT_FSIZE, &usual);
+        const rlimit full{20, usual.rlim_max};
+        std::signal(SIGXFSZ, SIG_IGN);
+        setrlimit(RLIMIT_FSIZE, &full);
+        click("recovery1");
+        bool isThrough = false;
+        QTest::qWait(50);
+        m_window->documents().fetchText([&](const QByteArray&) { isThrough = true; });
+        const bool warns = QTest::qWaitFor([&] { return isThrough && m_window->files().recovery->text().contains("cannot be written"); }, 30'000);
+        setrlimit(RLIMIT_FSIZE, &usual);
+        QVERIFY(warns && QFile::exists(old));
+        QCOMPARE(progress().branch.bookmarks.at(0).note, "mine");
     }
 
     void aMarkStandsWhereTheKeysHaveLed() {
