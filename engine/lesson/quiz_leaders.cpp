@@ -32,6 +32,14 @@ Vote ownVoteOf(const Rehearsal& r, ServerId s) {
     return {s, replica.lastProcessed(), replica.disk().currentEpoch.value_or(0)};
 }
 
+/// A write or a synchronization that ends between the question and the election changes a vote behind the back of the class.
+bool votesAsItWasSeen(const Rehearsal& r, ServerId s) {
+    if (!runs(r.before(), s) || !mayLead(r.config(), s)) return true;
+    const Replica& seen = replicaOf(r.before(), s);
+    const Vote vote = ownVoteOf(r, s);
+    return vote.peerEpoch == seen.disk().currentEpoch.value_or(0) && (vote.zxid == seen.lastProcessed() || vote.zxid == seen.disk().last());
+}
+
 /// Against the largest id of those that follow it now, if that is larger, else against the best of them. Empty if it has won by being early.
 Phrase whyElected(const Rehearsal& r, ServerId winner, ServerId& rival) {
     const World& w = r.world();
@@ -101,6 +109,7 @@ std::optional<Draft> whoLeads(Rehearsal& r, Phrase ask) {
     if (r.failed()) return std::nullopt;
     const Servers running = serversWhere(w, [&](ServerId s) { return runs(w, s); });
     const ServerId winner = script::leaderOf(w);
+    if (winner && !std::ranges::all_of(running, [&](ServerId s) { return votesAsItWasSeen(r, s); })) return std::nullopt;
     Draft draft{std::move(ask), say::quizHintVotes, {}};
     if (winner) {
         ServerId rival;

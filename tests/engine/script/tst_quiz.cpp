@@ -46,6 +46,12 @@ private slots:
         QCOMPARE(quizOf(played(kThreeLogs + "start all\nrun 50ms\n"), QuizKind::Election, 1, english).outcome, Outcome::Unfit);
     }
 
+    void whoWinsIsNotAskedWhileALogIsAboutToChange() {
+        const std::string behind = kThreeLogs + "fsync S1 50ms\nfsync S2 50ms\nstart all\nrun until leader\n";
+        QCOMPARE(quizOf(played(behind), QuizKind::LeaderCrash, 1, english).outcome, Outcome::Unfit);
+        QCOMPARE(quizOf(played(behind + "run 2s\n"), QuizKind::LeaderCrash, 1, english).outcome, Outcome::Asked);
+    }
+
     void whatChanceDecidesIsNotAsked() {
         std::set<Outcome> outcomes;
         for (int seed = 1; seed <= 6; ++seed) outcomes.insert(quizOf(played(kServing + "crash S1\nlink S2-S3 latency 1ms jitter 1s\n", seed), QuizKind::Write, 1, english).outcome);
