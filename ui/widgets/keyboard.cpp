@@ -49,7 +49,7 @@ std::optional<bool> keepsKey(const QWidget& control, int key) {
         case Qt::Key_PageDown:
         case Qt::Key_PageUp: return false;  // a clicker's
         case Qt::Key_Space:
-            if (control.inherits("QAbstractButton")) return true;
+            if (control.inherits("QAbstractButton")) return !control.inherits("zab::OptionTile");  // the line below it says what Space does
             [[fallthrough]];
         case Qt::Key_B:
         case Qt::Key_Period:
@@ -105,6 +105,10 @@ std::vector<QWidget*> Keyboard::controls(bool forward) const {
 }
 
 bool Keyboard::toNextControl(bool forward) {
+    // Qt asks, too, when the control with the focus goes. Those below the stage come and go with a question.
+    const QWidget* from = m_window.focusWidget();
+    const bool hasGone = from && (!from->isVisible() || !from->isEnabled()) && m_window.centralWidget()->isAncestorOf(from);
+    if (hasGone && m_stage.isVisible()) return m_stage.setFocus(), true;
     const std::vector<QWidget*> all = controls(forward);
     if (all.empty()) return false;
     all.front()->setFocus(forward ? Qt::TabFocusReason : Qt::BacktabFocusReason);

@@ -134,7 +134,8 @@ void OptionTile::paintVotes(QPainter& painter) const {
     QRect foot = footBox();
     painter.setPen(theme.color(m_face.chosen ? Ink::Accent : Ink::Text));
     painter.setFont(letters(m_measures.smallLetters, true));
-    if (m_face.chosen) return painter.drawText(foot, Qt::AlignVCenter, choiceWords(m_face));
+    if (m_face.chosen && m_face.verdict == Face::Verdict::Wrong) painter.setPen(theme.color(Ink::DownText));
+    if (m_face.chosen) return painter.drawText(foot, Qt::AlignVCenter, (m_face.verdict == Face::Verdict::Wrong ? QStringLiteral("✕ ") : QString()) + choiceWords(m_face));
     if (m_face.verdict == Face::Verdict::None) {  // nobody shall follow the crowd
         foot.setLeft(hands->isHidden() ? textBox().left() : hands->geometry().right() + m_measures.smallLetters / 2);
         if (!hands->isHidden()) painter.drawText(foot, Qt::AlignVCenter, tr("hands"));

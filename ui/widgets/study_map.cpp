@@ -15,6 +15,9 @@
 namespace zab {
 namespace {
 
+/// The idea is the answer to the lesson's questions.
+QString wordsOnTile(const CourseLesson& lesson) { return StudyRecord::count(lesson, StudyRecord::Result::NotAsked) > 0 ? lessonText(lesson.title) : courseText(lesson.idea); }
+
 /// A lesson by its idea, with a sign for each of its questions: a tick, a cross, or an empty ring.
 class IdeaTile : public QAbstractButton {
 public:
@@ -23,7 +26,8 @@ public:
         setAttribute(Qt::WA_Hover);
         setToolTip(lessonText(lesson.title));
         const int line = fontMetrics().height(), wide = line * 11;
-        setMinimumSize(wide, 2 * line + 2 + fontMetrics().boundingRect(QRect(0, 0, wide - line, 10000), Qt::TextWordWrap, courseText(lesson.idea)).height());
+        const auto heightOf = [&](const QString& words) { return fontMetrics().boundingRect(QRect(0, 0, wide - line, 10000), Qt::TextWordWrap, words).height(); };
+        setMinimumSize(wide, 2 * line + 2 + std::max(heightOf(courseText(lesson.idea)), heightOf(lessonText(lesson.title))));
         setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     }
 
@@ -39,7 +43,7 @@ protected:
         painter.setBrush(theme.color(Ink::Surface));
         painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 8, 8);
         painter.setPen(theme.color(Ink::Text));
-        painter.drawText(rect().adjusted(pad, pad + line + 2, -pad, 0), Qt::TextWordWrap, courseText(m_lesson.idea));
+        painter.drawText(rect().adjusted(pad, pad + line + 2, -pad, 0), Qt::TextWordWrap, wordsOnTile(m_lesson));
         painter.setPen(theme.color(Ink::TextSoft));
         painter.drawText(QRect(pad, pad, width(), line), Qt::AlignVCenter, StudyMap::tr("Lesson %1").arg(m_lesson.number));
         QRectF sign(width() - pad - std::ssize(m_lesson.questions) * (line + 3), pad, line, line);
@@ -118,7 +122,7 @@ void StudyMap::showRecord() {
     for (const CourseLesson& lesson : courseLessons()) {
         const int r = StudyRecord::count(lesson, Right), w = StudyRecord::count(lesson, Wrong), o = StudyRecord::count(lesson, NotAsked);
         auto* tile = findChild<QAbstractButton*>(QStringLiteral("idea%1").arg(lesson.number));
-        tile->setAccessibleName(tr("%1. %2").arg(lesson.number).arg(courseText(lesson.idea)));
+        tile->setAccessibleName(tr("%1. %2").arg(lesson.number).arg(wordsOnTile(lesson)));
         tile->setAccessibleDescription(inWords(r, w, o));
         tile->update();
         right += r, wrong += w, open += o;

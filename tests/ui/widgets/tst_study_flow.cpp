@@ -50,6 +50,11 @@ private slots:
         press(Qt::Key_2);
         QVERIFY(poll().isRevealed());
         QCOMPARE(StudyRecord::resultOf(poll().question()->text), StudyRecord::Result::Wrong);  // the answer was known
+
+        tile(2).setFocus();
+        press(Qt::Key_Space);  // is the run's, and the option that goes gives the keys back to the stage
+        QCOMPARE(headline(), "The end.");
+        QCOMPARE(QApplication::focusWidget(), &m_window->stage());
     }
 
     void onTheProjectorNothingWaitsAndNothingIsKept() {
@@ -113,6 +118,7 @@ private slots:
         QCOMPARE(idea->accessibleDescription(), "Right: 1. Wrong: 1. Not asked yet: 0.");
         click("erase");
         QCOMPARE(idea->accessibleDescription(), "Right: 0. Wrong: 0. Not asked yet: 2.");
+        QVERIFY(idea->accessibleName().endsWith('?'));  // its idea would be the answer
         QVERIFY(QSettings().allKeys().filter("answers").isEmpty());
         click("idea5");
         QVERIFY(study().isAlone() && m_window->documents().name().startsWith("05"));
