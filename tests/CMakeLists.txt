@@ -23,6 +23,10 @@ elseif(NOT ZAB_PURE_ENGINE)
     set_target_properties(test_header PROPERTIES POSITION_INDEPENDENT_CODE OFF)
 endif()
 
+if(TARGET Qt6::lupdate)
+    set(lupdate "$<TARGET_FILE:Qt6::lupdate>")
+endif()
+
 # What a program of tests needs; the arguments of zab_tests say which.
 function(zab_equip program)
     target_link_libraries(${program} PRIVATE ${arg_LINK} Qt6::Test)
@@ -37,7 +41,8 @@ function(zab_equip program)
     endif()
     zab_moc(${program} ${ARGN})
     # Where the data of the tests and the programs under test stand.
-    target_compile_definitions(${program} PRIVATE ZAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}" ZAB_BINARY_DIR="${PROJECT_BINARY_DIR}")
+    target_compile_definitions(${program} PRIVATE ZAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}" ZAB_BINARY_DIR="${PROJECT_BINARY_DIR}"
+        ZAB_CMAKE="${CMAKE_COMMAND}" ZAB_LUPDATE="${lupdate}")
     if(arg_RUNS)
         add_dependencies(${program} ${arg_RUNS})
     endif()
@@ -79,11 +84,8 @@ else()
     zab_tests(GLOB ui/tst_*.cpp EXCEPT "/tests/ui/(scene|theme|widgets)/" LINK zab_ui_core SHARED model_tests)
     zab_tests(GLOB ui/scene/tst_*.cpp ui/theme/tst_*.cpp LINK zab_ui SHARED scene_tests)
     zab_tests(GLOB ui/widgets/tst_*.cpp LINK zab_ui RUNS zab zablab SHARED window_tests)
-    zab_tests(GLOB app/tst_*.cpp LINK zab_ui_core RUNS zab zablab)
-    target_compile_definitions(tst_install PRIVATE ZAB_CMAKE="${CMAKE_COMMAND}")
-    zab_tests(GLOB tidy/tst_*.cpp mutation/tst_*.cpp LINK Qt6::Core)
-    zab_tests(GLOB translations/tst_*.cpp LINK zab_engine zab_resources)
-    target_compile_definitions(tst_translations PRIVATE ZAB_LUPDATE="$<TARGET_FILE:Qt6::lupdate>")
+    zab_tests(GLOB app/tst_*.cpp mutation/tst_*.cpp translations/tst_*.cpp LINK zab_ui_core RUNS zab zablab SHARED program_tests)
+    zab_tests(GLOB tidy/tst_*.cpp LINK Qt6::Core)
 endif()
 
 # The reader of .lab files takes whatever bytes there are. libFuzzer looks for those that it does not take (preset fuzz); the corpus that has

@@ -17,8 +17,8 @@ using namespace zab::hunt_tests;
 namespace {
 
 constexpr std::uint64_t kRuns = 4000;   ///< a run takes 3 ms
-/// To make a run short takes about ten seconds: as a rule one of liveness and one of safety are, with ZAB_ALL=1 all.
-bool isMadeShort(int rule) { return rule == 2 || rule == 7 || qEnvironmentVariableIsSet("ZAB_ALL"); }
+/// To make a run short takes about ten seconds: as a rule one of liveness is (tst_hunt_flow has one of safety), with ZAB_ALL=1 all.
+bool isMadeShort(int rule) { return rule == 2 || qEnvironmentVariableIsSet("ZAB_ALL"); }
 
 /// The shortest run to the fall that is known, from empty disks, in the order of the rules: inputs and commands; where healed servers are
 /// waited for, the commands alone. What is shorter than here is shorter than known: it belongs here, and the exhibits are held against it.

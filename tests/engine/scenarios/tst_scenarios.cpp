@@ -110,7 +110,9 @@ private slots:
         Script script = std::get<Script>(parsed);
         const bool violates = text.contains("\nexpect violation");
         QString problems;
-        for (std::uint64_t seed = 1001; seed <= 1020; ++seed) {
+        const bool seedMatters = text.contains("\n# The seed matters: ");
+        const std::uint64_t seeds = seedMatters || qEnvironmentVariableIsSet("ZAB_ALL") || !path.contains("-contenders") ? 20 : 3;   // those with crowds take long
+        for (std::uint64_t seed = 1001; seed <= 1000 + seeds; ++seed) {
             script.scenario.seed = seed;
             for (Script& other : script.others) other.scenario.seed = seed;
             problems += problemsOfBranches(script);
@@ -118,7 +120,7 @@ private slots:
             if (!p.problem.isEmpty()) problems += QString("seed %1: %2").arg(seed).arg(p.problem);
             if (p.violations > 0 && !violates) problems += QString("seed %1: a property is violated\n").arg(seed);
         }
-        if (text.contains("\n# The seed matters: ")) QVERIFY2(!problems.isEmpty(), "it holds under twenty other seeds: its seed does not matter");
+        if (seedMatters) QVERIFY2(!problems.isEmpty(), "it holds under twenty other seeds: its seed does not matter");
         else QVERIFY2(problems.isEmpty(), qPrintable(problems));
     }
     void thereAreEnough() {
