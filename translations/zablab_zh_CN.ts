@@ -857,145 +857,6 @@
         <translation>、</translation>
     </message>
     <message>
-        <source>The lecturer starts %1.</source>
-        <translation>讲师启动 %1。</translation>
-    </message>
-    <message>
-        <source>The lecturer crashes %1. What was written but not fsynced survives.</source>
-        <translation>讲师让 %1 崩溃。已写入但未落盘的数据得以保留。</translation>
-    </message>
-    <message>
-        <source>The lecturer crashes %1.</source>
-        <translation>讲师让 %1 崩溃。</translation>
-    </message>
-    <message>
-        <source>The lecturer freezes %1.</source>
-        <translation>讲师冻结 %1。</translation>
-    </message>
-    <message>
-        <source>The lecturer thaws %1.</source>
-        <translation>讲师解冻 %1。</translation>
-    </message>
-    <message>
-        <source>The lecturer forces a timeout on %1.</source>
-        <translation>讲师强制 %1 超时。</translation>
-    </message>
-    <message>
-        <source>The lecturer deletes all files of %1.</source>
-        <translation>讲师删除 %1 的全部文件。</translation>
-    </message>
-    <message>
-        <source>The lecturer deletes the %2 of %1.</source>
-        <comment>%2 is dataDir or dataLogDir</comment>
-        <translation>讲师删除 %1 的 %2。</translation>
-    </message>
-    <message>
-        <source>The lecturer copies the files of %1.</source>
-        <translation>讲师备份 %1 的文件。</translation>
-    </message>
-    <message>
-        <source>The lecturer restores the files of %1 from their copy.</source>
-        <translation>讲师从备份恢复 %1 的文件。</translation>
-    </message>
-    <message>
-        <source>The lecturer gives %1 the copied files of %2.</source>
-        <translation>讲师用 %2 的备份恢复 %1。</translation>
-    </message>
-    <message>
-        <source>The lecturer fills the disk of %1.</source>
-        <translation>讲师写满 %1 的磁盘。</translation>
-    </message>
-    <message>
-        <source>The lecturer makes room on the disk of %1.</source>
-        <translation>讲师在 %1 的磁盘上腾出空间。</translation>
-    </message>
-    <message>
-        <source>The lecturer fills the %2 of %1.</source>
-        <comment>%2 is dataDir or dataLogDir</comment>
-        <translation>讲师写满 %1 的 %2。</translation>
-    </message>
-    <message>
-        <source>The lecturer makes room in the %2 of %1.</source>
-        <comment>%2 is dataDir or dataLogDir</comment>
-        <translation>讲师在 %1 的 %2 中腾出空间。</translation>
-    </message>
-    <message>
-        <source>The lecturer changes the zoo.cfg of %1.</source>
-        <translation>讲师修改 %1 的 zoo.cfg。</translation>
-    </message>
-    <message>
-        <source>The lecturer changes the zoo.cfg of %1. Its voters: %2.</source>
-        <translation>讲师修改 %1 的 zoo.cfg。投票者：%2。</translation>
-    </message>
-    <message>
-        <source>The lecturer cuts %1 off from all others.</source>
-        <translation>讲师把 %1 与其他服务器全部断开。</translation>
-    </message>
-    <message>
-        <source>The lecturer cuts the link from %1 to %2, not the way back.</source>
-        <translation>讲师切断从 %1 到 %2 的链路，反方向仍然畅通。</translation>
-    </message>
-    <message>
-        <source>The lecturer cuts the link between %1 and %2.</source>
-        <translation>讲师切断 %1 与 %2 之间的链路。</translation>
-    </message>
-    <message>
-        <source>The lecturer heals the link between %1 and %2.</source>
-        <translation>讲师恢复 %1 与 %2 之间的链路。</translation>
-    </message>
-    <message>
-        <source>The lecturer heals all links of %1.</source>
-        <translation>讲师恢复 %1 的所有链路。</translation>
-    </message>
-    <message>
-        <source>The lecturer heals all links.</source>
-        <translation>讲师恢复所有链路。</translation>
-    </message>
-    <message>
-        <source>The lecturer partitions the network: %1.</source>
-        <translation>讲师制造网络分区：%1。</translation>
-    </message>
-    <message>
-        <source>The lecturer changes all links of %1.</source>
-        <translation>讲师调整 %1 的所有链路。</translation>
-    </message>
-    <message>
-        <source>The lecturer drops a packet.</source>
-        <translation>讲师丢弃一个数据包。</translation>
-    </message>
-    <message>
-        <source>The lecturer duplicates a packet.</source>
-        <translation>讲师复制一个数据包。</translation>
-    </message>
-    <message>
-        <source>The lecturer delays a packet by %1.</source>
-        <translation>讲师让一个数据包推迟 %1。</translation>
-    </message>
-    <message>
-        <source>The lecturer delivers a packet before all others.</source>
-        <translation>讲师让一个数据包抢先送达。</translation>
-    </message>
-    <message>
-        <source>The lecturer connects %1 to %2.</source>
-        <translation>讲师让 %1 连接 %2。</translation>
-    </message>
-    <message>
-        <source>The lecturer connects %1.</source>
-        <translation>讲师让 %1 连接集群。</translation>
-    </message>
-    <message>
-        <source>The lecturer closes the session of %1.</source>
-        <translation>讲师关闭 %1 的会话。</translation>
-    </message>
-    <message>
-        <source>The lecturer changes the disk of %1: an epoch file or a snapshot takes %2 now.</source>
-        <translation>讲师调整 %1 的磁盘：现在写一个 epoch 文件或快照要 %2。</translation>
-    </message>
-    <message>
-        <source>The lecturer changes the disk of %1: an fsync of the log takes %2 now.</source>
-        <translation>讲师调整 %1 的磁盘：现在日志的一次 fsync 要 %2。</translation>
-    </message>
-    <message>
         <source>%1 asks to create %2, ephemeral.</source>
         <translation>%1 请求创建临时节点 %2。</translation>
     </message>
@@ -1060,10 +921,6 @@
         <translation>每台服务器</translation>
     </message>
     <message>
-        <source>The lecturer changes the link between %1 and %2: a packet takes %3.</source>
-        <translation>讲师调整 %1 与 %2 之间的链路：延迟为 %3。</translation>
-    </message>
-    <message>
         <source>%1 joins the election %2.</source>
         <translation>%1 参加选举 %2。</translation>
     </message>
@@ -1112,16 +969,159 @@
         <translation>%1 注册为 %2 的提供者。</translation>
     </message>
     <message>
-        <source>The lecturer places %1 beside %2.</source>
-        <translation>讲师把 %1 放在 %2 旁边。</translation>
-    </message>
-    <message>
         <source>%1&apos;s disk: %2</source>
         <translation>%1 的磁盘：%2</translation>
     </message>
     <message>
         <source>the rule %1 is off</source>
         <translation>关闭规则 %1</translation>
+    </message>
+    <message>
+        <source>We start %1.</source>
+        <translation>我们启动 %1。</translation>
+    </message>
+    <message>
+        <source>We crash %1. What was written but not fsynced survives.</source>
+        <translation>我们让 %1 崩溃。已写入但未落盘的数据得以保留。</translation>
+    </message>
+    <message>
+        <source>We crash %1.</source>
+        <translation>我们让 %1 崩溃。</translation>
+    </message>
+    <message>
+        <source>We freeze %1.</source>
+        <translation>我们冻结 %1。</translation>
+    </message>
+    <message>
+        <source>We thaw %1.</source>
+        <translation>我们解冻 %1。</translation>
+    </message>
+    <message>
+        <source>We force a timeout on %1.</source>
+        <translation>我们强制 %1 超时。</translation>
+    </message>
+    <message>
+        <source>We change the disk of %1: an epoch file or a snapshot takes %2 now.</source>
+        <translation>我们调整 %1 的磁盘：现在写一个 epoch 文件或快照要 %2。</translation>
+    </message>
+    <message>
+        <source>We change the disk of %1: an fsync of the log takes %2 now.</source>
+        <translation>我们调整 %1 的磁盘：现在日志的一次 fsync 要 %2。</translation>
+    </message>
+    <message>
+        <source>We delete all files of %1.</source>
+        <translation>我们删除 %1 的全部文件。</translation>
+    </message>
+    <message>
+        <source>We delete the %2 of %1.</source>
+        <comment>%2 is dataDir or dataLogDir</comment>
+        <translation>我们删除 %1 的 %2。</translation>
+    </message>
+    <message>
+        <source>We copy the files of %1.</source>
+        <translation>我们备份 %1 的文件。</translation>
+    </message>
+    <message>
+        <source>We restore the files of %1 from their copy.</source>
+        <translation>我们从备份恢复 %1 的文件。</translation>
+    </message>
+    <message>
+        <source>We give %1 the copied files of %2.</source>
+        <translation>我们用 %2 的备份恢复 %1。</translation>
+    </message>
+    <message>
+        <source>We fill the disk of %1.</source>
+        <translation>我们写满 %1 的磁盘。</translation>
+    </message>
+    <message>
+        <source>We make room on the disk of %1.</source>
+        <translation>我们在 %1 的磁盘上腾出空间。</translation>
+    </message>
+    <message>
+        <source>We fill the %2 of %1.</source>
+        <comment>%2 is dataDir or dataLogDir</comment>
+        <translation>我们写满 %1 的 %2。</translation>
+    </message>
+    <message>
+        <source>We make room in the %2 of %1.</source>
+        <comment>%2 is dataDir or dataLogDir</comment>
+        <translation>我们在 %1 的 %2 中腾出空间。</translation>
+    </message>
+    <message>
+        <source>We change the zoo.cfg of %1.</source>
+        <translation>我们修改 %1 的 zoo.cfg。</translation>
+    </message>
+    <message>
+        <source>We change the zoo.cfg of %1. Its voters: %2.</source>
+        <translation>我们修改 %1 的 zoo.cfg。投票者：%2。</translation>
+    </message>
+    <message>
+        <source>We cut %1 off from all others.</source>
+        <translation>我们把 %1 与其他服务器全部断开。</translation>
+    </message>
+    <message>
+        <source>We cut the link from %1 to %2, not the way back.</source>
+        <translation>我们切断从 %1 到 %2 的链路，反方向仍然畅通。</translation>
+    </message>
+    <message>
+        <source>We cut the link between %1 and %2.</source>
+        <translation>我们切断 %1 与 %2 之间的链路。</translation>
+    </message>
+    <message>
+        <source>We heal the link between %1 and %2.</source>
+        <translation>我们恢复 %1 与 %2 之间的链路。</translation>
+    </message>
+    <message>
+        <source>We heal all links of %1.</source>
+        <translation>我们恢复 %1 的所有链路。</translation>
+    </message>
+    <message>
+        <source>We heal all links.</source>
+        <translation>我们恢复所有链路。</translation>
+    </message>
+    <message>
+        <source>We partition the network: %1.</source>
+        <translation>我们制造网络分区：%1。</translation>
+    </message>
+    <message>
+        <source>We change the link between %1 and %2: a packet takes %3.</source>
+        <translation>我们调整 %1 与 %2 之间的链路：延迟为 %3。</translation>
+    </message>
+    <message>
+        <source>We change all links of %1.</source>
+        <translation>我们调整 %1 的所有链路。</translation>
+    </message>
+    <message>
+        <source>We drop a packet.</source>
+        <translation>我们丢弃一个数据包。</translation>
+    </message>
+    <message>
+        <source>We duplicate a packet.</source>
+        <translation>我们复制一个数据包。</translation>
+    </message>
+    <message>
+        <source>We delay a packet by %1.</source>
+        <translation>我们让一个数据包推迟 %1。</translation>
+    </message>
+    <message>
+        <source>We deliver a packet before all others.</source>
+        <translation>我们让一个数据包抢先送达。</translation>
+    </message>
+    <message>
+        <source>We connect %1 to %2.</source>
+        <translation>我们让 %1 连接 %2。</translation>
+    </message>
+    <message>
+        <source>We connect %1.</source>
+        <translation>我们让 %1 连接集群。</translation>
+    </message>
+    <message>
+        <source>We close the session of %1.</source>
+        <translation>我们关闭 %1 的会话。</translation>
+    </message>
+    <message>
+        <source>We place %1 beside %2.</source>
+        <translation>我们把 %1 放在 %2 旁边。</translation>
     </message>
 </context>
 <context>
@@ -3752,19 +3752,19 @@
     </message>
     <message>
         <source>%1 has read %2 with a watch. %3 sets %2 twice. How often is the watcher called?</source>
-        <translation>%1 读取 %2 时设置了监听。%3 两次修改 %2。Watcher 会被调用几次？</translation>
+        <translation>%1 读取 %2 时设置了监听。%3 两次修改 %2。Watcher 会被回调几次？</translation>
     </message>
     <message>
         <source>%1 has a persistent watch on %2. %3 sets %2 twice. How often is the watcher called?</source>
-        <translation>%1 在 %2 上有持久监听。%3 两次修改 %2。Watcher 会被调用几次？</translation>
+        <translation>%1 在 %2 上有持久监听。%3 两次修改 %2。Watcher 会被回调几次？</translation>
     </message>
     <message>
         <source>%1 creates %2, reads it with a watch, sets it twice. How often is the watcher called?</source>
-        <translation>%1 创建 %2，读取并设置监听，再修改它两次。Watcher 会被调用几次？</translation>
+        <translation>%1 创建 %2，读取并设置监听，再修改它两次。Watcher 会被回调几次？</translation>
     </message>
     <message>
         <source>%1 creates %2, adds a persistent watch, sets it twice. How often is the watcher called?</source>
-        <translation>%1 创建 %2，添加持久监听，再修改它两次。Watcher 会被调用几次？</translation>
+        <translation>%1 创建 %2，添加持久监听，再修改它两次。Watcher 会被回调几次？</translation>
     </message>
     <message>
         <source>What becomes of this kind of watch when it fires?</source>
@@ -4536,10 +4536,6 @@
         <translation>画面的文字说明</translation>
     </message>
     <message>
-        <source>Let me predict first</source>
-        <translation>让我先预测</translation>
-    </message>
-    <message>
         <source>Show it in a run</source>
         <translation>在运行中查看</translation>
     </message>
@@ -4594,6 +4590,14 @@
     <message>
         <source>Not right: you chose “%1”.</source>
         <translation>答错了：你选的是“%1”。</translation>
+    </message>
+    <message>
+        <source>This run is too long for all its key moments: some are left out.</source>
+        <translation>这次运行太长，部分关键时刻没有列出。</translation>
+    </message>
+    <message>
+        <source>Test myself in a run</source>
+        <translation>在运行中自测</translation>
     </message>
 </context>
 <context>
@@ -5110,12 +5114,12 @@
         <translation>它不是普通文件</translation>
     </message>
     <message>
-        <source>Replace what is in this folder already: %1?</source>
-        <translation>要替换这个文件夹中已有的 %1 吗？</translation>
-    </message>
-    <message>
         <source>Replace</source>
         <translation>替换</translation>
+    </message>
+    <message>
+        <source>This folder already has %1. Replace?</source>
+        <translation>要替换这个文件夹中已有的 %1 吗？</translation>
     </message>
 </context>
 <context>
@@ -7049,10 +7053,6 @@
         <translation>S5 选定 epoch 1：比支持它的过半服务器承诺过的 epoch 都大。</translation>
     </message>
     <message>
-        <source>A quorum has the history of S5. Now S5 leads.</source>
-        <translation>过半服务器已与 S5 同步，S5 正式成为 leader。</translation>
-    </message>
-    <message>
         <source>The second write has one ACK so far, and now the leader crashes. Is the write lost?</source>
         <translation>第二次写入目前只有一个 ACK，这时 leader 崩溃。这次写入会丢吗？</translation>
     </message>
@@ -7217,10 +7217,6 @@
         <translation>有人加了第四台服务器，想要更快、更可靠。恰好一半不算过半：现在需要三台。</translation>
     </message>
     <message>
-        <source>The disks of S1 and S2 now need a second, those of S3 and S4 are fast. How long will a write take?</source>
-        <translation>现在 S1 和 S2 的磁盘要 1 秒，S3 和 S4 的很快。一次写入要多久？</translation>
-    </message>
-    <message>
         <source>It will take a second. ACKs: 2 so far, 3 needed. Among three servers, two fast disks would have been enough.</source>
         <translation>要 1 秒。ACK：已有 2 个，需要 3 个。如果只有三台服务器，两块快磁盘就够了。</translation>
     </message>
@@ -7243,10 +7239,6 @@
     <message>
         <source>C1 has paid 100, and has its answer. The write is on S1 and S3. S2 has never heard of it: its link to S3 is cut.</source>
         <translation>C1 付了 100，并已得到应答。S1 和 S3 有这次写入。S2 毫不知情：它与 S3 的链路被切断了。</translation>
-    </message>
-    <message>
-        <source>Next the leader S3 crashes. S1 is left, and S2 with its larger id. What becomes of the payment?</source>
-        <translation>接下来 leader S3 崩溃，剩下 S1 和 myid 更大的 S2。这笔付款会怎样？</translation>
     </message>
     <message>
         <source>The payment is kept. S1 has won the election by its newer zxid, and has sent the write to S2.</source>
@@ -7297,10 +7289,6 @@
         <translation>丢失：新 leader S3 从未收到它。C1 收到的和上次一样，还是 CONNECTIONLOSS。</translation>
     </message>
     <message>
-        <source>Two leaders at once: whose write stays?</source>
-        <translation>脑裂：同时有两个 leader，谁的写入算数？</translation>
-    </message>
-    <message>
         <source>A partition: the leader S3 and client C1 on one side, S1, S2 and client C2 on the other. Nobody has noticed yet.</source>
         <translation>网络分区：leader S3 和客户端 C1 在一边，S1、S2 和客户端 C2 在另一边。还没有谁察觉。</translation>
     </message>
@@ -7325,10 +7313,6 @@
         <translation>C2 读到了 10。S1 直接用本地数据应答，不询问其他服务器：因此读得快，但也可能读到旧值。</translation>
     </message>
     <message>
-        <source>C2 wants a newer value. It can send a sync before it reads: a request that goes to the leader and back.</source>
-        <translation>C2 想要较新的值。它可以在读取之前先发 sync：这个请求先到 leader，再返回。</translation>
-    </message>
-    <message>
         <source>Next C2 sends sync and reads. At the same moment C3 just reads. Who gets 20?</source>
         <translation>接下来 C2 先发 sync 再读取；同一时刻，C3 直接读取。谁会读到 20？</translation>
     </message>
@@ -7351,10 +7335,6 @@
     <message>
         <source>C3 has seen only 1.4. Next it moves to S2, which is at 1.5. Will S2 accept C3?</source>
         <translation>C3 只见过 1.4。接下来它转连 S2，而 S2 已到 1.5。S2 会接受 C3 吗？</translation>
-    </message>
-    <message>
-        <source>C2 has found a server in its list that has 1.5, and has read 20 again.</source>
-        <translation>C2 在服务器列表里找到了一台已有 1.5 的，读到的仍是 20。</translation>
     </message>
     <message>
         <source>What ends a session?</source>
@@ -7435,10 +7415,6 @@
     <message>
         <source>Next C1 freezes for 10 seconds; its session timeout is 6. Who will then think that it has the lock?</source>
         <translation>接下来 C1 被冻结 10 秒，而它的会话超时时间是 6 秒。那时谁认为自己持有锁？</translation>
-    </message>
-    <message>
-        <source>Both. The session of C1 has expired, so C2 has the lock. Nobody can tell that to a frozen process.</source>
-        <translation>两个都这样认为。C1 的会话已过期，锁归了 C2。可是谁也无法通知一个被冻结的进程。</translation>
     </message>
     <message>
         <source>C2 has printed, and the printer has noted its token. C1 is still frozen in the middle of its work.</source>
@@ -8049,10 +8025,6 @@
         <translation>写入还在：它已到达新 leader S4。C1 只知道连接断了。</translation>
     </message>
     <message>
-        <source>NODEEXISTS: the first order was done. After a lost connection a client has to sync and read before it tries again.</source>
-        <translation>NODEEXISTS：第一次下单已经生效。连接断开后，客户端要先 sync 再读取，然后才能重试。</translation>
-    </message>
-    <message>
         <source>A write that was answered with OK stays. Without an answer it may be kept or lost: the client has to sync and read.</source>
         <translation>得到 OK 应答的写入不会丢。没有应答的写入可能保留，也可能丢失：客户端要先 sync 再读取。</translation>
     </message>
@@ -8338,7 +8310,7 @@
     </message>
     <message>
         <source>How many of three votes are more than half? And how can two equal disks be told apart?</source>
-        <translation>三票中得几票才算过半？两块一样的磁盘，又靠什么分出高下？</translation>
+        <translation>三票中得几票才算过半？两台的数据一样新，又靠什么分出高下？</translation>
     </message>
     <message>
         <source>Point at the count beside the vote of S1: one so far, two needed. Ask those who wait for S3: and if S3 never comes?</source>
@@ -8442,7 +8414,7 @@
     </message>
     <message>
         <source>S2 has reached round 2 by waiting in vain. Does that make its data any better?</source>
-        <translation>S2 是白等了一场才进入第 2 轮的。这会让它的数据更新吗？</translation>
+        <translation>S2 是白等了一场才进入第 2 轮的。它的数据因此就较新吗？</translation>
     </message>
     <message>
         <source>Point at the round beside the vote of S2, then at the ends of both logs. Those who have read about ZooKeeper take S2.</source>
@@ -8502,7 +8474,7 @@
     </message>
     <message>
         <source>An old leader gets its place back.</source>
-        <translation>旧 leader 回来就会复位。</translation>
+        <translation>旧 leader 一回来就重新当 leader。</translation>
     </message>
     <message>
         <source>S3 comes back earlier, and copies 2.1 before S2 crashes</source>
@@ -8523,10 +8495,6 @@
     <message>
         <source>Point at the ends of the logs of S1 and S3. S3 has the larger id and the larger counter: neither helps.</source>
         <translation>指出 S1 和 S3 日志的末尾。S3 的 myid 更大，计数也更大，可都没有用。</translation>
-    </message>
-    <message>
-        <source>S1 leads: epoch 2 beats epoch 1. An old leader that has not caught up loses to any server that followed a newer one.</source>
-        <translation>S1 当选：epoch 2 胜过 epoch 1。旧 leader 只要还没同步，就赢不了跟随过新 leader 的服务器。</translation>
     </message>
     <message>
         <source>A follower writes the PROPOSAL to its disk first. Only then does it send its ACK.</source>
@@ -8894,7 +8862,7 @@
     </message>
     <message>
         <source>C2, but not C3</source>
-        <translation>有 C2，没有 C3</translation>
+        <translation>C2 读到，C3 读不到</translation>
     </message>
     <message>
         <source>Both C2 and C3</source>
@@ -8926,7 +8894,7 @@
     </message>
     <message>
         <source>Yes, S1 accepts C2</source>
-        <translation>会，S1 将接受 C2</translation>
+        <translation>会，S1 接受 C2</translation>
     </message>
     <message>
         <source>Every server that runs accepts every client.</source>
@@ -8950,7 +8918,7 @@
     </message>
     <message>
         <source>Yes, S2 takes C3</source>
-        <translation>会，S2 将接受 C3</translation>
+        <translation>会，S2 接受 C3</translation>
     </message>
     <message>
         <source>No, S2 refuses C3</source>
@@ -9206,7 +9174,7 @@
     </message>
     <message>
         <source>A resource cannot tell an old holder from a new one.</source>
-        <translation>资源分不清旧的持有者和新的。</translation>
+        <translation>资源分不清新旧持有者。</translation>
     </message>
     <message>
         <source>the printer does not look at tokens</source>
@@ -9541,10 +9509,6 @@
         <translation>/shop 是哪个会话创建的？</translation>
     </message>
     <message>
-        <source>C2 has created a /shop of its own, and this one stays. After a restart, delete the old znode and create your own.</source>
-        <translation>C2 创建了自己的 /shop，这一个会一直在。重启之后，应当删除旧的 znode，再创建自己的。</translation>
-    </message>
-    <message>
         <source>All of ZooKeeper is down: can services still call each other?</source>
         <translation>ZooKeeper 全部停机：服务之间还能互相调用吗？</translation>
     </message>
@@ -9693,10 +9657,6 @@
         <translation>S1 崩溃了，C1 连不上别的服务器。此后价格变了，/job 被创建，又被删除。</translation>
     </message>
     <message>
-        <source>Watches are lost with the connection.</source>
-        <translation>连接一断，监听就没了。</translation>
-    </message>
-    <message>
         <source>The servers keep all events for a client that is away.</source>
         <translation>服务器会为断线的客户端保存所有事件。</translation>
     </message>
@@ -9801,10 +9761,6 @@
         <translation>网络已恢复，S4 崩溃了，其余三台继续工作。四台和三台一样，只能坏一台；五台才能坏两台。</translation>
     </message>
     <message>
-        <source>S1 loses its disk, so the crash of S3 will leave no copy of the payment</source>
-        <translation>S1 的磁盘被清空；等 S3 再崩溃，就没有哪台还有这笔付款了</translation>
-    </message>
-    <message>
         <source>Point at /paid in the log of S1, and at S2 without it. Many wrongly think that S2 leads and fetches it. In ZooKeeper data only flows from the leader.</source>
         <translation>指出 S1 的日志里有 /paid，而 S2 没有。很多人误以为 S2 会当选再把它取过来。在 ZooKeeper 中，数据只从 leader 流出。</translation>
     </message>
@@ -9823,10 +9779,6 @@
     <message>
         <source>What did refusing C2 prevent? Could the same happen to C3?</source>
         <translation>刚才拒绝 C2 是为了防止什么？C3 会遇到同样的问题吗？</translation>
-    </message>
-    <message>
-        <source>Only the leader ends a session: when the client closes it, or when the client has been silent for the whole timeout.</source>
-        <translation>只有 leader 能结束会话：要么客户端请求关闭，要么客户端在整个超时时间内都没有消息。</translation>
     </message>
     <message>
         <source>C2 has read the price, 10, with a watch. S2 only notes which connection to notify; the watcher stays in C2.</source>
@@ -9965,10 +9917,6 @@
         <translation>顾客 C2 和 C4 每次都去问 ZooKeeper，但会缓存 Eureka 的列表。</translation>
     </message>
     <message>
-        <source>C2 called shop3 in vain, and then shop1. A list that is partly wrong can still lead to a shop.</source>
-        <translation>C2 调用 shop3 没有成功，接着调用了 shop1。列表即使部分有误，也仍能找到商店。</translation>
-    </message>
-    <message>
         <source>An ephemeral znode stays as long as its client runs.</source>
         <translation>只要客户端还在运行，它的临时节点就一直在。</translation>
     </message>
@@ -9989,10 +9937,6 @@
         <translation>网络分区已恢复，两者又一致了。对服务发现来说，旧列表总比没有好；对锁来说则不然。</translation>
     </message>
     <message>
-        <source>Next C1 releases the lock. How many clients read the list again?</source>
-        <translation>接下来 C1 释放锁。有几个客户端会重新读取节点列表？</translation>
-    </message>
-    <message>
         <source>ZooKeeper hands the lock on.</source>
         <translation>ZooKeeper 会把锁直接交给下一个。</translation>
     </message>
@@ -10011,10 +9955,6 @@
     <message>
         <source>Everybody watches the holder.</source>
         <translation>等锁的客户端都监听持有者。</translation>
-    </message>
-    <message>
-        <source>Three rooms, each with a ZooKeeper and a Eureka server. Both know two shops: C1 is shop1, and C3 is shop3.</source>
-        <translation>三个机房，各有一台 ZooKeeper 和一台 Eureka 服务器。两个注册中心都知道两家商店：C1 是 shop1，C3 是 shop3。</translation>
     </message>
     <message>
         <source>C1 runs, but is cut off from the leader. Next C4 asks on the leader&apos;s side. Has shop1 left ZooKeeper&apos;s list?</source>
@@ -10041,10 +9981,6 @@
         <translation>还没有提交。leader 要等自己落盘，才把自己算进去。ACK：已有 1 个，需要 2 个。</translation>
     </message>
     <message>
-        <source>Only the leader&apos;s tree has it. A follower has the write only in its log until COMMIT arrives.</source>
-        <translation>只有 leader 的树里有。在 COMMIT 到达之前，这次写入只在 follower 的日志里。</translation>
-    </message>
-    <message>
         <source>All three writes are committed without S1: S2 and S3 are a quorum. The packets for S1 wait, in their order.</source>
         <translation>没有 S1，三次写入也都已提交：S2 和 S3 已过半。发给 S1 的数据包按顺序排队等待。</translation>
     </message>
@@ -10059,10 +9995,6 @@
     <message>
         <source>Only /milk. A leader commits nothing without a quorum, and S3 reaches only one disk: its own.</source>
         <translation>只有 /milk。没有过半确认，leader 什么也提交不了，而 S3 只能写自己这一块磁盘。</translation>
-    </message>
-    <message>
-        <source>S3 has no quorum, and has finally stepped down. It has read /tea from its log into its tree, but serves it to nobody.</source>
-        <translation>S3 不再过半，终于退位了。它把日志里的 /tea 读进了自己的树，但不向任何客户端提供。</translation>
     </message>
     <message>
         <source>Next the network heals. S3 has the largest id and a write of its own. What becomes of /tea?</source>
@@ -10172,6 +10104,78 @@
         <source>That is the protocol. Releases have had bugs in just this recovery: search for ZOOKEEPER-4643 with Ctrl+F.</source>
         <translation>这是协议的保证。实际的版本恰恰在这种恢复过程中出过缺陷：可以按 Ctrl+F 搜索 ZOOKEEPER-4643。</translation>
     </message>
+    <message>
+        <source>S5 leads, now that a quorum has its history. All disks were empty, so the largest id has won.</source>
+        <translation>过半服务器已有 S5 的历史，S5 正式成为 leader。磁盘都是空的，所以 myid 最大的胜出。</translation>
+    </message>
+    <message>
+        <source>S1 leads: epoch 2 beats epoch 1. S3 has missed epoch 2, and having led before does not count.</source>
+        <translation>S1 当选：epoch 2 胜过 epoch 1。S3 错过了 epoch 2，以前当过 leader 也没有用。</translation>
+    </message>
+    <message>
+        <source>At most the leader&apos;s tree has it. The followers have the write in their logs, and apply it when COMMIT arrives.</source>
+        <translation>最多只有 leader 的树里有。follower 的日志里有这次写入，等 COMMIT 到达才应用。</translation>
+    </message>
+    <message>
+        <source>The disks of S1 and S2 now take 1 second for each write; S3 and S4 are fast. How long will a write take?</source>
+        <translation>现在 S1 和 S2 的磁盘要 1 秒，S3 和 S4 的很快。一次写入要多久？</translation>
+    </message>
+    <message>
+        <source>Next the leader S3 crashes. S1 and S2 remain, and S2 has the larger id. What becomes of the payment?</source>
+        <translation>接下来 leader S3 崩溃，剩下 S1 和 myid 更大的 S2。这笔付款会怎样？</translation>
+    </message>
+    <message>
+        <source>S1 loses its disk, so after the crash of S3 no running server has the payment</source>
+        <translation>S1 的磁盘丢了，所以 S3 崩溃后，运行中的服务器都没有这笔付款</translation>
+    </message>
+    <message>
+        <source>NODEEXISTS: the first order was done. A blind retry can do a write twice: if that matters, sync and read first.</source>
+        <translation>NODEEXISTS：第一次下单已经成功。盲目重试可能把一次写入做两遍；如果不能接受，就先 sync 再读。</translation>
+    </message>
+    <message>
+        <source>Two leaders at once: what happens to the writes?</source>
+        <translation>脑裂：同时有两个 leader，写入会怎样？</translation>
+    </message>
+    <message>
+        <source>S3 has no quorum, and has finally stepped down. It has replayed its log, so its tree holds /tea, but it serves no client.</source>
+        <translation>S3 不再过半，终于退位了。它重放了日志，所以树里有 /tea，但它不为任何客户端服务。</translation>
+    </message>
+    <message>
+        <source>C2 wants a newer value. Before it reads, it can send a sync: a request that goes to the leader and back.</source>
+        <translation>C2 想要较新的值。它可以在读取之前先发 sync：这个请求先到 leader，再返回。</translation>
+    </message>
+    <message>
+        <source>C2 has moved on to a server that has 1.5, and has read 20 again.</source>
+        <translation>C2 在服务器列表里找到了一台已有 1.5 的，读到的仍是 20。</translation>
+    </message>
+    <message>
+        <source>Only the leader ends a session: when the client closes it, or when no word of it has come for the whole timeout.</source>
+        <translation>只有 leader 能结束会话：要么客户端请求关闭，要么 leader 在整个超时时间内都没有它的消息。</translation>
+    </message>
+    <message>
+        <source>Next C1 releases the lock. How many of the three waiting clients wake up and read the list of znodes?</source>
+        <translation>接下来 C1 释放锁。等待中的三个客户端，有几个会被唤醒并重新读取子节点列表？</translation>
+    </message>
+    <message>
+        <source>Both think so. The session of C1 has expired, so C2 has the lock. But C1 is frozen, and cannot learn that.</source>
+        <translation>两个都这样认为。C1 的会话已过期，锁归了 C2。可是谁也无法通知一个被冻结的进程。</translation>
+    </message>
+    <message>
+        <source>Three rooms, each with a ZooKeeper and a Eureka server. Both registries list two shops: C1 is shop1, C3 is shop3.</source>
+        <translation>三个机房，各有一台 ZooKeeper 和一台 Eureka 服务器。两个注册中心都知道两家商店：C1 是 shop1，C3 是 shop3。</translation>
+    </message>
+    <message>
+        <source>C2 could not reach shop3, so it called shop1, which answered. A list that is partly wrong can still lead to a shop.</source>
+        <translation>C2 联系不上 shop3，于是调用 shop1，得到了应答。部分有误的列表仍然能找到商店。</translation>
+    </message>
+    <message>
+        <source>C2 has created a /shop of its own, and this one stays. If the old process is surely dead, delete its znode and create yours.</source>
+        <translation>C2 创建了自己的 /shop，这一个会一直在。如果确定旧进程已经结束，就删除它的 znode，再创建自己的。</translation>
+    </message>
+    <message>
+        <source>A Java client loses its watches with the connection.</source>
+        <translation>连接一断，Java 客户端的监听就没了。</translation>
+    </message>
 </context>
 <context>
     <name>Milestone</name>
@@ -10260,10 +10264,6 @@
         <translation>%1 收到了 %2 %3 的应答：%4。</translation>
     </message>
     <message>
-        <source>%1 has not heard of a session for too long, and wants to end it.</source>
-        <translation>%1 太久没有收到某个会话的消息，准备结束它。</translation>
-    </message>
-    <message>
         <source>%1 notifies %2: %3. That watch is used up.</source>
         <translation>%1 向 %2 发送 %3 通知，这个监听随即失效。</translation>
     </message>
@@ -10293,7 +10293,23 @@
     </message>
     <message>
         <source>%1 has connected to %2. Its session ends after %3 of silence.</source>
-        <translation>%1 连上了 %2。失联 %3 后，它的会话才会结束。</translation>
+        <translation>%1 连上了 %2。只有失联满 %3，会话才会结束。</translation>
+    </message>
+    <message>
+        <source>%1 has heard nothing from a client for too long, and wants to end its session.</source>
+        <translation>%1 太久没有收到某个客户端的消息，要结束它的会话。</translation>
+    </message>
+    <message>
+        <source>%1 has got the lock %2.</source>
+        <translation>%1 获得了锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has won the election at %2.</source>
+        <translation>%1 在 %2 当选。</translation>
+    </message>
+    <message>
+        <source>%1 has registered at %2.</source>
+        <translation>%1 已在 %2 注册。</translation>
     </message>
 </context>
 <context>
@@ -10325,10 +10341,6 @@
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>The lecturer: %T</source>
-        <translation>讲师：%T</translation>
     </message>
     <message>
         <source>starts, last zxid %1</source>
@@ -11425,6 +11437,10 @@
     <message>
         <source>%A learns what is new at %T.</source>
         <translation>%A 得知 %T 的新情况。</translation>
+    </message>
+    <message>
+        <source>Command: %T</source>
+        <translation>命令：%T</translation>
     </message>
 </context>
 <context>
@@ -15015,10 +15031,6 @@
         <translation>这个数据包丢失：%1。</translation>
     </message>
     <message>
-        <source>The lecturer gives the command on the right.</source>
-        <translation>讲师执行右侧的命令。</translation>
-    </message>
-    <message>
         <source>&lt;b&gt;Election %1&lt;/b&gt;, over at %2. These servers take part.</source>
         <translation>&lt;b&gt;第 %1 次选举&lt;/b&gt;，于 %2 结束。参加的服务器如下。</translation>
     </message>
@@ -15131,12 +15143,16 @@
         <translation>请先填完上面的内容，再往下看。</translation>
     </message>
     <message>
-        <source>The lecturer also chooses which packet comes next; not all of these steps are listed.</source>
-        <translation>讲师还会指定下一个到达的数据包，这些步骤没有全部列出。</translation>
-    </message>
-    <message>
         <source>Nothing arrives during the next %1.</source>
         <translation>%1 之内没有任何东西到达。</translation>
+    </message>
+    <message>
+        <source>We also choose which packet comes next; not all of these steps are listed.</source>
+        <translation>我们还会指定下一个到达的数据包，这些步骤没有全部列出。</translation>
+    </message>
+    <message>
+        <source>We give the command on the right.</source>
+        <translation>我们执行右侧的命令。</translation>
     </message>
 </context>
 <context>
@@ -16686,8 +16702,8 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>按住：在讲师栏中显示答案和备注</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; would be overwritten: it is a .lab file.</source>
-        <translation>“%1”会被覆盖：它是一个 .lab 文件。</translation>
+        <source>&apos;%1&apos; is a .lab file, and zab does not write over one. Give another name.</source>
+        <translation>“%1”是 .lab 文件，zab 不会覆盖它。请换一个名字。</translation>
     </message>
 </context>
 <context>
@@ -18161,7 +18177,7 @@ S%1 多一次写入</translation>
         <translation>结尾</translation>
     </message>
     <message>
-        <source>Of the lessons before this one it has those in which you have voted or marked a moment (M).</source>
+        <source>It also has the lessons that you opened earlier, if you voted or marked a moment (M) in them.</source>
         <translation>之前上过的课，只包含投过票或标记过时刻（M）的那些。</translation>
     </message>
 </context>
@@ -18208,10 +18224,6 @@ S%1 多一次写入</translation>
         <translation>打开这次运行，停在回答这个问题的时刻（Enter）</translation>
     </message>
     <message>
-        <source>Let me predict first</source>
-        <translation>让我先预测</translation>
-    </message>
-    <message>
         <source>Opens the run at its question, before the answer (Shift+Enter)</source>
         <translation>打开这次运行，停在提问处，先不揭晓答案（Shift+Enter）</translation>
     </message>
@@ -18230,6 +18242,10 @@ S%1 多一次写入</translation>
     <message>
         <source>Run: %1</source>
         <translation>运行：%1</translation>
+    </message>
+    <message>
+        <source>Test myself in a run</source>
+        <translation>在运行中自测</translation>
     </message>
 </context>
 <context>

@@ -86,7 +86,7 @@ class TestZabCheck : public QObject {
 private slots:
     void whyLeavesOutNoDeedOfAMomentAndNamesTheRightState() {
         const auto told = [](const char* name) { return callZab({"run", QStringLiteral(ZAB_SOURCE_DIR "/resources/questions/%1.lab").arg(name)}).out; };
-        QVERIFY(told("two-rooms").contains("Why: The lecturer crashes S1, S2, S3."));
+        QVERIFY(told("two-rooms").contains("Why: We crash S1, S2, S3."));
         QVERIFY(told("leader-fails").contains("Why: S3 has chosen S2 as its leader."));
     }
 

@@ -131,7 +131,7 @@ private slots:
 
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {
         const QByteArray told = exported(fileWith(m_folder, "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\n"), "markdown");
-        QVERIFY2(told.contains("crashes S5") && told.contains("has become the leader of epoch 2"), told);
+        QVERIFY2(told.contains("crash S5") && told.contains("has become the leader of epoch 2"), told);
     }
 
     void aDocumentThatWasChangedByHandSaysSoAndKeepsItsNotes() {

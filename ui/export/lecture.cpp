@@ -15,13 +15,13 @@ namespace {
 
 bool isLesson(const Chapter& chapter) { return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson; }
 
-/// Where there are too many, commands and changes of phase come first: a load must not crowd out the new leader.
+/// Where there are too many, the turning points come first: a load must not crowd out the new leader.
 std::vector<Batch> stepsOf(Reel& reel, Passage passage, bool& isWhole) {
     bool isAll = true;
     std::vector<Batch> steps = reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps, isAll);
     if (isAll) return steps;
     isWhole = false;
-    steps = reel.steps(passage, StepSize::Phase, Lecture::kMostSteps, isAll);
+    steps = reel.turningPoints(passage, Lecture::kMostSteps);
     std::ranges::move(reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps - steps.size(), isAll), std::back_inserter(steps));
     const auto stepOf = [](const Batch& still) { return still.view->step; };
     std::ranges::sort(steps, {}, stepOf);
@@ -131,6 +131,7 @@ QByteArray markdownOf(const Lecture& lecture) {
             last = sentence;
         }
     }
+    if (!lecture.isWhole) out += QStringLiteral("*%1*\n\n").arg(ExportText::tr("This run is too long for all its key moments: some are left out."));
     return out.chopped(1).toUtf8();
 }
 

@@ -153,7 +153,7 @@ QString faqMarkup(const FaqEntry& entry) {
     const QString page = pageOfShipped(entry.path()) + QLatin1String("#text%1");
     QString out = webElement("p", faqWords(entry.answer));
     if (entry.verdict != UsualAnswer::Unremarkable) out += QStringLiteral("<p>%1<br>%2</p>").arg(webElement("b", faqVerdictHeading(entry.verdict), webClass("wrong")), asXmlText(faqWords(entry.usual)));
-    const QString predict = place.question > 0 ? QStringLiteral(" · ") + webLink(ExportText::tr("Let me predict first"), page.arg(place.question)) : QString();
+    const QString predict = place.question > 0 ? QStringLiteral(" · ") + webLink(ExportText::tr("Test myself in a run"), page.arg(place.question)) : QString();
     return webDetails(faqWords(entry.question), out + QStringLiteral("<p>%1%2</p>").arg(webLink(ExportText::tr("Show it in a run"), page.arg(place.answer)), predict), "faq") + QLatin1Char('\n');
 }
 

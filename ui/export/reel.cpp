@@ -6,6 +6,7 @@
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 
+#include <QHash>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -78,8 +79,8 @@ std::optional<RunPlace> Reel::placeOfText(int number) {
 }
 
 std::optional<RunPlace> Reel::placeNamed(const QString& name, QString& problem) {
-    static const QRegularExpression counted(QStringLiteral("^(text|mark|step)[ :]?(\\d{1,12})$")), seconds(QStringLiteral("^(\\d{1,6}(?:\\.\\d+)?) ?(s|ms)$"));
-    const QString word = name.trimmed().toLower();
+    static const QRegularExpression counted(QStringLiteral("^(text|mark|step)[ :]?(\\d{1,12})$")), seconds(QStringLiteral("^(\\d{1,6}(?:\\.\\d+)?) ?(ms|s|min|m|h)$"));
+    const QString word = name.normalized(QString::NormalizationForm_KC).trimmed().toLower();  // digits of a Chinese keyboard
     if (word == QLatin1String("start")) return RunPlace();
     if (word == QLatin1String("here")) return m_here;
     if (word == QLatin1String("end")) return whole().to;
@@ -88,7 +89,8 @@ std::optional<RunPlace> Reel::placeNamed(const QString& name, QString& problem) 
     const std::vector<Bookmark> marks = now().progress.branch.bookmarks;
     std::optional<RunPlace> place;
     if (time.hasMatch()) {
-        const SimTime at = usec(qRound64(time.captured(1).toDouble() * (time.captured(2) == QLatin1String("s") ? 1e6 : 1e3)));
+        static const QHash<QString, double> microseconds{{"ms", 1e3}, {"s", 1e6}, {"m", 60e6}, {"min", 60e6}, {"h", 3600e6}};
+        const SimTime at = usec(qRound64(time.captured(1).toDouble() * microseconds.value(time.captured(2))));
         if (at <= whole().to.time) place = placeOf(ask(SeekToTime{at}));
     } else if (count.captured(1) == QLatin1String("text")) {
         place = placeOfText(static_cast<int>(std::min<qint64>(number, INT_MAX)));
@@ -121,6 +123,20 @@ std::vector<RunPlace> Reel::stops(Passage passage) {
     std::ranges::sort(found);
     found.erase(std::unique(found.begin(), found.end(), [](RunPlace a, RunPlace b) { return a.step == b.step; }), found.end());
     found.resize(std::min(found.size(), kMostStops));
+    return found;
+}
+
+std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most) {
+    const EventId first = goTo(passage.from).trace.size();
+    const Trace trace = goTo(passage.to).trace;
+    std::vector<EventId> all;
+    for (std::size_t i = trace.moments().first(); i < trace.moments().end(); ++i) {
+        const Event& e = trace.moments()[i];
+        if (e.id >= first && (e.kind == EventKind::Command || e.kind == EventKind::LeaderEstablished || e.kind == EventKind::QuorumLost || e.kind == EventKind::Violation)) all.push_back(e.id);
+    }
+    std::vector<Batch> found;
+    for (std::size_t i = 0, count = std::min(most, all.size()); i < count; ++i)
+        if (ask(SeekToEvent{all[i * all.size() / count]}).view->step < passage.to.step) found.push_back(now());
     return found;
 }
 

@@ -29,65 +29,65 @@ QString partText(DiskPart part) {
 
 struct Sentence {
     // Servers
-    QString operator()(const StartServers& c) const { return CommandText::tr("The lecturer starts %1.").arg(names(c.servers)); }
+    QString operator()(const StartServers& c) const { return CommandText::tr("We start %1.").arg(names(c.servers)); }
     QString operator()(const CrashServer& c) const {
-        return (c.keepUnsynced ? CommandText::tr("The lecturer crashes %1. What was written but not fsynced survives.") : CommandText::tr("The lecturer crashes %1.")).arg(actorText(c.server));
+        return (c.keepUnsynced ? CommandText::tr("We crash %1. What was written but not fsynced survives.") : CommandText::tr("We crash %1.")).arg(actorText(c.server));
     }
     QString operator()(const FreezeServer& c) const {
-        return (c.frozen ? CommandText::tr("The lecturer freezes %1.") : CommandText::tr("The lecturer thaws %1.")).arg(actorText(c.server));
+        return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.server));
     }
-    QString operator()(const ForceTimeout& c) const { return CommandText::tr("The lecturer forces a timeout on %1.").arg(actorText(c.server)); }
+    QString operator()(const ForceTimeout& c) const { return CommandText::tr("We force a timeout on %1.").arg(actorText(c.server)); }
     QString operator()(const SetFsync& c) const {
-        return (c.part == DiskPart::DataDir ? CommandText::tr("The lecturer changes the disk of %1: an epoch file or a snapshot takes %2 now.") : CommandText::tr("The lecturer changes the disk of %1: an fsync of the log takes %2 now."))
+        return (c.part == DiskPart::DataDir ? CommandText::tr("We change the disk of %1: an epoch file or a snapshot takes %2 now.") : CommandText::tr("We change the disk of %1: an fsync of the log takes %2 now."))
             .arg(c.server ? actorText(c.server) : CommandText::tr("every server"), durationText(c.latency));
     }
     QString operator()(const WipeDisk& c) const {
-        if (c.part == DiskPart::All) return CommandText::tr("The lecturer deletes all files of %1.").arg(actorText(c.server));
-        return CommandText::tr("The lecturer deletes the %2 of %1.", "%2 is dataDir or dataLogDir").arg(actorText(c.server), partText(c.part));
+        if (c.part == DiskPart::All) return CommandText::tr("We delete all files of %1.").arg(actorText(c.server));
+        return CommandText::tr("We delete the %2 of %1.", "%2 is dataDir or dataLogDir").arg(actorText(c.server), partText(c.part));
     }
-    QString operator()(const CopyDisk& c) const { return CommandText::tr("The lecturer copies the files of %1.").arg(actorText(c.server)); }
+    QString operator()(const CopyDisk& c) const { return CommandText::tr("We copy the files of %1.").arg(actorText(c.server)); }
     QString operator()(const RestoreDisk& c) const {
-        if (c.from == c.server) return CommandText::tr("The lecturer restores the files of %1 from their copy.").arg(actorText(c.server));
-        return CommandText::tr("The lecturer gives %1 the copied files of %2.").arg(actorText(c.server), actorText(c.from));
+        if (c.from == c.server) return CommandText::tr("We restore the files of %1 from their copy.").arg(actorText(c.server));
+        return CommandText::tr("We give %1 the copied files of %2.").arg(actorText(c.server), actorText(c.from));
     }
     QString operator()(const FillDisk& c) const {
-        if (c.part == DiskPart::All) return (c.full ? CommandText::tr("The lecturer fills the disk of %1.") : CommandText::tr("The lecturer makes room on the disk of %1.")).arg(actorText(c.server));
-        return (c.full ? CommandText::tr("The lecturer fills the %2 of %1.", "%2 is dataDir or dataLogDir") : CommandText::tr("The lecturer makes room in the %2 of %1.", "%2 is dataDir or dataLogDir"))
+        if (c.part == DiskPart::All) return (c.full ? CommandText::tr("We fill the disk of %1.") : CommandText::tr("We make room on the disk of %1.")).arg(actorText(c.server));
+        return (c.full ? CommandText::tr("We fill the %2 of %1.", "%2 is dataDir or dataLogDir") : CommandText::tr("We make room in the %2 of %1.", "%2 is dataDir or dataLogDir"))
             .arg(actorText(c.server), partText(c.part));
     }
     QString operator()(const ChangeZooCfg& c) const {
-        if (c.voters.empty()) return CommandText::tr("The lecturer changes the zoo.cfg of %1.").arg(names(c.servers));
-        return CommandText::tr("The lecturer changes the zoo.cfg of %1. Its voters: %2.").arg(names(c.servers), names(c.voters));
+        if (c.voters.empty()) return CommandText::tr("We change the zoo.cfg of %1.").arg(names(c.servers));
+        return CommandText::tr("We change the zoo.cfg of %1. Its voters: %2.").arg(names(c.servers), names(c.voters));
     }
     // Links
     QString operator()(const CutLink& c) const {
-        if (c.b == ActorId()) return CommandText::tr("The lecturer cuts %1 off from all others.").arg(actorText(c.a));
-        return (c.oneWay ? CommandText::tr("The lecturer cuts the link from %1 to %2, not the way back.") : CommandText::tr("The lecturer cuts the link between %1 and %2.")).arg(actorText(c.a), actorText(c.b));
+        if (c.b == ActorId()) return CommandText::tr("We cut %1 off from all others.").arg(actorText(c.a));
+        return (c.oneWay ? CommandText::tr("We cut the link from %1 to %2, not the way back.") : CommandText::tr("We cut the link between %1 and %2.")).arg(actorText(c.a), actorText(c.b));
     }
     QString operator()(const HealLink& c) const {
-        return c.b != ActorId() ? CommandText::tr("The lecturer heals the link between %1 and %2.").arg(actorText(c.a), actorText(c.b)) : CommandText::tr("The lecturer heals all links of %1.").arg(actorText(c.a));
+        return c.b != ActorId() ? CommandText::tr("We heal the link between %1 and %2.").arg(actorText(c.a), actorText(c.b)) : CommandText::tr("We heal all links of %1.").arg(actorText(c.a));
     }
-    QString operator()(const HealAll&) const { return CommandText::tr("The lecturer heals all links."); }
+    QString operator()(const HealAll&) const { return CommandText::tr("We heal all links."); }
     QString operator()(const Partition& c) const {
         QStringList sides;
         for (const auto& side : c.sides) sides << names(side);
-        return CommandText::tr("The lecturer partitions the network: %1.").arg(sides.join(QStringLiteral(" | ")));
+        return CommandText::tr("We partition the network: %1.").arg(sides.join(QStringLiteral(" | ")));
     }
     QString operator()(const SetLink& c) const {
-        return c.b ? CommandText::tr("The lecturer changes the link between %1 and %2: a packet takes %3.").arg(actorText(c.a), actorText(c.b), durationText(c.latency)) : CommandText::tr("The lecturer changes all links of %1.").arg(actorText(c.a));
+        return c.b ? CommandText::tr("We change the link between %1 and %2: a packet takes %3.").arg(actorText(c.a), actorText(c.b), durationText(c.latency)) : CommandText::tr("We change all links of %1.").arg(actorText(c.a));
     }
     // Packets
-    QString operator()(const DropPacket&) const { return CommandText::tr("The lecturer drops a packet."); }
-    QString operator()(const DuplicatePacket&) const { return CommandText::tr("The lecturer duplicates a packet."); }
-    QString operator()(const DelayPacket& c) const { return CommandText::tr("The lecturer delays a packet by %1.").arg(durationText(c.by)); }
-    QString operator()(const DeliverNext&) const { return CommandText::tr("The lecturer delivers a packet before all others."); }
+    QString operator()(const DropPacket&) const { return CommandText::tr("We drop a packet."); }
+    QString operator()(const DuplicatePacket&) const { return CommandText::tr("We duplicate a packet."); }
+    QString operator()(const DelayPacket& c) const { return CommandText::tr("We delay a packet by %1.").arg(durationText(c.by)); }
+    QString operator()(const DeliverNext&) const { return CommandText::tr("We deliver a packet before all others."); }
     // Clients
     QString operator()(const ConnectClient& c) const {
-        return c.server ? CommandText::tr("The lecturer connects %1 to %2.").arg(names(c.client, c.last), actorText(c.server)) : CommandText::tr("The lecturer connects %1.").arg(names(c.client, c.last));
+        return c.server ? CommandText::tr("We connect %1 to %2.").arg(names(c.client, c.last), actorText(c.server)) : CommandText::tr("We connect %1.").arg(names(c.client, c.last));
     }
-    QString operator()(const CloseClient& c) const { return CommandText::tr("The lecturer closes the session of %1.").arg(names(c.client, c.last)); }
-    QString operator()(const CrashClient& c) const { return CommandText::tr("The lecturer crashes %1.").arg(names(c.client, c.last)); }
-    QString operator()(const FreezeClient& c) const { return (c.frozen ? CommandText::tr("The lecturer freezes %1.") : CommandText::tr("The lecturer thaws %1.")).arg(actorText(c.client)); }
+    QString operator()(const CloseClient& c) const { return CommandText::tr("We close the session of %1.").arg(names(c.client, c.last)); }
+    QString operator()(const CrashClient& c) const { return CommandText::tr("We crash %1.").arg(names(c.client, c.last)); }
+    QString operator()(const FreezeClient& c) const { return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.client)); }
     QString operator()(const StartRecipe& c) const {
         const QStringList words{names(c.client, c.last), QString::fromStdString(c.options.path)};
         if (c.options.role == RecipeRole::Provide) return filled(CommandText::tr("%1 registers as a provider of %2."), words);
@@ -97,7 +97,7 @@ struct Sentence {
     QString operator()(const LeaveRecipe& c) const {
         return c.end == RecipeEnd::Release ? CommandText::tr("%1 releases the lock %2.").arg(names(c.client, c.last), QString::fromStdString(c.path)) : QString();
     }
-    QString operator()(const StandAt& c) const { return c.server ? CommandText::tr("The lecturer places %1 beside %2.").arg(actorText(c.client), actorText(c.server)) : QString(); }
+    QString operator()(const StandAt& c) const { return c.server ? CommandText::tr("We place %1 beside %2.").arg(actorText(c.client), actorText(c.server)) : QString(); }
     QString operator()(const UseResource& c) const { return CommandText::tr("%1 wants to use what the lock %2 protects.").arg(names(c.client, c.last), QString::fromStdString(c.path)); }
     QString operator()(const LookupService& c) const { return c.every.us == 0 ? QString() : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path)); }
     QString operator()(const SetCallbackTime& c) const { return CommandText::tr("Each callback of %1 takes %2 from now on.").arg(actorText(c.client), durationText(c.takes)); }

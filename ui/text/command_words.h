@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person does to the ensemble, told as a sentence: "crash S1" -> "The lecturer crashes S1."
+// What a person does to the ensemble, told as a sentence: "crash S1" -> "We crash S1."
 #pragma once
 
 #include <QString>

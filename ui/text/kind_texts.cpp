@@ -12,7 +12,7 @@ namespace {
 using K = EventKind;
 
 constexpr KindTexts kTexts[] = {
-    {K::Command, QT_TRANSLATE_NOOP("EventKind", "command"), "%T", QT_TRANSLATE_NOOP("Narration", "The lecturer: %T"), nullptr},
+    {K::Command, QT_TRANSLATE_NOOP("EventKind", "command"), "%T", QT_TRANSLATE_NOOP("Narration", "Command: %T"), nullptr},
     {K::Say, QT_TRANSLATE_NOOP("EventKind", "lesson text"), "%T", "%T", nullptr},
     {K::Violation, QT_TRANSLATE_NOOP("EventKind", "violation"), QT_TRANSLATE_NOOP("Narration", "violated: %T (%V)"),
      QT_TRANSLATE_NOOP("Narration", "Violated: %T — %V"), nullptr},

@@ -35,7 +35,7 @@ QString MilestoneText::ofServer(const Event& e) {
         case EventKind::QuorumLost: return tr("%1 has lost its quorum and steps down.").arg(who);
         case EventKind::ProposalMade: return tr("%1 has proposed write %2.").arg(who, zxid);
         case EventKind::Committed: return tr("%1 has committed write %2.").arg(who, zxid);
-        case EventKind::SessionExpired: return tr("%1 has not heard of a session for too long, and wants to end it.").arg(who);
+        case EventKind::SessionExpired: return tr("%1 has heard nothing from a client for too long, and wants to end its session.").arg(who);
         default: return {};
     }
 }
@@ -47,7 +47,11 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
         case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer));
         case EventKind::ClientSessionExpired: return tr("%1 has learned that its session has expired.").arg(who);
         case EventKind::ClientWatchEvent: return tr("A watch has notified %1: %2.").arg(who, operandText(e.args[1], OperandType::Watch));
-        case EventKind::RecipeAcquired: return tr("%1 has got its turn at %2.").arg(who, path);
+        case EventKind::RecipeAcquired:
+            if (e.rule == RuleId::LockLowestHolds) return tr("%1 has got the lock %2.").arg(who, path);
+            if (e.rule == RuleId::ElectionLowestLeads) return tr("%1 has won the election at %2.").arg(who, path);
+            if (e.rule == RuleId::ServiceRegistered) return tr("%1 has registered at %2.").arg(who, path);
+            return tr("%1 has got its turn at %2.").arg(who, path);
         case EventKind::RecipeWaits: return tr("%1 has to wait at %2.").arg(who, path);
         case EventKind::RecipeLost: return tr("%1 has lost its place at %2.").arg(who, path);
         case EventKind::ClientReply:

@@ -150,7 +150,7 @@ private:
         if (has<Worksheet::Election>()) how << tr("Write a vote as server, epoch, zxid.") << tr("Where a table needs an earlier answer of yours, it has the letter of that blank, such as <i>e1</i>.");
         if (has<Worksheet::Write>()) how << tr("A leader counts its own ACK, too, and counts none after the commit. A dash: timing decides, so leave it out.");
         if (has<Worksheet::Asked>()) how << tr("A question is about the steps that follow it.");
-        if (m_sheet.skipsDeliveries) how << tr("The lecturer also chooses which packet comes next; not all of these steps are listed.");
+        if (m_sheet.skipsDeliveries) how << tr("We also choose which packet comes next; not all of these steps are listed.");
         paragraph(inRow(how), "note");
         for (const Worksheet::Item& item : m_sheet.items) {
             if (item.index() != m_rowsOf) endRows();
@@ -180,7 +180,7 @@ private:
         if (const auto* c = std::get_if<PassTime>(command)) return tr("Nothing arrives during the next %1.").arg(durationText(c->time));
         if (std::get_if<DeliverInput>(command)) return tr("This comes next: %1.").arg(rest);
         if (std::get_if<DropInput>(command)) return tr("This packet is lost: %1.").arg(rest);
-        return tr("The lecturer gives the command on the right.");
+        return tr("We give the command on the right.");
     }
 
     void add(const Worksheet::Deed& deed) {

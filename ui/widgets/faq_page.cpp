@@ -129,7 +129,7 @@ void FaqPage::dress() {
     m_answer->setAccessibleName(tr("Answer"));
     m_show->setText(tr("Show it in a run"));
     m_show->setToolTip(tr("Opens the run at the moment that answers the question (Enter)"));
-    m_predict->setText(tr("Let me predict first"));
+    m_predict->setText(tr("Test myself in a run"));
     m_predict->setToolTip(tr("Opens the run at its question, before the answer (Shift+Enter)"));
 
     const QSignalBlocker quiet(m_topics);

@@ -30,7 +30,7 @@ void askToReplace(QWidget& window, const QStringList& paths, const std::function
     for (const QString& path : paths)
         if (QFileInfo::exists(path)) there << QFileInfo(path).fileName();
     if (there.isEmpty()) return then();
-    const QString question = QCoreApplication::translate("File", "Replace what is in this folder already: %1?").arg(listText(there));
+    const QString question = QCoreApplication::translate("File", "This folder already has %1. Replace?").arg(listText(there));
     auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Yes | QMessageBox::Cancel, &window);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);

@@ -219,24 +219,24 @@ void TestEventText::whatEurekaDecidesIsNotTheServers() {
 void TestEventText::whatTheLecturerDoesIsASentence_data() {
     QTest::addColumn<QString>("told");
     const auto row = [](const char* line, const char* told) { QTest::newRow(line) << QString::fromUtf8(told); };
-    row("crash S1", "The lecturer crashes S1.");
-    row("start S1 S2", "The lecturer starts S1, S2.");
-    row("freeze S3", "The lecturer freezes S3.");
-    row("thaw S3", "The lecturer thaws S3.");
-    row("cut S1-S2", "The lecturer cuts the link between S1 and S2.");
-    row("cut S4", "The lecturer cuts S4 off from all others.");
-    row("heal S1-S2", "The lecturer heals the link between S1 and S2.");
-    row("heal all", "The lecturer heals all links.");
-    row("partition S1 S2 | S3 S4 S5", "The lecturer partitions the network: S1, S2 | S3, S4, S5.");
-    row("wipe S1", "The lecturer deletes all files of S1.");
-    row("wipe S1 dataDir", "The lecturer deletes the dataDir of S1.");
-    row("copy S1", "The lecturer copies the files of S1.");
-    row("restore S1", "The lecturer restores the files of S1 from their copy.");
-    row("fill S1", "The lecturer fills the disk of S1.");
-    row("free S1", "The lecturer makes room on the disk of S1.");
-    row("zoo.cfg S1 voters S1 S2", "The lecturer changes the zoo.cfg of S1. Its voters: S1, S2.");
+    row("crash S1", "We crash S1.");
+    row("start S1 S2", "We start S1, S2.");
+    row("freeze S3", "We freeze S3.");
+    row("thaw S3", "We thaw S3.");
+    row("cut S1-S2", "We cut the link between S1 and S2.");
+    row("cut S4", "We cut S4 off from all others.");
+    row("heal S1-S2", "We heal the link between S1 and S2.");
+    row("heal all", "We heal all links.");
+    row("partition S1 S2 | S3 S4 S5", "We partition the network: S1, S2 | S3, S4, S5.");
+    row("wipe S1", "We delete all files of S1.");
+    row("wipe S1 dataDir", "We delete the dataDir of S1.");
+    row("copy S1", "We copy the files of S1.");
+    row("restore S1", "We restore the files of S1 from their copy.");
+    row("fill S1", "We fill the disk of S1.");
+    row("free S1", "We make room on the disk of S1.");
+    row("zoo.cfg S1 voters S1 S2", "We change the zoo.cfg of S1. Its voters: S1, S2.");
     row("C1 create /a", "C1 asks to create /a.");
-    row("C1 children /a", "The lecturer: C1 children /a");   // in ZooKeeper's own words
+    row("C1 children /a", "Command: C1 children /a");   // in ZooKeeper's own words
 }
 
 void TestEventText::whatTheLecturerDoesIsASentence() {

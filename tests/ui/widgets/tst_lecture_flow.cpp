@@ -22,7 +22,7 @@ private slots:
 
     void playStopsAtEveryQuestionAndRevealHoweverFast() {
         for (int pass = 0; pass < 2; ++pass) {
-            for (const char* end : {"will lead?", "S5 leads.", "it commits?", "other two.", "write lost?", "connection broke.", "leads then?"}) {
+            for (const char* end : {"will lead?", "has won.", "it commits?", "other two.", "write lost?", "connection broke.", "leads then?"}) {
                 press(Qt::Key_Space);
                 QVERIFY2(headline().endsWith(end), qPrintable(headline()));
                 QVERIFY(m_window->stage().scene().bubbles.empty());
@@ -37,7 +37,7 @@ private slots:
         const SimTime asked = view().now;
         press(Qt::Key_Right);
         QCOMPARE(view().now, asked);
-        QVERIFY2(headline().contains("crashes S5"), qPrintable(headline()));
+        QVERIFY2(headline().contains("crash S5"), qPrintable(headline()));
         press(Qt::Key_PageDown);
         QVERIFY(headline().startsWith("The write is kept"));
     }

@@ -37,7 +37,7 @@ private slots:
         QTest::keyClicks(part<QLineEdit>("title"), "Who is next?");
         click("answer");
         QVERIFY2(text().contains("S2"), qPrintable(text()));
-        clickRow("crashes S3");
+        clickRow("crash S3");
         QCOMPARE(view().leader, ServerId{3});
         click("question");
         QCOMPARE(text(), "Who will lead?");
@@ -68,7 +68,7 @@ private slots:
         demonstrate();
         click("sentence");
         QVERIFY2(text().contains("S2"), qPrintable(text()));
-        clickRow("crashes S3");
+        clickRow("crash S3");
         clickRow("Sentence");
         m_window->client().ask(SeekToTime{sec(3)});
         rest();
@@ -242,7 +242,7 @@ private:
     void askAboutTheCrash() {
         demonstrate();
         click("answer");
-        clickRow("crashes S3");
+        clickRow("crash S3");
         click("question");
     }
 
