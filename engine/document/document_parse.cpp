@@ -132,6 +132,12 @@ bool takeHeadLine(LineReader& line, SavedFuture& future) {
     return true;
 }
 
+bool beginsWithNoWordOfScripts(std::string_view line) {
+    const auto parsed = parseScript(line, {});
+    const auto* error = std::get_if<ScriptError>(&parsed);
+    return error && std::ranges::count(error->message.parts, Phrase(say::aCommandSuchAs)) > 0;
+}
+
 class DocumentReader {
 public:
     explicit DocumentReader(const std::string& file) : m_file(file) {}
@@ -177,8 +183,7 @@ private:
 
     /// A misspelt line of the head must not cost the whole future.
     void beginScript(std::string_view raw, LineReader& line) {
-        const bool isIndented = raw.starts_with(' ') || raw.starts_with('\t');
-        if (isIndented && !line.atEnd() && !line.isWord("ask") && std::holds_alternative<ScriptError>(parseScript(raw, m_file))) line.failExpected(say::aHeadLine);
+        if ((raw.starts_with(' ') || raw.starts_with('\t')) && beginsWithNoWordOfScripts(raw)) line.failExpected(say::aHeadLine);
         m_firstLine = m_line;
     }
 

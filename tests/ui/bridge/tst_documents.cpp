@@ -143,7 +143,10 @@ private slots:
         QCOMPARE(read.damage->line, 3);
         QCOMPARE(read.futures.at(0).info.bookmarks.size(), 1U);
         QCOMPARE(read.futures.at(0).info.script->statements.size(), 2U);
-        QVERIFY(!std::get<Document>(parseDocument("version 3\nfuture 1\n  servers 3\n  start all\nend\n", "indented.lab")).damage);
+        for (const std::string first : {"  seed 4", "\ttitle \"x\"", " tickTime=2000", "  # mine"}) {
+            const Document saved = std::get<Document>(parseDocument(formatDocument(std::get<Document>(parseDocument(first + "\n  servers 3\n", "own.lab"))), "saved.lab"));
+            QVERIFY2(!saved.damage && saved.futures.at(0).text.starts_with(first), first.c_str());
+        }
         QVERIFY(std::get<Document>(parseDocument("version 3\nfuture 1" + script + "crash S1\n", "more.lab")).damage->text().find("may follow") != std::string::npos);
     }
 
