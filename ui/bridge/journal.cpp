@@ -7,8 +7,9 @@
 #include <QUuid>
 
 #include <algorithm>
-#include <atomic>
 #include <filesystem>
+#include <map>
+#include <set>
 
 namespace zab {
 namespace {
@@ -51,21 +52,22 @@ struct Journal::Files {
     QMutex mutex;
     std::map<std::string_view, std::string> written;
     int writers = 0;
-    std::atomic<bool> hasFailed = false;  ///< its last write
+    std::set<std::string_view> failed;  ///< the endings whose last write has
 
     /// `writer`: which one it is; 0 for the program itself.
     void write(const char* ending, const std::string& text, int writer = 0) {
         const QMutexLocker guard(&mutex);
-        if (!lock || (writer != 0 && writer != writers) || written[ending] == text) return;
+        if (!lock || (writer != 0 && writer != writers) || (written[ending] == text && !failed.contains(ending))) return;
         QFile file(stem + QLatin1String(kNewEnding));
         const auto size = static_cast<qint64>(text.size());
-        hasFailed = !file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) || file.write(text.data(), size) != size;
-        if (hasFailed) return;
+        failed.insert(ending);
+        if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) || file.write(text.data(), size) != size) return;
         file.close();
         std::error_code failure;  // QFile::rename does not replace a file
         std::filesystem::rename(file.filesystemFileName(), QFileInfo(stem + QLatin1String(ending)).filesystemFilePath(), failure);
-        hasFailed = static_cast<bool>(failure);
-        if (!failure) written[ending] = text;
+        if (failure) return;
+        written[ending] = text;
+        failed.erase(ending);
     }
 };
 
@@ -81,11 +83,14 @@ Journal::~Journal() {
     m_files->lock.reset();
 }
 
-bool Journal::works() const { return m_files->lock && !m_files->hasFailed; }
-
-std::function<void(const std::string&)> Journal::writerFor(const QString& path) {
+bool Journal::works() const {
     const QMutexLocker guard(&m_files->mutex);
-    const std::string head = "# " + path.toUtf8().toPercentEncoding("/").toStdString() + "\n";
+    return m_files->lock && m_files->failed.empty();
+}
+
+std::function<void(const std::string&)> Journal::writerFor(const QString& path, const QDateTime& knownAt) {
+    const QMutexLocker guard(&m_files->mutex);
+    const std::string head = "# " + path.toUtf8().toPercentEncoding("/").toStdString() + " " + std::to_string(knownAt.toMSecsSinceEpoch()) + "\n";
     return [files = m_files, head, writer = ++m_files->writers](const std::string& text) { files->write(kRunEnding, head + text, writer); };
 }
 
@@ -102,13 +107,14 @@ std::vector<Journal::Orphan> Journal::orphans(const std::string& draftName) cons
         std::shared_ptr<QLockFile> lock = stem == m_files->stem ? nullptr : lockOfJournal(stem);
         if (!lock) continue;
         const QByteArray text = readJournalFile(stem, kRunEnding), head = text.left(text.indexOf('\n') + 1);
-        const QString path = QString::fromUtf8(QByteArray::fromPercentEncoding(head.mid(1).trimmed()));
+        const QByteArrayList file = head.mid(2).chopped(head.size() > 2 ? 1 : 0).split(' ');
+        const QString path = QString::fromUtf8(QByteArray::fromPercentEncoding(file.front()));
         auto parsed = parseDocument(text.mid(head.size()).toStdString(), QFileInfo(path).fileName().toStdString());
         auto* document = std::get_if<Document>(&parsed);
         if (!document) continue;  // perhaps a later release can read it
         addDraft(*document, readJournalFile(stem, kDraftEnding).toStdString(), draftName);
         const auto isWorth = [](const SavedFuture& future) { return future.info.hasWork() || future.played.step > 0; };
-        if (std::ranges::any_of(document->futures, isWorth)) found.push_back({std::move(*document), path, stem, std::move(lock)});
+        if (std::ranges::any_of(document->futures, isWorth)) found.push_back({std::move(*document), path, QDateTime::fromMSecsSinceEpoch(file.value(1).toLongLong()), stem, std::move(lock)});
         else removeJournal(stem);
     }
     return found;

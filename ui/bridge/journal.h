@@ -21,6 +21,7 @@ public:
     struct Orphan {
         Document document;  ///< a lesson in the making is its last future
         QString path;       ///< of the file that it belongs to; may be empty
+        QDateTime knownAt;  ///< see Documents::knownAt
         QString stem;
         std::shared_ptr<QLockFile> lock;
 
@@ -39,7 +40,7 @@ public:
     bool works() const;
     /// For KeepJournal, of the document of that file (empty: it has none): for any thread, and harmless when the journal is gone.
     /// Earlier writers write no more, so that no document is ever found with the file of another.
-    std::function<void(const std::string&)> writerFor(const QString& path);
+    std::function<void(const std::string&)> writerFor(const QString& path, const QDateTime& knownAt);
     /// Empty: there is none.
     void setDraft(const std::string& lesson);
 

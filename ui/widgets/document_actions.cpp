@@ -83,10 +83,11 @@ void DocumentActions::askToSave(const std::function<void()>& then) {
 
 void DocumentActions::keepJournal(const QString& folder) {
     m_journal = std::make_unique<Journal>(folder);
-    m_bench.client.post(KeepJournal{m_journal->writerFor(m_documents.path())});
-    connect(&m_documents, &Documents::stateChanged, this, [this, path = m_documents.path()]() mutable {
-        if (std::exchange(path, m_documents.path()) == m_documents.path()) return;
-        QTimer::singleShot(0, this, [this, write = m_journal->writerFor(path)] { m_bench.client.post(KeepJournal{write}); });  // behind the request that opens it
+    m_bench.client.post(KeepJournal{m_journal->writerFor(m_documents.path(), m_documents.knownAt())});
+    connect(&m_documents, &Documents::stateChanged, this, [this, file = std::pair(m_documents.path(), m_documents.knownAt())]() mutable {
+        const std::pair now(m_documents.path(), m_documents.knownAt());
+        if (std::exchange(file, now) == now) return;
+        QTimer::singleShot(0, this, [this, write = m_journal->writerFor(now.first, now.second)] { m_bench.client.post(KeepJournal{write}); });  // behind the request that opens it
     });
     m_orphans = m_journal->orphans(tr("Your lesson in the making").toStdString());
     offerOrphan();
@@ -124,7 +125,7 @@ void DocumentActions::recover() {
     if (m_orphans.empty()) return;
     Journal::Orphan orphan = std::move(m_orphans.front());
     m_orphans.erase(m_orphans.begin());
-    m_documents.recover(std::exchange(orphan.document, {}), orphan.path, orphan.writtenAt());
+    m_documents.recover(std::exchange(orphan.document, {}), orphan.path, orphan.knownAt);
     const auto discard = [this, orphan](const QByteArray&) {
         if (m_journal->works()) orphan.discard();
     };

@@ -111,7 +111,8 @@ bool Documents::open(const QString& path) {
     }
     const Document& document = std::get<Document>(parsed);
     const bool ships = path.startsWith(QLatin1Char(':')), replaces = !ships && (!document.isScript || !m_path.isEmpty());
-    const auto deed = [this, document, ships, replaces, whole = info.absoluteFilePath()] {
+    const auto deed = [this, document, ships, replaces, whole = info.absoluteFilePath(), readAt = info.lastModified()] {
+        if (!m_isModified && QFileInfo(whole).lastModified() != readAt) return void(open(whole));   // the guard has saved into this very file
         const SavedFuture& lesson = document.futures.front();
         if (!ships) remember(whole);
         if (replaces) replaceBy(document, document.isScript || document.damage ? QString() : whole);
@@ -142,10 +143,11 @@ void Documents::startAnew() {
     guarded([this, &ready] { replaceBy(documentOf(*ready.script, ready.text), {}); });
 }
 
-void Documents::recover(Document document, const QString& path, const QDateTime& keptAt) {
+void Documents::recover(Document document, const QString& path, const QDateTime& knownAt) {
     replaceBy(std::move(document), path);
     setSaved(path, {});
-    m_knownAt = std::min(m_knownAt, keptAt);
+    m_knownAt = knownAt;
+    emit stateChanged();
 }
 
 bool Documents::hasChangedOnDisk() const { return QFileInfo::exists(m_path) && QFileInfo(m_path).lastModified() != m_knownAt; }

@@ -53,7 +53,7 @@ public:
     /// An empty document with the ready lesson.
     void startAnew();
     /// What a journal has kept: it is not saved. `path` may be empty.
-    void recover(Document document, const QString& path, const QDateTime& keptAt);
+    void recover(Document document, const QString& path, const QDateTime& knownAt);
     /// An ensemble of one's own; the lesson stays where it is. `replaces`: in the place of the one that is shown.
     void openBeside(Script script, bool replaces = false);
     /// One of Progress::branches, as it was left.
@@ -64,6 +64,8 @@ public:
     void fetchText(const std::function<void(const QByteArray&)>& take);
     /// Empty: it has no file yet, or that is a script or damaged, and must not be written over.
     QString path() const { return m_path; }
+    /// The time of change that its file had when it was read or written here.
+    QDateTime knownAt() const { return m_knownAt; }
     /// By somebody else, since it was read or written here.
     bool hasChangedOnDisk() const;
     /// Deeds, kept futures, marks, notes or votes are in no file as they are now. Moving in a run is no change.
@@ -77,7 +79,7 @@ public:
 signals:
     void opened(const QString& name);
     void saved(const QString& path);
-    /// path() or isModified().
+    /// path(), knownAt() or isModified().
     void stateChanged();
     /// What was opened just now was looked at like this, see ViewState.
     void viewWanted(const std::string& view);
@@ -97,7 +99,7 @@ private:
     std::vector<Lesson> m_lessons, m_scenarios, m_rules, m_museum;
     QString m_name;
     QString m_path;
-    QDateTime m_knownAt;               ///< the time of change that its file had
+    QDateTime m_knownAt;
     std::vector<BranchInfo> m_saved;   ///< those with work in them, as the file has them
     bool m_isModified = false;
     std::function<void(std::function<void()>)> m_guard;

@@ -133,6 +133,22 @@ private slots:
         QTRY_VERIFY(tests::contentOf(file.fileName()).endsWith("end\n"));
     }
 
+    void whatIsSavedOnTheWayToOpeningTheSameFileIsInIt() {
+        const QTemporaryDir folder;
+        toTheQuestion();
+        m_window->documents().save(folder.filePath("same.lab"));
+        QTRY_VERIFY(!m_window->documents().path().isEmpty());
+        QTest::qWait(20);  // a file's clock is coarse
+        press(Qt::Key_M);
+        QTRY_VERIFY(hasStar());
+        m_window->documents().open(folder.filePath("same.lab"));
+        const QSignalSpy opened(&m_window->documents(), &Documents::opened);
+        answer(QMessageBox::Save);
+        QTRY_COMPARE(opened.size(), 1);
+        rest();
+        QCOMPARE(progress().branch.bookmarks.size(), 1U);
+    }
+
     void aDamagedFileOpensUpToTheDamageAndIsNotWrittenOver() {
         giveALecture();
         const QTemporaryDir folder;
