@@ -117,21 +117,20 @@ private:
         m_answerAt = answerAt(script, at);
         asked.question.text = text->text;
         if (m_answerAt) asked.question.reveal = textOf(script.statements[*m_answerAt])->text;
-        const auto optionTells = [this](const Question::Choice& choice) { return givesAway(choice.text, true); };
-        const bool goesOnFromAnswer = m_pageAsks && !asked.context.empty();
-        if (goesOnFromAnswer || givesAway(asked.context) || givesAway(text->text) || std::ranges::any_of(asked.question.choices, optionTells)) turnPage();
+        const auto optionTells = [this](const Question::Choice& choice) { return givesAway(choice.text); };
+        if (m_pageAsks || givesAway(asked.context) || givesAway(text->text) || std::ranges::any_of(asked.question.choices, optionTells)) turnPage();
         const int lines = 6 + static_cast<int>(asked.question.choices.size());
         add(std::move(asked), lines);
         m_pageAsks = true;
     }
 
-    /// It names a leader, an epoch or a zxid that is a blank on this page. Options and steps name the losers as well, so a server says nothing there.
+    /// It names a leader, an epoch or a zxid that is a blank on this page. Steps name the losers as well, so a server says nothing there.
     bool givesAway(const std::string& text, bool butServers = false) const {
         return std::ranges::any_of(mentionsIn(text), [&](const Mention& m) { return !(butServers && m.kind == Mention::Kind::Server) && m_blanks.contains({m.kind, m.value}); });
     }
 
     void turnPage() {
-        add(Worksheet::NewPage{}, 15);
+        add(Worksheet::NewPage{}, 8);
         m_blanks.clear();
         m_pageAsks = false;
     }
@@ -173,7 +172,7 @@ private:
             m_sheet.skipsDeliveries = true;
             return;
         }
-        if (!ofClient && givesAway(line, true)) turnPage();
+        if ((m_pageAsks && !isAsking()) || (!ofClient && givesAway(line, true))) turnPage();
         m_writesInRow = 0;
         add(Worksheet::Deed{e.time, line}, 1);
     }
@@ -182,6 +181,7 @@ private:
         const ServerId leader = e.actor.server();
         const auto own = m_lookers.find(leader);
         if (own == m_lookers.end()) return;  // it runs standalone
+        if (m_pageAsks) turnPage();
         Worksheet::Election election{++m_elections, e.time, {}, leader, e.args[0], true, false};
         const auto voteOf = [](const Worksheet::Election::Voter& v) { return Vote{v.id, v.zxid, v.epoch}; };
         Epoch promised = 0;
@@ -200,6 +200,7 @@ private:
     }
 
     void readProposal(const Event& e) {
+        if (m_pageAsks) turnPage();
         Worksheet::Write write;
         write.time = e.time, write.zxid = Zxid{e.args[0]};
         Reign& reign = m_reigns[e.actor.server()];
@@ -217,7 +218,6 @@ private:
         else if (e.args[4] == 0) write.op = session == 0 ? OpCode::DeleteContainer : isNew ? OpCode::CreateSession
                                                                                            : OpCode::CloseSession;
         write.expires = e.args[4] == 0 && write.op == OpCode::CloseSession;
-        if (write.expires && isAsking()) turnPage();  // no step says that it comes, so it may be what was asked
         write.number = ++m_writes;
         const ServerSet reachable = reachableBy(e.actor.server());
         write.needed = quorumSize(m_run.lab.world().configOf(e.actor.server()), reachable);
@@ -262,7 +262,7 @@ private:
     int m_lines = 0, m_elections = 0, m_writes = 0, m_questions = 0;
     std::int64_t m_writesInRow = 0;
     std::size_t m_needed = 0;  ///< items up to the last that has to do with a blank
-    bool m_pageAsks = false;
+    bool m_pageAsks = false;   ///< then it takes only the steps of that question: whatever comes of them tells something of its answer
     std::string m_context;
     std::optional<std::size_t> m_answerAt;
     std::set<std::pair<Mention::Kind, std::int64_t>> m_blanks;  ///< of this page

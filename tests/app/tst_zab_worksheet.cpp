@@ -107,6 +107,17 @@ private slots:
         QVERIFY(byHand.contains("Election 2") && byHand.contains("which packet comes next") && !byHand.contains("NEWLEADER"));
     }
 
+    void nothingThatComesOfAQuestionStandsOnItsPage() {
+        for (const QFileInfo& file : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryInfoList({"*.lab"})) {
+            bool asks = false;
+            for (const Worksheet::Item& item : worksheetOf(scriptOf(contentOf(file.filePath()).toStdString())).items) {
+                if (std::holds_alternative<Worksheet::Deed>(item)) continue;
+                QVERIFY2(!asks || std::holds_alternative<Worksheet::NewPage>(item), qPrintable(file.fileName()));
+                asks = std::holds_alternative<Worksheet::Asked>(item);
+            }
+        }
+    }
+
     void longRunsAreCutAndSaySo() {
         std::string text = "servers 3\nstart all\nrun until quiet\nC1 connect S1\nC1 load total 100\nrun until quiet\nC1 create /x\nrun until quiet\n";
         for (int i = 0; i < 200; ++i) text += "crash S3\nrun 1s\nstart S3\nrun 1s\n";
