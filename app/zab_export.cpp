@@ -120,7 +120,7 @@ private:
         if (m_look.view && isSmall) m_look.view->selection = {};  // it is of one moment
         if (m_words.isPicture()) return picture();
         if (is("html") || is("markdown")) {
-            const Lecture lecture = lectureOf(*m_reel, m_passage || !m_words.branch ? m_passage : m_reel->whole());
+            const Lecture lecture = lectureOf(*m_reel, m_passage || !m_words.branch ? m_passage : m_reel->whole(), m_passage || is("markdown") ? Prelude::Told : Prelude::LeftOut);
             m_isWhole = lecture.isWhole;
             return is("html") ? lecturePage(lecture, {m_language}, m_texts, pulse(), m_isWhole) : markdownOf(lecture);
         }

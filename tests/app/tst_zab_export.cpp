@@ -130,7 +130,7 @@ private slots:
     }
 
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {
-        const QByteArray told = exported(fileWith(m_folder, "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\n"), "markdown");
+        const QByteArray told = exported(fileWith(m_folder, "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\nsay \"Over.\"\n"), "markdown");
         QVERIFY2(told.contains("crash S5") && told.contains("has become the leader of epoch 2"), told);
     }
 
@@ -175,7 +175,7 @@ private slots:
         QCOMPARE(says(), question);
         phone.tap(".page.shown section.shown [data-option]");
         QVERIFY(comesToHave(phone, ".page.shown .answer.shown .chosen"));
-        QVERIFY(phone.text(".page.shown .answer.shown .verdict.chosen").contains("you chose"));
+        QVERIFY(phone.text(".page.shown .answer.shown .verdict.chosen").startsWith("Right: you chose “The order is kept”"));
         QVERIFY(phone.valueOf("document.querySelector('.page.shown .answer.shown .verdict.chosen').getBoundingClientRect().bottom").toDouble() < 300);
         phone.tap(".page.shown [data-do=language]");
         QVERIFY(comesToHave(phone, ".page.shown:lang(zh)") && says().contains(QRegularExpression("\\p{Han}")));

@@ -35,10 +35,14 @@ QString newsOf(const Batch& still) {
     return milestone ? milestoneSentence(*milestone, still.trace) : sentenceOf(still);
 }
 
-Chapter chapterOf(Reel& reel, Passage passage, bool& isWhole) {
+Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude, bool& isWhole) {
     const std::vector<RunPlace> stops = reel.stops(passage);
     isWhole = isWhole && stops.back().step == passage.to.step;
     Chapter chapter;
+    if (prelude == Prelude::Told && passage.from.step < stops.front().step) {  // a step goes through it at once
+        chapter.slides.push_back({reel.goTo(passage.from)});
+        for (Batch& still : reel.turningPoints({passage.from, stops.front()}, Lecture::kMostSteps)) chapter.slides.push_back({std::move(still), true});
+    }
     for (std::size_t i = 0; i < stops.size(); ++i) {
         chapter.slides.push_back({reel.goTo(stops[i])});
         if (i + 1 == stops.size()) break;
@@ -75,7 +79,7 @@ QString markdownOfOptions(const Batch& still, const Asking& asking) {
 
 QString markdownOfStop(const Batch& still) {
     const std::optional<Asking>& asking = still.progress.asking;
-    const QString sentence = asMarkdownText(sentenceOf(still)), note = asMarkdownText(noteOf(still));
+    const QString sentence = asMarkdownText(!isAtText(still) && noteOf(still).isEmpty() && still.progress.branch.tells ? QString() : sentenceOf(still)), note = asMarkdownText(noteOf(still));
     QString out = sentence.isEmpty() ? QString() : QLatin1String(still.progress.asks ? "### " : "") + sentence + QLatin1String("\n\n");
     if (asking && asking->stage != Asking::Stage::Playing) out += markdownOfOptions(still, *asking);
     return note.isEmpty() ? out : out + QStringLiteral("> %1\n\n").arg(note);
@@ -83,17 +87,17 @@ QString markdownOfStop(const Batch& still) {
 
 }  // namespace
 
-Lecture lectureOf(Reel& reel, std::optional<Passage> passage) {
+Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude) {
     Lecture lecture;
     const int shown = reel.now().progress.branch.id;
-    if (passage) lecture.chapters.push_back(chapterOf(reel, *passage, lecture.isWhole));
+    if (passage) lecture.chapters.push_back(chapterOf(reel, *passage, prelude, lecture.isWhole));
     std::vector<BranchInfo> all = passage ? std::vector<BranchInfo>() : reel.now().progress.branches;
     std::stable_partition(all.begin(), all.end(), [](const BranchInfo& b) { return b.wasLesson; });  // they were given first
     for (const BranchInfo& branch : all) {
         const auto hasGivenIt = [&](const BranchInfo& b) { return b.wasLesson && b.bookmarks == branch.bookmarks && isSameScript(*b.script, *branch.script); };
         if (branch.id == BranchInfo::kLesson ? branch.votes.empty() && std::ranges::any_of(all, hasGivenIt) : !branch.hasWork() && branch.name.empty() && branch.id != shown) continue;
         reel.show(branch.id);
-        lecture.chapters.push_back(chapterOf(reel, reel.own(), lecture.isWhole));
+        lecture.chapters.push_back(chapterOf(reel, reel.own(), branch.leftAt == kNoEvent ? prelude : Prelude::LeftOut, lecture.isWhole));
     }
     for (auto chapter = lecture.chapters.begin(); chapter != lecture.chapters.end(); ++chapter) {
         const auto givesItAgain = [&](const Chapter& later) { return isLesson(later) && isSameScript(*later.branch().script, *chapter->branch().script); };

@@ -34,9 +34,13 @@ struct Lecture {
     QString headingOf(const Chapter& chapter) const;
 };
 
+/// What happens before the first text. In a lesson it only sets the stage.
+enum class Prelude : bool { LeftOut,
+                            Told };
+
 /// Of that passage of the shown future. Without one: every lesson of the document, and each future that is shown, has a name or has work in it, from where it begins.
 /// Lessons stand in the order in which they were given; what an earlier class has answered in the same lesson stands last.
-Lecture lectureOf(Reel& reel, std::optional<Passage> passage);
+Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude);
 
 /// Texts, questions with their answers and votes, notes, and the key moments between them, in the present language.
 QByteArray markdownOf(const Lecture& lecture);

@@ -112,7 +112,9 @@ private:
         QString out;
         for (std::size_t i = 0; i < question.choices.size(); ++i) {
             const QString words = i == question.right ? ExportText::tr("Right: you chose “%1”.") : ExportText::tr("Not right: you chose “%1”.");
-            out += webElement("p", words.arg(lessonText(question.choices[i].text)), webClass(i == question.right ? "verdict right" : "verdict wrong"));
+            const std::string& belief = question.choices[i].belief;
+            const QString myth = i == question.right || belief.empty() ? QString() : QLatin1Char('\n') + ExportText::tr("Myth: %1").arg(lessonText(belief));
+            out += webElement("p", words.arg(lessonText(question.choices[i].text)) + myth, webClass(i == question.right ? "verdict right" : "verdict wrong"));
         }
         return out;
     }
@@ -196,7 +198,7 @@ std::map<QString, QByteArray> lectureSite(const QString& language, Language& tex
         if (!ofPage(0)) break;
         bool isWhole = true;
         Reel reel(OpenDocument{1, documentOf(*wanted[i]->script)});
-        pages[pageOfShipped(QString::fromStdString(wanted[i]->name))] = lecturePage(lectureOf(reel, {}), {language, true}, texts, ofPage, isWhole);
+        pages[pageOfShipped(QString::fromStdString(wanted[i]->name))] = lecturePage(lectureOf(reel, {}, Prelude::LeftOut), {language, true}, texts, ofPage, isWhole);
     }
     return pages;
 }

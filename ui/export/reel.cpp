@@ -132,7 +132,8 @@ std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most) {
     std::vector<EventId> all;
     for (std::size_t i = trace.moments().first(); i < trace.moments().end(); ++i) {
         const Event& e = trace.moments()[i];
-        if (e.id >= first && (e.kind == EventKind::Command || e.kind == EventKind::LeaderEstablished || e.kind == EventKind::QuorumLost || e.kind == EventKind::Violation)) all.push_back(e.id);
+        const bool isFault = e.kind == EventKind::Command && !trace.text(e.text).starts_with('C');
+        if (e.id >= first && (isFault || e.kind == EventKind::LeaderEstablished || e.kind == EventKind::QuorumLost || e.kind == EventKind::Violation)) all.push_back(e.id);
     }
     std::vector<Batch> found;
     for (std::size_t i = 0, count = std::min(most, all.size()); i < count; ++i)

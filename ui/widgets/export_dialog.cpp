@@ -96,7 +96,7 @@ void ExportDialog::fillMoments(const Progress& progress) {
 
 void ExportDialog::showKind() {
     const ExportKind& kind = kExportKinds[std::max(0, m_kinds->currentRow())];
-    const bool isOfLecture = &kind == &kExportKinds[0] || QLatin1String(kind.formats) == QLatin1String("markdown");
+    const bool isOfLecture = m_kinds->currentRow() == static_cast<int>(Choice::Kind::Lecture) || m_kinds->currentRow() == static_cast<int>(Choice::Kind::Narration);
     m_meaning->setText(isOfLecture ? tr(kind.meaning) + QLatin1Char('\n') + tr("It also has the lessons that you opened earlier, if you voted or marked a moment (M) in them.") : tr(kind.meaning));
     m_formats->clear();
     for (const QByteArray& option : QByteArray(kind.formats).split(' ')) {
