@@ -341,6 +341,9 @@ void MainWindow::showPart() {
 void MainWindow::restoreLayout() {
     QSettings settings;
     m_appearance.setTextPercent(settings.value(QStringLiteral("window/textPercent"), 100).toInt());
+    connect(&m_appearance, &Appearance::themeChanged, this, [this] {   // who needs large letters needs them for the offer after a crash, too
+        if (!m_appearance.projector()) QSettings().setValue(QStringLiteral("window/textPercent"), m_appearance.textPercent());
+    });
     const QByteArray geometry = settings.value(QStringLiteral("window/geometry")).toByteArray();
     m_teaching->restoreSettings(geometry.isEmpty());
     if (geometry.isEmpty() || !restoreGeometry(geometry)) {
@@ -375,7 +378,6 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
 void MainWindow::closeEvent(QCloseEvent* event) {
     if (!mayQuit()) return event->ignore();
     m_teaching->screens->on->setChecked(false);
-    m_teaching->saveSettings();
     if (m_appearance.projector()) setProjector(false);
     m_room.setMade(false, nullptr);
     QSettings settings;

@@ -226,7 +226,9 @@ void PresenterWindow::fitLetters() {
     m_column->setHidden(isOneRow);
     m_next.card->setHidden(isLowStrip && !m_answer.card->isHidden());
     const int lines = m_peek->isDown() && !isLowStrip ? 8 : 3;
-    const int strip = std::max(m_head->sizeHint().height(), m_buttons->sizeHint().height()) + (isOneRow ? 0 : lines * fontMetrics().lineSpacing() + 40);
+    const int row = std::max(m_head->sizeHint().height(), m_buttons->sizeHint().height());
+    const int spare = window()->height() - window()->minimumSizeHint().height() + minimumHeight();  // the window must not outgrow its screen
+    const int strip = isOneRow ? row : std::clamp(spare, row, row + lines * fontMetrics().lineSpacing() + 40);
     for (QToolButton* button : {m_reset, m_blank}) button->setHidden(m_folded && width() < 40 * fontMetrics().height());  // they have keys
     setMinimumHeight(m_folded ? strip : 0);
     setMaximumHeight(m_folded ? strip : QWIDGETSIZE_MAX);

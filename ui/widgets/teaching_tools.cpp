@@ -119,10 +119,9 @@ void TeachingTools::makeMenus(MainMenu& menus) {
 
 void TeachingTools::restoreSettings(bool firstStart) {
     study->on->setChecked(QSettings().value(studiesAloneKey()).toBool());
+    connect(study->on, &QAction::toggled, this, [](bool on) { QSettings().setValue(studiesAloneKey(), on); });
     studyBar->greet(firstStart);
 }
-
-void TeachingTools::saveSettings() const { QSettings().setValue(studiesAloneKey(), study->on->isChecked()); }
 
 void TeachingTools::tell(const QString& sentence) {
     m_window.statusBar()->showMessage(sentence);

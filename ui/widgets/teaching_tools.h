@@ -40,9 +40,8 @@ public:
     QuestionPanel* panel = nullptr;
     PresenterScreens* screens = nullptr;
 
-    /// The program asks for these two, tests do not.
+    /// And keeps them from now on. The program asks for that, tests do not.
     void restoreSettings(bool firstStart);
-    void saveSettings() const;
 
 signals:
     /// For a screen reader.

@@ -17,7 +17,7 @@ class TestStudyFlow : public QuestionWindow {
 private slots:
     void initTestCase() { QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_settings.path()); }  // other tests clear theirs meanwhile
     void init() {
-        StudyRecord::erase();
+        QSettings().clear();
         makeWindow();
     }
     void cleanup() { dropWindow(); }
