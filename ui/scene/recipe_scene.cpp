@@ -77,9 +77,9 @@ Look lookOf(const RecipeView& recipe, const RecipePartView& part) {
     }
 }
 
-class Picture {
+class RecipeDrawing {
 public:
-    Picture(const RecipeView& recipe, const ClusterView& view, const RecipeSlots& places, const Theme& theme, const RecipeSceneOptions& options)
+    RecipeDrawing(const RecipeView& recipe, const ClusterView& view, const RecipeSlots& places, const Theme& theme, const RecipeSceneOptions& options)
         : m_recipe(recipe), m_view(view), m_places(places), m_options(options), m_draw(theme, options.scale), m_s(options.scale),
           m_grid(gridOf(options.full, briefWidth(recipe, theme), options.width, options.scale)) {}
 
@@ -128,12 +128,12 @@ private:
     std::vector<ShapeGroup> m_groups;
 };
 
-bool Picture::frozen(ClientId client) const {
+bool RecipeDrawing::frozen(ClientId client) const {
     return std::any_of(m_view.clients.begin(), m_view.clients.end(), [&](const ClientView& c) { return c.id == client && c.frozen; });
 }
 
 /// What the lock protects, and which token it has seen: the fence.
-void Picture::resource() {
+void RecipeDrawing::resource() {
     if (m_recipe.accepted + m_recipe.rejected == 0) return;
     ShapeGroup g;
     g.target.kind = HitKind::RecipeResource;
@@ -165,7 +165,7 @@ void Picture::resource() {
 }
 
 /// Those in line row by row; below them who does not stand in it.
-void Picture::chain() {
+void RecipeDrawing::chain() {
     m_cards.resize(m_recipe.parts.size());
     m_top += m_grid.gapY * 0.6;   // for arrows that go over the first row
     const int firstRow = m_places.first() / m_grid.columns;
@@ -198,7 +198,7 @@ void Picture::chain() {
 }
 
 /// Nobody scrolls a projector: those who are not in line are at the far end of its last row, or else right below it.
-void Picture::placeOthersUntitled(double lineBottom) {
+void RecipeDrawing::placeOthersUntitled(double lineBottom) {
     const int others = m_places.size(1), columns = m_grid.columns;
     int last = -1;
     for (const RecipePlace& place : m_places.places())
@@ -211,7 +211,7 @@ void Picture::placeOthersUntitled(double lineBottom) {
     m_top = m_grid.at((others - 1) / columns, 0, top).bottom();
 }
 
-void Picture::arrows() {
+void RecipeDrawing::arrows() {
     std::map<int, std::size_t> byClient;
     for (std::size_t i = 0; i < m_recipe.parts.size(); ++i) byClient.emplace(m_recipe.parts[i].client.value, i);
     std::map<double, double> rows;   // of a comb: its rows, and how far to the right each goes
@@ -226,7 +226,7 @@ void Picture::arrows() {
     }
 }
 
-ShapeGroup Picture::arrowGroup(std::size_t from, std::size_t to) const {
+ShapeGroup RecipeDrawing::arrowGroup(std::size_t from, std::size_t to) const {
     ShapeGroup g;
     g.target = target(HitKind::RecipeArrow, m_recipe.parts[from]);
     g.name = RecipeText::tr("%1 waits for %2").arg(clientWord(m_recipe.parts[from].client), clientWord(m_recipe.parts[to].client));
@@ -234,7 +234,7 @@ ShapeGroup Picture::arrowGroup(std::size_t from, std::size_t to) const {
     return g;
 }
 
-void Picture::arrowHead(ShapeGroup& g, const QPointF& tip, const QPointF& from, const QColor& ink) {
+void RecipeDrawing::arrowHead(ShapeGroup& g, const QPointF& tip, const QPointF& from, const QColor& ink) {
     const QPointF v = tip - from, u = v / std::max(1e-6, std::hypot(v.x(), v.y())), n(-u.y(), u.x());
     const double head = 8 * m_s;
     Shape& point = m_draw.line(g, {tip, tip - u * head + n * head * 0.5, tip - u * head - n * head * 0.5}, QColor(), 0);
@@ -244,7 +244,7 @@ void Picture::arrowHead(ShapeGroup& g, const QPointF& tip, const QPointF& from, 
 
 /// So many who all wait for one: no star of hundreds of lines but a comb. Each goes up to the lane of its row, along it to the left edge, and
 /// to the holder from above. What the ways of a row have in common is drawn once.
-void Picture::tooth(std::size_t from, std::size_t to, std::map<double, double>& rows) {
+void RecipeDrawing::tooth(std::size_t from, std::size_t to, std::map<double, double>& rows) {
     const QRectF &a = m_cards[from], &b = m_cards[to];
     ShapeGroup g = arrowGroup(from, to);
     const double lane = m_grid.gapY * 0.45, edge = kMargin * 0.4 * m_s, y = a.top() - lane, x = b.center().x(), over = b.top() - lane;
@@ -273,7 +273,7 @@ void Picture::tooth(std::size_t from, std::size_t to, std::map<double, double>& 
 }
 
 /// From who waits to whom it waits for. Behind the parts: texts are never crossed.
-void Picture::arrow(std::size_t from, std::size_t to) {
+void RecipeDrawing::arrow(std::size_t from, std::size_t to) {
     const QRectF &a = m_cards[from], &b = m_cards[to];
     ShapeGroup g = arrowGroup(from, to);
     const bool sameRow = std::abs(a.top() - b.top()) < 1, next = sameRow && a.left() > b.left() && a.left() - b.right() < m_grid.gapX + 1;
@@ -309,7 +309,7 @@ void Picture::arrow(std::size_t from, std::size_t to) {
     m_groups.push_back(std::move(g));
 }
 
-void Picture::inner(HitKind kind, const RecipePartView& p, const QRectF& box, const QString& text, const QString& name, const QString& state, const TextStyle& style) {
+void RecipeDrawing::inner(HitKind kind, const RecipePartView& p, const QRectF& box, const QString& text, const QString& name, const QString& state, const TextStyle& style) {
     ShapeGroup g;
     g.target = target(kind, p);
     g.bounds = box;
@@ -321,7 +321,7 @@ void Picture::inner(HitKind kind, const RecipePartView& p, const QRectF& box, co
 }
 
 /// Number and token, znode and session; each of znode and token can be clicked by itself.
-void Picture::partRows(ShapeGroup& g, const RecipePartView& p, const Look& look, const QRectF& card) {
+void RecipeDrawing::partRows(ShapeGroup& g, const RecipePartView& p, const Look& look, const QRectF& card) {
     const QColor fill = m_draw.ink(look.fill), on = m_draw.ink(look.on);
     const QRectF body = card.adjusted(9 * m_s, 27 * m_s, -9 * m_s, -4 * m_s);
     const double row = body.height() / 3;
@@ -342,7 +342,7 @@ void Picture::partRows(ShapeGroup& g, const RecipePartView& p, const Look& look,
         inner(HitKind::RecipeZnode, p, second, shortName(p.znode), RecipeText::tr("znode of %1").arg(clientWord(p.client)), QString::fromStdString(p.znode), {FontRole::Small, on, fill});
 }
 
-void Picture::part(std::size_t index) {
+void RecipeDrawing::part(std::size_t index) {
     const RecipePartView& p = m_recipe.parts[index];
     const QRectF& card = m_cards[index];
     const Look look = lookOf(m_recipe, p);
@@ -398,7 +398,7 @@ void Picture::part(std::size_t index) {
     m_groups.push_back(std::move(g));
 }
 
-void Picture::title(int group, int count, const QRectF& box) {
+void RecipeDrawing::title(int group, int count, const QRectF& box) {
     ShapeGroup g;
     g.target.kind = HitKind::RecipeTitle;
     g.target.path = m_recipe.path;
@@ -411,7 +411,7 @@ void Picture::title(int group, int count, const QRectF& box) {
 }
 
 /// Parts without arrows between them stand close.
-Grid Picture::tight(double left, double width) const {
+Grid RecipeDrawing::tight(double left, double width) const {
     Grid g = m_grid;
     g.gapX = g.gapY = 8 * m_s;
     g.left = left;
@@ -421,7 +421,7 @@ Grid Picture::tight(double left, double width) const {
 }
 
 /// Where nobody stands behind anybody: by what they do, or by how far they have come. Every group has its place even while it is empty.
-void Picture::groups() {
+void RecipeDrawing::groups() {
     m_cards.resize(m_recipe.parts.size());
     const int all = recipeGroups(m_recipe.kind), columns = groupColumns(m_recipe.kind, m_grid, m_options.width);
     const double width = (m_options.width - 2 * kMargin * m_s - (columns - 1) * kGroupGap * m_s) / columns;
@@ -446,7 +446,7 @@ void Picture::groups() {
     m_top = bottom;
 }
 
-StageScene Picture::build() {
+StageScene RecipeDrawing::build() {
     m_top = kMargin * m_s;
     resource();
     m_top += drawRecipeFacts(m_groups, m_recipe, m_view, m_draw, {kMargin * m_s, m_top, m_options.width - 2 * kMargin * m_s, 0}, m_options);
@@ -480,7 +480,7 @@ bool fitsInFull(const RecipeView& recipe, const RecipeSlots& places, const Recip
 }
 
 StageScene buildRecipe(const RecipeView& recipe, const ClusterView& view, const RecipeSlots& places, const Theme& theme, const RecipeSceneOptions& options) {
-    return Picture(recipe, view, places, theme, options).build();
+    return RecipeDrawing(recipe, view, places, theme, options).build();
 }
 
 }  // namespace zab

@@ -16,7 +16,7 @@ namespace {
 /// A decision is shown while it is news: for this long in virtual time, or while hardly anything happened since.
 constexpr SimTime kDecisionNews = msec(60);
 constexpr EventId kDecisionNewsEvents = 40;
-constexpr std::size_t kMostBubbles = 3;
+constexpr std::size_t kMostNewsBubbles = 3;
 constexpr std::ptrdiff_t kMostShownPaths = 4;  ///< each is a row of every card
 constexpr EventId kStepEvents = 300;           ///< hardly any step has more
 
@@ -64,7 +64,7 @@ std::vector<StageDecision> stageDecisions(const ClusterView& view, const Trace& 
         std::erase_if(news, [&](EventId id) { return id < command->id && !isOfVariant(trace.at(id).rule); });
     if (projector) std::erase_if(news, [&](EventId id) { return distracts(trace.at(id), trace); });
     std::sort(news.rbegin(), news.rend());
-    if (news.size() > kMostBubbles) news.resize(kMostBubbles);
+    if (news.size() > kMostNewsBubbles) news.resize(kMostNewsBubbles);
     std::vector<StageDecision> decisions;
     for (const EventId id : news) {
         const Event& e = trace.at(id);
