@@ -1171,7 +1171,7 @@
     </message>
     <message>
         <source>Epoch, then zxid, then id.</source>
-        <translation>先比 epoch，再比 zxid，最后比 id。</translation>
+        <translation>先比 epoch，再比 zxid，最后比 myid。</translation>
     </message>
     <message>
         <source>A zxid is an epoch and a counter.</source>
@@ -3964,7 +3964,7 @@
     </message>
     <message>
         <source>%1 beats %2 by its larger id, but only because both have epoch %3 and zxid %4.</source>
-        <translation>%1 凭更大的 id 胜过 %2，但这只是因为两者都是 epoch %3、zxid %4。</translation>
+        <translation>%1 凭更大的 myid 胜过 %2，但这只是因为两者都是 epoch %3、zxid %4。</translation>
     </message>
 </context>
 <context>
@@ -4668,7 +4668,7 @@
     </message>
     <message>
         <source>The one with the highest epoch, then the newest zxid, then the largest id, among the servers that vote, as soon as a quorum agrees on it.</source>
-        <translation>在参加投票的服务器中，先比 epoch，再比 zxid，最后比 id，最大的那台得到过半同意后当选。</translation>
+        <translation>在参加投票的服务器中，先比 epoch，再比 zxid，最后比 myid，最大的那台得到过半同意后当选。</translation>
     </message>
     <message>
         <source>“The largest zxid wins, then the largest id.” That leaves out the epoch, which is compared first.</source>
@@ -4720,11 +4720,11 @@
     </message>
     <message>
         <source>More than half of all voters, on disk. The leader is one of the voters, so of five servers the leader and two followers are enough.</source>
-        <translation>所有投票服务器中的一半以上，而且要写到磁盘上。leader 也是其中一台，所以五台里有 leader 和两台 follower 就够了。</translation>
+        <translation>超过全部投票服务器的一半，而且要写到磁盘上。leader 也是其中一台，所以五台里有 leader 和两台 follower 就够了。</translation>
     </message>
     <message>
         <source>“More than half of the followers.” The leader&apos;s own disk counts like any other.</source>
-        <translation>“一半以上的 follower。”leader 自己的磁盘同样算数。</translation>
+        <translation>“超过一半的 follower。”leader 自己的磁盘同样算数。</translation>
     </message>
     <message>
         <source>May a client write to a follower, or must it find the leader?</source>
@@ -7306,7 +7306,7 @@
     </message>
     <message>
         <source>C1 has raised the price from 10 to 20, and has its answer. C2 and C3 are clients of S1, 400 ms from the leader.</source>
-        <translation>C1 把价格从 10 改成 20，并已得到应答。C2 和 C3 连接着 S1，S1 到 leader 要 400 毫秒。</translation>
+        <translation>C1 把价格从 10 改成 20，并已得到应答。C2 和 C3 连接着 S1，S1 与 leader 之间的延迟是 400 毫秒。</translation>
     </message>
     <message>
         <source>C2 has read 10. S1 answered from its own tree and asked nobody: that is why reads are fast, and why they may be old.</source>
@@ -7367,10 +7367,6 @@
     <message>
         <source>C2 does nothing yet. Next C1 deletes /price. Will C2 be notified?</source>
         <translation>C2 暂时什么也不做。接下来 C1 删除 /price，C2 会收到通知吗？</translation>
-    </message>
-    <message>
-        <source>C2 set a new watch with exists, and has heard that /price was created. Three reads set watches: getData, exists, getChildren.</source>
-        <translation>C2 用 exists 重新注册监听，得知 /price 已被创建。三种读请求能注册监听：getData、exists、getChildren。</translation>
     </message>
     <message>
         <source>C2 has read 30, with a new watch. It never saw 20, but it knows the newest price, and will hear of the next change.</source>
@@ -8917,14 +8913,6 @@
         <translation>指出 C2 见过的 zxid 和 S1 的 zxid。学完第 11 课，很多人以为读到多旧的值都可以。</translation>
     </message>
     <message>
-        <source>Yes, S2 takes C3</source>
-        <translation>会，S2 接受 C3</translation>
-    </message>
-    <message>
-        <source>No, S2 refuses C3</source>
-        <translation>不会，S2 拒绝 C3</translation>
-    </message>
-    <message>
         <source>A client with a smaller zxid is refused.</source>
         <translation>客户端的 zxid 比服务器的小，就连不上。</translation>
     </message>
@@ -9354,7 +9342,7 @@
     </message>
     <message>
         <source>Must more than half of the followers have a write?</source>
-        <translation>一次写入必须到达一半以上的 follower 吗？</translation>
+        <translation>一次写入必须到达超过一半的 follower 吗？</translation>
     </message>
     <message>
         <source>S5 leads four followers. The disks of two of them, S1 and S2, now need 5 seconds for each write.</source>
@@ -9374,7 +9362,7 @@
     </message>
     <message>
         <source>More than half of the followers must acknowledge a write.</source>
-        <translation>一次写入必须得到一半以上 follower 的确认。</translation>
+        <translation>一次写入必须得到超过一半 follower 的确认。</translation>
     </message>
     <message>
         <source>The leader&apos;s disk is slow, too</source>
@@ -9602,7 +9590,7 @@
     </message>
     <message>
         <source>A quorum is more than half of which servers?</source>
-        <translation>过半，指的是哪些服务器的一半以上？</translation>
+        <translation>过半，是超过哪些服务器的一半？</translation>
     </message>
     <message>
         <source>Two clients change one znode: whose change stays?</source>
@@ -9909,10 +9897,6 @@
         <translation>服务器知道什么是锁吗？每个客户端监听的是哪个节点？</translation>
     </message>
     <message>
-        <source>One. Only C2 watched C1&apos;s znode: it woke up, read the list and is first now. So there is no herd effect.</source>
-        <translation>只有一个。只有 C2 监听 C1 的节点：它被唤醒，读了列表，发现自己排第一。所以没有羊群效应。</translation>
-    </message>
-    <message>
         <source>The customers C2 and C4 ask ZooKeeper every time, but keep a copy of Eureka&apos;s list.</source>
         <translation>顾客 C2 和 C4 每次都去问 ZooKeeper，但会缓存 Eureka 的列表。</translation>
     </message>
@@ -10045,14 +10029,6 @@
         <translation>C2 收不到通知。第一个事件之后监听就失效了，服务器和客户端两边都是如此。</translation>
     </message>
     <message>
-        <source>The SendThread is free, so C1 has the new value of /b, although its watcher has not been called for /b yet.</source>
-        <translation>SendThread 是空闲的，所以 C1 已读到 /b 的新值，而 /b 的 Watcher 还没有被回调。</translation>
-    </message>
-    <message>
-        <source>C4 still waits. It has read the children again, and now watches C2. Only the lowest number has the lock.</source>
-        <translation>C4 还要等。它重新读取了子节点，改为监听 C2 的节点。只有编号最小的才持有锁。</translation>
-    </message>
-    <message>
         <source>ZooKeeper has dropped shop1: the session of C1 has expired, and its znode went with it. Eureka still names both shops.</source>
         <translation>ZooKeeper 已去掉 shop1：C1 的会话已过期，它的节点随之被删除。Eureka 仍然列出两家商店。</translation>
     </message>
@@ -10113,10 +10089,6 @@
         <translation>S1 当选：epoch 2 胜过 epoch 1。S3 错过了 epoch 2，以前当过 leader 也没有用。</translation>
     </message>
     <message>
-        <source>At most the leader&apos;s tree has it. The followers have the write in their logs, and apply it when COMMIT arrives.</source>
-        <translation>最多只有 leader 的树里有。follower 的日志里有这次写入，等 COMMIT 到达才应用。</translation>
-    </message>
-    <message>
         <source>The disks of S1 and S2 now take 1 second for each write; S3 and S4 are fast. How long will a write take?</source>
         <translation>现在 S1 和 S2 的磁盘要 1 秒，S3 和 S4 的很快。一次写入要多久？</translation>
     </message>
@@ -10138,7 +10110,7 @@
     </message>
     <message>
         <source>S3 has no quorum, and has finally stepped down. It has replayed its log, so its tree holds /tea, but it serves no client.</source>
-        <translation>S3 不再过半，终于退位了。它重放了日志，所以树里有 /tea，但它不为任何客户端服务。</translation>
+        <translation>S3 失去了过半支持，终于退位。它重放了日志，所以树里有 /tea，但它不为任何客户端服务。</translation>
     </message>
     <message>
         <source>C2 wants a newer value. Before it reads, it can send a sync: a request that goes to the leader and back.</source>
@@ -10147,10 +10119,6 @@
     <message>
         <source>C2 has moved on to a server that has 1.5, and has read 20 again.</source>
         <translation>C2 在服务器列表里找到了一台已有 1.5 的，读到的仍是 20。</translation>
-    </message>
-    <message>
-        <source>Only the leader ends a session: when the client closes it, or when no word of it has come for the whole timeout.</source>
-        <translation>只有 leader 能结束会话：要么客户端请求关闭，要么 leader 在整个超时时间内都没有它的消息。</translation>
     </message>
     <message>
         <source>Next C1 releases the lock. How many of the three waiting clients wake up and read the list of znodes?</source>
@@ -10175,6 +10143,38 @@
     <message>
         <source>A Java client loses its watches with the connection.</source>
         <translation>连接一断，Java 客户端的监听就没了。</translation>
+    </message>
+    <message>
+        <source>Here only the leader&apos;s tree has it. The followers have the write in their logs, and apply it when COMMIT arrives.</source>
+        <translation>这里只有 leader 的树里有。follower 的日志里有这次写入，等 COMMIT 到达才应用。</translation>
+    </message>
+    <message>
+        <source>Yes, S2 accepts C3</source>
+        <translation>会，S2 接受 C3</translation>
+    </message>
+    <message>
+        <source>Only the leader ends a session: when the client closes it, or when the leader has heard nothing for the whole timeout.</source>
+        <translation>只有 leader 能结束会话：要么客户端请求关闭，要么 leader 在整个超时时间内都没有它的消息。</translation>
+    </message>
+    <message>
+        <source>C2 set a new watch with exists, and has heard that /price was created. getData and getChildren can set watches, too.</source>
+        <translation>C2 用 exists 重新设置了监听，并得知 /price 已创建。getData 和 getChildren 也可以设置监听。</translation>
+    </message>
+    <message>
+        <source>C1 gets its answer at once: the SendThread is free. It has the new value of /b before its watcher is called for /b.</source>
+        <translation>C1 立刻得到应答：SendThread 是空闲的。/b 的 Watcher 还没有被回调，它就已读到 /b 的新值。</translation>
+    </message>
+    <message>
+        <source>Only C2 watched the znode of C1. So C2 alone woke up, read the list, and is first now: there is no herd effect.</source>
+        <translation>只有一个。只有 C2 监听 C1 的节点：它被唤醒，读了列表，发现自己排第一。所以没有羊群效应。</translation>
+    </message>
+    <message>
+        <source>C4 still waits. It has read the list again, and now watches C2. Only the lowest number has the lock.</source>
+        <translation>C4 还要等。它重新读取了子节点，改为监听 C2 的节点。只有编号最小的才持有锁。</translation>
+    </message>
+    <message>
+        <source>No, S2 turns C3 away</source>
+        <translation>不会，S2 拒绝 C3</translation>
     </message>
 </context>
 <context>
@@ -10296,20 +10296,24 @@
         <translation>%1 连上了 %2。只有失联满 %3，会话才会结束。</translation>
     </message>
     <message>
-        <source>%1 has heard nothing from a client for too long, and wants to end its session.</source>
-        <translation>%1 太久没有收到某个客户端的消息，要结束它的会话。</translation>
-    </message>
-    <message>
-        <source>%1 has got the lock %2.</source>
-        <translation>%1 获得了锁 %2。</translation>
-    </message>
-    <message>
         <source>%1 has won the election at %2.</source>
         <translation>%1 在 %2 当选。</translation>
     </message>
     <message>
         <source>%1 has registered at %2.</source>
         <translation>%1 已在 %2 注册。</translation>
+    </message>
+    <message>
+        <source>%1 has heard nothing from %2 for too long, and wants to end that session.</source>
+        <translation>%1 太久没有收到 %2 的消息，要结束这个会话。</translation>
+    </message>
+    <message>
+        <source>%1 now has the lock %2.</source>
+        <translation>%1 获得了锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 notifies %2: %3.</source>
+        <translation>%1 通知 %2：%3。</translation>
     </message>
 </context>
 <context>
@@ -12273,7 +12277,7 @@
     </message>
     <message>
         <source>%1 beats %2 by its larger id: epoch %3 and zxid %4 are equal.</source>
-        <translation>%1 凭较大的 id 胜过 %2：epoch %3 和 zxid %4 都相同。</translation>
+        <translation>%1 凭较大的 myid 胜过 %2：epoch %3 和 zxid %4 都相同。</translation>
     </message>
     <message>
         <source>The votes agree: %1, zxid %3, epoch %2.</source>
@@ -13233,7 +13237,7 @@
     </message>
     <message>
         <source>The rule is switched off: %1 wins over %2 by its larger id alone. Epoch %3 and zxid %4 against epoch %5 and zxid %6 are not looked at.</source>
-        <translation>此规则已关闭：%1 只凭较大的 id 胜过 %2。epoch %3、zxid %4 与 epoch %5、zxid %6 都不比较。</translation>
+        <translation>此规则已关闭：%1 只凭较大的 myid 胜过 %2。epoch %3、zxid %4 与 epoch %5、zxid %6 都不比较。</translation>
     </message>
     <message>
         <source>The rule is switched off: the vote is of round %1, older than its own round %2, and counts all the same.</source>

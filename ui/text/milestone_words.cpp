@@ -16,7 +16,8 @@ struct MilestoneText {
     Q_DECLARE_TR_FUNCTIONS(Milestone)
 
 public:
-    static QString inStory(const Event& e, const Trace& trace);
+    /// `goesOn`: what an event leaves behind is told only where it explains a later one. At the end it would answer the next question.
+    static QString inStory(const Event& e, const Trace& trace, bool goesOn);
     static QString ofServer(const Event& e);
     static QString ofClient(const Event& e, const QString& path);
 };
@@ -35,7 +36,7 @@ QString MilestoneText::ofServer(const Event& e) {
         case EventKind::QuorumLost: return tr("%1 has lost its quorum and steps down.").arg(who);
         case EventKind::ProposalMade: return tr("%1 has proposed write %2.").arg(who, zxid);
         case EventKind::Committed: return tr("%1 has committed write %2.").arg(who, zxid);
-        case EventKind::SessionExpired: return tr("%1 has heard nothing from a client for too long, and wants to end its session.").arg(who);
+        case EventKind::SessionExpired: return tr("%1 has heard nothing from %2 for too long, and wants to end that session.").arg(who, operandText(e.args[0], OperandType::Session));
         default: return {};
     }
 }
@@ -48,7 +49,7 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
         case EventKind::ClientSessionExpired: return tr("%1 has learned that its session has expired.").arg(who);
         case EventKind::ClientWatchEvent: return tr("A watch has notified %1: %2.").arg(who, operandText(e.args[1], OperandType::Watch));
         case EventKind::RecipeAcquired:
-            if (e.rule == RuleId::LockLowestHolds) return tr("%1 has got the lock %2.").arg(who, path);
+            if (e.rule == RuleId::LockLowestHolds) return tr("%1 now has the lock %2.").arg(who, path);
             if (e.rule == RuleId::ElectionLowestLeads) return tr("%1 has won the election at %2.").arg(who, path);
             if (e.rule == RuleId::ServiceRegistered) return tr("%1 has registered at %2.").arg(who, path);
             return tr("%1 has got its turn at %2.").arg(who, path);
@@ -79,11 +80,13 @@ QString deedSentences(EventId first, const Trace& trace) {
     return sentences.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。"));
 }
 
-QString MilestoneText::inStory(const Event& e, const Trace& trace) {
+QString MilestoneText::inStory(const Event& e, const Trace& trace, bool goesOn) {
     const QString who = actorText(e.actor), session = operandText(e.args[0], OperandType::Session);
     if (e.kind == EventKind::Command) return deedSentences(e.id, trace);
     if (e.kind == EventKind::TxnApplied) return tr("%1 has applied its log up to %2.").arg(who, operandText(e.args[0], OperandType::Zxid));  // a refused write is among it
+    if (e.kind == EventKind::ClientConnected && !goesOn) return milestoneSentence(e, trace);
     if (e.kind == EventKind::ClientConnected) return tr("%1 has connected to %2. Its session ends after %3 of silence.").arg(who, actorText(e.peer), durationText(msec(e.args[2])));
+    if (e.rule == RuleId::WatchTriggered && !goesOn) return tr("%1 notifies %2: %3.").arg(who, session, operandText(e.args[1], OperandType::Watch));
     if (e.rule == RuleId::WatchTriggered) return tr("%1 notifies %2: %3. That watch is used up.").arg(who, session, operandText(e.args[1], OperandType::Watch));
     if (e.kind == EventKind::SessionExpired) return tr("%1 has heard nothing from %2 for a whole timeout. It ends the session, and its ephemeral znodes go.").arg(who, session);
     if (e.rule == RuleId::LockReadsAgain) return tr("A notification is only a hint, so %1 reads the list of znodes again.").arg(who);
@@ -106,6 +109,7 @@ QString withClientsForSessions(QString sentence, EventId before, const Trace& tr
 
 QString milestoneSentence(const Event& event, const Trace& trace) {
     const QString sentence = event.actor.isServer() ? MilestoneText::ofServer(event) : MilestoneText::ofClient(event, QString::fromStdString(trace.text(event.text)));
+    if (event.kind == EventKind::SessionExpired) return withClientsForSessions(sentence, event.id, trace);
     return sentence.isEmpty() ? narrate(event, trace) : sentence;
 }
 
@@ -114,7 +118,7 @@ QStringList storySentences(const std::vector<EventId>& story, const Trace& trace
     for (const EventId id : story) {
         const Event* e = trace.find(id);
         if (!e) break;
-        sentences << withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace)), id, trace);
+        sentences << withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace, id != story.back())), id, trace);
     }
     return sentences;
 }

@@ -159,14 +159,12 @@ private slots:
     void theLabCallsNoMomentLeaderlessAtWhichAServerIsLeading() {
         PlayedRun run(scriptOf(
             "servers 5\nstart all\nrun until leader\nrun until quiet\nask \"S5 crashes. Who leads?\"\noption \"S4\" holds leader S4\n"
-            "option \"Nobody\" believes \"x\" holds no leader\ncrash S5\nrun 4s\nreveal \"S4.\"\n"));
+            "option \"Nobody\" believes \"x\" holds no leader\ncrash S5\nrun until leader\nreveal \"S4.\"\n"));
         const Question q = questionsAhead(run).at(0);
         run.player.seek(q.revealedStep);
         const auto made = trialOf(run, q, 1, english);
-        if (!std::holds_alternative<Script>(made)) return;  // to offer none is right, too
-        PlayedRun tried(std::get<Script>(made));
-        QVERIFY(tried.player.play());
-        for (const ServerView& s : tried.lab.view().servers) QVERIFY(s.life != ServerLife::Up || s.state != ServerState::Leading);
+        const auto* why = std::get_if<Phrase>(&made);
+        QVERIFY2(why, why ? "" : textOf(*std::ranges::find_if(std::get<Script>(made).statements, textOf))->text.c_str());  // a slow disk or a lost order only delays the leader
     }
 
     void aRunGoesOnWithAQuestionThatNoFileHas() {
