@@ -21,18 +21,12 @@ std::vector<Batch> stepsOf(Reel& reel, Passage passage, bool& isWhole) {
     std::vector<Batch> steps = reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps, isAll);
     if (isAll) return steps;
     isWhole = false;
-    steps = reel.turningPoints(passage, Lecture::kMostSteps);
+    steps = reel.turningPoints(passage, Lecture::kMostSteps, isAll);
     std::ranges::move(reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps - steps.size(), isAll), std::back_inserter(steps));
     const auto stepOf = [](const Batch& still) { return still.view->step; };
     std::ranges::sort(steps, {}, stepOf);
     steps.erase(std::ranges::unique(steps, {}, stepOf).begin(), steps.end());
     return steps;
-}
-
-/// Without a picture, what has happened says more than how things stand.
-QString newsOf(const Batch& still) {
-    const Event* milestone = narrationOf(still.trace).milestone;
-    return milestone ? milestoneSentence(*milestone, still.trace) : sentenceOf(still);
 }
 
 Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude, bool& isWhole) {
@@ -41,7 +35,7 @@ Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude, bool& isWhole) {
     Chapter chapter;
     if (prelude == Prelude::Told && passage.from.step < stops.front().step) {  // a step goes through it at once
         chapter.slides.push_back({reel.goTo(passage.from)});
-        for (Batch& still : reel.turningPoints({passage.from, stops.front()}, Lecture::kMostSteps)) chapter.slides.push_back({std::move(still), true});
+        for (Batch& still : reel.turningPoints({passage.from, stops.front()}, Lecture::kMostSteps, isWhole)) chapter.slides.push_back({std::move(still), true});
     }
     for (std::size_t i = 0; i < stops.size(); ++i) {
         chapter.slides.push_back({reel.goTo(stops[i])});
@@ -56,6 +50,13 @@ QString asMarkdownText(const QString& text) {
     static const QRegularExpression sign(QStringLiteral(R"(([\\`*_{}\[\]<>#|$~&@^]|^[-+=:!]|:(?=//|\w+:)|(?<=www)\.))"), QRegularExpression::CaseInsensitiveOption), number(QStringLiteral(R"(^(\d+)([.)]))")),
         control(QStringLiteral("\\p{Cc}"));
     return text.simplified().replace(control, QChar(QChar::ReplacementCharacter)).replace(sign, QStringLiteral("\\\\1")).replace(number, QStringLiteral("\\1\\\\2"));
+}
+
+/// Without a picture, what has happened says more than how things stand. Empty if that is `told` already.
+QString markdownOfStep(const Batch& still, EventId& told) {
+    const Event* news = narrationOf(still.trace).milestone;
+    if (!news || std::exchange(told, news->id) == news->id) return {};
+    return QStringLiteral("- `%1` %2\n").arg(timeText(news->time), asMarkdownText(milestoneSentence(*news, still.trace)));
 }
 
 QString markdownOfOptions(const Batch& still, const Asking& asking) {
@@ -126,13 +127,10 @@ QByteArray markdownOf(const Lecture& lecture) {
         const BranchInfo& branch = chapter.branch();
         if (const QString heading = lecture.headingOf(chapter); !heading.isEmpty()) out += QStringLiteral("## %1\n\n").arg(asMarkdownText(heading));
         if (!branch.note.empty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
-        QString last;
+        EventId told = kNoEvent;
         for (const auto& [still, isStep] : chapter.slides) {
-            const QString sentence = isStep ? newsOf(still) : sentenceOf(still);
             if (!isStep && !out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
-            if (!isStep) out += markdownOfStop(still);
-            else if (sentence != last) out += QStringLiteral("- `%1` %2\n").arg(timeText(still.view->now), asMarkdownText(sentence));
-            last = sentence;
+            out += isStep ? markdownOfStep(still, told) : markdownOfStop(still);
         }
     }
     if (!lecture.isWhole) out += QStringLiteral("*%1*\n\n").arg(ExportText::tr("This run is too long for all its key moments: some are left out."));

@@ -126,7 +126,7 @@ std::vector<RunPlace> Reel::stops(Passage passage) {
     return found;
 }
 
-std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most) {
+std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most, bool& isAll) {
     const EventId first = goTo(passage.from).trace.size();
     const Trace trace = goTo(passage.to).trace;
     std::vector<EventId> all;
@@ -136,8 +136,10 @@ std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most) {
         if (e.id >= first && (isFault || e.kind == EventKind::LeaderEstablished || e.kind == EventKind::QuorumLost || e.kind == EventKind::Violation)) all.push_back(e.id);
     }
     std::vector<Batch> found;
-    for (std::size_t i = 0, count = std::min(most, all.size()); i < count; ++i)
-        if (ask(SeekToEvent{all[i * all.size() / count]}).view->step < passage.to.step) found.push_back(now());
+    isAll = isAll && all.size() <= most;
+    all.resize(std::min(most, all.size()));
+    for (const EventId id : all)
+        if (ask(SeekToEvent{id}).view->step < passage.to.step) found.push_back(now());
     return found;
 }
 
