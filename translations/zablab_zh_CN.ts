@@ -4597,7 +4597,7 @@
     </message>
     <message>
         <source>Test myself in a run</source>
-        <translation>在运行中自测</translation>
+        <translation>自测一下</translation>
     </message>
 </context>
 <context>
@@ -8593,10 +8593,6 @@
         <translation>能，三次都提交</translation>
     </message>
     <message>
-        <source>No, they wait for an ACK</source>
-        <translation>不能，都在等 ACK</translation>
-    </message>
-    <message>
         <source>All followers move in step.</source>
         <translation>所有 follower 必须步调一致。</translation>
     </message>
@@ -10001,10 +9997,6 @@
         <translation>/tea 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
     </message>
     <message>
-        <source>A read does not wait for the sync before it.</source>
-        <translation>读不会等待它前面的 sync。</translation>
-    </message>
-    <message>
         <source>S1 has refused C2. C2 has seen newer data, and at S1 it would see the price go back to 10.</source>
         <translation>S1 拒绝了 C2。C2 见过的 zxid 比 S1 的大，在 S1 上它会看到价格退回 10。</translation>
     </message>
@@ -10031,10 +10023,6 @@
     <message>
         <source>ZooKeeper has dropped shop1: the session of C1 has expired, and its znode went with it. Eureka still names both shops.</source>
         <translation>ZooKeeper 已去掉 shop1：C1 的会话已过期，它的节点随之被删除。Eureka 仍然列出两家商店。</translation>
-    </message>
-    <message>
-        <source>That is CAP: in a partition ZooKeeper keeps its writes consistent, and its minority soon stops (CP). Eureka goes on (AP).</source>
-        <translation>这就是 CAP：网络分区时，ZooKeeper 保证写入一致，少数派很快停止服务（CP）；Eureka 继续应答（AP）。</translation>
     </message>
     <message>
         <source>/short is still there. The server grants at least 2 ticks, so the timeout of C1 is 4 seconds, not 1.</source>
@@ -10069,10 +10057,6 @@
         <translation>C2 调用到了商店。ZooKeeper 没有应答，但 C2 从缓存里取出地址，直接调用了商店。</translation>
     </message>
     <message>
-        <source>Nobody leads. S4 and S5 have only 2 votes, 3 needed. For all they know, the other three go on without them.</source>
-        <translation>没有 leader。S4 和 S5 只有 2 票，需要 3 票。它们无法排除另外三台还在继续工作。</translation>
-    </message>
-    <message>
         <source>Only for /price. A Java client sends its watches again, and the server looks at its tree: a newer price, no trace of /job.</source>
         <translation>只有 /price 的通知。Java 客户端会重新发送监听，服务器查看自己的树：价格更新了，/job 则没有任何痕迹。</translation>
     </message>
@@ -10081,16 +10065,12 @@
         <translation>这是协议的保证。实际的版本恰恰在这种恢复过程中出过缺陷：可以按 Ctrl+F 搜索 ZOOKEEPER-4643。</translation>
     </message>
     <message>
-        <source>S5 leads, now that a quorum has its history. All disks were empty, so the largest id has won.</source>
-        <translation>过半服务器已有 S5 的历史，S5 正式成为 leader。磁盘都是空的，所以 myid 最大的胜出。</translation>
-    </message>
-    <message>
         <source>S1 leads: epoch 2 beats epoch 1. S3 has missed epoch 2, and having led before does not count.</source>
         <translation>S1 当选：epoch 2 胜过 epoch 1。S3 错过了 epoch 2，以前当过 leader 也没有用。</translation>
     </message>
     <message>
         <source>The disks of S1 and S2 now take 1 second for each write; S3 and S4 are fast. How long will a write take?</source>
-        <translation>现在 S1 和 S2 的磁盘要 1 秒，S3 和 S4 的很快。一次写入要多久？</translation>
+        <translation>现在 S1 和 S2 每次写盘要 1 秒，S3 和 S4 的很快。一次写入要多久？</translation>
     </message>
     <message>
         <source>Next the leader S3 crashes. S1 and S2 remain, and S2 has the larger id. What becomes of the payment?</source>
@@ -10099,10 +10079,6 @@
     <message>
         <source>S1 loses its disk, so after the crash of S3 no running server has the payment</source>
         <translation>S1 的磁盘丢了，所以 S3 崩溃后，运行中的服务器都没有这笔付款</translation>
-    </message>
-    <message>
-        <source>NODEEXISTS: the first order was done. A blind retry can do a write twice: if that matters, sync and read first.</source>
-        <translation>NODEEXISTS：第一次下单已经成功。盲目重试可能把一次写入做两遍；如果不能接受，就先 sync 再读。</translation>
     </message>
     <message>
         <source>Two leaders at once: what happens to the writes?</source>
@@ -10161,10 +10137,6 @@
         <translation>C2 用 exists 重新设置了监听，并得知 /price 已创建。getData 和 getChildren 也可以设置监听。</translation>
     </message>
     <message>
-        <source>C1 gets its answer at once: the SendThread is free. It has the new value of /b before its watcher is called for /b.</source>
-        <translation>C1 立刻得到应答：SendThread 是空闲的。/b 的 Watcher 还没有被回调，它就已读到 /b 的新值。</translation>
-    </message>
-    <message>
         <source>Only C2 watched the znode of C1. So C2 alone woke up, read the list, and is first now: there is no herd effect.</source>
         <translation>只有一个。只有 C2 监听 C1 的节点：它被唤醒，读了列表，发现自己排第一。所以没有羊群效应。</translation>
     </message>
@@ -10175,6 +10147,34 @@
     <message>
         <source>No, S2 turns C3 away</source>
         <translation>不会，S2 拒绝 C3</translation>
+    </message>
+    <message>
+        <source>A quorum has taken over the history of S5, so S5 leads. All disks were empty, so the largest id has won.</source>
+        <translation>过半服务器已有 S5 的历史，S5 正式成为 leader。磁盘都是空的，所以 myid 最大的胜出。</translation>
+    </message>
+    <message>
+        <source>No, they all wait for S1</source>
+        <translation>不能，都要等 S1</translation>
+    </message>
+    <message>
+        <source>NODEEXISTS: the first order was done. Here the retry did no harm; a sequential create would have ordered a second pizza.</source>
+        <translation>NODEEXISTS：第一次下单已经成功。这次重试没有害处；如果创建的是顺序节点，就会多出一份比萨。</translation>
+    </message>
+    <message>
+        <source>A client&apos;s read does not wait for its own sync.</source>
+        <translation>客户端的读不会等待它自己的 sync。</translation>
+    </message>
+    <message>
+        <source>The SendThread is free, so C1 gets its answer at once. C1 has the new value of /b before its watcher is called for /b.</source>
+        <translation>C1 立刻得到应答：SendThread 是空闲的。/b 的 Watcher 还没有被回调，它就已读到 /b 的新值。</translation>
+    </message>
+    <message>
+        <source>That is CAP: in a Partition ZooKeeper keeps writes Consistent, and its minority soon stops (CP). Eureka stays Available (AP).</source>
+        <translation>这就是 CAP：网络分区（P）时，ZooKeeper 保证写入一致（C），少数派很快停止服务，属于 CP；Eureka 保持可用（A），属于 AP。</translation>
+    </message>
+    <message>
+        <source>Nobody leads. S4 and S5 have only 2 votes, 3 needed. They cannot tell whether the other three are down or only cut off.</source>
+        <translation>没有 leader。S4 和 S5 只有 2 票，需要 3 票。它们分不清另外三台是停机了，还是只是被隔开了。</translation>
     </message>
 </context>
 <context>
@@ -10314,6 +10314,10 @@
     <message>
         <source>%1 notifies %2: %3.</source>
         <translation>%1 通知 %2：%3。</translation>
+    </message>
+    <message>
+        <source>%1 compares two votes. %2</source>
+        <translation>%1 比较两张选票。%2</translation>
     </message>
 </context>
 <context>
@@ -18182,7 +18186,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>It also has the lessons that you opened earlier, if you voted or marked a moment (M) in them.</source>
-        <translation>之前上过的课，只包含投过票或标记过时刻（M）的那些。</translation>
+        <translation>之前打开的课程，只有投过票或做过标记（M）的才会导出。</translation>
     </message>
 </context>
 <context>
@@ -18249,7 +18253,7 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Test myself in a run</source>
-        <translation>在运行中自测</translation>
+        <translation>自测一下</translation>
     </message>
 </context>
 <context>
@@ -21177,8 +21181,8 @@ S%1 多一次写入</translation>
         <translation>仍未答对的问题：%1</translation>
     </message>
     <message>
-        <source>Finish lesson %1</source>
-        <translation>学完第 %1 课</translation>
+        <source>Back to lesson %1</source>
+        <translation>回到第 %1 课</translation>
     </message>
 </context>
 <context>

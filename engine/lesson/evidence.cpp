@@ -128,6 +128,7 @@ private:
             deeds.push_back(e->id);
         }
         if (!deeds.empty()) tell(deeds.back()), tell(deeds.front());
+        if (deeds.size() == 3) tell(deeds[1]);
         // A cut that was made before the question, and still holds, is a part of every answer.
         const Event* cut = trace.lastMoment(K::LinkCut, trace.size());
         const Event* cutting = cut ? trace.lastMoment(K::Command, cut->id) : nullptr;

@@ -9,6 +9,8 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace zab {
 namespace {
 
@@ -76,7 +78,7 @@ QString deedSentences(EventId first, const Trace& trace) {
         if (crashed.size() > 1) sentences.last() = narrate(trace.at(id), trace).replace(server, listText(crashed));
         else sentences << narrate(trace.at(id), trace);
     }
-    if (sentences.size() > kMostTold) sentences = sentences.mid(0, kMostTold) << QStringLiteral("…");
+    if (sentences.size() > kMostTold) sentences = sentences.mid(0, 1) + QStringList(QStringLiteral("…")) + sentences.mid(sentences.size() - 2);  // the last ones mostly decide
     return sentences.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。"));
 }
 
@@ -89,6 +91,7 @@ QString MilestoneText::inStory(const Event& e, const Trace& trace, bool goesOn) 
     if (e.rule == RuleId::WatchTriggered && !goesOn) return tr("%1 notifies %2: %3.").arg(who, session, operandText(e.args[1], OperandType::Watch));
     if (e.rule == RuleId::WatchTriggered) return tr("%1 notifies %2: %3. That watch is used up.").arg(who, session, operandText(e.args[1], OperandType::Watch));
     if (e.kind == EventKind::SessionExpired) return tr("%1 has heard nothing from %2 for a whole timeout. It ends the session, and its ephemeral znodes go.").arg(who, session);
+    if (e.rule == RuleId::VoteHigherEpochWins || e.rule == RuleId::VoteNewerZxidWins || e.rule == RuleId::VoteHigherIdWins) return tr("%1 compares two votes. %2").arg(who, ruleSentence(e));
     if (e.rule == RuleId::LockReadsAgain) return tr("A notification is only a hint, so %1 reads the list of znodes again.").arg(who);
     if (e.rule == RuleId::LookupNotConnected) return tr("%1 reaches no ZooKeeper server that serves, and gets no list.").arg(who);
     const QStringList named = QString::fromStdString(trace.text(e.text)).split(QLatin1Char(' ')).mid(1);
@@ -118,7 +121,11 @@ QStringList storySentences(const std::vector<EventId>& story, const Trace& trace
     for (const EventId id : story) {
         const Event* e = trace.find(id);
         if (!e) break;
-        sentences << withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace, id != story.back())), id, trace);
+        const Event* before = e->kind == EventKind::Command && !sentences.isEmpty() ? trace.lastMoment(EventKind::Command, id) : nullptr;
+        const auto tells = [&](EventId told) { return std::ranges::count(deedsFrom(told, trace), before->id) > 0; };
+        const auto verbOf = [&](const Event& deed) { return QString::fromStdString(trace.text(deed.text)).section(QLatin1Char(' '), 0, 0); };
+        const bool skipsItsLike = before && before->id > story.front() && verbOf(*before) == verbOf(*e) && std::ranges::none_of(story, tells);
+        sentences << (skipsItsLike ? QStringLiteral("… ") : QString()) + withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace, id != story.back())), id, trace);
     }
     return sentences;
 }

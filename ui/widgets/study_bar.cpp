@@ -62,7 +62,7 @@ void StudyBar::offerWayOn(bool repeats) {
     if (const CourseLesson* next = StudyRecord::nextLesson()) {
         const auto& script = m_bench.feed.progress().branch.script;
         const CourseLesson* open = script ? courseLessonOf(script->file) : nullptr;
-        offer((open && next->number <= open->number ? tr("Finish lesson %1") : tr("On to lesson %1")).arg(next->number), [this, next] { m_study.study(*next); });
+        offer((open && next->number <= open->number ? tr("Back to lesson %1") : tr("On to lesson %1")).arg(next->number), [this, next] { m_study.study(*next); });
     }
     offer(tr("My progress"), [this] { m_map.trigger(); });
 }
