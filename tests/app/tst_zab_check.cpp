@@ -94,7 +94,7 @@ private slots:
             return callZab({"run", fileWith(folder, head + deeds + "run 5s\nreveal \"None.\"\n")}).out.split('\n').filter("Why:").join('\n');
         };
         QVERIFY(why("fsync S1 3ms\nfsync S2 3ms\nfsync S3 3ms\nfsync S4 3ms\ncrash S7\ncrash S6\ncrash S5\ncrash S4\n").contains("We crash S7, S6, S5, S4."));
-        QVERIFY(why("crash S7\nrun 2s\ncrash S6\nrun 2s\ncrash S5\nrun 2s\ncrash S4\n").contains("… We crash S4."));
+        QVERIFY(why("crash S7\nrun 2s\ncrash S6\nrun 2s\nfreeze S5\nrun 2s\ncrash S4\n").contains("… We crash S4."));
     }
 
     void allThatShipsHolds() {

@@ -38,6 +38,10 @@ class TestZabExport : public QObject {
     static bool comesToHave(BrowserPhone& phone, const QString& selector) {
         return QTest::qWaitFor([&] { return phone.valueOf("!!document.querySelector('" + selector + "')").toBool(); }, kPhonePatienceMs);
     }
+    static bool endsAbove(BrowserPhone& phone, const QString& selector, double line) {
+        const double bottom = phone.valueOf("document.querySelector('" + selector + "').getBoundingClientRect().bottom").toDouble();
+        return bottom > 0 && bottom < line;
+    }
     void open(BrowserPhone& phone, const QString& file) const {
         QVERIFY(exported(file, "html").size() < 2'000'000);
         phone.call("Page.navigate", {{"url", "about:blank"}});
@@ -129,6 +133,11 @@ private slots:
         QCOMPARE(outline(now + future("2\n lesson\n kept", "A")), (QStringList{"# A lecture in 2 lessons", "## A", "## B", "> Tuesday"}));
     }
 
+    void theNarrationHasWhatComesBeforeTheFirstTextAndAfterTheLast() {
+        const QByteArray told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\nsay \"Now.\"\ncrash S3\nrun until leader\n"), "markdown");
+        QVERIFY2(told.contains("create /a") && told.endsWith("S2 has become the leader of epoch 2.\n"), told);
+    }
+
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {
         const QByteArray told = exported(fileWith(m_folder, "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\nsay \"Over.\"\n"), "markdown");
         QVERIFY2(told.contains("crash S5") && told.contains("has become the leader of epoch 2"), told);
@@ -170,7 +179,7 @@ private slots:
         }
         press("Home"), press("PageDown");
         const QString question = says();
-        QVERIFY(phone.valueOf("document.querySelector('.page.shown .shown.question .options').getBoundingClientRect().bottom").toDouble() < 400);
+        QVERIFY(endsAbove(phone, ".page.shown .shown.question .options", 400));
         press("ArrowRight");
         QVERIFY(phone.valueOf("document.querySelector('.page.shown .step.shown .narrow').getBBox().width").toDouble() > 300);
         press("ArrowLeft");
@@ -178,7 +187,7 @@ private slots:
         phone.tap(".page.shown section.shown [data-option]");
         QVERIFY(comesToHave(phone, ".page.shown .answer.shown .chosen"));
         QVERIFY(phone.text(".page.shown .answer.shown .verdict.chosen").startsWith("Right: you chose “The order is kept”"));
-        QVERIFY(phone.valueOf("document.querySelector('.page.shown .answer.shown .verdict.chosen').getBoundingClientRect().bottom").toDouble() < 300);
+        QVERIFY(endsAbove(phone, ".page.shown .answer.shown .verdict.chosen", 300));
         phone.tap(".page.shown [data-do=language]");
         QVERIFY(comesToHave(phone, ".page.shown:lang(zh)") && says().contains(QRegularExpression("\\p{Han}")));
         phone.tap(".page.shown [data-do=theme]");

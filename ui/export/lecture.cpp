@@ -25,7 +25,7 @@ std::vector<Batch> stepsOf(Reel& reel, Passage passage, bool& isWhole) {
     std::ranges::move(reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps - steps.size(), isAll), std::back_inserter(steps));
     const auto stepOf = [](const Batch& still) { return still.view->step; };
     std::ranges::sort(steps, {}, stepOf);
-    steps.erase(std::ranges::unique(steps, {}, stepOf).begin(), steps.end());
+    steps.erase(std::unique(steps.begin(), steps.end(), [&](const Batch& a, const Batch& b) { return stepOf(a) == stepOf(b); }), steps.end());
     return steps;
 }
 
@@ -80,7 +80,7 @@ QString markdownOfOptions(const Batch& still, const Asking& asking) {
 
 QString markdownOfStop(const Batch& still) {
     const std::optional<Asking>& asking = still.progress.asking;
-    const QString sentence = asMarkdownText(!isAtText(still) && noteOf(still).isEmpty() && still.progress.branch.tells ? QString() : sentenceOf(still)), note = asMarkdownText(noteOf(still));
+    const QString sentence = asMarkdownText(sentenceOf(still)), note = asMarkdownText(noteOf(still));
     QString out = sentence.isEmpty() ? QString() : QLatin1String(still.progress.asks ? "### " : "") + sentence + QLatin1String("\n\n");
     if (asking && asking->stage != Asking::Stage::Playing) out += markdownOfOptions(still, *asking);
     return note.isEmpty() ? out : out + QStringLiteral("> %1\n\n").arg(note);
@@ -129,9 +129,11 @@ QByteArray markdownOf(const Lecture& lecture) {
         if (!branch.note.empty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
         EventId told = kNoEvent;
         for (const auto& [still, isStep] : chapter.slides) {
-            if (!isStep && !out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
-            out += isStep ? markdownOfStep(still, told) : markdownOfStop(still);
+            const bool isListed = isStep || (branch.tells && !isAtText(still) && noteOf(still).isEmpty());  // among texts it would pass for one
+            if (!isListed && !out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
+            out += isListed ? markdownOfStep(still, told) : markdownOfStop(still);
         }
+        if (!out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
     }
     if (!lecture.isWhole) out += QStringLiteral("*%1*\n\n").arg(ExportText::tr("This run is too long for all its key moments: some are left out."));
     return out.chopped(1).toUtf8();

@@ -129,17 +129,17 @@ std::vector<RunPlace> Reel::stops(Passage passage) {
 std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most, bool& isAll) {
     const EventId first = goTo(passage.from).trace.size();
     const Trace trace = goTo(passage.to).trace;
-    std::vector<EventId> all;
+    std::vector<Event> all;
     for (std::size_t i = trace.moments().first(); i < trace.moments().end(); ++i) {
         const Event& e = trace.moments()[i];
-        const bool isFault = e.kind == EventKind::Command && !trace.text(e.text).starts_with('C');
-        if (e.id >= first && (isFault || e.kind == EventKind::LeaderEstablished || e.kind == EventKind::QuorumLost || e.kind == EventKind::Violation)) all.push_back(e.id);
+        if (e.id >= first && (e.kind == EventKind::Command || e.kind == EventKind::LeaderEstablished || e.kind == EventKind::QuorumLost || e.kind == EventKind::Violation)) all.push_back(e);
     }
     std::vector<Batch> found;
     isAll = isAll && all.size() <= most;
+    if (all.size() > most) std::erase_if(all, [&](const Event& e) { return e.kind == EventKind::Command && trace.text(e.text).starts_with('C'); });
     all.resize(std::min(most, all.size()));
-    for (const EventId id : all)
-        if (ask(SeekToEvent{id}).view->step < passage.to.step) found.push_back(now());
+    for (const Event& e : all)
+        if (ask(SeekToEvent{e.id}).view->step < passage.to.step) found.push_back(now());
     return found;
 }
 

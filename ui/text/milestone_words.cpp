@@ -123,9 +123,9 @@ QStringList storySentences(const std::vector<EventId>& story, const Trace& trace
         if (!e) break;
         const Event* before = e->kind == EventKind::Command && !sentences.isEmpty() ? trace.lastMoment(EventKind::Command, id) : nullptr;
         const auto tells = [&](EventId told) { return std::ranges::count(deedsFrom(told, trace), before->id) > 0; };
-        const auto verbOf = [&](const Event& deed) { return QString::fromStdString(trace.text(deed.text)).section(QLatin1Char(' '), 0, 0); };
-        const bool skipsItsLike = before && before->id > story.front() && verbOf(*before) == verbOf(*e) && std::ranges::none_of(story, tells);
-        sentences << (skipsItsLike ? QStringLiteral("… ") : QString()) + withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace, id != story.back())), id, trace);
+        const Event* asked = trace.lastMoment(EventKind::Ask, id);
+        const bool isAfterGap = before && asked && before->id > asked->id && std::ranges::none_of(story, tells);
+        sentences << (isAfterGap ? QStringLiteral("… ") : QString()) + withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace, id != story.back())), id, trace);
     }
     return sentences;
 }
