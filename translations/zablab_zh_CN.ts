@@ -7217,10 +7217,6 @@
         <translation>有人加了第四台服务器，想要更快、更可靠。恰好一半不算过半：现在需要三台。</translation>
     </message>
     <message>
-        <source>It will take a second. ACKs: 2 so far, 3 needed. Among three servers, two fast disks would have been enough.</source>
-        <translation>要 1 秒。ACK：已有 2 个，需要 3 个。如果只有三台服务器，两块快磁盘就够了。</translation>
-    </message>
-    <message>
         <source>The write is committed, and all disks are fast again. The fourth server made nothing faster.</source>
         <translation>写入已提交，磁盘也都恢复了正常。第四台服务器没有让写入变快。</translation>
     </message>
@@ -7411,10 +7407,6 @@
     <message>
         <source>Next C1 freezes for 10 seconds; its session timeout is 6. Who will then think that it has the lock?</source>
         <translation>接下来 C1 被冻结 10 秒，而它的会话超时时间是 6 秒。那时谁认为自己持有锁？</translation>
-    </message>
-    <message>
-        <source>C2 has printed, and the printer has noted its token. C1 is still frozen in the middle of its work.</source>
-        <translation>C2 打印了一页，打印机记下了它的令牌。C1 的工作做到一半，仍被冻结着。</translation>
     </message>
     <message>
         <source>C1 has reached a server again. Only now does it know that its session has expired, and that the lock is lost.</source>
@@ -8181,10 +8173,6 @@
         <translation>五台都选不上</translation>
     </message>
     <message>
-        <source>Each server votes for itself, so it stays a tie.</source>
-        <translation>每台都投给自己，所以永远是平局。</translation>
-    </message>
-    <message>
         <source>a partition leaves no three servers together</source>
         <translation>网络分区，哪一边都凑不齐三台</translation>
     </message>
@@ -8357,10 +8345,6 @@
         <translation>S2：原先日志最长</translation>
     </message>
     <message>
-        <source>What a server had earlier still counts.</source>
-        <translation>服务器以前有过的日志仍然算数。</translation>
-    </message>
-    <message>
         <source>one more write reaches S2, but not S3</source>
         <translation>又有一次写入，到了 S2，没到 S3</translation>
     </message>
@@ -8399,10 +8383,6 @@
     <message>
         <source>Neither of the two</source>
         <translation>两台都选不上</translation>
-    </message>
-    <message>
-        <source>A server in an older round stays out of the election.</source>
-        <translation>轮次落后的服务器不能参加选举。</translation>
     </message>
     <message>
         <source>the link between S2 and S3 is cut, so S3 never hears of round 2</source>
@@ -8479,10 +8459,6 @@
     <message>
         <source>Nobody, after two crashes</source>
         <translation>崩溃了两次，都选不上</translation>
-    </message>
-    <message>
-        <source>Two crashes are too many for three servers.</source>
-        <translation>三台服务器经不起两次崩溃。</translation>
     </message>
     <message>
         <source>S3 stays off, so two of three are down at the same time</source>
@@ -8729,10 +8705,6 @@
         <translation>NODEEXISTS，报错</translation>
     </message>
     <message>
-        <source>Can the server tell a second attempt from a new request?</source>
-        <translation>服务器分得清这是重试，还是一个新请求吗？</translation>
-    </message>
-    <message>
         <source>Point at the last answer of C1, then at the trees. Some expect ZooKeeper to recognize a retry: it does not.</source>
         <translation>先指 C1 上一次收到的应答，再指 znode 树。有人以为 ZooKeeper 能认出重试：它认不出。</translation>
     </message>
@@ -8755,10 +8727,6 @@
     <message>
         <source>Both writes</source>
         <translation>两次写入都提交</translation>
-    </message>
-    <message>
-        <source>A server that leads can commit.</source>
-        <translation>只要是 leader，就能提交。</translation>
     </message>
     <message>
         <source>Neither write</source>
@@ -8907,10 +8875,6 @@
     <message>
         <source>Point at the zxid that C2 has seen, and at that of S1. After lesson 11 many think that any old value is allowed.</source>
         <translation>指出 C2 见过的 zxid 和 S1 的 zxid。学完第 11 课，很多人以为读到多旧的值都可以。</translation>
-    </message>
-    <message>
-        <source>A client with a smaller zxid is refused.</source>
-        <translation>客户端的 zxid 比服务器的小，就连不上。</translation>
     </message>
     <message>
         <source>C3 first writes 1.6, which S2 does not get, so C3 is ahead</source>
@@ -9157,10 +9121,6 @@
         <translation>打印机照常打印</translation>
     </message>
     <message>
-        <source>A resource cannot tell an old holder from a new one.</source>
-        <translation>资源分不清新旧持有者。</translation>
-    </message>
-    <message>
         <source>the printer does not look at tokens</source>
         <translation>打印机不检查令牌</translation>
     </message>
@@ -9191,10 +9151,6 @@
     <message>
         <source>Both registries</source>
         <translation>两个都应答</translation>
-    </message>
-    <message>
-        <source>A server that runs can answer.</source>
-        <translation>服务器只要在运行，就能应答。</translation>
     </message>
     <message>
         <source>C2 asks at once, before S1 has noticed the partition</source>
@@ -9385,10 +9341,6 @@
         <translation>接下来 S2 也崩溃。5 秒后 C1 从 S3 读 /a。它会得到什么？</translation>
     </message>
     <message>
-        <source>2</source>
-        <translation>2</translation>
-    </message>
-    <message>
         <source>Only writes need a quorum, so the last server still serves reads.</source>
         <translation>只有写入才需要过半，所以最后一台仍然可以读。</translation>
     </message>
@@ -9533,14 +9485,6 @@
         <translation>C1 仍然连着 S3。接下来它先发 sync，再读价格。它会得到什么？</translation>
     </message>
     <message>
-        <source>10</source>
-        <translation>10</translation>
-    </message>
-    <message>
-        <source>20</source>
-        <translation>20</translation>
-    </message>
-    <message>
         <source>After sync a read always has the newest value.</source>
         <translation>sync 之后读到的一定是最新值。</translation>
     </message>
@@ -9599,14 +9543,6 @@
     <message>
         <source>Next C1 writes 9 and C2 writes 8, both with version 0. C1&apos;s write reaches the leader first. What stays?</source>
         <translation>接下来 C1 写 9，C2 写 8，都带着版本 0。C1 的写入先到达 leader。最后是多少？</translation>
-    </message>
-    <message>
-        <source>9</source>
-        <translation>9</translation>
-    </message>
-    <message>
-        <source>8</source>
-        <translation>8</translation>
     </message>
     <message>
         <source>The last write always wins.</source>
@@ -9671,10 +9607,6 @@
     <message>
         <source>Refuse it</source>
         <translation>拒绝它</translation>
-    </message>
-    <message>
-        <source>Followers serve only reads.</source>
-        <translation>follower 只处理读请求。</translation>
     </message>
     <message>
         <source>Send C1 to the leader</source>
@@ -9745,10 +9677,6 @@
         <translation>网络已恢复，S4 崩溃了，其余三台继续工作。四台和三台一样，只能坏一台；五台才能坏两台。</translation>
     </message>
     <message>
-        <source>Point at /paid in the log of S1, and at S2 without it. Many wrongly think that S2 leads and fetches it. In ZooKeeper data only flows from the leader.</source>
-        <translation>指出 S1 的日志里有 /paid，而 S2 没有。很多人误以为 S2 会当选再把它取过来。在 ZooKeeper 中，数据只从 leader 流出。</translation>
-    </message>
-    <message>
         <source>The server in both quorums never votes for a history older than its own. So a new leader already has every committed write.</source>
         <translation>既参与了提交、又参与了选举的那一台，不会投给比自己旧的历史。所以新 leader 已经有全部已提交的写入。</translation>
     </message>
@@ -9805,10 +9733,6 @@
         <translation>S1 和 S3 从未进入 epoch 2</translation>
     </message>
     <message>
-        <source>S3 leads. The epoch is compared first, so S2 lost despite its larger zxid. Between S1 and S3 the larger id decided.</source>
-        <translation>S3 当选。最先比较的是 epoch，所以 S2 的 zxid 最大也没用。S1 和 S3 之间，id 大的获胜。</translation>
-    </message>
-    <message>
         <source>S1 has crashed, but C1 could still set /a to 2: two of three servers are a quorum.</source>
         <translation>S1 崩溃了，C1 仍然把 2 写进了 /a：三台中的两台已经过半。</translation>
     </message>
@@ -9829,16 +9753,8 @@
         <translation>调用不到</translation>
     </message>
     <message>
-        <source>S3 has stepped down and answers no more reads. To be sure of the newest value, write before you read: a write needs a quorum.</source>
-        <translation>S3 已经退位，不再应答读请求。要确保读到最新值，就先写再读：写入需要过半服务器。</translation>
-    </message>
-    <message>
         <source>Two data centres: can ZooKeeper survive the loss of either one?</source>
         <translation>两个机房：无论哪个出故障，ZooKeeper 都能继续服务吗？</translation>
-    </message>
-    <message>
-        <source>S3 is back, and there is a leader. Spread over three data centres (two, two, one), five servers survive the loss of any one.</source>
-        <translation>S3 回来了，又有了 leader。五台服务器按两台、两台、一台分到三个机房，任何一个机房出故障都不怕。</translation>
     </message>
     <message>
         <source>9 stays. C1&apos;s write raised the version to 1. C2&apos;s write was meant for version 0, so C2 got BADVERSION.</source>
@@ -9895,10 +9811,6 @@
     <message>
         <source>The customers C2 and C4 ask ZooKeeper every time, but keep a copy of Eureka&apos;s list.</source>
         <translation>顾客 C2 和 C4 每次都去问 ZooKeeper，但会缓存 Eureka 的列表。</translation>
-    </message>
-    <message>
-        <source>An ephemeral znode stays as long as its client runs.</source>
-        <translation>只要客户端还在运行，它的临时节点就一直在。</translation>
     </message>
     <message>
         <source>the session timeout is 40 seconds, longer than the partition so far</source>
@@ -9991,10 +9903,6 @@
     <message>
         <source>Point at /tea in the log of S3. Many expect a merge, as in Git: ask where /tea would go in the order of the writes.</source>
         <translation>指出 S3 日志里的 /tea。很多人以为会像 Git 那样合并：问问他们，/tea 该排在写入顺序的哪个位置？</translation>
-    </message>
-    <message>
-        <source>/tea is gone: S3 follows S2 and has taken over its history. The write was never committed, so C1 was promised nothing.</source>
-        <translation>/tea 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
     </message>
     <message>
         <source>S1 has refused C2. C2 has seen newer data, and at S1 it would see the price go back to 10.</source>
@@ -10149,10 +10057,6 @@
         <translation>不会，S2 拒绝 C3</translation>
     </message>
     <message>
-        <source>A quorum has taken over the history of S5, so S5 leads. All disks were empty, so the largest id has won.</source>
-        <translation>过半服务器已有 S5 的历史，S5 正式成为 leader。磁盘都是空的，所以 myid 最大的胜出。</translation>
-    </message>
-    <message>
         <source>No, they all wait for S1</source>
         <translation>不能，都要等 S1</translation>
     </message>
@@ -10175,6 +10079,106 @@
     <message>
         <source>Nobody leads. S4 and S5 have only 2 votes, 3 needed. They cannot tell whether the other three are down or only cut off.</source>
         <translation>没有 leader。S4 和 S5 只有 2 票，需要 3 票。它们分不清另外三台是停机了，还是只是被隔开了。</translation>
+    </message>
+    <message>
+        <source>No server ever changes its vote, so it stays a tie.</source>
+        <translation>服务器从不改票，所以一直是平局。</translation>
+    </message>
+    <message>
+        <source>A quorum has copied the history of S5, so S5 leads. All disks were empty, so the largest id has won.</source>
+        <translation>过半服务器已有 S5 的历史，S5 正式成为 leader。磁盘都是空的，所以 myid 最大的胜出。</translation>
+    </message>
+    <message>
+        <source>An entry counts even after it was cut from the log.</source>
+        <translation>已从日志里删掉的记录仍然算数。</translation>
+    </message>
+    <message>
+        <source>A server in an older round can never join the election.</source>
+        <translation>轮次较旧的服务器再也不能参加选举。</translation>
+    </message>
+    <message>
+        <source>Two crashes are too many, even if one server comes back.</source>
+        <translation>崩溃了两台，即使回来一台也选不出来。</translation>
+    </message>
+    <message>
+        <source>It takes a whole second. ACKs: 2 so far, 3 needed. Among three servers, two fast disks would have been enough.</source>
+        <translation>要 1 秒。ACK：已有 2 个，需要 3 个。如果只有三台服务器，两块快磁盘就够了。</translation>
+    </message>
+    <message>
+        <source>Point at /paid in the log of S1, and at S2 without it. Many wrongly think that S2 leads and fetches it. A new leader never fetches data from a follower.</source>
+        <translation>指出 S1 日志里的 /paid，以及没有它的 S2。很多人误以为 S2 当选后会把它取过来。新 leader 从不向 follower 取数据。</translation>
+    </message>
+    <message>
+        <source>Look at the trees. What does a create check before it makes a znode?</source>
+        <translation>看看各台的树。create 在创建节点之前会检查什么？</translation>
+    </message>
+    <message>
+        <source>/tea is gone: S3 follows S2 and has copied that history. The write was never committed, so C1 was promised nothing.</source>
+        <translation>/tea 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
+    </message>
+    <message>
+        <source>A client that is behind its server is refused.</source>
+        <translation>zxid 比服务器小的客户端会被拒绝。</translation>
+    </message>
+    <message>
+        <source>C2 has printed, and the printer has noted the token of C2. C1 is still frozen in the middle of its work.</source>
+        <translation>C2 打印了一页，打印机记下了它的令牌。C1 的工作做到一半，仍被冻结着。</translation>
+    </message>
+    <message>
+        <source>No resource can tell an old holder from a new one.</source>
+        <translation>任何资源都分不清新旧持有者。</translation>
+    </message>
+    <message>
+        <source>A server that runs always answers.</source>
+        <translation>只要服务器在运行，就一定会应答。</translation>
+    </message>
+    <message>
+        <source>An ephemeral znode stays even if its client is cut off.</source>
+        <translation>客户端即使被隔开，临时节点也一直在。</translation>
+    </message>
+    <message>
+        <source>S3 leads. A vote&apos;s epoch is the last one its server joined, not the one in its zxid: 2 beats 1. S3 beat S1 by its id.</source>
+        <translation>S3 当选。选票里的 epoch 是服务器最后加入的那个，而不是它的 zxid 里的那个：2 大于 1。S3 凭 myid 胜过 S1。</translation>
+    </message>
+    <message>
+        <source>The data</source>
+        <translation>读到数据</translation>
+    </message>
+    <message>
+        <source>The price 10</source>
+        <translation>价格 10</translation>
+    </message>
+    <message>
+        <source>The price 20</source>
+        <translation>价格 20</translation>
+    </message>
+    <message>
+        <source>S3 has stepped down and answers no more reads. To be sure of the newest value, read after a write that got OK.</source>
+        <translation>S3 已经退位，不再应答读请求。要确保读到最新值，就先写一次，得到 OK 后再读。</translation>
+    </message>
+    <message>
+        <source>S3 is back. With two data centres, one loss can stop ZooKeeper. With three (two, two, one servers), no single loss can.</source>
+        <translation>S3 回来了。只有两个机房时，丢一个就可能让 ZooKeeper 停止服务；分到三个机房（两台、两台、一台），丢哪一个都不怕。</translation>
+    </message>
+    <message>
+        <source>The stock is 9</source>
+        <translation>库存是 9</translation>
+    </message>
+    <message>
+        <source>The stock is 8</source>
+        <translation>库存是 8</translation>
+    </message>
+    <message>
+        <source>The stock is 10</source>
+        <translation>库存是 10</translation>
+    </message>
+    <message>
+        <source>A follower refuses writes.</source>
+        <translation>follower 拒绝写请求。</translation>
+    </message>
+    <message>
+        <source>A leader needs no quorum.</source>
+        <translation>leader 不过半也能提交。</translation>
     </message>
 </context>
 <context>
