@@ -8213,10 +8213,6 @@
         <translation>不会，只等三个</translation>
     </message>
     <message>
-        <source>The service should go on with two servers down, and no write may depend on one disk.</source>
-        <translation>坏了两台服务器，服务还得继续；而一次写入又不能只靠一块磁盘。</translation>
-    </message>
-    <message>
         <source>Point at the five disks. Those who know two-phase commit take all five: ask what one broken server would do then.</source>
         <translation>指一指五块磁盘。学过两阶段提交的会选五个：问问他们，那样的话坏一台会怎样。</translation>
     </message>
@@ -9181,10 +9177,6 @@
         <translation>只有 Eureka</translation>
     </message>
     <message>
-        <source>Point at the last answer of each registry to C2. After lesson 11 many say both: S1 serves reads only while it follows a leader.</source>
-        <translation>指出两个注册中心上一次给 C2 的应答。学完第 11 课，很多人会选两个都应答：可 S1 只有在跟随 leader 时才处理读请求。</translation>
-    </message>
-    <message>
         <source>Does a client get the timeout that it asks for?</source>
         <translation>客户端申请多长超时，就能得到多长吗？</translation>
     </message>
@@ -9339,10 +9331,6 @@
     <message>
         <source>Next S2 crashes, too. 5 seconds later C1 reads /a from S3. What will it get?</source>
         <translation>接下来 S2 也崩溃。5 秒后 C1 从 S3 读 /a。它会得到什么？</translation>
-    </message>
-    <message>
-        <source>Only writes need a quorum, so the last server still serves reads.</source>
-        <translation>只有写入才需要过半，所以最后一台仍然可以读。</translation>
     </message>
     <message>
         <source>S2 does not crash</source>
@@ -9849,10 +9837,6 @@
         <translation>等锁的客户端都监听持有者。</translation>
     </message>
     <message>
-        <source>C1 runs, but is cut off from the leader. Next C4 asks on the leader&apos;s side. Has shop1 left ZooKeeper&apos;s list?</source>
-        <translation>C1 仍在运行，但连不上 leader。接下来 C4 在 leader 一侧查找。shop1 从 ZooKeeper 的列表里消失了吗？</translation>
-    </message>
-    <message>
         <source>Be fair: a ZooKeeper client can keep a copy, too, as Curator does. Then it has an answer, and may be just as wrong.</source>
         <translation>公平地说：ZooKeeper 的客户端也可以像 Curator 那样缓存列表。那样它也有答案，也同样可能出错。</translation>
     </message>
@@ -10113,10 +10097,6 @@
         <translation>看看各台的树。create 在创建节点之前会检查什么？</translation>
     </message>
     <message>
-        <source>/tea is gone: S3 follows S2 and has copied that history. The write was never committed, so C1 was promised nothing.</source>
-        <translation>/tea 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
-    </message>
-    <message>
         <source>A client that is behind its server is refused.</source>
         <translation>zxid 比服务器小的客户端会被拒绝。</translation>
     </message>
@@ -10133,10 +10113,6 @@
         <translation>只要服务器在运行，就一定会应答。</translation>
     </message>
     <message>
-        <source>An ephemeral znode stays even if its client is cut off.</source>
-        <translation>客户端即使被隔开，临时节点也一直在。</translation>
-    </message>
-    <message>
         <source>S3 leads. A vote&apos;s epoch is the last one its server joined, not the one in its zxid: 2 beats 1. S3 beat S1 by its id.</source>
         <translation>S3 当选。选票里的 epoch 是服务器最后加入的那个，而不是它的 zxid 里的那个：2 大于 1。S3 凭 myid 胜过 S1。</translation>
     </message>
@@ -10151,14 +10127,6 @@
     <message>
         <source>The price 20</source>
         <translation>价格 20</translation>
-    </message>
-    <message>
-        <source>S3 has stepped down and answers no more reads. To be sure of the newest value, read after a write that got OK.</source>
-        <translation>S3 已经退位，不再应答读请求。要确保读到最新值，就先写一次，得到 OK 后再读。</translation>
-    </message>
-    <message>
-        <source>S3 is back. With two data centres, one loss can stop ZooKeeper. With three (two, two, one servers), no single loss can.</source>
-        <translation>S3 回来了。只有两个机房时，丢一个就可能让 ZooKeeper 停止服务；分到三个机房（两台、两台、一台），丢哪一个都不怕。</translation>
     </message>
     <message>
         <source>The stock is 9</source>
@@ -10179,6 +10147,38 @@
     <message>
         <source>A leader needs no quorum.</source>
         <translation>leader 不过半也能提交。</translation>
+    </message>
+    <message>
+        <source>The service should go on with any two servers down, and no committed write may be lost with them.</source>
+        <translation>任意两台服务器停机时，服务都应当继续，而且已提交的写入不能随它们一起丢失。</translation>
+    </message>
+    <message>
+        <source>/tea is gone: S3 has copied the history of its leader S2. The write was never committed, so C1 was promised nothing.</source>
+        <translation>/tea 被丢弃了：S3 跟随 S2，采用了 S2 的历史。这次写入从未提交，也就没有向 C1 承诺过什么。</translation>
+    </message>
+    <message>
+        <source>Point at the last answer of each registry to C2. After lesson 11 many say both. But S1 serves reads only while it follows a leader.</source>
+        <translation>指出两个注册中心上一次给 C2 的应答。学完第 11 课，很多人会选两个都应答：可 S1 只有在跟随 leader 时才处理读请求。</translation>
+    </message>
+    <message>
+        <source>C1 runs, but has been cut off for 13 seconds; its timeout is 6. Next C4 asks ZooKeeper. Has shop1 left the list?</source>
+        <translation>C1 还在运行，但已被隔开 13 秒，它的超时时间是 6 秒。接下来 C4 询问 ZooKeeper。shop1 从列表里消失了吗？</translation>
+    </message>
+    <message>
+        <source>A session never expires while its client still runs.</source>
+        <translation>只要客户端还在运行，会话就不会过期。</translation>
+    </message>
+    <message>
+        <source>Only writes need a quorum; one server can serve reads.</source>
+        <translation>只有写入才需要过半，所以最后一台仍然可以读。</translation>
+    </message>
+    <message>
+        <source>S3 has stepped down. To be sure of the newest value, a client first writes something itself, waits for OK, and then reads.</source>
+        <translation>S3 已经退位。要确保读到最新值，客户端应当先自己写一次，等到 OK，然后再读。</translation>
+    </message>
+    <message>
+        <source>S3 is back. With two data centres, one loss can stop ZooKeeper. With three (2 + 2 + 1 servers), no single loss can.</source>
+        <translation>S3 回来了。只有两个机房时，丢一个就可能让 ZooKeeper 停止服务；分到三个机房（2 + 2 + 1 台），丢哪一个都不怕。</translation>
     </message>
 </context>
 <context>
