@@ -30,7 +30,7 @@ function draw(slide) {
 function markChoice() {
   const slide = slides[at];
   let asked = at;
-  while (asked > 0 && !slides[asked].classList.contains("question")) --asked;
+  while (slides[asked - 1]?.parentNode === slide.parentNode && !slides[asked].classList.contains("question")) --asked;  // a future may begin behind its question
   slide.querySelectorAll(".verdict").forEach((verdict, i) => verdict.classList.toggle("chosen", chosen.get(asked) === i));
   slide.querySelectorAll(".options li").forEach((item, i) => {
     item.classList.toggle("chosen", chosen.get(asked) === i);

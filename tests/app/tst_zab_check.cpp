@@ -93,7 +93,7 @@ private slots:
             const QByteArray head = "servers 7\nstart all\nrun 1s\nask \"Who leads?\"\noption \"None\" holds no leader\noption \"One\" holds leader\n";
             return callZab({"run", fileWith(folder, head + deeds + "run 5s\nreveal \"None.\"\n")}).out.split('\n').filter("Why:").join('\n');
         };
-        QVERIFY(why("fsync S1 3ms\nfsync S2 3ms\nfsync S3 3ms\nfsync S4 3ms\ncrash S7\ncrash S6\ncrash S5\ncrash S4\n").contains("We crash S7, S6, S5, S4."));
+        QVERIFY(why("fsync S1 3ms\nfsync S2 3ms\nfsync S3 3ms\nfsync S4 3ms\ncrash S7\ncrash S6\ncrash S5\ncrash S4\nfsync S1 4ms\nfsync S2 4ms\n").contains("We crash S7, S6, S5, S4."));
         QVERIFY(why("crash S7\nrun 2s\ncrash S6\nrun 2s\nfreeze S5\nrun 2s\ncrash S4\n").contains("… We crash S4."));
     }
 

@@ -141,8 +141,9 @@ private slots:
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {
         const QByteArray told = exported(fileWith(m_folder, "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\nsay \"Over.\"\n"), "markdown");
         QVERIFY2(told.contains("crash S5") && told.contains("has become the leader of epoch 2"), told);
-        const QByteArray often = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + QByteArray("crash S1\nrun 1s\nstart S1\nrun 1s\n").repeated(40) + "say \"Over.\"\n"), "markdown");
+        const QByteArray often = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + QByteArray("crash S1\nrun 1s\nstart S1\nrun 1s\n").repeated(40) + "crash S3\nrun 1s\nsay \"Over.\"\n"), "markdown");
         QVERIFY2(often.count("We crash S1") > 15 && often.count("We start S1.") > 15 && often.contains("some are left out"), often);
+        QVERIFY2(often.contains("We crash S3") && often.contains("leader of epoch 2"), often);
     }
 
     void aDocumentThatWasChangedByHandSaysSoAndKeepsItsNotes() {

@@ -7,6 +7,7 @@
 #include <QUuid>
 
 #include <algorithm>
+#include <atomic>
 #include <filesystem>
 #include <map>
 #include <set>
@@ -53,6 +54,7 @@ struct Journal::Files {
     std::map<std::string_view, std::string> written;
     int writers = 0;
     std::set<std::string_view> failed;  ///< the endings whose last write has
+    std::atomic<bool> isWhole = true;   ///< none has; the window asks without waiting for the disk
 
     /// `writer`: which one it is; 0 for the program itself.
     void write(const char* ending, const std::string& text, int writer = 0) {
@@ -60,14 +62,13 @@ struct Journal::Files {
         if (!lock || (writer != 0 && writer != writers) || (written[ending] == text && !failed.contains(ending))) return;
         QFile file(stem + QLatin1String(kNewEnding));
         const auto size = static_cast<qint64>(text.size());
-        failed.insert(ending);
-        if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) || file.write(text.data(), size) != size) return;
+        const bool isWritten = file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) && file.write(text.data(), size) == size;
         file.close();
         std::error_code failure;  // QFile::rename does not replace a file
-        std::filesystem::rename(file.filesystemFileName(), QFileInfo(stem + QLatin1String(ending)).filesystemFilePath(), failure);
-        if (failure) return;
-        written[ending] = text;
-        failed.erase(ending);
+        if (isWritten) std::filesystem::rename(file.filesystemFileName(), QFileInfo(stem + QLatin1String(ending)).filesystemFilePath(), failure);
+        if (isWritten && !failure) written[ending] = text, failed.erase(ending);
+        else failed.insert(ending);
+        isWhole = failed.empty();
     }
 };
 
@@ -83,10 +84,7 @@ Journal::~Journal() {
     m_files->lock.reset();
 }
 
-bool Journal::works() const {
-    const QMutexLocker guard(&m_files->mutex);
-    return m_files->lock && m_files->failed.empty();
-}
+bool Journal::works() const { return m_files->lock && m_files->isWhole; }
 
 std::function<void(const std::string&)> Journal::writerFor(const QString& path, const QDateTime& knownAt) {
     const QMutexLocker guard(&m_files->mutex);

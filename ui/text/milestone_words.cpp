@@ -68,7 +68,7 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
 
 /// Crashes in a row are one sentence.
 QString deedSentences(EventId first, const Trace& trace) {
-    constexpr qsizetype kMostTold = 4;
+    constexpr qsizetype kMostTold = 20;  // more than an ensemble has servers
     static const QRegularExpression crash(QStringLiteral("^crash (S\\d+)$"));
     QStringList sentences, crashed;
     for (const EventId id : deedsFrom(first, trace)) {
@@ -78,7 +78,7 @@ QString deedSentences(EventId first, const Trace& trace) {
         if (crashed.size() > 1) sentences.last() = narrate(trace.at(id), trace).replace(server, listText(crashed));
         else sentences << narrate(trace.at(id), trace);
     }
-    if (sentences.size() > kMostTold) sentences = sentences.mid(0, 1) + QStringList(QStringLiteral("…")) + sentences.mid(sentences.size() - 2);  // the last ones mostly decide
+    if (sentences.size() > kMostTold) sentences = sentences.mid(0, kMostTold / 2) + QStringList(QStringLiteral("…")) + sentences.mid(sentences.size() - kMostTold / 2);
     return sentences.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。"));
 }
 

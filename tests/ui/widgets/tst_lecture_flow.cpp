@@ -37,7 +37,7 @@ private slots:
         const SimTime asked = view().now;
         press(Qt::Key_Right);
         QCOMPARE(view().now, asked);
-        QVERIFY2(headline().contains("crash S5"), qPrintable(headline()));
+        QVERIFY2(headline().contains("We crash S5"), qPrintable(headline()));
         press(Qt::Key_PageDown);
         QVERIFY(headline().startsWith("The write is kept"));
     }

@@ -88,7 +88,7 @@ private slots:
         m_window->setProjector(true);
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Y}) press(key);
         const auto* told = m_window->findChild<QLabel*>("story");
-        const QRegularExpression story("^1\\. .*1\\.2.*crash S3.*S2", QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
+        const QRegularExpression story("^1\\. .*1\\.2.*We crash S3.*S2", QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
         QTRY_VERIFY2(told->isVisible() && told->text().contains(story), qPrintable(told->text()));
         press(Qt::Key_Y);
         QVERIFY(!told->isVisible() && tile(1).isVisible());
