@@ -7101,16 +7101,8 @@
         <translation>日志最新、日志最长、myid 最大：谁当选？</translation>
     </message>
     <message>
-        <source>Three logs after a power cut: S1 ends at 2.2, S2 at 1.9, S3 at 2.1. The number before the dot is the epoch.</source>
-        <translation>断电后的三份事务日志：S1 到 2.2，S2 到 1.9，S3 到 2.1。点号前面的数是 epoch。</translation>
-    </message>
-    <message>
         <source>S2 has the longest log, S3 the largest id. All three start together. Who will lead?</source>
         <translation>S2 的日志最长，S3 的 myid 最大。三台同时启动，谁会当选？</translation>
-    </message>
-    <message>
-        <source>S1 leads. Votes are compared by epoch, then by zxid, then by id: S2 lost by its epoch, S3 by its zxid.</source>
-        <translation>S1 当选。选票先比 epoch，再比 zxid，最后比 myid：S2 输在 epoch，S3 输在 zxid。</translation>
     </message>
     <message>
         <source>All three have the history of S1 now. What only S2 had is gone: it was never committed.</source>
@@ -9625,10 +9617,6 @@
         <translation>只有 S1 有历史：epoch 1 和一次写入</translation>
     </message>
     <message>
-        <source>Nobody: a new vote</source>
-        <translation>没有，正在重选</translation>
-    </message>
-    <message>
         <source>S1 and S2 both vote for S2, in round 1. The round, or logical clock, counts a server&apos;s attempts to elect a leader.</source>
         <translation>S1 和 S2 在第 1 轮都投给 S2。轮次（逻辑时钟）记录一台服务器尝试了几次选举。</translation>
     </message>
@@ -10085,10 +10073,6 @@
         <translation>崩溃了两台，即使回来一台也选不出来。</translation>
     </message>
     <message>
-        <source>It takes a whole second. ACKs: 2 so far, 3 needed. Among three servers, two fast disks would have been enough.</source>
-        <translation>要 1 秒。ACK：已有 2 个，需要 3 个。如果只有三台服务器，两块快磁盘就够了。</translation>
-    </message>
-    <message>
         <source>Point at /paid in the log of S1, and at S2 without it. Many wrongly think that S2 leads and fetches it. A new leader never fetches data from a follower.</source>
         <translation>指出 S1 日志里的 /paid，以及没有它的 S2。很多人误以为 S2 当选后会把它取过来。新 leader 从不向 follower 取数据。</translation>
     </message>
@@ -10180,6 +10164,22 @@
         <source>S3 is back. With two data centres, one loss can stop ZooKeeper. With three (2 + 2 + 1 servers), no single loss can.</source>
         <translation>S3 回来了。只有两个机房时，丢一个就可能让 ZooKeeper 停止服务；分到三个机房（2 + 2 + 1 台），丢哪一个都不怕。</translation>
     </message>
+    <message>
+        <source>Three logs after a power cut: S1 ends at 2.2, S2 at 1.9, S3 at 2.1. Before the dot is the epoch of that write.</source>
+        <translation>断电后的三份事务日志：S1 到 2.2，S2 到 1.9，S3 到 2.1。点号前面的数是那次写入的 epoch。</translation>
+    </message>
+    <message>
+        <source>S1 leads. Votes are compared by the server&apos;s epoch, then by zxid, then by id: S2 lost by its epoch, S3 by its zxid.</source>
+        <translation>S1 当选。选票先比服务器的 epoch，再比 zxid，最后比 myid：S2 输在 epoch，S3 输在 zxid。</translation>
+    </message>
+    <message>
+        <source>It takes a whole second. ACKs: 2 so far, 3 needed. Without the slow S1, two fast disks of three would be a quorum.</source>
+        <translation>要整整 1 秒。ACK：已有 2 个，需要 3 个。如果没有慢的 S1，三块磁盘中的两块快的就已过半。</translation>
+    </message>
+    <message>
+        <source>Nobody: a new vote</source>
+        <translation>没有，正在重选</translation>
+    </message>
 </context>
 <context>
     <name>Milestone</name>
@@ -10246,10 +10246,6 @@
     <message>
         <source>%1 has to wait at %2.</source>
         <translation>%1 要在 %2 等待。</translation>
-    </message>
-    <message>
-        <source>%1 has lost its place at %2.</source>
-        <translation>%1 失去了在 %2 的位置。</translation>
     </message>
     <message>
         <source>%1 got no answer, only CONNECTIONLOSS.</source>
@@ -10322,6 +10318,14 @@
     <message>
         <source>%1 compares two votes. %2</source>
         <translation>%1 比较两张选票。%2</translation>
+    </message>
+    <message>
+        <source>%1 has given up the session that it used for %2.</source>
+        <translation>%1 放弃了它用于 %2 的会话。</translation>
+    </message>
+    <message>
+        <source>%1 has lost its place at %2.</source>
+        <translation>%1 失去了在 %2 的位置。</translation>
     </message>
 </context>
 <context>

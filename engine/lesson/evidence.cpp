@@ -127,8 +127,10 @@ private:
             if (!deeds.empty() && deedsFrom(e->id, trace).size() > 1) deeds.pop_back();
             deeds.push_back(e->id);
         }
-        if (!deeds.empty()) tell(deeds.back()), tell(deeds.front());
-        if (deeds.size() == 3) tell(deeds[1]);
+        constexpr std::ptrdiff_t kMostDeeds = 8;
+        if (std::ssize(deeds) > kMostDeeds) deeds.erase(deeds.begin() + kMostDeeds - 1, deeds.end() - 1);
+        for (const EventId deed : deeds)  // whatever room is left: any of them may have decided
+            if (std::ranges::count(m_found.story, deed) == 0) m_found.story.push_back(deed);
         // A cut that was made before the question, and still holds, is a part of every answer.
         const Event* cut = trace.lastMoment(K::LinkCut, trace.size());
         const Event* cutting = cut ? trace.lastMoment(K::Command, cut->id) : nullptr;

@@ -32,7 +32,7 @@ struct Evidence {
 std::vector<EventId> deedsFrom(EventId first, const Trace& trace);
 
 /// The event is the newest one that has to do with the first condition that has any, else the newest one of all that is no text and no ping.
-/// The story has such an event for each condition, what was done from `since` on, and as far as there is room the decisions among the causes.
+/// The story has such an event for each condition, what was done from `since` on (of more than eight moments the first and the last seven), and as far as there is room the decisions among the causes.
 /// Reads at most the newest 100,000 events.
 Evidence evidenceFor(const Expect& expect, const Lab& lab, EventId since);
 

@@ -89,12 +89,14 @@ private slots:
         QVERIFY(told("two-rooms").contains("Why: We crash S1, S2, S3."));
         QVERIFY(told("leader-fails").contains("Why: S3 has chosen S2 as its leader."));
         const QTemporaryDir folder;
-        const auto why = [&](const char* deeds) {
+        const auto why = [&](const QByteArray& deeds) {
             const QByteArray head = "servers 7\nstart all\nrun 1s\nask \"Who leads?\"\noption \"None\" holds no leader\noption \"One\" holds leader\n";
             return callZab({"run", fileWith(folder, head + deeds + "run 5s\nreveal \"None.\"\n")}).out.split('\n').filter("Why:").join('\n');
         };
         QVERIFY(why("fsync S1 3ms\nfsync S2 3ms\nfsync S3 3ms\nfsync S4 3ms\ncrash S7\ncrash S6\ncrash S5\ncrash S4\nfsync S1 4ms\nfsync S2 4ms\n").contains("We crash S7, S6, S5, S4."));
-        QVERIFY(why("crash S7\nrun 2s\ncrash S6\nrun 2s\nfreeze S5\nrun 2s\ncrash S4\n").contains("… We crash S4."));
+        const QString fourMoments = why("crash S1\nrun 2s\ncrash S7\nrun until leader\nfreeze S5\nrun 2s\ncrash S4\n");
+        for (const char* deed : {"We crash S1.", "We crash S7.", "We freeze S5.", "We crash S4."}) QVERIFY2(fourMoments.contains(deed) && !fourMoments.contains("…"), deed);
+        QCOMPARE(why(QByteArray("fsync S1 3ms\nrun 1s\n").repeated(9) + "crash all\n").count("…"), 1);
     }
 
     void allThatShipsHolds() {

@@ -56,7 +56,8 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
             if (e.rule == RuleId::ServiceRegistered) return tr("%1 has registered at %2.").arg(who, path);
             return tr("%1 has got its turn at %2.").arg(who, path);
         case EventKind::RecipeWaits: return tr("%1 has to wait at %2.").arg(who, path);
-        case EventKind::RecipeLost: return tr("%1 has lost its place at %2.").arg(who, path);
+        case EventKind::RecipeLost:
+            return (e.rule == RuleId::RecipeSessionOver ? tr("%1 has given up the session that it used for %2.") : tr("%1 has lost its place at %2.")).arg(who, path);
         case EventKind::ClientReply:
             if (e.args[3] == static_cast<std::int64_t>(ErrorCode::ConnectionLoss)) return tr("%1 got no answer, only CONNECTIONLOSS.").arg(who);
             if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::Sync)) return tr("The sync of %1 has come back.").arg(who);
@@ -118,13 +119,13 @@ QString milestoneSentence(const Event& event, const Trace& trace) {
 
 QStringList storySentences(const std::vector<EventId>& story, const Trace& trace) {
     QStringList sentences;
+    EventId toldUpTo = kNoEvent;
     for (const EventId id : story) {
         const Event* e = trace.find(id);
         if (!e) break;
-        const Event* before = e->kind == EventKind::Command && !sentences.isEmpty() ? trace.lastMoment(EventKind::Command, id) : nullptr;
-        const auto tells = [&](EventId told) { return std::ranges::count(deedsFrom(told, trace), before->id) > 0; };
-        const Event* asked = trace.lastMoment(EventKind::Ask, id);
-        const bool isAfterGap = before && asked && before->id > asked->id && std::ranges::none_of(story, tells);
+        const Event *deed = trace.lastMoment(EventKind::Command, id), *asked = trace.lastMoment(EventKind::Ask, story.back());
+        const bool isAfterGap = deed && asked && deed->id > std::max(asked->id, toldUpTo);
+        toldUpTo = e->kind == EventKind::Command ? deedsFrom(id, trace).back() : std::max(toldUpTo, id);
         sentences << (isAfterGap ? QStringLiteral("… ") : QString()) + withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace, id != story.back())), id, trace);
     }
     return sentences;
