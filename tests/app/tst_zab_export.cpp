@@ -133,6 +133,12 @@ private slots:
         QCOMPARE(outline(now + future("2\n lesson\n kept", "A")), (QStringList{"# A lecture in 2 lessons", "## A", "## B", "> Tuesday"}));
     }
 
+    void anEarlierLessonIsToldWhereItIsAllThatIsLeft() {
+        const Called damaged = callZab({"export", fileWith(m_folder, "version 3\nfuture 1\nservrs 3\nfuture 2\n lesson\n kept\n bookmark 0s after 0 \"mine\"\nservers 3\nsay \"y\"\nend\n"), "--markdown", "-"});
+        QVERIFY2(damaged.code == 2 && damaged.out.contains("> mine"), qPrintable(damaged.err));
+        QCOMPARE(exported(fileWith(m_folder, "version 3\nfuture 1\nservers 3\nsay \"Once.\"\nfuture 2\n lesson\nservers 3\nsay \"Once.\"\nend\n"), "markdown").count("Once."), 1);
+    }
+
     void theNarrationHasWhatComesBeforeTheFirstTextAndAfterTheLast() {
         const QByteArray told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\nsay \"Now.\"\ncrash S3\nrun until leader\n"), "markdown");
         QVERIFY2(told.contains("create /a") && told.endsWith("S2 has become the leader of epoch 2.\n"), told);

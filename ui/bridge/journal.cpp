@@ -53,8 +53,8 @@ struct Journal::Files {
     QMutex mutex;
     std::map<std::string_view, std::string> written;
     int writers = 0;
-    std::set<std::string_view> failed;  ///< the endings whose last write has
-    std::atomic<bool> isWhole = true;   ///< none has; the window asks without waiting for the disk
+    std::set<std::string_view> failed;  ///< endings of the files whose last write has failed
+    std::atomic<bool> isWhole = true;   ///< `failed` is empty: for the window, which must not wait for the mutex
 
     /// `writer`: which one it is; 0 for the program itself.
     void write(const char* ending, const std::string& text, int writer = 0) {

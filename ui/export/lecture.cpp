@@ -29,6 +29,17 @@ std::vector<Batch> stepsOf(Reel& reel, Passage passage, bool& isWhole) {
     return steps;
 }
 
+/// In the order in which they were given; at least one.
+std::vector<BranchInfo> futuresToTell(const Progress& progress) {
+    std::vector<BranchInfo> all = progress.branches;
+    std::erase_if(all, [&](const BranchInfo& b) { return b.id != BranchInfo::kLesson && !b.hasWork() && b.name.empty() && b.id != progress.branch.id; });
+    const BranchInfo& lesson = all.front();
+    const auto hasGivenIt = [&](const BranchInfo& b) { return b.wasLesson && b.bookmarks == lesson.bookmarks && isSameScript(*b.script, *lesson.script); };
+    if (lesson.votes.empty() && std::any_of(all.begin() + 1, all.end(), hasGivenIt)) all.erase(all.begin());
+    std::stable_partition(all.begin(), all.end(), [](const BranchInfo& b) { return b.wasLesson; });
+    return all;
+}
+
 Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude, bool& isWhole) {
     const std::vector<RunPlace> stops = reel.stops(passage);
     isWhole = isWhole && stops.back().step == passage.to.step;
@@ -90,13 +101,8 @@ QString markdownOfStop(const Batch& still) {
 
 Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude) {
     Lecture lecture;
-    const int shown = reel.now().progress.branch.id;
     if (passage) lecture.chapters.push_back(chapterOf(reel, *passage, prelude, lecture.isWhole));
-    std::vector<BranchInfo> all = passage ? std::vector<BranchInfo>() : reel.now().progress.branches;
-    std::stable_partition(all.begin(), all.end(), [](const BranchInfo& b) { return b.wasLesson; });  // they were given first
-    for (const BranchInfo& branch : all) {
-        const auto hasGivenIt = [&](const BranchInfo& b) { return b.wasLesson && b.bookmarks == branch.bookmarks && isSameScript(*b.script, *branch.script); };
-        if (branch.id == BranchInfo::kLesson ? branch.votes.empty() && std::ranges::any_of(all, hasGivenIt) : !branch.hasWork() && branch.name.empty() && branch.id != shown) continue;
+    for (const BranchInfo& branch : passage ? std::vector<BranchInfo>() : futuresToTell(reel.now().progress)) {
         reel.show(branch.id);
         lecture.chapters.push_back(chapterOf(reel, reel.own(), branch.leftAt == kNoEvent ? prelude : Prelude::LeftOut, lecture.isWhole));
     }
