@@ -1588,10 +1588,6 @@
         <translation>ACK</translation>
     </message>
     <message>
-        <source>sessions</source>
-        <translation>会话</translation>
-    </message>
-    <message>
         <source>watches</source>
         <translation>监听</translation>
     </message>
@@ -1714,6 +1710,10 @@
     <message>
         <source>packets that differ</source>
         <translation>不同的数据包</translation>
+    </message>
+    <message>
+        <source>connected clients</source>
+        <translation>连接的客户端</translation>
     </message>
 </context>
 <context>
@@ -7141,10 +7141,6 @@
         <translation>轮次只说明哪些选票属于同一次选举。进程一结束，服务器就忘掉轮次。</translation>
     </message>
     <message>
-        <source>The epoch is a different number: each new leader gets a higher one, which stays on disk. S3 leads in epoch 2.</source>
-        <translation>epoch 是另一个数：每个新 leader 都得到更大的 epoch，并保存在磁盘上。S3 是 epoch 2 的 leader。</translation>
-    </message>
-    <message>
         <source>Which number does the next write get?</source>
         <translation>下一次写入的编号是多少？</translation>
     </message>
@@ -9209,10 +9205,6 @@
         <translation>服务器允许 5 分钟</translation>
     </message>
     <message>
-        <source>The server has a lower limit. Might it have an upper one?</source>
-        <translation>服务器有下限。会不会也有上限？</translation>
-    </message>
-    <message>
         <source>The holder of a lock crashes: is the lock free at once?</source>
         <translation>持有锁的客户端崩溃了，锁会马上释放吗？</translation>
     </message>
@@ -9989,10 +9981,6 @@
         <translation>三个机房，各有一台 ZooKeeper 和一台 Eureka 服务器。两个注册中心都知道两家商店：C1 是 shop1，C3 是 shop3。</translation>
     </message>
     <message>
-        <source>C2 could not reach shop3, so it called shop1, which answered. A list that is partly wrong can still lead to a shop.</source>
-        <translation>C2 联系不上 shop3，于是调用 shop1，得到了应答。部分有误的列表仍然能找到商店。</translation>
-    </message>
-    <message>
         <source>C2 has created a /shop of its own, and this one stays. If the old process is surely dead, delete its znode and create yours.</source>
         <translation>C2 创建了自己的 /shop，这一个会一直在。如果确定旧进程已经结束，就删除它的 znode，再创建自己的。</translation>
     </message>
@@ -10179,6 +10167,18 @@
     <message>
         <source>Nobody: a new vote</source>
         <translation>没有，正在重选</translation>
+    </message>
+    <message>
+        <source>The epoch is a separate counter, kept on disk: each new leader gets a higher one. That both are 2 here is chance.</source>
+        <translation>epoch 是另一个计数器，保存在磁盘上：每个新 leader 都得到更大的一个。这里轮次和 epoch 都是 2，只是巧合。</translation>
+    </message>
+    <message>
+        <source>C2 could not reach shop3, so it called shop1, which answered. A list still helps if one of its shops can be reached.</source>
+        <translation>C2 联系不上 shop3，于是调用 shop1，得到了应答。只要列表里有一家商店连得上，列表就有用。</translation>
+    </message>
+    <message>
+        <source>What would it cost the others if a crashed client could keep its znodes as long as it liked?</source>
+        <translation>如果崩溃的客户端想把节点留多久就留多久，其他客户端要付出什么代价？</translation>
     </message>
 </context>
 <context>
@@ -14028,12 +14028,6 @@
         <source>%1 s</source>
         <translation>%1 s</translation>
     </message>
-    <message numerus="yes">
-        <source>%n sessions</source>
-        <translation>
-            <numerusform>%n 个会话</numerusform>
-        </translation>
-    </message>
     <message>
         <source>DOWN</source>
         <translation>已停机</translation>
@@ -14791,6 +14785,12 @@
     <message>
         <source>as in %1: %2</source>
         <translation>%1 的缺陷：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients</source>
+        <translation>
+            <numerusform>%n 个客户端</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -317,7 +317,7 @@ void drawFull(const Pen& p, Rows& rows) {
     const bool crowded = server.state == ServerState::Leading && p.c.place.panel.isEmpty();
     addLogStrip(p.groups, p.c, rows.next(crowded ? 20 : 26, 5));
     const Ink phaseInk = server.phase == Phase::Broadcast ? Ink::TextSoft : Ink::SyncText;
-    p.pair(rows.next(17, 2), {phaseWord(server), Aspect::Phase}, FontRole::SmallStrong, phaseInk, {sessionsWord(server.sessions), Aspect::Sessions}, FontRole::Small, Ink::TextSoft, 0.42);
+    p.pair(rows.next(17, 2), {phaseWord(server), Aspect::Phase}, FontRole::SmallStrong, phaseInk, {clientsWord(server.sessions), Aspect::Sessions}, FontRole::Small, Ink::TextSoft, 0.42);
     if (server.state == ServerState::Leading) return drawLeading(p, rows, 2);
     const QString serving = server.serving ? StageText::tr("serves clients") : StageText::tr("not serving yet");
     p.pair(rows.next(18, 2), {server.leader ? StageText::tr("follows %1").arg(serverWord(server.leader)) : QString(), Aspect::Followed}, FontRole::Strong,
@@ -350,7 +350,7 @@ void drawCompact(const Pen& p, Rows& rows) {
     if (const auto& d = p.c.options.differences; d && server.serving && server.leader != server.id && d->has({Aspect::Followed, server.id}))
         return p.write(row, {StageText::tr("follows %1").arg(serverWord(server.leader)), Aspect::Followed}, {FontRole::SmallStrong, p.draw().ink(Ink::Text), p.ground()});
     p.pair(row, {phaseIn(p, row), Aspect::Phase}, FontRole::SmallStrong, server.phase == Phase::Broadcast ? Ink::TextSoft : Ink::SyncText,
-           {server.sessions > 0 ? sessionsWord(server.sessions) : QString(), Aspect::Sessions}, FontRole::Small, Ink::TextSoft, 0.42);
+           {server.sessions > 0 ? clientsWord(server.sessions) : QString(), Aspect::Sessions}, FontRole::Small, Ink::TextSoft, 0.42);
 }
 
 void drawMini(const Pen& p, Rows& rows) {

@@ -80,8 +80,8 @@ QString durationWord(SimTime t) {
     return StageText::tr("%1 s").arg(static_cast<double>(t.us) / 1e6, 0, 'f', 2);
 }
 
-QString sessionsWord(int sessions) {
-    return StageText::tr("%n sessions", nullptr, sessions);
+QString clientsWord(int sessions) {
+    return StageText::tr("%n clients", nullptr, sessions);
 }
 
 QString stateWord(const ServerView& server) {
@@ -254,7 +254,7 @@ QString serverStateSentence(const ServerView& server) {
                   << StageText::tr("%1 votes, needs %2").arg(server.tally).arg(server.needed);
         } else {
             if (server.leader && server.leader != server.id) parts << StageText::tr("follows %1").arg(serverWord(server.leader));
-            parts << sessionsWord(server.sessions);
+            parts << clientsWord(server.sessions);
         }
     } else {
         parts << StageText::tr("the disk keeps %1").arg(diskWord(server));

@@ -18,7 +18,7 @@ QString zxidWord(Zxid zxid);                           ///< "2.8"
 QString serverWord(ServerId id);                       ///< "S3"; "-" for none
 QString clientWord(ClientId id);                       ///< "C1"
 QString durationWord(SimTime t);                       ///< "1.2 ms"
-QString sessionsWord(int sessions);
+QString clientsWord(int sessions);
 QString stateWord(const ServerView& server);           ///< "LOOKING", "DOWN", ...
 QString phaseWord(const ServerView& server);           ///< "SYNCHRONIZATION · DIFF", "DISCOVERY · disk"
 QString epochWord(const ServerView& server);           ///< "epoch 2", or both where they differ

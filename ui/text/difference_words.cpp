@@ -131,7 +131,7 @@ private:
             case Aspect::Learners: return {tr("learners"), each(s.synced, server)};
             case Aspect::Proposals:
                 return {tr("ACKs"), each(s.outstanding, [](const ProposalView& p) { return QStringLiteral("%1 (%2)").arg(zxid(p.zxid), each(p.acks, server)); })};
-            case Aspect::Sessions: return {tr("sessions"), QString::number(s.sessions)};
+            case Aspect::Sessions: return {tr("connected clients"), QString::number(s.sessions)};
             case Aspect::Watches: return {tr("watches"), each(s.watches, [](const WatchView& w) { return shortNames(text(w.path)); })};
             case Aspect::Disk: return {tr("disk"), s.dataDirFull || s.dataLogDirFull ? tr("full") : QStringLiteral("fsync ") + durationText(s.fsyncLatency)};
             case Aspect::Tree: return {tr("znodes"), QString::number(s.tree.size())};

@@ -387,12 +387,12 @@ void TestRoom::oneSessionIsOne() {
         }
         return states.join(QLatin1Char('\n'));
     };
-    QVERIFY2(servers().contains(QRegularExpression(QStringLiteral("\\b1 session\\b"))), qPrintable(servers()));
-    QVERIFY(!servers().contains(QLatin1String("1 sessions")));
+    QVERIFY2(servers().contains(QRegularExpression(QStringLiteral("\\b1 client\\b"))), qPrintable(servers()));
+    QVERIFY(!servers().contains(QLatin1String("1 clients")));
     m_look.setLanguage(QStringLiteral("zh_CN"));
     m_look.setLanguage(QStringLiteral("en"));
     QVERIFY(settled());
-    QVERIFY2(!servers().contains(QLatin1String("1 sessions")), qPrintable(servers()));
+    QVERIFY2(!servers().contains(QLatin1String("1 clients")), qPrintable(servers()));
 }
 
 QTEST_MAIN(TestRoom)
