@@ -8417,10 +8417,6 @@
         <translation>指出两份都到 1.5 的日志，再指 S2 的 epoch。注意到 epoch 的人多半会选 2.6。</translation>
     </message>
     <message>
-        <source>It is 2.1: a new leader has a higher epoch, and the counter starts again. The epoch counts first, so 2.1 comes after 1.5.</source>
-        <translation>是 2.1：新 leader 的 epoch 更大，计数器从头开始。比较时先看 epoch，所以 2.1 排在 1.5 之后。</translation>
-    </message>
-    <message>
         <source>Study notes say: epoch plus one, counter 0. The first write has counter 1, and a leader that fails early uses up an epoch.</source>
         <translation>常见笔记说“epoch 加一，计数器归零”。其实第一次写入的计数是 1；中途失败的 leader 也会用掉一个 epoch，所以日志里的 epoch 可能跳号。</translation>
     </message>
@@ -9003,10 +8999,6 @@
     <message>
         <source>Point at the EventThread, where /a is running. Those who know thread pools expect a second callback beside it.</source>
         <translation>指出 EventThread：/a 的回调正在运行。熟悉线程池的人会以为第二个回调能同时运行。</translation>
-    </message>
-    <message>
-        <source>The SendThread has received it, but it waits in the queue: the one EventThread is still busy with /a.</source>
-        <translation>SendThread 已经收到通知，但它还在队列里等待：唯一的 EventThread 还在处理 /a。</translation>
     </message>
     <message>
         <source>Yes, it gets one at once</source>
@@ -10161,10 +10153,6 @@
         <translation>S1 当选。选票先比服务器的 epoch，再比 zxid，最后比 myid：S2 输在 epoch，S3 输在 zxid。</translation>
     </message>
     <message>
-        <source>It takes a whole second. ACKs: 2 so far, 3 needed. Without the slow S1, two fast disks of three would be a quorum.</source>
-        <translation>要整整 1 秒。ACK：已有 2 个，需要 3 个。如果没有慢的 S1，三块磁盘中的两块快的就已过半。</translation>
-    </message>
-    <message>
         <source>Nobody: a new vote</source>
         <translation>没有，正在重选</translation>
     </message>
@@ -10179,6 +10167,18 @@
     <message>
         <source>What would it cost the others if a crashed client could keep its znodes as long as it liked?</source>
         <translation>如果崩溃的客户端想把节点留多久就留多久，其他客户端要付出什么代价？</translation>
+    </message>
+    <message>
+        <source>It is 2.1: a new leader has a higher epoch, and the counter starts again. So no zxid is ever given out twice.</source>
+        <translation>是 2.1：新 leader 的 epoch 更大，计数器重新开始。所以同一个 zxid 不会被分配两次。</translation>
+    </message>
+    <message>
+        <source>It takes a whole second. ACKs: 2 so far, 3 needed. Had S1 never been added, two fast disks of three would be a quorum.</source>
+        <translation>要整整 1 秒。ACK：已有 2 个，需要 3 个。假如当初没有加入 S1，三块磁盘中的两块快的就已过半。</translation>
+    </message>
+    <message>
+        <source>The notification waits in a queue. The SendThread has received it, but the one EventThread is still busy with /a.</source>
+        <translation>通知在队列里等待。SendThread 已经收到它，但唯一的 EventThread 还在处理 /a。</translation>
     </message>
 </context>
 <context>

@@ -134,6 +134,7 @@ private:
         // A cut that was made before the question, and still holds, is a part of every answer.
         const Event* cut = trace.lastMoment(K::LinkCut, trace.size());
         const Event* cutting = cut ? trace.lastMoment(K::Command, cut->id) : nullptr;
+        for (const Event* e = cutting; e && trace.has(e->id) && std::ranges::count(deedsFrom(e->id, trace), cutting->id) > 0; e = trace.lastMoment(K::Command, e->id)) cutting = e;
         if (cutting && trace.has(cutting->id) && !isAmongDeeds(cutting->id) && std::ranges::any_of(m_lab.view().links, [](const LinkView& l) { return l.cutAB || l.cutBA; })) m_found.story.push_back(cutting->id);
         for (const Event* e = trace.find(m_found.event); e && e->id >= m_since; e = trace.find(e->cause))
             if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e) && !isAmongDeeds(e->id)) tell(e->id);

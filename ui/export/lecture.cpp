@@ -35,7 +35,7 @@ std::vector<BranchInfo> futuresToTell(const Progress& progress) {
     std::erase_if(all, [&](const BranchInfo& b) { return b.id != BranchInfo::kLesson && !b.hasWork() && b.name.empty() && b.id != progress.branch.id; });
     const BranchInfo& lesson = all.front();
     const auto hasGivenIt = [&](const BranchInfo& b) { return b.wasLesson && b.bookmarks == lesson.bookmarks && isSameScript(*b.script, *lesson.script); };
-    if (lesson.votes.empty() && std::any_of(all.begin() + 1, all.end(), hasGivenIt)) all.erase(all.begin());
+    if (lesson.votes.empty() && lesson.name.empty() && lesson.note.empty() && std::any_of(all.begin() + 1, all.end(), hasGivenIt)) all.erase(all.begin());
     std::stable_partition(all.begin(), all.end(), [](const BranchInfo& b) { return b.wasLesson; });
     return all;
 }

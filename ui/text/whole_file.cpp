@@ -5,6 +5,8 @@
 #include <QFileInfo>
 #include <QSaveFile>
 
+#include <cerrno>
+
 namespace zab {
 
 QString writeWholeFile(const QString& path, const QByteArray& bytes) {
@@ -12,7 +14,7 @@ QString writeWholeFile(const QString& path, const QByteArray& bytes) {
     QSaveFile file(path);
     // Without a buffer: commit() would not notice that its last bytes found no room.
     const bool written = file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) && file.write(bytes) == bytes.size() && file.flush();
-    if (!written) return file.error() == QFile::NoError ? qt_error_string() : file.errorString();  // of a write that has found room for a part Qt says nothing
+    if (!written) return file.error() == QFile::NoError ? qt_error_string(errno != 0 ? errno : ENOSPC) : file.errorString();  // of a write that has found room for a part Qt says nothing
     return file.commit() ? QString() : file.errorString();
 }
 

@@ -117,6 +117,7 @@ bool Documents::open(const QString& path) {
         if (!ships) remember(whole);
         if (replaces) replaceBy(document, document.isScript || document.damage ? QString() : whole);
         else open(*lesson.info.script, lesson.text);
+        if (replaces && std::exchange(m_knownAt, readAt) != readAt) emit stateChanged();   // an editor may have saved while the guard asked
         if (document.damage) emit failed(tr("The file is damaged. What could be read is open, and the file stays as it is. %1").arg(placedSentence(document.damage->phrase())));
     };
     return replaces ? guarded(deed) : (deed(), true);
