@@ -150,6 +150,8 @@ private slots:
         const QByteArray often = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + QByteArray("crash S1\nrun 1s\nstart S1\nrun 1s\n").repeated(40) + "crash S3\nrun 1s\nsay \"Over.\"\n"), "markdown");
         QVERIFY2(often.count("We crash S1") > 15 && often.count("We start S1.") > 15 && often.contains("some are left out"), often);
         QVERIFY2(often.contains("We crash S3") && often.contains("leader of epoch 2"), often);
+        const QByteArray outages = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + QByteArray("crash all\nrun 1s\nstart all\nrun 2s\n").repeated(25) + "crash S3\nrun 1s\nsay \"Over.\"\n"), "markdown");
+        QVERIFY2(outages.count("We crash") > 10 && outages.contains("leader of epoch 27"), outages);
     }
 
     void aDocumentThatWasChangedByHandSaysSoAndKeepsItsNotes() {

@@ -137,12 +137,13 @@ std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most, bool& 
     std::vector<Batch> found;
     isAll = isAll && all.size() <= most;
     if (all.size() > most) std::erase_if(all, [&](const Event& e) { return e.kind == EventKind::Command && trace.text(e.text).starts_with('C'); });
+    const auto outcomes = static_cast<std::size_t>(std::ranges::count_if(all, [](const Event& e) { return e.kind != EventKind::Command; }));
+    if (2 * outcomes > most && all.size() > most) all.erase(all.begin() + static_cast<std::ptrdiff_t>(most / 2), all.end() - static_cast<std::ptrdiff_t>(most / 2));
     bool hasSequel = false;  // the command before a new leader is what has brought it about
     for (std::size_t i = all.size(); all.size() > most && i-- > 0;) {
         const bool isCommand = all[i].kind == EventKind::Command;
         if (!std::exchange(hasSequel, !isCommand) && isCommand) all.erase(all.begin() + static_cast<std::ptrdiff_t>(i));
     }
-    all.resize(std::min(most, all.size()));
     for (const Event& e : all)
         if (ask(SeekToEvent{e.id}).view->step < passage.to.step) found.push_back(now());
     return found;
