@@ -140,8 +140,8 @@ private slots:
     }
 
     void theNarrationHasWhatComesBeforeTheFirstTextAndAfterTheLast() {
-        const QByteArray told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a\nrun 1s\nsay \"Now.\"\ncrash S3\nrun until leader\n"), "markdown");
-        QVERIFY2(told.contains("create /a") && told.endsWith("S2 has become the leader of epoch 2.\n"), told);
+        const QByteArray told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a/b\nrun 1s\nsay \"Now.\"\ncrash S3\nrun until leader\n"), "markdown");
+        QVERIFY2(told.contains("create /a/b: NONODE") && told.endsWith("S2 has become the leader of epoch 2.\n"), told);
     }
 
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {

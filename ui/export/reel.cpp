@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/export/reel.h"
 
+#include "engine/lab/milestone.h"
 #include "engine/script/words.h"
 #include "ui/models/narration.h"
 #include "ui/text/engine_text.h"
@@ -134,9 +135,12 @@ std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most, bool& 
         const Event& e = trace.moments()[i];
         if (e.id >= first && (e.kind == EventKind::Command || e.kind == EventKind::LeaderEstablished || e.kind == EventKind::QuorumLost || e.kind == EventKind::Violation)) all.push_back(e);
     }
+    for (EventId id = std::max(first, trace.firstKept()); id < trace.size(); ++id)  // without its error a call would pass for done
+        if (const Event& e = trace.at(id); e.kind == EventKind::ClientReply && e.args[3] != 0 && isMilestone(trace, id)) all.push_back(e);
+    std::ranges::sort(all, {}, &Event::id);
     std::vector<Batch> found;
     isAll = isAll && all.size() <= most;
-    if (all.size() > most) std::erase_if(all, [&](const Event& e) { return e.kind == EventKind::Command && trace.text(e.text).starts_with('C'); });
+    if (all.size() > most) std::erase_if(all, [&](const Event& e) { return e.kind == EventKind::ClientReply || (e.kind == EventKind::Command && trace.text(e.text).starts_with('C')); });
     const auto outcomes = static_cast<std::size_t>(std::ranges::count_if(all, [](const Event& e) { return e.kind != EventKind::Command; }));
     if (2 * outcomes > most && all.size() > most) all.erase(all.begin() + static_cast<std::ptrdiff_t>(most / 2), all.end() - static_cast<std::ptrdiff_t>(most / 2));
     bool hasSequel = false;  // the command before a new leader is what has brought it about
