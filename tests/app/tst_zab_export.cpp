@@ -142,6 +142,8 @@ private slots:
     void theNarrationHasWhatComesBeforeTheFirstTextAndAfterTheLast() {
         const QByteArray told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a/b\nrun 1s\nsay \"Now.\"\ncrash S3\nrun until leader\n"), "markdown");
         QVERIFY2(told.contains("create /a/b: NONODE") && told.endsWith("S2 has become the leader of epoch 2.\n"), told);
+        const QByteArray twoErrors = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\nC1 create /a\nC1 create /a\nC1 delete /zz\nrun 1s\n"), "markdown");
+        QVERIFY2(twoErrors.contains("NODEEXISTS") && twoErrors.contains("NONODE"), twoErrors);
     }
 
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {

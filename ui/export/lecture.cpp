@@ -63,11 +63,17 @@ QString asMarkdownText(const QString& text) {
     return text.simplified().replace(control, QChar(QChar::ReplacementCharacter)).replace(sign, QStringLiteral("\\\\1")).replace(number, QStringLiteral("\\1\\\\2"));
 }
 
-/// Without a picture, what has happened says more than how things stand. Empty if that is `told` already.
+/// Without a picture, what has happened says more than how things stand. What is `told` already, by its last event, is left out.
 QString markdownOfStep(const Batch& still, EventId& told) {
     const Event* news = narrationOf(still.trace).milestone;
-    if (!news || std::exchange(told, news->id) == news->id) return {};
-    return QStringLiteral("- `%1` %2\n").arg(timeText(news->time), asMarkdownText(milestoneSentence(*news, still.trace)));
+    QString out;
+    for (EventId id = still.trace.size() - 1; news && id > told && still.trace.has(id) && still.trace.at(id).time >= news->time; --id) {
+        const Event& e = still.trace.at(id);
+        const bool isFailedCall = e.kind == EventKind::ClientReply && e.args[3] != 0;  // several may come in one step
+        if (id == news->id || isFailedCall) out.prepend(QStringLiteral("- `%1` %2\n").arg(timeText(e.time), asMarkdownText(milestoneSentence(e, still.trace))));
+    }
+    told = still.trace.size() - 1;
+    return out;
 }
 
 QString markdownOfOptions(const Batch& still, const Asking& asking) {
