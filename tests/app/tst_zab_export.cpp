@@ -146,6 +146,15 @@ private slots:
         QVERIFY2(twoErrors.contains("NODEEXISTS") && twoErrors.contains("NONODE"), twoErrors);
     }
 
+    void noCallOfALongPassageStandsWithoutItsError() {
+        QByteArray lines = "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n";
+        for (int i = 0; i < 70; ++i) lines += "C1 create /a" + QByteArray::number(i) + "\nrun 100ms\n";
+        const QByteArray one = exported(fileWith(m_folder, lines + "C1 delete /zz\nrun 1s\nsay \"Over.\"\n"), "markdown");
+        QVERIFY2(one.contains("delete /zz: NONODE"), one);
+        const QByteArray many = exported(fileWith(m_folder, lines + QByteArray("C1 delete /zz\nrun 100ms\n").repeated(70) + "say \"Over.\"\n"), "markdown");
+        QVERIFY2(many.count("NONODE") > 30 && many.count("/zz") == many.count("NONODE"), many);
+    }
+
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {
         const QByteArray told = exported(fileWith(m_folder, "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\nsay \"Over.\"\n"), "markdown");
         QVERIFY2(told.contains("crash S5") && told.contains("has become the leader of epoch 2"), told);
@@ -153,7 +162,7 @@ private slots:
         QVERIFY2(often.count("We crash S1") > 15 && often.count("We start S1.") > 15 && often.contains("some are left out"), often);
         QVERIFY2(often.contains("We crash S3") && often.contains("leader of epoch 2"), often);
         const QByteArray outages = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + QByteArray("crash all\nrun 1s\nstart all\nrun 2s\n").repeated(25) + "crash S3\nrun 1s\nsay \"Over.\"\n"), "markdown");
-        QVERIFY2(outages.count("We crash") > 10 && outages.contains("leader of epoch 27"), outages);
+        QVERIFY2(outages.count("We crash S1, S2") > 10 && outages.contains("leader of epoch 27"), outages);
     }
 
     void aDocumentThatWasChangedByHandSaysSoAndKeepsItsNotes() {

@@ -2,6 +2,7 @@
 // A lecture's slides, and their words as Markdown.
 #include "ui/export/lecture.h"
 
+#include "ui/export/turning_points.h"
 #include "ui/models/narration.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/engine_text.h"
@@ -22,7 +23,10 @@ std::vector<Batch> stepsOf(Reel& reel, Passage passage, bool& isWhole) {
     if (isAll) return steps;
     isWhole = false;
     steps = reel.turningPoints(passage, Lecture::kMostSteps, isAll);
-    std::ranges::move(reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps - steps.size(), isAll), std::back_inserter(steps));
+    for (Batch& sample : reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps - steps.size(), isAll)) {
+        const Event* news = narrationOf(sample.trace).milestone;
+        if (!news || news->kind != EventKind::Command) steps.push_back(std::move(sample));  // which commands are told has been decided
+    }
     const auto stepOf = [](const Batch& still) { return still.view->step; };
     std::ranges::sort(steps, {}, stepOf);
     steps.erase(std::unique(steps.begin(), steps.end(), [&](const Batch& a, const Batch& b) { return stepOf(a) == stepOf(b); }), steps.end());
@@ -70,7 +74,10 @@ QString markdownOfStep(const Batch& still, EventId& told) {
     for (EventId id = still.trace.size() - 1; news && id > told && still.trace.has(id) && still.trace.at(id).time >= news->time; --id) {
         const Event& e = still.trace.at(id);
         const bool isFailedCall = e.kind == EventKind::ClientReply && e.args[3] != 0;  // several may come in one step
-        if (id == news->id || isFailedCall) out.prepend(QStringLiteral("- `%1` %2\n").arg(timeText(e.time), asMarkdownText(milestoneSentence(e, still.trace))));
+        if (id != news->id && !isFailedCall) continue;
+        const EventId first = firstOfDeed(e, still.trace, told).id;
+        const QString sentence = first == id ? milestoneSentence(e, still.trace) : storySentences({first}, still.trace).join(QLatin1Char(' '));
+        out.prepend(QStringLiteral("- `%1` %2\n").arg(timeText(e.time), asMarkdownText(sentence)));
     }
     told = still.trace.size() - 1;
     return out;
@@ -144,6 +151,7 @@ QByteArray markdownOf(const Lecture& lecture) {
             const bool isListed = isStep || (branch.tells && !isAtText(still) && noteOf(still).isEmpty());  // among texts it would pass for one
             if (!isListed && !out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
             out += isListed ? markdownOfStep(still, told) : markdownOfStop(still);
+            if (isAtText(still)) told = still.trace.size() - 1;
         }
         if (!out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/export/reel.h"
 
-#include "engine/lab/milestone.h"
 #include "engine/script/words.h"
+#include "ui/export/turning_points.h"
 #include "ui/models/narration.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
@@ -129,27 +129,12 @@ std::vector<RunPlace> Reel::stops(Passage passage) {
 
 std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most, bool& isAll) {
     const EventId first = goTo(passage.from).trace.size();
-    const Trace trace = goTo(passage.to).trace;
-    std::vector<Event> all;
-    for (std::size_t i = trace.moments().first(); i < trace.moments().end(); ++i) {
-        const Event& e = trace.moments()[i];
-        if (e.id >= first && (e.kind == EventKind::Command || e.kind == EventKind::LeaderEstablished || e.kind == EventKind::QuorumLost || e.kind == EventKind::Violation)) all.push_back(e);
-    }
-    for (EventId id = std::max(first, trace.firstKept()); id < trace.size(); ++id)  // without its error a call would pass for done
-        if (const Event& e = trace.at(id); e.kind == EventKind::ClientReply && e.args[3] != 0 && isMilestone(trace, id)) all.push_back(e);
-    std::ranges::sort(all, {}, &Event::id);
+    std::vector<TurningPoint> points = turningPointsOf(goTo(passage.to).trace, first);
+    isAll = isAll && points.size() <= most;
+    thin(points, most);
     std::vector<Batch> found;
-    isAll = isAll && all.size() <= most;
-    if (all.size() > most) std::erase_if(all, [&](const Event& e) { return e.kind == EventKind::ClientReply || (e.kind == EventKind::Command && trace.text(e.text).starts_with('C')); });
-    const auto outcomes = static_cast<std::size_t>(std::ranges::count_if(all, [](const Event& e) { return e.kind != EventKind::Command; }));
-    if (2 * outcomes > most && all.size() > most) all.erase(all.begin() + static_cast<std::ptrdiff_t>(most / 2), all.end() - static_cast<std::ptrdiff_t>(most / 2));
-    bool hasSequel = false;  // the command before a new leader is what has brought it about
-    for (std::size_t i = all.size(); all.size() > most && i-- > 0;) {
-        const bool isCommand = all[i].kind == EventKind::Command;
-        if (!std::exchange(hasSequel, !isCommand) && isCommand) all.erase(all.begin() + static_cast<std::ptrdiff_t>(i));
-    }
-    for (const Event& e : all)
-        if (ask(SeekToEvent{e.id}).view->step < passage.to.step) found.push_back(now());
+    for (const TurningPoint& point : points)
+        if (ask(SeekToEvent{point.event}).view->step < passage.to.step) found.push_back(now());
     return found;
 }
 

@@ -51,7 +51,7 @@ public:
 
     /// Its texts and bookmarks, and its end; its beginning too, unless a text comes first. The first kMostStops.
     std::vector<RunPlace> stops(Passage passage);
-    /// Its commands, failed calls, new and lost leaders, and violations. Of more than `most`, what is of clients goes, then the last of those that nothing has come of, or else the middle, and `isAll` becomes false.
+    /// Where the run rests at them. More than `most` are thinned (turning_points.h), and `isAll` becomes false.
     std::vector<Batch> turningPoints(Passage passage, std::size_t most, bool& isAll);
     /// Where steps of that size rest between its ends; of more than `most` so many, evenly, and then `isAll` becomes false.
     std::vector<Batch> steps(Passage passage, StepSize size, std::size_t most, bool& isAll);
