@@ -53,12 +53,14 @@ endif()
 # --- what is needed ---------------------------------------------------------------------------------------------------
 
 find_package(Threads REQUIRED)
+find_package(ZLIB 1.2.9 REQUIRED)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(NETTLE REQUIRED IMPORTED_TARGET nettle>=3.4)
 if(ZAB_PURE_ENGINE)
     find_package(Qt6 6.4 REQUIRED COMPONENTS Core Test)
 else()
     find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Svg PrintSupport Test LinguistTools)
     find_package(GIF 5.1 REQUIRED)
-    find_package(PkgConfig REQUIRED)
     pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.74)
     pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
     find_package(QCustomPlotQt6 QUIET)
@@ -139,10 +141,10 @@ function(zab_library name)
     endif()
 endfunction()
 
-# The engine: the standard library only. Naming the folders keeps engine/host, which is Qt, out.
-set(engineFolders engine/base engine/tree engine/zab engine/server engine/client engine/eureka engine/lookup engine/world engine/trace engine/check
+# The engine: no Qt. Naming the folders keeps engine/host, which is Qt, out.
+set(engineFolders engine/base engine/wire engine/tree engine/zab engine/ops engine/server engine/client engine/eureka engine/lookup engine/world engine/trace engine/check
     engine/script engine/lab engine/hunt engine/caption engine/compare engine/lesson engine/document)
-zab_library(zab_engine FOLDERS ${engineFolders} LINK Threads::Threads)
+zab_library(zab_engine FOLDERS ${engineFolders} LINK Threads::Threads ZLIB::ZLIB PkgConfig::NETTLE)
 
 if(NOT ZAB_PURE_ENGINE)
     zab_library(zab_host FOLDERS engine/host LINK zab_engine Qt6::Core Qt6::Network)

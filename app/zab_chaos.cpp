@@ -37,6 +37,7 @@ public:
             else if (word == QLatin1String("--as-in")) asIn();
             else if (word == QLatin1String("--out")) m_command.folder = m_words.value(word);
             else if (word == QLatin1String("--as-released")) asReleased = true;
+            else if (word == QLatin1String("--reconfig")) o.reconfigures = true;
             else if (word == QLatin1String("--all")) o.stopAtFirst = false;
             else if (word == QLatin1String("--shrink")) m_command.shrink = true;
             else m_words.unknown(word);
@@ -120,6 +121,7 @@ QString wordsOf(const ChaosOptions& o, std::uint64_t seed) {
         if (o.variants.has(static_cast<Defect>(i)) && o.variants.release && hasDefect(*o.variants.release, static_cast<Defect>(i))) defects << QString::fromStdString(toString(static_cast<Defect>(i)));
     if (!off.isEmpty()) words << QStringLiteral("--without") << off;
     if (!defects.isEmpty()) words << QStringLiteral("--as-in") << QString::fromStdString(toString(*o.variants.release)) << defects;
+    if (o.reconfigures) words << QStringLiteral("--reconfig");
     if (o.variants.hasRecoveryOfItsOwn()) words << QStringLiteral("--as-released");
     return words.join(QLatin1Char(' '));
 }
@@ -135,7 +137,8 @@ QString chaosHelp() {
         "      --operations N    what all clients together ask for in a virtual second (drawn, up to 100)\n"
         "      --all             does not end with the first run that violates something\n"
         "      --shrink          takes its time to make that run as short as it gets\n"
-        "      --as-released     with the bugs that the recovery of ZooKeeper 3.8 has\n");
+        "      --as-released     with the bugs that the recovery of ZooKeeper 3.8 has\n") +
+           QCoreApplication::translate("zab", "      --reconfig        clients also change the list of servers\n");
 }
 
 ChaosCommand parseChaosOptions(const QStringList& words, QString& problem) { return Reader(words, problem).read(); }

@@ -9,7 +9,6 @@
 #include <QFileInfo>
 
 namespace zab {
-namespace {
 
 bool readFile(const QString& name, QByteArray& content, QString& problem) {
     QFile file(name);
@@ -23,8 +22,6 @@ bool readFile(const QString& name, QByteArray& content, QString& problem) {
     if (content.size() > Document::kMostBytes) problem = QCoreApplication::translate("zab", "The file '%1' is larger than 64 MB.").arg(name);
     return problem.isEmpty();
 }
-
-}  // namespace
 
 QString spokenName(const Script& script) { return printable(QCoreApplication::translate("Lesson", script.branch.c_str())); }
 

@@ -7,6 +7,8 @@
 
 namespace zab {
 
+/// At most 64 MB.
+bool readFile(const QString& name, QByteArray& content, QString& problem);
 /// "-": standard input. Its lines `translate` are in use from now on. A damaged run of an older version is refused, as it always was.
 std::optional<Document> readDocument(const QString& file, QString& problem);
 

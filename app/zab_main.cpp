@@ -2,9 +2,11 @@
 // zab: ZabLab on the command line.
 #include "app/zab_chaos.h"
 #include "app/zab_check.h"
+#include "app/zab_dispatcher.h"
 #include "app/zab_explore.h"
 #include "app/zab_export.h"
 #include "app/zab_options.h"
+#include "app/zab_serve.h"
 #include "app/zab_signals.h"
 #include "app/zab_worksheet.h"
 #include "engine/base/check.h"
@@ -43,7 +45,7 @@ int printHelp() {
         "\n"
         "Exit code: 0 every expectation holds, 1 one fails, 2 bad input.\n"
         "The language of .lab files is described in resources/LANGUAGE.md.\n");
-    QTextStream(stdout) << '\n' << checkHelp() << '\n' << worksheetHelp() << '\n' << exportHelp() << '\n' << chaosHelp() << '\n' << exploreHelp();
+    QTextStream(stdout) << '\n' << serveHelp() << '\n' << checkHelp() << '\n' << worksheetHelp() << '\n' << exportHelp() << '\n' << chaosHelp() << '\n' << exploreHelp();
     return kAllGood;
 }
 
@@ -92,6 +94,7 @@ int dispatch(const QStringList& words, Language& texts) {
         return kAllGood;
     }
     if (words.first() == QLatin1String("run")) return run(words.mid(1));
+    if (words.first() == QLatin1String("serve")) return asksForHelp(words) ? printHelp() : serve(words.mid(1));
     if (words.first() == QLatin1String("check")) return asksForHelp(words) ? printHelp() : checkFiles(words.mid(1));
     if (words.first() == QLatin1String("worksheet")) return asksForHelp(words) ? printHelp() : writeWorksheetOfFile(words.mid(1), texts);
     if (words.first() == QLatin1String("export")) return asksForHelp(words) ? printHelp() : exportFile(words.mid(1), texts);
@@ -118,6 +121,7 @@ int guarded(const QStringList& words, Language& texts) {
 
 /// A picture needs fonts, and so Qt Gui, but no display. All else does without the time that fonts take to load.
 std::unique_ptr<QCoreApplication> applicationFor(int& argc, char** argv) {
+    if (argc > 1 && qstrcmp(argv[1], "serve") == 0) dispatchByEpoll();
     if (argc < 2 || (qstrcmp(argv[1], "worksheet") != 0 && qstrcmp(argv[1], "export") != 0)) return std::make_unique<QCoreApplication>(argc, argv);
 #ifdef Q_OS_LINUX   // elsewhere there is always a display, and only its own platform knows the fonts
     qputenv("QT_QPA_PLATFORM", "offscreen");

@@ -181,11 +181,8 @@ std::shared_ptr<const ClusterView> serversWithZnodes(int count) {
     for (DataTree& tree : trees) {
         int made = 0;
         const auto create = [&](const std::string& path) {
-            TxnBody body;
-            body.type = OpCode::Create;
-            body.path = path;
-            body.data = "127.0.0.1:8080";
-            tree.apply(Zxid::make(1, ++made), {}, 0, body);
+            TreeChanges nobodyWatches;
+            tree.create(path, {newZnode({Zxid::make(1, ++made)}, {}, {}), "127.0.0.1:8080"}, -1, nobodyWatches);
         };
         for (int i = 0; i < 100; ++i) create("/service-" + std::to_string(i));
         while (made < count) {

@@ -98,6 +98,29 @@ if(ZAB_SANITIZE MATCHES "fuzzer-no-link")
     target_link_libraries(fuzz_lab PRIVATE zab_engine -fsanitize=fuzzer)
 endif()
 
+# The same for what a client sends, with a real ensemble behind the decoder, and for ZooKeeper's files.
+add_executable(tst_wire_corpus fuzz/read_wire.cpp fuzz/corpus_main.cpp)
+target_link_libraries(tst_wire_corpus PRIVATE zab_engine)
+add_test(NAME tst_wire_corpus COMMAND tst_wire_corpus "${CMAKE_CURRENT_SOURCE_DIR}/fuzz/wire_corpus" 100)
+if(ZAB_SANITIZE MATCHES "fuzzer-no-link")
+    add_executable(fuzz_wire fuzz/read_wire.cpp)
+    target_link_libraries(fuzz_wire PRIVATE zab_engine -fsanitize=fuzzer)
+endif()
+
+# Every tests/clients/tst_<name>.py speaks to `zab serve` from outside. The system's Python has the system's kazoo.
+find_program(ZAB_PYTHON python3 HINTS /usr/bin)
+if(ZAB_PYTHON AND UNIX AND NOT ZAB_PURE_ENGINE)
+    file(GLOB client_tests CONFIGURE_DEPENDS clients/tst_*.py)
+    foreach(script IN LISTS client_tests)
+        get_filename_component(name "${script}" NAME_WE)
+        add_custom_target(${name} DEPENDS zab)
+        add_test(NAME ${name} COMMAND "${ZAB_PYTHON}" -B "${script}")
+        set_tests_properties(${name} PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77 ENVIRONMENT "ZAB=$<TARGET_FILE:zab>;LC_ALL=C.UTF-8")
+    endforeach()
+    # Its scripts count on the clock: a session of 400 ms does not outlive a busy machine.
+    set_tests_properties(tst_transcripts PROPERTIES RUN_SERIAL ON)
+endif()
+
 # The longest begin first, so that nobody waits for them alone at the end.
 foreach(long IN ITEMS tst_rule_hunts tst_hunt_flow tst_flows tst_room tst_zab)
     if(TARGET ${long})

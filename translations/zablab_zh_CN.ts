@@ -1333,6 +1333,18 @@
         <source>Days 6 and 7: this lesson, the questions you got wrong, and a lesson of your own</source>
         <translation>第 6、7 天：这一课、答错的题，再自己做一节课</translation>
     </message>
+    <message>
+        <source>The data first, then the list of servers.</source>
+        <translation>先有数据，再改服务器列表。</translation>
+    </message>
+    <message>
+        <source>Two lists of servers can have two leaders.</source>
+        <translation>两份服务器列表可能产生两个 leader。</translation>
+    </message>
+    <message>
+        <source>More servers</source>
+        <translation>扩容</translation>
+    </message>
 </context>
 <context>
     <name>Defect</name>
@@ -3965,6 +3977,110 @@
     <message>
         <source>%1 beats %2 by its larger id, but only because both have epoch %3 and zxid %4.</source>
         <translation>%1 凭更大的 myid 胜过 %2，但这只是因为两者都是 epoch %3、zxid %4。</translation>
+    </message>
+    <message>
+        <source>%1 is no real client with an open connection</source>
+        <translation>%1 不是连接尚未关闭的真实客户端</translation>
+    </message>
+    <message>
+        <source>%1 is a real client: only its own program can do that</source>
+        <translation>%1 是真实客户端：只有它自己的程序才能这样做</translation>
+    </message>
+    <message>
+        <source>a real client has an address, and a number from C%1 to C%2</source>
+        <translation>真实客户端要有地址，编号从 C%1 到 C%2</translation>
+    </message>
+    <message>
+        <source>a hexadecimal number such as 0x1f</source>
+        <translation>十六进制数，如 0x1f</translation>
+    </message>
+    <message>
+        <source>an ACL in quotes, such as &quot;world:anyone:r,ip:10.0.0.1:cdrwa&quot;</source>
+        <translation>带引号的 ACL，如 &quot;world:anyone:r,ip:10.0.0.1:cdrwa&quot;</translation>
+    </message>
+    <message>
+        <source>the time to live</source>
+        <translation>存活时间</translation>
+    </message>
+    <message>
+        <source>the xid of the call</source>
+        <translation>调用的 xid</translation>
+    </message>
+    <message>
+        <source>an op code</source>
+        <translation>操作码</translation>
+    </message>
+    <message>
+        <source>the client&apos;s address</source>
+        <translation>客户端的地址</translation>
+    </message>
+    <message>
+        <source>the bytes of the longest request</source>
+        <translation>最长请求的字节数</translation>
+    </message>
+    <message>
+        <source>how many snapshots stay</source>
+        <translation>保留的快照个数</translation>
+    </message>
+    <message>
+        <source>a port</source>
+        <translation>端口</translation>
+    </message>
+    <message>
+        <source>milliseconds since 1970</source>
+        <translation>自 1970 年起的毫秒数</translation>
+    </message>
+    <message>
+        <source>a digest id such as &quot;super:D/InIHSb7yEEbrWz8b9l71RjZJU=&quot;</source>
+        <translation>digest 身份，如 &quot;super:D/InIHSb7yEEbrWz8b9l71RjZJU=&quot;</translation>
+    </message>
+    <message>
+        <source>cannot listen on %1: %2</source>
+        <translation>无法在 %1 上监听：%2</translation>
+    </message>
+    <message>
+        <source>the file &apos;%1&apos; cannot be used: %2</source>
+        <translation>无法使用文件“%1”：%2</translation>
+    </message>
+    <message>
+        <source>the log &apos;%1&apos; is damaged at byte %2</source>
+        <translation>日志“%1”在第 %2 字节处已损坏</translation>
+    </message>
+    <message>
+        <source>the file &apos;%1&apos; holds no epoch</source>
+        <translation>文件“%1”中没有 epoch</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is compressed; unpack it first</source>
+        <translation>“%1”是压缩文件；请先解压</translation>
+    </message>
+    <message>
+        <source>the folder &apos;%1&apos; has no whole snapshot to begin from</source>
+        <translation>文件夹“%1”中没有可作为起点的完整快照</translation>
+    </message>
+    <message>
+        <source>the folder &apos;%1&apos; cannot be made</source>
+        <translation>无法创建文件夹“%1”</translation>
+    </message>
+    <message>
+        <source>another zab serve uses the folder &apos;%1&apos;</source>
+        <translation>另一个 zab serve 正在使用文件夹“%1”</translation>
+    </message>
+    <message>
+        <source>a record begins with empty servers, and the data folder has files</source>
+        <translation>录制要从空的服务器开始，而数据文件夹中已有文件</translation>
+    </message>
+    <message>
+        <source>the engine has broken a promise of its own: %1</source>
+        <translation>引擎违背了自己的约定：%1</translation>
+    </message>
+    <message>
+        <source>a spare server needs &apos;set reconfigEnabled yes&apos;</source>
+        <translation>备用服务器需要 &apos;set reconfigEnabled yes&apos;</translation>
+    </message>
+    <message>
+        <source>another program has taken port %1; it is tried again</source>
+        <translation>端口 %1 已被别的程序占用；将再次尝试</translation>
     </message>
 </context>
 <context>
@@ -10180,6 +10296,222 @@
         <source>The notification waits in a queue. The SendThread has received it, but the one EventThread is still busy with /a.</source>
         <translation>通知在队列里等待。SendThread 已经收到它，但唯一的 EventThread 还在处理 /a。</translation>
     </message>
+    <message>
+        <source>From three servers to five: which order loses data?</source>
+        <translation>从三台服务器到五台：哪种顺序会丢数据？</translation>
+    </message>
+    <message>
+        <source>The list of servers has S1, S2 and S3. S1 is down, so the payment of C1 is on S2 and S3 only. S4 and S5 are new and empty.</source>
+        <translation>服务器列表里有 S1、S2 和 S3。S1 已停机，所以 C1 的付款只在 S2 和 S3 上。S4 和 S5 是新的，还没有数据。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 do not run yet. Next C1 asks the leader to add them to the list. What does the leader do?</source>
+        <translation>S4 和 S5 还没有运行。接下来 C1 请 leader 把它们加入列表。leader 会怎么做？</translation>
+    </message>
+    <message>
+        <source>A quorum of the old list may decide anything.</source>
+        <translation>只要旧列表过半，什么都可以决定。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 are started first</source>
+        <translation>先启动 S4 和 S5</translation>
+    </message>
+    <message>
+        <source>Which three of the five could elect a leader afterwards? Do they have the payment?</source>
+        <translation>之后，五台中的哪三台可能选出 leader？它们有这笔付款吗？</translation>
+    </message>
+    <message>
+        <source>Point at S1, S4 and S5: a quorum of five, and none of them has the payment. The list first, the data later: that order loses data.</source>
+        <translation>指出 S1、S4 和 S5：在五台中已过半，却都没有这笔付款。先改列表、后传数据，这个顺序会丢数据。</translation>
+    </message>
+    <message>
+        <source>It refuses. S1, S4 and S5 would be a quorum of five that has never heard of the payment.</source>
+        <translation>拒绝。否则 S1、S4 和 S5 在五台中已过半，却都不知道这笔付款。</translation>
+    </message>
+    <message>
+        <source>The right order: start the new servers first. They follow without a vote, and get all the data.</source>
+        <translation>正确的顺序：先启动新服务器。它们跟随 leader，没有投票权，但会得到全部数据。</translation>
+    </message>
+    <message>
+        <source>Now the list is committed. That took two quorums: two of the old three, and three of the new five.</source>
+        <translation>现在列表已提交。这需要两个过半：旧的三台中有两台，新的五台中有三台。</translation>
+    </message>
+    <message>
+        <source>Next S2 and S3 crash, and S1 comes back with its old data. What becomes of the payment?</source>
+        <translation>接下来 S2 和 S3 崩溃，S1 带着旧数据回来。这笔付款会怎样？</translation>
+    </message>
+    <message>
+        <source>It is lost</source>
+        <translation>丢失</translation>
+    </message>
+    <message>
+        <source>Only the servers that committed a write have it.</source>
+        <translation>只有当初参与提交的服务器才有这次写入。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 lose their data, and all three get the list of five by their zoo.cfg</source>
+        <translation>S4 和 S5 丢了数据，这三台都从 zoo.cfg 得到五台的列表</translation>
+    </message>
+    <message>
+        <source>It is kept</source>
+        <translation>保留</translation>
+    </message>
+    <message>
+        <source>Who has acknowledged the new list, and what stands before it in their logs?</source>
+        <translation>谁确认了新列表？在它们的日志里，排在新列表前面的是什么？</translation>
+    </message>
+    <message>
+        <source>It is kept. A quorum of the five had the payment before the list came into force, and every other quorum meets that one.</source>
+        <translation>保留。列表生效之前，五台中已有过半服务器拥有这笔付款，而任何过半服务器都与它们相交。</translation>
+    </message>
+    <message>
+        <source>The data first, then the list: reconfig holds you to that order. Editing zoo.cfg does not, as the next lesson shows.</source>
+        <translation>先有数据，再改列表：reconfig 保证这个顺序。修改 zoo.cfg 则不保证，请看下一课。</translation>
+    </message>
+    <message>
+        <source>Why is a rolling change of zoo.cfg not safe?</source>
+        <translation>为什么滚动修改 zoo.cfg 不安全？</translation>
+    </message>
+    <message>
+        <source>The old servers get the new file one by one. S3 is the first, and is down for it. S1 and S2, two of three, have elected S2.</source>
+        <translation>旧服务器逐台换上新文件。S3 是第一台，为此已停机。S1 和 S2 是三台中的两台，选出了 S2。</translation>
+    </message>
+    <message>
+        <source>No link is cut. Next S3 starts with the list of five. How many leaders will there be?</source>
+        <translation>没有链路被切断。接下来 S3 带着五台的列表启动。会有几个 leader？</translation>
+    </message>
+    <message>
+        <source>One</source>
+        <translation>一个</translation>
+    </message>
+    <message>
+        <source>Two leaders need a partition.</source>
+        <translation>有网络分区才会出现两个 leader。</translation>
+    </message>
+    <message>
+        <source>the new list of S3 has only one server more</source>
+        <translation>S3 的新列表只多一台服务器</translation>
+    </message>
+    <message>
+        <source>Two</source>
+        <translation>两个</translation>
+    </message>
+    <message>
+        <source>Point at the two quorums: S1 and S2 of three, S3, S4 and S5 of five. They have no server in common.</source>
+        <translation>指出两组过半服务器：三台中的 S1 和 S2，五台中的 S3、S4 和 S5。两组没有共同的服务器。</translation>
+    </message>
+    <message>
+        <source>Two. S1 and S2 are a quorum of the old list; S3, S4 and S5 are one of the new list. No server is in both.</source>
+        <translation>两个。S1 和 S2 在旧列表中过半；S3、S4 和 S5 在新列表中过半。没有一台服务器同在两边。</translation>
+    </message>
+    <message>
+        <source>Each leader has committed a write, and both clients were told OK.</source>
+        <translation>两个 leader 各提交了一次写入，两个客户端都得到了 OK。</translation>
+    </message>
+    <message>
+        <source>Next S1 and S2 restart with the new file, too, and follow S5. Do all five have the same data then?</source>
+        <translation>接下来 S1 和 S2 也换上新文件重启，并跟随 S5。那时五台的数据相同吗？</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>能</translation>
+    </message>
+    <message>
+        <source>A follower always gets what its leader has.</source>
+        <translation>leader 有的，follower 总能得到。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 lose their disks, so the leader sends them everything</source>
+        <translation>S1 和 S2 丢了磁盘，于是 leader 把全部数据发给它们</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>不能</translation>
+    </message>
+    <message>
+        <source>Compare the last zxids of S1 and S5. What else does a leader compare?</source>
+        <translation>比较 S1 和 S5 最后的 zxid。除此之外，leader 还比较什么？</translation>
+    </message>
+    <message>
+        <source>Point at 2.2 in both logs: one zxid, two writes. Nothing was broken: all that happened was a change of files.</source>
+        <translation>指出两份日志里的 2.2：同一个 zxid，两次不同的写入。没有任何故障，只是改了文件。</translation>
+    </message>
+    <message>
+        <source>Who may read a znode?</source>
+        <translation>谁可以读一个 znode？</translation>
+    </message>
+    <message>
+        <source>C1 has said who it is, and has kept all rights on /secret for itself.</source>
+        <translation>C1 表明了身份，并把 /secret 的全部权限留给自己。</translation>
+    </message>
+    <message>
+        <source>C2 may not read it. Its watch is not told of a change either.</source>
+        <translation>C2 无权读取。它的监听也收不到变更通知。</translation>
+    </message>
+    <message>
+        <source>But C2 reads the child: an ACL is not inherited.</source>
+        <translation>但 C2 能读子节点：ACL 不会继承。</translation>
+    </message>
+    <message>
+        <source>multi: all or nothing</source>
+        <translation>multi：要么全做，要么全不做</translation>
+    </message>
+    <message>
+        <source>Two znodes, one proposal, one zxid. No reader can see one of them without the other.</source>
+        <translation>两个 znode，一个提议，一个 zxid。读者不可能只看到其中一个。</translation>
+    </message>
+    <message>
+        <source>The second part has named a wrong version, so the first has not happened either. The failure has a zxid of its own.</source>
+        <translation>第二部分给出的版本不对，所以第一部分也没有发生。这次失败也占用一个 zxid。</translation>
+    </message>
+    <message>
+        <source>With the right version both have changed at once.</source>
+        <translation>版本正确时，两个 znode 同时改变。</translation>
+    </message>
+    <message>
+        <source>Read-only mode: old data rather than none</source>
+        <translation>只读模式：旧数据总比没有好</translation>
+    </message>
+    <message>
+        <source>S1 is cut off, and has lost its leader. After a while it serves again, but only clients that accept a read-only server.</source>
+        <translation>S1 被隔离，失去了 leader。过一会儿它恢复服务，但只服务接受只读服务器的客户端。</translation>
+    </message>
+    <message>
+        <source>C2 accepts that. It reads the old price, and knows by its state that the price may be old.</source>
+        <translation>C2 接受只读。它读到旧价格，并且从自己的状态知道价格可能是旧的。</translation>
+    </message>
+    <message>
+        <source>A write is refused: that takes a quorum.</source>
+        <translation>写入被拒绝：写入需要过半服务器。</translation>
+    </message>
+    <message>
+        <source>A server that acknowledges a list has everything before it. S1 learns the list from the votes of S4 and S5.</source>
+        <translation>确认了列表的服务器，也拥有它之前的一切。S1 从 S4 和 S5 的选票得知新列表。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 have lost their leader. Whom do they need for a quorum of their own list?</source>
+        <translation>S4 和 S5 失去了 leader。按它们自己的列表，还需要谁才能过半？</translation>
+    </message>
+    <message>
+        <source>Grow the list by one server at a time, so that any two quorums meet. Or use reconfig: there both lists have to agree.</source>
+        <translation>列表每次只加一台服务器，任意两组过半服务器就必然相交。或者使用 reconfig：两份列表都必须同意。</translation>
+    </message>
+    <message>
+        <source>It commits the list</source>
+        <translation>提交这份列表</translation>
+    </message>
+    <message>
+        <source>It refuses the list</source>
+        <translation>拒绝这份列表</translation>
+    </message>
+    <message>
+        <source>Three servers are to become five, without reconfig. The zoo.cfg of S4 and S5 lists five; that of the others lists three.</source>
+        <translation>要把三台服务器扩成五台，不用 reconfig。S4 和 S5 的 zoo.cfg 列出五台；其余服务器的只列三台。</translation>
+    </message>
+    <message>
+        <source>The trees differ for good. Both leaders have given out the same zxids, so S5 finds nothing to send.</source>
+        <translation>znode 树从此不一致。两个 leader 分配了相同的 zxid，所以 S5 认为无需发送任何内容。</translation>
+    </message>
 </context>
 <context>
     <name>Milestone</name>
@@ -13683,6 +14015,66 @@
         <source>The request has %1 bytes, jute.maxbuffer allows %2: the connection is closed.</source>
         <translation>请求有 %1 字节，超过 jute.maxbuffer 的 %2：关闭连接。</translation>
     </message>
+    <message>
+        <source>That is not the password of session %1: this client is told that it has expired, and the session lives on.</source>
+        <translation>这不是会话 %1 的密码：该客户端被告知会话已过期，而会话本身仍然有效。</translation>
+    </message>
+    <message>
+        <source>Session %1 may not read this znode: it is not notified, and a one-shot watch is used up all the same.</source>
+        <translation>会话 %1 无权读取这个 znode：不通知它，一次性监听照样用掉。</translation>
+    </message>
+    <message>
+        <source>This znode has no children and has not been written for %1: the leader asks itself to delete it.</source>
+        <translation>这个 znode 没有子节点，且已有 %1 未被写入：Leader 请求自己删除它。</translation>
+    </message>
+    <message>
+        <source>Still no quorum: this server now answers the reads of clients that allow it, from its tree at %1.</source>
+        <translation>仍然没有多数派：本服务器开始用它在 %1 时的树，回答允许只读的客户端的读请求。</translation>
+    </message>
+    <message>
+        <source>%1 needs a leader, and this server is read-only: NOTREADONLY.</source>
+        <translation>%1 需要 Leader，而本服务器是只读的：NOTREADONLY。</translation>
+    </message>
+    <message>
+        <source>The present list has its quorum. The other one needs its own too: %1 so far, %2 needed.</source>
+        <translation>当前列表已达到多数派。另一个列表也要有自己的多数派：目前 %1，需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 proposes a list of %2 voters instead of %3. Until it is committed, both lists need their quorum.</source>
+        <translation>%1 提议把投票者从 %3 个改为 %2 个。在它提交之前，两个列表都要有各自的多数派。</translation>
+    </message>
+    <message>
+        <source>The list of version %1 is in force here: %2 voters, and %3 are a quorum.</source>
+        <translation>版本为 %1 的列表在此生效：%2 个投票者，%3 个构成多数派。</translation>
+    </message>
+    <message>
+        <source>The list of version %1 gives this server another leader or another role: it closes its connection.</source>
+        <translation>版本为 %1 的列表让本服务器换了 Leader 或角色：它关闭连接。</translation>
+    </message>
+    <message>
+        <source>This vote carries a newer list of servers, of version %1: the election begins anew with it.</source>
+        <translation>这张选票带有更新的服务器列表（版本 %1）：选举按它重新开始。</translation>
+    </message>
+    <message>
+        <source>This leader is no voter of the new list. It names %1 as the next one, and commits nothing more.</source>
+        <translation>本 Leader 不是新列表的投票者。它指定 %1 为下一任，之后不再提交。</translation>
+    </message>
+    <message>
+        <source>This leader has handed over: the ACK of %1 is not counted.</source>
+        <translation>本 Leader 已交出领导权：对 %1 的 ACK 不再计数。</translation>
+    </message>
+    <message>
+        <source>The reconfig has named %1 as the leader: no election is needed.</source>
+        <translation>reconfig 已指定 %1 为 Leader：无需选举。</translation>
+    </message>
+    <message>
+        <source>%1 has a newer list of servers in force than this leader: its connection is closed.</source>
+        <translation>%1 上生效的服务器列表比本 Leader 的更新：关闭它的连接。</translation>
+    </message>
+    <message>
+        <source>The client has read /zookeeper/config. Servers in its list from now on: %1.</source>
+        <translation>客户端读到了 /zookeeper/config。此后它的列表中有 %1 台服务器。</translation>
+    </message>
 </context>
 <context>
     <name>Seal</name>
@@ -14791,6 +15183,22 @@
         <translation>
             <numerusform>%n 个客户端</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>no member: its vote does not count</source>
+        <translation>不是成员：它的选票不计数</translation>
+    </message>
+    <message>
+        <source>no member</source>
+        <translation>非成员</translation>
+    </message>
+    <message>
+        <source>real client at %1</source>
+        <translation>真实客户端 %1</translation>
+    </message>
+    <message>
+        <source>a real program</source>
+        <translation>真实程序</translation>
     </message>
 </context>
 <context>
@@ -16721,6 +17129,84 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>&apos;%1&apos; is a .lab file, and zab does not write over one. Give another name.</source>
         <translation>“%1”是 .lab 文件，zab 不会覆盖它。请换一个名字。</translation>
     </message>
+    <message>
+        <source>      --reconfig        clients also change the list of servers
+</source>
+        <translation>      --reconfig        客户端还会修改服务器列表
+</translation>
+    </message>
+    <message>
+        <source>Standard input takes commands only; run, step and expect belong in a script.</source>
+        <translation>标准输入只接受命令；run、step 和 expect 应写在脚本里。</translation>
+    </message>
+    <message>
+        <source>There may be %1 servers at most, observers included.</source>
+        <translation>服务器最多 %1 台，包括 observer。</translation>
+    </message>
+    <message>
+        <source>The port of the last server would be above 65535.</source>
+        <translation>最后一台服务器的端口会超过 65535。</translation>
+    </message>
+    <message>
+        <source>--listen takes an IPv4 address of this machine, or 0.0.0.0, not &apos;%1&apos;.</source>
+        <translation>--listen 需要本机的 IPv4 地址或 0.0.0.0，而不是“%1”。</translation>
+    </message>
+    <message>
+        <source>--speed takes real or max, not &apos;%1&apos;.</source>
+        <translation>--speed 需要 real 或 max，而不是“%1”。</translation>
+    </message>
+    <message>
+        <source>--set does not know &apos;%1&apos;. It knows: %2.</source>
+        <translation>--set 不认识“%1”。它认识：%2。</translation>
+    </message>
+    <message>
+        <source>--set %1: that is no value for it.</source>
+        <translation>--set %1：这不是它可取的值。</translation>
+    </message>
+    <message>
+        <source>With real clients time only runs: there is no step.</source>
+        <translation>有真实客户端时，时间只能连续运行：不能使用 step。</translation>
+    </message>
+    <message>
+        <source>zab serve plays a script without branches.</source>
+        <translation>zab serve 只播放没有分支的脚本。</translation>
+    </message>
+    <message>
+        <source>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
+            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT]
+      an ensemble for real ZooKeeper clients; prints &apos;serving&apos; and the connect string when it is ready
+      --client-port P   S1 listens on P (2181), the others on the next ones; 0: any that are free
+      --speed max       latencies, disks and elections take no time; timeouts do
+      --data-dir DIR    logs and snapshots on disk, in ZooKeeper&apos;s formats
+      --set NAME=VALUE  a setting by ZooKeeper&apos;s name, such as tickTime=200
+      --record OUT      writes what happened as a .lab file
+      Standard input takes commands: crash 2, restart 2, partition 1 | 2 3, heal, quit.
+      More in resources/REAL_CLIENTS.md.
+</source>
+        <translation>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
+            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT]
+      供真实 ZooKeeper 客户端连接的集群；就绪后输出 serving 和连接串
+      --client-port P   S1 监听端口 P（2181），其余服务器依次使用后面的端口；0：任意空闲端口
+      --speed max       网络延迟、磁盘和选举不占时间；超时照常
+      --data-dir DIR    日志和快照写入磁盘，采用 ZooKeeper 的格式
+      --set NAME=VALUE  按 ZooKeeper 的名称给出设置，例如 tickTime=200
+      --record OUT      把发生的一切写成 .lab 文件
+      标准输入接受命令：crash 2、restart 2、partition 1 | 2 3、heal、quit。
+      详见 resources/REAL_CLIENTS.md。
+</translation>
+    </message>
+    <message>
+        <source>A real program at</source>
+        <translation>真实程序，地址</translation>
+    </message>
+    <message>
+        <source>with a time to live: the leader deletes it when it has no children and was not written for %1</source>
+        <translation>带存活时间：没有子节点且 %1 内未被写入时，Leader 会删除它</translation>
+    </message>
+    <message>
+        <source>Anybody who reaches %1 can read and change all znodes: there is no login and no encryption.</source>
+        <translation>凡是能访问 %1 的人都可以读取和修改所有 znode：没有登录，也没有加密。</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -18506,6 +18992,53 @@ S%1 多一次写入</translation>
     <message>
         <source>Delete</source>
         <translation>删除</translation>
+    </message>
+</context>
+<context>
+    <name>zab::GatewayBar</name>
+    <message>
+        <source>Connections: %1.</source>
+        <translation>连接数：%1。</translation>
+    </message>
+    <message>
+        <source>The gateway answers their pings, however slow the lab is.</source>
+        <translation>无论实验室多慢，网关都会回应它们的 ping。</translation>
+    </message>
+    <message>
+        <source>Paused: their requests wait, and the gateway answers their pings.</source>
+        <translation>已暂停：它们的请求在等待，网关代为回应 ping。</translation>
+    </message>
+    <message>
+        <source>While the lab is paused or slow they hear nothing, and give their server up.</source>
+        <translation>实验室暂停或很慢时，它们收不到回应，会放弃所连的服务器。</translation>
+    </message>
+    <message>
+        <source>Anybody in your network can read and change all znodes.</source>
+        <translation>同一网络中的任何人都能读取和修改所有 znode。</translation>
+    </message>
+    <message>
+        <source>Let real clients connect</source>
+        <translation>允许真实客户端连接</translation>
+    </message>
+    <message>
+        <source>Each server listens on a port of this computer, for zkCli, kazoo, Curator or the C client</source>
+        <translation>每台服务器监听本机的一个端口，供 zkCli、kazoo、Curator 或 C 客户端连接</translation>
+    </message>
+    <message>
+        <source>Real clients connect to</source>
+        <translation>真实客户端请连接</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Answer their pings</source>
+        <translation>代为回应 ping</translation>
+    </message>
+    <message>
+        <source>Other computers too</source>
+        <translation>也允许其他计算机</translation>
     </message>
 </context>
 <context>
@@ -21270,8 +21803,8 @@ S%1 多一次写入</translation>
         <translation>知识点地图，标出你答对和答错的题</translation>
     </message>
     <message>
-        <source>Studying alone, and plans</source>
-        <translation>自学与教学计划</translation>
+        <source>Next lesson, plans, studying alone</source>
+        <translation>下一课、计划与自学</translation>
     </message>
 </context>
 <context>
@@ -21889,6 +22422,10 @@ version %3，由 %4 创建，由 %5 修改</translation>
     <message>
         <source>container</source>
         <translation>容器</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
     </message>
 </context>
 </TS>

@@ -105,7 +105,7 @@ constexpr MessageInfo kMessages[] = {
     {"", -1}, {"NOTIFICATION", -1},
     {"FOLLOWERINFO", 11}, {"OBSERVERINFO", 16}, {"LEADERINFO", 17}, {"ACKEPOCH", 18}, {"DIFF", 13}, {"TRUNC", 14}, {"SNAP", 15},
     {"NEWLEADER", 10}, {"UPTODATE", 12},
-    {"REQUEST", 1}, {"PROPOSAL", 2}, {"ACK", 3}, {"COMMIT", 4}, {"PING", 5}, {"REVALIDATE", 6}, {"SYNC", 7}, {"INFORM", 8},
+    {"REQUEST", 1}, {"PROPOSAL", 2}, {"ACK", 3}, {"COMMIT", 4}, {"PING", 5}, {"REVALIDATE", 6}, {"SYNC", 7}, {"INFORM", 8}, {"COMMITANDACTIVATE", 9}, {"INFORMANDACTIVATE", 19},
     {"CONNECT", -1}, {"CLOSE", -1},
     {"ConnectRequest", -1}, {"ConnectResponse", -1}, {"request", -1}, {"reply", -1}, {"ping", -1}, {"WatcherEvent", -1},
     {"register", -1}, {"renew", -1}, {"cancel", -1}, {"fetch", -1}, {"batch", -1}, {"response", -1}, {"reset", -1},
@@ -128,7 +128,7 @@ std::span<const Operand> operandsOf(const Event& e) {
     case MessageType::LeaderInfo:
     case MessageType::AckEpoch: return kEpochPacket;
     case MessageType::Diff: case MessageType::Trunc: case MessageType::Snap: case MessageType::NewLeader: case MessageType::Proposal:
-    case MessageType::Ack: case MessageType::Commit: case MessageType::Inform: case MessageType::Ping: return kZxidPacket;
+    case MessageType::Ack: case MessageType::Commit: case MessageType::Inform: case MessageType::CommitAndActivate: case MessageType::InformAndActivate: case MessageType::Ping: return kZxidPacket;
     case MessageType::ClientConnect: return kZxidPacket;
     case MessageType::ClientRequest: return kCallPacket;
     case MessageType::ClientReply: return kReplyPacket;

@@ -68,7 +68,7 @@ enum class EventKind : std::uint8_t {
 enum class MessageType : std::uint8_t {
     None, Notification,
     FollowerInfo, ObserverInfo, LeaderInfo, AckEpoch, Diff, Trunc, Snap, NewLeader, UpToDate,
-    Request, Proposal, Ack, Commit, Ping, Revalidate, Sync, Inform,
+    Request, Proposal, Ack, Commit, Ping, Revalidate, Sync, Inform, CommitAndActivate, InformAndActivate,
     Connect, Disconnect,                                    // the connection itself (TCP SYN and FIN/RST)
     ClientConnect, ClientConnected, ClientRequest, ClientReply, ClientPing, ClientWatchEvent,
     EurekaRegister, EurekaRenew, EurekaCancel, EurekaFetch, EurekaBatch, EurekaResponse, HttpReset,   // HTTP, a connection for each
@@ -95,7 +95,7 @@ struct Event {
 /// How an operand is to be read and shown.
 enum class OperandType : std::uint8_t {
     Number, Zxid, Server, Session, Micros, ServerState, Phase, SyncMode, Text, Hash,
-    Op,        ///< OpCode of tree/request.h
+    Op,        ///< OpCode of wire/codes.h
     Error,     ///< ErrorCode
     Watch,     ///< WatchEventType
     Timer,     ///< TimerKind of zab/effects.h

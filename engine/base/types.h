@@ -85,5 +85,8 @@ std::string toString(Zxid z);
 std::string toString(ActorId a);
 
 constexpr int kMaxServers = 15;
+/// The numbers of real clients, which are programs outside, begin behind those of the lab's own.
+constexpr int kMostOwnClients = 200, kMostClients = 20200;
+constexpr bool isRealClient(ClientId c) { return c.value > kMostOwnClients; }
 
 }  // namespace zab

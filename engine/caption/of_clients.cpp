@@ -7,13 +7,13 @@
 namespace zab::caption {
 namespace {
 
-OpCode typeOf(const Txn& txn) { return static_cast<const TreePayload&>(*txn.payload).body.type; }
-bool changesZnode(OpCode op) { return op == OpCode::Create || op == OpCode::CreateContainer || op == OpCode::SetData || op == OpCode::Delete; }
+OpCode typeOf(const Txn& txn) { return bodyOf(txn).op(); }
+bool changesZnode(OpCode op) { return isWrite(op) && op != OpCode::CloseSession; }
 
 /// The CONNECTIONLOSS with which its last call, a write, has ended. The doubt lasts for ever and would hide all that is done later: so it is
 /// told only until the first command under a leader.
 const Event* lostReply(const Facts& f, const Client& c) {
-    if (!c.isAlive() || c.outstanding() > 0 || !changesZnode(c.lastCall().op) || c.answered() != c.lastCall().op || c.lastReply().error != ErrorCode::ConnectionLoss) return nullptr;
+    if (!c.isAlive() || c.outstanding() > 0 || !changesZnode(c.lastCall().op()) || c.answered() != c.lastCall().op() || c.lastReply().error != ErrorCode::ConnectionLoss) return nullptr;
     const Event* reply = f.newest(c.id(), [](const Event& e) { return e.kind == EventKind::ClientReply; });
     if (!reply || !f.leader || f.isNews(reply->id)) return reply;
     const Event* established = f.lab.trace().lastMoment(EventKind::LeaderEstablished, f.view.events);
@@ -123,7 +123,7 @@ Said sessionOverUntold(const Facts& f) {
     if (!f.config->variants.holds(Seal::ApplyOnCommit) && !f.leader->outstanding.empty()) return {};
     for (const ClientView& view : f.view.clients) {
         const Client& c = f.client(view.id);
-        const bool closes = !c.pending().empty() && c.pending().back().body->request.op == OpCode::CloseSession;
+        const bool closes = !c.pending().empty() && c.pending().back().body->request.op() == OpCode::CloseSession;
         if (c.isAlive() && c.session() && !closes && !f.lives(c.session())) return tell(CaptionId::SessionOverUntold, c.id());
     }
     return {};

@@ -2,7 +2,7 @@
 #include "engine/check/history.h"
 
 #include "engine/check/safety.h"
-#include "engine/tree/request.h"
+#include "engine/wire/codes.h"
 #include "engine/zab/rules.h"
 
 #include <algorithm>
@@ -195,6 +195,7 @@ std::uint32_t HistoryChecker::State::called(const Event& e) {
     if (xid <= 0) return 0;
     Seen& c = client(e.actor);
     if (!c.calls.empty() && xid <= c.calls.back().xid) c.calls.clear();   // a new handle begins anew; the old one is gone without a word
+    if (isRealClient(e.actor.client())) c.lastAnswered = std::min(c.lastAnswered, xid - 1);   // it may number its calls as it likes
     c.calls.push_back({xid, answeredWrite});
     if (xid == 1) c.closing = false;
     c.closing |= static_cast<OpCode>(e.args[2]) == OpCode::CloseSession;
@@ -258,7 +259,8 @@ void HistoryChecker::State::watchesEnd(const Event& e) {
 /// client has missed it is told at once, without a watch on its new connection (§7.3): that is another rule.
 std::uint32_t HistoryChecker::State::watchFired(const Event& e) {
     Seen& c = client(e.peer);
-    if (c.server == e.actor) c.notices.push_back(applied[static_cast<std::size_t>(e.actor.value)]);
+    const bool bindsNoAnswer = e.rule != RuleId::WatchTriggered && isRealClient(e.peer.client());   // a real one may ask what it has missed behind other calls
+    if (c.server == e.actor) c.notices.push_back(bindsNoAnswer ? INT64_MAX : applied[static_cast<std::size_t>(e.actor.value)]);
     if ((c.persistent >> e.actor.value & 1) != 0 || e.rule != RuleId::WatchTriggered) return 0;
     const auto type = static_cast<WatchEventType>(e.args[1]);
     std::size_t used = 0;

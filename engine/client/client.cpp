@@ -2,11 +2,25 @@
 // Calls and what becomes of them: queues, answers, watches, events (ClientCnxn, §7.4).
 #include "engine/client/client.h"
 
+#include "engine/ops/auth.h"
+#include "engine/ops/multi.h"
+#include "engine/ops/watches.h"
 #include "engine/tree/paths.h"
 
 #include <algorithm>
 
 namespace zab {
+
+namespace {
+
+/// What the library looks at before it sends.
+bool hasBadPath(const Request& q) {
+    if (const auto* multi = opInfo(q.op()).reply == OpInfo::kParts ? q.as<ops::Multi>() : nullptr) return std::ranges::any_of(multi->parts, hasBadPath);
+    const bool hasPath = q.op() != OpCode::CloseSession && q.op() != OpCode::WhoAmI && q.op() != OpCode::Reconfig && q.op() != OpCode::Multi && q.op() != OpCode::MultiRead;
+    return hasPath && !(isSequential(q.mode()) ? isValidPath(q.path() + "1") : isValidPath(q.path()));
+}
+
+}  // namespace
 
 Client::Client() = default;
 Client::Client(ClientId id, int servers, SimTime timeout, std::uint64_t seed, EnumSet<Defect> defects)
@@ -15,10 +29,10 @@ Client::Client(ClientId id, int servers, SimTime timeout, std::uint64_t seed, En
 
 void Client::call(SimTime now, Request request, Effects& out, CallManner manner) {
     m_lastCall = request;
-    if (request.op == OpCode::Auth) return addAuth(now, std::move(request), out);
+    if (request.op() == OpCode::Auth) return addAuth(now, std::move(request), out);
     const std::int32_t xid = m_lastXid = m_nextXid;
     m_nextXid = xidAfter(m_nextXid);
-    out.noteText(EventKind::ClientRequest, request.path, {m_session.value, xid, static_cast<std::int64_t>(request.op)}, m_server);
+    out.noteText(EventKind::ClientRequest, request.path(), {m_session.value, xid, static_cast<std::int64_t>(request.op())}, m_server);
     Call c{std::make_shared<ClientCallBody>(xid, std::move(request)), std::move(manner)};
     if (m_closing || !isAlive()) {   // ClientCnxn.queuePacket: nothing is taken behind closeSession
         Reply r;
@@ -26,14 +40,14 @@ void Client::call(SimTime now, Request request, Effects& out, CallManner manner)
         finish(now, c, r, out);
         return;
     }
-    if (const Request& q = c.body->request; q.op != OpCode::CloseSession && !isValidPath(isSequential(q.mode) ? q.path + "1" : q.path)) {
-        out.decided(RuleId::ClientRefusesPath, {static_cast<std::int64_t>(q.op)});   // PathUtils.validatePath throws, whatever the state
+    if (const Request& q = c.body->request; hasBadPath(q)) {
+        out.decided(RuleId::ClientRefusesPath, {static_cast<std::int64_t>(q.op())});   // PathUtils.validatePath throws, whatever the state
         c.manner.async = false;
         Reply r;
         r.error = ErrorCode::BadArguments;
         return finish(now, c, r, out);
     }
-    m_closing = c.body->request.op == OpCode::CloseSession;
+    m_closing = c.body->request.op() == OpCode::CloseSession;
     m_outgoing.push_back(std::move(c));
     if (m_closing) m_load = {};
     if (m_closing && m_state == State::Cleaning) ++m_cleanups;   // SendThread.run ends behind this one, with another
@@ -42,7 +56,8 @@ void Client::call(SimTime now, Request request, Effects& out, CallManner manner)
 
 // ClientCnxn.addAuthInfo: remembered for every connection to come, and sent on this one; nobody waits for the answer.
 void Client::addAuth(SimTime now, Request request, Effects& out) {
-    out.noteText(EventKind::ClientRequest, request.scheme, {m_session.value, kAuthXid, static_cast<std::int64_t>(request.op)}, m_server);
+    const auto* auth = request.as<ops::Auth>();
+    out.noteText(EventKind::ClientRequest, auth ? auth->scheme : std::string(), {m_session.value, kAuthXid, static_cast<std::int64_t>(request.op())}, m_server);
     if (!isAlive() || m_closing) return;
     m_auth.push_back(request);
     m_outgoing.push_back({std::make_shared<ClientCallBody>(kAuthXid, std::move(request))});
@@ -56,9 +71,7 @@ void Client::close(SimTime now, Effects& out) {
         endForGood(now, State::Closed, 0, out);
         return sendThreadEnds(now, out);
     }
-    Request request;
-    request.op = OpCode::CloseSession;
-    call(now, std::move(request), out);
+    call(now, Request(OpCode::CloseSession), out);
 }
 
 void Client::die(Effects& out) {
@@ -92,6 +105,7 @@ void Client::notified(SimTime now, ServerId from, const WatcherEventBody& event,
     if (found.rule == RuleId::MaterializeNothing) out.ignored(found.rule, {m_session.value, static_cast<std::int64_t>(event.type)}, from);
     else m_events.queue(now, {m_session, event.type, KeeperState::SyncConnected, event.path}, found.watchers, found.rule, out);
     armCallbacks(out);
+    if (event.path == kConfigPath) readList(now, out);
 }
 
 // One timer for the threads of this handle and of those before it.
@@ -131,7 +145,7 @@ void Client::failPending(SimTime now, ErrorCode why, Effects& out) {
     std::deque<Call> lost = std::move(m_pending);
     m_pending.clear();
     for (const Call& c : lost) {
-        if (c.body->request.op == OpCode::Auth) continue;   // nobody waits for it
+        if (c.body->request.op() == OpCode::Auth) continue;   // nobody waits for it
         Reply r;
         r.error = why;   // the outcome is unknown: it may have been carried out
         if (m_load.outstanding > 0 && m_load.total > 0) --m_load.sent;
@@ -149,23 +163,24 @@ void Client::failAll(SimTime now, ErrorCode why, Effects& out) {
 void Client::finish(SimTime now, const Call& c, Reply reply, Effects& out) {
     const Request& q = c.body->request;
     if (reply.zxid.value > 0) m_lastZxid = std::max(m_lastZxid, reply.zxid);
-    if (q.op == OpCode::SetWatches || q.op == OpCode::SetWatches2) return;   // the client's own
-    if (q.op == OpCode::RemoveWatches || q.op == OpCode::CheckWatches) unregister(now, c, reply, out);
+    if (q.op() == OpCode::SetWatches || q.op() == OpCode::SetWatches2) return;   // the client's own
+    if ((q.op() == OpCode::RemoveWatches || q.op() == OpCode::CheckWatches) && !isReal()) unregister(now, c, reply, out);
+    reply.error = reply.outcome(q.op());
     m_recipes.replied(c.body->xid, reply);
     ++m_done;
-    m_answered = q.op;
-    const std::string& path = reply.path.empty() ? q.path : reply.path;
-    const auto op = static_cast<std::int64_t>(q.op);
+    m_answered = q.op();
+    const std::string& path = reply.path.empty() ? q.path() : reply.path;
+    const auto op = static_cast<std::int64_t>(q.op());
     const auto error = static_cast<std::int64_t>(reply.error);
     out.noteText(EventKind::ClientReply, path, {m_session.value, c.body->xid, op, error, reply.zxid.value}, m_server);
-    if (q.watch || q.op == OpCode::AddWatch) out.decided(m_watches.registered(q, c.manner.watcher, reply.error), {op, error}, m_server);
+    if (q.watch() || q.op() == OpCode::AddWatch) out.decided(m_watches.registered(q, c.manner.watcher, reply.error), {op, error}, m_server);
     if (c.manner.async) {
-        m_events.queueReply(now, m_session, path, {c.body->xid, q.op, reply.error}, out);
+        m_events.queueReply(now, m_session, path, {c.body->xid, q.op(), reply.error}, out);
         armCallbacks(out);
     }
-    if (q.op == OpCode::GetData && (reply.error == ErrorCode::Ok || reply.error == ErrorCode::NoNode)) {
+    if (q.op() == OpCode::GetData && (reply.error == ErrorCode::Ok || reply.error == ErrorCode::NoNode)) {
         m_lastRead = reply;
-        m_lastRead.path = q.path;
+        m_lastRead.path = q.path();
     }
     m_lastReply = std::move(reply);
 }
@@ -173,14 +188,14 @@ void Client::finish(SimTime now, const Call& c, Reply reply, Effects& out) {
 void Client::unregister(SimTime now, const Call& c, Reply& reply, Effects& out) {
     if (reply.error != ErrorCode::Ok) return;   // without the server's word the watches stay
     const Request& q = c.body->request;
-    const bool one = q.op == OpCode::CheckWatches;
-    const auto removed = m_watches.removed(q.path, q.watcherType, one ? std::optional(c.manner.watcher) : std::nullopt);
+    const bool one = q.op() == OpCode::CheckWatches;
+    const auto removed = m_watches.removed(q.path(), q.as<ops::RemoveWatches>()->type, one ? std::optional(c.manner.watcher) : std::nullopt);
     if (removed.empty()) {
         out.decided(RuleId::ClientHasNoWatcher, {static_cast<std::int64_t>(reply.error)}, m_server);
         reply.error = ErrorCode::NoWatcher;
     }
     for (const auto& [type, watchers] : removed)
-        m_events.queue(now, {m_session, type, KeeperState::SyncConnected, q.path}, watchers, RuleId::ClientRemovesWatches, out);
+        m_events.queue(now, {m_session, type, KeeperState::SyncConnected, q.path()}, watchers, RuleId::ClientRemovesWatches, out);
     armCallbacks(out);
 }
 
@@ -189,8 +204,8 @@ std::string_view Client::stateWord() const {
         case State::Idle: return "NOT_CONNECTED";
         case State::Connecting:
         case State::Cleaning:
-        case State::Waiting: return "CONNECTING";   // between two servers it is still on its way
-        case State::Connected: return "CONNECTED";
+        case State::Waiting: return isReal() ? "NOT_CONNECTED" : "CONNECTING";   // between two servers it is still on its way
+        case State::Connected: return m_isReadOnly ? "CONNECTEDREADONLY" : "CONNECTED";
         case State::AuthFailed: return "AUTH_FAILED";
         case State::Closed:
         case State::Dead:
@@ -215,7 +230,8 @@ void Client::replied(SimTime now, const ClientReplyBody& r, Effects& out) {
     const Call c = std::move(m_pending.front());
     m_pending.pop_front();
     finish(now, c, r.reply, out);
-    if (c.body->request.op == OpCode::CloseSession && r.reply.error == ErrorCode::Ok) return endForGood(now, State::Closed, 1, out);
+    if (c.body->request.op() == OpCode::CloseSession && r.reply.error == ErrorCode::Ok) return endForGood(now, State::Closed, 1, out);
+    if (m_tracksList && r.op == OpCode::GetData && c.body->request.path() == kConfigPath) takeList(now, r.reply.data, out);
     feed(now, out);
 }
 
@@ -244,10 +260,7 @@ void Client::write(SimTime now, Call c, Effects& out) {
 void Client::feed(SimTime now, Effects& out) {
     if (m_state != State::Connected || m_load.outstanding <= 0) return;
     while (outstanding() < m_load.outstanding && (m_load.total == 0 || m_load.sent < m_load.total)) {
-        Request request;
-        request.op = m_load.sent == 0 ? OpCode::Create : OpCode::SetData;
-        request.path = "/load-" + std::to_string(m_id.value);
-        request.data.assign(static_cast<std::size_t>(m_load.bytes), 'x');
+        Request request(m_load.sent == 0 ? OpCode::Create : OpCode::SetData, "/load-" + std::to_string(m_id.value), false, std::string(static_cast<std::size_t>(m_load.bytes), 'x'));
         ++m_load.sent;
         call(now, std::move(request), out);
     }

@@ -49,6 +49,8 @@ public:
 
     /// A new session, or the present one moves; server 0 = the next in its list, timeout 0 = the usual one, of a session its own.
     void connect(SimTime now, ServerId server, SimTime timeout, Effects& out);
+    void trackList() { m_tracksList = true; }          ///< it watches /zookeeper/config, and goes by that list (Curator's EnsembleTracker)
+    void allowReadOnly() { m_canBeReadOnly = true; }   ///< from its next connection on a server without a quorum will do
     void call(SimTime now, Request request, Effects& out, CallManner manner = {});
     void close(SimTime now, Effects& out);
     void die(Effects& out);
@@ -57,6 +59,16 @@ public:
     void wake(SimTime now, Effects& out, bool reached = true);
     void setCallbackTime(SimTime t);
     void callbackDone(SimTime now, Effects& out);
+
+    // A real client (client_real.cpp) is a program outside: it has no timer here, and only keeps the books of what goes through its socket.
+    /// `address`: with its port. A connection that it has is closed first.
+    void openReal(SimTime now, ServerId server, const std::string& address, const Handshake& handshake, Effects& out);
+    void sendReal(SimTime now, std::int32_t xid, Request request, Effects& out);
+    void hangUp(SimTime now, Effects& out);
+    bool isReal() const { return !m_address.empty(); }
+    const std::string& address() const { return m_address; }
+    ConnectionId connection() const { return m_connection; }
+    bool isLinked() const { return m_state == State::Connected || m_state == State::Connecting; }
 
     // Recipes (§10). After every input runRecipes() has to follow: it lets them act on what has come.
     void seedRecipes(std::uint64_t seed) { m_recipes.seed(seed); }
@@ -119,6 +131,12 @@ private:
     void feed(SimTime now, Effects& out);
     void armCallbacks(Effects& out);
 
+    // client_real.cpp
+    void receiveReal(SimTime now, const Message& m, Effects& out);
+    void connectedReal(SimTime now, const ConnectResponse& r, Effects& out);
+    void repliedReal(SimTime now, const ClientReplyBody& r, Effects& out);
+    void writeReal(SimTime now, Call c, Effects& out);
+    void endReal(SimTime now, State state, Effects& out);
     // client_recipes.cpp
     void makeCalls(SimTime now, Effects& out);
     bool hearEvents(SimTime now);
@@ -135,6 +153,8 @@ private:
     void open(SimTime now, Effects& out);
     void connected(SimTime now, const ConnectResponse& r, Effects& out);
     void prime(SimTime now, Effects& out);
+    void readList(SimTime now, Effects& out);
+    void takeList(SimTime now, const std::string& text, Effects& out);
     void giveUp(SimTime now, Effects& out);
     void disconnected(SimTime now, Effects& out);
     void tryNext(SimTime now, Effects& out);
@@ -176,6 +196,7 @@ private:
     Recipes m_recipes;
     SimTime m_recipeTimer = kNever;
     bool m_stopped = false;           ///< the program has closed its library, which makes no new handle then
+    bool m_lacksPassword = false;     ///< a real one, of the session that it asks for
     bool m_pingOutstanding = false;   ///< only kazoo looks at it
     static constexpr SimTime kFirstRetry = msec(100);
     SimTime m_retryDelay = kFirstRetry;   ///< KazooRetry: the next sleep after a vain round, without what is drawn
@@ -186,6 +207,10 @@ private:
     Reply m_lastReply, m_lastRead;
     OpCode m_answered = OpCode::None;
     SessionId m_lastSession;
+    bool m_tracksList = false, m_canBeReadOnly = false;
+    bool m_isReadOnly = false;     ///< its server was, at the last connection
+    bool m_hasSeenWriter = false;  ///< a server that was not: until then its session is one server's own, and no other is asked for it
+    std::string m_address;         ///< of a real one
 };
 
 }  // namespace zab

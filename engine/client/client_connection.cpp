@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The SendThread: which server, when to give up, when to ping, what comes first on a new connection (ClientCnxn.SendThread, §7.4).
 #include "engine/client/client.h"
+#include "engine/ops/watches.h"
 
 #include <algorithm>
 
@@ -12,7 +13,7 @@ constexpr SimTime kCleanup = msec(100);   // ClientCnxnSocketNIO.cleanup
 }  // namespace
 
 void Client::connect(SimTime now, ServerId server, SimTime timeout, Effects& out) {
-    const bool linked = m_state == State::Connected || m_state == State::Connecting;
+    const bool linked = isLinked();
     if (linked) out.send(m_server, m_connection, Disconnect{});
     if (linked && !m_closing) out.note(EventKind::ClientDisconnected, {m_session.value, m_lastZxid.value}, m_server);
     if (linked || m_cleanups > 0 || m_closing) tellLoss(now, out);   // moved to another server: the session goes along
@@ -43,7 +44,7 @@ void Client::startAnew(ServerId server, SimTime timeout, Effects& out) {
     m_lastXid = m_writtenXid = 0;
     m_watches = {};
     m_auth.clear();
-    m_primed = m_stopped = false;
+    m_primed = m_stopped = m_hasSeenWriter = false;
     m_retryDelay = kFirstRetry;
     m_hosts = HostProvider(m_servers, server, m_random);
     m_wanted = m_negotiated = timeout.us > 0 ? timeout : m_usual;
@@ -54,9 +55,9 @@ void Client::open(SimTime now, Effects& out) {
     m_state = State::Connecting;
     m_lastHeard = m_lastSend = now;
     out.note(EventKind::ClientConnecting, {m_session.value, m_lastZxid.value, m_wanted.us / 1000}, m_server);
-    out.send(m_server, m_connection,
-             ClientPacket{MessageType::ClientConnect,
-                          std::make_shared<ConnectRequest>(m_lastZxid, static_cast<std::int32_t>(m_wanted.us / 1000), m_session)});
+    const SessionId session = m_hasSeenWriter ? m_session : SessionId();
+    Handshake handshake{m_lastZxid, static_cast<std::int32_t>(m_wanted.us / 1000), session, passwordOf(session), m_canBeReadOnly};
+    out.send(m_server, m_connection, ClientPacket{MessageType::ClientConnect, std::make_shared<ConnectRequest>(std::move(handshake), "10.0.0." + std::to_string(m_id.value))});
     arm(now, now + connectTimeout(), out);
 }
 
@@ -105,11 +106,12 @@ void Client::receive(SimTime now, ServerId from, ConnectionId connection, const 
         out.ignored(RuleId::PacketServerDown, {0}, from);
         return;
     }
-    if (from != m_server || connection != m_connection || (m_state != State::Connected && m_state != State::Connecting)) {
+    if (from != m_server || connection != m_connection || !isLinked()) {
         out.ignored(RuleId::StaleConnection, {connection}, from);
         return;
     }
     m_lastHeard = now;
+    if (isReal()) return receiveReal(now, m, out);
     if (const auto* end = std::get_if<Disconnect>(&m)) {
         if (!end->refused) m_primed = true;
         disconnected(now, out);
@@ -138,6 +140,8 @@ void Client::connected(SimTime now, const ConnectResponse& r, Effects& out) {
     m_state = State::Connected;
     m_session = m_lastSession = r.session;
     m_negotiated = msec(r.timeoutMs);
+    m_isReadOnly = r.readOnly;
+    m_hasSeenWriter = m_hasSeenWriter || !r.readOnly;
     m_hosts.connected();
     m_retryDelay = kFirstRetry;
     m_pingOutstanding = false;
@@ -147,7 +151,25 @@ void Client::connected(SimTime now, const ConnectResponse& r, Effects& out) {
     flush(now, out);
     feed(now, out);
     out.fromInput();
-    tell(now, KeeperState::SyncConnected, out);
+    tell(now, r.readOnly ? KeeperState::ConnectedReadOnly : KeeperState::SyncConnected, out);
+    readList(now, out);
+}
+
+void Client::readList(SimTime now, Effects& out) {
+    if (m_tracksList) call(now, Request(OpCode::GetData, std::string(kConfigPath), true), out, {false, "config"});
+}
+
+// StaticHostProvider.updateServerList, without its spreading of load: only who has lost its server moves.
+void Client::takeList(SimTime now, const std::string& text, Effects& out) {
+    const Membership list = Membership::fromText(text).value_or(Membership());
+    std::vector<ServerId> hosts = m_hosts.list();
+    for (ServerId id{1}; id.value <= m_servers; ++id.value)
+        if (std::ranges::count(hosts, id) == 0) hosts.push_back(id);
+    std::erase_if(hosts, [&list](ServerId id) { return !list.members.contains(id.value); });
+    if (hosts.empty() || hosts == m_hosts.list()) return;
+    out.decided(RuleId::ClientTakesList, {std::ssize(hosts)}, m_server);
+    m_hosts.replace(std::move(hosts), m_server);
+    if (m_hosts.current() < 0) giveUp(now, out);
 }
 
 // What the server does not know of a new connection, before older calls: who the client is, and its watches, with the last zxid that
@@ -160,10 +182,8 @@ void Client::prime(SimTime now, Effects& out) {
     std::vector<WatchLists> batches = m_watches.batches(m_lastZxid);
     std::int32_t xid = m_writtenXid;
     for (auto lists = batches.rbegin(); lists != batches.rend(); ++lists) {
-        Request request;
-        request.op = lists->persistent.empty() && lists->recursive.empty() ? OpCode::SetWatches : OpCode::SetWatches2;
-        request.watches = std::make_shared<WatchLists>(std::move(*lists));
-        write(now, {std::make_shared<ClientCallBody>(xid = xidAfter(xid), std::move(request))}, out);
+        const OpCode op = lists->persistent.empty() && lists->recursive.empty() ? OpCode::SetWatches : OpCode::SetWatches2;
+        write(now, {std::make_shared<ClientCallBody>(xid = xidAfter(xid), ops::SetWatches{op, std::move(*lists)})}, out);
     }
 }
 

@@ -17,7 +17,7 @@ bool Client::leaveRecipe(SimTime now, const std::string& path, Effects& out) { r
 bool Client::hearEvents(SimTime now) {
     bool expired = false;
     for (ClientEvent& e : m_events.takeCalled()) {
-        const LinkState link = e.state == KeeperState::SyncConnected ? LinkState::Up : e.state == KeeperState::Disconnected ? LinkState::Down : LinkState::Over;
+        const LinkState link = e.state == KeeperState::SyncConnected ? LinkState::Up : e.state == KeeperState::Disconnected || e.state == KeeperState::ConnectedReadOnly ? LinkState::Down : LinkState::Over;
         if (e.type == WatchEventType::None) m_suspended = link == LinkState::Down ? now : kNever;
         expired |= e.state == KeeperState::Expired;
         m_recipes.heard({e.type, link, std::move(e.path)});

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/client/client_watches.h"
 
+#include "engine/ops/watches.h"
+
 #include <algorithm>
 
 namespace zab {
@@ -11,10 +13,10 @@ RuleId ClientWatches::registered(const Request& request, const std::string& watc
     const bool found = answer == ErrorCode::Ok;
     const bool missing = answer == ErrorCode::NoNode;
     const auto keep = [&](Kind kind, RuleId rule) {
-        map(kind)[request.path].insert(watcher);
+        map(kind)[request.path()].insert(watcher);
         return rule;
     };
-    switch (request.op) {
+    switch (request.op()) {
         case OpCode::Exists:
             if (found) return keep(Kind::Data, RuleId::ClientKeepsDataWatch);
             if (missing) return keep(Kind::Exist, RuleId::ClientKeepsExistWatch);
@@ -23,11 +25,12 @@ RuleId ClientWatches::registered(const Request& request, const std::string& watc
             if (found) return keep(Kind::Data, RuleId::ClientKeepsDataWatch);
             break;
         case OpCode::GetChildren:
+        case OpCode::GetChildren2:
             if (found) return keep(Kind::Child, RuleId::ClientKeepsChildWatch);
             break;
         case OpCode::AddWatch:
             if (!found && !missing) break;
-            if (request.watchMode == WatchMode::Persistent) return keep(Kind::Persistent, RuleId::ClientKeepsPersistentWatch);
+            if (request.as<ops::AddWatch>()->mode == WatchMode::Persistent) return keep(Kind::Persistent, RuleId::ClientKeepsPersistentWatch);
             return keep(Kind::Recursive, RuleId::ClientKeepsRecursiveWatch);
         default: break;
     }

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "engine/base/state_digest.h"
-#include "engine/tree/request.h"
+#include "engine/ops/request.h"
 #include "engine/zab/rules.h"
 
 #include <array>

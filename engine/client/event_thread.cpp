@@ -10,6 +10,7 @@ std::string_view keeperStateName(KeeperState s) {
         case KeeperState::Disconnected: return "Disconnected";
         case KeeperState::SyncConnected: return "SyncConnected";
         case KeeperState::AuthFailed: return "AuthFailed";
+        case KeeperState::ConnectedReadOnly: return "ConnectedReadOnly";
         case KeeperState::Closed: return "Closed";
         case KeeperState::Expired: return "Expired";
     }

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "engine/base/state_digest.h"
-#include "engine/tree/request.h"
+#include "engine/wire/codes.h"
 #include "engine/zab/effects.h"
 
 #include <deque>
@@ -19,7 +19,7 @@
 namespace zab {
 
 /// The state that an event carries (KeeperState); of those that this client can come to.
-enum class KeeperState : std::int32_t { Disconnected = 0, SyncConnected = 3, AuthFailed = 4, Closed = 7, Expired = -112 };
+enum class KeeperState : std::int32_t { Disconnected = 0, SyncConnected = 3, AuthFailed = 4, ConnectedReadOnly = 5, Closed = 7, Expired = -112 };
 std::string_view keeperStateName(KeeperState s);   ///< "SyncConnected"
 
 /// WatchedEvent: type, state and path, and never data. A change of state has type None and no path.

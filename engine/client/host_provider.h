@@ -32,6 +32,12 @@ public:
         if (m_last < 0) m_last = 0;   // no wait before the very first attempt
         return {m_list[static_cast<std::size_t>(m_current)], triedAll};
     }
+    /// Another list, which has a server; the next is its first.
+    void replace(std::vector<ServerId> list, ServerId present) {
+        m_list = std::move(list);
+        const auto at = std::find(m_list.begin(), m_list.end(), present);
+        m_last = m_current = at == m_list.end() ? -1 : static_cast<int>(at - m_list.begin());
+    }
     void connected() { m_last = m_current; }
     /// A person says where to go.
     void goTo(ServerId server) { m_current = static_cast<int>(std::find(m_list.begin(), m_list.end(), server) - m_list.begin()); }

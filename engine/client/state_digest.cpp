@@ -50,8 +50,8 @@ void ClientWatches::addTo(StateDigest& d) const {
 
 void Client::addTo(StateDigest& d) const {
     const auto& [id, servers, state, random, hosts, primed, server, next, connection, session, usual, wanted, negotiated, lastZxid, lastHeard, lastSend,
-                 due, wakeAt, callbackAt, cleanups, nextXid, lastXid, writtenXid, outgoing, pending, closing, auth, defects, watches, events, oldEvents, recipes, recipeTimer, stopped, pingOutstanding, retryDelay, suspended, load, done,
-                 lastCall, lastReply, lastRead, answered, lastSession] = *this;
+                 due, wakeAt, callbackAt, cleanups, nextXid, lastXid, writtenXid, outgoing, pending, closing, auth, defects, watches, events, oldEvents, recipes, recipeTimer, stopped, lacksPassword, pingOutstanding, retryDelay, suspended, load, done,
+                 lastCall, lastReply, lastRead, answered, lastSession, tracksList, canBeReadOnly, isReadOnly, hasSeenWriter, address] = *this;
     ZAB_CHECK(recipes.empty() || d.isBrief());
     if (d.isBrief()) d.add(id, state, recipes.digest(), stopped);   // the seed and the size of the ensemble are no state
     else d.add(id, servers, state, random);
@@ -60,10 +60,10 @@ void Client::addTo(StateDigest& d) const {
     addCalls(d, outgoing);
     addCalls(d, pending);
     d.add(closing, auth.size());
-    for (const Request& r : auth) d.add(std::string_view(r.scheme), std::string_view(r.data));
+    for (const Request& r : auth) d.add(std::string_view(juteOf(r)));
     d.add(watches, events, oldEvents);
     const auto& [outstanding, bytes, total, sent] = load;
-    d.add(outstanding, bytes, total, sent, done, lastSession);
+    d.add(outstanding, bytes, total, sent, done, lastSession, tracksList, canBeReadOnly, isReadOnly, hasSeenWriter, lacksPassword, std::string_view(address));
     (void)pingOutstanding;   // only with recipes
     (void)lastHeard, (void)lastSend, (void)due, (void)wakeAt, (void)callbackAt, (void)recipeTimer, (void)retryDelay, (void)suspended;   // time
     (void)defects;   // the same in all states

@@ -30,7 +30,7 @@ const Txn* txnAt(const World& world, ServerId server, Zxid zxid) {
 
 std::string contentOfWrite(const Txn& txn) {
     const auto* change = dynamic_cast<const TreePayload*>(txn.payload.get());
-    return change ? std::string(opName(change->body.type)) + " " + change->body.path + " " + change->body.data.substr(0, kToldBytes) : std::string();
+    return change ? std::string(opName(change->body.op())) + " " + change->body.path() + " " + change->body.data().substr(0, kToldBytes) : std::string();
 }
 
 WriteFate fateOfWrite(const World& world, const ClusterView& view, Zxid zxid) {

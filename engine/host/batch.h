@@ -6,6 +6,7 @@
 #include "engine/caption/caption.h"
 #include "engine/compare/alignment.h"
 #include "engine/document/branch_info.h"
+#include "engine/host/gateway_options.h"
 #include "engine/lab/cluster_view.h"
 #include "engine/lesson/question.h"
 #include "engine/script/cue.h"
@@ -74,6 +75,7 @@ struct Progress {
     BranchInfo branch;          ///< the one that is shown
     std::vector<BranchInfo> branches;   ///< all, the lesson first
     std::optional<SideBySide> comparison;
+    std::optional<GatewayState> gateway;   ///< while it is open
     bool operator==(const Progress&) const = default;
 };
 

@@ -15,7 +15,7 @@ constexpr int kLesson = BranchInfo::kLesson, kNone = BranchInfo::kNone;
 
 /// A sequential znode gets another name.
 void notePath(BranchInfo& info, const Command* command) {
-    if (const auto* call = std::get_if<ClientCall>(command); call && isValidPath(call->request.path) && !isSequential(call->request.mode)) info.path = call->request.path;
+    if (const auto* call = std::get_if<ClientCall>(command); call && isValidPath(call->request.path()) && !isSequential(call->request.mode())) info.path = call->request.path();
 }
 
 }  // namespace

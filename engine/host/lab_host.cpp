@@ -2,6 +2,7 @@
 #include "engine/host/lab_host.h"
 
 #include "engine/base/phrases.h"
+#include "engine/host/gateway.h"
 #include "engine/lab/plot_history.h"
 #include "engine/script/lexer.h"
 
@@ -27,6 +28,7 @@ constexpr std::chrono::milliseconds kSlice{16};
 constexpr std::int64_t kWorkUs = 11000;          ///< of each slice; the rest is for requests and for the hand-over
 constexpr std::int64_t kMilestoneUs = 1000000;   ///< to read what has just happened
 constexpr double kWatchedRate = 10;              ///< inputs a second that a person can follow
+constexpr std::int64_t kLongestSliceUs = 100000;
 constexpr int kDropMs = 1000;
 constexpr std::int64_t kShowEveryUs = 100000;    ///< a request that takes long shows how far it is
 
@@ -71,6 +73,7 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
         broken(e.what());
     }
     m_loads = false;
+    serveClients();
     if (isOneOf<Execute, RunStatement, KeepBranch, SetBookmark, MarkHere, OpenDocument, KeepJournal>(request)) writeJournal(true);   // the next request may take long
     m_changed = true;
     m_answered = number;
@@ -123,6 +126,7 @@ void LabHost::begin(std::uint64_t run) {
     QTimer::singleShot(kDropMs, this, giveBackMemory);   // by then the window has dropped the old run as well
     m_network = std::make_unique<LoopbackNetwork>(lab().scenario().ensemble.serverCount());
     attach();
+    restartGateway();
     for (Phrase& problem : m_branches.answerQuestions([this] { return m_cancelled.load(std::memory_order_relaxed) >= m_request; }))
         notice(Notice::Kind::BrokenLesson, std::move(problem));
 }
@@ -131,6 +135,7 @@ void LabHost::begin(std::uint64_t run) {
 void LabHost::attach() {
     player().setInterrupt([this] { return interrupted(); });
     if (m_branches.both()) m_branches.run(m_branches.besideId()).player.setInterrupt([this] { return interrupted(); });
+    tapClients();
     lab().setCarrier([this](World& world, Trace& trace) {
         if (&world == &lab().world()) m_network->carryNext(world, trace);
         else world.fireNext(trace);   // it is not shown any more, and the network is that of another ensemble
@@ -289,6 +294,7 @@ void LabHost::slice() {
         } catch (const std::exception& e) {
             broken(e.what());
         }
+        serveClients();
         m_changed = true;
     }
     // A window that has not taken the last batch yet gets no newer one: making it would only cost time.
@@ -303,6 +309,7 @@ void LabHost::playFor(std::int64_t wallUs) {
         goOn(Unit::Interrupted);
         return;
     }
+    m_wallLimit = m_gateway ? lab().world().now() + usec(std::min(wallUs, kLongestSliceUs)) : kNever;
     const Pacing& pacing = m_pacer.pacing();
     if (pacing.mode == Pacing::Mode::VirtualTime && !pacing.unlimited) playVirtualTime();
     else playEvents();
@@ -312,7 +319,7 @@ void LabHost::playVirtualTime() {
     QElapsedTimer work;
     work.start();
     const std::int64_t allowed = m_pacer.takeVirtual();
-    const SimTime target = lab().world().now() + usec(allowed);
+    const SimTime target = std::min(lab().world().now() + usec(allowed), m_wallLimit);
     for (;;) {
         const Unit unit = next(target);
         if (unit == Unit::Waiting || unit == Unit::Idle) {
@@ -339,7 +346,9 @@ void LabHost::playEvents() {
     const Trace& beside = both ? m_branches.run(m_branches.besideId()).lab.trace() : lab().trace();
     while (m_pacer.mayFire()) {
         const EventId before = lab().trace().size(), besideBefore = beside.size();
-        if (!goOn(next())) return;
+        const Unit unit = next(m_wallLimit);
+        if (unit == Unit::Waiting && m_gateway) return advanceTo(m_wallLimit);
+        if (!goOn(unit)) return;
         if (lab().trace().size() > before || beside.size() > besideBefore) m_pacer.fired(isAllNoise(lab().trace(), before) && isAllNoise(beside, besideBefore));
         if (isWatched() && endsStep(StepSize::Milestone, lab().trace(), before, lab().trace().size())) {
             m_readUntilUs = m_clock.nsecsElapsed() / 1000 + (m_restUs > 0 ? m_restUs : kMilestoneUs);
@@ -354,7 +363,7 @@ void LabHost::playEvents() {
     const double left = 1 - m_pacer.way();
     const double share = left <= 0 ? 0 : std::min(1.0, (m_pacer.pacing().rate * 0.016) / (left + m_pacer.pacing().rate * 0.016));
     const auto glide = static_cast<std::int64_t>(static_cast<double>(due.us - now.us) * share);
-    if (glide > 0 && now.us + glide < due.us) advanceTo(now + usec(glide));
+    if (glide > 0 && now.us + glide < due.us) advanceTo(std::min(now + usec(glide), m_wallLimit));
 }
 
 bool LabHost::goOn(Unit unit) {
@@ -405,6 +414,7 @@ Progress LabHost::progressOf(int branch) {
     p.title = its.script().title;
     if (m_stopAtGoal && its.hasGoal()) p.goal = m_goal;
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
+    if (m_gateway) p.gateway = m_gateway->state();
     p.asking = m_branches.askingOf(branch);
     p.branches = m_branches.infos();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);

@@ -19,6 +19,8 @@
 
 namespace zab {
 
+class Gateway;
+
 class LabHost : public QObject {
     Q_OBJECT
 
@@ -81,6 +83,14 @@ private:
     /// Now, or when the last time is long enough ago.
     void writeJournal(bool atOnce);
 
+    // Real clients (lab_host_gateway.cpp)
+    void carryOutRequest(const SetGateway& r);
+    void openGateway(GatewayOptions options);
+    /// Takes in what they have sent, and sends what the run has come to.
+    void serveClients();
+    /// The shown run is not the one that they know.
+    void restartGateway();
+    void tapClients();
     // Questions (lab_host_questions.cpp)
     void carryOutRequest(const GoOn& r);
     void carryOutRequest(const TryOption& r);
@@ -137,6 +147,10 @@ private:
     bool m_changed = false;           ///< something has happened since the last hand-over
     std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
     Branches m_branches;
+    std::unique_ptr<Gateway> m_gateway;
+    std::int64_t m_toldStep = 0;      ///< real clients have heard what came of the steps before this one
+    SimTime m_wallLimit = kNever;     ///< with real clients: how far play may go in this slice
+    bool m_isServingDue = false;
     Captioner m_captioner;
     Alignment m_alignment = Alignment::Time;
     /// What the window has been told of the future beside the shown one.

@@ -6,6 +6,7 @@
 #include "engine/compare/variation.h"
 #include "engine/document/document.h"
 #include "engine/document/moment.h"
+#include "engine/host/gateway_options.h"
 #include "engine/host/pacing.h"
 #include "engine/lesson/wording.h"
 #include "engine/script/script.h"
@@ -78,8 +79,11 @@ struct FetchMoment { std::span<const ShippedScript> shipped; std::function<void(
 /// From now on `write` gets the text of the document, in the engine's thread: at once for what a person adds, and a few times a second while the run moves.
 struct KeepJournal { std::function<void(const std::string&)> write; };
 
+/// Real clients may connect to the shown run, which goes no faster than the clock on the wall then. Nothing closes it; Refused if a port is taken.
+struct SetGateway { std::optional<GatewayOptions> options; };
+
 using EngineRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                    Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
-                                   GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal>;
+                                   GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway>;
 
 }  // namespace zab

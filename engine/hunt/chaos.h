@@ -38,6 +38,7 @@ struct ChaosOptions {
     SimTime length;                    ///< of the first part, virtual time; zero: up to 30 s
     int operationsPerSecond = 0;       ///< of all clients together, virtual time; 0: up to 100
     Variants variants;
+    bool reconfigures = false;         ///< clients change the list of servers, too
     int jobs = 1;                      ///< threads
     bool stopAtFirst = true;
     std::string title = "Chaos, run";  ///< of what it finds; the seed stands behind it

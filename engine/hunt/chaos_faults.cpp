@@ -163,7 +163,10 @@ void ChaosRun::heal() {
     std::vector<ServerId> voters, healed, broken;
     for (int i = 1; i <= servers(); ++i) (m_lab.scenario().ensemble.isVoter(ServerId{i}) ? voters : oneIn(2) ? healed : broken).push_back(ServerId{i});
     for (std::size_t i = voters.size(); i > 1; --i) std::swap(voters[i - 1], voters[static_cast<std::size_t>(below(static_cast<std::int64_t>(i)))]);
-    const std::size_t quorum = voters.size() / 2 + 1;
+    // Where the list changes, nobody knows now whose quorum it will take: all are healed.
+    const bool reconfigures = m_lab.scenario().ensemble.reconfigEnabled;
+    if (reconfigures) voters.insert(voters.end(), broken.begin(), broken.end()), broken.clear();
+    const std::size_t quorum = reconfigures ? voters.size() : voters.size() / 2 + 1;
     const std::size_t healthy = quorum + (oneIn(3) ? static_cast<std::size_t>(below(static_cast<std::int64_t>(voters.size() - quorum) + 1)) : 0);
     healed.insert(healed.end(), voters.begin(), voters.begin() + static_cast<std::ptrdiff_t>(healthy));
     broken.insert(broken.end(), voters.begin() + static_cast<std::ptrdiff_t>(healthy), voters.end());

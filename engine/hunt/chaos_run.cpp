@@ -3,6 +3,10 @@
 
 #include "engine/base/check.h"
 #include "engine/hunt/replay.h"
+#include "engine/ops/auth.h"
+#include "engine/ops/reconfig.h"
+#include "engine/ops/set_data.h"
+#include "engine/ops/watches.h"
 #include "engine/script/script.h"
 #include "engine/script/words.h"
 
@@ -13,10 +17,14 @@ namespace zab {
 ChaosRun::ChaosRun(const ChaosOptions& options, std::uint64_t seed)
     : m_options(options), m_seed(seed), m_random(seed), m_lab(scenario(options, seed, m_random), false) {}
 
+constexpr std::string_view kSuperUser = "super:test";
+
 Scenario ChaosRun::scenario(const ChaosOptions& options, std::uint64_t seed, Prng& random) {
     Scenario s;
     s.seed = seed;
     s.ensemble.variants = options.variants;
+    s.ensemble.reconfigEnabled = options.reconfigures;
+    if (options.reconfigures) s.ensemble.superDigest = digestIdOf(kSuperUser);
     const int servers = options.servers > 0 ? options.servers : random.below(2) == 0 ? 3 : 4 + static_cast<int>(random.below(2));
     const std::int64_t observers = servers > 3 && random.below(3) == 0 ? 1 + random.below(servers - 3) : 0;
     for (int i = 1; i <= servers; ++i) {
@@ -193,45 +201,42 @@ void ChaosRun::operate() {
     const ClientId c = anyClient();
     if (!client(c).isAlive()) return connect(c);
     if (client(c).outstanding() >= kMostOutstanding) return;
+    if (m_lab.scenario().ensemble.reconfigEnabled && oneIn(25)) return reconfigure(c);
     ClientCall call{c, request(), {}};
     call.manner.async = oneIn(3);
     command(call);
 }
 
+// A server joins, leaves, or changes its kind; whether that makes sense is for the leader to say.
+void ChaosRun::reconfigure(ClientId c) {
+    if (client(c).auth().empty()) command(ClientCall{c, ops::Auth{.scheme = "digest", .data = std::string(kSuperUser)}});
+    ops::Reconfig change{.byNumbers = true};
+    const std::int64_t kind = below(6);
+    if (kind >= 2) change.joining = std::to_string(anyServer().value) + (kind == 2 ? ":observer" : "");
+    if (kind < 2 || kind == 5) change.leaving = std::to_string(anyServer().value);
+    command(ClientCall{c, change});
+}
+
 Request ChaosRun::request() {
     if (below(100) < m_writes) return write();
-    Request r;
-    r.path = "/z" + std::to_string(below(m_paths));
-    r.watch = below(100) < m_watches;
+    const std::string path = "/z" + std::to_string(below(m_paths));
+    const bool watch = below(100) < m_watches;
     const std::int64_t kind = below(20);
-    if (kind < 9) r.op = OpCode::GetData;
-    else if (kind < 14) r.op = OpCode::Exists;
-    else if (kind < 17) r.op = OpCode::GetChildren, r.path = oneIn(2) ? "/" : r.path;
-    else if (kind < 19) r.op = OpCode::Sync, r.watch = false;
-    else r.op = OpCode::AddWatch, r.watch = false, r.watchMode = oneIn(2) ? WatchMode::Persistent : WatchMode::PersistentRecursive;
-    return r;
+    if (kind < 9) return {OpCode::GetData, path, watch};
+    if (kind < 14) return {OpCode::Exists, path, watch};
+    if (kind < 17) return {OpCode::GetChildren, oneIn(2) ? "/" : path, watch};
+    if (kind < 19) return {OpCode::Sync, path};
+    return ops::AddWatch{.path = path, .mode = oneIn(2) ? WatchMode::Persistent : WatchMode::PersistentRecursive};
 }
 
 Request ChaosRun::write() {
-    Request r;
-    r.path = "/z" + std::to_string(below(m_paths));
-    r.data.assign(static_cast<std::size_t>(below(12)), 'd');
+    const std::string path = "/z" + std::to_string(below(m_paths)), data(static_cast<std::size_t>(below(12)), 'd');
     const std::int64_t kind = below(20);
-    if (kind < 9) {
-        r.op = OpCode::SetData;
-        if (oneIn(8)) r.version = static_cast<std::int32_t>(below(3));
-        return r;
-    }
-    if (kind < 13) {
-        r.op = OpCode::Delete;
-        r.data.clear();
-        return r;
-    }
-    const std::int64_t mode = below(10);
-    r.mode = mode < 4 ? CreateMode::Persistent : mode < 7 ? CreateMode::Ephemeral : mode < 8 ? CreateMode::Container : mode < 9 ? CreateMode::PersistentSequential : CreateMode::EphemeralSequential;
-    if (isSequential(r.mode)) r.path += "/s-";
-    r.op = createOp(r.mode);
-    return r;
+    if (kind < 9) return ops::SetData{.path = path, .data = data, .version = oneIn(8) ? static_cast<std::int32_t>(below(3)) : -1};
+    if (kind < 13) return {OpCode::Delete, path};
+    const std::int64_t drawn = below(10);
+    const CreateMode mode = drawn < 4 ? CreateMode::Persistent : drawn < 7 ? CreateMode::Ephemeral : drawn < 8 ? CreateMode::Container : drawn < 9 ? CreateMode::PersistentSequential : CreateMode::EphemeralSequential;
+    return createRequest(isSequential(mode) ? path + "/s-" : path, mode, data);
 }
 
 }  // namespace zab

@@ -59,6 +59,7 @@ private:
     void faultsAndClients(SimTime end);
     void operate();
     void connect(ClientId client);
+    void reconfigure(ClientId c);
     Request request();
     Request write();
     void happen(Fault fault);

@@ -78,10 +78,7 @@ Command commandOf(const World& world, const Move& move, int writes) {
     case MoveKind::Write:
     case MoveKind::Read: break;
     }
-    Request r;
-    r.op = move.kind == MoveKind::Write ? OpCode::Create : OpCode::GetChildren;
-    r.path = move.kind == MoveKind::Write ? "/w" + std::to_string(writes + 1) : "/";
-    return ClientCall{actor.client(), r, {}};
+    return ClientCall{actor.client(), move.kind == MoveKind::Write ? createRequest("/w" + std::to_string(writes + 1)) : Request(OpCode::GetChildren, "/"), {}};
 }
 
 bool looksAgain(const World& after, const Move& move, const Command& command) {

@@ -125,7 +125,7 @@ private:
         for (const bool writes : {false, true})
             dropAll([writes](const Command& c) {
                 const auto* call = std::get_if<ClientCall>(&c);
-                return call && isWrite(call->request.op) == writes;
+                return call && isWrite(call->request.op()) == writes;
             });
         for (std::int32_t client = 1; client <= 16; ++client)
             dropAll([client](const Command& c) {

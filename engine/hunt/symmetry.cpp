@@ -31,7 +31,7 @@ Digest128 digestOf(const World& world, const SafetyChecker& checker, const Renam
 
 std::vector<Renaming> renamings(const World& world, const SafetyChecker& checker, const Purse& purse) {
     std::vector<Renaming> all(1);
-    if (!nothingMayFail(purse) || !allServe(world)) return {};
+    if (!nothingMayFail(purse) || !allServe(world) || world.config().reconfigEnabled) return {};   // a list of servers is text, with their numbers in it
     const Digest128 beginning = digestOf(world, checker, nullptr);
     const auto alike = [&](const MemberConfig& a, const MemberConfig& b) {
         MemberConfig other = b;

@@ -4,6 +4,7 @@
 
 #include "engine/check/safety.h"
 #include "engine/lab/past_view.h"
+#include "engine/ops/auth.h"
 #include "engine/server/payloads.h"
 #include "engine/world/world.h"
 
@@ -27,7 +28,7 @@ std::vector<ServerId> members(ServerSet set) {
 
 LogCell logCellOf(const Txn& txn, LogLook look) {
     const auto* change = dynamic_cast<const TreePayload*>(txn.payload.get());
-    return {txn.zxid, look, false, change && change->body.type != OpCode::Error ? change->body.path : std::string()};
+    return {txn.zxid, look, false, change && change->body.error() == ErrorCode::Ok ? change->body.path() : std::string()};
 }
 
 void showLog(ServerView& v, const Host& h) {
@@ -133,7 +134,9 @@ ServerView serverView(const World& world, ServerId id) {
     const MemberConfig& member = config.member(id);
     ServerView v;
     v.id = id;
-    v.observer = member.observer;
+    const MembershipRef& list = r.disk().activeList;   // also while it is down
+    v.observer = list ? list->members.contains(id.value) && !list->isVoter(id.value) : member.observer;
+    v.member = list ? list->members.contains(id.value) : member.listed || !config.reconfigEnabled;
     v.weight = member.weight;
     v.group = member.group;
     v.life = static_cast<ServerLife>(h.life);
@@ -151,7 +154,7 @@ ServerView serverView(const World& world, ServerId id) {
     v.vote = voteView(r.currentVote());
     v.needed = quorumSize(config);
     for (const MemberConfig& m : h.zooCfg ? h.zooCfg->members : world.config().members)
-        if (m.votes()) v.zooCfgVoters.push_back(m.id);
+        if (list && !h.dropsLists ? list->isVoter(m.id.value) : m.votes()) v.zooCfgVoters.push_back(m.id);
     v.zooCfgDiffers = h.zooCfg != nullptr;
     v.sessions = h.server.connectionCount();
     v.lastDecision = h.lastDecision;
@@ -252,16 +255,16 @@ void showLinks(ClusterView& v, const World& world) {
 }
 
 std::string callText(const Request& r) {
-    if (r.op == OpCode::None) return {};
-    std::string text(opName(r.op));
-    if (!r.path.empty()) text += " " + r.path;
+    if (r.op() == OpCode::None) return {};
+    std::string text(opName(r.op()));
+    if (!r.path().empty()) text += " " + r.path();
     return text;
 }
 
 void showCalls(std::vector<ClientCallView>& shown, const std::deque<Client::Call>& calls) {
     for (const Client::Call& c : calls) {
         if (shown.size() == ClientView::kMostShown) return;
-        shown.push_back({c.body->xid, std::string(opName(c.body->request.op)), c.body->request.path, c.manner.async});
+        shown.push_back({c.body->xid, std::string(opName(c.body->request.op())), c.body->request.path(), c.manner.async});
     }
 }
 
@@ -295,7 +298,8 @@ void showSendThread(ClientView& view, const Client& c) {
     view.hosts = c.hosts().list();
     view.nextServer = c.next();
     view.retryAt = c.retryAt();
-    for (const Request& a : c.auth()) view.auth.push_back(a.scheme + " " + a.data.substr(0, a.data.find(':')));
+    for (const Request& request : c.auth())
+        if (const auto* auth = request.as<ops::Auth>()) view.auth.push_back(auth->brief());
 }
 
 // What stands inside the client library: two threads with their queues, and the watches.
@@ -326,15 +330,21 @@ AnswerView answerView(OpCode op, const std::string& path, const Reply& reply) {
 void showAnswers(ClientView& view, const Client& c) {
     view.loading = c.load().outstanding > 0 && (c.load().total == 0 || c.load().sent < c.load().total);
     // Calls are answered in their order: with none open, the last answer is that of the last call.
-    if (c.hasReply() && c.outstanding() == 0 && c.answered() == c.lastCall().op) view.answer = answerView(c.answered(), c.lastCall().path, c.lastReply());
+    if (c.hasReply() && c.outstanding() == 0 && c.answered() == c.lastCall().op()) view.answer = answerView(c.answered(), c.lastCall().path(), c.lastReply());
     if (!c.lastRead().path.empty()) view.read = answerView(OpCode::GetData, {}, c.lastRead());
 }
 
 void showClients(ClusterView& v, const World& world) {
-    for (const auto& host : world.clients()) {
+    // Real clients stand behind all of the lab's own, and of those as a rule few are in use.
+    const auto& all = world.clients();
+    std::size_t own = std::min<std::size_t>(all.size(), kMostOwnClients);
+    while (all.size() > kMostOwnClients && own > 0 && all[own - 1]->client.state() == Client::State::Idle && !all[own - 1]->at) --own;
+    for (const auto& host : all) {
         const Client& c = host->client;
+        if (c.id().value > static_cast<int>(own) && !c.isReal()) continue;
         ClientView view;
         view.id = c.id();
+        view.address = c.address();
         view.server = c.server();
         view.at = host->at;
         for (const ServerView& s : v.servers)
@@ -400,9 +410,10 @@ ClusterView buildView(const World& world, const Trace& trace, const SafetyChecke
     ClusterView v;
     v.events = trace.size();
     v.now = world.now();
-    v.needed = quorumSize(world.config());
-    for (const MemberConfig& m : world.config().members) {
-        v.voters += m.observer ? 0 : 1;
+    const EnsembleConfig newest = world.newestConfig();
+    v.needed = quorumSize(newest);
+    for (const MemberConfig& m : newest.members) {
+        v.voters += m.votes() ? 1 : 0;
         v.servers.push_back(serverView(world, m.id));
         const ServerView& s = v.servers.back();
         if ((s.life != ServerLife::Up && s.life != ServerLife::Frozen) || s.state != ServerState::Leading) continue;

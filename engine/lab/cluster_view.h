@@ -54,6 +54,8 @@ struct ConnectionView {
 };
 struct ServerView {
     ServerId id;
+    bool member = true;                 ///< it stands in its own list of servers
+    bool votes() const { return member && !observer; }
     bool observer = false;
     int weight = 1, group = 0;
     ServerLife life = ServerLife::Down;
@@ -153,6 +155,7 @@ struct ClientView {
     static constexpr std::size_t kMostShown = 12;   ///< so many of each list below; the numbers count all
 
     ClientId id;
+    std::string address;                ///< of a real one: "127.0.0.1:50412"
     ServerId server;                    ///< connected or connecting to; 0 = none
     ServerId at;                        ///< beside which it stands: cut off with it; 0 = nowhere
     bool cut = false;                   ///< its own network, both ways: it reaches nobody and nobody reaches it

@@ -132,7 +132,7 @@ std::int64_t Lab::longestLog() const {
 Phrase Lab::execute(const Command& command, std::string_view line) {
     const EventId first = m_trace.size();
     const SimTime time = m_world.now();
-    const std::uint32_t mark = markOf(m_world);
+    const std::uint32_t mark = command.isOfRealClient() ? 0 : markOf(m_world);   // it takes time with every client
     if (Phrase why = m_world.apply(command, line, m_trace); !why.empty()) return why;
     forgetUndone(first);
     if (m_trace.keeps()) m_stepEvents.push_back(first);
@@ -140,6 +140,13 @@ Phrase Lab::execute(const Command& command, std::string_view line) {
     ++m_nextCommand;
     endStep(first);
     return {};
+}
+
+std::vector<LoggedCommand> Lab::takeCommands() {
+    ZAB_CHECK(!m_trace.keeps());
+    forgetUndone(m_trace.size());
+    m_nextCommand = 0;
+    return std::exchange(*m_commands, {});
 }
 
 // Copies of the lab keep it.
@@ -176,7 +183,7 @@ bool Lab::stepInput(SimTime limit) {
     if (replayCommand(limit)) return true;
     beginStep();
     const EventId first = m_trace.size();
-    if (m_carrier.carry) m_carrier.carry(m_world, m_trace);
+    if (m_carrier.call) m_carrier.call(m_world, m_trace);
     else m_world.fireNext(m_trace);
     endStep(first);
     return true;

@@ -84,7 +84,13 @@ public:
     void advanceTo(SimTime t);
     /// How the next inputs are carried out, if not directly: the signal-driven host's way (architecture). Same trace.
     /// A copy of the lab has none.
-    void setCarrier(std::function<void(World&, Trace&)> carrier) { m_carrier.carry = std::move(carrier); }
+    void setCarrier(std::function<void(World&, Trace&)> carrier) { m_carrier.call = std::move(carrier); }
+    /// Sees each packet that reaches a real client, also when a step is made again. A copy of the lab has none.
+    void setTap(std::function<void(const PendingInput&)> tap) { m_world.setTap(std::move(tap)); }
+    /// For a run without an end, and without keepTrace: no event is made any more, so nothing can be checked or told.
+    void stopTracing() { m_trace.mute(); }
+    /// The same: hands the commands over instead of keeping them.
+    std::vector<LoggedCommand> takeCommands();
     /// Forward by one step of that size; false if nothing of the kind came within `limit` of virtual time, or the run is full.
     bool stepForward(StepSize size, SimTime limit = kStepLimit);
     static constexpr SimTime kStepLimit = sec(120);
@@ -121,16 +127,7 @@ private:
         Instant instant;
     };
     using Checkpoints = std::vector<std::shared_ptr<const Checkpoint>>;
-    /// It belongs to a host, not to the run.
-    struct Carrier {
-        Carrier() = default;
-        Carrier(const Carrier&) {}
-        Carrier(Carrier&&) = default;
-        Carrier& operator=(const Carrier&) { return *this; }
-        Carrier& operator=(Carrier&&) = default;
-        ~Carrier() = default;
-        std::function<void(World&, Trace&)> carry;
-    };
+
     void checkpoint();
     /// The newest one for which `isBefore` is true; it is for the first.
     template <class Before>
@@ -165,7 +162,7 @@ private:
     std::size_t m_mostSteps;
     EventId m_firstChanged = 0;
     bool m_keepsAll = true;
-    Carrier m_carrier;
+    OfHost<void(World&, Trace&)> m_carrier;
     std::uint64_t m_run = 1;
     bool m_checks = true;
 };

@@ -2,6 +2,7 @@
 #include "engine/lesson/recording_outcomes.h"
 
 #include "engine/base/phrases.h"
+#include "engine/ops/watches.h"
 #include "engine/script/expectation.h"
 #include "engine/script/lexer.h"
 #include "engine/script/until.h"
@@ -27,7 +28,7 @@ public:
     std::vector<Outcome> find() {
         std::vector<std::string> paths = m_revealed.scenario().shown.paths;
         for (auto logged = m_revealed.commands().rbegin(); logged != m_revealed.commands().rend(); ++logged)
-            if (const Request* write = writeOf(logged->command)) addUpTo(paths, kMost, write->path);
+            if (const Request* write = writeOf(logged->command)) addUpTo(paths, kMost, write->path());
         leader();
         for (const std::string& path : paths) znode(path);
         for (const RecipeView& recipe : m_after.recipes) holder(recipe);
@@ -86,7 +87,7 @@ private:
             for (const ServerView& server : view->servers)
                 if (const Znode* found = server.tree.find(path); found && (server.life == ServerLife::Up || server.life == ServerLife::Frozen)) addUpTo(values, 2, std::string(found->data));
         for (auto logged = m_revealed.commands().rbegin(); logged != m_revealed.commands().rend(); ++logged)
-            if (const Request* write = writeOf(logged->command); write && write->path == path && write->op != OpCode::Delete) addUpTo(values, 2, write->data);
+            if (const Request* write = writeOf(logged->command); write && write->path() == path && write->op() != OpCode::Delete) addUpTo(values, 2, write->data());
         std::ranges::sort(values);
         return values;
     }
@@ -115,8 +116,8 @@ private:
         // With a limit the reply to an earlier call does not count while this one waits.
         const auto replied = [&](const std::string& with) { return actorWords(id) + " reply " + with + " within 1h"; };
         std::vector<Choice> choices;
-        if (last->op == OpCode::GetData)
-            for (const std::string& value : valuesOf(last->path, isAnswered && got.error == ErrorCode::Ok ? std::vector{got.data} : std::vector<std::string>()))
+        if (last->op() == OpCode::GetData)
+            for (const std::string& value : valuesOf(last->path(), isAnswered && got.error == ErrorCode::Ok ? std::vector{got.data} : std::vector<std::string>()))
                 choices.push_back(choice(say::outcomeReads(value), replied("OK " + script::quoted(value))));
         if (choices.empty()) choices.push_back(choice(say::outcomeSucceeds, replied("OK")));
         const std::string error(errorName(isAnswered && got.error != ErrorCode::Ok ? got.error : ErrorCode::ConnectionLoss));
@@ -148,10 +149,10 @@ private:
 
     void watches(const ClientCall& call, const std::vector<std::string>& written) {
         const Request& r = call.request;
-        if ((!r.watch && r.op != OpCode::AddWatch) || !isValidPath(r.path)) return;
-        if (r.op != OpCode::AddWatch || r.watchMode != WatchMode::PersistentRecursive) return watcher(call.client, r.path, r.op);
+        if ((!r.watch() && r.op() != OpCode::AddWatch) || !isValidPath(r.path())) return;
+        if (const auto* added = r.as<ops::AddWatch>(); !added || added->mode != WatchMode::PersistentRecursive) return watcher(call.client, r.path(), r.op());
         for (const std::string& path : written)
-            if (path == r.path || r.path == "/" || path.starts_with(r.path + "/")) watcher(call.client, path, r.op);
+            if (path == r.path() || r.path() == "/" || path.starts_with(r.path() + "/")) watcher(call.client, path, r.op());
     }
 
     /// Of several events that came only one is an option, so that only one is right.
@@ -197,9 +198,9 @@ std::variant<Expect, Phrase> conditionOf(const std::string& holds, const Scenari
 
 const Request* writeOf(const Command& command) {
     const auto* call = std::get_if<ClientCall>(&command);
-    if (!call || !isValidPath(call->request.path) || isSequential(call->request.mode)) return nullptr;
-    const OpCode op = call->request.op;
-    return op == OpCode::Create || op == OpCode::CreateContainer || op == OpCode::SetData || op == OpCode::Delete ? &call->request : nullptr;
+    if (!call || !isValidPath(call->request.path()) || isSequential(call->request.mode())) return nullptr;
+    const OpCode op = call->request.op();
+    return isCreate(op) || op == OpCode::SetData || op == OpCode::Delete ? &call->request : nullptr;
 }
 
 std::string pathWords(const std::string& path) {

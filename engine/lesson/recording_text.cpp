@@ -33,7 +33,7 @@ std::string setupOf(const Tape& tape, const std::string& title) {
     Scenario scenario = tape.scenario;
     std::vector<std::string>& shown = scenario.shown.paths;
     for (const Tape::Deed& deed : tape.deeds)
-        if (const Request* write = writeOf(deed.command); write && tape.scenario.shown.paths.empty() && shown.size() < kMostShown && std::ranges::count(shown, write->path) == 0) shown.push_back(write->path);
+        if (const Request* write = writeOf(deed.command); write && tape.scenario.shown.paths.empty() && shown.size() < kMostShown && std::ranges::count(shown, write->path()) == 0) shown.push_back(write->path());
     const std::vector<std::string> usual = linesIn(formatScript(Scenario(), {}, {}));
     std::string out;
     for (const std::string& line : linesIn(formatScript(scenario, {}, title)))

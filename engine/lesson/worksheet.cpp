@@ -221,8 +221,8 @@ private:
         write.number = ++m_writes;
         const ServerSet reachable = reachableBy(e.actor.server());
         write.needed = quorumSize(m_run.lab.world().configOf(e.actor.server()), reachable);
-        if (const auto same = m_open.find(write.zxid); same != m_open.end()) settle(same->second, false);
-        m_open[write.zxid] = {m_sheet.items.size(), reachable.count()};
+        if (const auto same = m_open.find({write.zxid, e.actor.server()}); same != m_open.end()) settle(same->second, false);
+        m_open[{write.zxid, e.actor.server()}] = {m_sheet.items.size(), reachable.count()};
         m_sessionOfWrite[m_sheet.items.size()] = session;
         m_blanks.insert({Mention::Kind::Zxid, write.zxid.value});
         add(std::move(write), m_writesInRow == 1 ? 3 : 1);
@@ -240,7 +240,7 @@ private:
     }
 
     void readAck(const Event& e) {
-        const auto open = m_open.find(Zxid{e.args[0]});
+        const auto open = m_open.find({Zxid{e.args[0]}, e.actor.server()});
         if (open == m_open.end()) return;
         Worksheet::Write& write = writeAt(open->second.item);
         write.counted = e.args[1], write.needed = e.args[2];
@@ -267,7 +267,7 @@ private:
     std::optional<std::size_t> m_answerAt;
     std::set<std::pair<Mention::Kind, std::int64_t>> m_blanks;  ///< of this page
     std::map<ServerId, Looker> m_lookers;                       ///< voters that have looked for a leader, and do not serve yet
-    std::map<Zxid, OpenWrite> m_open;
+    std::map<std::pair<Zxid, ServerId>, OpenWrite> m_open;      ///< two leaders may give out one zxid
     std::map<ServerId, Reign> m_reigns;
     /// The newest that a server has received: a leader proposes in the same step.
     struct {

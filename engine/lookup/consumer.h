@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/eureka/eureka_messages.h"
-#include "engine/tree/request.h"
+#include "engine/wire/records.h"
 #include "engine/zab/effects.h"
 
 #include <deque>

@@ -43,11 +43,12 @@ const DataTree* newestTreeOf(const World& world) {
     return newest ? &newest->tree() : nullptr;
 }
 
-/// A path that one lacks, or at which their data differ; "" if there is none. Times and zxids are never the same in two runs.
+/// A path that one lacks, or at which their data differ; "" if there is none. Times and zxids are never the same in two runs, and the list of servers is not the clients' work.
 std::string pathThatDiffers(const DataTree& a, const DataTree& b) {
     for (std::vector<std::string> open{"/"}; !open.empty();) {
         std::string path = std::move(open.back());
         open.pop_back();
+        if (path == "/zookeeper/config") continue;
         if (!a.find(path) || !b.find(path) || a.find(path)->data != b.find(path)->data) return path;
         std::vector<std::string> names;
         std::ranges::set_union(a.children(path), b.children(path), std::back_inserter(names));

@@ -87,7 +87,7 @@ Condition parseClientCondition(LineReader& line, bool inRun) {
     if (line.acceptWord("frozen")) return that::Frozen{client};
     if (line.acceptWord("at")) return that::ConnectedTo{client, line.server()};
     if (line.acceptWord("zxid")) return that::HasSeen{client, line.zxid()};
-    if (std::string state = line.acceptOneOf({"CONNECTED", "CONNECTING", "CLOSED", "NOT_CONNECTED", "AUTH_FAILED"}); !state.empty()) return that::ClientIs{client, std::move(state)};
+    if (std::string state = line.acceptOneOf({"CONNECTED", "CONNECTEDREADONLY", "CONNECTING", "CLOSED", "NOT_CONNECTED", "AUTH_FAILED"}); !state.empty()) return that::ClientIs{client, std::move(state)};
     line.failExpected(say::wordsOrRecipeState("reply, watch, callback, lookup, at, zxid, knows", "frozen, CONNECTED, CONNECTING, CLOSED, NOT_CONNECTED, AUTH_FAILED", "no"));
 }
 

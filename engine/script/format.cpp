@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands and whole documents as .lab lines: what the parser reads back as the same.
 #include "engine/script/lexer.h"
+#include "engine/script/request_lines.h"
 #include "engine/script/script.h"
 #include "engine/script/words.h"
 
@@ -10,6 +11,7 @@ namespace zab {
 namespace {
 
 using script::factorText;
+using script::pathText;
 using script::percentText;
 using script::quoted;
 using script::secondsText;
@@ -24,35 +26,6 @@ std::string list(const std::vector<ServerId>& servers) {
 }
 
 std::string linkName(ActorId a, ActorId b) { return b != ActorId() ? name(a) + "-" + name(b) : name(a); }
-
-/// A path stands without quotes where the lexer would read it as one word.
-std::string pathText(const std::string& path) {
-    const bool plain = !path.empty() && path[0] == '/' && path.back() != ',' && path.back() != ';' &&
-                       std::all_of(path.begin(), path.end(), [](char c) { return c > 0x20 && c < 0x7f && c != '"' && c != '|' && c != '(' && c != ')'; });
-    return plain ? path : quoted(path);
-}
-
-std::string requestText(const Request& r) {
-    const std::string version = r.version != -1 ? " version " + std::to_string(r.version) : "";
-    const std::string watch = r.watch ? " watch" : "", after = r.after >= 0 ? " after " + std::to_string(r.after) : "";
-    switch (r.op) {
-        case OpCode::Create:
-        case OpCode::CreateContainer:
-            return "create " + pathText(r.path) + (r.data.empty() ? "" : " " + quoted(r.data)) + (isEphemeral(r.mode) ? " ephemeral" : "") +
-                   (isSequential(r.mode) ? " sequential" : "") + (r.mode == CreateMode::Container ? " container" : "") + after;
-        case OpCode::SetData: return "set " + pathText(r.path) + " " + quoted(r.data) + version + after;
-        case OpCode::Delete: return "delete " + pathText(r.path) + version;
-        case OpCode::GetData: return "get " + pathText(r.path) + watch;
-        case OpCode::Exists: return "exists " + pathText(r.path) + watch;
-        case OpCode::GetChildren: return "children " + pathText(r.path) + watch;
-        case OpCode::Sync: return "sync " + pathText(r.path);
-        case OpCode::AddWatch: return "watch " + pathText(r.path) + (r.watchMode == WatchMode::Persistent ? " persistent" : " recursive");
-        case OpCode::RemoveWatches:
-            return "unwatch " + pathText(r.path) + (r.watcherType == WatcherType::Data ? " data" : r.watcherType == WatcherType::Children ? " children" : " any");
-        case OpCode::Auth: return "auth " + r.scheme + " " + quoted(r.data);
-        default: return std::string(opName(r.op));
-    }
-}
 
 std::string clientsName(ClientId first, ClientId last) { return name(first) + (last.value > first.value ? "-" + name(last) : ""); }
 
@@ -125,10 +98,10 @@ struct Formatter {
     std::string operator()(const DuplicateInput& c) const { return "duplicate " + toString(c.input); }
     std::string operator()(const PassTime& c) const { return "pass " + timeText(c.time); }
     std::string operator()(const ConnectClient& c) const {
-        return clientsName(c.client, c.last) + " connect" + (c.server ? " " + name(c.server) : "") + (c.timeout.us ? " timeout " + timeText(c.timeout) : "");
+        return clientsName(c.client, c.last) + " connect" + (c.server ? " " + name(c.server) : "") + (c.timeout.us ? " timeout " + timeText(c.timeout) : "") + (c.readOnly ? " read-only" : "") + (c.tracksList ? " tracks-config" : "");
     }
     std::string operator()(const ClientCall& c) const {
-        return name(c.client) + " " + requestText(c.request) + (c.manner.watcher.empty() ? "" : " " + quoted(c.manner.watcher)) + (c.manner.async ? " async" : "");
+        return name(c.client) + " " + script::requestText(c.request) + (c.manner.watcher.empty() ? "" : " " + quoted(c.manner.watcher)) + (c.manner.async ? " async" : "");
     }
     std::string operator()(const CloseClient& c) const { return clientsName(c.client, c.last) + " close"; }
     std::string operator()(const CrashClient& c) const { return clientsName(c.client, c.last) + " crash"; }
@@ -150,6 +123,9 @@ struct Formatter {
     std::string operator()(const LookupService& c) const {
         return name(c.client) + " lookup " + pathText(c.path) + (c.every.us < 0 ? "" : " every " + timeText(c.every));
     }
+    std::string operator()(const RealOpen& c) const { return script::realClientText(c); }
+    std::string operator()(const RealSend& c) const { return script::realClientText(c); }
+    std::string operator()(const RealHangUp& c) const { return name(c.client) + " hangs up"; }
     std::string operator()(const Say& c) const { return (c.asks() ? "ask " : c.kind == Say::Kind::Reveal ? "reveal " : "say ") + quoted(c.text); }
 };
 
@@ -213,15 +189,17 @@ private:
 
     void ensemble(const EnsembleConfig& c) {
         const EnsembleConfig usual;
-        std::string observers, weights;
+        std::string observers, spares, weights;
         std::map<int, std::string> groups;
         for (const MemberConfig& m : c.members) {
             if (m.observer) observers += " " + name(m.id);
+            if (!m.listed) spares += " " + name(m.id);
             if (m.weight != 1) weights += " " + name(m.id) + "=" + std::to_string(m.weight);
             if (m.group != 0) groups[m.group] += " " + name(m.id);
         }
         line("servers " + std::to_string(c.members.size()));
         if (!observers.empty()) line("observers" + observers);
+        if (!spares.empty()) line("spare" + spares);
         for (const auto& [group, members] : groups) line("group " + std::to_string(group) + members);
         if (!weights.empty()) line("weights" + weights);
         line("tick " + timeText(c.tickTime));
@@ -242,10 +220,19 @@ private:
         setting("containersPerMinute", c.containersPerMinute, usual.containersPerMinute, number);
         setting("globalOutstandingLimit", c.globalOutstandingLimit, usual.globalOutstandingLimit, number);
         setting("counterLimit", c.counterLimit, usual.counterLimit, number);
+        setting("jute.maxbuffer", c.maxBuffer, usual.maxBuffer, number);
+        setting("snapRetainCount", c.snapRetainCount, usual.snapRetainCount, number);
+        setting("firstClientPort", c.clientPort, usual.clientPort, number);
+        setting("clockStart", c.clockStartMs, usual.clockStartMs, number);
+        setting("superDigest", c.superDigest, usual.superDigest, [](const std::string& v) { return quoted(v); });
         const auto yesNo = [](bool v) { return std::string(v ? "yes" : "no"); };
         setting("forceSnapshotSync", c.forceSnapshotSync, usual.forceSnapshotSync, yesNo);
         setting("standaloneEnabled", c.standaloneEnabled, usual.standaloneEnabled, yesNo);
         setting("dbAutocreate", c.dbAutocreate, usual.dbAutocreate, yesNo);
+        setting("extendedTypesEnabled", c.extendedTypes, usual.extendedTypes, yesNo);
+        setting("reconfigEnabled", c.reconfigEnabled, usual.reconfigEnabled, yesNo);
+        setting("enforceQuota", c.enforceQuota, usual.enforceQuota, yesNo);
+        setting("readonlymode.enabled", c.readOnlyMode, usual.readOnlyMode, yesNo);
         variants(c.variants);
     }
 

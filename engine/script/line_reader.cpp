@@ -272,7 +272,7 @@ void LineReader::line(ActorId& a, ActorId& b) {
     const auto end = [&](std::string_view name) -> ActorId {
         if (!name.starts_with('C')) return serverFrom(name, t);
         const auto v = parseNumber(name.substr(1));
-        if (!v || *v < 1 || *v > kMostClients) fail(t, say::expectedFound(say::aClient(kMostClients), nameOf(t)));
+        if (!v || *v < 1 || *v > kMostClients) fail(t, say::expectedFound(say::aClient(kMostOwnClients), nameOf(t)));
         return ClientId{static_cast<std::int32_t>(*v)};
     };
     a = end(text.substr(0, dash));
@@ -294,7 +294,7 @@ ClientId LineReader::clients(ClientId& last) {
     const std::size_t dash = text.find('-');
     const auto from = parseNumber(text.substr(1, dash - 1));
     const auto to = text.substr(dash + 1).starts_with('C') ? parseNumber(text.substr(dash + 2)) : std::nullopt;
-    if (!from || !to || *from < 1 || *to > kMostClients || *from >= *to) failExpected(say::severalClients(kMostClients));
+    if (!from || !to || *from < 1 || *to > kMostOwnClients || *from >= *to) failExpected(say::severalClients(kMostOwnClients));
     ++m_at;
     last = ClientId{static_cast<std::int32_t>(*to)};
     return ClientId{static_cast<std::int32_t>(*from)};
@@ -302,7 +302,7 @@ ClientId LineReader::clients(ClientId& last) {
 
 ClientId LineReader::client() {
     const auto v = isClient() ? parseNumber(std::string_view(peek().text).substr(1)) : std::nullopt;
-    if (!v || *v < 1 || *v > kMostClients) failExpected(say::aClient(kMostClients));
+    if (!v || *v < 1 || *v > kMostClients) failExpected(say::aClient(kMostOwnClients));
     ++m_at;
     return ClientId{static_cast<std::int32_t>(*v)};
 }

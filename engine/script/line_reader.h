@@ -123,7 +123,6 @@ std::optional<Command> parseServiceCommand(LineReader& line, ClientId client);
 /// Behind "expect C1 lookup".
 that::LookedUp parseLookedUp(LineReader& line, ClientId client);
 
-constexpr std::int64_t kMostClients = 200;
 constexpr std::int64_t kMostLoadBytes = 64 * 1024 * 1024;
 constexpr std::int64_t kMostEpoch = 2000000000;   ///< on a disk at the beginning
 constexpr std::int64_t kMostDiskTxns = 200000;

@@ -106,8 +106,9 @@ void checkComparisonsAreLast(const Script& script) {
 }
 
 /// Throws ParseFailure with its line.
-Script parseBranch(const script::BranchLines& branch, std::set<std::string> names, const std::string& file) {
+Script parseBranch(const script::BranchLines& branch, std::set<std::string> names, const std::string& file, const Scenario& usual) {
     Script script;
+    script.scenario = usual;
     script.file = file;
     script.branch = branch.name;
     names.erase(branch.name);
@@ -119,6 +120,7 @@ Script parseBranch(const script::BranchLines& branch, std::set<std::string> name
             number = source.number;
             LineReader line(script::takeLine(source.text), script.scenario);
             const Once once(line);
+            if (line.isWord("servers") && !usual.ensemble.members.empty() && !setup.lines.contains("servers")) script.scenario.ensemble.members.clear();
             const std::string word = line.peek(line.isWord("set") ? 1 : 0).text;
             if (parseSetup(line, script.scenario, setup)) {
                 line.expectEnd();
@@ -158,15 +160,17 @@ Phrase ScriptError::phrase() const {
     return place.empty() ? message : say::at(place, message);
 }
 
-std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file) {
+std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file) { return parseScript(bytes, file, {}); }
+
+std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual) {
     std::string held;
     const std::string_view whole = script::asUtf8(bytes, held);
     try {
         const std::vector<script::BranchLines> branches = script::splitBranches(whole);
         std::set<std::string> names;
         for (const script::BranchLines& branch : branches) names.insert(branch.name);
-        Script first = parseBranch(branches.front(), names, file);
-        for (std::size_t i = 1; i < branches.size(); ++i) first.others.push_back(parseBranch(branches[i], names, file));
+        Script first = parseBranch(branches.front(), names, file, usual);
+        for (std::size_t i = 1; i < branches.size(); ++i) first.others.push_back(parseBranch(branches[i], names, file, usual));
         return first;
     } catch (const ParseFailure& f) {
         return encodingProblem(whole, file).value_or(ScriptError{file, f.line, f.column, f.message});

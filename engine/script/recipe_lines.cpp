@@ -54,7 +54,7 @@ bool parseOther(LineReader& line, RecipeOptions& o) {
         o.path = line.validPath();
         if (w.kind == RecipeKind::DoubleBarrier) {
             line.expectWord("count");
-            o.count = line.number(say::howManyHaveToCome, 1, kMostClients);
+            o.count = line.number(say::howManyHaveToCome, 1, kMostOwnClients);
         }
         if (w.role == RecipeRole::Offer) o.data = line.string(say::theElement);
         const bool text = w.kind == RecipeKind::Group || w.role == RecipeRole::Provide;

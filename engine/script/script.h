@@ -71,6 +71,8 @@ struct Script {
 
 /// Parses a whole script from the bytes of a file, in whatever form people save and type it (spelling.h). O(length).
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file);
+/// The same where `usual` holds for whatever the script does not say, its servers included.
+std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual);
 /// The script itself, then its others.
 std::vector<Script> branchesOf(Script script);
 /// What a person types while a scenario runs: one line, with a statement for each of the servers that it names. Set-up lines are an error there.

@@ -66,6 +66,15 @@ bool parseSetting(LineReader& line, Scenario& s, Setup& setup) {
     else if (is("forceSnapshotSync")) c.forceSnapshotSync = line.yesNo();
     else if (is("dbAutocreate", "db.autocreate")) c.dbAutocreate = line.yesNo();
     else if (is("standaloneEnabled")) c.standaloneEnabled = line.yesNo();
+    else if (is("jute.maxbuffer")) c.maxBuffer = static_cast<std::int32_t>(line.number(say::bytesOfRequest, 64, 256 * 1024 * 1024));
+    else if (is("snapRetainCount")) c.snapRetainCount = static_cast<int>(line.number(say::snapshotsKept, 3, 1000));
+    else if (is("firstClientPort")) c.clientPort = static_cast<int>(line.number(say::aPort, 1, 65535));
+    else if (is("clockStart")) c.clockStartMs = line.number(say::millisSince1970, 0, 999999999999999);
+    else if (is("superDigest", "DigestAuthenticationProvider.superDigest")) c.superDigest = line.atText() || line.peek().kind == Token::Kind::Word ? line.take().text : line.string(say::aDigestId);
+    else if (is("extendedTypesEnabled")) c.extendedTypes = line.yesNo();
+    else if (is("reconfigEnabled")) c.reconfigEnabled = line.yesNo();
+    else if (is("enforceQuota")) c.enforceQuota = line.yesNo();
+    else if (is("readonlymode.enabled")) c.readOnlyMode = line.yesNo();
     else if (is("curedRecovery")) setup.curedRecovery = line.yesNo();
     else return parseEurekaSetting(line, s);
     return true;
@@ -163,6 +172,7 @@ bool parseSetup(LineReader& line, Scenario& s, Setup& setup) {
     if (line.acceptWord("title")) setup.title = line.string(say::aTitle);
     else if (line.acceptWord("servers")) parseServers(line, s);
     else if (line.acceptWord("observers")) for (const ServerId id : line.servers()) member(s, id).observer = true;
+    else if (line.acceptWord("spare")) for (const ServerId id : line.servers()) member(s, id).listed = false;
     else if (line.acceptWord("weights")) parseWeights(line, s);
     else if (line.acceptWord("group")) parseGroup(line, s);
     else if (line.acceptWord("seed")) s.seed = line.seed();
@@ -195,7 +205,8 @@ void finishSetup(Scenario& s, const Setup& setup) {
         while (setup.listed.contains(missing)) ++missing;
         fail(say::serverLineMissing(missing), {"server."});
     }
-    if (std::all_of(members.begin(), members.end(), [](const MemberConfig& m) { return m.observer; })) fail(say::oneMustVote, {"observers", "servers"});
+    if (std::all_of(members.begin(), members.end(), [](const MemberConfig& m) { return !m.votes(); })) fail(say::oneMustVote, {"observers", "spare", "servers"});
+    if (!s.ensemble.reconfigEnabled && std::any_of(members.begin(), members.end(), [](const MemberConfig& m) { return !m.listed; })) fail(say::needsReconfigEnabled, {"spare"});
     const bool groups = std::any_of(members.begin(), members.end(), [](const MemberConfig& m) { return m.group != 0; });
     std::int64_t weight = 0;
     for (const MemberConfig& m : members) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands: what a person can do to the world.
 #include "engine/script/line_reader.h"
+#include "engine/script/request_lines.h"
 #include "engine/script/words.h"
 
 namespace zab::script {
@@ -146,76 +147,6 @@ Command parseDelay(LineReader& line) {
     return d;
 }
 
-std::int32_t version(LineReader& line) {
-    return line.acceptWord("version") ? static_cast<std::int32_t>(line.number(say::aVersion, INT32_MIN, INT32_MAX)) : -1;   // -1: any
-}
-
-/// "after 2147483646": as if so many had been there before.
-std::int32_t after(LineReader& line) {
-    return line.acceptWord("after") ? static_cast<std::int32_t>(line.number(say::howManyBefore, 0, INT32_MAX)) : -1;
-}
-
-/// "watch /a persistent", "watch /a recursive", "unwatch /a data", "auth digest …"; false: none of these.
-bool parseWatchRequest(LineReader& line, Request& r) {
-    if (line.acceptWord("watch")) {
-        r.op = OpCode::AddWatch;
-        r.path = line.validPath();
-        if (line.acceptWord("recursive")) r.watchMode = WatchMode::PersistentRecursive;
-        else if (!line.acceptWord("persistent")) line.failExpected(say::oneOfWords("persistent", "recursive"));
-    } else if (line.acceptWord("unwatch")) {
-        r.op = OpCode::RemoveWatches;
-        r.path = line.validPath();
-        if (line.acceptWord("data")) r.watcherType = WatcherType::Data;
-        else if (line.acceptWord("children")) r.watcherType = WatcherType::Children;
-        else line.acceptWord("any");
-    } else if (line.acceptWord("auth")) {
-        r.op = OpCode::Auth;
-        if (line.peek().kind != Token::Kind::Word) line.failExpected(say::aScheme);
-        r.scheme = line.take().text;
-        r.data = line.string(say::whatSchemeAsksFor);
-    } else {
-        return false;
-    }
-    return true;
-}
-
-Request parseRequest(LineReader& line) {
-    Request r;
-    if (parseWatchRequest(line, r)) return r;
-    if (line.acceptWord("create")) {
-        r.path = line.path();
-        if (line.atText()) r.data = line.take().text;
-        const bool container = line.acceptWord("container");
-        bool sequential = !container && line.acceptWord("sequential");
-        const bool ephemeral = !container && line.acceptWord("ephemeral");
-        sequential = sequential || (!container && line.acceptWord("sequential"));
-        r.mode = container ? CreateMode::Container : static_cast<CreateMode>((ephemeral ? 1 : 0) + (sequential ? 2 : 0));
-        r.op = createOp(r.mode);
-        r.after = after(line);
-    } else if (line.acceptWord("set")) {
-        r.op = OpCode::SetData;
-        r.path = line.path();
-        r.data = line.string(say::theData);
-        r.version = version(line);
-        r.after = after(line);
-    } else if (line.acceptWord("delete")) {
-        r.op = OpCode::Delete;
-        r.path = line.path();
-        r.version = version(line);
-    } else if (line.acceptWord("sync")) {
-        r.op = OpCode::Sync;
-        r.path = line.atEnd() ? "/" : line.path();
-    } else {
-        if (line.acceptWord("get")) r.op = OpCode::GetData;
-        else if (line.acceptWord("exists")) r.op = OpCode::Exists;
-        else if (line.acceptWord("children")) r.op = OpCode::GetChildren;
-        else line.failExpected(say::wordsOrRecipe("connect, close, crash, load, callback, create, set, delete, get, exists, children, sync, watch, unwatch, auth, at, lookup"));
-        r.path = line.path();
-        r.watch = line.acceptWord("watch");
-    }
-    return r;
-}
-
 Command parseLoad(LineReader& line, ClientId client) {
     const Token where = line.peek();
     ClientLoad load{client, 1, 100, 0};
@@ -238,19 +169,22 @@ Command parseClient(LineReader& line) {
         ConnectClient c{client, {}, {}, last};
         if (line.isServer()) c.server = line.server();
         if (line.acceptWord("timeout")) c.timeout = line.time(say::sessionTimeout, msec(1));
+        c.readOnly = line.acceptWord("read-only");
+        c.tracksList = line.acceptWord("tracks-config");
         return c;
     }
     if (line.acceptWord("close")) return CloseClient{client, last};
     if (line.acceptWord("crash")) return CrashClient{client, last};
     if (Command recipe; parseRecipe(line, client, last, recipe)) return recipe;
     if (last) line.fail(who, say::notForSeveralClients);
+    if (auto real = parseRealClient(line, client)) return *real;
     if (line.acceptWord("callback")) return SetCallbackTime{client, line.time(say::timeOfCallback)};
     if (line.acceptWord("load")) return parseLoad(line, client);
     if (auto service = parseServiceCommand(line, client)) return *service;
     ClientCall call{client, parseRequest(line), {}};
-    const bool leavesWatch = call.request.watch || call.request.op == OpCode::AddWatch;
+    const bool leavesWatch = call.request.watch() || call.request.op() == OpCode::AddWatch;
     if (leavesWatch && line.atText()) call.manner.watcher = line.take().text;
-    if (call.request.op != OpCode::Auth) call.manner.async = line.acceptWord("async");
+    if (call.request.op() != OpCode::Auth) call.manner.async = line.acceptWord("async");
     return call;
 }
 

@@ -143,10 +143,8 @@ std::string factorText(double factor) {
 }
 
 std::optional<ErrorCode> errorByName(std::string_view name) {
-    for (const ErrorCode e : {ErrorCode::Ok, ErrorCode::SystemError, ErrorCode::ConnectionLoss, ErrorCode::Unimplemented, ErrorCode::BadArguments,
-                              ErrorCode::NoNode, ErrorCode::BadVersion, ErrorCode::NoChildrenForEphemerals, ErrorCode::NodeExists,
-                              ErrorCode::NotEmpty, ErrorCode::SessionExpired, ErrorCode::AuthFailed, ErrorCode::SessionMoved, ErrorCode::NoWatcher})
-        if (sameWord(errorName(e), name)) return e;
+    for (const ErrorInfo& e : allErrors())
+        if (sameWord(e.name, name)) return e.code;
     return std::nullopt;
 }
 
@@ -159,15 +157,14 @@ std::optional<WatchEventType> watchEventByName(std::string_view name) {
 }
 
 std::optional<KeeperState> keeperStateByName(std::string_view name) {
-    for (const KeeperState s : {KeeperState::Disconnected, KeeperState::SyncConnected, KeeperState::AuthFailed, KeeperState::Closed, KeeperState::Expired})
+    for (const KeeperState s : {KeeperState::Disconnected, KeeperState::SyncConnected, KeeperState::AuthFailed, KeeperState::ConnectedReadOnly, KeeperState::Closed, KeeperState::Expired})
         if (sameWord(keeperStateName(s), name)) return s;
     return std::nullopt;
 }
 
 std::optional<OpCode> callByName(std::string_view name) {
-    for (const OpCode op : {OpCode::Create, OpCode::CreateContainer, OpCode::Delete, OpCode::Exists, OpCode::GetData, OpCode::SetData, OpCode::GetChildren, OpCode::Sync,
-                            OpCode::CheckWatches, OpCode::RemoveWatches, OpCode::AddWatch})
-        if (sameWord(opName(op), name)) return op;
+    for (const OpCode op : allOps())
+        if (op > OpCode::None && op != OpCode::Ping && sameWord(opName(op), name)) return op;
     return std::nullopt;
 }
 

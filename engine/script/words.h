@@ -4,7 +4,7 @@
 
 #include "engine/base/types.h"
 #include "engine/client/event_thread.h"
-#include "engine/tree/request.h"
+#include "engine/wire/codes.h"
 #include "engine/zab/variants.h"
 
 #include <cstdint>

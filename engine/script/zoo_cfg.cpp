@@ -14,25 +14,23 @@ constexpr std::string_view kOfMachines[] = {
     "datadir", "datalogdir", "clientport", "secureclientport", "client.", "maxclientcnxns", "maxcnxns", "quorumlistenonallips", "peertype",
     "dynamicconfigfile", "autopurge.", "admin.", "metricsprovider.", "4lw.", "ssl", "portunification", "authprovider.",
     "quorum.auth.", "quorum.cnxn.", "kerberos.", "jaasloginrenew", "requireclientauthscheme", "skipacl", "audit.", "servercnxnfactory",
-    "electionportbindretry", "fsync.warningthresholdms", "jvm.pause.", "multiaddress.", "snapshot.compression.", "extendedtypesenabled"};
+    "electionportbindretry", "fsync.warningthresholdms", "jvm.pause.", "multiaddress.", "snapshot.compression."};
 
 /// Keys of which the lab plays ZooKeeper's default and nothing else.
 constexpr std::pair<std::string_view, std::string_view> kAsByDefault[] = {
     {"electionAlg", "3"},
-    {"reconfigEnabled", "false"},
     {"forceSync", "yes"},
     {"leaderServes", "yes"},
     {"syncEnabled", "true"},
     {"tcpKeepAlive", "false"},
     {"cnxTimeout", "5000"},
-    {"readonlymode.enabled", "false"},
     {"localSessionsEnabled", "false"},
     {"localSessionsUpgradingEnabled", "false"},
     {"snapshot.trust.empty", "false"},
 };
 
 /// As Java splits, and without the backslashes that it writes into such a file.
-std::vector<std::string> splitAt(char sign, std::string_view text) {
+std::vector<std::string> javaSplit(char sign, std::string_view text) {
     std::vector<std::string> parts(1);
     for (const char c : text) {
         if (c == sign) parts.emplace_back();
@@ -43,16 +41,16 @@ std::vector<std::string> splitAt(char sign, std::string_view text) {
 }
 
 /// The colons of "[::1]" part nothing.
-std::vector<std::string> partsOfAddress(std::string_view address) { return splitAt(':', address.substr(address.find(']') + 1)); }
+std::vector<std::string> partsOfAddress(std::string_view address) { return javaSplit(':', address.substr(address.find(']') + 1)); }
 
 bool isPort(std::string_view text) { return parseNumber(text).value_or(65536) < 65536; }
 
 /// Of "zk4:2888:3888:observer|[::1]:2888:3888;2181", as QuorumPeer.QuorumServer reads it; nothing where that refuses it.
 std::optional<bool> namesObserver(const std::string& value) {
-    const std::vector<std::string> halves = splitAt(';', value), forClients = partsOfAddress(halves.back());
+    const std::vector<std::string> halves = javaSplit(';', value), forClients = partsOfAddress(halves.back());
     if (halves.size() > 2 || (halves.size() == 2 && (forClients.size() > 2 || !isPort(forClients.back())))) return std::nullopt;
     std::string role;
-    for (const std::string& address : splitAt('|', halves.front())) {
+    for (const std::string& address : javaSplit('|', halves.front())) {
         const std::vector<std::string> parts = partsOfAddress(address);
         if (parts.size() < 3 || parts.size() > 4 || !isPort(parts[1]) || !isPort(parts[2]) || parts[1] == parts[2]) return std::nullopt;
         if (parts.size() == 3) continue;
@@ -88,7 +86,7 @@ void parseMembers(const LineReader& whole, Scenario& s, Setup& setup) {
         server(number).weight = within(value, 0, 1000, say::fromTo(key + "=0", key + "=1000"));
     } else {
         const int group = within(number, 1, kMaxServers, say::fromTo("group.1", "group." + std::to_string(kMaxServers)));
-        for (const std::string& id : splitAt(':', value)) {
+        for (const std::string& id : javaSplit(':', value)) {
             MemberConfig& m = server(id);
             if (m.group != 0) whole.fail(whole.peek(), say::isInGroupAlready(m.id));
             m.group = group;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The leader's ContainerManager (§5.2): at fixed times it looks for containers whose last child has gone, and asks itself to delete them.
+// The leader's ContainerManager (§5.2): at fixed times it looks for containers whose last child has gone and znodes whose time is over, and asks itself to delete them.
 #include "engine/server/server_step.h"
 
 namespace zab {
@@ -27,10 +27,11 @@ void Server::Step::findEmptyContainers() {
     for (const std::string& path : m_s.m_tree.containers()) {
         const Znode& node = *m_s.m_tree.find(path);
         if (node.numChildren > 0) continue;
-        if (node.cversion > 0) {
+        if (node.isContainer() ? node.cversion > 0 : clockMs() - node.mtime > node.ttlMs()) {
             m_s.m_emptyContainers.emplace_back(path, node.cversion);
             continue;
         }
+        if (!node.isContainer()) continue;
         m_out.fromInput();
         m_out.decided(RuleId::ContainerNeverUsed, {node.cversion});
         m_out.text(path);
@@ -43,12 +44,10 @@ void Server::Step::deleteNextContainer() {
     const auto [path, cversion] = std::move(m_s.m_emptyContainers.front());
     m_s.m_emptyContainers.pop_front();
     m_out.fromInput();
-    m_out.decided(RuleId::ContainerIsEmpty, {cversion});
+    if (const Znode* node = m_s.m_tree.find(path); node && node->ttlMs() > 0) m_out.decided(RuleId::TtlIsOver, {msec(node->ttlMs()).us});
+    else m_out.decided(RuleId::ContainerIsEmpty, {cversion});
     m_out.text(path);
-    Request remove;
-    remove.op = OpCode::DeleteContainer;
-    remove.path = path;
-    proposeOwn({}, std::move(remove), self());
+    proposeOwn({}, Request(OpCode::DeleteContainer, path), self());
 }
 
 }  // namespace zab

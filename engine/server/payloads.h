@@ -1,38 +1,48 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the tree's transaction bodies and contents travel through zab as opaque values.
+// How the tree's transactions and contents travel through zab as opaque values, and how a transaction stands in a log file.
 #pragma once
 
+#include "engine/ops/request.h"
 #include "engine/tree/data_tree.h"
 #include "engine/zab/txn.h"
 
 namespace zab {
 
-/// A tree transaction as a payload.
 class TreePayload final : public Payload {
 public:
-    explicit TreePayload(TxnBody b) : body(std::move(b)), m_digest(body.digest()) {}
+    /// `treeDigest`: of the tree behind it (§9.3). O(bytes).
+    explicit TreePayload(TxnBody b, std::optional<std::uint64_t> treeDigest = {});
     std::uint64_t digest() const override { return m_digest; }
-    std::int32_t sizeBytes() const override { return body.sizeBytes(); }
+    std::int32_t sizeBytes() const override { return m_bytes; }
+    MembershipRef membership() const override;
     const TxnBody body;
+    const std::optional<std::uint64_t> treeDigest;
 
 private:
-    std::uint64_t m_digest;
+    std::uint64_t m_digest = 0;
+    std::int32_t m_bytes = 0;
 };
 
-/// A whole tree as a snapshot; shares structure with the tree it was taken from.
-class TreeSnapshot final : public Snapshot {
+/// Shares structure with the tree that it was taken from.
+class TreeContent final : public Content {
 public:
-    TreeSnapshot(DataTree t, Zxid content, std::uint64_t history)
-        : tree(std::move(t)), m_content(content), m_history(history) {}
-    Zxid contentZxid() const override { return m_content; }
-    std::uint64_t history() const override { return m_history; }
+    explicit TreeContent(DataTree t) : tree(std::move(t)) {}
     std::int64_t sizeBytes() const override { return tree.approximateBytes(); }
-    void addTo(StateDigest& d) const override { d.add(m_content, m_history, tree); }
+    void addTo(StateDigest& d) const override { d.add(tree); }
     const DataTree tree;
-
-private:
-    Zxid m_content;
-    std::uint64_t m_history;
 };
+
+// Of what a server has made.
+inline const TxnBody& bodyOf(const Txn& txn) { return static_cast<const TreePayload&>(*txn.payload).body; }
+inline const DataTree& treeOf(const Snapshot& snapshot) { return static_cast<const TreeContent&>(*snapshot.content).tree; }
+
+TxnRef makeTxn(const Stamp& stamp, std::int32_t xid, TxnBody body, std::optional<std::uint64_t> treeDigest = {});
+/// With what it fires; the reply has no zxid.
+Reply applyTo(DataTree& tree, const Stamp& stamp, const TxnBody& body, TreeChanges& changes);
+
+/// Header, body and digest (§9.1).
+std::string logEntryOf(const Txn& txn);
+/// nullptr where the bytes are none.
+TxnRef txnOfLogEntry(std::string_view entry);
 
 }  // namespace zab

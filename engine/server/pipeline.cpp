@@ -1,37 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The request pipeline of one server (chapter 4): what waits behind what, and how much may be in process before clients have to wait.
+#include "engine/ops/sessions.h"
 #include "engine/server/server_step.h"
 
 #include <algorithm>
 
 namespace zab {
-namespace {
-
-constexpr std::int64_t kMaxBuffer = 0xfffff;   // jute.maxbuffer
-
-/// Of a request that carries data: its header, path and data with their lengths, and a version, or the open ACL and the flags.
-std::int64_t bytesOnTheWire(const Request& r) { return 8 + 4 + std::ssize(r.path) + 4 + std::ssize(r.data) + (r.op == OpCode::SetData ? 4 : 27 + 4); }
-
-}  // namespace
 
 void Server::Step::packet(Connection& c, const Message& m) {
     if (std::holds_alternative<Disconnect>(m)) return close(c.client, false);
     const auto& packet = std::get<ClientPacket>(m);
     if (packet.type == MessageType::ClientRequest) return call(c, std::static_pointer_cast<const ClientCallBody>(packet.body));
-    Request ping;
-    ping.op = OpCode::Ping;
-    if (packet.type == MessageType::ClientPing) process(c, std::make_shared<ClientCallBody>(kPingXid, std::move(ping)));
+    if (packet.type == MessageType::ClientPing) process(c, std::make_shared<ClientCallBody>(kPingXid, ops::Ping{}));
 }
 
 void Server::Step::call(Connection& c, std::shared_ptr<const ClientCallBody> body) {
-    if (const std::int64_t bytes = bytesOnTheWire(body->request); bytes > kMaxBuffer) {
-        m_out.decided(RuleId::RequestTooLarge, {bytes, kMaxBuffer}, c.client);
+    const OpCode op = body->request.op();
+    if (const auto bytes = static_cast<std::int64_t>(juteSize(body->xid, op, body->request)); bytes > m_config.maxBuffer) {
+        m_out.decided(RuleId::RequestTooLarge, {bytes, m_config.maxBuffer}, c.client);
         return close(c.client, true);
     }
-    m_out.noteText(EventKind::RequestReceived, body->request.path,
-                   {c.session.value, body->xid, static_cast<std::int64_t>(body->request.op)}, c.client);
+    m_out.noteText(EventKind::RequestReceived, body->request.path(), {c.session.value, body->xid, static_cast<std::int64_t>(op)}, c.client);
     if (body->xid > 0) pauseIfTooMuch(c);
-    if (body->request.op == OpCode::Auth) return authenticate(c, *body);   // ZooKeeperServer.processPacket: it waits for nothing
+    if (opInfo(op).route == Route::AtOnce || op == OpCode::CreateSession) return answerAtOnce(c, *body);
+    if (m_s.isReadOnly() && isForwarded(op)) return refuseWrite(c, *body);
     process(c, std::move(body));
 }
 
@@ -41,7 +33,7 @@ void Server::Step::process(Connection& c, std::shared_ptr<const ClientCallBody> 
         m_out.ignored(RuleId::RequestOfClosingSession, {c.session.value}, c.client);
         return;
     }
-    const OpCode op = body->request.op;
+    const OpCode op = body->request.op();
     if (needsCommit(op)) return submit(c, std::move(body));
     if (!m_s.m_pending.contains(queueOf(c.session))) return answerRead(c, *body);
     const RuleId why = m_config.standalone() ? RuleId::RequestWaitsForDisk : op == OpCode::Ping ? RuleId::PingWaitsForOwnWrite : RuleId::ReadWaitsForOwnWrite;
@@ -50,38 +42,33 @@ void Server::Step::process(Connection& c, std::shared_ptr<const ClientCallBody> 
 }
 
 void Server::Step::submit(Connection& c, std::shared_ptr<const ClientCallBody> body) {
-    if (leading()) return propose({c.session, c.id, std::move(body)}, self());
+    if (leading()) return propose({c.session, c.id, std::move(body)}, self(), c.ids);
     enter({c.session, c.id, body});   // before it is shipped (§4)
     const ServerId leader = m_s.m_replica.leader();
-    m_out.note(EventKind::RequestForwarded, {c.session.value, body->xid, static_cast<std::int64_t>(body->request.op)}, leader);
+    m_out.note(EventKind::RequestForwarded, {c.session.value, body->xid, static_cast<std::int64_t>(body->request.op())}, leader);
     m_out.decided(RuleId::WriteForwarded, {leader.value}, leader);
-    m_s.m_replica.sendToLeader(Forwarded{MessageType::Request, std::make_shared<ForwardedCall>(c.session, std::move(body))}, m_out);
+    m_s.m_replica.sendToLeader(Forwarded{MessageType::Request, std::make_shared<ForwardedCall>(c.session, std::move(body), c.ids)}, m_out);
 }
 
-void Server::Step::propose(Waiting request, ServerId owner) {
+void Server::Step::propose(Waiting request, ServerId owner, const std::shared_ptr<const AuthIds>& ids) {
+    static const AuthIds nobody;
     const SessionId session = request.session;
     const std::shared_ptr<const ClientCallBody> call = request.call;
     enter(std::move(request));   // whoever sent it: what the session asks of the leader itself waits behind it (ProposalRequestProcessor)
-    TxnBody body;
+    Preparing preparing{m_config, m_s.m_tree, m_s.m_prep, {m_s.m_replica.nextZxid(m_config), session, clockMs()}, ids ? *ids : nobody, m_out, &m_s.m_replica};
     const auto tracked = m_s.m_tracked.find(session);
-    if (tracked != m_s.m_tracked.end() && tracked->second.owner && tracked->second.owner != owner) {
-        body.type = OpCode::Error;
-        body.error = ErrorCode::SessionMoved;
-        m_out.decided(RuleId::SessionMovedRefused, {session.value, tracked->second.owner.value, owner.value});
-    } else {
-        body = m_s.m_prep.prepare(m_s.m_tree, session, m_s.m_replica.nextZxid(m_config), call->request);
-        if (body.type == OpCode::Error)
-            m_out.decided(RuleId::RequestFails, {static_cast<std::int64_t>(call->request.op), static_cast<std::int64_t>(body.error)});
-        else if (body.parentCVersion == INT32_MIN) m_out.decided(RuleId::SequenceCounterEnds, {INT32_MAX, INT32_MIN});
-        else if (body.version == INT32_MIN) m_out.decided(RuleId::VersionRunsOver, {INT32_MAX, INT32_MIN});
-    }
-    if (body.type == OpCode::CreateSession) m_s.m_tracked[session] = {body.timeoutMs, bucket(body.timeoutMs), owner, false};
-    if (body.type == OpCode::CloseSession && tracked != m_s.m_tracked.end()) tracked->second.closing = true;
-    m_s.m_replica.propose(m_config, *this, m_now, session, call->xid, std::make_shared<TreePayload>(std::move(body)), m_out);
+    const bool hasMoved = tracked != m_s.m_tracked.end() && tracked->second.owner && tracked->second.owner != owner;
+    TxnBody body = hasMoved ? ErrorCode::SessionMoved : call->request.prepare(preparing);
+    if (hasMoved) m_out.decided(RuleId::SessionMovedRefused, {session.value, tracked->second.owner.value, owner.value});
+    else if (const ErrorCode error = body.error(); error != ErrorCode::Ok) m_out.decided(RuleId::RequestFails, {static_cast<std::int64_t>(call->request.op()), static_cast<std::int64_t>(error)});
+    if (const auto* opens = body.op() == OpCode::CreateSession ? body.as<ops::CreateSessionTxn>() : nullptr) m_s.m_tracked[session] = {opens->timeoutMs, bucket(opens->timeoutMs), owner, false};
+    if (body.op() == OpCode::CloseSession && tracked != m_s.m_tracked.end()) tracked->second.closing = true;
+    const auto digest = body.op() == OpCode::Error ? std::nullopt : std::optional(m_s.m_prep.digest(m_s.m_tree));
+    toReplica([&](Replica& r) { r.propose(m_config, m_now, session, call->xid, std::make_shared<TreePayload>(std::move(body), digest), m_out); });
 }
 
 void Server::Step::proposeOwn(SessionId session, Request request, ServerId owner) {
-    propose({session, 0, std::make_shared<ClientCallBody>(0, std::move(request))}, owner);
+    propose({session, 0, std::make_shared<ClientCallBody>(0, std::move(request))}, owner, nullptr);
 }
 
 void Server::Step::enter(Waiting request) {
@@ -106,10 +93,10 @@ Server::Waiting Server::Step::takeFinished(SessionId session, std::int32_t xid) 
 }
 
 // A write (or sync) came back: answered if the connection that asked is still there.
-void Server::Step::completed(SessionId session, std::int32_t xid, Reply r) {
+void Server::Step::completed(SessionId session, std::int32_t xid, std::optional<Reply> r) {
     const Waiting own = takeFinished(session, xid);
     if (!own.call) return;
-    if (Connection* c = askedBy(own)) reply(*c, *own.call, std::move(r));
+    if (Connection* c = askedBy(own)) reply(*c, *own.call, r ? std::move(*r) : answerOf(*c, own.call->request));
     release(session);
 }
 
@@ -117,7 +104,7 @@ void Server::Step::completed(SessionId session, std::int32_t xid, Reply r) {
 void Server::Step::release(SessionId session) {
     for (;;) {
         const auto queue = m_s.m_pending.find(queueOf(session));
-        if (queue == m_s.m_pending.end() || needsCommit(queue->second.front().call->request.op)) return;
+        if (queue == m_s.m_pending.end() || needsCommit(queue->second.front().call->request.op())) return;
         const Waiting next = leave(queue);
         if (Connection* c = askedBy(next)) answerRead(*c, *next.call);
     }

@@ -2,7 +2,8 @@
 // What clients and servers, and servers among themselves, say above zab: the bodies of the packets that zab only carries.
 #pragma once
 
-#include "engine/tree/request.h"
+#include "engine/ops/request.h"
+#include "engine/wire/client_protocol.h"
 #include "engine/zab/message.h"
 
 #include <utility>
@@ -11,17 +12,16 @@
 namespace zab {
 
 // Between a client and its server (§8.2, §8.3)
-struct ConnectRequest final : Opaque {
-    ConnectRequest(Zxid z, std::int32_t t, SessionId s) : lastZxidSeen(z), timeoutMs(t), session(s) {}
-    const Zxid lastZxidSeen;
-    const std::int32_t timeoutMs;
-    const SessionId session;   ///< 0 = a new one
+struct ConnectRequest final : Opaque, Handshake {
+    ConnectRequest(Handshake h, std::string from) : Handshake(std::move(h)), address(std::move(from)) {}
+    const std::string address;   ///< not in the frame: where its connection comes from, without the port
     void addTo(StateDigest& d) const override;
 };
 struct ConnectResponse final : Opaque {
-    ConnectResponse(std::int32_t t, SessionId s) : timeoutMs(t), session(s) {}
+    ConnectResponse(std::int32_t t, SessionId s, bool r = false) : timeoutMs(t), session(s), readOnly(r) {}
     const std::int32_t timeoutMs;   ///< 0 = the session has expired
     const SessionId session;
+    const bool readOnly;
     void addTo(StateDigest& d) const override;
 };
 struct ClientCallBody final : Opaque {
@@ -46,9 +46,10 @@ struct WatcherEventBody final : Opaque {
 
 // Between a learner and its leader, inside REQUEST, SYNC, REVALIDATE and PING (§3.1)
 struct ForwardedCall final : Opaque {
-    ForwardedCall(SessionId s, std::shared_ptr<const ClientCallBody> c) : session(s), call(std::move(c)) {}
+    ForwardedCall(SessionId s, std::shared_ptr<const ClientCallBody> c, std::shared_ptr<const AuthIds> i = {}) : session(s), call(std::move(c)), ids(std::move(i)) {}
     const SessionId session;
     const std::shared_ptr<const ClientCallBody> call;
+    const std::shared_ptr<const AuthIds> ids;   ///< of its connection; nullptr: none
     void addTo(StateDigest& d) const override;
 };
 struct Revalidation final : Opaque {

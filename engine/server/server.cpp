@@ -1,24 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The server's inputs, and how transactions reach its tree.
+// The server's inputs, and what it does with its replica's output.
 #include "engine/server/server.h"
 
 #include "engine/server/server_step.h"
+#include "engine/tree/access.h"
+
+#include <algorithm>
 
 namespace zab {
 
 Server::Server(const EnsembleConfig& config, ServerId self) : m_replica(config, self) {}
 
 void Server::start(const EnsembleConfig& config, SimTime now, Effects& out) {
-    m_nextSession = static_cast<std::int64_t>((static_cast<std::uint64_t>(now.us / 1000) << 24) >> 8) |
+    m_nextSession = static_cast<std::int64_t>((static_cast<std::uint64_t>(config.clockStartMs + now.us / 1000) << 24) >> 8) |
                     static_cast<std::int64_t>(static_cast<std::uint64_t>(m_replica.self().value) << 56);   // §6.1
-    Step step(*this, config, now, out);
-    m_replica.start(config, step, now, out);
+    Step(*this, config, now, out).toReplica([&](Replica& r) { r.start(config, now, out); });
 }
 
 void Server::receive(const EnsembleConfig& config, SimTime now, ActorId from, ConnectionId connection, const Message& m, Effects& out) {
     Step step(*this, config, now, out);
     if (from.isClient()) step.clientPacket(from.client(), connection, m);
-    else m_replica.receive(config, step, now, from.server(), connection, m, out);
+    else step.toReplica([&](Replica& r) { r.receive(config, now, from.server(), connection, m, out); });
     step.readOn();
 }
 
@@ -26,31 +28,31 @@ void Server::timer(const EnsembleConfig& config, SimTime now, TimerKind kind, Ef
     Step step(*this, config, now, out);
     if (kind == TimerKind::SessionTick) step.sessionTick();
     else if (kind == TimerKind::ContainerCheck) step.containerCheck();
-    else m_replica.timer(config, step, now, kind, out, votesDelivered);
+    else if (kind == TimerKind::ReadOnlyStart) step.startReadOnly();
+    else step.toReplica([&](Replica& r) { r.timer(config, now, kind, out, votesDelivered); });
     step.readOn();
 }
 
 void Server::fsyncDone(const EnsembleConfig& config, SimTime now, Effects& out) {
     Step step(*this, config, now, out);
-    m_replica.fsyncDone(config, step, now, out);
+    step.toReplica([&](Replica& r) { r.fsyncDone(config, now, out); });
     step.readOn();
 }
 
 void Server::snapshotDone(const EnsembleConfig& config, SimTime now, Zxid name, Effects& out) {
     Step step(*this, config, now, out);
-    m_replica.snapshotDone(config, step, name, out);
+    step.toReplica([&](Replica& r) { r.snapshotDone(config, name, out); });
     step.readOn();
 }
 
 void Server::fileWritten(const EnsembleConfig& config, SimTime now, Effects& out) {
     Step step(*this, config, now, out);
-    m_replica.fileWritten(config, step, now, out);
+    step.toReplica([&](Replica& r) { r.fileWritten(config, now, out); });
     step.readOn();
 }
 
 void Server::forceTimeout(const EnsembleConfig& config, SimTime now, Effects& out, bool votesDelivered) {
-    Step step(*this, config, now, out);
-    m_replica.forceTimeout(config, step, now, out, votesDelivered);
+    Step(*this, config, now, out).toReplica([&](Replica& r) { r.forceTimeout(config, now, out, votesDelivered); });
 }
 
 void Server::crash(std::size_t lost, bool torn, bool power) {
@@ -61,7 +63,7 @@ void Server::crash(std::size_t lost, bool torn, bool power) {
     m_connections.clear();
     m_bySession.clear();
     m_pending.clear();
-    m_inProcess = m_unread = 0;
+    m_inProcess = m_unread = m_firstLocalSession = 0;
     m_tracked.clear();
     m_touched.clear();
     m_containerCheck = kNever;
@@ -76,7 +78,17 @@ std::vector<std::pair<ClientId, ConnectionId>> Server::clientConnections() const
 
 std::vector<std::string> Server::authOf(ClientId client) const {
     const auto at = m_connections.find(client);
-    return at == m_connections.end() ? std::vector<std::string>() : at->second.auth;
+    std::vector<std::string> proved;
+    if (at == m_connections.end()) return proved;
+    for (const AuthId& id : *at->second.ids)
+        if (id.scheme != "ip") proved.push_back(id.id.empty() ? id.scheme : id.scheme + " " + userOf(id));
+    return proved;
+}
+
+std::vector<std::pair<SessionId, SimTime>> Server::expiries() const {
+    std::vector<std::pair<SessionId, SimTime>> all;
+    for (const auto& [session, tracked] : m_tracked) all.emplace_back(session, tracked.expires);
+    return all;
 }
 
 SessionId Server::sessionOf(ClientId client) const {
@@ -84,54 +96,87 @@ SessionId Server::sessionOf(ClientId client) const {
     return at == m_connections.end() ? SessionId() : at->second.session;
 }
 
-void Server::Step::replay(const TxnRef& txn) {
-    const auto& payload = static_cast<const TreePayload&>(*txn->payload);
-    m_s.m_tree.apply(txn->zxid, txn->session, txn->timeMs, payload.body);
-}
-
-void Server::Step::apply(const TxnRef& txn) {
-    m_applied = m_s.m_tree.apply(txn->zxid, txn->session, txn->timeMs, static_cast<const TreePayload&>(*txn->payload).body);
-    m_s.m_prep.applied(txn->zxid);
-}
-
-void Server::Step::tell(const TxnRef& txn) {
-    const TxnBody& body = static_cast<const TreePayload&>(*txn->payload).body;
-    fireWatches(m_applied.changes);   // before any reply that could show the new state (§7.2)
-    if (body.type == OpCode::CreateSession) {
-        if (leading()) {
-            Tracked& t = m_s.m_tracked[txn->session];
-            t.timeoutMs = body.timeoutMs;
-            if (t.expires.us == 0) t.expires = bucket(body.timeoutMs);
-        }
-        if (Connection* c = askedBy(takeFinished(txn->session, txn->xid))) sessionConfirmed(*c, true);
-        return release(txn->session);
+void Server::Step::takeOutput(std::size_t from) {
+    std::vector<Effect>& list = m_out.list();
+    const auto first = std::find_if(list.begin() + static_cast<std::ptrdiff_t>(from), list.end(), [](const Effect& e) { return std::holds_alternative<Output>(e); });
+    std::vector<Effect> rest(std::make_move_iterator(first), std::make_move_iterator(list.end()));
+    list.erase(first, list.end());
+    for (Effect& effect : rest) {
+        if (const auto* output = std::get_if<Output>(&effect)) std::visit([this](const auto& o) { take(o); }, *output);
+        else list.push_back(std::move(effect));
     }
-    if (body.type == OpCode::Error && body.error == ErrorCode::SessionMoved) {
+    m_applied = m_s.m_replica.lastProcessed();
+}
+
+void Server::Step::take(const output::Apply& o) {
+    const Txn& txn = *o.txn;
+    TreeChanges changes;
+    Reply reply = applyTo(m_s.m_tree, {txn.zxid, txn.session, txn.timeMs}, bodyOf(txn), changes);
+    m_applied = o.lastProcessed;
+    const std::uint64_t state = o.serving ? m_s.m_tree.digest() + m_s.m_tree.sessionsDigest() : 0;
+    m_out.note(o.serving ? EventKind::TxnApplied : EventKind::TxnReplayed,
+               {txn.zxid.value, static_cast<std::int64_t>(txn.digest), static_cast<std::int64_t>(o.history), o.serving, static_cast<std::int64_t>(state)});
+    if (!o.serving) return;
+    m_s.m_prep.applied(txn.zxid);
+    tell(txn, std::move(reply), changes);
+}
+
+void Server::Step::tell(const Txn& txn, Reply reply, const TreeChanges& changes) {
+    const TxnBody& body = bodyOf(txn);
+    fireWatches(changes);   // before any reply that could show the new state (§7.2)
+    if (body.op() == OpCode::CreateSession) {
+        if (leading()) {
+            Tracked& t = m_s.m_tracked[txn.session];
+            t.timeoutMs = *m_s.m_tree.sessionTimeout(txn.session);
+            if (t.expires.us == 0) t.expires = bucket(t.timeoutMs);
+        }
+        if (Connection* c = askedBy(takeFinished(txn.session, txn.xid))) sessionConfirmed(*c, true);
+        return release(txn.session);
+    }
+    if (reply.error == ErrorCode::SessionMoved) {
         // Only the connection whose own request this was; the one that the session moved to is the rightful one (§6.10).
-        if (const Connection* c = askedBy(takeFinished(txn->session, txn->xid))) {
-            m_out.decided(RuleId::SessionMoved, {txn->session.value}, c->client);
+        if (const Connection* c = askedBy(takeFinished(txn.session, txn.xid))) {
+            m_out.decided(RuleId::SessionMoved, {txn.session.value}, c->client);
             close(c->client, true);
         }
-        return release(txn->session);
+        return release(txn.session);
     }
-    if (body.type == OpCode::CreateContainer) planContainerCheck();
-    m_applied.reply.zxid = m_s.m_replica.lastProcessed();
-    completed(txn->session, txn->xid, std::move(m_applied.reply));
-    if (body.type == OpCode::CloseSession) closed(txn->session);
+    planContainerCheck();
+    reply.zxid = m_applied;
+    completed(txn.session, txn.xid, std::move(reply));
+    if (body.op() == OpCode::CloseSession) closed(txn.session);
 }
 
-SnapshotRef Server::Step::snapshot(Zxid content, std::uint64_t history) const {
-    return std::make_shared<TreeSnapshot>(m_s.m_tree, content, history);
+void Server::Step::take(const output::Picture& o) { o.snapshot->content = std::make_shared<TreeContent>(m_s.m_tree); }
+
+void Server::Step::take(const output::Restore& o) { m_s.m_tree = o.snapshot ? treeOf(*o.snapshot) : DataTree(); }
+
+// QuorumPeer.initConfigInZKDatabase: each server writes its own list there, with no transaction.
+void Server::Step::showMembers() {
+    TreeChanges nobodyWatches;
+    const Membership list = m_s.m_replica.disk().activeList ? *m_s.m_replica.disk().activeList : Membership::of(m_config);
+    const std::string text = list.text();
+    if (!m_config.standalone() && m_s.m_tree.find(kConfigPath)->data != text) m_s.m_tree.setData({list.version}, kConfigPath, text, false, -1, nobodyWatches);
 }
 
-void Server::Step::restore(const SnapshotRef& snapshot) {
-    m_s.m_tree = snapshot ? static_cast<const TreeSnapshot&>(*snapshot).tree : DataTree();
+// QuorumPeer.run: beside the election a ReadOnlyZooKeeperServer starts after a while, and ends with it.
+void Server::Step::take(const output::Looks& o) {
+    if (!m_config.readOnlyMode) return;
+    m_out.timer(TimerKind::ReadOnlyStart, o.begins ? m_now + std::max(sec(2), m_config.tickTime) : kNever);
+    if (std::exchange(m_s.m_firstLocalSession, 0) != 0) take(output::StopServing{});
 }
 
-void Server::Step::startServing(ServerState role) {
+void Server::Step::startReadOnly() {
+    m_s.m_firstLocalSession = m_s.m_nextSession;
+    showMembers();
+    m_out.decided(RuleId::ReadOnlyServes, {m_applied.value});
+}
+
+void Server::Step::take(const output::StartServing& o) {
     m_s.m_prep.clear();
+    showMembers();
     const auto sessionTick = [&] { m_out.timer(TimerKind::SessionTick, SimTime{(m_now.us / m_config.tickTime.us + 1) * m_config.tickTime.us}); };
-    if (role != ServerState::Leading) {
+    if (o.role != ServerState::Leading) {
         if (!m_config.variants.holds(Seal::LeaderExpires)) sessionTick();
         return;
     }
@@ -143,7 +188,7 @@ void Server::Step::startServing(ServerState role) {
     planContainerCheck();
 }
 
-void Server::Step::stopServing() {
+void Server::Step::take(const output::StopServing&) {
     m_s.m_pending.clear();
     m_s.m_inProcess = 0;
     for (const auto& [client, connection] : m_s.clientConnections()) close(client, true);
@@ -154,57 +199,53 @@ void Server::Step::stopServing() {
     m_s.m_emptyContainers.clear();
 }
 
-void Server::Step::carried(ServerId from, const Forwarded& packet) {
+void Server::Step::take(const output::Carried& o) {
+    const auto& [from, packet] = o;
     switch (packet.type) {
     case MessageType::Request: {
         const auto& f = static_cast<const ForwardedCall&>(*packet.body);
         const Request& request = f.call->request;
-        m_out.noteText(EventKind::RequestReceived, request.path, {f.session.value, f.call->xid, static_cast<std::int64_t>(request.op)}, from);
-        if (request.op == OpCode::Sync) m_s.m_replica.answerSync(from, Forwarded{MessageType::Sync, packet.body}, m_out);
-        else propose({f.session, 0, f.call}, from);
+        m_out.noteText(EventKind::RequestReceived, request.path(), {f.session.value, f.call->xid, static_cast<std::int64_t>(request.op())}, from);
+        if (request.op() == OpCode::Sync) m_s.m_replica.answerSync(from, Forwarded{MessageType::Sync, packet.body}, m_out);
+        else propose({f.session, 0, f.call}, from, f.ids);
         break;
     }
     case MessageType::Sync: {
         const auto& f = static_cast<const ForwardedCall&>(*packet.body);
-        Reply r;
-        r.path = f.call->request.path;
-        r.zxid = m_s.m_replica.lastProcessed();
-        completed(f.session, f.call->xid, std::move(r));
+        completed(f.session, f.call->xid, std::nullopt);
         break;
     }
     case MessageType::Ping:
         for (const auto& [session, timeoutMs] : static_cast<const TouchedSessions&>(*packet.body).sessions) touch(session, timeoutMs);
         break;
-    case MessageType::Revalidate: {
-        const auto& r = static_cast<const Revalidation&>(*packet.body);
-        if (std::holds_alternative<Leading>(m_s.m_replica.role())) {
-            const auto tracked = m_s.m_tracked.find(r.session);
-            const bool known = tracked != m_s.m_tracked.end();
-            const bool valid = known ? !tracked->second.closing : !leading() && m_s.m_tree.sessionTimeout(r.session).has_value();   // its server has ended, its tracker answers
-            if (known && valid) {
-                tracked->second.owner = from;
-                touch(r.session, r.timeoutMs);
-            }
-            m_s.m_replica.sendToLearner(
-                from, Forwarded{MessageType::Revalidate, std::make_shared<Revalidation>(r.session, r.timeoutMs, valid)}, m_out);
-        } else if (Connection* c = bySession(r.session); c && !c->ready) {
-            sessionConfirmed(*c, r.valid);
-        } else {
-            m_out.ignored(RuleId::RevalidationClientGone, {r.session.value}, from);
-        }
-        break;
-    }
+    case MessageType::Revalidate: revalidate(from, static_cast<const Revalidation&>(*packet.body)); break;
     default: break;   // nothing else is carried
     }
 }
 
-OpaqueRef Server::Step::touchedSessions() {
+void Server::Step::revalidate(ServerId from, const Revalidation& r) {
+    if (std::holds_alternative<Leading>(m_s.m_replica.role())) {
+        const auto tracked = m_s.m_tracked.find(r.session);
+        const bool known = tracked != m_s.m_tracked.end();
+        const bool valid = known ? !tracked->second.closing : !leading() && m_s.m_tree.sessionTimeout(r.session).has_value();   // its server has ended, its tracker answers
+        if (known && valid) {
+            tracked->second.owner = from;
+            touch(r.session, r.timeoutMs);
+        }
+        m_s.m_replica.sendToLearner(from, Forwarded{MessageType::Revalidate, std::make_shared<Revalidation>(r.session, r.timeoutMs, valid)}, m_out);
+    } else if (Connection* c = bySession(r.session); c && !c->ready) {
+        sessionConfirmed(*c, r.valid);
+    } else {
+        m_out.ignored(RuleId::RevalidationClientGone, {r.session.value}, from);
+    }
+}
+
+void Server::Step::take(const output::Pinged& o) {
     closeSilent();
-    if (m_s.m_touched.empty()) return nullptr;
-    auto body = std::make_shared<TouchedSessions>(
-        std::vector<std::pair<SessionId, std::int32_t>>(m_s.m_touched.begin(), m_s.m_touched.end()));
+    OpaqueRef touched;
+    if (!m_s.m_touched.empty()) touched = std::make_shared<TouchedSessions>(std::vector<std::pair<SessionId, std::int32_t>>(m_s.m_touched.begin(), m_s.m_touched.end()));
     m_s.m_touched.clear();
-    return body;
+    m_out.send(o.leader, o.connection, Ping{o.zxid, std::move(touched)});
 }
 
 }  // namespace zab

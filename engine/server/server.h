@@ -36,7 +36,13 @@ public:
     const DataTree& tree() const { return m_tree; }
     const WatchTable& watches() const { return m_watches; }
     int connectionCount() const { return static_cast<int>(m_connections.size()); }
-    /// The ids that a client's connection has proved, in order.
+    /// It has no quorum, and answers the reads of clients that can do with that (§8.5).
+    bool isReadOnly() const { return m_firstLocalSession != 0; }
+    bool serves() const { return m_replica.serving() || isReadOnly(); }
+    std::int64_t inProcess() const { return m_inProcess; }   ///< requests of its own clients that wait for a commit, or behind one that does
+    const Prep& outstandingChanges() const { return m_prep; }
+    std::vector<std::pair<SessionId, SimTime>> expiries() const;   ///< of the leader's tracker, by its clock
+    /// The ids that a client's connection has proved, in order: "digest anna".
     std::vector<std::string> authOf(ClientId client) const;
     SessionId sessionOf(ClientId client) const;   ///< 0: it has no connection here
     /// Open client connections: (client, connection).
@@ -54,7 +60,7 @@ private:
         SessionId session;
         std::int32_t timeoutMs = 0;
         bool ready = false;   ///< the session is confirmed
-        std::vector<std::string> auth;   ///< ids that it has proved: "digest user"; they end with the connection
+        std::shared_ptr<const AuthIds> ids;   ///< its address, then those that it has proved; they end with the connection
         SimTime used;                    ///< when a packet came or went last
         int outstanding = 0;             ///< requests that are not answered yet, pings apart
         bool paused = false;             ///< too much is in process: what comes stays in the socket
@@ -66,7 +72,7 @@ private:
         ServerId owner;
         bool closing = false;
     };
-    class Step;               // one input being handled; the StateMachine that the replica sees
+    class Step;               // one input being handled
     friend class Step;
 
     Replica m_replica;
@@ -83,6 +89,7 @@ private:
     std::map<SessionId, Tracked> m_tracked;
     std::map<SessionId, std::int32_t> m_touched;
     std::int64_t m_nextSession = 0;
+    std::int64_t m_firstLocalSession = 0;   ///< while it is read-only: from this id on no other server knows its sessions
     SimTime m_leadsSince;                   ///< the ContainerManager's timer began then
     SimTime m_containerCheck = kNever;      ///< when it fires next
     std::deque<std::pair<std::string, std::int32_t>> m_emptyContainers;   ///< still to be deleted: path, cversion

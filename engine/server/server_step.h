@@ -6,37 +6,56 @@
 
 namespace zab {
 
-class Server::Step final : public StateMachine {
+class Server::Step {
 public:
-    Step(Server& server, const EnsembleConfig& config, SimTime now, Effects& out) : m_s(server), m_config(config), m_now(now), m_out(out) {}
+    Step(Server& server, const EnsembleConfig& config, SimTime now, Effects& out)
+        : m_s(server), m_config(config), m_now(now), m_out(out), m_applied(server.m_replica.lastProcessed()) {}
 
-    // What the replica asks for
-    void apply(const TxnRef& txn) override;
-    void tell(const TxnRef& txn) override;
-    void replay(const TxnRef& txn) override;
-    SnapshotRef snapshot(Zxid content, std::uint64_t history) const override;
-    void restore(const SnapshotRef& snapshot) override;
-    void startServing(ServerState role) override;
-    void stopServing() override;
-    void carried(ServerId from, const Forwarded& packet) override;
-    OpaqueRef touchedSessions() override;
-    std::uint64_t digest() const override { return m_s.m_tree.digest() + m_s.m_tree.sessionsDigest(); }
+    /// Lets `input` call the replica, and then takes in its output, each at its place among the effects.
+    template <class Input>
+    void toReplica(Input input) {
+        const std::size_t from = m_out.list().size();
+        input(m_s.m_replica);
+        takeOutput(from);
+    }
 
     // Clients
     void clientPacket(ClientId client, ConnectionId connection, const Message& m);
     void sessionTick();
     void containerCheck();
+    void startReadOnly();
     void readOn();   ///< the end of every input: what waited in a socket that is read again
 
 private:
+    class Asker;   // a connection, as the records of engine/ops see it
+
+    // The replica's output (server.cpp)
+    void takeOutput(std::size_t from);
+    void take(const output::Apply& o);
+    void take(const output::Restore& o);
+    void take(const output::Picture& o);
+    void take(const output::StartServing& o);
+    void take(const output::StopServing& o);
+    void take(const output::Looks& o);
+    void take(const output::Carried& o);
+    void take(const output::Pinged& o);
+    void tell(const Txn& txn, Reply reply, const TreeChanges& changes);   ///< who waits for it, and who watches
+    void revalidate(ServerId from, const Revalidation& r);
+    void showMembers();
+
     void planContainerCheck();
     void findEmptyContainers();
     void deleteNextContainer();
     void connect(ClientId client, ConnectionId connection, const ConnectRequest& request);
     void newSession(Connection& c);
-    void reopen(Connection& c);
+    void reopen(Connection& c, const std::string& password);
     bool hasMoved(SessionId session) const;
+    void close(ClientId client, bool tell);
+    void closeSilent();
+    void endHere(SessionId session);
+    void closed(SessionId session);
     void sessionConfirmed(Connection& c, bool valid);
+    void refuseSession(Connection& c);
     bool touch(SessionId session, std::int32_t timeoutMs);   ///< false: the session is gone, or being closed
 
     // The request pipeline (pipeline.cpp)
@@ -45,12 +64,12 @@ private:
     void process(Connection& c, std::shared_ptr<const ClientCallBody> body);
     void submit(Connection& c, std::shared_ptr<const ClientCallBody> body);
     /// At the leader: check, make the transaction, propose. `owner` is the server that holds the session's connection.
-    void propose(Waiting request, ServerId owner);
+    void propose(Waiting request, ServerId owner, const std::shared_ptr<const AuthIds>& ids);
     void proposeOwn(SessionId session, Request request, ServerId owner);   ///< nobody is answered
     void enter(Waiting request);
     Waiting leave(std::map<SessionId, std::deque<Waiting>>::iterator queue);
     Waiting takeFinished(SessionId session, std::int32_t xid);             ///< without a call: it came in elsewhere
-    void completed(SessionId session, std::int32_t xid, Reply r);
+    void completed(SessionId session, std::int32_t xid, std::optional<Reply> r);   ///< without a reply: a sync
     void release(SessionId session);
     Connection* askedBy(const Waiting& request);
     bool needsCommit(OpCode op) const { return isForwarded(op) && !(op == OpCode::Sync && leading()); }
@@ -59,21 +78,15 @@ private:
     void pauseIfTooMuch(Connection& c);
     void answered(Connection& c);
 
+    // The end of the pipeline (answers.cpp)
     void answerRead(Connection& c, const ClientCallBody& body);
-    void setWatches(Connection& c, const ClientCallBody& body);
-    Reply addWatch(Connection& c, const Request& q);
-    Reply removeWatches(Connection& c, const Request& q);
-    Reply checkWatches(Connection& c, const Request& q);
-    void leaveWatch(Connection& c, const Request& q);
-    WatchModes watchModes() const { return m_config.variants.has(Defect::Zk4466) ? WatchModes::NewestOnly : WatchModes::Together; }
-    void authenticate(Connection& c, const ClientCallBody& body);
+    void answerAtOnce(Connection& c, const ClientCallBody& body);
+    void refuseWrite(Connection& c, const ClientCallBody& body);   ///< while it is read-only
+    Reply answerOf(Connection& c, const Request& request);
     void fire(Connection& c, WatchEventType type, const std::string& path, RuleId rule);
     void reply(Connection& c, const ClientCallBody& body, Reply r);
-    void close(ClientId client, bool tell);
-    void closeSilent();
-    void endHere(SessionId session);
-    void closed(SessionId session);
-    void fireWatches(const std::vector<TreeChange>& changes);
+    void fireWatches(const TreeChanges& changes);
+
     Connection* bySession(SessionId session);
     SimTime bucket(std::int32_t timeoutMs) const;
     bool leading() const {
@@ -81,12 +94,13 @@ private:
         return l && !l->closing;
     }
     ServerId self() const { return m_s.m_replica.self(); }
+    std::int64_t clockMs() const { return m_config.clockStartMs + m_now.us / 1000; }
 
     Server& m_s;
     const EnsembleConfig& m_config;
     SimTime m_now;
     Effects& m_out;
-    ApplyResult m_applied;   ///< between apply() and tell()
+    Zxid m_applied;   ///< the newest in the tree: the replica may be further, with output that is still to be taken
 };
 
 }  // namespace zab

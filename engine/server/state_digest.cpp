@@ -10,20 +10,14 @@ void addPaths(StateDigest& d, const std::vector<std::string>& paths) {
     for (const std::string& path : paths) d.add(std::string_view(path));
 }
 
-void addRequest(StateDigest& d, const Request& r) {
-    const auto& [op, path, data, mode, version, after, watch, timeoutMs, watchMode, watcherType, scheme, watches] = r;
-    d.add(op, std::string_view(path), std::string_view(data), mode, version, after, watch, timeoutMs, watchMode, watcherType, std::string_view(scheme));
-    d.add(watches != nullptr);
-    if (!watches) return;
-    const auto& [relative, dataPaths, exist, child, persistent, recursive] = *watches;
-    d.add(relative);
-    for (const auto* paths : {&dataPaths, &exist, &child, &persistent, &recursive}) addPaths(d, *paths);
-}
+void addIds(StateDigest& d, const std::shared_ptr<const AuthIds>& ids) { d.add(std::string_view(ids ? juteOf(*ids) : std::string())); }
 
 void addReply(StateDigest& d, const Reply& r) {
-    const auto& [error, zxid, path, data, children, stat] = r;
-    d.add(error, zxid, std::string_view(path), std::string_view(data));
+    const auto& [error, op, zxid, path, data, isNull, number, children, stat, acl, ids, parts] = r;
+    d.add(error, op, zxid, std::string_view(path), std::string_view(data), isNull, number, parts.size());
     addPaths(d, children);
+    if (!acl.isOpen() || !ids.empty()) d.add(std::string_view(juteOf(acl, ids)));
+    for (const Reply& part : parts) addReply(d, part);
     const auto& [czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner, length, count] = stat;
     d.add(czxid, mzxid, pzxid, version, cversion, aversion, owner, length, count);
     (void)ctime, (void)mtime;   // time
@@ -31,18 +25,18 @@ void addReply(StateDigest& d, const Reply& r) {
 
 }  // namespace
 
-void ConnectRequest::addTo(StateDigest& d) const { d.add(lastZxidSeen, timeoutMs, session); }
-void ConnectResponse::addTo(StateDigest& d) const { d.add(timeoutMs, session); }
-void ClientCallBody::addTo(StateDigest& d) const {
-    d.add(xid);
-    addRequest(d, request);
-}
+void ConnectRequest::addTo(StateDigest& d) const { d.add(lastZxidSeen, timeoutMs, session, std::string_view(password), readOnly, std::string_view(address)); }
+void ConnectResponse::addTo(StateDigest& d) const { d.add(timeoutMs, session, readOnly); }
+void ClientCallBody::addTo(StateDigest& d) const { d.add(xid, request.op(), std::string_view(juteOf(request))); }
 void ClientReplyBody::addTo(StateDigest& d) const {
     d.add(xid, op);
     addReply(d, reply);
 }
 void WatcherEventBody::addTo(StateDigest& d) const { d.add(type, std::string_view(path)); }
-void ForwardedCall::addTo(StateDigest& d) const { d.add(session, *call); }
+void ForwardedCall::addTo(StateDigest& d) const {
+    d.add(session, *call);
+    addIds(d, ids);
+}
 void Revalidation::addTo(StateDigest& d) const { d.add(session, timeoutMs, valid); }
 void TouchedSessions::addTo(StateDigest& d) const {
     d.add(sessions.size());
@@ -50,12 +44,12 @@ void TouchedSessions::addTo(StateDigest& d) const {
 }
 
 void Server::addTo(StateDigest& d) const {
-    const auto& [zab, znodes, prep, watchTable, connections, bySession, pending, inProcess, unread, tracked, touched, nextSession, leadsSince, containerCheck, emptyContainers] = *this;
+    const auto& [zab, znodes, prep, watchTable, connections, bySession, pending, inProcess, unread, tracked, touched, nextSession, firstLocalSession, leadsSince, containerCheck, emptyContainers] = *this;
     d.add(zab, znodes, prep, watchTable, connections.size());
     for (const auto& [client, c] : connections) {
-        const auto& [owner, id, session, timeoutMs, ready, auth, used, outstanding, paused, arrived] = c;
+        const auto& [owner, id, session, timeoutMs, ready, ids, used, outstanding, paused, arrived] = c;
         d.add(client, owner, id, session, timeoutMs, ready, outstanding, paused, arrived.size());
-        addPaths(d, auth);
+        addIds(d, ids);
         (void)used;   // time
         for (const Message& m : arrived) addMessage(d, m);
     }
@@ -75,7 +69,7 @@ void Server::addTo(StateDigest& d) const {
     }
     d.add(touched.size());
     for (const auto& [session, timeout] : touched) d.add(session, timeout);
-    d.add(emptyContainers.size());
+    d.add(firstLocalSession != 0, emptyContainers.size());
     for (const auto& [path, cversion] : emptyContainers) d.add(std::string_view(path), cversion);
     (void)leadsSince, (void)containerCheck;   // time
     (void)nextSession;                        // begins with the clock (§6.1), and only ever names somebody new

@@ -34,6 +34,7 @@ std::uint64_t fingerprint(const Event& e, std::uint64_t text) {
 Trace::Trace(bool keep) : m_keep(keep), m_most(keep ? std::numeric_limits<std::size_t>::max() / 2 : kRecent) {}
 
 EventId Trace::append(Event e) {
+    if (m_isMute) return kNoEvent;
     const EventId id = m_size++;
     m_digest.add(fingerprint(e, e.text < 0 ? 0 : m_texts[static_cast<std::size_t>(e.text)].digest));
     e.id = id;
@@ -48,6 +49,7 @@ EventId Trace::append(Event e) {
 }
 
 std::int32_t Trace::addText(std::string_view text) {
+    if (m_isMute) return -1;
     if (m_lastText >= 0 && this->text(m_lastText) == text) return m_lastText;   // several events tell of the same
     Digest d;
     d.add(text);

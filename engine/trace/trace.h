@@ -38,6 +38,8 @@ public:
     std::uint64_t digest() const { return m_digest.value(); }
     Digest digestState() const { return m_digest; }
 
+    /// From now on nothing is appended, and texts have no index.
+    void mute() { m_isMute = true; }
     /// From now on at least the newest `events` are kept, and not many more.
     void keepNewest(EventId events) { m_most = static_cast<std::size_t>(events); }
     /// To where there are `size` events; `digest` is the digest there (kept in checkpoints). What stands behind comes again, or goes with forgetUndone().
@@ -67,7 +69,7 @@ private:
         std::string text;
         std::uint64_t digest = 0;   ///< the trace's digest must not depend on the order of texts
     };
-    bool m_keep;
+    bool m_keep, m_isMute = false;
     std::size_t m_most;
     EventId m_size = 0;
     Digest m_digest;

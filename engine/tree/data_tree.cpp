@@ -1,23 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/tree/data_tree.h"
 
+#include "engine/wire/checksums.h"
+
 #include <algorithm>
 
 namespace zab {
 
 namespace {
-
-constexpr std::int64_t kStatPersisted = 4 * 8 + 3 * 4 + 2 * 8;
-constexpr std::int64_t kNodeFrame = 4 + 4 + 8 + kStatPersisted;  // lengths of path and data, ACL key, stat
-// What a snapshot file has around its znodes: header, two counts, the one ACL (world:anyone, for /zookeeper/config), the end
-// marker, the seal, and the digest with its own seal.
-constexpr std::int64_t kSnapshotFrame = 16 + (4 + 4) + (8 + 4 + 4 + (4 + 5) + (4 + 6)) + 5 + (8 + 5) + (8 + 4 + 8 + 8 + 5);
-constexpr std::int64_t kSessionBytes = 8 + 4;
-
-std::int64_t snapshotBytes(std::string_view path, std::string_view data) {
-    const std::size_t stored = path == "/" ? 0 : path.size();  // the root is written as ""
-    return kNodeFrame + static_cast<std::int64_t>(stored + data.size());
-}
 
 /// Versions are Java ints: they wrap.
 std::int32_t wrap(std::uint32_t v) { return static_cast<std::int32_t>(v); }
@@ -28,170 +18,162 @@ std::uint64_t sessionHash(SessionId session, std::int32_t timeoutMs) { return mi
 
 }  // namespace
 
+void ZnodeHead::noteContent(std::string_view path, std::string_view data) {
+    contentCrc = crc32Of(data, crc32Of(path == "/" ? std::string_view() : path));
+    dataLength = static_cast<std::int32_t>(data.size());
+}
+
+std::uint32_t ZnodeHead::digest(std::string_view path) const {
+    if (path.starts_with("/zookeeper/")) return 0;
+    char bytes[60], *at = bytes;
+    const auto put = [&at](auto number) {
+        for (std::size_t i = sizeof number; i-- > 0;) *at++ = static_cast<char>(asBits(number) >> (8 * i));
+    };
+    for (const std::int64_t number : {czxid.value, mzxid.value, pzxid.value, ctime, mtime}) put(number);
+    for (const std::int32_t number : {version, cversion, aversion}) put(number);
+    put(ephemeralOwner.value);
+    return crc32Of({bytes, sizeof bytes}, contentCrc);
+}
+
+ZnodeHead newZnode(const Stamp& stamp, SessionId owner, Acl acl) {
+    ZnodeHead node;
+    node.czxid = node.mzxid = node.pzxid = stamp.zxid;
+    node.ctime = node.mtime = stamp.timeMs;
+    node.ephemeralOwner = owner;
+    node.acl = std::move(acl);
+    return node;
+}
+
 DataTree::DataTree() {
-    addSystemNode("/", 0);
-    addSystemNode("/zookeeper", 0);
-    addSystemNode("/zookeeper/quota", 0);
-    addSystemNode("/zookeeper/config", -1);
+    for (const std::string_view path : {"/", "/zookeeper", "/zookeeper/quota"}) addNode(PathRef(path), {});
+    static const Acl readOnly({{AclEntry::kRead, {"world", "anyone"}}});
+    Znode config;
+    config.acl = readOnly;
+    config.aversion = -1;
+    addNode(PathRef(kConfigPath), std::move(config));
     m_nodes.edit(PathRef("/"))->numChildren = 1;
     m_nodes.edit(PathRef("/zookeeper"))->numChildren = 2;
 }
 
-void DataTree::addSystemNode(std::string_view path, std::int32_t aversion) {
-    const PathRef ref(path);
-    Entry& node = *m_nodes.tryEmplace(ref).first;
-    node.aversion = aversion;
-    node.dataHash = hashBytes({});
-    rehash(node, ref.rank);
-    m_nodeBytes += snapshotBytes(path, {});
+void DataTree::rehash(Entry& node, std::string_view path) {
+    m_digest -= node.share;
+    node.share = node.digest(path);
+    m_digest += node.share;
 }
 
-void DataTree::rehash(Entry& node, std::uint64_t rank) {
-    std::uint64_t h = mixHash(rank, node.dataHash);
-    h = mixHash(h, asBits(node.czxid.value));
-    h = mixHash(h, asBits(node.mzxid.value));
-    h = mixHash(h, asBits(node.pzxid.value));
-    h = mixHash(h, asBits(node.ctime));
-    h = mixHash(h, asBits(node.mtime));
-    h = mixHash(h, asBits(node.version) << 32 | static_cast<std::uint32_t>(node.cversion));
-    h = mixHash(h, asBits(node.aversion));
-    h = mixHash(h, asBits(node.ephemeralOwner.value));
-    m_digest += h - node.hash;
-    node.hash = h;
+void DataTree::setContent(Entry& node, std::string_view path, std::string_view data) {
+    m_contentBytes += std::ssize(data) - std::ssize(node.data);
+    node.data = data;
+    node.noteContent(path, data);
+    rehash(node, path);
 }
 
-ApplyResult DataTree::apply(Zxid zxid, SessionId session, std::int64_t timeMs, const TxnBody& body) {
-    ApplyResult out;
-    out.reply.error = applyTo(zxid, session, timeMs, body, &out);
-    return out;
+void DataTree::addNode(const PathRef& ref, Znode node) {
+    if (node.isEphemeral()) m_ephemerals.tryEmplace(EphemeralKey{node.ephemeralOwner, std::string(ref.path)});
+    else if (node.ephemeralOwner) m_containers.tryEmplace(ref);
+    m_quotas += isQuotaNode(ref.path, kLimits);
+    m_contentBytes += std::ssize(ref.path) + std::ssize(node.data);
+    node.noteContent(ref.path, node.data);
+    Entry& entry = *m_nodes.tryEmplace(ref).first;
+    static_cast<Znode&>(entry) = std::move(node);
+    rehash(entry, ref.path);
 }
 
-ErrorCode DataTree::applyQuietly(Zxid zxid, SessionId session, std::int64_t timeMs, const TxnBody& body) {
-    return applyTo(zxid, session, timeMs, body, nullptr);
+void DataTree::removeNode(const PathRef& ref) {
+    const Entry* node = m_nodes.find(ref);
+    m_digest -= node->share;
+    m_quotas -= isQuotaNode(ref.path, kLimits);
+    m_contentBytes -= std::ssize(ref.path) + node->dataLength;
+    if (node->isEphemeral()) m_ephemerals.erase(EphemeralKey{node->ephemeralOwner, std::string(ref.path)});
+    else if (node->ephemeralOwner) m_containers.erase(ref);
+    m_nodes.erase(ref);
 }
 
-ErrorCode DataTree::applyTo(Zxid zxid, SessionId session, std::int64_t timeMs, const TxnBody& body, ApplyResult* out) {
-    switch (body.type) {
-        case OpCode::Create:
-        case OpCode::CreateContainer:
-            return create(zxid, session, timeMs, body, out);
-        case OpCode::Delete:
-        case OpCode::DeleteContainer:
-            return deleteNode(zxid, body.path, out);
-        case OpCode::SetData:
-            return setData(zxid, timeMs, body, out);
-        case OpCode::CreateSession:
-            forgetSession(session);
-            m_sessions.insertOrAssign(session.value, body.timeoutMs);
-            m_sessionsDigest += sessionHash(session, body.timeoutMs);
-            return ErrorCode::Ok;
-        case OpCode::CloseSession:
-            return closeSession(zxid, session, body, out);
-        case OpCode::Error:
-            return body.error;
-        default:
-            return ErrorCode::Unimplemented;
-    }
-}
-
-ErrorCode DataTree::create(Zxid zxid, SessionId session, std::int64_t timeMs, const TxnBody& body, ApplyResult* out) {
-    const PathRef parentRef(parentPath(body.path));
+ErrorCode DataTree::create(const std::string& path, Znode node, std::int32_t parentCVersion, TreeChanges& changes) {
+    const PathRef parentRef(parentPath(path)), ref(path);
     Entry* parent = m_nodes.edit(parentRef);
     if (!parent) return ErrorCode::NoNode;
-    const PathRef ref(body.path);
-    const auto [node, fresh] = m_nodes.tryEmplace(ref);
+    if (parentCVersion == -1) parentCVersion = nextVersion(parent->cversion);
     // Also when the znode is there already: a fuzzy snapshot may hold the child of a later life beside an older parent.
-    if (body.parentCVersion > parent->cversion) {
-        parent->cversion = body.parentCVersion;
-        parent->pzxid = zxid;
-        rehash(*parent, parentRef.rank);
+    if (parentCVersion > parent->cversion) {
+        parent->cversion = parentCVersion;
+        parent->pzxid = node.czxid;
+        rehash(*parent, parentRef.path);
     }
-    if (!fresh) return ErrorCode::NodeExists;
+    if (m_nodes.contains(ref)) return ErrorCode::NodeExists;
     ++parent->numChildren;
-    node->data = body.data;
-    node->dataHash = hashBytes(body.data);
-    node->czxid = node->mzxid = node->pzxid = zxid;
-    node->ctime = node->mtime = timeMs;
-    if (body.ephemeral && session) {
-        node->ephemeralOwner = session;
-        m_ephemerals.tryEmplace(EphemeralKey{session, body.path});
-    }
-    if (body.type == OpCode::CreateContainer) {
-        node->ephemeralOwner = kContainerOwner;
-        m_containers.tryEmplace(ref);
-    }
-    rehash(*node, ref.rank);
-    m_nodeBytes += snapshotBytes(body.path, body.data);
-    if (!out) return ErrorCode::Ok;
-    out->reply.path = body.path;
-    if (body.type == OpCode::CreateContainer) out->reply.stat = stat(*node);   // answered as create2 is
-    out->changes.reserve(2);
-    out->changes.push_back({body.path, WatchEventType::NodeCreated});
-    out->changes.push_back({std::string(parentRef.path), WatchEventType::NodeChildrenChanged});
+    changes.push_back({path, WatchEventType::NodeCreated, node.acl});
+    changes.push_back({std::string(parentRef.path), WatchEventType::NodeChildrenChanged, parent->acl});
+    const auto bytes = std::ssize(node.data);
+    addNode(ref, std::move(node));
+    if (isQuotaNode(path, kStats)) recountQuota(path);
+    countInQuota(path, 1, bytes);
     return ErrorCode::Ok;
 }
 
-ErrorCode DataTree::setData(Zxid zxid, std::int64_t timeMs, const TxnBody& body, ApplyResult* out) {
-    const PathRef ref(body.path);
-    Entry* node = m_nodes.edit(ref);
+ErrorCode DataTree::setData(const Stamp& stamp, std::string_view path, std::string_view data, bool isNull, std::int32_t version, TreeChanges& changes) {
+    Entry* node = m_nodes.edit(PathRef(path));
     if (!node) return ErrorCode::NoNode;
-    m_nodeBytes += static_cast<std::int64_t>(body.data.size()) - static_cast<std::int64_t>(node->data.size());
-    node->data = body.data;
-    node->dataHash = hashBytes(body.data);
-    node->mtime = timeMs;
-    node->mzxid = zxid;
-    node->version = body.version;
-    rehash(*node, ref.rank);
-    if (!out) return ErrorCode::Ok;
-    out->reply.stat = stat(*node);
-    out->changes.push_back({body.path, WatchEventType::NodeDataChanged});
+    const std::int64_t grown = std::ssize(data) - node->dataLength;
+    node->mtime = stamp.timeMs;
+    node->mzxid = stamp.zxid;
+    node->version = version;
+    node->isNull = isNull;
+    setContent(*node, path, data);
+    changes.push_back({std::string(path), WatchEventType::NodeDataChanged, node->acl});
+    countInQuota(path, 0, grown);
     return ErrorCode::Ok;
 }
 
-ErrorCode DataTree::closeSession(Zxid zxid, SessionId session, const TxnBody& body, ApplyResult* out) {
-    // The listed paths first, whoever owns them by now: over a fuzzy snapshot they may belong to a later life, whose
-    // creation is still to be replayed. Then what the list does not name.
-    for (const std::string& path : body.paths) deleteNode(zxid, path, out);
-    for (const std::string& path : ephemeralsOf(session)) deleteNode(zxid, path, out);
-    forgetSession(session);
+ErrorCode DataTree::setAcl(std::string_view path, const Acl& acl, std::int32_t version) {
+    Entry* node = m_nodes.edit(PathRef(path));
+    if (!node) return ErrorCode::NoNode;
+    node->acl = acl;
+    node->aversion = version;
+    rehash(*node, path);
     return ErrorCode::Ok;
 }
 
-ErrorCode DataTree::deleteNode(Zxid zxid, std::string_view path, ApplyResult* out) {
+ErrorCode DataTree::remove(Zxid zxid, std::string_view path, TreeChanges& changes) {
     const PathRef parentRef(parentPath(path));
     Entry* parent = m_nodes.edit(parentRef);
     if (!parent) return ErrorCode::NoNode;
     // The child may be missing from a fuzzy snapshot already; its parent still has to learn of the deletion.
     if (zxid > parent->pzxid) {
         parent->pzxid = zxid;
-        rehash(*parent, parentRef.rank);
+        rehash(*parent, parentRef.path);
     }
     const PathRef ref(path);
     const Entry* node = m_nodes.find(ref);
     if (!node) return ErrorCode::NoNode;
-    if (node->numChildren > 0) {
-        // Only over a fuzzy snapshot: they are children of a later life, and their creation is still to be replayed.
-        std::vector<std::string> below = childPaths(path);
-        for (std::size_t i = 0; i < below.size(); ++i) {
-            for (std::string& deeper : childPaths(below[i])) below.push_back(std::move(deeper));
-        }
-        for (const std::string& p : below) removeNode(PathRef(p));
-    }
-    removeNode(ref);
     --parent->numChildren;
-    if (!out) return ErrorCode::Ok;
-    out->changes.push_back({std::string(path), WatchEventType::NodeDeleted});
-    out->changes.push_back({std::string(parentRef.path), WatchEventType::NodeChildrenChanged});
+    changes.push_back({std::string(path), WatchEventType::NodeDeleted, node->acl});
+    changes.push_back({std::string(parentRef.path), WatchEventType::NodeChildrenChanged, parent->acl});
+    const auto forget = [this](const PathRef& gone) {
+        const std::int64_t bytes = m_nodes.find(gone)->dataLength;
+        removeNode(gone);
+        countInQuota(gone.path, -1, -bytes);
+    };
+    if (node->numChildren > 0) {   // only over a fuzzy snapshot: they are children of a later life, and their creation is still to be replayed
+        std::vector<std::string> below;
+        walk(path, [&below](const std::string& one, const Znode&) { below.push_back(one); });
+        for (; below.size() > 1; below.pop_back()) forget(PathRef(below.back()));
+    }
+    forget(ref);
     return ErrorCode::Ok;
 }
 
-void DataTree::removeNode(const PathRef& ref) {
-    const Entry* node = m_nodes.find(ref);
-    m_digest -= node->hash;
-    m_nodeBytes -= snapshotBytes(ref.path, node->data);
-    if (node->isContainer()) m_containers.erase(ref);
-    else if (node->ephemeralOwner) m_ephemerals.erase(EphemeralKey{node->ephemeralOwner, std::string(ref.path)});
-    m_nodes.erase(ref);
+void DataTree::openSession(SessionId session, std::int32_t timeoutMs) {
+    forgetSession(session);
+    m_sessions.insertOrAssign(session.value, timeoutMs);
+    m_sessionsDigest += sessionHash(session, timeoutMs);
+}
+
+void DataTree::forgetSession(SessionId session) {
+    const std::int32_t* timeout = m_sessions.find(session.value);
+    if (!timeout) return;
+    m_sessionsDigest -= sessionHash(session, *timeout);
+    m_sessions.erase(session.value);
 }
 
 const Znode* DataTree::find(std::string_view path) const { return find(PathRef(path)); }
@@ -232,6 +214,17 @@ std::vector<std::string> DataTree::children(std::string_view path) const {
     return names;
 }
 
+void DataTree::walk(std::string_view path, const std::function<void(const std::string&, const Znode&)>& visit) const {
+    for (std::vector<std::string> open{std::string(path)}; !open.empty();) {
+        const std::string at = std::move(open.back());
+        open.pop_back();
+        const Znode* node = find(at);
+        if (!node) continue;
+        visit(at, *node);
+        if (node->numChildren > 0) std::ranges::move(childPaths(at), std::back_inserter(open));
+    }
+}
+
 std::vector<std::string> DataTree::ephemeralsOf(SessionId session) const {
     std::vector<std::string> paths;
     m_ephemerals.forEachFrom(EphemeralKey{session, {}}, [&](const EphemeralKey& key, const Nothing&) {
@@ -247,46 +240,6 @@ std::vector<std::string> DataTree::containers() const {
     m_containers.forEach([&](const PathKey& key, const Nothing&) { paths.push_back(key.path); });
     std::sort(paths.begin(), paths.end());
     return paths;
-}
-
-std::size_t DataTree::size() const { return m_nodes.size(); }
-
-std::int64_t DataTree::approximateBytes() const {
-    return kSnapshotFrame + m_nodeBytes + kSessionBytes * static_cast<std::int64_t>(m_sessions.size());
-}
-
-std::uint64_t DataTree::digest() const { return m_digest; }
-
-void DataTree::forgetSession(SessionId session) {
-    const std::int32_t* timeout = m_sessions.find(session.value);
-    if (!timeout) return;
-    m_sessionsDigest -= sessionHash(session, *timeout);
-    m_sessions.erase(session.value);
-}
-
-Reply DataTree::read(const Request& request) const {
-    Reply reply;
-    const Znode* node = find(request.path);
-    switch (request.op) {
-        case OpCode::Exists:
-        case OpCode::GetData:
-        case OpCode::GetChildren:
-            break;
-        default:
-            reply.error = ErrorCode::Unimplemented;
-            return reply;
-    }
-    if (!node) {
-        reply.error = ErrorCode::NoNode;
-        return reply;
-    }
-    if (request.op == OpCode::GetChildren) {
-        reply.children = children(request.path);
-        return reply;
-    }
-    reply.stat = stat(*node);
-    if (request.op == OpCode::GetData) reply.data = node->data;
-    return reply;
 }
 
 std::optional<std::int32_t> DataTree::sessionTimeout(SessionId session) const {

@@ -1,201 +1,44 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/tree/prep.h"
 
-#include <algorithm>
-#include <cstdio>
-#include <set>
-
 namespace zab {
 
-namespace {
-
-TxnBody errorBody(ErrorCode error) {
-    TxnBody body;
-    body.type = OpCode::Error;
-    body.error = error;
-    return body;
+Prep::Future Prep::futureOf(const DataTree& tree, const PathRef& ref) const {
+    if (const Record* record = m_records.find(ref)) return record->future;
+    const ZnodeHead* node = tree.find(ref);
+    return node ? Future(*node) : std::nullopt;
 }
 
-/// Versions are Java ints: the one after the greatest is the least.
-std::int32_t nextVersion(std::int32_t v) { return static_cast<std::int32_t>(static_cast<std::uint32_t>(v) + 1U); }
-
-/// The rough look that comes before the parent is asked for: it can be cut into parent and name.
-bool canBeCut(const std::string& path) { return path.find('/') != std::string::npos && path.find('\0') == std::string::npos; }
-
-/// The parent as ZooKeeper cuts it off: to it the root is the parent of itself.
-std::string_view cutParent(const std::string& path) { return path.rfind('/') == 0 ? std::string_view("/") : parentPath(path); }
-
-bool isKnownMode(const Request& q) {
-    return static_cast<int>(q.mode) >= 0 && static_cast<int>(q.mode) <= 4 && createOp(q.mode) == q.op;
-}
-
-std::string sequenceSuffix(std::int32_t cversion) {
-    char digits[16];
-    std::snprintf(digits, sizeof digits, "%010d", static_cast<int>(cversion));
-    return digits;
-}
-
-}  // namespace
-
-TxnBody Prep::prepare(const DataTree& tree, SessionId session, Zxid zxid, const Request& request) {
-    switch (request.op) {
-        case OpCode::Create:
-        case OpCode::CreateContainer:
-            return prepareCreate(tree, session, zxid, request);
-        case OpCode::Delete:
-            return prepareDelete(tree, session, zxid, request);
-        case OpCode::DeleteContainer:
-            return prepareDeleteContainer(tree, session, zxid, request);
-        case OpCode::SetData:
-            return prepareSetData(tree, session, zxid, request);
-        case OpCode::CreateSession:
-            return prepareCreateSession(session, zxid, request);
-        case OpCode::CloseSession:
-            return prepareCloseSession(tree, session, zxid);
-        default:
-            return errorBody(ErrorCode::Unimplemented);
-    }
-}
-
-TxnBody Prep::prepareCreate(const DataTree& tree, SessionId session, Zxid zxid, const Request& request) {
-    if (!isKnownMode(request)) return errorBody(ErrorCode::BadArguments);
-    if (isExpired(tree, session)) return errorBody(ErrorCode::SessionExpired);
-    if (!canBeCut(request.path)) return errorBody(ErrorCode::BadArguments);
-    const PathRef parentRef(cutParent(request.path));
-    Record parent = recordOf(tree, parentRef);
-    if (!parent.exists) return errorBody(ErrorCode::NoNode);
-    if (request.after >= 0) parent.cversion = std::max(parent.cversion, request.after);
-
-    TxnBody body;
-    body.type = request.op;
-    body.path = request.path;
-    if (isSequential(request.mode)) body.path += sequenceSuffix(parent.cversion);
-    if (!isValidPath(body.path)) return errorBody(ErrorCode::BadArguments);
-    const PathRef ref(body.path);
-    if (recordOf(tree, ref).exists) return errorBody(ErrorCode::NodeExists);
-    if (isSession(parent.ephemeralOwner)) return errorBody(ErrorCode::NoChildrenForEphemerals);
-
-    body.data = request.data;
-    body.ephemeral = isEphemeral(request.mode);
-    body.parentCVersion = nextVersion(parent.cversion);
-    parent.cversion = body.parentCVersion;
-    ++parent.numChildren;
-    keep(parentRef, zxid, parent);
-    Record made;
-    made.exists = true;
-    if (body.ephemeral) made.ephemeralOwner = session;
-    if (request.mode == CreateMode::Container) made.ephemeralOwner = kContainerOwner;
-    keep(ref, zxid, made);
-    return body;
-}
-
-TxnBody Prep::prepareDelete(const DataTree& tree, SessionId session, Zxid zxid, const Request& request) {
-    if (isExpired(tree, session)) return errorBody(ErrorCode::SessionExpired);
-    if (!canBeCut(request.path) || isSpecialPath(request.path)) return errorBody(ErrorCode::BadArguments);
-    if (!recordOf(tree, PathRef(cutParent(request.path))).exists) return errorBody(ErrorCode::NoNode);
-    const PathRef ref(request.path);
-    const Record node = recordOf(tree, ref);
-    if (!node.exists) return errorBody(ErrorCode::NoNode);
-    if (request.version != -1 && request.version != node.version) return errorBody(ErrorCode::BadVersion);
-    if (node.numChildren > 0) return errorBody(ErrorCode::NotEmpty);
-    return deleted(tree, zxid, request, ref);
-}
-
-// The leader's own (ContainerManager). What a client sends of that kind is no path to the real server, and refused (BADARGUMENTS).
-TxnBody Prep::prepareDeleteContainer(const DataTree& tree, SessionId session, Zxid zxid, const Request& request) {
-    if (session || !canBeCut(request.path) || isSpecialPath(request.path)) return errorBody(ErrorCode::BadArguments);
-    const PathRef ref(request.path);
-    const Record node = recordOf(tree, ref);
-    if (!node.exists) return errorBody(ErrorCode::NoNode);
-    if (node.numChildren > 0) return errorBody(ErrorCode::NotEmpty);
-    if (isSession(node.ephemeralOwner)) return errorBody(ErrorCode::BadVersion);   // of a later life
-    return deleted(tree, zxid, request, ref);
-}
-
-TxnBody Prep::deleted(const DataTree& tree, Zxid zxid, const Request& request, const PathRef& ref) {
-    const PathRef parentRef(cutParent(request.path));
-    Record parent = recordOf(tree, parentRef);
-    --parent.numChildren;
-    keep(parentRef, zxid, parent);
-    keep(ref, zxid, Record{});
-    TxnBody body;
-    body.type = request.op;
-    body.path = request.path;
-    return body;
-}
-
-TxnBody Prep::prepareSetData(const DataTree& tree, SessionId session, Zxid zxid, const Request& request) {
-    if (isExpired(tree, session)) return errorBody(ErrorCode::SessionExpired);
-    if (!isValidPath(request.path)) return errorBody(ErrorCode::BadArguments);
-    const PathRef ref(request.path);
-    Record node = recordOf(tree, ref);
-    if (!node.exists) return errorBody(ErrorCode::NoNode);
-    if (request.after >= 0) node.version = std::max(node.version, request.after);
-    if (request.version != -1 && request.version != node.version) return errorBody(ErrorCode::BadVersion);
-
-    node.version = nextVersion(node.version);
-    keep(ref, zxid, node);
-    TxnBody body;
-    body.type = OpCode::SetData;
-    body.path = request.path;
-    body.data = request.data;
-    body.version = node.version;
-    return body;
-}
-
-TxnBody Prep::prepareCreateSession(SessionId session, Zxid zxid, const Request& request) {
-    mark(session, zxid, false);
-    TxnBody body;
-    body.type = OpCode::CreateSession;
-    body.timeoutMs = request.timeoutMs;
-    return body;
-}
-
-TxnBody Prep::prepareCloseSession(const DataTree& tree, SessionId session, Zxid zxid) {
-    std::set<std::string> paths;
-    for (std::string& path : tree.ephemeralsOf(session)) paths.insert(std::move(path));
-    m_records.forEach([&](const PathKey& key, const Record& record) {
-        if (record.exists && record.ephemeralOwner && record.ephemeralOwner == session)
-            paths.insert(key.path);
-        else
-            paths.erase(key.path);
-    });
-    for (const std::string& path : paths) {
-        // As in ZooKeeper the parent's shadow keeps its number of children here: until this transaction is applied, a
-        // delete of the parent is refused with NOTEMPTY.
-        const PathRef parentRef(parentPath(path));
-        keep(parentRef, zxid, recordOf(tree, parentRef));
-        keep(PathRef(path), zxid, Record{});
-    }
-    mark(session, zxid, true);
-    TxnBody body;
-    body.type = OpCode::CloseSession;
-    body.paths.assign(paths.begin(), paths.end());
-    return body;
-}
-
-Prep::Record Prep::recordOf(const DataTree& tree, const PathRef& ref) const {
-    if (const Record* record = m_records.find(ref)) return *record;
-    Record record;
-    if (const Znode* node = tree.find(ref)) {
-        record.exists = true;
-        record.version = node->version;
-        record.cversion = node->cversion;
-        record.numChildren = node->numChildren;
-        record.ephemeralOwner = node->ephemeralOwner;
-    }
-    return record;
-}
-
-void Prep::keep(const PathRef& ref, Zxid zxid, Record record) {
-    record.zxid = zxid;
-    *m_records.tryEmplace(ref).first = record;
+void Prep::change(const DataTree& tree, const PathRef& ref, Zxid zxid, Future future) {
+    const auto share = [&ref](const Future& f) -> std::uint64_t { return f ? f->digest(ref.path) : 0; };
+    m_digest = digest(tree) - share(futureOf(tree, ref)) + share(future);
+    *m_records.tryEmplace(ref).first = {zxid, std::move(future)};
     m_queue.push_back({zxid, ref.rank, false});
 }
 
-void Prep::mark(SessionId session, Zxid zxid, bool closing) {
+std::set<std::string> Prep::ephemeralsOf(const DataTree& tree, SessionId session) const {
+    std::set<std::string> paths;
+    for (std::string& path : tree.ephemeralsOf(session)) paths.insert(std::move(path));
+    m_records.forEach([&](const PathKey& key, const Record& record) {
+        if (record.future && session && record.future->ephemeralOwner == session) paths.insert(key.path);
+        else paths.erase(key.path);
+    });
+    return paths;
+}
+
+void Prep::markSession(SessionId session, Zxid zxid, bool closing) {
     m_sessions.insertOrAssign(session.value, {zxid, closing});
     m_queue.push_back({zxid, static_cast<std::uint64_t>(session.value), true});
+}
+
+void Prep::allOrNothing(const std::function<bool()>& changes) {
+    const auto records = m_records;
+    const std::size_t queued = m_queue.size();
+    const std::uint64_t digest = m_digest;
+    if (changes()) return;
+    m_records = records;
+    m_queue.resize(queued);
+    m_digest = digest;
 }
 
 bool Prep::isExpired(const DataTree& tree, SessionId session) const {

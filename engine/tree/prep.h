@@ -1,20 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The leader's PrepRequestProcessor: checks a request against the future state of the tree (§5.3) and makes the transaction.
+// The future of the tree, against which the leader checks a request (PrepRequestProcessor, §5.3).
 #pragma once
 
 #include "engine/tree/data_tree.h"
 
+#include <set>
 #include <string>
 #include <vector>
 
 namespace zab {
 
-/// Shadow records of what the proposed but not yet applied transactions will do ("outstandingChanges").
+/// Shadow records of what the proposed but not yet applied transactions will do ("outstandingChanges"). All calls O(log n) unless said otherwise.
 class Prep {
 public:
-    /// The body for `request`: an Error body where a check fails (it takes a zxid all the same). Never throws.
-    /// The order of the checks is that of §5.3. `zxid` is the one the transaction will carry.
-    TxnBody prepare(const DataTree& tree, SessionId session, Zxid zxid, const Request& request);
+    /// What a znode will be once everything proposed so far is applied; nothing: it will not be there.
+    using Future = std::optional<ZnodeHead>;
+
+    Future futureOf(const DataTree& tree, const PathRef& ref) const;
+    /// Transaction `zxid` makes it so.
+    void change(const DataTree& tree, const PathRef& ref, Zxid zxid, Future future);
+    std::set<std::string> ephemeralsOf(const DataTree& tree, SessionId session) const;   ///< O(shadows)
+    void markSession(SessionId session, Zxid zxid, bool closing);
+    /// It is unknown, or its end is proposed. Never without a session: then the server itself asks.
+    bool isExpired(const DataTree& tree, SessionId session) const;
+    /// That of the tree once everything proposed so far is applied (§9.3).
+    std::uint64_t digest(const DataTree& tree) const { return m_records.empty() ? tree.digest() : m_digest; }
+
+    /// Runs `changes`; if they say false, none of them has been made: a multi.
+    void allOrNothing(const std::function<bool()>& changes);
+
     /// Transaction `zxid` has been applied: shadow records up to it are forgotten.
     void applied(Zxid zxid);
     void clear();  ///< a new leader starts with none
@@ -23,14 +37,12 @@ public:
 
     /// Nothing proposed that is not applied.
     bool empty() const { return m_head == m_queue.size(); }
+    std::size_t size() const { return m_records.size(); }   ///< znodes that have a shadow
 
 private:
-    /// What a znode will be once everything proposed so far is applied.
     struct Record {
         Zxid zxid;  ///< of the transaction that made the record
-        bool exists = false;
-        std::int32_t version = 0, cversion = 0, numChildren = 0;
-        SessionId ephemeralOwner;
+        Future future;
     };
     struct SessionMark {
         Zxid zxid;
@@ -43,17 +55,6 @@ private:
         bool ofSession = false;
     };
 
-    TxnBody prepareCreate(const DataTree& tree, SessionId session, Zxid zxid, const Request& request);
-    TxnBody prepareDelete(const DataTree& tree, SessionId session, Zxid zxid, const Request& request);
-    TxnBody prepareDeleteContainer(const DataTree& tree, SessionId session, Zxid zxid, const Request& request);
-    TxnBody deleted(const DataTree& tree, Zxid zxid, const Request& request, const PathRef& ref);
-    TxnBody prepareSetData(const DataTree& tree, SessionId session, Zxid zxid, const Request& request);
-    TxnBody prepareCreateSession(SessionId session, Zxid zxid, const Request& request);
-    TxnBody prepareCloseSession(const DataTree& tree, SessionId session, Zxid zxid);
-    Record recordOf(const DataTree& tree, const PathRef& ref) const;
-    void keep(const PathRef& ref, Zxid zxid, Record record);
-    void mark(SessionId session, Zxid zxid, bool closing);
-    bool isExpired(const DataTree& tree, SessionId session) const;
     void forgetPath(const Change& change);
     void forgetSession(const Change& change);
 
@@ -61,6 +62,7 @@ private:
     PersistentMap<std::int64_t, SessionMark> m_sessions;
     std::vector<Change> m_queue;  ///< by zxid; from m_head on
     std::size_t m_head = 0;
+    std::uint64_t m_digest = 0;
 };
 
 }  // namespace zab

@@ -6,28 +6,40 @@
 
 namespace zab {
 
+namespace {
+
+void addHead(StateDigest& d, const ZnodeHead& head) {
+    const auto& [czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, children, length, content, owner, acl] = head;
+    d.add(czxid, mzxid, pzxid, version, cversion, aversion, children, length, content, owner);
+    if (!acl.isOpen()) d.add(std::string_view(juteOf(acl)));
+    (void)ctime, (void)mtime;   // time
+}
+
+}  // namespace
+
 void DataTree::addTo(StateDigest& d) const {
-    const auto& [nodes, ephemerals, containers, sessions, digest, sessionsDigest, bytes] = *this;
+    const auto& [nodes, ephemerals, containers, sessions, digest, sessionsDigest, bytes, quotas] = *this;
     d.add(nodes.size());
     if (d.isBrief()) return d.add(digest, sessionsDigest);
     nodes.forEach([&d](const PathKey& key, const Entry& entry) {
-        const auto& [data, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner, children] = static_cast<const Znode&>(entry);
-        d.add(std::string_view(key.path), std::string_view(data), czxid, mzxid, pzxid, version, cversion, aversion, owner, children);
-        (void)ctime, (void)mtime;   // time
+        if (key.path == kConfigPath) return;   // it follows from the replica's list of servers
+        d.add(std::string_view(key.path), std::string_view(entry.data), entry.isNull);
+        addHead(d, entry);
     });
     d.add(sessions.size());
     sessions.forEach([&d](std::int64_t id, std::int32_t timeout) { d.add(id, timeout); });
     d.add(ephemerals.size(), containers.size());
-    (void)bytes;   // they follow from the znodes
+    (void)bytes, (void)quotas;   // they follow from the znodes
 }
 
 void Prep::addTo(StateDigest& d) const {
-    const auto& [records, sessions, queue, head] = *this;
+    const auto& [records, sessions, queue, head, digest] = *this;
     d.add(records.size());
     records.forEach([&d](const PathKey& key, const Record& record) {
-        const auto& [zxid, exists, version, cversion, children, owner] = record;
-        d.add(std::string_view(key.path), zxid, exists, version, cversion, children, owner);
+        d.add(std::string_view(key.path), record.zxid, record.future.has_value());
+        if (record.future) addHead(d, *record.future);
     });
+    (void)digest;   // it follows from them, and has times in it
     d.add(sessions.size());
     sessions.forEach([&d](std::int64_t id, const SessionMark& mark) { d.add(id, mark.zxid, mark.closing); });
     d.add(queue.size() - head);

@@ -129,11 +129,11 @@ std::vector<WatchTable::Fired> WatchTable::trigger(const std::vector<TreeChange>
         std::map<SessionId, bool> told;
         if (change.type != WatchEventType::NodeChildrenChanged) {
             told = take(m_data, change.path, change.type);
-            for (const auto& [session, stays] : told) fired.push_back({session, change.type, change.path, stays});
+            for (const auto& [session, stays] : told) fired.push_back({session, change.type, change.path, stays, change.acl});
         }
         if (change.type == WatchEventType::NodeChildrenChanged || change.type == WatchEventType::NodeDeleted) {
             for (const auto& [session, stays] : take(m_child, change.path, change.type)) {
-                if (!told.contains(session)) fired.push_back({session, change.type, change.path, stays});
+                if (!told.contains(session)) fired.push_back({session, change.type, change.path, stays, change.acl});
             }
         }
     }

@@ -45,6 +45,7 @@ public:
         WatchEventType type;
         std::string path;
         bool stays = false;   ///< a persistent one
+        Acl acl = {};         ///< who may not read is not told
     };
     /// The watches that an applied transaction fires, in order, the one-shot ones being removed; a deletion reaches a session once.
     std::vector<Fired> trigger(const std::vector<TreeChange>& changes);

@@ -8,13 +8,17 @@ Phrase ClientCommands::operator()(const ConnectClient& c) {
         if (auto why = unknown(c.server); !why.empty()) return why;
     }
     const auto check = [&](const ConnectClient& one) -> Phrase {
-        if (one.client.value < 1 || one.client.value > 200) return say::clientsAreNumbered;
+        if (one.client.value < 1 || isRealClient(one.client)) return say::clientsAreNumbered;
         const bool there = one.client.value <= static_cast<int>(m_w.m_clients.size());
         return there && host(one.client).frozen ? say::isFrozen(one.client) : Phrase();
     };
     return each(c, check, [&](const ConnectClient& one) {
         make(one.client);
-        onClient(one.client, [&](Client& client) { client.connect(m_w.m_now, one.server, one.timeout, m_w.m_effects); });
+        onClient(one.client, [&](Client& client) {
+            if (one.readOnly) client.allowReadOnly();
+            if (one.tracksList) client.trackList();
+            client.connect(m_w.m_now, one.server, one.timeout, m_w.m_effects);
+        });
     });
 }
 
@@ -77,6 +81,7 @@ Phrase ClientCommands::operator()(const LeaveRecipe& c) {
 
 Phrase ClientCommands::operator()(const UseResource& c) {
     const auto check = [&](const UseResource& one) {
+        if (isRealClient(one.client)) return say::isRealClient(one.client);
         if (auto why = noClient(one.client); !why.empty()) return why;
         return host(one.client).client.state() == Client::State::Dead ? say::clientIsDead(one.client) : Phrase();
     };
@@ -113,7 +118,7 @@ Phrase ClientCommands::operator()(const StandAt& c) {
     if (c.server) {
         if (auto why = unknown(c.server); !why.empty()) return why;
     }
-    if (c.client.value < 1 || c.client.value > 200) return say::clientsAreNumbered;
+    if (c.client.value < 1 || isRealClient(c.client)) return say::clientsAreNumbered;
     begin();
     make(c.client);
     m_w.standAt(c.client, c.server, m_trace, m_command);
@@ -122,6 +127,24 @@ Phrase ClientCommands::operator()(const StandAt& c) {
 
 Phrase ClientCommands::operator()(const LookupService& c) {
     return serviceCommand(c, [&] { m_w.lookUp(c, m_command, m_trace); });
+}
+
+Phrase ClientCommands::operator()(const RealOpen& c) {
+    if (auto why = unknown(c.server); !why.empty()) return why;
+    if (!isRealClient(c.client) || c.client.value > kMostClients || c.address.empty()) return say::realClientsAreNumbered(kMostOwnClients + 1, kMostClients);
+    make(c.client);
+    const Handshake handshake{c.seen, c.timeoutMs, c.session, c.wrongPassword ? std::string() : passwordOf(c.session), c.readOnly};
+    return onClient(c.client, [&](Client& client) { client.openReal(m_w.m_now, c.server, c.address, handshake, m_w.m_effects); });
+}
+
+Phrase ClientCommands::operator()(const RealSend& c) {
+    if (auto why = noSocket(c.client); !why.empty()) return why;
+    return onClient(c.client, [&](Client& client) { client.sendReal(m_w.m_now, c.xid, c.request, m_w.m_effects); });
+}
+
+Phrase ClientCommands::operator()(const RealHangUp& c) {
+    if (auto why = noSocket(c.client); !why.empty()) return why;
+    return onClient(c.client, [&](Client& client) { client.hangUp(m_w.m_now, m_w.m_effects); });
 }
 
 }  // namespace zab

@@ -25,6 +25,9 @@ public:
     Phrase operator()(const FreezeClient& c);
     Phrase operator()(const StandAt& c);
     Phrase operator()(const LookupService& c);
+    Phrase operator()(const RealOpen& c);
+    Phrase operator()(const RealSend& c);
+    Phrase operator()(const RealHangUp& c);
 
 private:
     /// A command for a range of clients: checked for all of them before anything is done for one.
@@ -62,6 +65,7 @@ private:
     void make(ClientId c) { m_w.makeClients(c); }
     /// A client without a session may still provide and look up: not every registry asks for one.
     Phrase noProcess(ClientId c) const {
+        if (isRealClient(c)) return say::isRealClient(c);
         if (c.value < 1 || c.value > static_cast<int>(m_w.m_clients.size())) return say::noSuchClient(c);
         const Client::State state = m_w.m_clients[static_cast<std::size_t>(c.value - 1)]->client.state();
         if (state == Client::State::Idle || state == Client::State::Dead || state == Client::State::Closed) return say::clientIsNotRunning(c);
@@ -86,7 +90,9 @@ private:
         const bool there = c.value >= 1 && c.value <= static_cast<int>(m_w.m_clients.size());
         return there ? Phrase() : say::noSuchClient(c);
     }
+    Phrase noSocket(ClientId c) const { return isRealClient(c) && noClient(c).empty() && host(c).client.isLinked() ? Phrase() : say::hasNoSocket(c); }
     Phrase noSession(ClientId c) const {
+        if (isRealClient(c)) return say::isRealClient(c);
         if (auto why = noClient(c); !why.empty()) return why;
         const Client::State state = host(c).client.state();
         if (state == Client::State::Dead || state == Client::State::Closed || state == Client::State::Expired)

@@ -5,7 +5,7 @@
 #include "engine/base/types.h"
 #include "engine/client/client.h"
 #include "engine/client/recipes/recipe_options.h"
-#include "engine/tree/request.h"
+#include "engine/ops/request.h"
 #include "engine/world/input_name.h"
 
 #include <cstdint>
@@ -61,7 +61,7 @@ struct DuplicateInput { InputName input; bool operator==(const DuplicateInput&) 
 struct PassTime { SimTime time; bool operator==(const PassTime&) const = default; };
 struct DelayPacket { std::uint64_t sequence; SimTime by; bool operator==(const DelayPacket&) const = default; };
 // Clients. Where there is a `last`, it is for all from `client` to it (0: for this one alone).
-struct ConnectClient { ClientId client; ServerId server; SimTime timeout; ClientId last{}; bool operator==(const ConnectClient&) const = default; };  ///< server 0 = any; moves it if it is connected
+struct ConnectClient { ClientId client; ServerId server; SimTime timeout; ClientId last{}; bool readOnly = false, tracksList = false; bool operator==(const ConnectClient&) const = default; };  ///< server 0 = any; moves it if it is connected
 struct ClientCall { ClientId client; Request request; CallManner manner = {}; bool operator==(const ClientCall&) const = default; };
 struct CloseClient { ClientId client; ClientId last{}; bool operator==(const CloseClient&) const = default; };       ///< closes the session
 struct CrashClient { ClientId client; ClientId last{}; bool operator==(const CrashClient&) const = default; };       ///< its process dies, and its connection with it; not its session
@@ -70,6 +70,19 @@ struct ClientLoad { ClientId client; int outstanding = 1; int bytes = 100; std::
 struct SetCallbackTime { ClientId client; SimTime takes; bool operator==(const SetCallbackTime&) const = default; };   ///< of every callback that begins from now on
 /// Its whole process stands still, as in a long pause of the garbage collector. What it is told meanwhile it does first when it goes on.
 struct FreezeClient { ClientId client; bool frozen = true; bool operator==(const FreezeClient&) const = default; };
+// Real clients: what a program outside has done to its socket.
+struct RealOpen {
+    ClientId client;
+    ServerId server;
+    std::string address;   ///< "127.0.0.1:50412"
+    std::int32_t timeoutMs = 0;
+    SessionId session{};
+    Zxid seen{};
+    bool wrongPassword = false, readOnly = false;
+    bool operator==(const RealOpen&) const = default;
+};
+struct RealSend { ClientId client; std::int32_t xid = 0; Request request; bool operator==(const RealSend&) const = default; };
+struct RealHangUp { ClientId client; bool operator==(const RealHangUp&) const = default; };
 // Recipes (§10)
 struct StartRecipe { ClientId client; RecipeOptions options; ClientId last{}; bool operator==(const StartRecipe&) const = default; };
 /// Gives back, resigns, leaves, stops: the word for it depends on the recipe.
@@ -95,7 +108,7 @@ struct Say {
 using AnyCommand = std::variant<StartServers, CrashServer, FreezeServer, ForceTimeout, SetFsync, SetLying, WipeDisk, CopyDisk, RestoreDisk, FillDisk, ChangeZooCfg, SetClock, CutLink, HealLink, Partition, HealAll,
                                 SetLink, DropPacket, DuplicatePacket, DeliverNext, DelayPacket, DeliverInput, DropInput, DuplicateInput, PassTime, ConnectClient,
                                 ClientCall, CloseClient, CrashClient, ClientLoad, SetCallbackTime, FreezeClient, StartRecipe, LeaveRecipe, UseResource, StandAt,
-                                LookupService, Demand, Say>;
+                                LookupService, Demand, Say, RealOpen, RealSend, RealHangUp>;
 
 /// Any of them. To copy, to compare and to destroy one is compiled once, in command.cpp: it is a third of what a test would have to compile.
 struct Command : AnyCommand {
@@ -106,6 +119,8 @@ struct Command : AnyCommand {
     Command& operator=(const Command& other);
     Command& operator=(Command&& other) noexcept;
     ~Command();
+    /// Nobody in the lab has done it: it is an input, and no deed.
+    bool isOfRealClient() const { return std::holds_alternative<RealSend>(*this) || std::holds_alternative<RealOpen>(*this) || std::holds_alternative<RealHangUp>(*this); }
     friend bool operator==(const Command& a, const Command& b);
     friend bool operator<(const Command& a, const Command& b) = delete;   // std::variant pretends to have an order where its types have none
 };

@@ -26,6 +26,7 @@ public:
             h.life = Life::Up;
             h.refusal = RuleId::None;
             h.config = h.zooCfg;
+            if (Durable& disk = h.server.editReplica().editDisk(); std::exchange(h.dropsLists, false)) disk.activeList = disk.lastSeenList = nullptr;
         }
         for (const ServerId s : c.servers) {
             run(s, [&](Host& h) { h.server.start(m_w.configOf(s), h.clock.at(m_w.m_now), m_w.m_effects); });
@@ -93,7 +94,9 @@ public:
             std::string voters;
             for (const MemberConfig& m : file.members)
                 if (m.votes()) voters += (voters.empty() ? "" : " ") + toString(m.id);
-            m_w.editHost(c.servers[i]).zooCfg = std::move(files[i]);
+            Host& h = m_w.editHost(c.servers[i]);
+            h.zooCfg = std::move(files[i]);
+            h.dropsLists = h.dropsLists || !c.voters.empty() || !c.observers.empty();
             Event e;
             e.kind = EventKind::ZooCfgChanged;
             e.actor = c.servers[i];
@@ -316,7 +319,7 @@ private:
     Phrase clientLines(ActorId a, ActorId b, EventKind all, EventKind one, std::array<std::int64_t, 6> args, F f) {
         const ClientId client = a.isClient() ? a.client() : b.client();
         const ActorId peer = a.isClient() ? b : a;
-        if (client.value < 1 || client.value > 200) return say::clientsAreNumbered;
+        if (client.value < 1 || (isRealClient(client) && client.value > static_cast<int>(m_w.m_clients.size()))) return say::clientsAreNumbered;
         if (peer != ActorId()) {
             if (auto why = unknown(peer.server()); !why.empty()) return why;
         }

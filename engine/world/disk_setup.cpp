@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/world/disk_setup.h"
 
+#include "engine/ops/create.h"
 #include "engine/server/payloads.h"
 #include "engine/zab/replica.h"
 
@@ -9,28 +10,22 @@ namespace {
 
 // The transaction e.c of a hand-made disk creates the empty persistent znode /t-e-c.
 TxnRef madeTxn(Zxid z) {
-    TxnBody body;
-    body.type = OpCode::Create;
-    body.path = "/t-" + std::to_string(z.epoch()) + "-" + std::to_string(z.counter());
-    body.parentCVersion = static_cast<std::int32_t>(z.counter());
-    auto txn = std::make_shared<Txn>();
-    txn->zxid = z;
-    txn->payload = std::make_shared<TreePayload>(std::move(body));
-    txn->digest = txn->payload->digest();
-    return txn;
+    const std::string path = "/t-" + std::to_string(z.epoch()) + "-" + std::to_string(z.counter());
+    return makeTxn({z}, 0, ops::CreateTxn{.path = path, .parentCVersion = static_cast<std::int32_t>(z.counter())}, 0);   // its digest takes room, too
 }
 
 SnapshotRef madeSnapshot(const std::vector<Zxid>& txns) {
     DataTree tree;
     std::uint64_t history = 0;
     Zxid content;
+    TreeChanges changes;
     for (const Zxid z : txns) {
         const TxnRef txn = madeTxn(z);
-        tree.apply(z, {}, 0, static_cast<const TreePayload&>(*txn->payload).body);
+        applyTo(tree, {z}, bodyOf(*txn), changes);
         history = extendHistory(history, *txn);
         content = std::max(content, z);
     }
-    return std::make_shared<TreeSnapshot>(std::move(tree), content, history);
+    return std::make_shared<Snapshot>(Snapshot{content, history, std::make_shared<TreeContent>(std::move(tree))});
 }
 
 }  // namespace

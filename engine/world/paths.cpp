@@ -8,6 +8,13 @@
 
 namespace zab {
 
+EnsembleConfig World::newestConfig() const {
+    const Membership* newest = nullptr;
+    for (const auto& host : m_hosts)
+        if (const Membership* list = host->server.replica().disk().activeList.get(); list && (!newest || list->version > newest->version)) newest = list;
+    return newest ? newest->in(config()) : config();
+}
+
 std::uint32_t World::processOf(const PendingInput& in) const {
     if (!in.to.isServer()) return 0;
     return isHttp(in) && !m_eureka.empty() ? eureka(in.to.server())->process : host(in.to.server()).process;

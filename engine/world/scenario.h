@@ -8,12 +8,14 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
-#include <string>
 #include <string>
 #include <vector>
 
 namespace zab {
+
+struct Durable;
 
 /// What a hand-made disk holds. Every transaction e.c creates the empty persistent znode /t-e-c.
 struct DiskImage {
@@ -85,6 +87,7 @@ struct Scenario {
     EurekaConfig eureka;
     LookupConfig lookup;
     std::map<int, DiskImage> disks;        ///< by server id; missing = brand new
+    std::map<int, std::shared_ptr<const Durable>> files;   ///< in their place: read from a real disk; no script can say them
     std::optional<ExploreBudgets> explore;
     Shown shown;
     bool operator==(const Scenario&) const = default;

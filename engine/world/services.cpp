@@ -169,10 +169,7 @@ void World::grant(ClientId client, const Consumer::Wish& wish) {
                 h.consumer.refuse(m_now, wish.lookup, RuleId::LookupNotConnected, m_effects);
                 return;
             }
-            Request request;
-            request.op = wish.what == What::Children ? OpCode::GetChildren : OpCode::GetData;
-            request.path = wish.text;
-            c.call(m_now, std::move(request), m_effects);
+            c.call(m_now, Request(wish.what == What::Children ? OpCode::GetChildren : OpCode::GetData, wish.text), m_effects);
             h.consumer.asked(wish.lookup, c.lastXid());
             return;
         }

@@ -18,7 +18,8 @@ World::World(const Scenario& scenario) : m_config(std::make_shared<Scenario>(sce
         Host h(Server(config(), ServerId{i}));
         h.dataLogDir = {scenario.disk.fsync, scenario.disk.jitter};
         const auto image = scenario.disks.find(i);
-        if (image != scenario.disks.end()) setUpDisk(image->second, h.server.editReplica().editDisk());
+        if (const auto read = scenario.files.find(i); read != scenario.files.end()) h.server.editReplica().editDisk() = *read->second;
+        else if (image != scenario.disks.end()) setUpDisk(image->second, h.server.editReplica().editDisk());
         m_hosts.emplace_back(std::move(h));
     }
     for (int i = 0; i < n * n; ++i) {
@@ -95,7 +96,7 @@ void clientPacketArgs(Event& e, const ClientPacket& p) {
     } else if (p.type == MessageType::ClientRequest) {
         const auto& call = static_cast<const ClientCallBody&>(*p.body);
         e.args[2] = call.xid;
-        e.args[3] = static_cast<std::int64_t>(call.request.op);
+        e.args[3] = static_cast<std::int64_t>(call.request.op());
     } else if (p.type == MessageType::ClientReply) {
         const auto& reply = static_cast<const ClientReplyBody&>(*p.body);
         e.args[0] = reply.reply.zxid.value;
@@ -200,6 +201,7 @@ void World::deliver(PendingInput& in, Trace& trace) {
         return;
     }
     Client& c = editClient(in.to.client()).client;
+    if (c.isReal() && m_tap.call) m_tap.call(in);
     if (in.kind == InputKind::Timer && in.timer == TimerKind::ClientCallback) c.callbackDone(m_now, m_effects);
     else if (in.kind == InputKind::Timer && in.timer == TimerKind::ClientRecipe) c.recipeTimer();
     else if (in.kind == InputKind::Timer) c.wake(m_now, m_effects, c.state() != Client::State::Connecting || !waitsAtCut(in.to.client()));

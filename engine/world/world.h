@@ -4,6 +4,7 @@
 
 #include "engine/base/cow.h"
 #include "engine/base/digest.h"
+#include "engine/base/of_host.h"
 #include "engine/base/phrase.h"
 #include "engine/base/prng.h"
 #include "engine/client/client.h"
@@ -77,6 +78,7 @@ struct Host {
     std::uint32_t process = 0;         ///< counts the processes that have ended here
     std::shared_ptr<const EnsembleConfig> config;    ///< what it has read at its start; nullptr: the scenario's
     std::shared_ptr<const EnsembleConfig> zooCfg;    ///< what it will read at its next start
+    bool dropsLists = false;                         ///< a person has written servers into it, in the place of those that reconfig has left
     std::shared_ptr<const Durable> copy;   ///< of its files, taken by a person
 };
 
@@ -142,12 +144,19 @@ public:
     void deliver(PendingInput& in, Trace& trace);          ///< to its receiver, whose effects are kept ...
     void carry(ActorId actor, Trace& trace);               ///< ... and carried out here, in order
 
+    void setTap(std::function<void(const PendingInput&)> tap) { m_tap.call = std::move(tap); }   ///< see Lab
+
     /// Carries out a command from outside; `line` is its text in the trace. Empty = done, else why not.
     Phrase apply(const Command& command, std::string_view line, Trace& trace);
 
     const EnsembleConfig& config() const { return m_config->ensemble; }
     /// With what this server runs, or has run last.
-    const EnsembleConfig& configOf(ServerId s) const { return host(s).config ? *host(s).config : config(); }
+    const EnsembleConfig& configOf(ServerId s) const {
+        if (const EnsembleConfig* changed = host(s).server.replica().reconfigured()) return *changed;
+        return host(s).config ? *host(s).config : config();
+    }
+    /// With the newest list that any server has put in force (§3.11). O(servers).
+    EnsembleConfig newestConfig() const;
     const Scenario& scenario() const { return *m_config; }
     const Host& host(ServerId s) const { return *m_hosts[static_cast<std::size_t>(s.value - 1)]; }
     const Line& line(ServerId from, ServerId to) const { return *m_lines[lineIndex(from, to)]; }
@@ -263,6 +272,7 @@ private:
         SimTime since;
     };
     std::vector<Unheard> m_unheard;
+    OfHost<void(const PendingInput&)> m_tap;
     // The step being carried out; empty between inputs.
     Effects m_effects;
     EventId m_input = kNoEvent;

@@ -28,9 +28,9 @@ std::vector<PendingInput> ownOf(const World& world, ActorId a) {
 }  // namespace
 
 void ServerPart::addTo(StateDigest& d) const {
-    const auto& [server, life, refusal, dataDir, dataLogDir, clock, fsyncGeneration, timers, frozen, lastDecision, process, config, zooCfg, copy] = *host;
+    const auto& [server, life, refusal, dataDir, dataLogDir, clock, fsyncGeneration, timers, frozen, lastDecision, process, config, zooCfg, dropsLists, copy] = *host;
     ZAB_CHECK(frozen.empty());
-    d.add(server, life, refusal, dataLogDir.fsync.us, config == zooCfg);   // a start may change the one, nothing here the other
+    d.add(server, life, refusal, dataLogDir.fsync.us, config == zooCfg, dropsLists);   // a start may change the one, nothing here the other
     addOwn(d, own);
     d.byServer(static_cast<int>(lastVotes.size()), [&](ServerId to) {
         const auto& vote = lastVotes[static_cast<std::size_t>(to.value - 1)];

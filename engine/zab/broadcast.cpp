@@ -14,9 +14,9 @@ Zxid Replica::nextZxid(const EnsembleConfig& config) const {
     return over ? Zxid::make(last.epoch() + 1, 0) : last.next();
 }
 
-Zxid Replica::propose(const EnsembleConfig& config, StateMachine& app, SimTime now, SessionId session, std::int32_t xid,
+Zxid Replica::propose(const EnsembleConfig& config, SimTime now, SessionId session, std::int32_t xid,
                       std::shared_ptr<const Payload> payload, Effects& out) {
-    Step s{config, app, now, out};
+    Step s{config, now, out};
     ZAB_CHECK(m_serving && std::holds_alternative<Leading>(m_role));
     auto& l = std::get<Leading>(m_role);
     const Zxid zxid = nextZxid(config);
@@ -29,11 +29,12 @@ Zxid Replica::propose(const EnsembleConfig& config, StateMachine& app, SimTime n
     txn->zxid = zxid;
     txn->session = session;
     txn->xid = xid;
-    txn->timeMs = now.us / 1000;
+    txn->timeMs = config.clockStartMs + now.us / 1000;
     txn->digest = payload->digest();
     txn->payload = std::move(payload);
     s.out.note(EventKind::ProposalMade, {zxid.value, static_cast<std::int64_t>(txn->digest), l.epoch, session.value, xid}, {}, RuleId::ProposeNextZxid);
-    l.outstanding.push_back({txn, {}, now});
+    seeProposal(s, *txn);
+    l.outstanding.push_back({txn, {}, now, m_next});
     for (Learner& learner : l.learners) {
         if (!learner.forwarding && learner.stage >= Learner::Stage::AwaitNewLeaderAck) s.out.decided(RuleId::WithoutProposeWhileSyncing, {zxid.value, learner.id.value}, learner.id);
         if (!learner.forwarding || learner.observer) continue;
@@ -52,7 +53,11 @@ void Replica::processAck(Step& s, ServerId from, Zxid zxid) {
         s.out.ignored(RuleId::AckOfNewLeaderIgnored, {zxid.value}, from);
         return;
     }
-    if (!s.config.isVoter(from)) {
+    if (!l.mayCommit) {
+        s.out.ignored(RuleId::HandedOverIgnoresAck, {zxid.value}, from);
+        return;
+    }
+    if (!votesInEither(s, from) && (l.outstanding.empty() || !l.outstanding.front().other || !l.outstanding.front().other->isVoter(from))) {
         s.out.ignored(RuleId::AckFromObserver, {from.value, zxid.value}, from);
         return;
     }
@@ -69,12 +74,13 @@ void Replica::processAck(Step& s, ServerId from, Zxid zxid) {
     }
     Outstanding& o = l.outstanding[static_cast<std::size_t>(index)];
     o.acks.add(from);
-    const std::array<std::int64_t, 6> operands{zxid.value, o.acks.count(), s.needed(o.acks)};
+    const std::array<std::int64_t, 6> operands{zxid.value, votersOf(s.config, o.acks).count(), s.needed(o.acks)};
     if (!s.quorum(o.acks)) {
         s.out.note(EventKind::AckCounted, operands, from, RuleId::AckBelowQuorum);
         return;
     }
     s.out.note(EventKind::AckCounted, operands, from, RuleId::None);
+    if (!hasQuorums(s, o)) return;
     if (overrun) {
         takenForNewLeader(s, from);
         return;
@@ -88,16 +94,25 @@ void Replica::processAck(Step& s, ServerId from, Zxid zxid) {
     commit(s, static_cast<std::size_t>(index));
 }
 
+bool Replica::hasQuorums(Step& s, const Outstanding& o) {
+    if (!isQuorum(s.config, o.acks)) return false;
+    if (!o.other || isQuorum(*o.other, o.acks)) return true;
+    s.out.decided(RuleId::NextListLacksQuorum, {votersOf(*o.other, o.acks).count(), quorumSize(*o.other)});
+    return false;
+}
+
 void Replica::commit(Step& s, std::size_t index) {
     auto& l = std::get<Leading>(m_role);
     const auto at = l.outstanding.begin() + static_cast<std::ptrdiff_t>(index);
     const TxnRef txn = std::move(at->txn);
+    const ServerSet acks = at->acks;
     l.outstanding.erase(at);
+    const ServerId designated = m_disk.lastSeenList && m_disk.lastSeenList->version == txn->zxid ? activateAsLeader(s, acks) : ServerId();
     l.lastCommitted = m_lastCommitted = txn->zxid;
     for (Learner& learner : l.learners) {
         if (!learner.forwarding) continue;
-        if (learner.observer) forward(s.out, learner, Inform{txn});
-        else forward(s.out, learner, Commit{txn->zxid});
+        if (learner.observer) forward(s.out, learner, Inform{txn, designated});
+        else forward(s.out, learner, Commit{txn->zxid, designated});
     }
     if (!l.closing) {   // else the tree stands still, and the log is read once more at the end of the role
         rememberCommitted(s.config, txn);
@@ -108,6 +123,9 @@ void Replica::commit(Step& s, std::size_t index) {
         l.parkedSyncs.pop_front();
         sendToLearner(parked.to, std::move(parked.packet), s.out);
     }
+    if (!designated) return;
+    Step with{*m_active, s.now, s.out};
+    commitWhatWaited(with);
 }
 
 void Replica::leaderTick(Step& s) {
@@ -121,8 +139,8 @@ void Replica::leaderTick(Step& s) {
         ServerSet synced;
         synced.add(m_self);
         for (const Learner& learner : l.learners)
-            if (s.config.isVoter(learner.id) && l.tick <= learner.deadlineTick) synced.add(learner.id);
-        const bool enough = s.quorum(synced);
+            if (votesInEither(s, learner.id) && l.tick <= learner.deadlineTick) synced.add(learner.id);
+        const bool enough = bothQuorums(s, synced);
         if (!enough && !s.holds(Seal::LeaderNeedsQuorum)) {
             s.out.decided(RuleId::WithoutLeaderNeedsQuorum, {synced.count(), s.needed(synced)});
         } else if (!enough) {
@@ -196,9 +214,9 @@ void Replica::learnerPacket(Step& s, ServerId from, ConnectionId connection, con
         else if (a->zxid == learner->trackedNext.zxid) learner->trackedNext = {};
         processAck(s, from, a->zxid);
     } else if (const auto* ping = std::get_if<Ping>(&m)) {
-        if (ping->sessions) s.app.carried(from, Forwarded{MessageType::Ping, ping->sessions});
+        if (ping->sessions) s.out.hand(output::Carried{from, Forwarded{MessageType::Ping, ping->sessions}});
     } else if (const auto* carried = std::get_if<Forwarded>(&m)) {
-        if (m_serving || (l.closing && carried->type == MessageType::Revalidate)) s.app.carried(from, *carried);
+        if (m_serving || (l.closing && carried->type == MessageType::Revalidate)) s.out.hand(output::Carried{from, *carried});
         else s.out.ignored(RuleId::UnexpectedPacket, {static_cast<std::int64_t>(m_phase)}, from);
     } else {
         s.out.ignored(RuleId::UnexpectedPacket, {static_cast<std::int64_t>(m_phase)}, from);
@@ -229,7 +247,7 @@ void Replica::sendToLeader(Forwarded packet, Effects& out) {
 
 void Replica::onBroadcastPacket(Step& s, Learning& l, const Message& m) {
     if (const auto* ping = std::get_if<Ping>(&m)) {
-        s.out.send(l.leader, l.connection, Ping{ping->zxid, s.app.touchedSessions()});
+        s.out.hand(output::Pinged{l.leader, l.connection, ping->zxid});
     } else if (const auto* p = std::get_if<Proposal>(&m)) {
         if (m_observer) {
             s.out.ignored(RuleId::ObserverIgnores, {p->txn->zxid.value}, l.leader);
@@ -238,19 +256,22 @@ void Replica::onBroadcastPacket(Step& s, Learning& l, const Message& m) {
         if (l.lastQueued.value != 0 && p->txn->zxid != l.lastQueued.next() && p->txn->zxid.counter() != 1)
             s.out.decided(RuleId::FollowerGap, {p->txn->zxid.value, l.lastQueued.value}, l.leader);
         l.lastQueued = p->txn->zxid;
+        seeProposal(s, *p->txn);
         if (!s.config.variants.has(Defect::Zk1277) || p->txn->zxid.counter() != 0) l.pending.push_back(p->txn);
         logTxn(s, p->txn);
     } else if (const auto* c = std::get_if<Commit>(&m)) {
         if (m_observer) s.out.ignored(RuleId::ObserverIgnores, {c->zxid.value}, l.leader);
         else commitNext(s, l, c->zxid);
+        if (c->designated) activateAsLearner(s, m_disk.lastSeenList, c->designated);
     } else if (const auto* i = std::get_if<Inform>(&m)) {
         s.out.decided(RuleId::ObserverInformed, {i->txn->zxid.value}, l.leader);
         logTxn(s, i->txn);
         m_lastCommitted = i->txn->zxid;
         rememberCommitted(s.config, i->txn);
         applyTxn(s, i->txn, true);
+        if (i->designated) activateAsLearner(s, i->txn->payload->membership(), i->designated);
     } else if (const auto* carried = std::get_if<Forwarded>(&m)) {
-        s.app.carried(l.leader, *carried);
+        s.out.hand(output::Carried{l.leader, *carried});
     } else {
         s.out.ignored(RuleId::UnexpectedPacket, {static_cast<std::int64_t>(m_phase)}, l.leader);
     }
@@ -332,8 +353,8 @@ void Replica::flushLog(Step& s) {
     s.out.fsync(m_toFlush.size(), m_toFlush.back()->zxid);
 }
 
-void Replica::fsyncDone(const EnsembleConfig& config, StateMachine& app, SimTime now, Effects& out) {
-    Step s{config, app, now, out};
+void Replica::fsyncDone(const EnsembleConfig& config, SimTime now, Effects& out) {
+    Step s{config, now, out};
     ZAB_CHECK(m_fsyncing);
     m_fsyncing = false;
     if (logRefused(s)) return;
@@ -358,7 +379,8 @@ void Replica::fsyncDone(const EnsembleConfig& config, StateMachine& app, SimTime
     if (!s.holds(Seal::CommitInOrder) && std::holds_alternative<Leading>(m_role)) std::reverse(batch.begin(), batch.end());
     for (const TxnRef& txn : batch) {
         s.out.fromInput();
-        if (s.holds(Seal::FsyncBeforeAck)) acknowledge(s, txn->zxid, RuleId::AckAfterFsync);
+        Step with{m_active ? *m_active : config, now, out};   // one of them may put another list in force
+        if (s.holds(Seal::FsyncBeforeAck)) acknowledge(with, txn->zxid, RuleId::AckAfterFsync);
         if (auto* l = std::get_if<Learning>(&m_role); l && !s.holds(Seal::ApplyOnCommit)) applyLogged(s, *l, txn->zxid);
     }
     logIsFree(s);

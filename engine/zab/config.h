@@ -6,6 +6,7 @@
 #include "engine/zab/variants.h"
 
 #include <algorithm>
+#include <string>
 #include <vector>
 
 namespace zab {
@@ -43,6 +44,15 @@ struct EnsembleConfig {
     SimTime containerCheckInterval = msec(60000);   ///< znode.container.checkIntervalMs: how often the leader looks for empty containers
     int containersPerMinute = 10000;                ///< znode.container.maxPerMinute: so many it deletes at most
     int globalOutstandingLimit = 1000;         ///< requests that may be in process before a server stops reading from its clients; shared, see outstandingLimit
+    std::int32_t maxBuffer = 0xfffff;          ///< jute.maxbuffer: bytes of the longest request
+    bool extendedTypes = false;                ///< zookeeper.extendedTypesEnabled: znodes may have a time to live
+    bool enforceQuota = false;                 ///< hard limits refuse writes
+    bool readOnlyMode = false;                 ///< readonlymode.enabled: a server without a quorum answers reads
+    bool reconfigEnabled = false;
+    std::string superDigest;                   ///< the digest id to which no ACL applies; empty: none
+    int snapRetainCount = 0;                   ///< autopurge: behind each snapshot older ones go, with their logs; 0 = nothing is purged
+    int clientPort = 0;                        ///< of S1 in /zookeeper/config, the others follow; 0 = the list names none
+    std::int64_t clockStartMs = 0;             ///< what the servers' clocks show when the run begins, since 1970
     Variants variants;                         ///< rules switched off, defects of releases
     std::int64_t counterLimit = 0xffffffff;    ///< where the zxid counter rolls over (§3.7); lower in lessons, to see it
     bool operator==(const EnsembleConfig&) const = default;

@@ -86,7 +86,7 @@ bool Replica::truncateLogOnly(Step& s, const Learning& l, Zxid zxid) {
         return false;
     }
     const SnapshotFile* newest = m_disk.newestValidSnapshot();
-    if (newest && std::max(newest->name, newest->content->contentZxid()) > zxid) s.out.decided(RuleId::TruncKeepsSnapshot, {newest->name.value, zxid.value}, l.leader);
+    if (newest && std::max(newest->name, newest->content->contentZxid) > zxid) s.out.decided(RuleId::TruncKeepsSnapshot, {newest->name.value, zxid.value}, l.leader);
     return true;
 }
 
@@ -168,7 +168,7 @@ void Replica::snapshotReadLate(Step& s, Learner& learner, Zxid name) {
         return;
     }
     s.out.decided(RuleId::SnapReadLate, {m_lastProcessed.value, static_cast<std::int64_t>(learner.late->behind.size())}, learner.id);
-    s.out.send(learner.id, learner.connection, Snap{m_lastProcessed, s.app.snapshot(m_contentZxid, m_history)});
+    s.out.send(learner.id, learner.connection, Snap{m_lastProcessed, picture(s)});
     for (Message& m : learner.late->behind) s.out.send(learner.id, learner.connection, std::move(m));
     learner.late.reset();
 }

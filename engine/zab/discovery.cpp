@@ -39,7 +39,7 @@ void Replica::connectToLeader(Step& s, Learning& l) {
     l.lastHeard = s.now;
     s.out.note(EventKind::ConnectionOpened, {l.connection}, l.leader);
     s.out.timer(TimerKind::ReadTimeout, s.now + s.config.initTimeout());
-    s.out.send(l.leader, l.connection, FollowerInfo{acceptedEpoch(), m_observer});
+    s.out.send(l.leader, l.connection, FollowerInfo{acceptedEpoch(), m_observer, m_disk.activeList ? m_disk.activeList->version : Zxid()});
 }
 
 // To the same leader: in an election it would be missed, and the next leader would not hear what it has asked for.
@@ -67,6 +67,11 @@ void Replica::onConnectionClosed(Step& s, Learning& l, bool refused) {
 void Replica::onLearnerInfo(Step& s, ServerId from, ConnectionId connection, const FollowerInfo& m) {
     auto& l = std::get<Leading>(m_role);
     removeLearner(s, from, false);   // a new connection replaces the old one
+    const MembershipRef& known = m_disk.lastSeenList ? m_disk.lastSeenList : m_disk.activeList;
+    if (m.listVersion > (known ? known->version : Zxid())) {
+        s.out.decided(RuleId::LearnerHasNewerList, {from.value}, from);
+        return s.out.send(from, connection, Disconnect{});
+    }
     Learner learner;
     learner.id = from;
     learner.connection = connection;
@@ -100,6 +105,8 @@ void Replica::epochProposed(Step& s, ServerId from, Epoch accepted) {
 void Replica::epochPromised(Step& s) {
     auto& l = std::get<Leading>(m_role);
     l.lastProposed = Zxid::make(l.epoch, 0);
+    if (s.config.reconfigEnabled && !m_disk.activeList && !m_disk.lastSeenList)   // the list of the files gets a version, so that it counts as newer than a joiner's
+        seeList(s, std::make_shared<const Membership>(Membership{Membership::of(s.config).members, l.lastProposed}));
     s.out.timer(TimerKind::JoinLimit, s.now + s.config.initTimeout());
     announceEpoch(s);
 }
@@ -202,7 +209,7 @@ void Replica::epochIsCurrent(Step& s) {
     setPhase(s, Phase::Synchronization);
     s.out.timer(TimerKind::JoinLimit, s.now + s.config.initTimeout());
     l.newLeaderAcks.add(m_self);
-    if (s.quorum(l.newLeaderAcks)) {   // the others were faster
+    if (bothQuorums(s, l.newLeaderAcks)) {   // the others were faster
         establish(s);
     } else if (!s.holds(Seal::NewLeaderQuorum)) {
         s.out.decided(RuleId::WithoutNewLeaderQuorum, {l.newLeaderAcks.count(), s.needed(l.newLeaderAcks), l.epoch});

@@ -20,6 +20,8 @@ void Effects::snapshot(Zxid name) { m_list.push_back(StartSnapshot{name}); }
 
 void Effects::writeFile() { m_list.push_back(WriteFile{}); }
 
+void Effects::hand(Output&& output) { m_list.emplace_back(std::move(output)); }
+
 void Effects::exit(bool refused, RuleId rule, std::array<std::int64_t, 6> operands) { m_list.push_back(Exit{refused, rule, operands}); }
 
 void Effects::note(EventKind kind, std::array<std::int64_t, 6> args, ActorId peer, RuleId rule) {

@@ -4,6 +4,7 @@
 
 #include "engine/base/event.h"
 #include "engine/zab/message.h"
+#include "engine/zab/output.h"
 #include "engine/zab/rules.h"
 
 #include <string>
@@ -12,7 +13,7 @@
 
 namespace zab {
 
-enum class TimerKind : std::uint8_t { Notification, FinalizeWait, JoinLimit, ConnectRetry, ReadTimeout, LeaderTick, SessionTick, ContainerCheck, ObserverSleep, ClientWake, ClientCallback, ClientRecipe, EurekaTask, EurekaWake, LookupWake, Count_ };
+enum class TimerKind : std::uint8_t { Notification, FinalizeWait, JoinLimit, ConnectRetry, ReadTimeout, LeaderTick, SessionTick, ContainerCheck, ObserverSleep, ReadOnlyStart, ClientWake, ClientCallback, ClientRecipe, EurekaTask, EurekaWake, LookupWake, Count_ };
 std::string_view timerName(TimerKind t);
 
 /// A packet on its way out. A send that must wait for a write is made by the step that hears of the finished write.
@@ -31,7 +32,8 @@ struct Note { Event event; std::string text; bool fromInput = false; };   ///< f
 /// The process ends by itself (§3.7) or refuses to start (§1.3).
 struct Exit { bool refused = false; RuleId rule{}; std::array<std::int64_t, 6> operands{}; };
 
-using Effect = std::variant<Send, StartFsync, StartSnapshot, WriteFile, SetTimer, Note, Exit>;
+/// An Output never leaves the server.
+using Effect = std::variant<Send, StartFsync, StartSnapshot, WriteFile, SetTimer, Note, Exit, Output>;
 
 /// The list that a step fills; reused from step to step.
 class Effects {
@@ -45,6 +47,7 @@ public:
     void fsync(std::size_t records, Zxid last);
     void snapshot(Zxid name);
     void writeFile();
+    void hand(Output&& output);
     void exit(bool refused, RuleId rule, std::array<std::int64_t, 6> operands);
     /// A fact of this kind here; `peer` is the other side.
     void note(EventKind kind, std::array<std::int64_t, 6> args = {}, ActorId peer = {}, RuleId rule = RuleId::None);

@@ -26,19 +26,22 @@ ServerSet votersFor(const std::vector<HeardFrom>& heard, const Vote& vote, bool 
 
 }  // namespace
 
-Vote Replica::ownVote() const {
+Vote Replica::ownVote(const Step& s) const {
     // INITID, INITZXID, INITEPOCH: a non-voter's vote loses against every other (§2.4).
-    if (m_observer) return Vote{};
+    if (m_observer || !s.config.isVoter(m_self)) return Vote{};
     return Vote{m_self, m_lastProcessed, currentEpoch(), m_round, ServerState::Looking};
 }
 
 void Replica::enterLooking(Step& s) {
     if (!m_loaded && !loadDatabase(s)) return;
+    if (m_designated) return goToDesignated(s);
+    m_observer = s.config.member(m_self).observer;
     const bool hadLeader = !std::holds_alternative<Looking>(m_role);
     m_role = Looking{};
     auto& l = std::get<Looking>(m_role);
     s.out.note(EventKind::StateChanged, {static_cast<std::int64_t>(ServerState::Looking), 0});
     setPhase(s, Phase::Election);
+    s.out.hand(output::Looks{});
     if (m_observer && hadLeader) {   // the voters shall not be asked by all observers at once
         l.asleep = true;
         s.out.decided(RuleId::ObserverSleepsFirst, {kObserverSleep.us});
@@ -51,7 +54,7 @@ void Replica::enterLooking(Step& s) {
 void Replica::startRound(Step& s, Looking& l) {
     l.asleep = false;
     ++m_round;
-    l.initial = l.proposal = ownVote();
+    l.initial = l.proposal = ownVote(s);
     l.pollTimeout = s.config.minNotificationInterval;
     s.out.decided(RuleId::RoundBegins, {m_round, l.proposal.leader.value, l.proposal.zxid.value, l.proposal.peerEpoch});
     s.out.note(EventKind::RoundStarted, {m_round, m_round - 1});
@@ -76,7 +79,7 @@ void Replica::broadcastVote(Step& s) {
     Vote vote = l.proposal;
     vote.round = m_round;
     for (const MemberConfig& m : s.config.members) {
-        if (!m.votes()) continue;
+        if (!votesInEither(s, m.id)) continue;
         if (m.id == m_self) put(l.heard, m_self, vote);   // looped straight into the own receive queue (§2.1)
         else sendVote(s, m.id, vote);
     }
@@ -84,11 +87,12 @@ void Replica::broadcastVote(Step& s) {
 
 void Replica::sendVote(Step& s, ServerId to, Vote vote) {
     vote.state = state();
-    s.out.send(to, 0, Notification{vote});
+    s.out.send(to, 0, Notification{vote, m_disk.activeList});
 }
 
 void Replica::onNotification(Step& s, ServerId from, const Notification& n) {
-    if (!s.config.isVoter(from)) {   // §2.3 no. 1
+    if (learnsList(s, from, n)) return;
+    if (!votesInEither(s, from)) {   // §2.3 no. 1
         s.out.decided(RuleId::NotificationFromObserverAnswered, {from.value, m_currentVote.leader.value}, from);
         Vote vote = m_currentVote;
         if (state() == ServerState::Looking) vote.round = m_round;
@@ -134,7 +138,7 @@ void Replica::onVote(Step& s, ServerId from, const Vote& vote) {
         s.out.timer(TimerKind::Notification, s.now + l.pollTimeout);
     }
     l.pollDeadline = s.now + l.pollTimeout;
-    if (!s.config.isVoter(from) || !s.config.isVoter(vote.leader)) {
+    if (!votesInEither(s, from) || !votesInEither(s, vote.leader)) {
         s.out.ignored(RuleId::NotificationNotAVoter, {from.value, vote.leader.value}, from);
         return;
     }
@@ -191,7 +195,7 @@ void Replica::tally(Step& s, Looking& l) {
     vote.round = m_round;
     const ServerSet set = votersFor(l.heard, vote);
     const std::array<std::int64_t, 6> args{vote.leader.value, set.count(), s.needed(set)};
-    if (!s.quorum(set)) {
+    if (!bothQuorums(s, set)) {
         s.out.note(EventKind::VoteTallied, args, {}, RuleId::ElectionNotYetQuorum);
         return;
     }
@@ -206,7 +210,7 @@ void Replica::tally(Step& s, Looking& l) {
 bool Replica::settledQuorum(Step& s, const std::vector<HeardFrom>& heard, const Vote& vote, RuleId joins) {
     const bool inRound = joins == RuleId::ElectionJoinsRunningRound;
     const ServerSet set = votersFor(heard, vote, inRound);
-    if (!s.quorum(set)) {
+    if (!bothQuorums(s, set)) {
         s.out.note(EventKind::VoteTallied, {vote.leader.value, set.count(), s.needed(set)}, {},
                    inRound ? RuleId::ElectionRoundNotYetQuorum : RuleId::ElectionOutsideNotYetQuorum);
         return false;
@@ -250,6 +254,7 @@ void Replica::decide(Step& s, Vote vote) {
     s.out.note(EventKind::LeaderElected, voteArgs(vote, 0));
     s.out.timer(TimerKind::Notification, kNever);
     s.out.timer(TimerKind::FinalizeWait, kNever);
+    s.out.hand(output::Looks{false});
     if (vote.leader == m_self) {
         vote.state = ServerState::Leading;
         m_currentVote = vote;

@@ -17,8 +17,8 @@ struct TypeOf {
     MessageType operator()(const UpToDate&) const { return MessageType::UpToDate; }
     MessageType operator()(const Proposal&) const { return MessageType::Proposal; }
     MessageType operator()(const Ack&) const { return MessageType::Ack; }
-    MessageType operator()(const Commit&) const { return MessageType::Commit; }
-    MessageType operator()(const Inform&) const { return MessageType::Inform; }
+    MessageType operator()(const Commit& m) const { return m.designated ? MessageType::CommitAndActivate : MessageType::Commit; }
+    MessageType operator()(const Inform& m) const { return m.designated ? MessageType::InformAndActivate : MessageType::Inform; }
     MessageType operator()(const Ping&) const { return MessageType::Ping; }
     MessageType operator()(const Forwarded& m) const { return m.type; }
     MessageType operator()(const Disconnect&) const { return MessageType::Disconnect; }

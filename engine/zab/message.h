@@ -22,19 +22,20 @@ using OpaqueRef = std::shared_ptr<const Opaque>;
 /// One connection between two processes; never used twice. 0 = none (election packets).
 using ConnectionId = std::uint32_t;
 
-struct Notification { Vote vote; };
-struct FollowerInfo { Epoch acceptedEpoch = 0; bool observer = false; };
+// A MembershipRef is there only with reconfigEnabled, once a leader has given the list a version (§3.11).
+struct Notification { Vote vote; MembershipRef active = {}; };
+struct FollowerInfo { Epoch acceptedEpoch = 0; bool observer = false; Zxid listVersion = {}; };
 struct LeaderInfo { Epoch epoch = 0; };
 struct AckEpoch { Zxid lastZxid; Epoch currentEpoch = 0; };   ///< currentEpoch -1: this epoch was promised before
 struct Diff { Zxid zxid; };
 struct Trunc { Zxid zxid; };
 struct Snap { Zxid zxid; SnapshotRef content; };
-struct NewLeader { Zxid zxid; };
-struct UpToDate {};
+struct NewLeader { Zxid zxid; MembershipRef lastSeen = {}; };
+struct UpToDate { MembershipRef active = {}; };
 struct Proposal { TxnRef txn; };
 struct Ack { Zxid zxid; };
-struct Commit { Zxid zxid; };
-struct Inform { TxnRef txn; };
+struct Commit { Zxid zxid; ServerId designated = {}; };      ///< with the next leader: COMMITANDACTIVATE
+struct Inform { TxnRef txn; ServerId designated = {}; };     ///< the same: INFORMANDACTIVATE
 struct Ping { Zxid zxid; OpaqueRef sessions; };    ///< the reply carries the sessions touched since the last one
 struct Forwarded { MessageType type = MessageType::Request; OpaqueRef body; };   ///< REQUEST, REVALIDATE, SYNC
 struct Disconnect { bool refused = false; };   ///< refused: nobody took the connection; otherwise it is closed

@@ -17,15 +17,17 @@ std::uint64_t extendHistory(std::uint64_t history, const Txn& txn) {
     return d.value();
 }
 
-void Replica::start(const EnsembleConfig& config, StateMachine& app, SimTime now, Effects& out) {
-    Step s{config, app, now, out};
+void Replica::start(const EnsembleConfig& file, SimTime now, Effects& out) {
+    readLists(file);
+    const EnsembleConfig& config = m_active ? *m_active : file;
+    Step s{config, now, out};
     m_loaded = false;
     m_observer = config.member(m_self).observer && !config.standalone();
     if (badList(s)) return;
     if (!loadDatabase(s) || (!config.standalone() && !checkEpochs(s))) return;   // a server alone has no epoch files
     out.note(EventKind::ServerStarted, {m_lastProcessed.value, acceptedEpoch(), currentEpoch(), static_cast<std::int64_t>(m_history)});
     if (config.standalone()) return runAlone(s);
-    m_currentVote = ownVote();
+    m_currentVote = ownVote(s);
     enterLooking(s);
 }
 
@@ -33,7 +35,7 @@ void Replica::start(const EnsembleConfig& config, StateMachine& app, SimTime now
 bool Replica::badList(Step& s) {
     if (s.config.standalone()) return false;
     if (const std::int64_t voters = s.config.voterCount(); voters < (s.config.standaloneEnabled ? 2 : 1)) s.out.exit(true, RuleId::StartObserversAlone, {voters});
-    else if (!s.config.member(m_self).listed) s.out.exit(true, RuleId::StartNotInList, {m_self.value});
+    else if (!s.config.member(m_self).listed && !s.config.reconfigEnabled) s.out.exit(true, RuleId::StartNotInList, {m_self.value});
     else return false;
     return true;
 }
@@ -53,23 +55,23 @@ bool Replica::restoreTree(Step& s) {
             s.out.exit(true, RuleId::StartLogWithoutSnapshot, {m_disk.log.last().value});
             return false;
         }
-        s.app.restore(nullptr);
+        s.out.hand(output::Restore{nullptr});
+        m_contentZxid = {};
+        m_history = 0;
         if (!mayBeEmpty) {   // it looks like a server that has lost what it had
             s.out.decided(RuleId::StartEmptyNotTrusted, {m_self.value});
             m_lastProcessed = Zxid{-1};
-            m_contentZxid = {};
-            m_history = 0;
             return true;
         }
         if (snapshotRefused(s, Zxid{})) return false;
-        m_disk.addSnapshot({Zxid{}, s.app.snapshot(Zxid{}, 0), false});
+        m_disk.addSnapshot({Zxid{}, picture(s), false});
         file = m_disk.newestValidSnapshot();
         s.out.note(EventKind::SnapshotTaken, {0, 0, 0});
     }
-    s.app.restore(file->content);
+    s.out.hand(output::Restore{file->content});
     m_lastProcessed = file->name;
-    m_contentZxid = file->content->contentZxid();
-    m_history = file->content->history();
+    m_contentZxid = file->content->contentZxid;
+    m_history = file->content->history;
     s.out.note(EventKind::SnapshotLoaded, {file->name.value, static_cast<std::int64_t>(m_history), m_contentZxid.value});
     return true;
 }
@@ -151,8 +153,8 @@ void Replica::write(Step& s, File file, Epoch e, void (Replica::*then)(Step&)) {
     s.out.writeFile();
 }
 
-void Replica::fileWritten(const EnsembleConfig& config, StateMachine& app, SimTime now, Effects& out) {
-    Step s{config, app, now, out};
+void Replica::fileWritten(const EnsembleConfig& config, SimTime now, Effects& out) {
+    Step s{config, now, out};
     ZAB_CHECK(m_writing);
     const Writing done = *std::exchange(m_writing, std::nullopt);
     if (done.file == File::Snapshot) keepSnapshot(s);
@@ -172,13 +174,21 @@ bool Replica::takeSnapshot(Step& s) {
     return true;
 }
 
+SnapshotRef Replica::picture(Step& s) const {
+    auto snapshot = std::make_shared<Snapshot>(Snapshot{m_contentZxid, m_history});
+    s.out.hand(output::Picture{snapshot});
+    return snapshot;
+}
+
 void Replica::keepSnapshot(Step& s) {
-    m_disk.addSnapshot({m_lastProcessed, s.app.snapshot(m_contentZxid, m_history), false});
+    m_disk.addSnapshot({m_lastProcessed, picture(s), false});
+    if (s.config.snapRetainCount > 0) m_disk.purge(static_cast<std::size_t>(s.config.snapRetainCount));
     s.out.note(EventKind::SnapshotTaken, {m_lastProcessed.value, static_cast<std::int64_t>(m_history), m_contentZxid.value});
 }
 
-void Replica::snapshotDone(const EnsembleConfig& config, StateMachine& app, Zxid name, Effects& out) {
-    if (Step s{config, app, SimTime{}, out}; otherThreadCame(s, name) || snapshotRefused(s, name)) return;
+void Replica::snapshotDone(const EnsembleConfig& config, Zxid name, Effects& out) {
+    Step s{config, SimTime{}, out};
+    if (otherThreadCame(s, name) || snapshotRefused(s, name)) return;
     m_snapshotRunning = false;
     if (name > m_lastProcessed) {
         if (!config.variants.has(Defect::Zk1549)) {
@@ -187,7 +197,8 @@ void Replica::snapshotDone(const EnsembleConfig& config, StateMachine& app, Zxid
         }
         out.decided(RuleId::TruncKeepsSnapshot, {name.value, m_lastProcessed.value});
     }
-    m_disk.addSnapshot({name, app.snapshot(m_contentZxid, m_history), false});
+    m_disk.addSnapshot({name, picture(s), false});
+    if (config.snapRetainCount > 0) m_disk.purge(static_cast<std::size_t>(config.snapRetainCount));
     out.note(EventKind::SnapshotTaken, {name.value, static_cast<std::int64_t>(m_history), m_contentZxid.value});
 }
 
@@ -197,11 +208,7 @@ void Replica::applyTxn(Step& s, const TxnRef& txn, bool serving) {
         m_contentZxid = txn->zxid;
     }
     if (txn->zxid > m_lastProcessed) m_lastProcessed = txn->zxid;
-    serving ? s.app.apply(txn) : s.app.replay(txn);
-    s.out.note(serving ? EventKind::TxnApplied : EventKind::TxnReplayed,
-               {txn->zxid.value, static_cast<std::int64_t>(txn->payload ? txn->payload->digest() : 0), static_cast<std::int64_t>(m_history), serving ? 1 : 0,
-                static_cast<std::int64_t>(serving ? s.app.digest() : 0)});
-    if (serving) s.app.tell(txn);
+    s.out.hand(output::Apply{txn, serving, m_lastProcessed, m_history});
 }
 
 void Replica::rememberCommitted(const EnsembleConfig& config, const TxnRef& txn) {

@@ -9,7 +9,7 @@
 namespace zab {
 
 std::string_view timerName(TimerKind t) {
-    constexpr std::string_view names[] = {"notification", "finalizeWait", "joinLimit", "connectRetry", "readTimeout", "leaderTick", "sessionTick", "containerCheck", "observerSleep", "clientWake", "clientCallback",
+    constexpr std::string_view names[] = {"notification", "finalizeWait", "joinLimit", "connectRetry", "readTimeout", "leaderTick", "sessionTick", "containerCheck", "observerSleep", "readOnlyStart", "clientWake", "clientCallback",
                                           "clientRecipe", "eurekaTask", "eurekaWake", "lookupWake"};
     static_assert(std::size(names) == static_cast<std::size_t>(TimerKind::Count_));
     return names[static_cast<std::size_t>(t)];
@@ -46,9 +46,9 @@ std::vector<std::pair<ServerId, ConnectionId>> Replica::connections() const {
     return all;
 }
 
-void Replica::receive(const EnsembleConfig& config, StateMachine& app, SimTime now, ServerId from, ConnectionId connection,
+void Replica::receive(const EnsembleConfig& config, SimTime now, ServerId from, ConnectionId connection,
                       const Message& m, Effects& out) {
-    Step s{config, app, now, out};
+    Step s{config, now, out};
     if (const auto* n = std::get_if<Notification>(&m)) {
         onNotification(s, from, *n);
     } else if (std::holds_alternative<Leading>(m_role)) {
@@ -119,8 +119,8 @@ void Replica::readInbox(Step& s) {
     }
 }
 
-void Replica::timer(const EnsembleConfig& config, StateMachine& app, SimTime now, TimerKind kind, Effects& out, bool votesDelivered) {
-    Step s{config, app, now, out};
+void Replica::timer(const EnsembleConfig& config, SimTime now, TimerKind kind, Effects& out, bool votesDelivered) {
+    Step s{config, now, out};
     switch (kind) {
     case TimerKind::Notification:
         if (auto* l = std::get_if<Looking>(&m_role); l && !l->finalizing) {
@@ -178,6 +178,7 @@ void Replica::timer(const EnsembleConfig& config, StateMachine& app, SimTime now
         break;
     case TimerKind::SessionTick:
     case TimerKind::ContainerCheck:
+    case TimerKind::ReadOnlyStart:
     case TimerKind::ClientWake:
     case TimerKind::ClientCallback:
     case TimerKind::ClientRecipe:
@@ -188,14 +189,14 @@ void Replica::timer(const EnsembleConfig& config, StateMachine& app, SimTime now
     }
 }
 
-void Replica::forceTimeout(const EnsembleConfig& config, StateMachine& app, SimTime now, Effects& out, bool votesDelivered) {
-    Step s{config, app, now, out};
+void Replica::forceTimeout(const EnsembleConfig& config, SimTime now, Effects& out, bool votesDelivered) {
+    Step s{config, now, out};
     if (auto* l = std::get_if<Looking>(&m_role)) {
         out.decided(RuleId::ForcedTimeout, {m_self.value});
         if (l->finalizing) l->finalizeDeadline = now;
         else l->pollDeadline = now;
         const TimerKind kind = l->asleep ? TimerKind::ObserverSleep : l->finalizing ? TimerKind::FinalizeWait : TimerKind::Notification;
-        timer(config, app, now, kind, out, votesDelivered);
+        timer(config, now, kind, out, votesDelivered);
     } else if (config.standalone()) {
         out.ignored(RuleId::StandaloneServes, {m_self.value});
     } else if (m_writing) {
@@ -227,7 +228,7 @@ bool Replica::closesLater(Step& s) {
     if (!l || !l->established || l->closing || m_inError || (!m_fsyncing && m_syncQueue.empty())) return false;
     l->closing = true;
     for (const TimerKind t : {TimerKind::ReadTimeout, TimerKind::LeaderTick, TimerKind::SessionTick, TimerKind::ContainerCheck}) s.out.timer(t, kNever);
-    if (m_serving) s.app.stopServing();
+    if (m_serving) s.out.hand(output::StopServing{});
     m_serving = false;
     if (!m_fsyncing) flushLog(s);
     s.out.decided(RuleId::RoleEndWaitsForDisk, {static_cast<std::int64_t>(m_disk.log.unsynced() + m_syncQueue.size())});
@@ -245,7 +246,7 @@ void Replica::backToLooking(Step& s) {
     const bool onlyInMemory = syncMode() == SyncMode::Snap || (syncMode() == SyncMode::Trunc && !keepsWhatCameBehindTrunc(s));
     for (const TimerKind t : {TimerKind::JoinLimit, TimerKind::ConnectRetry, TimerKind::ReadTimeout, TimerKind::LeaderTick, TimerKind::SessionTick, TimerKind::ContainerCheck})
         s.out.timer(t, kNever);
-    if (m_serving) s.app.stopServing();
+    if (m_serving) s.out.hand(output::StopServing{});
     m_role = Ending{state(), leader(), onlyInMemory, m_serving};
     m_serving = false;
     if (!m_fsyncing) flushLog(s);
@@ -275,6 +276,8 @@ void Replica::crash(std::size_t lost, bool torn, bool power) {
     m_committedLog.clear();
     m_snapAskedIn = -1;
     m_inError = false;
+    m_active = m_next = nullptr;
+    m_designated = {};
     m_writing.reset();
     m_round = 0;
     m_currentVote = {};

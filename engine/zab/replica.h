@@ -14,23 +14,6 @@
 
 namespace zab {
 
-/// What the transactions are applied to. The replica decides when, the server above knows what they mean.
-class StateMachine {
-public:
-    virtual ~StateMachine() = default;
-    virtual void apply(const TxnRef& txn) = 0;             ///< committed while serving; tell() follows
-    virtual void tell(const TxnRef& txn) = 0;              ///< who waits for it, and who watches, hears of what was applied last
-    virtual void replay(const TxnRef& txn) = 0;            ///< from the log or during synchronization: nobody is answered
-    virtual SnapshotRef snapshot(Zxid content, std::uint64_t history) const = 0;
-    virtual void restore(const SnapshotRef& snapshot) = 0; ///< nullptr: an empty tree
-    virtual void startServing(ServerState role) = 0;
-    virtual void stopServing() = 0;
-    /// A packet that zab only carries: REQUEST, REVALIDATE, SYNC, or the sessions in a PING reply.
-    virtual void carried(ServerId from, const Forwarded& packet) = 0;
-    virtual OpaqueRef touchedSessions() = 0;               ///< for a PING reply; nullptr if none
-    virtual std::uint64_t digest() const { return 0; }     ///< of the state that transactions have made; 0: not known
-};
-
 struct HeardFrom { ServerId from; Vote vote; void addTo(StateDigest& d) const { d.add(from, vote); } };
 
 struct Looking {
@@ -89,6 +72,7 @@ struct Outstanding {
     TxnRef txn;
     ServerSet acks;
     SimTime since;
+    std::shared_ptr<const EnsembleConfig> other = {};   ///< proposed while two lists were in force: the one that is not the leader's now needs its quorum too
 };
 
 struct Leading {
@@ -106,6 +90,7 @@ struct Leading {
     bool halfTick = false;
     struct ParkedSync { Zxid behind; ServerId to; Forwarded packet; };
     std::deque<ParkedSync> parkedSyncs;
+    bool mayCommit = true;                 ///< allowedToCommit: false once it has handed over to another
     bool closing = false;                  ///< it serves nobody any more, and still counts what comes until its disk has the log
 };
 
@@ -124,16 +109,16 @@ class Replica {
 public:
     Replica(const EnsembleConfig& config, ServerId self);
 
-    // --- inputs. Each appends its effects in order. ---
-    void start(const EnsembleConfig& config, StateMachine& app, SimTime now, Effects& out);   ///< the process starts: disk -> LOOKING
-    void receive(const EnsembleConfig& config, StateMachine& app, SimTime now, ServerId from, ConnectionId connection, const Message& m,
+    // --- inputs. Each appends its effects in order, and among them its output for the server (output.h). ---
+    void start(const EnsembleConfig& config, SimTime now, Effects& out);   ///< the process starts: disk -> LOOKING
+    void receive(const EnsembleConfig& config, SimTime now, ServerId from, ConnectionId connection, const Message& m,
                  Effects& out);
     /// `votesDelivered`: a vote that it has sent has reached its receiver (QuorumCnxManager.haveDelivered).
-    void timer(const EnsembleConfig& config, StateMachine& app, SimTime now, TimerKind kind, Effects& out, bool votesDelivered = true);
-    void fsyncDone(const EnsembleConfig& config, StateMachine& app, SimTime now, Effects& out);
-    void snapshotDone(const EnsembleConfig& config, StateMachine& app, Zxid name, Effects& out);
-    void fileWritten(const EnsembleConfig& config, StateMachine& app, SimTime now, Effects& out);
-    void forceTimeout(const EnsembleConfig& config, StateMachine& app, SimTime now, Effects& out, bool votesDelivered = true);
+    void timer(const EnsembleConfig& config, SimTime now, TimerKind kind, Effects& out, bool votesDelivered = true);
+    void fsyncDone(const EnsembleConfig& config, SimTime now, Effects& out);
+    void snapshotDone(const EnsembleConfig& config, Zxid name, Effects& out);
+    void fileWritten(const EnsembleConfig& config, SimTime now, Effects& out);
+    void forceTimeout(const EnsembleConfig& config, SimTime now, Effects& out, bool votesDelivered = true);
     void diskWritten() { m_disk.sync(); }   ///< while the process stands still: the fsync that runs is done, its word comes later
     /// The process dies: what is in memory is gone; `lost` unsynced records go with it, torn: half of the first one stays. `power`: and all else
     /// that is not on disk.
@@ -141,7 +126,7 @@ public:
 
     // --- for the server above ---
     /// Leader only, while serving: the next proposal with this payload. Its zxid, or 0 if it stepped down instead (rollover).
-    Zxid propose(const EnsembleConfig& config, StateMachine& app, SimTime now, SessionId session, std::int32_t xid,
+    Zxid propose(const EnsembleConfig& config, SimTime now, SessionId session, std::int32_t xid,
                  std::shared_ptr<const Payload> payload, Effects& out);
     Zxid nextZxid(const EnsembleConfig& config) const;         ///< leader: what propose() will use
     void sendToLeader(Forwarded packet, Effects& out);         ///< learner: REQUEST or REVALIDATE
@@ -170,11 +155,14 @@ public:
     bool fsyncing() const { return m_fsyncing; }
     bool writesFile() const { return m_writing.has_value(); }   ///< an epoch file or the snapshot of a SNAP; its thread stands still
     bool isObserver() const { return m_observer; }
+    /// Its zoo.cfg with the list that reconfig has put in force; nullptr: there is none. The inputs are to be given this one then.
+    const EnsembleConfig* reconfigured() const { return m_active.get(); }
+    const EnsembleConfig* proposedConfig() const { return m_next.get(); }   ///< the same with a list that is proposed and not in force
     /// Open quorum connections: (peer, connection).
     std::vector<std::pair<ServerId, ConnectionId>> connections() const;
 
 private:
-    struct Step;   // config, app, now, out of the input being handled: one bundle for the phase files
+    struct Step;   // config, now, out of the input being handled: one bundle for the phase files
     /// A file that the thread of the role writes. Until it is on disk this thread does nothing else; others answer votes meanwhile.
     struct Writing {
         enum class File : std::uint8_t { AcceptedEpoch, CurrentEpoch, Snapshot } file;
@@ -191,10 +179,23 @@ private:
     bool checkEpochs(Step& s);
     bool takeSnapshot(Step& s);   ///< false: the process has ended
     void keepSnapshot(Step& s);
+    SnapshotRef picture(Step& s) const;   ///< of what has been handed to the server so far
     void keepEpoch(Step& s, File file, Epoch e);
     void write(Step& s, File file, Epoch e, void (Replica::*then)(Step&));   ///< not where there is no room: then the role is over, or the process
     void applyTxn(Step& s, const TxnRef& txn, bool serving);
     void rememberCommitted(const EnsembleConfig& config, const TxnRef& txn);
+    // reconfig.cpp
+    void readLists(const EnsembleConfig& config);
+    void seeList(Step& s, MembershipRef list);
+    void seeProposal(Step& s, const Txn& txn);
+    void activate(Step& s, MembershipRef list);
+    bool activateAsLearner(Step& s, MembershipRef list, ServerId designated);   ///< true: the role has ended by it
+    bool learnsList(Step& s, ServerId from, const Notification& n);             ///< true: the election has begun anew
+    ServerId activateAsLeader(Step& s, ServerSet acks);                         ///< who leads from now on
+    void commitWhatWaited(Step& s);
+    void goToDesignated(Step& s);
+    bool bothQuorums(Step& s, ServerSet set);
+    bool votesInEither(const Step& s, ServerId server) const;
     // standalone.cpp
     void runAlone(Step& s);
     void writtenAlone(Step& s);
@@ -204,7 +205,7 @@ private:
     void pollTimedOut(Step& s, Looking& l, bool votesDelivered);
     void broadcastVote(Step& s);
     void sendVote(Step& s, ServerId to, Vote vote);
-    Vote ownVote() const;
+    Vote ownVote(const Step& s) const;
     void onNotification(Step& s, ServerId from, const Notification& n);
     void onVote(Step& s, ServerId from, const Vote& vote);
     void onLookingVote(Step& s, Looking& l, ServerId from, const Vote& vote);
@@ -278,6 +279,7 @@ private:
     void flushLog(Step& s);
     void logIsFree(Step& s);   ///< nobody writes to it: who has waited for that goes on
     void processAck(Step& s, ServerId from, Zxid zxid);
+    bool hasQuorums(Step& s, const Outstanding& o);
     void commit(Step& s, std::size_t index);
     void leaderTick(Step& s);
     void dropSilentLearners(Step& s);
@@ -324,6 +326,9 @@ private:
     std::optional<Writing> m_writing;
     ConnectionId m_nextConnection = 1;
     Epoch m_snapAskedIn = -1;            // this epoch's TRUNC could not be done, SNAP is wanted
+    std::shared_ptr<const EnsembleConfig> m_active, m_next;   // zoo.cfg with each of the two lists on its disk
+    std::shared_ptr<const EnsembleConfig> m_former;           // the step that has replaced it may still read it
+    ServerId m_designated;               // by a reconfig: when this role has ended, the next begins without an election
     bool m_inError = false;              // the thread that writes the log has ended (ZooKeeperServer.State.ERROR)
 };
 

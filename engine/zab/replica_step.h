@@ -14,7 +14,6 @@ inline void forward(Effects& out, Learner& learner, Message&& m) {
 
 struct Replica::Step {
     const EnsembleConfig& config;
-    StateMachine& app;
     SimTime now;
     Effects& out;
     bool holds(Seal seal) const { return config.variants.holds(seal); }

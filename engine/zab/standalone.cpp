@@ -16,7 +16,7 @@ void Replica::runAlone(Step& s) {
     setPhase(s, Phase::Broadcast);
     s.out.note(EventKind::LeaderEstablished, {l.epoch, m_contentZxid.value, static_cast<std::int64_t>(m_history)}, m_self);   // its only peer is itself
     m_serving = true;
-    s.app.startServing(ServerState::Leading);
+    s.out.hand(output::StartServing{ServerState::Leading});
 }
 
 void Replica::writtenAlone(Step& s) {

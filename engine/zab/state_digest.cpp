@@ -6,6 +6,8 @@
 namespace zab {
 namespace {
 
+void addList(StateDigest& d, const MembershipRef& list) { d.add(std::string_view(list ? list->text() : std::string())); }
+
 void addTxns(StateDigest& d, const auto& txns) {
     d.add(txns.size());
     for (const TxnRef& txn : txns) d.add(*txn);
@@ -49,7 +51,7 @@ void addLearner(StateDigest& d, const Learner& learner) {
 
 void addRole(StateDigest& d, const Leading& role) {
     const auto& [epoch, epochDecided, epochAcked, established, connecting, electing, newLeaderAcks, voteSet, since, startEpoch, startZxid, lastProposed,
-                 lastCommitted, outstanding, learners, tick, halfTick, parkedSyncs, closing] = role;
+                 lastCommitted, outstanding, learners, tick, halfTick, parkedSyncs, mayCommit, closing] = role;
     d.add(epoch, epochDecided, epochAcked, established, startEpoch, startZxid, lastProposed, lastCommitted, tick, halfTick);
     if (closing) d.add(closing);
     if (!epochDecided) d.add(connecting, voteSet);   // who was counted matters until there are enough (§3.3, §3.5)
@@ -57,8 +59,9 @@ void addRole(StateDigest& d, const Leading& role) {
     if (!epochAcked) d.add(electing);
     if (!established) d.add(newLeaderAcks);
     d.add(outstanding.size());
-    for (const auto& [txn, acks, since] : outstanding) {
-        d.add(*txn, acks);
+    if (!mayCommit) d.add(mayCommit);
+    for (const auto& [txn, acks, since, other] : outstanding) {
+        d.add(*txn, acks, other != nullptr);
         (void)since;   // time
     }
     d.add(learners.size());
@@ -79,8 +82,8 @@ void addRole(StateDigest& d, const Ending& role) {
 }
 
 void addBody(StateDigest& d, const std::monostate&) { d.add(0); }
-void addBody(StateDigest& d, const Notification& m) { d.add(m.vote); }
-void addBody(StateDigest& d, const FollowerInfo& m) { d.add(m.acceptedEpoch, m.observer); }
+void addBody(StateDigest& d, const Notification& m) { d.add(m.vote), addList(d, m.active); }
+void addBody(StateDigest& d, const FollowerInfo& m) { d.add(m.acceptedEpoch, m.observer, m.listVersion); }
 void addBody(StateDigest& d, const LeaderInfo& m) { d.add(m.epoch); }
 void addBody(StateDigest& d, const AckEpoch& m) { d.add(m.lastZxid, m.currentEpoch); }
 void addBody(StateDigest& d, const Diff& m) { d.add(m.zxid); }
@@ -89,12 +92,12 @@ void addBody(StateDigest& d, const Snap& m) {
     d.add(m.zxid, m.content != nullptr);
     if (m.content) d.add(*m.content);
 }
-void addBody(StateDigest& d, const NewLeader& m) { d.add(m.zxid); }
-void addBody(StateDigest& d, const UpToDate&) { d.add(0); }
+void addBody(StateDigest& d, const NewLeader& m) { d.add(m.zxid), addList(d, m.lastSeen); }
+void addBody(StateDigest& d, const UpToDate& m) { addList(d, m.active); }
 void addBody(StateDigest& d, const Proposal& m) { d.add(*m.txn); }
 void addBody(StateDigest& d, const Ack& m) { d.add(m.zxid); }
-void addBody(StateDigest& d, const Commit& m) { d.add(m.zxid); }
-void addBody(StateDigest& d, const Inform& m) { d.add(*m.txn); }
+void addBody(StateDigest& d, const Commit& m) { d.add(m.zxid, m.designated); }
+void addBody(StateDigest& d, const Inform& m) { d.add(*m.txn, m.designated); }
 void addBody(StateDigest& d, const Ping& m) {
     d.add(m.zxid, m.sessions != nullptr);
     if (m.sessions) d.add(*m.sessions);
@@ -131,7 +134,8 @@ void TxnLog::addTo(StateDigest& d) const {
 }
 
 void Durable::addTo(StateDigest& d) const {
-    const auto& [accepted, current, currentTmp, transactions, shots, isNew, dirFull, logDirFull, truly] = *this;
+    const auto& [accepted, current, currentTmp, transactions, shots, activeList, lastSeenList, isNew, dirFull, logDirFull, truly] = *this;
+    addList(d, activeList), addList(d, lastSeenList);
     d.add(accepted, current, currentTmp, transactions, shots.size(), isNew, dirFull, logDirFull);
     for (const auto& [name, content, broken] : shots) {
         d.add(name, broken, content != nullptr);
@@ -142,7 +146,8 @@ void Durable::addTo(StateDigest& d) const {
 
 void Replica::addTo(StateDigest& d) const {
     const auto& [self, observer, onDisk, ownRole, ownPhase, isServing, loaded, lastProcessed, lastCommitted, contentZxid, ownHistory, remembered,
-                 ownRound, vote, syncQueue, toFlush, isFsyncing, ofOldRole, loggedSinceSnapshot, snapshotRunning, writing, nextConnection, snapAskedIn, inError] = *this;
+                 ownRound, vote, syncQueue, toFlush, isFsyncing, ofOldRole, loggedSinceSnapshot, snapshotRunning, writing, nextConnection, snapAskedIn, active, next, former, designated, inError] = *this;
+    (void)active, (void)next, (void)former;   // they follow from its disk
     d.add(self, observer, onDisk, ownRole.index());
     std::visit([&d](const auto& r) { addRole(d, r); }, ownRole);
     d.add(ownPhase, isServing, loaded, lastProcessed, lastCommitted, contentZxid, ownHistory);
@@ -150,7 +155,7 @@ void Replica::addTo(StateDigest& d) const {
     d.add(ownRound, vote);
     addTxns(d, syncQueue);
     addTxns(d, toFlush);
-    d.add(isFsyncing, ofOldRole, loggedSinceSnapshot, snapshotRunning, nextConnection, snapAskedIn, inError);
+    d.add(isFsyncing, ofOldRole, loggedSinceSnapshot, snapshotRunning, nextConnection, snapAskedIn, designated, inError);
     if (writing) d.add(writing->file, writing->epoch);   // role and file say what comes then
 }
 

@@ -32,7 +32,7 @@ void Replica::synchronize(Step& s, Learner& learner) {
     if (plan.mode == SyncMode::Diff) send(Diff{plan.zxid});
     if (plan.mode == SyncMode::Trunc) send(Trunc{plan.zxid});
     const bool late = plan.mode == SyncMode::Snap && s.has(Defect::Zk3104);
-    if (plan.mode == SyncMode::Snap && !late) send(Snap{plan.zxid, s.app.snapshot(m_contentZxid, m_history)});
+    if (plan.mode == SyncMode::Snap && !late) send(Snap{plan.zxid, picture(s)});
     if (late) snapshotLate(s, learner);
     for (const TxnRef& txn : plan.committed) {
         send(Proposal{txn});
@@ -52,7 +52,7 @@ void Replica::synchronize(Step& s, Learner& learner) {
                   {plan.lastQueued.value, static_cast<std::int64_t>(plan.committed.size()), outstanding}, learner.id);
     learner.forwarding = s.holds(Seal::ProposeWhileSyncing);
     learner.beginRead(Learner::Stage::AwaitNewLeaderAck, s.now);
-    if (!late) send(NewLeader{Zxid::make(l.epoch, 0)});
+    if (!late) send(NewLeader{Zxid::make(l.epoch, 0), m_disk.lastSeenList});
 }
 
 // What is left of the plan without the rules of synchronization.
@@ -92,11 +92,11 @@ void Replica::newLeaderAcked(Step& s, Learner& learner, Zxid zxid) {
     if (!l.established) {
         if (zxid != expected) {
             s.out.decided(RuleId::NewLeaderAckWrongZxid, {learner.id.value, zxid.value, expected.value}, learner.id);
-        } else if (s.config.isVoter(learner.id)) {
+        } else if ((s.config.isVoter(learner.id) && !learner.observer) || (m_next && m_next->isVoter(learner.id))) {
             l.newLeaderAcks.add(learner.id);
         }
         const std::array<std::int64_t, 6> operands{l.newLeaderAcks.count(), s.needed(l.newLeaderAcks), l.epoch};
-        if (!s.quorum(l.newLeaderAcks)) {
+        if (!bothQuorums(s, l.newLeaderAcks)) {
             s.out.decided(RuleId::NewLeaderAckCounted, operands, learner.id);
             return;
         }
@@ -118,7 +118,8 @@ void Replica::establish(Step& s) {
     setPhase(s, Phase::Broadcast);
     s.out.timer(TimerKind::JoinLimit, kNever);
     s.out.timer(TimerKind::LeaderTick, s.now + usec(s.config.tickTime.us / 2));
-    s.app.startServing(ServerState::Leading);
+    if (m_disk.lastSeenList) activateAsLeader(s, l.newLeaderAcks);   // a reconfig that the last leader has left open
+    s.out.hand(output::StartServing{ServerState::Leading});
     for (Learner& learner : l.learners)
         if (learner.stage == Learner::Stage::AwaitQuorum) sendUpToDate(s, learner);
 }
@@ -126,7 +127,7 @@ void Replica::establish(Step& s) {
 void Replica::sendUpToDate(Step& s, Learner& learner) {
     learner.beginRead(Learner::Stage::Forwarding, s.now);
     learner.forwarding = true;
-    s.out.send(learner.id, learner.connection, UpToDate{});
+    s.out.send(learner.id, learner.connection, UpToDate{m_disk.activeList});
 }
 
 // --- the learner's side ----------------------------------------------------------------------------------------------
@@ -135,6 +136,7 @@ void Replica::onSyncPacket(Step& s, Learning& l, const Message& m) {
     if (l.stage == Learning::Stage::AwaitSync) {
         onSyncMode(s, l, m);
     } else if (const auto* p = std::get_if<Proposal>(&m)) {
+        seeProposal(s, *p->txn);
         l.notCommitted.push_back(p->txn);
     } else if (const auto* c = std::get_if<Commit>(&m)) {
         onSyncCommit(s, l, c->zxid);
@@ -146,9 +148,10 @@ void Replica::onSyncPacket(Step& s, Learning& l, const Message& m) {
             l.committed.push_back(i->txn->zxid);
         }
     } else if (const auto* n = std::get_if<NewLeader>(&m)) {
+        seeList(s, n->lastSeen);
         onNewLeader(s, l, n->zxid);
-    } else if (std::holds_alternative<UpToDate>(m) && l.stage == Learning::Stage::AwaitUpToDate) {
-        onUpToDate(s, l);
+    } else if (const auto* u = std::get_if<UpToDate>(&m); u && l.stage == Learning::Stage::AwaitUpToDate) {
+        if (!activateAsLearner(s, u->active, {})) onUpToDate(s, l);
     } else {
         s.out.ignored(RuleId::UnexpectedPacket, {static_cast<std::int64_t>(m_phase)}, l.leader);
     }
@@ -169,11 +172,11 @@ void Replica::onSyncMode(Step& s, Learning& l, const Message& m) {
         l.mode = SyncMode::Snap;
         l.snapshotNeeded = true;
         m_snapAskedIn = -1;
-        s.app.restore(snap->content);
+        s.out.hand(output::Restore{snap->content});
         m_committedLog.clear();
         m_lastProcessed = snap->zxid;
-        m_contentZxid = snap->content->contentZxid();
-        m_history = snap->content->history();
+        m_contentZxid = snap->content->contentZxid;
+        m_history = snap->content->history;
         s.out.note(EventKind::SnapshotLoaded, {snap->zxid.value, static_cast<std::int64_t>(m_history), m_contentZxid.value}, l.leader);
     } else if (const auto* trunc = std::get_if<Trunc>(&m)) {
         l.mode = SyncMode::Trunc;
@@ -313,7 +316,7 @@ void Replica::onUpToDate(Step& s, Learning& l) {
     m_currentVote.peerEpoch = l.newLeader.epoch();
     setPhase(s, Phase::Broadcast);
     s.out.note(EventKind::ServerServing, {l.newLeader.epoch(), m_contentZxid.value, static_cast<std::int64_t>(m_history), l.leader.value}, l.leader);
-    s.app.startServing(m_observer ? ServerState::Observing : ServerState::Following);
+    s.out.hand(output::StartServing{m_observer ? ServerState::Observing : ServerState::Following});
     if (m_observer) {
         for (const TxnRef& txn : l.notCommitted) {
             if (l.committed.empty() || l.committed.front() != txn->zxid) continue;

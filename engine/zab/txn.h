@@ -4,6 +4,7 @@
 
 #include "engine/base/state_digest.h"
 #include "engine/base/types.h"
+#include "engine/zab/membership.h"
 
 #include <memory>
 
@@ -15,6 +16,7 @@ public:
     virtual ~Payload() = default;
     virtual std::uint64_t digest() const = 0;      ///< same content, same value
     virtual std::int32_t sizeBytes() const = 0;    ///< on disk and on the wire
+    virtual MembershipRef membership() const { return nullptr; }   ///< of a reconfig: the one thing in a transaction that zab looks at
 };
 
 struct Txn {
@@ -28,14 +30,24 @@ struct Txn {
 };
 using TxnRef = std::shared_ptr<const Txn>;
 
-/// The state machine's whole content at one moment; made and understood by the server alone (§3.10).
-class Snapshot {
+/// All that transactions have made; made and understood by the server alone.
+class Content {
 public:
-    virtual ~Snapshot() = default;
-    virtual Zxid contentZxid() const = 0;          ///< last transaction that is in it (fuzzy: newer than the file name)
-    virtual std::uint64_t history() const = 0;     ///< rolling hash of all transactions in it
+    virtual ~Content() = default;
     virtual std::int64_t sizeBytes() const = 0;    ///< as a file (§9.2)
-    virtual void addTo(StateDigest& d) const { d.add(contentZxid(), history()); }
+    virtual void addTo(StateDigest& d) const = 0;
+};
+
+/// The server's content at one moment (§3.10). The replica makes it, and the server fills it in before that step ends (output::Picture).
+struct Snapshot {
+    Zxid contentZxid;                              ///< last transaction that is in it (fuzzy: newer than the file name)
+    std::uint64_t history = 0;                     ///< rolling hash of all transactions in it
+    std::shared_ptr<const Content> content = {};
+    std::int64_t sizeBytes() const { return content ? content->sizeBytes() : 0; }
+    void addTo(StateDigest& d) const {
+        d.add(contentZxid, history);
+        if (content) d.add(*content);
+    }
 };
 using SnapshotRef = std::shared_ptr<const Snapshot>;
 

@@ -131,6 +131,10 @@ bool TxnLog::cutAfter(Zxid z) {
     return true;
 }
 
+void TxnLog::purgeBefore(Zxid z) {
+    while (m_files.size() > 1 && m_files[1].name() <= z) m_files.erase(m_files.begin());
+}
+
 void TxnLog::clear() {
     m_files.clear();
     m_empty.reset();
@@ -192,6 +196,12 @@ void Durable::losePower() {
     truth.reset();
 }
 
+void Durable::purge(std::size_t kept) {
+    if (snapshots.size() <= kept || log.lies()) return;
+    snapshots.erase(snapshots.begin(), snapshots.end() - static_cast<std::ptrdiff_t>(kept));
+    log.purgeBefore(snapshots.front().name);
+}
+
 void Durable::addSnapshot(SnapshotFile file) {
     lie();
     const auto at = std::lower_bound(snapshots.begin(), snapshots.end(), file.name,
@@ -207,12 +217,12 @@ const SnapshotFile* Durable::newestValidSnapshot() const {
 }
 
 std::optional<int> Durable::undoAfter(Zxid z) {
-    const auto reachesTooFar = [z](const SnapshotFile& s) { return s.broken || s.name > z || s.content->contentZxid() > z; };
+    const auto reachesTooFar = [z](const SnapshotFile& s) { return s.broken || s.name > z || s.content->contentZxid > z; };
     const auto base = std::find_if_not(snapshots.rbegin(), snapshots.rend(), reachesTooFar);
     TxnLog cut = log;
     if (base == snapshots.rend() || !cut.cutAfter(z)) return {};
     // Snapshot and log together have to reach z without a hole; (epoch,0) is no transaction.
-    Zxid reached = base->content->contentZxid();
+    Zxid reached = base->content->contentZxid;
     for (TxnLog::Reader reader(cut, Zxid{}); !reader.atEnd(); reader.next()) {
         const Zxid next = reader.txn()->zxid;
         if (next <= reached) continue;
@@ -268,6 +278,8 @@ Durable Durable::copy() const {
 void Durable::restore(const Durable& files) {
     Durable restored = files;
     restored.log.setLying(log.lies());
+    restored.activeList = activeList;   // they stand beside zoo.cfg
+    restored.lastSeenList = lastSeenList;
     restored.dataDirFull = dataDirFull;
     restored.dataLogDirFull = dataLogDirFull;
     *this = std::move(restored);

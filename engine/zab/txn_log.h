@@ -53,6 +53,7 @@ public:
     bool truncate(Zxid z);
     /// Removes every record > z, the target there or not; false, and nothing is cut, where a damaged record is in the way.
     bool cutAfter(Zxid z);
+    void purgeBefore(Zxid z);              ///< removes the files that hold nothing from z on, but for the one in which z may stand
     void clear();                          ///< all files are removed
     const std::vector<LogFile>& files() const { return m_files; }
     void addFile(LogFile file) { m_files.push_back(std::move(file)); m_open = false; }
@@ -107,6 +108,7 @@ struct Durable {
     std::optional<Epoch> acceptedEpoch, currentEpoch, currentEpochTmp;
     TxnLog log;
     std::vector<SnapshotFile> snapshots;   ///< ascending by name
+    MembershipRef activeList, lastSeenList;   ///< zoo.cfg.dynamic and zoo.cfg.dynamic.next (§3.11); nullptr: as in zoo.cfg, and none is proposed
     bool initialize = true;                ///< the file of that name: whoever sets a server up says that it is new; its first start deletes it
     bool dataDirFull = false, dataLogDirFull = false;   ///< nothing more can be written: snapshots and epochs, the log
     /// What a disk that lies holds, since it has not only got more records; none: what it says.
@@ -124,6 +126,7 @@ struct Durable {
     void beginAnew();                      ///< no snapshot, and an empty log
     void addSnapshot(SnapshotFile file);   ///< replaces one of the same name
     const SnapshotFile* newestValidSnapshot() const;
+    void purge(std::size_t kept);          ///< PurgeTxnLog: the newest snapshots stay, and the logs that they need
     /// Cured recovery: back to exactly the prefix of the history up to z, in the log and in the snapshots. How many snapshots
     /// were removed for it; nothing where snapshot and log do not lead to z without a hole, and then nothing is changed.
     std::optional<int> undoAfter(Zxid z);

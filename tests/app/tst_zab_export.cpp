@@ -146,6 +146,17 @@ private slots:
         QVERIFY2(twoErrors.contains("NODEEXISTS") && twoErrors.contains("NONODE"), twoErrors);
     }
 
+    void theNarrationHasEveryDeedAndEveryError() {
+        const auto told = [this](const QByteArray& lines, const char* format = "markdown") {
+            return exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n" + lines + "say \"Over.\"\n"), format);
+        };
+        QVERIFY(told("C1 create /a\nrun 1s\nC1 set /a \"x\"\nC1 set /a \"y\" version 0\nrun 1s\n").contains("BADVERSION"));
+        QVERIFY(told("crash all\n").contains("We crash S1, S2, S3."));
+        const QByteArray afterLoad = "C1 load outstanding 100 total 8000\nrun 5s\ncrash all\nrun 1s\nstart all\nrun 5s\n";
+        for (const char* format : {"markdown", "html"})
+            QVERIFY2(told(afterLoad, format).contains("We crash S1, S2, S3.") && told(afterLoad, format).contains("We start S1, S2, S3."), format);
+    }
+
     void noCallOfALongPassageStandsWithoutItsError() {
         QByteArray lines = "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n";
         for (int i = 0; i < 70; ++i) lines += "C1 create /a" + QByteArray::number(i) + "\nrun 100ms\n";

@@ -69,12 +69,13 @@ private slots:
         for (const QFileInfo& file : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryInfoList({"*.lab"})) {
             const Worksheet sheet = worksheetOf(scriptOf(contentOf(file.filePath()).toStdString()));
             QVERIFY2(sheet.problem.empty() && !sheet.items.empty(), qPrintable(file.fileName()));
+            const bool listChanges = contentOf(file.filePath()).contains("zoo.cfg");
             std::map<int, Zxid> last;  // by election
             for (const Worksheet::Item& item : sheet.items) {
                 if (const auto* e = std::get_if<Worksheet::Election>(&item)) {
                     const auto best = std::ranges::max(e->voters, {}, [](const auto& v) { return std::tuple(v.epoch, v.zxid, v.id); });
                     QCOMPARE(e->leaderFollows, best.id == e->leader);
-                    QVERIFY(std::ssize(e->voters) * 2 > sheet.scenario.ensemble.voterCount());
+                    QVERIFY(listChanges || std::ssize(e->voters) * 2 > sheet.scenario.ensemble.voterCount());
                     last[e->number] = Zxid::make(e->epoch, 0);
                     ++(e->leaderFollows && e->epochFollows ? blanks : given);
                 } else if (const auto* w = std::get_if<Worksheet::Write>(&item); w && !last.empty()) {
@@ -82,7 +83,7 @@ private slots:
                     zxid.value += std::max<std::int64_t>(w->untold, 1);
                     if (w->untold > 0) continue;
                     if (w->zxidFollows) QVERIFY2(zxid == w->zxid, qPrintable(file.fileName()));
-                    QCOMPARE(w->needed, sheet.scenario.ensemble.voterCount() / 2 + 1);
+                    QVERIFY(listChanges || w->needed == sheet.scenario.ensemble.voterCount() / 2 + 1);
                     ++(w->zxidFollows ? blanks : given);
                 }
             }

@@ -2,8 +2,6 @@
 // A lecture's slides, and their words as Markdown.
 #include "ui/export/lecture.h"
 
-#include "ui/export/turning_points.h"
-#include "ui/models/narration.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
@@ -16,21 +14,22 @@ namespace {
 
 bool isLesson(const Chapter& chapter) { return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson; }
 
-/// Where there are too many, the turning points come first: a load must not crowd out the new leader.
-std::vector<Batch> stepsOf(Reel& reel, Passage passage, bool& isWhole) {
-    bool isAll = true;
-    std::vector<Batch> steps = reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps, isAll);
-    if (isAll) return steps;
-    isWhole = false;
-    steps = reel.turningPoints(passage, Lecture::kMostSteps, isAll);
-    for (Batch& sample : reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps - steps.size(), isAll)) {
-        const Event* news = narrationOf(sample.trace).milestone;
-        if (!news || news->kind != EventKind::Command) steps.push_back(std::move(sample));  // which commands are told has been decided
+/// The steps of the passage, and its end. Where they are too many, those at its weightiest moments: a load must not crowd out the new leader.
+void addPassage(Chapter& chapter, Reel& reel, Passage passage, bool withDetails, bool& isWhole) {
+    std::vector<KeyMoment> moments = reel.keyMoments(passage);
+    if (!withDetails) std::erase_if(moments, [](const KeyMoment& m) { return m.weight == KeyMoment::Weight::Detail; });
+    bool hasAllSteps = moments.size() <= Lecture::kMostSteps;
+    thin(moments, Lecture::kMostSteps);
+    std::vector<Batch> steps;
+    if (withDetails && hasAllSteps) steps = reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps, hasAllSteps);
+    isWhole = isWhole && hasAllSteps;
+    if (withDetails && hasAllSteps) {
+        for (Batch& still : steps) chapter.slides.push_back({std::move(still), true});
+    } else {
+        for (const KeyMoment& moment : moments)
+            if (reel.goBehind(moment.events.back()).view->step < passage.to.step) chapter.slides.push_back({reel.now(), true, {moment}});
     }
-    const auto stepOf = [](const Batch& still) { return still.view->step; };
-    std::ranges::sort(steps, {}, stepOf);
-    steps.erase(std::unique(steps.begin(), steps.end(), [&](const Batch& a, const Batch& b) { return stepOf(a) == stepOf(b); }), steps.end());
-    return steps;
+    chapter.slides.push_back({reel.goTo(passage.to), false, std::move(moments)});
 }
 
 /// In the order in which they were given; at least one.
@@ -48,15 +47,10 @@ Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude, bool& isWhole) {
     const std::vector<RunPlace> stops = reel.stops(passage);
     isWhole = isWhole && stops.back().step == passage.to.step;
     Chapter chapter;
-    if (prelude == Prelude::Told && passage.from.step < stops.front().step) {  // a step goes through it at once
-        chapter.slides.push_back({reel.goTo(passage.from)});
-        for (Batch& still : reel.turningPoints({passage.from, stops.front()}, Lecture::kMostSteps, isWhole)) chapter.slides.push_back({std::move(still), true});
-    }
-    for (std::size_t i = 0; i < stops.size(); ++i) {
-        chapter.slides.push_back({reel.goTo(stops[i])});
-        if (i + 1 == stops.size()) break;
-        for (Batch& still : stepsOf(reel, {stops[i], stops[i + 1]}, isWhole)) chapter.slides.push_back({std::move(still), true});
-    }
+    const bool hasPrelude = prelude == Prelude::Told && passage.from.step < stops.front().step;  // a step goes through it at once
+    chapter.slides.push_back({reel.goTo(hasPrelude ? passage.from : stops.front())});
+    if (hasPrelude) addPassage(chapter, reel, {passage.from, stops.front()}, false, isWhole);
+    for (std::size_t i = 1; i < stops.size(); ++i) addPassage(chapter, reel, {stops[i - 1], stops[i]}, true, isWhole);
     return chapter;
 }
 
@@ -67,20 +61,11 @@ QString asMarkdownText(const QString& text) {
     return text.simplified().replace(control, QChar(QChar::ReplacementCharacter)).replace(sign, QStringLiteral("\\\\1")).replace(number, QStringLiteral("\\1\\\\2"));
 }
 
-/// Without a picture, what has happened says more than how things stand. What is `told` already, by its last event, is left out.
-QString markdownOfStep(const Batch& still, EventId& told) {
-    const Event* news = narrationOf(still.trace).milestone;
+QString markdownOfMoments(const Slide& slide) {
+    const Trace& trace = slide.still.trace;
     QString out;
-    for (EventId id = still.trace.size() - 1; news && id > told && still.trace.has(id) && still.trace.at(id).time >= news->time; --id) {
-        const Event& e = still.trace.at(id);
-        const bool isFailedCall = e.kind == EventKind::ClientReply && e.args[3] != 0;  // several may come in one step
-        if (id != news->id && !isFailedCall) continue;
-        const EventId first = firstOfDeed(e, still.trace, told).id;
-        const QString sentence = first == id ? milestoneSentence(e, still.trace) : storySentences({first}, still.trace).join(QLatin1Char(' '));
-        out.prepend(QStringLiteral("- `%1` %2\n").arg(timeText(e.time), asMarkdownText(sentence)));
-    }
-    told = still.trace.size() - 1;
-    return out;
+    for (const KeyMoment& moment : slide.moments) out += QStringLiteral("- `%1` %2\n").arg(timeText(trace.find(moment.events.back())->time), asMarkdownText(sentenceOf(moment, trace)));
+    return out.isEmpty() ? out : out + QLatin1Char('\n');
 }
 
 QString markdownOfOptions(const Batch& still, const Asking& asking) {
@@ -146,14 +131,11 @@ QByteArray markdownOf(const Lecture& lecture) {
         const BranchInfo& branch = chapter.branch();
         if (const QString heading = lecture.headingOf(chapter); !heading.isEmpty()) out += QStringLiteral("## %1\n\n").arg(asMarkdownText(heading));
         if (!branch.note.empty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
-        EventId told = kNoEvent;
-        for (const auto& [still, isStep] : chapter.slides) {
-            const bool isListed = isStep || (branch.tells && !isAtText(still) && noteOf(still).isEmpty());  // among texts it would pass for one
-            if (!isListed && !out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
-            out += isListed ? markdownOfStep(still, told) : markdownOfStop(still);
-            if (isAtText(still)) told = still.trace.size() - 1;
+        for (const Slide& slide : chapter.slides) {
+            if (slide.isStep) continue;
+            out += markdownOfMoments(slide);
+            if (!branch.tells || isAtText(slide.still) || !noteOf(slide.still).isEmpty()) out += markdownOfStop(slide.still);  // among texts a caption would pass for one
         }
-        if (!out.endsWith(QLatin1String("\n\n"))) out += QLatin1Char('\n');
     }
     if (!lecture.isWhole) out += QStringLiteral("*%1*\n\n").arg(ExportText::tr("This run is too long for all its key moments: some are left out."));
     return out.chopped(1).toUtf8();

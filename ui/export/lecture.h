@@ -11,6 +11,10 @@ class Language;
 struct Slide {
     Batch still;
     bool isStep = false;  ///< on the way to the next text, bookmark or end
+    /// Of a step, the one that it is there for, if it was chosen so; else those since the slide before that is no step.
+    std::vector<KeyMoment> moments = {};
+
+    QString sentence() const { return isStep && !moments.empty() ? sentenceOf(moments.front(), still.trace) : sentenceOf(still); }
 };
 
 /// One future.

@@ -124,7 +124,7 @@ private:
         const std::optional<Asking>& asking = still.progress.asking;
         const bool isRevealed = asking && asking->stage == Asking::Stage::Revealed, isOpen = asking && asking->stage == Asking::Stage::Open;
         QStringList inWords;
-        QString words = webElement("p", sentenceOf(still), webClass("says"));
+        QString words = webElement("p", slide.sentence(), webClass("says"));
         const QString picture = figure(slide, inWords);
         const QString asked = asking && !isOpen ? webElement("p", ExportText::tr("The question was: %1").arg(lessonText(asking->question->text)), webClass("asked")) : QString();
         words = isRevealed ? asked + verdictsMarkup(*asking->question) + words : words + asked;

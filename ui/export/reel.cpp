@@ -2,7 +2,6 @@
 #include "ui/export/reel.h"
 
 #include "engine/script/words.h"
-#include "ui/export/turning_points.h"
 #include "ui/models/narration.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
@@ -127,15 +126,9 @@ std::vector<RunPlace> Reel::stops(Passage passage) {
     return found;
 }
 
-std::vector<Batch> Reel::turningPoints(Passage passage, std::size_t most, bool& isAll) {
+std::vector<KeyMoment> Reel::keyMoments(Passage passage) {
     const EventId first = goTo(passage.from).trace.size();
-    std::vector<TurningPoint> points = turningPointsOf(goTo(passage.to).trace, first);
-    isAll = isAll && points.size() <= most;
-    thin(points, most);
-    std::vector<Batch> found;
-    for (const TurningPoint& point : points)
-        if (ask(SeekToEvent{point.event}).view->step < passage.to.step) found.push_back(now());
-    return found;
+    return keyMomentsOf(goTo(passage.to).trace, first);
 }
 
 std::vector<Batch> Reel::steps(Passage passage, StepSize size, std::size_t most, bool& isAll) {

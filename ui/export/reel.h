@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/bridge/replay.h"
+#include "ui/export/key_moments.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -39,6 +40,7 @@ public:
 
     const Batch& now() const { return m_replay.now(); }
     const Batch& goTo(RunPlace place) { return ask(SeekToPlace{place}); }
+    const Batch& goBehind(EventId event) { return ask(SeekToEvent{event}); }
     /// That one of Progress::branches, alone unless its file compares it.
     void show(int id);
 
@@ -51,8 +53,7 @@ public:
 
     /// Its texts and bookmarks, and its end; its beginning too, unless a text comes first. The first kMostStops.
     std::vector<RunPlace> stops(Passage passage);
-    /// Where the run rests at them. More than `most` are thinned (turning_points.h), and `isAll` becomes false.
-    std::vector<Batch> turningPoints(Passage passage, std::size_t most, bool& isAll);
+    std::vector<KeyMoment> keyMoments(Passage passage);
     /// Where steps of that size rest between its ends; of more than `most` so many, evenly, and then `isAll` becomes false.
     std::vector<Batch> steps(Passage passage, StepSize size, std::size_t most, bool& isAll);
 

@@ -69,7 +69,6 @@ private:
         view.moved[who] = QPointF{fraction(), fraction()};
     }
 
-    static constexpr int kMostClients = 200;
     QByteArrayList m_words;
     int m_servers;
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/client_story.h"
 
-#include "engine/tree/request.h"
+#include "engine/wire/codes.h"
 #include "engine/zab/rules.h"
 
 #include <algorithm>

@@ -33,6 +33,8 @@ constexpr CourseIdea kCourseIdeas[] = {
     {5, 4, QT_TRANSLATE_NOOP("Course", "Watch the one before you, then read again.")},
     {5, 4, QT_TRANSLATE_NOOP("Course", "A frozen client still thinks it has the lock; a token stops it.")},
     {5, 4, QT_TRANSLATE_NOOP("Course", "In a partition: no answer, or perhaps a wrong one.")},
+    {6, 4, QT_TRANSLATE_NOOP("Course", "The data first, then the list of servers.")},
+    {6, 4, QT_TRANSLATE_NOOP("Course", "Two lists of servers can have two leaders.")},
 };
 
 CourseLesson readCourseLesson(int number, const CourseIdea& idea) {
@@ -74,6 +76,7 @@ const std::vector<const char*>& courseTopics() {
         QT_TRANSLATE_NOOP("Course", "Reads"),
         QT_TRANSLATE_NOOP("Course", "Sessions and watches"),
         QT_TRANSLATE_NOOP("Course", "Locks and CAP"),
+        QT_TRANSLATE_NOOP("Course", "More servers"),
     };
     return topics;
 }

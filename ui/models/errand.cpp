@@ -36,9 +36,9 @@ void Errand::follow(const Trace& trace, const ClusterView& view) {
     const Request& request = call->request;
     for (m_next = std::max(m_next, trace.firstKept()); m_next < trace.size(); ++m_next) {
         const Event& e = trace.at(m_next);
-        if (e.kind == EventKind::ClientWatchEvent && !m_notified && trace.text(e.text) == request.path) m_notified = e;
+        if (e.kind == EventKind::ClientWatchEvent && !m_notified && trace.text(e.text) == request.path()) m_notified = e;
         if (m_reply || e.actor != ActorId(call->client)) continue;
-        if (!m_request && e.kind == EventKind::ClientRequest && e.args[2] == static_cast<std::int64_t>(request.op) && trace.text(e.text) == request.path) m_request = e;
+        if (!m_request && e.kind == EventKind::ClientRequest && e.args[2] == static_cast<std::int64_t>(request.op()) && trace.text(e.text) == request.path()) m_request = e;
         if (!m_request || e.kind != EventKind::ClientReply || e.args[1] != m_request->args[1]) continue;
         m_reply = e;
         m_path = trace.text(e.text);
@@ -109,14 +109,14 @@ QString Errand::lockWords(const ClusterView& view) const {
 QString Errand::callWords(const ClientCall& call) const {
     const Request& request = call.request;
     QString pattern = tr("%1 has no answer yet to %5 %2.");
-    if (m_reply) pattern = error() == ErrorCode::Ok || (request.watch && error() == ErrorCode::NoNode) ? successWords(request) : failureWords(request);
-    return filled(pattern, {actorText(call.client), briefData(m_reply ? m_path : request.path), m_reply ? actorText(m_reply->peer) : QString(),
-                            briefData(request.op == OpCode::GetData ? m_read.value_or("") : request.data), operandText(static_cast<std::int64_t>(request.op), OperandType::Op),
+    if (m_reply) pattern = error() == ErrorCode::Ok || (request.watch() && error() == ErrorCode::NoNode) ? successWords(request) : failureWords(request);
+    return filled(pattern, {actorText(call.client), briefData(m_reply ? m_path : request.path()), m_reply ? actorText(m_reply->peer) : QString(),
+                            briefData(request.op() == OpCode::GetData ? m_read.value_or("") : request.data()), operandText(static_cast<std::int64_t>(request.op()), OperandType::Op),
                             m_reply ? operandText(m_reply->args[3], OperandType::Error) : QString()});
 }
 
 QString Errand::successWords(const Request& request) const {
-    switch (request.op) {
+    switch (request.op()) {
         case OpCode::Create: return tr("%1 created %2 with “%4” through %3.");
         case OpCode::SetData: return tr("%1 wrote “%4” to %2 through %3.");
         case OpCode::Delete: return tr("%1 deleted %2 through %3.");
@@ -130,28 +130,26 @@ QString Errand::successWords(const Request& request) const {
 
 QString Errand::failureWords(const Request& request) const {
     switch (error()) {
-        case ErrorCode::NoNode: return request.op == OpCode::Create ? tr("%3 told %1 that the parent of %2 does not exist (%6).") : tr("%3 told %1 that %2 does not exist (%6).");
+        case ErrorCode::NoNode: return request.op() == OpCode::Create ? tr("%3 told %1 that the parent of %2 does not exist (%6).") : tr("%3 told %1 that %2 does not exist (%6).");
         case ErrorCode::NodeExists: return tr("%3 told %1 that %2 already exists (%6).");
         case ErrorCode::NotEmpty: return tr("%1 could not delete %2: delete its children first (%6).");
         case ErrorCode::NoChildrenForEphemerals: return tr("%1 could not create %2: an ephemeral znode cannot have children (%6).");
         case ErrorCode::SessionExpired: return tr("The session of %1 has ended: connect the client again (%6).");
         case ErrorCode::ConnectionLoss:
-            return isWrite(request.op) ? tr("%1 lost its connection and cannot know whether %2 was changed (%6).") : tr("%1 lost its connection before an answer came (%6).");
-        default: return isSpecialPath(request.path) ? tr("%2 belongs to ZooKeeper itself: %5 was refused (%6).") : tr("%1's request %5 %2 was refused (%6).");
+            return isWrite(request.op()) ? tr("%1 lost its connection and cannot know whether %2 was changed (%6).") : tr("%1 lost its connection before an answer came (%6).");
+        default: return isSpecialPath(request.path()) ? tr("%2 belongs to ZooKeeper itself: %5 was refused (%6).") : tr("%1's request %5 %2 was refused (%6).");
     }
 }
 
 std::vector<Command> Errand::remedy(const ClusterView& view) const {
     if (!m_reply || error() != ErrorCode::NoNode) return {};
     ClientCall call = std::get<ClientCall>(m_command);
-    if (call.request.op != OpCode::SetData && call.request.op != OpCode::Create) return {};
+    if (call.request.op() != OpCode::SetData && call.request.op() != OpCode::Create) return {};
     std::vector<Command> calls;
-    while (call.request.path.size() > 1 && !znodeAtServer(view, m_reply->peer.server(), call.request.path)) {
-        call.request.op = OpCode::Create;
+    if (call.request.op() == OpCode::SetData) call.request = createRequest(call.request.path(), CreateMode::Persistent, call.request.data());
+    while (call.request.path().size() > 1 && !znodeAtServer(view, m_reply->peer.server(), call.request.path())) {
         calls.insert(calls.begin(), call);
-        Request parent;
-        parent.path = parentPath(call.request.path);
-        call.request = parent;
+        call.request = createRequest(std::string(parentPath(call.request.path())));
     }
     return calls;
 }

@@ -25,7 +25,7 @@ bool isAbout(Topic topic, const Event& e) {
                    (e.message >= MessageType::FollowerInfo && e.message <= MessageType::UpToDate);
         case Topic::Broadcast:
             return between(e.kind, K::ProposalMade, K::QuorumLost) || e.message == MessageType::Proposal || e.message == MessageType::Ack ||
-                   e.message == MessageType::Commit || e.message == MessageType::Inform;
+                   e.message == MessageType::Commit || e.message == MessageType::Inform || e.message == MessageType::CommitAndActivate || e.message == MessageType::InformAndActivate;
         case Topic::Packets: return between(e.kind, K::PacketSent, K::LinkHealed);
         case Topic::Disk: return between(e.kind, K::LogAppended, K::TxnReplayed);
         case Topic::Clients: return between(e.kind, K::SessionOpened, K::ResourceAnswered) || between(e.kind, K::ClientStands, K::LookupDone) || e.message >= MessageType::ClientConnect;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/inspection.h"
+#include "engine/tree/access.h"
 #include "ui/models/inspection_words.h"
 #include "ui/models/property_inspection.h"
 #include "ui/models/recipe_inspection.h"
@@ -114,7 +115,7 @@ Inspection inspectEvent(EventId id, const Trace& trace) {
 }
 
 void addVote(Inspection& i, const ServerView& s) {
-    if (s.state != ServerState::Looking || s.observer) return;
+    if (s.state != ServerState::Looking || !s.votes()) return;
     i.facts.emplace_back(tr("Round"), QString::number(s.round));
     i.facts.emplace_back(tr("Its vote"), tr("%1, zxid %2, epoch %3").arg(operandText(s.vote.leader.value, OperandType::Server), zxidText(s.vote.zxid)).arg(s.vote.peerEpoch));
     i.facts.emplace_back(tr("Votes for it"), tr("%1, needed %2").arg(s.tally).arg(s.needed));
@@ -272,9 +273,9 @@ QString hostList(const ClientView& c) {
     return words.join(QLatin1Char(' '));
 }
 
-/// The two threads of the client library and its watches.
+/// The two threads of the client library.
 void addThreads(Inspection& i, const ClientView& c) {
-    if (c.state.empty()) return;
+    if (c.state.empty() || !c.address.empty()) return;
     if (c.frozen) i.facts.emplace_back(tr("Process"), tr("frozen; packets in its socket: %1, calls for later: %2").arg(c.socketSize).arg(c.toldSize));
     i.facts.emplace_back(tr("SendThread: state"), QString::fromStdString(c.state));
     i.facts.emplace_back(tr("SendThread: outgoing queue"), callList(c.outgoingSize, c.outgoing));
@@ -291,6 +292,10 @@ void addThreads(Inspection& i, const ClientView& c) {
     i.facts.emplace_back(tr("EventThread: waiting events"), c.waitingSize == 0 ? tr("none") : tr("%1: %2").arg(number(c.waitingSize), listText(waiting)));
     if (c.callbackTime.us > 0) i.facts.emplace_back(tr("EventThread: a callback takes"), durationText(c.callbackTime));
     if (c.oldThreads > 0) i.facts.emplace_back(tr("EventThread: of earlier handles, still calling"), number(c.oldThreads));
+}
+
+void addWatches(Inspection& i, const ClientView& c) {
+    if (c.state.empty()) return;
     using Kind = ClientWatchView::Kind;
     i.facts.emplace_back(tr("Watches: data"), watchList(c, Kind::Data));
     i.facts.emplace_back(tr("Watches: exist"), watchList(c, Kind::Exist));
@@ -306,6 +311,7 @@ Inspection inspectClient(ClientId id, const Trace& trace, const ClusterView& clu
     if (c == cluster.clients.end()) return i;
     i.badge = actorText(id);
     i.title = !c->alive ? tr("client, dead") : c->expired ? tr("client, session expired") : c->connected ? tr("client of %1").arg(actorText(c->server)) : tr("client, not connected");
+    if (!c->address.empty()) i.facts.emplace_back(tr("A real program at"), QString::fromStdString(c->address));
     if (c->at) i.facts.emplace_back(tr("Placed beside"), tr("%1, and is cut off with it").arg(actorText(c->at)));
     if (!c->cutFrom.empty()) {
         QStringList servers;
@@ -319,6 +325,7 @@ Inspection inspectClient(ClientId id, const Trace& trace, const ClusterView& clu
     if (!c->lastCall.empty()) i.facts.emplace_back(tr("Last call"), QString::fromStdString(c->lastCall));
     if (!c->lastReply.empty()) i.facts.emplace_back(tr("Last reply"), QString::fromStdString(c->lastReply));
     addThreads(i, *c);
+    addWatches(i, *c);
     addEvent(i, trace.lastOf(id, trace.size()), trace);
     return i;
 }
@@ -360,6 +367,8 @@ Inspection inspectZnode(const Selection& s, const Trace& trace, const ClusterVie
     i.facts.emplace_back(tr("mzxid"), zxidText(z->mzxid));
     i.facts.emplace_back(tr("pzxid"), zxidText(z->pzxid));
     if (z->isContainer()) i.facts.emplace_back(tr("Kind"), tr("container: the leader deletes it when its last child has gone"));
+    if (z->ttlMs() > 0) i.facts.emplace_back(tr("Kind"), tr("with a time to live: the leader deletes it when it has no children and was not written for %1").arg(durationText(msec(z->ttlMs()))));
+    if (!z->acl.isOpen()) i.facts.emplace_back(QStringLiteral("ACL"), QString::fromStdString(aclText(z->acl)));
     if (z->isEphemeral()) i.facts.emplace_back(tr("ephemeralOwner"), operandText(z->ephemeralOwner.value, OperandType::Session));
     i.facts.emplace_back(tr("Children"), QString::number(z->numChildren));
     for (const WatchView& w : v->watches)

@@ -56,7 +56,7 @@ public:
     /// Takes in all that the trace knows; `played`: how far the run has come. O(new events) where it is the same history, else O(kept events).
     void follow(const Trace& trace, const ClusterView& view, SimTime played);
     /// Clients that are still to come have their lanes from the start, so that no lane moves.
-    void expectClients(int count) { m_clients = std::max(m_clients, count); }
+    void expectClients(int last) { last > kMostOwnClients ? m_real = std::max(m_real, last - kMostOwnClients) : m_clients = std::max(m_clients, last); }
 
     /// All known events have happened in it.
     const Trace& trace() const { return m_trace; }
@@ -67,9 +67,10 @@ public:
     /// Where the bands end. They and the silences outlast their events.
     RunSpot toldTo() const { return m_told.events == m_end.events ? m_end : m_told; }
 
-    int lanes() const { return m_servers + m_clients; }
-    ActorId actorOf(int lane) const { return lane < m_servers ? ActorId(ServerId{lane + 1}) : ActorId(ClientId{lane - m_servers + 1}); }
-    int laneOfRank(int rank) const { return rank > kClientRanks ? m_servers + rank - kClientRanks - 1 : rank - 1; }
+    int lanes() const { return m_servers + m_clients + m_real; }
+    /// The real clients stand right behind those of the lab that there are.
+    ActorId actorOf(int lane) const { return lane < m_servers ? ActorId(ServerId{lane + 1}) : ActorId(ClientId{lane - m_servers + 1 + (lane < m_servers + m_clients ? 0 : kMostOwnClients - m_clients)}); }
+    int laneOfRank(int rank) const { return rank > kClientRanks ? m_servers + rank - kClientRanks - 1 - (rank > kClientRanks + kMostOwnClients ? kMostOwnClients - m_clients : 0) : rank - 1; }
     int laneOf(ActorId actor) const { return laneOfRank(laneRank(actor)); }
     /// Oldest first; none before the first thing that happens to it.
     std::span<const LaneBand> bands(ActorId actor) const;
@@ -102,7 +103,7 @@ private:
     RunSpot m_end;
     EventId m_toldFrom = 0;  ///< bands and silences are made of all events from here ...
     RunSpot m_told;          ///< ... up to here
-    int m_servers = 0, m_clients = 0;
+    int m_servers = 0, m_clients = 0, m_real = 0;
     std::array<Strokes, kTrafficKinds> m_strokes;
     std::map<ActorId, std::vector<LaneBand>> m_bands;
     std::map<ActorId, std::set<ActorId>> m_cuts;

@@ -13,7 +13,7 @@ namespace zab {
 std::vector<ServerId> votersOf(const ClusterView& view) {
     std::vector<ServerId> ids;
     for (const ServerView& server : view.servers)
-        if (!server.observer) ids.push_back(server.id);
+        if (server.votes()) ids.push_back(server.id);
     return ids;
 }
 

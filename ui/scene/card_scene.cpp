@@ -79,7 +79,7 @@ void drawHeader(const Pen& p, const QRectF& card, double height) {
     c.draw.labelAt(p.g, QRectF(head.left() + pad, head.top(), idWidth, height), serverWord(c.server.id),
                    {FontRole::Id, on, fill, Qt::AlignLeft | Qt::AlignVCenter, true}, idPixels);
     double left = head.left() + pad + idWidth + 4 * s;
-    if (c.server.observer && !mini) {
+    if (!c.server.votes() && !mini) {
         c.draw.icon(p.g, QRectF(left, head.center().y() - icon / 2, icon, icon), QStringLiteral("observer"), on);
         left += icon + 3 * s;
     }
@@ -129,8 +129,10 @@ SimTime finalizeLeft(const CardContext& c) {
 
 void drawTally(const Pen& p, const QRectF& row, bool words) {
     const CardContext& c = p.c;
-    if (c.server.observer) {   // its count would be taken for one more vote
-        const QString told = c.draw.firstFitting(FontRole::SmallStrong, row.width(), {StageText::tr("observer: its vote does not count"), StageText::tr("observer")});
+    if (!c.server.votes()) {   // its count would be taken for one more vote
+        const QString told = c.server.member
+                                 ? c.draw.firstFitting(FontRole::SmallStrong, row.width(), {StageText::tr("observer: its vote does not count"), StageText::tr("observer")})
+                                 : c.draw.firstFitting(FontRole::SmallStrong, row.width(), {StageText::tr("no member: its vote does not count"), StageText::tr("no member")});
         return p.write(row, {told}, {FontRole::SmallStrong, c.draw.ink(Ink::Text), p.ground(), Qt::AlignRight | Qt::AlignVCenter});
     }
     const double s = c.draw.scale();

@@ -250,6 +250,10 @@ void ClientCardPen::paint() {
     identity(QRectF(m_card.left() + 12 * m_s, y, m_card.width() - 24 * m_s, m_row));
     y += m_row + 2 * m_s;
     const auto rowOf = [this](const QRectF& first, int n) { return first.translated(0, n * m_row); };
+    if (!m_client->address.empty()) {   // of a real one the lab sees the socket, not the threads
+        calls(thread(y, 1, QString::fromStdString(m_client->address), StageText::tr("a real program"), 1), StageText::tr("pending"), m_client->pendingSize, m_client->pending, true);
+        return watches(y);
+    }
     const QRectF send = thread(y, 4, QStringLiteral("SendThread"), sendNote(), 1);
     calls(send, StageText::tr("outgoing"), m_client->outgoingSize, m_client->outgoing, false);
     calls(rowOf(send, 1), StageText::tr("pending"), m_client->pendingSize, m_client->pending, true);

@@ -70,7 +70,7 @@ double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, con
                                    {FontRole::Title, theme.color(Ink::Text), theme.color(Ink::Surface)});
     const bool differs = differences && headlineText(differences->views[0]) != headlineText(differences->views[1]);
     if (differs) markLabels(g, line, draw);
-    const auto up = std::count_if(view.servers.begin(), view.servers.end(), [](const ServerView& s) { return isUp(s) && !s.observer; });
+    const auto up = std::count_if(view.servers.begin(), view.servers.end(), [](const ServerView& s) { return isUp(s) && s.votes(); });
     const double left = pill.right() + used + 26 * s;
     double end = left;
     if (up < view.needed && view.needed > 0)

@@ -41,6 +41,8 @@ bool carriesZxid(MessageType type) {
         case MessageType::Proposal:
         case MessageType::Ack:
         case MessageType::Commit:
+        case MessageType::CommitAndActivate:
+        case MessageType::InformAndActivate:
         case MessageType::Inform:
         case MessageType::Trunc:
         case MessageType::Diff:
@@ -61,6 +63,8 @@ const char* shortName(MessageType type) {
         case MessageType::Proposal: return "P";
         case MessageType::Ack: return "A";
         case MessageType::Commit: return "C";
+        case MessageType::CommitAndActivate: return "C";
+        case MessageType::InformAndActivate:
         case MessageType::Inform: return "I";
         case MessageType::Request: return "REQ";
         case MessageType::Revalidate: return "REVAL";
@@ -129,7 +133,7 @@ QString obstacleWord(const ClusterView& view, const ServerView& server) {
     if (server.life != ServerLife::Up || server.serving || server.resigning) return {};
     if (server.dataDirFull) return StageText::tr("disk full");
     const bool looks = server.state == ServerState::Looking;
-    const auto votes = [](const ServerView& s) { return s.life == ServerLife::Up && !s.observer && !s.serving; };
+    const auto votes = [](const ServerView& s) { return s.life == ServerLife::Up && s.votes() && !s.serving; };
     if (looks && std::ranges::count_if(view.servers, votes) >= server.needed) return {};   // they are enough to elect another leader
     const auto leader = std::ranges::find(view.servers, looks ? view.leader : server.leader, &ServerView::id);
     if (leader == view.servers.end() || leader->id == server.id) return {};
@@ -145,8 +149,8 @@ QString obstacleWord(const ClusterView& view, const ServerView& server) {
     if (!server.knowsLeader) return StageText::tr("%1 not in zoo.cfg").arg(name);
     if (server.acceptedEpoch > view.epoch) return StageText::tr("promised epoch %1").arg(server.acceptedEpoch);
     // It joins on the word of a quorum (§2.4). With weights or groups a count does not tell.
-    if (!looks || std::ranges::any_of(view.servers, [](const ServerView& s) { return !s.observer && (s.weight != 1 || s.group != 0); })) return {};
-    const auto heard = std::ranges::count_if(view.servers, [&](const ServerView& s) { return s.id != server.id && !s.observer && s.life == ServerLife::Up && reaches(s.id); });
+    if (!looks || std::ranges::any_of(view.servers, [](const ServerView& s) { return s.votes() && (s.weight != 1 || s.group != 0); })) return {};
+    const auto heard = std::ranges::count_if(view.servers, [&](const ServerView& s) { return s.id != server.id && s.votes() && s.life == ServerLife::Up && reaches(s.id); });
     return heard < server.needed ? StageText::tr("hears %1, needs %2").arg(heard).arg(server.needed) : QString();
 }
 
@@ -247,6 +251,7 @@ QString serverStateSentence(const ServerView& server) {
     QStringList parts{stateWord(server)};
     if (server.life == ServerLife::Frozen) parts << latin(stateName(server.state));
     if (server.observer) parts << StageText::tr("observer");
+    if (!server.member) parts << StageText::tr("no member");
     if (server.life == ServerLife::Up || server.life == ServerLife::Frozen) {
         parts << phaseWord(server) << epochWord(server) << StageText::tr("zxid %1").arg(zxidWord(server.lastProcessed));
         if (server.state == ServerState::Looking) {
@@ -285,6 +290,7 @@ QString clientCutWord(const ClientView& client) {
 
 QString clientStateSentence(const ClientView& client) {
     QStringList parts;
+    if (!client.address.empty()) parts << StageText::tr("real client at %1").arg(QString::fromStdString(client.address));
     if (!client.alive) parts << StageText::tr("dead");
     else if (client.expired) parts << StageText::tr("session expired");
     else if (client.connected) parts << StageText::tr("connected to %1").arg(serverWord(client.server));

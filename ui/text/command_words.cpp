@@ -103,13 +103,13 @@ struct Sentence {
     QString operator()(const SetCallbackTime& c) const { return CommandText::tr("Each callback of %1 takes %2 from now on.").arg(actorText(c.client), durationText(c.takes)); }
     QString operator()(const ClientCall& c) const {
         const Request& r = c.request;
-        const QStringList words{actorText(c.client), QString::fromStdString(r.path), QString::fromStdString(r.data)};
-        switch (r.op) {
-            case OpCode::Create: return filled(isEphemeral(r.mode) ? CommandText::tr("%1 asks to create %2, ephemeral.") : CommandText::tr("%1 asks to create %2."), words);
+        const QStringList words{actorText(c.client), QString::fromStdString(r.path()), QString::fromStdString(r.data())};
+        switch (r.op()) {
+            case OpCode::Create: return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral.") : CommandText::tr("%1 asks to create %2."), words);
             case OpCode::SetData: return filled(CommandText::tr("%1 asks to set %2 to “%3”."), words);
             case OpCode::Delete: return filled(CommandText::tr("%1 asks to delete %2."), words);
-            case OpCode::GetData: return filled(r.watch ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."), words);
-            case OpCode::Exists: return filled(r.watch ? CommandText::tr("%1 asks whether %2 exists, and sets a watch.") : CommandText::tr("%1 asks whether %2 exists."), words);
+            case OpCode::GetData: return filled(r.watch() ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."), words);
+            case OpCode::Exists: return filled(r.watch() ? CommandText::tr("%1 asks whether %2 exists, and sets a watch.") : CommandText::tr("%1 asks whether %2 exists."), words);
             case OpCode::Sync: return filled(CommandText::tr("%1 sends sync."), words);
             default: return {};
         }
@@ -128,7 +128,7 @@ struct Deed {
     QString operator()(const HealLink& c) const { return CommandText::tr("%1 healed").arg(ends(c.a, c.b)); }
     QString operator()(const ConnectClient& c) const { return CommandText::tr("%1 connects").arg(names(c.client, c.last)); }
     QString operator()(const ClientCall& c) const {
-        const OpCode op = c.request.op;
+        const OpCode op = c.request.op();
         if (op == OpCode::Create || op == OpCode::SetData || op == OpCode::Delete) return CommandText::tr("%1 writes").arg(actorText(c.client));
         return op == OpCode::GetData || op == OpCode::Exists || op == OpCode::GetChildren ? CommandText::tr("%1 reads").arg(actorText(c.client)) : QString();
     }

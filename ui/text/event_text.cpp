@@ -3,7 +3,7 @@
 
 #include "engine/base/recipe_kind.h"
 #include "engine/check/safety.h"
-#include "engine/tree/request.h"
+#include "engine/wire/codes.h"
 #include "engine/zab/effects.h"
 #include "engine/zab/rules.h"
 #include "ui/text/command_words.h"

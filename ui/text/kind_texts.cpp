@@ -261,6 +261,8 @@ QString packetText(const Event& e) {
         case MessageType::Proposal:
         case MessageType::Ack:
         case MessageType::Commit:
+        case MessageType::CommitAndActivate:
+        case MessageType::InformAndActivate:
         case MessageType::Inform: return QStringLiteral("%1 %2").arg(messageText(e.message), zxid);
         case MessageType::None: return QCoreApplication::translate("Narration", "a packet");
         case MessageType::UpToDate:

@@ -2,7 +2,7 @@
 #include "ui/text/milestone_words.h"
 
 #include "engine/lesson/evidence.h"
-#include "engine/tree/request.h"
+#include "engine/wire/codes.h"
 #include "engine/zab/rules.h"
 #include "ui/text/event_text.h"
 
@@ -67,25 +67,9 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
     }
 }
 
-/// Crashes in a row are one sentence.
-QString deedSentences(EventId first, const Trace& trace) {
-    constexpr qsizetype kMostTold = 20;  // more than an ensemble has servers
-    static const QRegularExpression crash(QStringLiteral("^crash (S\\d+)$"));
-    QStringList sentences, crashed;
-    for (const EventId id : deedsFrom(first, trace)) {
-        const QString server = crash.match(QString::fromStdString(trace.text(trace.at(id).text))).captured(1);
-        if (server.isEmpty()) crashed.clear();
-        else crashed << server;
-        if (crashed.size() > 1) sentences.last() = narrate(trace.at(id), trace).replace(server, listText(crashed));
-        else sentences << narrate(trace.at(id), trace);
-    }
-    if (sentences.size() > kMostTold) sentences = sentences.mid(0, kMostTold / 2) + QStringList(QStringLiteral("…")) + sentences.mid(sentences.size() - kMostTold / 2);
-    return sentences.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。"));
-}
-
 QString MilestoneText::inStory(const Event& e, const Trace& trace, bool goesOn) {
     const QString who = actorText(e.actor), session = operandText(e.args[0], OperandType::Session);
-    if (e.kind == EventKind::Command) return deedSentences(e.id, trace);
+    if (e.kind == EventKind::Command) return deedSentences(deedsFrom(e.id, trace), trace);
     if (e.kind == EventKind::TxnApplied) return tr("%1 has applied its log up to %2.").arg(who, operandText(e.args[0], OperandType::Zxid));  // a refused write is among it
     if (e.kind == EventKind::ClientConnected && !goesOn) return milestoneSentence(e, trace);
     if (e.kind == EventKind::ClientConnected) return tr("%1 has connected to %2. Its session ends after %3 of silence.").arg(who, actorText(e.peer), durationText(msec(e.args[2])));
@@ -110,6 +94,22 @@ QString withClientsForSessions(QString sentence, EventId before, const Trace& tr
 }
 
 }  // namespace
+
+QString deedSentences(const std::vector<EventId>& deeds, const Trace& trace) {
+    constexpr qsizetype kMostTold = 20;  // more than an ensemble has servers
+    static const QRegularExpression crash(QStringLiteral("^crash (S\\d+)$"));
+    QStringList sentences, crashed;
+    for (const EventId id : deeds) {
+        const Event& deed = *trace.find(id);
+        const QString server = crash.match(QString::fromStdString(trace.text(deed.text))).captured(1);
+        if (server.isEmpty()) crashed.clear();
+        else crashed << server;
+        if (crashed.size() > 1) sentences.last() = narrate(deed, trace).replace(server, listText(crashed));
+        else sentences << narrate(deed, trace);
+    }
+    if (sentences.size() > kMostTold) sentences = sentences.mid(0, kMostTold / 2) + QStringList(QStringLiteral("…")) + sentences.mid(sentences.size() - kMostTold / 2);
+    return sentences.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。"));
+}
 
 QString milestoneSentence(const Event& event, const Trace& trace) {
     const QString sentence = event.actor.isServer() ? MilestoneText::ofServer(event) : MilestoneText::ofClient(event, QString::fromStdString(trace.text(event.text)));

@@ -11,6 +11,9 @@ namespace zab {
 /// It tells what has happened, not what is, so it stays true while the run goes on. Where there is no shorter sentence, that of narrate().
 QString milestoneSentence(const Event& event, const Trace& trace);
 
+/// Commands, told in one go: crashes in a row are one sentence.
+QString deedSentences(const std::vector<EventId>& deeds, const Trace& trace);
+
 /// One sentence for each of these events, up to the first that the trace does not have. A decision is told with its reason.
 QStringList storySentences(const std::vector<EventId>& story, const Trace& trace);
 

@@ -100,7 +100,8 @@ private:
         const Scenario& scenario = m_sheet.scenario;
         const EnsembleConfig& config = scenario.ensemble;
         QStringList voters, observers;
-        for (const MemberConfig& member : config.members) (member.observer ? observers : voters) << actorText(member.id);
+        for (const MemberConfig& member : config.members)
+            if (member.listed) (member.observer ? observers : voters) << actorText(member.id);
         m_out += tag("h2", {}, tr("Set-up"));
         QStringList sentences{(config.standalone() ? tr("%1 runs standalone: it elects nobody, and its own ACK is enough.") : tr("Servers that vote: %1.")).arg(listText(voters))};
         if (!observers.isEmpty()) sentences << tr("Observers: %1.").arg(listText(observers));
@@ -173,7 +174,7 @@ private:
         const AnyCommand* command = statement ? std::get_if<Command>(&statement->what) : nullptr;
         const QString who = QString::fromStdString(line).section(QLatin1Char(' '), 0, 0), rest = QString::fromStdString(line).section(QLatin1Char(' '), 1);
         if (const auto* c = std::get_if<ClientCall>(command))
-            return filled(tr("%1 calls %2 %3."), {actorText(c->client), operandText(static_cast<std::int64_t>(c->request.op), OperandType::Op), QString::fromStdString(c->request.path)});
+            return filled(tr("%1 calls %2 %3."), {actorText(c->client), operandText(static_cast<std::int64_t>(c->request.op()), OperandType::Op), QString::fromStdString(c->request.path())});
         if (const auto* c = std::get_if<ClientLoad>(command)) return (c->outstanding > 0 ? tr("%1 begins to write again and again.") : tr("%1 stops writing.")).arg(actorText(c->client));
         if (const auto* c = std::get_if<StartRecipe>(command)) return tr("%1 takes part in the recipe at %2.").arg(who, QString::fromStdString(c->options.path));
         if (const auto* c = std::get_if<LeaveRecipe>(command)) return tr("%1 leaves the recipe at %2.").arg(who, QString::fromStdString(c->path));

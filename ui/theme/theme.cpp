@@ -171,6 +171,8 @@ Ink Theme::packetInk(MessageType type) {
         case MessageType::Proposal: return Ink::Proposal;
         case MessageType::Ack: return Ink::Ack;
         case MessageType::Commit:
+        case MessageType::CommitAndActivate:
+        case MessageType::InformAndActivate:
         case MessageType::Inform: return Ink::Commit;
         case MessageType::None:
         case MessageType::Ping:

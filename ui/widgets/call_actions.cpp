@@ -135,14 +135,16 @@ ActorId CallActions::selected() const {
 }
 
 ClientId CallActions::newClient() const {
-    const std::vector<ClientView>& clients = m_bench.feed.view()->clients;
-    return {clients.empty() ? 1 : clients.back().id.value + 1};
+    ClientId last;
+    for (const ClientView& c : m_bench.feed.view()->clients)
+        if (!isRealClient(c.id)) last = c.id;
+    return {last.value + 1};
 }
 
 ClientId CallActions::clientFor(ActorId actor) const {
     if (actor.isClient()) return actor.client();
     for (const ClientView& c : m_bench.feed.view()->clients)
-        if (c.connected && c.server == actor.server() && !c.frozen && c.cutFrom.empty()) return c.id;
+        if (c.connected && !isRealClient(c.id) && c.server == actor.server() && !c.frozen && c.cutFrom.empty()) return c.id;
     return newClient();
 }
 
@@ -154,23 +156,19 @@ void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {
     const auto server = static_cast<std::size_t>(std::max(1, client ? client->server.value : actor.value));
     if (server > view.servers.size()) return;
     const DataTree& tree = view.servers[server - 1].tree;
-    Request request;
-    request.op = op;
-    request.watch = op == OpCode::Exists;
-    request.path = znode.empty() ? m_path : znode;
-    if (op == OpCode::Create) request.path = freeChildOf(tree, znode.empty() ? "/" : znode);
-    if (op == OpCode::Create || op == OpCode::SetData) request.data = tr("value %1").arg(m_writes + 1).toStdString();
-    else if (!znode.empty()) return call(actor, request);
-    auto* dialog = new CallDialog(clientFor(actor), op, request.path, &m_stage);
-    dialog->offer(request.data, tree, *m_toAnswer);
+    const bool writes = op == OpCode::Create || op == OpCode::SetData;
+    if (!writes && !znode.empty()) return call(actor, Request(op, znode, op == OpCode::Exists));
+    const std::string& there = znode.empty() ? m_path : znode;
+    auto* dialog = new CallDialog(clientFor(actor), op, op == OpCode::Create ? freeChildOf(tree, znode.empty() ? "/" : znode) : there, &m_stage);
+    dialog->offer(writes ? tr("value %1").arg(m_writes + 1).toStdString() : std::string(), tree, *m_toAnswer);
     setRoomFont(*dialog, m_bench.appearance.theme(), *m_stage.window());
     connect(dialog, &CallDialog::chosen, this, [this, actor](const ClientCall& chosen) { call(actor, chosen.request); });
     dialog->open();
 }
 
 void CallActions::call(ActorId actor, const Request& request) {
-    m_path = request.path;
-    if (!request.data.empty()) ++m_writes;
+    m_path = request.path();
+    if (!request.data().empty()) ++m_writes;
     const ClientId client = clientFor(actor);
     std::vector<Command> commands;
     if (client == newClient()) commands.emplace_back(ConnectClient{client, actor.server(), {}});

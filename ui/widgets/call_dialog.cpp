@@ -19,11 +19,9 @@
 namespace zab {
 
 CallDialog::CallDialog(ClientId client, OpCode op, const std::string& path, QWidget* parent)
-    : QDialog(parent), m_call{client, {}, {}}, m_path(new QLineEdit(QString::fromStdString(path))), m_data(new QLineEdit),
+    : QDialog(parent), m_call{client, Request(op), {}}, m_path(new QLineEdit(QString::fromStdString(path))), m_data(new QLineEdit),
       m_ephemeral(new QCheckBox(tr("ephemeral: ends with the session"))), m_sequential(new QCheckBox(tr("sequential: gets a number"))), m_problem(new QLabel),
       m_buttons(new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel)), m_form(new QFormLayout(this)) {
-    m_call.request.op = op;
-    m_call.request.watch = op == OpCode::Exists;
     setWindowTitle(titleOf(op).arg(actorText(client)));
     setAttribute(Qt::WA_DeleteOnClose);
     m_path->setPlaceholderText(QStringLiteral("/a"));
@@ -42,11 +40,10 @@ CallDialog::CallDialog(ClientId client, OpCode op, const std::string& path, QWid
     m_form->addRow(m_buttons);
     connect(m_path, &QLineEdit::textChanged, this, &CallDialog::check);
     connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_buttons, &QDialogButtonBox::accepted, this, [this] {
-        m_call.request.path = typedPath(m_path->text().toStdString());
-        m_call.request.data = m_data->text().toStdString();
-        if (m_sequential->isChecked()) m_call.request.mode = m_ephemeral->isChecked() ? CreateMode::EphemeralSequential : CreateMode::PersistentSequential;
-        else if (m_ephemeral->isChecked()) m_call.request.mode = CreateMode::Ephemeral;
+    connect(m_buttons, &QDialogButtonBox::accepted, this, [this, op] {
+        const std::string typed = typedPath(m_path->text().toStdString()), data = m_data->text().toStdString();
+        const auto mode = static_cast<CreateMode>((m_ephemeral->isChecked() ? 1 : 0) + (m_sequential->isChecked() ? 2 : 0));
+        m_call.request = op == OpCode::Create ? createRequest(typed, mode, data) : Request(op, typed, op == OpCode::Exists, data);
         emit chosen(m_call);
         accept();
     });
@@ -68,7 +65,7 @@ QString CallDialog::titleOf(OpCode op) {
 void CallDialog::offer(const std::string& data, const DataTree& tree, QAction& option) {
     constexpr std::size_t kMostPaths = 24;   // those nearest to the root; all others have their menu in the tree
     m_data->setText(QString::fromStdString(data));
-    (m_call.request.op == OpCode::SetData ? m_data : m_path)->selectAll();
+    (m_call.request.op() == OpCode::SetData ? m_data : m_path)->selectAll();
     std::vector<std::string> paths{"/"};
     for (std::size_t i = 0; i < paths.size() && paths.size() < kMostPaths; ++i)
         for (const std::string& name : tree.children(paths[i]))

@@ -19,7 +19,7 @@
 namespace zab {
 namespace {
 
-constexpr int kMostClients = 200, kShownLines = 4;
+constexpr int kShownLines = 4;
 
 bool isLock(RecipeKind k) { return k == RecipeKind::Lock || k == RecipeKind::ReadWriteLock || k == RecipeKind::Election; }
 
@@ -27,8 +27,8 @@ bool isLock(RecipeKind k) { return k == RecipeKind::Lock || k == RecipeKind::Rea
 
 ContestDialog::ContestDialog(const Workbench& bench, const RecipeView* shown, QWidget* parent)
     : QDialog(parent), m_bench(bench), m_form(new QFormLayout), m_kind(new QComboBox), m_watches(new QComboBox), m_library(new QComboBox), m_path(new QLineEdit),
-      m_text(new QLineEdit), m_first(number(1, kMostClients, 1)), m_count(number(1, kMostClients, 8)), m_readers(number(0, 50, 3)), m_givers(number(0, kMostClients, 1)),
-      m_elements(number(1, 20, 3)), m_needed(number(1, kMostClients, 8)), m_hold(number(0, 3600000, 0)), m_turns(number(1, 1000, 1)), m_protected(new QCheckBox),
+      m_text(new QLineEdit), m_first(number(1, kMostOwnClients, 1)), m_count(number(1, kMostOwnClients, 8)), m_readers(number(0, 50, 3)), m_givers(number(0, kMostOwnClients, 1)),
+      m_elements(number(1, 20, 3)), m_needed(number(1, kMostOwnClients, 8)), m_hold(number(0, 3600000, 0)), m_turns(number(1, 1000, 1)), m_protected(new QCheckBox),
       m_prepare(new QCheckBox), m_goOn(new QCheckBox), m_countLabel(new QLabel), m_giversLabel(new QLabel), m_turnsLabel(new QLabel), m_textLabel(new QLabel),
       m_lines(new QLabel), m_problem(new QLabel), m_buttons(new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel)) {
     setWindowTitle(tr("Start a recipe"));
@@ -188,7 +188,7 @@ ContestPlan ContestDialog::plan() const {
 }
 
 void ContestDialog::check() {
-    m_count->setMaximum(kMostClients - m_first->value() + 1);
+    m_count->setMaximum(kMostOwnClients - m_first->value() + 1);
     m_givers->setMaximum(m_count->value());
     m_turns->setEnabled(m_hold->value() > 0 || m_kind->currentIndex() == static_cast<int>(RecipeKind::Queue));
     m_text->setEnabled(m_kind->currentIndex() != static_cast<int>(RecipeKind::Config) || m_prepare->isChecked());

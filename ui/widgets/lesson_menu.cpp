@@ -15,13 +15,12 @@ LessonMenu::LessonMenu(Documents& documents, QWidget& window) : QMenu(&window), 
         m_lessons << action;
         if (const int number = numberOf(static_cast<int>(m_lessons.size()) - 1); number <= 9) action->setShortcut(QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_0 + number)));
     }
-    addActions({m_next, m_previous});
     m_next->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_PageDown));
     m_previous->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_PageUp));
     connect(m_next, &QAction::triggered, this, [this] { m_lessons[neighbour(1)]->trigger(); });
     connect(m_previous, &QAction::triggered, this, [this] { m_lessons[neighbour(-1)]->trigger(); });
     connect(&documents, &Documents::opened, this, &LessonMenu::onOpened);
-    window.addActions(actions());
+    window.addActions(actions() + steps());
     onOpened({});
 }
 

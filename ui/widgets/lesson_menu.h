@@ -16,6 +16,8 @@ class LessonMenu : public QMenu {
 public:
     LessonMenu(Documents& documents, QWidget& window);
 
+    /// To the next lesson and to the previous one. They stand in another menu: a small screen has room for the lessons only.
+    QList<QAction*> steps() const { return {m_next, m_previous}; }
     void retranslate();
     /// The keys for the next and the previous one go through these numbers, as long as one of them is open. None: through all.
     void setOrder(std::vector<int> numbers);

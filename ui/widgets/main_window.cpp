@@ -15,6 +15,7 @@
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/fault_actions.h"
 #include "ui/widgets/fault_bar.h"
+#include "ui/widgets/gateway_bar.h"
 #include "ui/widgets/inspector_panel.h"
 #include "ui/widgets/keyboard.h"
 #include "ui/widgets/legend_dialog.h"
@@ -134,6 +135,10 @@ void MainWindow::addOwnTools() {
     auto* own = new OwnTools(*this, *m_tree);
     auto* column = static_cast<QVBoxLayout*>(centralWidget()->layout());
     column->insertWidget(column->indexOf(m_narration), own->answers);
+    auto* gateway = new GatewayBar(m_bench, this);
+    column->insertWidget(column->indexOf(own->answers), gateway);
+    own->calls->addSeparator();
+    own->calls->addAction(gateway->action);
     m_menu->addOwnTools(*own);
     m_faultBar->addSeparator();
     m_faultBar->addAction(own->newEnsemble);

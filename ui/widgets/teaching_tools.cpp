@@ -110,6 +110,8 @@ void TeachingTools::makeMenus(MainMenu& menus) {
     menus.addMenu(m_menu);
     LessonMenu& lessons = menus.lessons();
     QAction* first = lessons.actions().constFirst();
+    m_ways->addActions(lessons.steps());
+    m_ways->addSeparator();
     m_ways->addActions({study->on, map});
     m_ways->addSeparator();
     for (QMenu* plan : std::as_const(plans->menus)) m_ways->addMenu(plan);
@@ -130,7 +132,7 @@ void TeachingTools::tell(const QString& sentence) {
 
 void TeachingTools::retranslate() {
     m_menu->setTitle(tr("Teachin&g"));
-    m_ways->setTitle(tr("Studying alone, and plans"));
+    m_ways->setTitle(tr("Next lesson, plans, studying alone"));
     map->setText(tr("My progress…"));
     map->setStatusTip(tr("A map of the ideas, with what you had right and wrong"));
     plans->retranslate();

@@ -39,7 +39,7 @@ void NodeCache::read(RecipeContext& c) {
 
 // reset: creatingParentContainersIfNeeded
 void NodeCache::parentAsked(RecipeContext& c, const Request& request, const Reply& reply) {
-    if (request.op == OpCode::Exists && request.path == parentPath(m_part.path) && reply.error == ErrorCode::NoNode)
+    if (request.op() == OpCode::Exists && request.path() == parentPath(m_part.path) && reply.error == ErrorCode::NoNode)
         c.decided(RuleId::RecipeMakesContainers, m_part.path, {c.session.value});
     if (m_parents.fails(reply.error)) {
         cannotCreate(c, reply.error);
@@ -52,9 +52,9 @@ void NodeCache::parentAsked(RecipeContext& c, const Request& request, const Repl
 void NodeCache::replied(RecipeContext& c, const Request& request, const Reply& reply) {
     if (!isAnswer(c, request, reply)) return;
     if (reply.error == ErrorCode::AuthFailed) return finish(c);   // nothing can be asked any more
-    if (request.path != m_part.path) return parentAsked(c, request, reply);
+    if (request.path() != m_part.path) return parentAsked(c, request, reply);
     m_part.watches = m_part.path;
-    if (request.op == OpCode::Exists) {
+    if (request.op() == OpCode::Exists) {
         if (reply.error == ErrorCode::Ok) return read(c);   // made between the two questions
         m_part.detail.clear();
         m_part.knownAt = c.now;

@@ -2,16 +2,13 @@
 #include "engine/client/recipes/curator_cache.h"
 
 #include "engine/client/recipes/recipe_context.h"
+#include "engine/ops/watches.h"
 #include "engine/tree/paths.h"
 
 namespace zab {
 
 void CuratorCache::ask(OpCode op, const std::string& path) {
-    Request r;
-    r.op = op;
-    r.path = path;
-    r.watchMode = WatchMode::PersistentRecursive;
-    m_asks.push_back(std::move(r));
+    m_asks.push_back(op == OpCode::AddWatch ? ops::AddWatch{op, path, WatchMode::PersistentRecursive} : Request(op, path));
 }
 
 void CuratorCache::reset() {
@@ -28,19 +25,19 @@ void CuratorCache::answered(const Request& request, const Reply& reply) {
     if (idle() || !(request == next())) return;
     m_asks.pop_front();
     const bool ok = reply.error == ErrorCode::Ok;
-    if (request.op == OpCode::AddWatch) {   // rebuild: the root first, then whatever else is known
+    if (request.op() == OpCode::AddWatch) {   // rebuild: the root first, then whatever else is known
         ask(OpCode::GetData, m_path);
         for (const auto& [path, kept] : m_kept)
             if (path != m_path) ask(OpCode::GetData, path);
     } else if (!ok) {
-        m_kept.erase(request.path);
-    } else if (request.op == OpCode::GetChildren) {
-        for (const std::string& name : reply.children) ask(OpCode::GetData, joined(request.path, name));
+        m_kept.erase(request.path());
+    } else if (request.op() == OpCode::GetChildren) {
+        for (const std::string& name : reply.children) ask(OpCode::GetData, joined(request.path(), name));
     } else {
-        const auto [at, added] = m_kept.try_emplace(request.path);
+        const auto [at, added] = m_kept.try_emplace(request.path());
         const bool sameChildren = !added && at->second.cversion == reply.stat.cversion;
         at->second = {reply.data, reply.stat.cversion};
-        if (!sameChildren) ask(OpCode::GetChildren, request.path);
+        if (!sameChildren) ask(OpCode::GetChildren, request.path());
     }
 }
 

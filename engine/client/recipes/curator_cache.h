@@ -2,7 +2,7 @@
 // Curator's copy of a path and of all that is below it, kept by one persistent recursive watch (CuratorCacheImpl, PersistentWatcher).
 #pragma once
 
-#include "engine/tree/request.h"
+#include "engine/ops/request.h"
 
 #include <deque>
 #include <map>

@@ -44,11 +44,7 @@ void Member::go(RecipeContext& c, Step step) {
     case Step::MakeParents: return send(c, m_parents.request());
     case Step::Watch: m_changed = false; return ask(c, OpCode::Exists, m_part.znode, true);
     case Step::SetData: {
-        Request r;
-        r.op = OpCode::SetData;
-        r.path = m_part.znode;
-        r.data = dataText(c);
-        return send(c, std::move(r));
+        return send(c, Request(OpCode::SetData, m_part.znode, false, dataText(c)));
     }
     case Step::ReadMembers: return send(c, m_cache.next());
     case Step::Replace:

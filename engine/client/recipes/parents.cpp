@@ -15,11 +15,7 @@ void Parents::begin(const std::string& path, CreateMode mode) {
 }
 
 Request Parents::request() const {
-    Request r;
-    r.op = m_making ? createOp(m_mode) : OpCode::Exists;
-    r.path = m_paths[m_making ? m_at : m_at - 1];
-    if (m_making) r.mode = m_mode;
-    return r;
+    return m_making ? createRequest(m_paths[m_at], m_mode) : Request(OpCode::Exists, m_paths[m_at - 1]);
 }
 
 void Parents::answered(ErrorCode error) {

@@ -3,7 +3,7 @@
 // ZKPaths.mkdirs, kazoo ensure_path).
 #pragma once
 
-#include "engine/tree/request.h"
+#include "engine/ops/request.h"
 
 #include <string>
 #include <vector>

@@ -113,7 +113,7 @@ void QueueTake::taken(RecipeContext& c) {
 
 void QueueTake::replied(RecipeContext& c, const Request& request, const Reply& reply) {
     if (!isAnswer(c, request, reply)) {
-        if (m_interrupted && request.op == OpCode::Delete) m_deleteUnknown = true;
+        if (m_interrupted && request.op() == OpCode::Delete) m_deleteUnknown = true;
         return;
     }
     const bool ok = reply.error == ErrorCode::Ok;
@@ -122,7 +122,7 @@ void QueueTake::replied(RecipeContext& c, const Request& request, const Reply& r
         m_making = false;
         return read(c);
     }
-    if (request.path == m_part.path) {
+    if (request.path() == m_part.path) {
         if (reply.error == ErrorCode::NoNode) return ensure(c);
         if (!kazoo()) m_part.watches = m_part.path;
         if (!ok) return finish(c);   // AUTHFAILED: nothing can be asked any more
@@ -133,13 +133,13 @@ void QueueTake::replied(RecipeContext& c, const Request& request, const Reply& r
         m_at = 0;
         return next(c);
     }
-    if (request.op == OpCode::Delete && ok) {
+    if (request.op() == OpCode::Delete && ok) {
         m_deleteUnknown = false;
         return taken(c);
     }
-    if (request.op == OpCode::GetData && ok) {
+    if (request.op() == OpCode::GetData && ok) {
         m_data = reply.data;
-        return ask(c, OpCode::Delete, request.path);
+        return ask(c, OpCode::Delete, request.path());
     }
     // NONODE: somebody else was faster. After an unknown delete it may have been this one itself.
     const bool unknown = std::exchange(m_deleteUnknown, false);

@@ -39,27 +39,9 @@ protected:
         m_interrupted = false;
         c.calls.push_back(std::move(request));
     }
-    void ask(RecipeContext& c, OpCode op, const std::string& path, bool watch = false) {
-        Request r;
-        r.op = op;
-        r.path = path;
-        r.watch = watch;
-        send(c, std::move(r));
-    }
-    void create(RecipeContext& c, const std::string& path, CreateMode mode, std::string data) {
-        Request r;
-        r.op = OpCode::Create;
-        r.path = path;
-        r.mode = mode;
-        r.data = std::move(data);
-        send(c, std::move(r));
-    }
-    void inBackground(RecipeContext& c, OpCode op, const std::string& path) {
-        Request r;
-        r.op = op;
-        r.path = path;
-        c.background.push_back(std::move(r));
-    }
+    void ask(RecipeContext& c, OpCode op, const std::string& path, bool watch = false) { send(c, Request(op, path, watch)); }
+    void create(RecipeContext& c, const std::string& path, CreateMode mode, std::string data) { send(c, createRequest(path, mode, std::move(data))); }
+    void inBackground(RecipeContext& c, OpCode op, const std::string& path) { c.background.emplace_back(op, path); }
     /// Whoever ends takes the watcher along that is still registered at `watches` (WatcherRemovalManager).
     void removeWatchers(RecipeContext& c) {
         if (!m_part.watches.empty()) inBackground(c, OpCode::CheckWatches, m_part.watches);
@@ -84,7 +66,7 @@ protected:
             finish(c);
             return true;
         }
-        const bool missing = error == ErrorCode::NoNode && m_last.op == OpCode::Exists && m_last.path == m_part.path;
+        const bool missing = error == ErrorCode::NoNode && m_last.op() == OpCode::Exists && m_last.path() == m_part.path;
         if (missing) c.decided(kazoo() ? RuleId::RecipeMakesParents : RuleId::RecipeMakesContainers, m_part.path, {c.session.value});
         m_parents.answered(error);
         return nextParent(c);
@@ -97,7 +79,7 @@ protected:
         if (!m_busy || !(request == m_last)) return false;
         m_busy = false;
         m_interrupted = isUnknown(reply.error);
-        if (m_interrupted) c.decided(RuleId::RecipeOutcomeUnknown, m_part.path, {c.session.value, static_cast<std::int64_t>(request.op)});
+        if (m_interrupted) c.decided(RuleId::RecipeOutcomeUnknown, m_part.path, {c.session.value, static_cast<std::int64_t>(request.op())});
         return !m_interrupted;
     }
     void again(RecipeContext& c, WatchEventType type) { c.decided(RuleId::RecipeReadsAgain, m_part.path, {static_cast<std::int64_t>(type)}); }

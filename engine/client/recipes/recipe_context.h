@@ -4,7 +4,7 @@
 
 #include "engine/base/prng.h"
 #include "engine/client/recipes/recipe_options.h"
-#include "engine/tree/request.h"
+#include "engine/ops/request.h"
 #include "engine/zab/effects.h"
 
 #include <string>

@@ -75,9 +75,7 @@ bool Recipes::start(SimTime now, ClientId client, SessionId session, const Recip
     if (!takes(options)) return false;
     m_curator |= options.like == RecipeLibrary::Curator;
     if (r && !partOf(*r).znode.empty()) {   // lost or given back, and its znode may live on: it would be in its own way
-        Request request;
-        request.op = OpCode::Delete;
-        request.path = partOf(*r).znode;
+        Request request(OpCode::Delete, partOf(*r).znode);
         const auto sent = std::find_if(m_sent.begin(), m_sent.end(), [&](const Sent& s) { return s.call.request == request; });
         if (sent != m_sent.end()) sent->call.background = true;
         else m_wanted.push_back({options.path, std::move(request), true});

@@ -4,7 +4,7 @@
 #include "engine/base/prng.h"
 #include "engine/check/liveness.h"
 #include "engine/check/safety.h"
-#include "engine/tree/request.h"
+#include "engine/wire/codes.h"
 #include "engine/zab/rules.h"
 
 #include <QtTest>

@@ -114,7 +114,7 @@ inline RecipeOptions like(RecipeLibrary library, RecipeKind kind = RecipeKind::L
 }
 
 /// What it wanted to create, with the number that the server would put behind.
-inline std::string numbered(const ScriptedClient& c, int number) { return c.call().path + QString("%1").arg(number, 10, 10, QChar('0')).toStdString(); }
+inline std::string numbered(const ScriptedClient& c, int number) { return c.call().path() + QString("%1").arg(number, 10, 10, QChar('0')).toStdString(); }
 inline std::string nameOf(const std::string& path) { return path.substr(path.rfind('/') + 1); }
 
 /// It has asked, its znode has `number`, and it has not yet read the children.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The client library from inside: its list of servers, its pings, its EventThread with named watchers and asynchronous calls, what it
 // says on a new connection (§7.4).
+#include "engine/ops/auth.h"
+#include "engine/ops/watches.h"
 #include "tests/engine/zab/paper_play.h"
 
 #include <algorithm>
@@ -26,19 +28,10 @@ Play twoClients(SimTime timeout = {}) {
 }
 
 Request with(OpCode op, const std::string& path, WatchMode mode, WatcherType type = WatcherType::Any) {
-    Request r = ask(op, path);
-    r.watchMode = mode;
-    r.watcherType = type;
-    return r;
+    return op == OpCode::AddWatch ? Request(ops::AddWatch{op, path, mode}) : Request(ops::RemoveWatches{op, path, type});
 }
 
-Request auth(const std::string& scheme) {
-    Request r;
-    r.op = OpCode::Auth;
-    r.scheme = scheme;
-    r.data = "anna:secret";
-    return r;
-}
+Request auth(const std::string& scheme) { return ops::Auth{.scheme = scheme, .data = "anna:secret"}; }
 
 void make(Play& p, int client, const Request& r, CallManner manner) { p.command(ClientCall{ClientId{client}, r, std::move(manner)}); }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Groups, services, configuration, barriers and queues, one input after the other: the znodes they leave, what they know (§10.4, §10.5).
+#include "engine/ops/watches.h"
 #include "tests/engine/client/scripted_client.h"
 
 using namespace zab;
@@ -22,22 +23,22 @@ Reply data(const std::string& text) {
 }
 bool asks(const ScriptedClient& c, OpCode op, const std::string& path, bool watch = false) {
     const Request r = c.call();
-    const bool same = r.op == op && r.path == path && r.watch == watch;
-    if (!same) qWarning("asked for %s %s", std::string(opName(r.op)).c_str(), r.path.c_str());
+    const bool same = r.op() == op && r.path() == path && r.watch() == watch;
+    if (!same) qWarning("asked for %s %s", std::string(opName(r.op())).c_str(), r.path().c_str());
     return same;
 }
 /// Answers all that a CuratorCache of `path` asks; data of a child "": it is gone by the time that it is read.
 void copies(ScriptedClient& c, const std::string& path, const std::map<std::string, std::string>& children) {
-    QVERIFY(c.call().op == OpCode::AddWatch && c.call().path == path && c.call().watchMode == WatchMode::PersistentRecursive);
+    QVERIFY(c.call().op() == OpCode::AddWatch && c.call().path() == path && c.call().as<ops::AddWatch>()->mode == WatchMode::PersistentRecursive);
     while (!c.calls.empty()) {
         const Request r = c.call();
-        const auto child = children.find(r.path == path ? "" : r.path.substr(path.size() + 1));
+        const auto child = children.find(r.path() == path ? "" : r.path().substr(path.size() + 1));
         Reply reply;
         reply.stat.cversion = c.nextXid;
-        if (r.path == path && r.op == OpCode::GetChildren)
+        if (r.path() == path && r.op() == OpCode::GetChildren)
             for (const auto& [name, text] : children) reply.children.push_back(name);
-        if (r.path != path && (child == children.end() || child->second.empty())) reply.error = ErrorCode::NoNode;
-        else if (r.path != path) reply.data = child->second;
+        if (r.path() != path && (child == children.end() || child->second.empty())) reply.error = ErrorCode::NoNode;
+        else if (r.path() != path) reply.data = child->second;
         c.answer(reply);
     }
 }
@@ -53,8 +54,8 @@ private slots:
     void aMemberIsAnEphemeralZnodeOfItsName() {
         ScriptedClient c;
         c.start(part(RecipeKind::Group, "/g"));
-        QVERIFY(asks(c, OpCode::Create, "/g/C1") && c.call().mode == CreateMode::Ephemeral);
-        QCOMPARE(c.call().data, std::string("10.0.0.1"));
+        QVERIFY(asks(c, OpCode::Create, "/g/C1") && c.call().mode() == CreateMode::Ephemeral);
+        QCOMPARE(c.call().data(), std::string("10.0.0.1"));
         c.created("/g/C1", Zxid::make(1, 5));
         QVERIFY(c.part("/g").state == RecipeState::Holding);
         QVERIFY(asks(c, OpCode::Exists, "/g/C1", true));   // its own: to make it again if somebody deletes it
@@ -71,7 +72,7 @@ private slots:
         c.hear(WatchEventType::NodeDeleted, "/g/b");
         QVERIFY(c.calls.empty() && c.part("/g").detail == "C1 a");
         QVERIFY(c.leave("/g") && asks(c, OpCode::Delete, "/g/C1"));
-        QVERIFY(c.background.size() == 1 && c.background[0].second.op == OpCode::CheckWatches && c.background[0].second.path == "/g");
+        QVERIFY(c.background.size() == 1 && c.background[0].second.op() == OpCode::CheckWatches && c.background[0].second.path() == "/g");
         c.answer({});
         QVERIFY(c.part("/g").state == RecipeState::Done);
     }
@@ -84,7 +85,7 @@ private slots:
         other.stat.ephemeralOwner = SessionId{0x999};
         c.answer(other);
         QVERIFY(c.ruled(RuleId::MemberNameTaken));
-        QVERIFY(asks(c, OpCode::SetData, "/g/n") && c.call().data == "10.0.0.1");
+        QVERIFY(asks(c, OpCode::SetData, "/g/n") && c.call().data() == "10.0.0.1");
         c.answer({});
         QVERIFY(c.part("/g").state == RecipeState::Holding);
         copies(c, "/g", {{"n", "x"}});
@@ -124,7 +125,7 @@ private slots:
     void anInstanceRegistersAnewWhenTheConnectionIsBack() {   // ServiceDiscoveryImpl: deleted and made again, so that watches fire
         ScriptedClient c;
         c.start(part(RecipeKind::Service, "/s/a", RecipeRole::Provide, "h:80"));
-        const std::string znode = c.call().path;
+        const std::string znode = c.call().path();
         c.created(znode, Zxid::make(1, 5));
         QVERIFY(c.calls.empty() && c.part("/s/a").state == RecipeState::Holding);
         c.hear(LinkState::Down);
@@ -141,13 +142,13 @@ private slots:
     void anInstanceIsWhatCuratorWrites() {
         ScriptedClient c;
         c.start(part(RecipeKind::Service, "/services/orders", RecipeRole::Provide, "h.example:9000"));
-        QVERIFY(c.call().mode == CreateMode::Ephemeral);
-        QVERIFY(matches(c.call().path, "/services/orders/" + kUuid));
-        const QString id = QString::fromStdString(c.call().path).section('/', -1);
-        QCOMPARE(QString::fromStdString(c.call().data),
+        QVERIFY(c.call().mode() == CreateMode::Ephemeral);
+        QVERIFY(matches(c.call().path(), "/services/orders/" + kUuid));
+        const QString id = QString::fromStdString(c.call().path()).section('/', -1);
+        QCOMPARE(QString::fromStdString(c.call().data()),
                  QString("{\"name\":\"orders\",\"id\":\"%1\",\"address\":\"h.example\",\"port\":9000,\"sslPort\":null,\"payload\":null,"
                          "\"registrationTimeUTC\":1000,\"serviceType\":\"DYNAMIC\",\"uriSpec\":null}").arg(id));
-        QCOMPARE(addressIn(c.call().data), std::string("h.example:9000"));
+        QCOMPARE(addressIn(c.call().data()), std::string("h.example:9000"));
         QCOMPARE(addressIn("no instance"), std::string());
     }
     void aListOfInstancesOutlivesTheConnection() {
@@ -178,7 +179,7 @@ private slots:
         QVERIFY(asks(c, OpCode::GetData, "/c", true));   // once more: it changed while it was read
         c.answer(data("3"));
         QVERIFY(c.part("/c").detail == "3" && c.calls.empty());
-        QVERIFY(c.leave("/c") && c.background.size() == 1 && c.background[0].second.op == OpCode::CheckWatches);   // NodeCache.close
+        QVERIFY(c.leave("/c") && c.background.size() == 1 && c.background[0].second.op() == OpCode::CheckWatches);   // NodeCache.close
         c.hear(WatchEventType::NodeDataChanged, "/c");
         QVERIFY(c.calls.empty());
     }
@@ -200,7 +201,7 @@ private slots:
             o.count = event ? 3 : 2;
             c.start(o);
             c.fails(ErrorCode::NoNode);
-            const std::string own = c.call().path.substr(3);
+            const std::string own = c.call().path().substr(3);
             c.created("/d/" + own, Zxid::make(1, 1));
             if (event) c.hear(WatchEventType::NodeCreated, "/d/ready");   // no notification is lost while the children are read
             c.children({own, "ready"});
@@ -217,7 +218,7 @@ private slots:
         o.count = 1;
         c.start(o);
         c.answer({});   // ready is there
-        c.created(c.call().path, Zxid::make(1, 1));
+        c.created(c.call().path(), Zxid::make(1, 1));
         QVERIFY(c.part("/d").state == RecipeState::Holding);
         c.hear(LinkState::Over);
         c.session = SessionId{0x200};
@@ -231,8 +232,8 @@ private slots:
         o.count = 1;
         c.start(o);
         c.answer({});
-        const std::string own = c.call().path.substr(3);
-        c.created(c.call().path, Zxid::make(1, 1));
+        const std::string own = c.call().path().substr(3);
+        c.created(c.call().path(), Zxid::make(1, 1));
         c.leave("/d");
         c.children({own, "zz", "ready"});
         c.answer({});   // it watches zz
@@ -268,8 +269,8 @@ private slots:
         c.start(o);
         QVERIFY(asks(c, OpCode::Exists, "/d/ready", true));
         c.fails(ErrorCode::NoNode);
-        QVERIFY(c.call().mode == CreateMode::Ephemeral && matches(c.call().path, "/d/" + kUuid));
-        const std::string own = c.call().path.substr(3);
+        QVERIFY(c.call().mode() == CreateMode::Ephemeral && matches(c.call().path(), "/d/" + kUuid));
+        const std::string own = c.call().path().substr(3);
         c.created("/d/" + own, Zxid::make(1, 1));
         c.children({own, "ready"});   // one, and a ready that came meanwhile
         QVERIFY(c.part("/d").state == RecipeState::Waiting);
@@ -295,10 +296,10 @@ private slots:
         o.count = 1;
         c.start(o);
         c.fails(ErrorCode::NoNode);
-        const std::string own = c.call().path.substr(3);
+        const std::string own = c.call().path().substr(3);
         c.created("/d/" + own, Zxid::make(1, 1));
         c.children({own});
-        QVERIFY(asks(c, OpCode::Create, "/d/ready") && c.call().mode == CreateMode::Persistent);
+        QVERIFY(asks(c, OpCode::Create, "/d/ready") && c.call().mode() == CreateMode::Persistent);
         c.fails(ErrorCode::NodeExists);
         QVERIFY(c.part("/d").state == RecipeState::Holding);
         c.leave("/d");
@@ -318,10 +319,10 @@ private slots:
         o.count = 2;
         c.start(o);
         c.fails(ErrorCode::NoNode);
-        c.created(c.call().path, Zxid::make(1, 1));
+        c.created(c.call().path(), Zxid::make(1, 1));
         c.children({"x"});
         c.leave("/d");
-        QVERIFY(c.call().op == OpCode::Delete && c.call().path != "/d/ready");
+        QVERIFY(c.call().op() == OpCode::Delete && c.call().path() != "/d/ready");
         c.answer({});
         QVERIFY(c.calls.empty() && c.part("/d").state == RecipeState::Done);
     }
@@ -332,19 +333,19 @@ private slots:
             o.like = library;
             c.start(o);
             if (library == RecipeLibrary::Kazoo) c.answer({});   // ensure_path: it is there
-            QVERIFY(asks(c, OpCode::Create, path) && c.call().mode == CreateMode::PersistentSequential && c.call().data == "x");
+            QVERIFY(asks(c, OpCode::Create, path) && c.call().mode() == CreateMode::PersistentSequential && c.call().data() == "x");
             o.data = "y";
             QVERIFY(c.start(o));   // waits behind the first
             QCOMPARE(c.calls.size(), std::size_t{1});
             c.created(std::string(path) + "0000000000", Zxid::make(1, 1));
-            QCOMPARE(c.call().data, std::string("y"));
+            QCOMPARE(c.call().data(), std::string("y"));
             c.fails(ErrorCode::ConnectionLoss);
             if (library == RecipeLibrary::Kazoo) {   // put throws
                 QVERIFY(c.ruled(RuleId::QueuePutThrows) && c.part("/q").state == RecipeState::Done);
                 continue;
             }
             c.hear(LinkState::Up);
-            QVERIFY(c.ruled(RuleId::QueueOffersAgain) && c.call().data == "y");
+            QVERIFY(c.ruled(RuleId::QueueOffersAgain) && c.call().data() == "y");
         }
     }
     void theLowestElementIsTakenByItsDelete() {
@@ -386,7 +387,7 @@ private slots:
         c.fails(ErrorCode::NoNode);
         QVERIFY(asks(c, OpCode::Exists, "/a"));
         c.fails(ErrorCode::NoNode);
-        QVERIFY(c.ruled(RuleId::RecipeMakesContainers) && c.call().op == OpCode::CreateContainer && c.call().path == "/a");
+        QVERIFY(c.ruled(RuleId::RecipeMakesContainers) && c.call().op() == OpCode::CreateContainer && c.call().path() == "/a");
         c.answer({});
         QVERIFY(asks(c, OpCode::Exists, "/a/b", true));
         c.fails(ErrorCode::NoNode);
@@ -408,7 +409,7 @@ private slots:
             o.count = 2;
             c.start(o);
             if (kind == RecipeKind::DoubleBarrier) c.fails(ErrorCode::NoNode);   // ready
-            c.created(c.call().path, Zxid::make(1, 1));
+            c.created(c.call().path(), Zxid::make(1, 1));
             c.children({"a"});
             c.leave("/x");
             c.session = SessionId{0x200};
@@ -451,9 +452,9 @@ private slots:
             int calls = 0;
             for (; calls < 20 && !c.calls.empty(); ++calls) {
                 const Request r = c.call();
-                const bool makes = r.op == OpCode::Create || r.op == OpCode::CreateContainer;
-                if (r.path == "/e") c.answer({});
-                else c.fails(makes && r.path == "/e/x" ? ErrorCode::NoChildrenForEphemerals : ErrorCode::NoNode);
+                const bool makes = r.op() == OpCode::Create || r.op() == OpCode::CreateContainer;
+                if (r.path() == "/e") c.answer({});
+                else c.fails(makes && r.path() == "/e/x" ? ErrorCode::NoChildrenForEphemerals : ErrorCode::NoNode);
             }
             QVERIFY(calls < 20);
             if (static_cast<RecipeKind>(kind) != RecipeKind::Config) QVERIFY(c.ruled(RuleId::RecipeCannotCreate) && c.part("/e/x").state == RecipeState::Done);
@@ -463,7 +464,7 @@ private slots:
         ScriptedClient c;
         c.start(part(RecipeKind::Queue, "/q", RecipeRole::Take));
         c.fails(ErrorCode::NoNode);
-        QVERIFY(c.call().op == OpCode::CreateContainer && c.call().path == "/q");
+        QVERIFY(c.call().op() == OpCode::CreateContainer && c.call().path() == "/q");
         c.answer({});
         c.children({});
         QVERIFY(c.part("/q").state == RecipeState::Waiting);

@@ -14,7 +14,7 @@ RecipeOptions part(RecipeKind kind, const std::string& path, RecipeRole role = R
     o.role = role;
     return o;
 }
-bool asks(const ScriptedClient& c, OpCode op, const std::string& path) { return c.call().op == op && c.call().path == path; }
+bool asks(const ScriptedClient& c, OpCode op, const std::string& path) { return c.call().op() == op && c.call().path() == path; }
 
 }  // namespace
 
@@ -35,12 +35,12 @@ private slots:
             QVERIFY(c.part("/l").state == RecipeState::Lost);
             c.session = SessionId{0x200};
             c.hear(LinkState::Up);
-            QVERIFY(c.call().op == OpCode::GetChildren);
+            QVERIFY(c.call().op() == OpCode::GetChildren);
             if (old) c.children({nameOf(path)});
             if (old) c.answer(own);
             else c.children({});
-            QVERIFY(c.background.size() == 1 && c.background[0].second.op == OpCode::Delete && c.background[0].second.path == path);
-            QVERIFY(c.call().op == OpCode::Create && !path.starts_with(c.call().path));
+            QVERIFY(c.background.size() == 1 && c.background[0].second.op() == OpCode::Delete && c.background[0].second.path() == path);
+            QVERIFY(c.call().op() == OpCode::Create && !path.starts_with(c.call().path()));
         }
     }
     void aWaiterMayGetTheLockByTheZnodeOfItsOldSession() {
@@ -65,7 +65,7 @@ private slots:
         lost.error = ErrorCode::ConnectionLoss;
         c.recipes.replied(c.background[0].first, lost);   // guaranteed: again with the next connection
         c.hear(LinkState::Up);
-        QVERIFY(c.background.size() == 2 && c.background[1].second.op == OpCode::Delete && c.background[1].second.path == path);
+        QVERIFY(c.background.size() == 2 && c.background[1].second.op() == OpCode::Delete && c.background[1].second.path() == path);
     }
     void whoHasGivenBackMayAskAgainBeforeTheDeleteIsAnswered() {   // InterProcessMutex.release forgets the lock; kazoo's waits for the answer
         for (const bool lost : {false, true}) {
@@ -78,7 +78,7 @@ private slots:
             QVERIFY(c.start(lock()) && c.part("/l").state == RecipeState::Starting);
             QCOMPARE(c.background.size(), std::size_t{lost});   // once: what is on its way is not sent again
             if (!lost) c.answer({});
-            QVERIFY(c.call().op == OpCode::Create && c.part("/l").state == RecipeState::Starting);
+            QVERIFY(c.call().op() == OpCode::Create && c.part("/l").state == RecipeState::Starting);
         }
         ScriptedClient c;
         const std::string path = createdAs(c, 0, like(RecipeLibrary::Kazoo));
@@ -92,7 +92,7 @@ private slots:
         c.children({"_c_f-latch-0000000000", nameOf(path)});
         c.answer({});
         QVERIFY(c.leave("/l"));
-        QVERIFY(c.background.size() == 1 && c.background[0].second.op == OpCode::CheckWatches && c.background[0].second.path == "/l/_c_f-latch-0000000000");
+        QVERIFY(c.background.size() == 1 && c.background[0].second.op() == OpCode::CheckWatches && c.background[0].second.path() == "/l/_c_f-latch-0000000000");
     }
     void whoeverWaitsInADoubleBarrierIsThrownOutWithTheConnection() {
         ScriptedClient c;
@@ -100,7 +100,7 @@ private slots:
         o.count = 2;
         c.start(o);
         c.fails(ErrorCode::NoNode);
-        const std::string znode = c.call().path;
+        const std::string znode = c.call().path();
         c.created(znode, Zxid::make(1, 1));
         c.children({"x"});
         QVERIFY(c.part("/d").state == RecipeState::Waiting);
@@ -117,7 +117,7 @@ private slots:
             o.count = 3;
             c.start(o);
             c.fails(ErrorCode::NoNode);
-            const std::string own = c.call().path;
+            const std::string own = c.call().path();
             if (reads) c.created(own, z(1));
             c.fails(ErrorCode::ConnectionLoss);
             c.hear(LinkState::Down);
@@ -134,7 +134,7 @@ private slots:
         o.count = 1;
         c.start(o);
         c.fails(ErrorCode::NoNode);
-        const std::string own = c.call().path;
+        const std::string own = c.call().path();
         c.fails(ErrorCode::ConnectionLoss);
         c.hear(LinkState::Down);
         c.hear(LinkState::Up);
@@ -148,8 +148,8 @@ private slots:
         o.count = 1;
         c.start(o);
         c.answer({});   // ready is there
-        const std::string own = nameOf(c.call().path);
-        c.created(c.call().path, z(1));
+        const std::string own = nameOf(c.call().path());
+        c.created(c.call().path(), z(1));
         c.leave("/d");
         c.children({"0", own});
         c.answer({});   // it watches 0, and deletes its own znode

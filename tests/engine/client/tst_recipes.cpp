@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The recipes that stand in line, one input after the other: what they ask for, what they leave behind, what they believe (§10).
+#include "engine/ops/delete.h"
 #include "tests/engine/client/scripted_client.h"
 
 using namespace zab;
@@ -37,16 +38,16 @@ private slots:
         QFETCH(QString, data);
         ScriptedClient c;
         c.start(like(static_cast<RecipeLibrary>(library), static_cast<RecipeKind>(kind), static_cast<RecipeRole>(role)));
-        if (c.call().op == OpCode::Exists) c.answer({});
-        QVERIFY(c.call().op == OpCode::Create && c.call().mode == CreateMode::EphemeralSequential);
-        QVERIFY2(QRegularExpression(pattern).match(QString::fromStdString(c.call().path)).hasMatch(), c.call().path.c_str());
-        QCOMPARE(QString::fromStdString(c.call().data), data);
+        if (c.call().op() == OpCode::Exists) c.answer({});
+        QVERIFY(c.call().op() == OpCode::Create && c.call().mode() == CreateMode::EphemeralSequential);
+        QVERIFY2(QRegularExpression(pattern).match(QString::fromStdString(c.call().path())).hasMatch(), c.call().path().c_str());
+        QCOMPARE(QString::fromStdString(c.call().data()), data);
     }
     void namesComeFromTheSeedAlone() {
         ScriptedClient a(1), b(1), other(2);
         for (ScriptedClient* c : {&a, &b, &other}) c->start(lock());
-        QCOMPARE(a.call().path, b.call().path);
-        QVERIFY(a.call().path != other.call().path);
+        QCOMPARE(a.call().path(), b.call().path());
+        QVERIFY(a.call().path() != other.call().path());
     }
     void missingParentsAreContainersInCuratorAndStayInKazoo() {
         for (const RecipeLibrary library : {RecipeLibrary::Curator, RecipeLibrary::Kazoo}) {
@@ -60,12 +61,12 @@ private slots:
             const OpCode make = kazoo ? OpCode::Create : OpCode::CreateContainer;
             const std::pair<OpCode, const char*> expected[] = {{OpCode::Exists, "/a/b"}, {OpCode::Exists, "/a"}, {make, "/a"}, {make, "/a/b"}};
             for (const auto& [op, path] : expected) {
-                QVERIFY(c.call().op == op && c.call().path == path && c.call().data.empty());
-                if (op == make) QVERIFY(c.call().mode == (kazoo ? CreateMode::Persistent : CreateMode::Container));
-                c.fails(op == OpCode::Exists ? ErrorCode::NoNode : c.call().path == "/a" ? ErrorCode::Ok : ErrorCode::NodeExists);
+                QVERIFY(c.call().op() == op && c.call().path() == path && c.call().data().empty());
+                if (op == make) QVERIFY(c.call().mode() == (kazoo ? CreateMode::Persistent : CreateMode::Container));
+                c.fails(op == OpCode::Exists ? ErrorCode::NoNode : c.call().path() == "/a" ? ErrorCode::Ok : ErrorCode::NodeExists);
             }
             QVERIFY(c.ruled(kazoo ? RuleId::RecipeMakesParents : RuleId::RecipeMakesContainers));
-            QVERIFY(kazoo ? c.call().mode == CreateMode::EphemeralSequential : c.call() == first);
+            QVERIFY(kazoo ? c.call().mode() == CreateMode::EphemeralSequential : c.call() == first);
         }
     }
     void parentsThatVanishAgainAreMadeAgain() {
@@ -74,13 +75,13 @@ private slots:
         c.fails(ErrorCode::NoNode);
         c.fails(ErrorCode::NoNode);   // /a/b
         c.answer({});                 // /a is there ...
-        QVERIFY(c.call().op == OpCode::CreateContainer && c.call().path == "/a/b");
+        QVERIFY(c.call().op() == OpCode::CreateContainer && c.call().path() == "/a/b");
         c.fails(ErrorCode::NoNode);   // ... and was deleted just now
-        QVERIFY(c.call().op == OpCode::Exists && c.call().path == "/a/b");
+        QVERIFY(c.call().op() == OpCode::Exists && c.call().path() == "/a/b");
         c.answer({});                 // another client was faster
-        QVERIFY(c.call().op == OpCode::Create);
+        QVERIFY(c.call().op() == OpCode::Create);
         c.fails(ErrorCode::NoNode);   // and so was the leader
-        QVERIFY(c.call().op == OpCode::Exists);
+        QVERIFY(c.call().op() == OpCode::Exists);
     }
     void kazooIsAssuredOfItsPathAndFails() {
         ScriptedClient c;
@@ -113,14 +114,14 @@ private slots:
         ScriptedClient c;
         const std::string path = createdAs(c, 5, lock());
         c.children({"_c_f-lock-0000000004", "_c_z-lock-0000000001", nameOf(path), "_c_a-lock-0000000009"});   // by number, not by name
-        QVERIFY(c.call().op == OpCode::GetData && c.call().watch);
-        QCOMPARE(c.call().path, std::string("/l/_c_f-lock-0000000004"));
+        QVERIFY(c.call().op() == OpCode::GetData && c.call().watch());
+        QCOMPARE(c.call().path(), std::string("/l/_c_f-lock-0000000004"));
         c.answer({});
         QVERIFY(c.part("/l").state == RecipeState::Waiting);
         c.hear(WatchEventType::NodeDeleted, "/l/_c_f-lock-0000000004");
-        QVERIFY(c.call().op == OpCode::GetChildren);
+        QVERIFY(c.call().op() == OpCode::GetChildren);
         c.children({"_c_z-lock-0000000001", nameOf(path)});   // not its turn yet: somebody in the middle has gone
-        QCOMPARE(c.call().path, std::string("/l/_c_z-lock-0000000001"));
+        QCOMPARE(c.call().path(), std::string("/l/_c_z-lock-0000000001"));
     }
     void theNaiveOneWatchesTheHolder() {
         ScriptedClient c;
@@ -128,7 +129,7 @@ private slots:
         o.naive = true;
         const std::string path = createdAs(c, 5, o);
         c.children({"_c_f-lock-0000000004", "_c_z-lock-0000000001", nameOf(path)});
-        QCOMPARE(c.call().path, std::string("/l/_c_z-lock-0000000001"));
+        QCOMPARE(c.call().path(), std::string("/l/_c_z-lock-0000000001"));
     }
     void aPredecessorThatVanishesLeavesNoWatch() {
         ScriptedClient c;
@@ -136,22 +137,22 @@ private slots:
         c.children({"_c_f-lock-0000000000", nameOf(path)});
         c.fails(ErrorCode::NoNode);
         QVERIFY(c.ruled(RuleId::LockPredecessorGone));
-        QVERIFY(c.call().op == OpCode::GetChildren);
+        QVERIFY(c.call().op() == OpCode::GetChildren);
     }
     void whoLostItsZnodeTakesANewName() {
         ScriptedClient c;
         const std::string path = createdAs(c, 1, lock());
         c.children({"_c_f-lock-0000000000"});
-        QVERIFY(c.call().op == OpCode::Create);
-        QVERIFY(path.find(c.call().path) == std::string::npos);
+        QVERIFY(c.call().op() == OpCode::Create);
+        QVERIFY(path.find(c.call().path()) == std::string::npos);
     }
     void inKazooItLooksForItsNameFirstAndKeepsIt() {
         ScriptedClient c;
         const std::string path = createdAs(c, 1, like(RecipeLibrary::Kazoo));
         c.children({});
-        QVERIFY(c.call().op == OpCode::GetChildren);
+        QVERIFY(c.call().op() == OpCode::GetChildren);
         c.children({});
-        QVERIFY(c.call().op == OpCode::Create && path.starts_with(c.call().path));
+        QVERIFY(c.call().op() == OpCode::Create && path.starts_with(c.call().path()));
     }
     void readersWaitForWritersOnly_data() {
         QTest::addColumn<int>("library");
@@ -170,7 +171,7 @@ private slots:
         std::vector<std::string> children = others;
         children.push_back(nameOf(path));
         c.children(children);
-        QCOMPARE(QString::fromStdString(c.call().path), watched);
+        QCOMPARE(QString::fromStdString(c.call().path()), watched);
         c.fails(ErrorCode::NoNode);
         c.children({others[1], others[3], nameOf(path)});
         QVERIFY(c.part("/l").state == RecipeState::Holding);
@@ -178,7 +179,7 @@ private slots:
         ScriptedClient writer;
         const std::string own = createdAs(writer, 5, like(static_cast<RecipeLibrary>(library), RecipeKind::ReadWriteLock, RecipeRole::Write));
         writer.children({others[1], others[3], nameOf(own)});
-        QCOMPARE(writer.call().path, "/l/" + others[3]);
+        QCOMPARE(writer.call().path(), "/l/" + others[3]);
     }
 
     // --- giving back ---
@@ -188,12 +189,12 @@ private slots:
         c.children({nameOf(path)});
         QVERIFY(c.leave("/l"));
         QCOMPARE(c.noted(EventKind::RecipeReleased), 1);
-        QVERIFY(c.call().op == OpCode::Delete && c.call().path == path && c.call().version == -1);
+        QVERIFY(c.call().op() == OpCode::Delete && c.call().path() == path && c.call().as<ops::Delete>()->version == -1);
         c.fails(ErrorCode::ConnectionLoss);
         QVERIFY(c.calls.empty());
         c.hear(LinkState::Down);
         c.hear(LinkState::Up);
-        QVERIFY(c.call().op == OpCode::Delete);
+        QVERIFY(c.call().op() == OpCode::Delete);
         c.fails(ErrorCode::NoNode);   // it had been carried out
         QVERIFY(c.calls.empty() && c.recipes.find("/l")->state == RecipeState::Done);
         QCOMPARE(c.noted(EventKind::RecipeEnded), 1);
@@ -209,9 +210,9 @@ private slots:
         c.wait(msec(99));
         QVERIFY(c.calls.empty());
         c.wait(msec(1));
-        QVERIFY(c.call().op == OpCode::Delete);
+        QVERIFY(c.call().op() == OpCode::Delete);
         c.answer({});
-        QVERIFY(c.call().op == OpCode::Create && !path.starts_with(c.call().path));
+        QVERIFY(c.call().op() == OpCode::Create && !path.starts_with(c.call().path()));
         const std::string second = numbered(c, 1);
         c.created(second, z(20));
         c.children({nameOf(second)});
@@ -226,7 +227,7 @@ private slots:
         QVERIFY(c.leave("/l"));   // the create is on its way
         const std::string path = numbered(c, 4);
         c.created(path, z(9));
-        QVERIFY(c.call().op == OpCode::Delete && c.call().path == path);
+        QVERIFY(c.call().op() == OpCode::Delete && c.call().path() == path);
         c.answer({});
         QVERIFY(c.part("/l").state == RecipeState::Done);
         QCOMPARE(c.noted(EventKind::RecipeReleased), 0);
@@ -241,10 +242,10 @@ private slots:
         QVERIFY(c.calls.empty() && c.ruled(RuleId::RecipeOutcomeUnknown));
         c.hear(LinkState::Down);
         c.hear(LinkState::Up);
-        QVERIFY(c.call().op == OpCode::GetChildren);
+        QVERIFY(c.call().op() == OpCode::GetChildren);
         c.children({"_c_f-lock-0000000001", mine});
         QVERIFY(c.ruled(RuleId::RecipeFindsOwnZnode));
-        QVERIFY(c.call().op == OpCode::Exists && c.call().path == "/l/" + mine);
+        QVERIFY(c.call().op() == OpCode::Exists && c.call().path() == "/l/" + mine);
         Reply stat;
         stat.stat.czxid = z(33);
         c.answer(stat);
@@ -265,10 +266,10 @@ private slots:
             c.created(path, z(20));
             c.children({twin, nameOf(path)});
             QVERIFY(c.ruled(RuleId::RecipeTwinAppears));
-            QVERIFY(c.call().op == OpCode::Delete && c.call().path == "/l/" + twin);
+            QVERIFY(c.call().op() == OpCode::Delete && c.call().path() == "/l/" + twin);
             c.answer({});
             c.children({nameOf(path)});
-            if (leaves) QVERIFY(c.call().op == OpCode::Delete && c.call().path == path);
+            if (leaves) QVERIFY(c.call().op() == OpCode::Delete && c.call().path() == path);
             else QVERIFY(c.part("/l").state == RecipeState::Holding);
         }
     }
@@ -283,7 +284,7 @@ private slots:
         c.hear(LinkState::Up);
         c.children({mine});
         c.answer({});
-        QVERIFY(c.call().op == OpCode::Delete && c.call().path == "/l/" + mine);
+        QVERIFY(c.call().op() == OpCode::Delete && c.call().path() == "/l/" + mine);
     }
     void aZnodeOfAnOldSessionIsDeletedNotAdopted() {
         ScriptedClient c;
@@ -295,9 +296,9 @@ private slots:
         c.hear(LinkState::Up);
         c.children({mine});
         QVERIFY(c.ruled(RuleId::RecipeFindsOldZnode));
-        QVERIFY(c.call().op == OpCode::Delete && c.call().path == "/l/" + mine);
+        QVERIFY(c.call().op() == OpCode::Delete && c.call().path() == "/l/" + mine);
         c.answer({});
-        QVERIFY(c.call().op == OpCode::Create);
+        QVERIFY(c.call().op() == OpCode::Create);
         c.created("/l/" + mine + "x0000000003", z(5));
         QCOMPARE(c.part("/l").session, SessionId{0x200});
     }
@@ -326,7 +327,7 @@ private slots:
         c.hear(LinkState::Over);
         c.hear(LinkState::Up);
         c.children({mine});
-        QVERIFY(c.call().op == OpCode::Exists);
+        QVERIFY(c.call().op() == OpCode::Exists);
         Reply found;
         found.stat.czxid = z(7);
         found.stat.ephemeralOwner = SessionId{0x100};
@@ -347,16 +348,16 @@ private slots:
         const std::string path = createdAs(c, 1, o);
         c.children({nameOf(path)});
         c.wait(msec(5));
-        QVERIFY(c.call().op == OpCode::Delete);
+        QVERIFY(c.call().op() == OpCode::Delete);
         c.answer({});
-        QVERIFY(c.call().op == OpCode::GetChildren);   // create_tried
+        QVERIFY(c.call().op() == OpCode::GetChildren);   // create_tried
         c.session = SessionId{0x200};
         c.fails(ErrorCode::SessionExpired);
         c.hear(LinkState::Over);
         c.hear(LinkState::Up);
-        QVERIFY(c.call().op == OpCode::GetChildren);
+        QVERIFY(c.call().op() == OpCode::GetChildren);
         c.children({});
-        QVERIFY(c.call().op == OpCode::Create && path.starts_with(c.call().path));
+        QVERIFY(c.call().op() == OpCode::Create && path.starts_with(c.call().path()));
         QVERIFY(!c.ruled(RuleId::RecipeFindsNoZnode));   // there was none to be found
     }
     void withoutProtectionAnUnknownCreateIsSentAgain() {
@@ -365,7 +366,7 @@ private slots:
         o.isProtected = false;
         c.start(o);
         const Request first = c.call();
-        QCOMPARE(first.path, std::string("/l/lock-"));
+        QCOMPARE(first.path(), std::string("/l/lock-"));
         c.fails(ErrorCode::ConnectionLoss);
         c.hear(LinkState::Up);
         QVERIFY(c.ruled(RuleId::RecipeCreatesBlindly) && c.call() == first);
@@ -397,7 +398,7 @@ private slots:
         ScriptedClient c;
         const std::string path = createdAs(c, 0, like(RecipeLibrary::Curator, RecipeKind::Election));
         c.children({nameOf(path)});
-        QVERIFY(c.part("/l").state == RecipeState::Starting && c.call().op == OpCode::GetData && c.call().path == path && !c.call().watch);
+        QVERIFY(c.part("/l").state == RecipeState::Starting && c.call().op() == OpCode::GetData && c.call().path() == path && !c.call().watch());
         Reply own;
         own.stat.ephemeralOwner = c.session;
         c.answer(own);
@@ -405,11 +406,11 @@ private slots:
         c.hear(LinkState::Down);
         QVERIFY(c.ruled(RuleId::ElectionNotLeaderAtOnce) && c.part("/l").state == RecipeState::Unsure);
         c.hear(LinkState::Up);
-        QVERIFY(c.call().op == OpCode::GetChildren);
+        QVERIFY(c.call().op() == OpCode::GetChildren);
         c.children({nameOf(path)});
         own.stat.ephemeralOwner = SessionId{0x300};   // somebody else's: it was never its own
         c.answer(own);
-        QVERIFY(c.part("/l").state != RecipeState::Holding && c.call().op == OpCode::Create);
+        QVERIFY(c.part("/l").state != RecipeState::Holding && c.call().op() == OpCode::Create);
     }
     void aLatchListensToDeletionsOnly() {
         ScriptedClient c;
@@ -419,7 +420,7 @@ private slots:
         c.hear(WatchEventType::NodeDataChanged, "/l/_c_f-latch-0000000000");
         QVERIFY(c.calls.empty());
         c.hear(WatchEventType::NodeDeleted, "/l/_c_f-latch-0000000000");
-        QVERIFY(c.call().op == OpCode::GetChildren);
+        QVERIFY(c.call().op() == OpCode::GetChildren);
     }
     void aDeadProcessForgetsEverything() {
         ScriptedClient c;

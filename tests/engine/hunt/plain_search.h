@@ -129,13 +129,8 @@ private:
         if (anyCut) moves.push_back({HealAll{}, Cost::Heal});
         for (const auto& c : world.clients()) {
             if (c->client.state() != Client::State::Connected) continue;
-            Request r;
-            r.op = OpCode::Create;
-            r.path = "/w" + std::to_string(purse.writes + 1);
-            moves.push_back({ClientCall{c->client.id(), r, {}}, Cost::Write});
-            r.op = OpCode::GetChildren;
-            r.path = "/";
-            moves.push_back({ClientCall{c->client.id(), r, {}}, Cost::Read});
+            moves.push_back({ClientCall{c->client.id(), createRequest("/w" + std::to_string(purse.writes + 1)), {}}, Cost::Write});
+            moves.push_back({ClientCall{c->client.id(), Request(OpCode::GetChildren, "/"), {}}, Cost::Read});
         }
     }
 

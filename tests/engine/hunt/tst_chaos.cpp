@@ -67,6 +67,15 @@ private slots:
         QVERIFY(r.coverage.of(RuleId::StartTornRecord) > 0);
         QVERIFY(r.counts.excused > 0);
     }
+    void runsWithAChangingListHold() {
+        ChaosOptions o;
+        o.lastSeed = 100;
+        o.servers = 5;
+        o.reconfigures = true;
+        const ChaosResult r = runChaos(o);
+        QVERIFY2(r.findings.empty(), "zab chaos --seeds 1..100 --servers 5 --reconfig");
+        for (const RuleId rule : {RuleId::ListInForce, RuleId::LeaderHandsOver, RuleId::NextListLacksQuorum, RuleId::ListFromVote}) QVERIFY2(r.coverage.of(rule) > 0, ruleInfo(rule).id.data());
+    }
     // As released, the recovery of ZooKeeper 3.8 loses data now and then (config.h): chaos finds it, and the run plays again.
     void findsWhatIsThere() {
         ChaosOptions o = some(1, 3000, 3, 2);

@@ -203,9 +203,7 @@ private slots:
         for (const ServerId s : all) QCOMPARE(english(lab.execute(CutLink{s, {}})), std::string());
         for (int i = 0; i < 40; ++i) {
             until(sec(3) + msec(100 * i));
-            Request r;
-            r.op = OpCode::Exists;
-            r.path = "/";
+            const Request r(OpCode::Exists, "/");
             QCOMPARE(english(lab.execute(ClientCall{ClientId{1}, r, {}})), std::string());
         }
         until(sec(60));

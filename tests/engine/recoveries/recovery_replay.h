@@ -135,9 +135,7 @@ private:
         runUntil([&] { return leader() != 0 && !host(leader()).server.replica().connections().empty(); }, m_limits.serve);
         const int to = leader();
         if (to == 0) return;
-        Request create;
-        create.op = OpCode::Create;
-        create.path = "/t-" + name.toStdString();
+        const Request create = createRequest("/t-" + name.toStdString());
         PendingInput in;
         in.kind = InputKind::Packet;
         in.due = m_world.now();
@@ -320,10 +318,7 @@ private:
     }
     QJsonArray madeNodes(int sid) const {
         QJsonArray all;
-        Request list;
-        list.op = OpCode::GetChildren;
-        list.path = "/";
-        for (const std::string& name : host(sid).server.tree().read(list).children) {
+        for (const std::string& name : host(sid).server.tree().children("/")) {
             if (name.rfind("t-", 0) != 0) continue;
             QString item = QString::fromStdString(name.substr(2));
             if (item[0].isDigit()) item.replace(QLatin1Char('-'), QLatin1Char('.'));

@@ -4,6 +4,14 @@
 
 #include "engine/base/prng.h"
 #include "engine/lab/lab.h"
+#include "engine/ops/auth.h"
+#include "engine/ops/check.h"
+#include "engine/ops/create.h"
+#include "engine/ops/delete.h"
+#include "engine/ops/multi.h"
+#include "engine/ops/set_acl.h"
+#include "engine/ops/set_data.h"
+#include "engine/ops/watches.h"
 #include "engine/tree/paths.h"
 
 #include <algorithm>
@@ -193,26 +201,35 @@ private:
 
     ClientCall call() {
         ClientCall c{client(), request(), {}};
-        if ((c.request.watch || c.request.op == OpCode::AddWatch) && chance(2)) c.manner.watcher = "w" + text();
-        c.manner.async = c.request.op != OpCode::Auth && chance(4);
+        if ((c.request.watch() || c.request.op() == OpCode::AddWatch) && chance(2)) c.manner.watcher = "w" + text();
+        c.manner.async = c.request.op() != OpCode::Auth && chance(4);
         return c;
     }
+    Acl acl() { return chance(2) ? Acl() : Acl({{between(0, 31), {"digest", "bob:x="}}, {AclEntry::kRead, {"ip", "10.0.0.0/8"}}}); }
+    Request change() {
+        const std::int32_t after = chance(3) ? between(0, INT32_MAX) : -1;
+        const bool isNull = chance(8);
+        const std::string data = isNull ? std::string() : text();
+        if (chance(3)) return ops::Delete{.path = path(), .version = between(-1, 5)};
+        if (chance(2)) return ops::SetData{.path = path(), .data = data, .isNull = isNull, .version = between(-1, 5), .after = after};
+        const auto mode = static_cast<CreateMode>(between(0, 6));
+        const OpCode op = createOp(mode) == OpCode::Create && chance(3) ? OpCode::Create2 : createOp(mode);
+        return ops::Create{op, path(), data, isNull, acl(), mode, hasTtl(mode) ? between(1, 100000) : -1, after};
+    }
     Request request() {
-        Request r;
-        r.path = path();
-        switch (m_random.below(10)) {
-            case 7: r.op = OpCode::AddWatch; r.path = validPath(); r.watchMode = static_cast<WatchMode>(between(0, 1)); break;
-            case 8: r.op = OpCode::RemoveWatches; r.path = validPath(); r.watcherType = static_cast<WatcherType>(between(1, 3)); break;
-            case 9: r.op = OpCode::Auth; r.path.clear(); r.scheme = chance(2) ? "digest" : "x9"; r.data = text(); break;
-            case 0: r.data = text(); r.mode = static_cast<CreateMode>(between(0, 4)); r.op = createOp(r.mode); if (chance(3)) r.after = between(0, INT32_MAX); break;
-            case 1: r.op = OpCode::SetData; r.data = text(); r.version = between(-1, 5); if (chance(3)) r.after = between(0, INT32_MAX); break;
-            case 2: r.op = OpCode::Delete; r.version = between(-1, 5); break;
-            case 3: r.op = OpCode::GetData; r.watch = chance(2); break;
-            case 4: r.op = OpCode::Exists; r.watch = chance(2); break;
-            case 5: r.op = OpCode::GetChildren; r.watch = chance(2); break;
-            default: r.op = OpCode::Sync; break;
+        switch (m_random.below(14)) {
+            case 0: return ops::AddWatch{.path = validPath(), .mode = static_cast<WatchMode>(between(0, 1))};
+            case 1: return ops::RemoveWatches{.path = validPath(), .type = static_cast<WatcherType>(between(1, 3))};
+            case 2: return ops::Auth{.scheme = chance(2) ? "digest" : "x9", .data = text()};
+            case 3: return {chance(2) ? OpCode::GetData : OpCode::Exists, path(), chance(2)};
+            case 4: return {chance(2) ? OpCode::GetChildren : OpCode::GetChildren2, path(), chance(2)};
+            case 5: return {chance(2) ? OpCode::Sync : OpCode::GetAcl, path()};
+            case 6: return {chance(2) ? OpCode::GetEphemerals : OpCode::GetAllChildrenNumber, path()};
+            case 7: return ops::SetAcl{.path = path(), .acl = acl(), .version = between(-1, 5)};
+            case 8: return ops::Multi{.parts = {change(), ops::Check{.path = path(), .version = between(-1, 5)}, change()}};
+            case 9: return chance(2) ? Request(OpCode::WhoAmI) : ops::Multi{OpCode::MultiRead, {{OpCode::GetData, path()}, {OpCode::GetChildren, path()}}};
+            default: return change();
         }
-        return r;
     }
 
     DiskImage disk() {

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The language: what it reads, what it writes, what it says about mistakes, and how a script is carried out.
+#include "engine/ops/auth.h"
+#include "engine/ops/set_data.h"
+#include "engine/ops/watches.h"
 #include "engine/script/script_player.h"
 #include "engine/zab/rules.h"
 #include "tests/engine/script/random_commands.h"
@@ -136,12 +139,12 @@ private slots:
         QCOMPARE(commandOf<ConnectClient>("C1 connect S2 timeout 6s").timeout, sec(6));
         QCOMPARE(commandOf<ConnectClient>("client C1 connect").server.value, 0);
         const Request create = commandOf<ClientCall>("C1 create /a \"x\" ephemeral sequential").request;
-        QVERIFY(create.mode == CreateMode::EphemeralSequential);
-        QCOMPARE(create.data, std::string("x"));
+        QVERIFY(create.mode() == CreateMode::EphemeralSequential);
+        QCOMPARE(create.data(), std::string("x"));
         const Request container = commandOf<ClientCall>("C1 create /a \"x\" container").request;
-        QVERIFY(container.op == OpCode::CreateContainer && container.mode == CreateMode::Container && container.data == "x");
-        QCOMPARE(commandOf<ClientCall>("C1 set /a \"y\" version 3").request.version, 3);
-        QVERIFY(commandOf<ClientCall>("C1 get /a watch").request.watch);
+        QVERIFY(container.op() == OpCode::CreateContainer && container.mode() == CreateMode::Container && container.data() == "x");
+        QCOMPARE(commandOf<ClientCall>("C1 set /a \"y\" version 3").request.as<ops::SetData>()->version, 3);
+        QVERIFY(commandOf<ClientCall>("C1 get /a watch").request.watch());
         QCOMPARE(commandOf<ClientLoad>("C1 load outstanding 10 bytes 100 total 1000").total, std::int64_t{1000});
         QCOMPARE(commandOf<StandAt>("C1 at S2").server.value, 2);
         QCOMPARE(commandOf<StandAt>("C1 at nowhere").server.value, 0);
@@ -162,10 +165,10 @@ private slots:
         QCOMPARE(commandOf<ConnectClient>("C1-C200 connect S2").last.value, 200);
         const ClientCall named = commandOf<ClientCall>("C1 get /a watch \"w1\" async");
         QVERIFY(named.manner.async && named.manner.watcher == "w1");
-        QVERIFY(commandOf<ClientCall>("C1 watch /a recursive \"w\"").request.watchMode == WatchMode::PersistentRecursive);
-        QVERIFY(commandOf<ClientCall>("C1 unwatch /a").request.watcherType == WatcherType::Any);
-        QVERIFY(commandOf<ClientCall>("C1 unwatch /a children async").request.watcherType == WatcherType::Children);
-        QCOMPARE(commandOf<ClientCall>("C1 auth digest \"anna:secret\"").request.scheme, std::string("digest"));
+        QVERIFY(commandOf<ClientCall>("C1 watch /a recursive \"w\"").request.as<ops::AddWatch>()->mode == WatchMode::PersistentRecursive);
+        QVERIFY(commandOf<ClientCall>("C1 unwatch /a").request.as<ops::RemoveWatches>()->type == WatcherType::Any);
+        QVERIFY(commandOf<ClientCall>("C1 unwatch /a children async").request.as<ops::RemoveWatches>()->type == WatcherType::Children);
+        QCOMPARE(commandOf<ClientCall>("C1 auth digest \"anna:secret\"").request.as<ops::Auth>()->scheme, std::string("digest"));
         QCOMPARE(commandOf<Say>("say \"\\x41\\n\"").text, std::string("A\n"));
     }
 
@@ -314,13 +317,13 @@ private slots:
         row("servers 3\npartition S1 C1 | S2", "2:14: expected '|' and the other side, found 'C1'");
         row("servers 3\npartition S1 S2", "2:16: expected '|' and the other side, found the end of the line");
         row("servers 3\npartition S1 | S1", "2:16: S1 is on two sides");
-        row("servers 3\nC1 fly", "2:4: expected connect, close, crash, load, callback, create, set, delete, get, exists, children, sync, watch, unwatch, auth, at, lookup or a recipe such as lock, found 'fly'");
+        row("servers 3\nC1 fly", "2:4: expected connect, close, crash, load, callback, create, set, delete, get, exists, children, multi, getacl, setacl, reconfig, sync, watch, unwatch, auth, at, lookup or a recipe such as lock, found 'fly'");
         row("servers 3\nC1 create /a container sequential", "2:24: expected the end of the line, found 'sequential'");
         row("servers 3\nC1 create /a ephemeral container", "2:24: expected the end of the line, found 'container'");
         row("servers 3\nset containerCheckInterval 0s", "2:28: the interval must be at least 1ms");
         row("servers 3\nset containersPerMinute 0", "2:25: expected containers in a minute (a number from 1 to 60000), found '0'");
         row("servers 3\nC1 create a", "2:11: expected a path such as /a/b, found 'a'");
-        row("servers 3\nC999 close", "2:1: expected a client (C1 to C200), found 'C999'");
+        row("servers 3\nC99999 close", "2:1: expected a client (C1 to C200), found 'C99999'");
         row("servers 3\nC1 watch /a", "2:12: expected persistent or recursive, found the end of the line");
         row("servers 3\nC1 watch a recursive", "2:10: expected a path such as /a/b, found 'a'");
         row("servers 3\nC1 unwatch /a both", "2:15: expected the end of the line, found 'both'");

@@ -164,9 +164,9 @@ private slots:
         const auto parsed = parseScript(QStringLiteral("servers 3\nC1 create \"/%1\" \"%1\"\nC1 create /ａ，b–µ").arg(text).toStdString(), "t.lab");
         QVERIFY2(std::holds_alternative<Script>(parsed), std::holds_alternative<ScriptError>(parsed) ? std::get<ScriptError>(parsed).text().c_str() : "");
         const auto requestOf = [&](std::size_t i) { return std::get<ClientCall>(std::get<Command>(std::get<Script>(parsed).statements.at(i).what)).request; };
-        QCOMPARE(QString::fromStdString(requestOf(0).data), text);
-        QCOMPARE(QString::fromStdString(requestOf(0).path), "/" + text);
-        QCOMPARE(QString::fromStdString(requestOf(1).path), QStringLiteral("/ａ，b–µ"));   // a path without quotes keeps its letters, too
+        QCOMPARE(QString::fromStdString(requestOf(0).data()), text);
+        QCOMPARE(QString::fromStdString(requestOf(0).path()), "/" + text);
+        QCOMPARE(QString::fromStdString(requestOf(1).path()), QStringLiteral("/ａ，b–µ"));   // a path without quotes keeps its letters, too
     }
 };
 

@@ -25,9 +25,7 @@ Play withClient(int perMinute = 10000) {
 }
 
 void makeContainer(Play& p, const std::string& path) {
-    Request r = create(path, CreateMode::Container);
-    r.op = OpCode::CreateContainer;
-    p.call(1, r);
+    p.call(1, create(path, CreateMode::Container));
     p.run(msec(100));
 }
 

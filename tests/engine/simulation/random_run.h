@@ -6,6 +6,8 @@
 #include "engine/base/check.h"
 #include "engine/hunt/chaos.h"
 #include "engine/lab/lab.h"
+#include "engine/ops/auth.h"
+#include "engine/ops/watches.h"
 #include "engine/trace/trace.h"
 #include "tests/engine/simulation/recipe_play.h"
 
@@ -183,44 +185,28 @@ private:
         ClientCall made{c, request(), {}};
         Request& r = made.request;
         const std::int64_t kind = m_random.below(20);
-        if (kind == 0) r.op = OpCode::AddWatch, r.watchMode = m_random.below(2) == 0 ? WatchMode::Persistent : WatchMode::PersistentRecursive;
-        else if (kind == 1) r.op = OpCode::RemoveWatches, r.watcherType = static_cast<WatcherType>(1 + m_random.below(3));
-        else if (kind == 2) r = {}, r.op = OpCode::Auth, r.scheme = m_random.below(8) == 0 ? "x" : "digest", r.data = "anna:p";
-        if (r.op != OpCode::Auth) made.manner.async = m_random.below(3) == 0;
-        const bool leavesWatch = r.op == OpCode::AddWatch || (r.watch && (r.op == OpCode::GetData || r.op == OpCode::Exists || r.op == OpCode::GetChildren));
-        if (m_random.below(2) == 0 && leavesWatch) made.manner.watcher = "w" + std::to_string(m_random.below(3));
+        if (kind == 0) r = ops::AddWatch{.path = r.path(), .mode = m_random.below(2) == 0 ? WatchMode::Persistent : WatchMode::PersistentRecursive};
+        else if (kind == 1) r = ops::RemoveWatches{.path = r.path(), .type = static_cast<WatcherType>(1 + m_random.below(3))};
+        else if (kind == 2) r = ops::Auth{.scheme = m_random.below(8) == 0 ? "x" : "digest", .data = "anna:p"};
+        if (r.op() != OpCode::Auth) made.manner.async = m_random.below(3) == 0;
+        if (m_random.below(2) == 0 && (r.op() == OpCode::AddWatch || r.watch())) made.manner.watcher = "w" + std::to_string(m_random.below(3));
         return made;
     }
     Request request() {
-        Request r;
-        r.path = "/z" + std::to_string(m_random.below(6));
-        r.data = std::string(static_cast<std::size_t>(m_random.below(12)), 'd');
-        r.watch = m_random.below(2) == 0;
+        const std::string path = "/z" + std::to_string(m_random.below(6)), data(static_cast<std::size_t>(m_random.below(12)), 'd');
+        const bool watch = m_random.below(2) == 0;
         switch (m_random.below(12)) {
-        case 0: r.op = OpCode::Delete; break;
-        case 1: case 2: r.op = OpCode::SetData; break;
-        case 3: r.op = OpCode::GetData; break;
-        case 4: r.op = OpCode::Exists; break;
-        case 5:
-            r.op = OpCode::GetChildren;
-            r.path = "/";
-            break;
-        case 6: r.op = OpCode::Sync; break;
-        case 7:
-            r.op = OpCode::Create;
-            r.mode = CreateMode::Ephemeral;
-            break;
-        case 8:
-            r.op = OpCode::Create;
-            r.path += "/s-";
-            r.mode = m_random.below(2) == 0 ? CreateMode::PersistentSequential : CreateMode::EphemeralSequential;
-            break;
-        case 9: r.op = OpCode::Create; break;
-        default:
-            r.op = OpCode::Create;
-            r.path = "/kept-" + std::to_string(++m_kept);
+        case 0: return {OpCode::Delete, path};
+        case 1: case 2: return {OpCode::SetData, path, false, data};
+        case 3: return {OpCode::GetData, path, watch};
+        case 4: return {OpCode::Exists, path, watch};
+        case 5: return {OpCode::GetChildren, "/", watch};
+        case 6: return {OpCode::Sync, path};
+        case 7: return createRequest(path, CreateMode::Ephemeral, data);
+        case 8: return createRequest(path + "/s-", m_random.below(2) == 0 ? CreateMode::PersistentSequential : CreateMode::EphemeralSequential, data);
+        case 9: return createRequest(path, CreateMode::Persistent, data);
+        default: return createRequest("/kept-" + std::to_string(++m_kept), CreateMode::Persistent, data);
         }
-        return r;
     }
     void serverActs() {
         const ServerId s = anyServer();
@@ -377,10 +363,7 @@ private:
         for (int i = 1; i <= servers(); ++i) {
             if (!alive(i) || !replica(i).serving()) continue;
             for (const std::string& path : m_acknowledged) {
-                Request r;
-                r.op = OpCode::Exists;
-                r.path = path;
-                if (tree(i).read(r).error != ErrorCode::Ok)
+                if (!tree(i).find(path))
                     m_out.failure = path + " was acknowledged, and S" + std::to_string(i) + " lacks it";
             }
         }

@@ -116,11 +116,7 @@ private:
         return StartRecipe{c, o, {}};
     }
     static Command call(ClientId c, OpCode op, const std::string& path, const std::string& data = {}) {
-        Request r;
-        r.op = op;
-        r.path = path;
-        r.data = data;
-        return ClientCall{c, r, {}};
+        return ClientCall{c, Request(op, path, false, data), {}};
     }
     /// Locks and elections: of Curator, naive, of kazoo.
     Command stands(ClientId c) {

@@ -3,8 +3,8 @@
 #include "engine/tree/paths.h"
 
 #include "engine/base/prng.h"
-#include "engine/tree/request.h"
-#include "engine/tree/txn_body.h"
+#include "engine/ops/request.h"
+#include "engine/ops/request.h"
 
 #include <QtTest>
 
@@ -24,8 +24,6 @@ private slots:
     void childrenOfOneParentLieSideBySide();
     void hashesAreTheSameEverywhere();
     void namesAreThoseOfZooKeeper();
-    void everyFieldOfABodyIsInItsDigest();
-    void bodiesHaveTheSizeOfALogRecord();
 };
 
 void TestPaths::cutsIntoParentAndName_data() {
@@ -140,49 +138,8 @@ void TestPaths::namesAreThoseOfZooKeeper() {
         if (isForwarded(op)) forwarded += std::string(opName(op)) + " ";
         if (isWrite(op)) writes += std::string(opName(op)) + " ";
     }
-    QCOMPARE(forwarded, std::string("closeSession createSession create delete setData sync "));
-    QCOMPARE(writes, std::string("closeSession createSession create delete setData "));
-}
-
-void TestPaths::everyFieldOfABodyIsInItsDigest() {
-    std::vector<TxnBody> bodies(11);
-    bodies[1].type = OpCode::Delete;
-    bodies[2].path = "/a";
-    bodies[3].data = "/a";
-    bodies[4].ephemeral = true;
-    bodies[5].parentCVersion = 1;
-    bodies[6].version = 1;
-    bodies[7].timeoutMs = 1;
-    bodies[8].paths = {"/a"};
-    bodies[9].paths = {"/", "a"};
-    bodies[10].error = ErrorCode::NoNode;
-    std::set<std::uint64_t> digests;
-    for (const TxnBody& b : bodies) {
-        QCOMPARE(b.digest(), TxnBody(b).digest());
-        digests.insert(b.digest());
-    }
-    QCOMPARE(digests.size(), bodies.size());
-}
-
-void TestPaths::bodiesHaveTheSizeOfALogRecord() {
-    constexpr int frame = 8 + 4 + 1;
-    constexpr int digest = 12;
-    TxnBody body;
-    body.type = OpCode::CreateSession;
-    QCOMPARE(body.sizeBytes(), 36 + frame + digest);  // 36: the recorded entry of §14.2
-    body.type = OpCode::Error;
-    QCOMPARE(body.sizeBytes(), 36 + frame);
-    body.type = OpCode::Create;
-    body.path = "/ab";
-    body.data = "12345";
-    QCOMPARE(body.sizeBytes(), 32 + (4 + 3) + (4 + 5) + 27 + 1 + 4 + frame + digest);
-    body.type = OpCode::SetData;
-    QCOMPARE(body.sizeBytes(), 32 + (4 + 3) + (4 + 5) + 4 + frame + digest);
-    body.type = OpCode::Delete;
-    QCOMPARE(body.sizeBytes(), 32 + (4 + 3) + frame + digest);
-    body.type = OpCode::CloseSession;
-    body.paths = {"/a", "/bcd"};
-    QCOMPARE(body.sizeBytes(), 32 + 4 + (4 + 2) + (4 + 4) + frame + digest);
+    QCOMPARE(forwarded, std::string("closeSession createSession create delete setData setACL sync "));
+    QCOMPARE(writes, std::string("closeSession createSession create delete setData setACL "));
 }
 
 QTEST_APPLESS_MAIN(TestPaths)

@@ -41,11 +41,11 @@ struct Pipeline {
 
     TxnBody prepare(const Request& r, SessionId session = {}) {
         zk.zxid = zk.zxid.next();
-        pending.push_back({zk.zxid, session, zk.prep.prepare(zk.tree, session, zk.zxid, r)});
+        pending.push_back({zk.zxid, session, prepareAt(zk.prep, zk.tree, {zk.zxid, session, 1}, r)});
         return pending.back().body;
     }
     void applyOne() {
-        zk.tree.apply(pending.front().zxid, pending.front().session, 1, pending.front().body);
+        applyAt(zk.tree, pending.front().zxid, pending.front().session, 1, pending.front().body);
         zk.prep.applied(pending.front().zxid);
         pending.pop_front();
     }
@@ -54,12 +54,9 @@ struct Pipeline {
     }
 };
 
-ErrorCode errorOf(const TxnBody& body) { return body.type == OpCode::Error ? body.error : ErrorCode::Ok; }
+ErrorCode errorOf(const TxnBody& body) { return body.error(); }
 
-Request withMode(Request r, int mode) {
-    r.mode = static_cast<CreateMode>(mode);
-    return r;
-}
+Request withMode(const Request& r, int mode) { return ops::Create{.path = r.path(), .mode = static_cast<CreateMode>(mode)}; }
 
 }  // namespace
 
@@ -129,7 +126,7 @@ void TestPrep::checksInOrder_data() {
     row("setData: the root may be set", setDataRequest("/", "y"), Ok);
     row("closeSession asks nobody", closeSessionRequest(), Ok, true);
     row("createSession asks nobody", createSessionRequest(), Ok, true);
-    row("a read is no transaction", readRequest(OpCode::GetData, "/a"), Unimplemented);
+    row("a read is no transaction", Request(OpCode::GetData, "/a"), Unimplemented);
 }
 
 void TestPrep::checksInOrder() {
@@ -137,34 +134,34 @@ void TestPrep::checksInOrder() {
     QFETCH(bool, stranger);
     QFETCH(ErrorCode, error);
     Standalone zk = sample();
-    QCOMPARE(errorOf(zk.prep.prepare(zk.tree, stranger ? kStranger : kAnna, zk.zxid.next(), request)), error);
+    QCOMPARE(errorOf(prepareAt(zk.prep, zk.tree, {zk.zxid.next(), stranger ? kStranger : kAnna, 1}, request)), error);
 }
 
 // §14.8 no. 15
 void TestPrep::refusedRequestsBecomeErrorTransactions() {
     Standalone zk = sample();
-    const TxnBody body = zk.prep.prepare(zk.tree, kAnna, zk.zxid.next(), createRequest("/a"));
-    QCOMPARE(body.type, OpCode::Error);
-    QCOMPARE(body.error, ErrorCode::NodeExists);
+    const TxnBody body = prepareAt(zk.prep, zk.tree, {zk.zxid.next(), kAnna, 1}, createRequest("/a"));
+    QCOMPARE(body.op(), OpCode::Error);
+    QCOMPARE(body.error(), ErrorCode::NodeExists);
     QVERIFY(zk.prep.empty());  // and leave no shadow
 }
 
 void TestPrep::bodiesSettleEveryQuestion() {
     Pipeline p;
     const TxnBody made = p.prepare(createRequest("/a/c", CreateMode::Ephemeral, "data"), kAnna);
-    QCOMPARE(made.type, OpCode::Create);
-    QVERIFY(made.path == "/a/c" && made.data == "data" && made.ephemeral);
-    QCOMPARE(made.parentCVersion, 2);
-    QVERIFY(!p.prepare(createRequest("/a/d"), kAnna).ephemeral);
+    QCOMPARE(made.op(), OpCode::Create);
+    QVERIFY(made.path() == "/a/c" && made.data() == "data" && made.as<ops::CreateTxn>()->ephemeral);
+    QCOMPARE(made.as<ops::CreateTxn>()->parentCVersion, 2);
+    QVERIFY(!p.prepare(createRequest("/a/d"), kAnna).as<ops::CreateTxn>()->ephemeral);
     const TxnBody set = p.prepare(setDataRequest("/a", "y"), kAnna);
-    QCOMPARE(set.type, OpCode::SetData);
-    QVERIFY(set.path == "/a" && set.data == "y");
-    QCOMPARE(set.version, 2);
+    QCOMPARE(set.op(), OpCode::SetData);
+    QVERIFY(set.path() == "/a" && set.data() == "y");
+    QCOMPARE(set.as<ops::SetDataTxn>()->version, 2);
     const TxnBody deleted = p.prepare(deleteRequest("/a/b"), kAnna);
-    QCOMPARE(deleted.type, OpCode::Delete);
-    QVERIFY(deleted.path == "/a/b");
-    QCOMPARE(p.prepare(createSessionRequest(12345), SessionId{9}).timeoutMs, 12345);
-    QVERIFY(p.prepare(closeSessionRequest(), kAnna).paths == (std::vector<std::string>{"/a/c", "/e"}));
+    QCOMPARE(deleted.op(), OpCode::Delete);
+    QVERIFY(deleted.path() == "/a/b");
+    QCOMPARE(p.prepare(createSessionRequest(12345), SessionId{9}).as<ops::CreateSessionTxn>()->timeoutMs, 12345);
+    QVERIFY(p.prepare(closeSessionRequest(), kAnna).as<ops::CloseSessionTxn>()->paths == (std::vector<std::string>{"/a/c", "/e"}));
 }
 
 // §14.8 no. 16
@@ -181,21 +178,21 @@ void TestPrep::sequenceIsThePersistedCversion() {
 
 void TestPrep::sequenceCountsPendingCreations() {
     Pipeline p;
-    QVERIFY(p.prepare(createRequest("/empty/n", CreateMode::PersistentSequential)).path == "/empty/n0000000000");
-    QVERIFY(p.prepare(createRequest("/empty/other")).path == "/empty/other");
-    QVERIFY(p.prepare(createRequest("/empty/n", CreateMode::PersistentSequential)).path == "/empty/n0000000002");
+    QVERIFY(p.prepare(createRequest("/empty/n", CreateMode::PersistentSequential)).path() == "/empty/n0000000000");
+    QVERIFY(p.prepare(createRequest("/empty/other")).path() == "/empty/other");
+    QVERIFY(p.prepare(createRequest("/empty/n", CreateMode::PersistentSequential)).path() == "/empty/n0000000002");
     QCOMPARE(errorOf(p.prepare(createRequest("/empty/other"))), ErrorCode::NodeExists);  // no number is lost by an error
     p.applyOne();
-    QVERIFY(p.prepare(createRequest("/empty/n", CreateMode::PersistentSequential)).path == "/empty/n0000000003");
+    QVERIFY(p.prepare(createRequest("/empty/n", CreateMode::PersistentSequential)).path() == "/empty/n0000000003");
 }
 
 void TestPrep::sequenceOverflowsToANegativeNumber() {
     Pipeline p;
-    p.zk.tree.apply(p.zk.zxid.next(), {}, 1, createBody("/empty/x", INT32_MAX));
+    applyAt(p.zk.tree, p.zk.zxid.next(), {}, 1, createBody("/empty/x", INT32_MAX));
     const TxnBody last = p.prepare(createRequest("/empty/n", CreateMode::PersistentSequential));
-    QVERIFY(last.path == "/empty/n2147483647");
-    QCOMPARE(last.parentCVersion, INT32_MIN);
-    QVERIFY(p.prepare(createRequest("/empty/n", CreateMode::PersistentSequential)).path == "/empty/n-2147483648");
+    QVERIFY(last.path() == "/empty/n2147483647");
+    QCOMPARE(last.as<ops::CreateTxn>()->parentCVersion, INT32_MIN);
+    QVERIFY(p.prepare(createRequest("/empty/n", CreateMode::PersistentSequential)).path() == "/empty/n-2147483648");
 }
 
 void TestPrep::laterRequestsSeeEarlierOnes() {
@@ -221,26 +218,25 @@ void TestPrep::laterRequestsSeeEarlierOnes() {
 
 void TestPrep::aRecordLivesUntilItsLastChangeIsApplied() {
     Pipeline p;
-    QCOMPARE(p.prepare(setDataRequest("/a", "2", 1)).version, 2);
-    QCOMPARE(p.prepare(setDataRequest("/a", "3", 2)).version, 3);
+    QCOMPARE(p.prepare(setDataRequest("/a", "2", 1)).as<ops::SetDataTxn>()->version, 2);
+    QCOMPARE(p.prepare(setDataRequest("/a", "3", 2)).as<ops::SetDataTxn>()->version, 3);
     p.applyOne();
     QVERIFY(!p.zk.prep.empty());
-    QCOMPARE(p.prepare(setDataRequest("/a", "4", 3)).version, 4);  // the tree says 2 by now
+    QCOMPARE(p.prepare(setDataRequest("/a", "4", 3)).as<ops::SetDataTxn>()->version, 4);  // the tree says 2 by now
     p.applyAll();
     QVERIFY(p.zk.prep.empty());
     // From here on the tree alone speaks: what is done to it behind the leader's back is seen.
-    p.zk.tree.apply(p.zk.zxid.next(), {}, 1, setDataBody("/a", "x", 40));
-    QCOMPARE(p.prepare(setDataRequest("/a", "5", 40)).version, 41);
+    applyAt(p.zk.tree, p.zk.zxid.next(), {}, 1, setDataBody("/a", "x", 40));
+    QCOMPARE(p.prepare(setDataRequest("/a", "5", 40)).as<ops::SetDataTxn>()->version, 41);
 }
 
 // The transcripts container-gc, container-delete-op of the real server; the rest as PrepRequestProcessor has it.
 void TestPrep::containers() {
     Pipeline p;
-    const Request remove = readRequest(OpCode::DeleteContainer, "/c");
-    QCOMPARE(errorOf(p.prepare(createRequest("/c", CreateMode::Container), kAnna)), ErrorCode::BadArguments);   // the wrong op for it
+    const Request remove = Request(OpCode::DeleteContainer, "/c");
     QCOMPARE(errorOf(p.prepare(remove)), ErrorCode::NoNode);
     const TxnBody made = p.prepare(containerRequest("/c"), kAnna);
-    QVERIFY(made.type == OpCode::CreateContainer && !made.ephemeral && made.path == "/c");
+    QVERIFY(made.op() == OpCode::CreateContainer && !made.as<ops::CreateTxn>()->ephemeral && made.path() == "/c");
     QCOMPARE(errorOf(p.prepare(createRequest("/c/x", CreateMode::Ephemeral), kAnna)), ErrorCode::Ok);   // a container may have children
     QCOMPARE(errorOf(p.prepare(remove)), ErrorCode::NotEmpty);          // the child is not yet applied
     QCOMPARE(errorOf(p.prepare(remove, kAnna)), ErrorCode::BadArguments);   // no client's business
@@ -250,7 +246,7 @@ void TestPrep::containers() {
     QVERIFY(!p.zk.tree.stat(*node).ephemeralOwner);   // hidden from clients
     QCOMPARE(p.zk.tree.containers(), std::vector<std::string>{"/c"});
     QCOMPARE(errorOf(p.prepare(deleteRequest("/c/x"), kAnna)), ErrorCode::Ok);
-    QCOMPARE(p.prepare(remove).type, OpCode::DeleteContainer);
+    QCOMPARE(p.prepare(remove).op(), OpCode::DeleteContainer);
     QCOMPARE(errorOf(p.prepare(createRequest("/c/y"))), ErrorCode::NoNode);
     QCOMPARE(errorOf(p.prepare(createRequest("/c", CreateMode::Ephemeral), kAnna)), ErrorCode::Ok);
     QCOMPARE(errorOf(p.prepare(remove)), ErrorCode::BadVersion);        // an ephemeral znode of that name by now
@@ -275,7 +271,7 @@ void TestPrep::aClosingSessionIsExpired() {
     p.prepare(closeSessionRequest(), kAnna);
     QCOMPARE(errorOf(p.prepare(setDataRequest("/a", "y"), kAnna)), ErrorCode::SessionExpired);
     QCOMPARE(errorOf(p.prepare(setDataRequest("/a", "y"), kBert)), ErrorCode::Ok);
-    QVERIFY(p.prepare(closeSessionRequest(), kAnna).paths.empty());  // closed twice: nothing is left for the second
+    QVERIFY(p.prepare(closeSessionRequest(), kAnna).as<ops::CloseSessionTxn>()->paths.empty());  // closed twice: nothing is left for the second
     p.applyAll();
     QVERIFY(p.zk.prep.empty());
     QCOMPARE(errorOf(p.prepare(setDataRequest("/a", "y"), kAnna)), ErrorCode::SessionExpired);
@@ -292,9 +288,9 @@ void TestPrep::closeSessionCollectsPendingEphemerals() {
     p.prepare(createRequest("/s-", CreateMode::EphemeralSequential), kAnna);
     p.prepare(createRequest("/stays"), kAnna);
     const TxnBody close = p.prepare(closeSessionRequest(), kAnna);
-    QCOMPARE(close.paths.size(), std::size_t{2});
-    QVERIFY(close.paths[0] == "/late");
-    QVERIFY(close.paths[1].starts_with("/s-"));
+    QCOMPARE(close.as<ops::CloseSessionTxn>()->paths.size(), std::size_t{2});
+    QVERIFY(close.as<ops::CloseSessionTxn>()->paths[0] == "/late");
+    QVERIFY(close.as<ops::CloseSessionTxn>()->paths[1].starts_with("/s-"));
     QCOMPARE(errorOf(p.prepare(setDataRequest("/late", "x"), kBert)), ErrorCode::NoNode);
     QCOMPARE(errorOf(p.prepare(createRequest("/late"), kBert)), ErrorCode::Ok);
     p.applyAll();
@@ -371,6 +367,7 @@ void TestPrep::shadowsForetellTheTree() {
             const TxnBody body = late.prepare(request, session);
             QVERIFY2(body == prompt.prepare(request, session), qPrintable(QString("lag %1, step %2").arg(lag).arg(i)));
             prompt.applyAll();
+            QCOMPARE(late.zk.prep.digest(late.zk.tree), prompt.zk.tree.digest());
             QVERIFY(prompt.zk.prep.empty());
             while (static_cast<int>(late.pending.size()) > lag) late.applyOne();
             good += errorOf(body) == ErrorCode::Ok;

@@ -32,7 +32,7 @@ public:
         for (int i = 0; i < length; ++i) {
             const SessionId session = draw(m_sessions);
             const Request request = drawRequest();
-            step(request, request.op == OpCode::CreateSession ? SessionId{100 + i} : session);
+            step(request, request.op() == OpCode::CreateSession ? SessionId{100 + i} : session);
             trees.push_back(m_tree);
         }
     }
@@ -55,19 +55,19 @@ private:
         if (what < 5) return createSessionRequest();
         if (what < 9) return closeSessionRequest();
         if (what < 12) return containerRequest(drawPath());
-        if (what < 15) return readRequest(OpCode::DeleteContainer, drawPath());
+        if (what < 15) return Request(OpCode::DeleteContainer, drawPath());
         if (what < 45) return createRequest(drawPath(), static_cast<CreateMode>(m_prng.below(3)), drawPath());
         if (what < 55) return createRequest(drawPath(), CreateMode::Ephemeral, drawPath());
         if (what < 85) return deleteRequest(drawPath());
         return setDataRequest(drawPath(), drawPath());
     }
     void step(const Request& request, SessionId session) {
-        if (request.op == OpCode::DeleteContainer) session = {};   // the leader's own
-        if (request.op == OpCode::CloseSession) std::erase(m_sessions, session);
-        if (request.op == OpCode::CreateSession) m_sessions.push_back(session);
+        if (request.op() == OpCode::DeleteContainer) session = {};   // the leader's own
+        if (request.op() == OpCode::CloseSession) std::erase(m_sessions, session);
+        if (request.op() == OpCode::CreateSession) m_sessions.push_back(session);
         m_zxid = m_zxid.next();
-        log.push_back({m_zxid, session, m_zxid.value * 10, m_prep.prepare(m_tree, session, m_zxid, request)});
-        m_tree.apply(m_zxid, session, m_zxid.value * 10, log.back().body);
+        log.push_back({m_zxid, session, m_zxid.value * 10, prepareAt(m_prep, m_tree, {m_zxid, session, 1}, request)});
+        applyAt(m_tree, m_zxid, session, m_zxid.value * 10, log.back().body);
         m_prep.applied(m_zxid);
     }
 
@@ -145,10 +145,10 @@ private slots:
     void closeSessionOverAFuzzySnapshotGoesByItsList();
     void impossibleTransactionsAreRefused();
     void changesComeInFiringOrder();
-    void quietApplyDoesTheSame();
+    void theDigestOfAFreshTreeIsZooKeepers();
+    void aSnapshotFileHoldsTheWholeTree();
     void childrenAreSortedAndTheirOwn();
     void parentsWithEqualHashesKeepTheirChildren();
-    void readsAnswerFromTheTree();
     void digestDoesNotDependOnOrder();
     void digestSeesEveryField_data();
     void digestSeesEveryField();
@@ -166,7 +166,7 @@ void TestTree::aFreshTreeHoldsTheSystemZnodes() {
     QVERIFY(tree.find("/zookeeper/quota") != nullptr);
     QVERIFY(tree.find("") == nullptr);
     QVERIFY(tree.sessions().empty());
-    tree.apply({1}, kAnna, 5, createSessionBody(4000));
+    applyAt(tree, {1}, kAnna, 5, createSessionBody(4000));
     QCOMPARE(tree.approximateBytes(), std::int64_t{457 + 12});
     QCOMPARE(tree.sessionTimeout(kAnna).value(), 4000);
     QVERIFY(!tree.sessionTimeout(kBert));
@@ -174,7 +174,7 @@ void TestTree::aFreshTreeHoldsTheSystemZnodes() {
 
 void TestTree::createSetsTheStat() {
     DataTree tree;
-    tree.apply({7}, kAnna, 700, createBody("/a", 1, "hello", true));
+    applyAt(tree, {7}, kAnna, 700, createBody("/a", 1, "hello", true));
     const Stat s = tree.stat(*tree.find("/a"));
     QCOMPARE(s.czxid.value, 7);
     QCOMPARE(s.mzxid.value, 7);
@@ -193,15 +193,15 @@ void TestTree::createSetsTheStat() {
 
 void TestTree::setDataSetsTheAbsoluteVersion() {
     DataTree tree;
-    tree.apply({1}, kAnna, 100, createBody("/a", 1, "x"));
-    const ApplyResult r = tree.apply({2}, kAnna, 200, setDataBody("/a", "longer", 8));
+    applyAt(tree, {1}, kAnna, 100, createBody("/a", 1, "x"));
+    const ApplyResult r = applyAt(tree, {2}, kAnna, 200, setDataBody("/a", "longer", 8));
     QCOMPARE(r.reply.stat.version, 8);
     QCOMPARE(r.reply.stat.mzxid.value, 2);
     QCOMPARE(r.reply.stat.mtime, 200);
     QCOMPARE(r.reply.stat.czxid.value, 1);
     QCOMPARE(r.reply.stat.pzxid.value, 1);
     QCOMPARE(r.reply.stat.dataLength, 6);
-    tree.apply({2}, kAnna, 200, setDataBody("/a", "longer", 8));
+    applyAt(tree, {2}, kAnna, 200, setDataBody("/a", "longer", 8));
     QCOMPARE(tree.find("/a")->version, 8);
 }
 
@@ -222,11 +222,10 @@ void TestTree::clientCversionCountsCreatesAndDeletes() {
 // §14.8 no. 15
 void TestTree::errorTransactionsChangeNothing() {
     DataTree tree;
-    tree.apply({1}, kAnna, 100, createBody("/a", 1));
+    applyAt(tree, {1}, kAnna, 100, createBody("/a", 1));
     const std::uint64_t before = tree.digest();
-    TxnBody error;
-    error.error = ErrorCode::BadVersion;
-    const ApplyResult r = tree.apply({2}, kAnna, 200, error);
+    const TxnBody error = ErrorCode::BadVersion;
+    const ApplyResult r = applyAt(tree, {2}, kAnna, 200, error);
     QCOMPARE(static_cast<int>(r.reply.error), static_cast<int>(ErrorCode::BadVersion));
     QVERIFY(r.changes.empty());
     QCOMPARE(tree.digest(), before);
@@ -234,8 +233,8 @@ void TestTree::errorTransactionsChangeNothing() {
 
 void TestTree::createOfAnExistingZnodeRepairsItsParentUpwardsOnly() {
     DataTree tree;
-    tree.apply({5}, kAnna, 500, createBody("/a", 3, "old"));
-    const ApplyResult higher = tree.apply({8}, kBert, 800, createBody("/a", 6, "new", true));
+    applyAt(tree, {5}, kAnna, 500, createBody("/a", 3, "old"));
+    const ApplyResult higher = applyAt(tree, {8}, kBert, 800, createBody("/a", 6, "new", true));
     QCOMPARE(static_cast<int>(higher.reply.error), static_cast<int>(ErrorCode::NodeExists));
     QVERIFY(higher.changes.empty());
     QCOMPARE(tree.find("/")->cversion, 6);
@@ -244,21 +243,21 @@ void TestTree::createOfAnExistingZnodeRepairsItsParentUpwardsOnly() {
     QVERIFY(tree.find("/a")->data == "old");
     QCOMPARE(tree.find("/a")->czxid.value, 5);
     QVERIFY(tree.ephemeralsOf(kBert).empty());
-    tree.apply({6}, kAnna, 600, createBody("/a", 4));
+    applyAt(tree, {6}, kAnna, 600, createBody("/a", 4));
     QCOMPARE(tree.find("/")->cversion, 6);
     QCOMPARE(tree.find("/")->pzxid.value, 8);
 }
 
 void TestTree::deleteOfAMissingZnodeRaisesThePzxidOnly() {
     DataTree tree;
-    tree.apply({5}, kAnna, 500, createBody("/a", 1));
-    const ApplyResult r = tree.apply({9}, kAnna, 900, deleteBody("/gone"));
+    applyAt(tree, {5}, kAnna, 500, createBody("/a", 1));
+    const ApplyResult r = applyAt(tree, {9}, kAnna, 900, deleteBody("/gone"));
     QCOMPARE(static_cast<int>(r.reply.error), static_cast<int>(ErrorCode::NoNode));
     QVERIFY(r.changes.empty());
     QCOMPARE(tree.find("/")->pzxid.value, 9);
     QCOMPARE(tree.find("/")->cversion, 1);
     QCOMPARE(tree.find("/")->numChildren, 2);
-    tree.apply({7}, kAnna, 700, deleteBody("/a"));
+    applyAt(tree, {7}, kAnna, 700, deleteBody("/a"));
     QCOMPARE(tree.find("/")->pzxid.value, 9);
     QCOMPARE(tree.find("/")->numChildren, 1);
 }
@@ -267,16 +266,16 @@ void TestTree::deleteOverAFuzzySnapshotTakesALaterLifeAlong() {
     // Life one of /a ended at 2, life two began at 3 and has children. Replay of 2 meets life two.
     DataTree tree;
     const auto replay = [&] {
-        tree.apply({1}, {}, 1, createBody("/a", 1));
-        tree.apply({2}, {}, 2, deleteBody("/a"));
-        tree.apply({3}, {}, 3, createBody("/a", 2));
-        tree.apply({4}, kAnna, 4, createBody("/a/b", 1));
-        tree.apply({5}, kAnna, 5, createBody("/a/b/c", 1, "x", true));
+        applyAt(tree, {1}, {}, 1, createBody("/a", 1));
+        applyAt(tree, {2}, {}, 2, deleteBody("/a"));
+        applyAt(tree, {3}, {}, 3, createBody("/a", 2));
+        applyAt(tree, {4}, kAnna, 4, createBody("/a/b", 1));
+        applyAt(tree, {5}, kAnna, 5, createBody("/a/b/c", 1, "x", true));
     };
     replay();
     const DataTree once = tree;
-    tree.apply({1}, {}, 1, createBody("/a", 1));
-    tree.apply({2}, {}, 2, deleteBody("/a"));
+    applyAt(tree, {1}, {}, 1, createBody("/a", 1));
+    applyAt(tree, {2}, {}, 2, deleteBody("/a"));
     QCOMPARE(tree.size(), std::size_t{4});
     QVERIFY(tree.ephemeralsOf(kAnna).empty());
     replay();
@@ -285,13 +284,13 @@ void TestTree::deleteOverAFuzzySnapshotTakesALaterLifeAlong() {
 
 void TestTree::closeSessionDeletesItsListThenLeftovers() {
     DataTree tree;
-    tree.apply({1}, kAnna, 1, createSessionBody(4000));
-    tree.apply({2}, kAnna, 2, createBody("/one", 1, {}, true));
-    tree.apply({3}, kAnna, 3, createBody("/two", 2, {}, true));
-    tree.apply({4}, kAnna, 4, createBody("/left", 3, {}, true));
-    tree.apply({5}, kBert, 5, createBody("/other", 4, {}, true));
+    applyAt(tree, {1}, kAnna, 1, createSessionBody(4000));
+    applyAt(tree, {2}, kAnna, 2, createBody("/one", 1, {}, true));
+    applyAt(tree, {3}, kAnna, 3, createBody("/two", 2, {}, true));
+    applyAt(tree, {4}, kAnna, 4, createBody("/left", 3, {}, true));
+    applyAt(tree, {5}, kBert, 5, createBody("/other", 4, {}, true));
     QVERIFY(tree.ephemeralsOf(kAnna) == (Changes{"/left", "/one", "/two"}));
-    const ApplyResult r = tree.apply({6}, kAnna, 6, closeSessionBody({"/two", "/gone", "/one"}));
+    const ApplyResult r = applyAt(tree, {6}, kAnna, 6, closeSessionBody({"/two", "/gone", "/one"}));
     QVERIFY(names(r.changes) == (Changes{"NodeDeleted /two", "NodeChildrenChanged /", "NodeDeleted /one", "NodeChildrenChanged /",
                                          "NodeDeleted /left", "NodeChildrenChanged /"}));
     QVERIFY(tree.children("/") == (Changes{"other", "zookeeper"}));
@@ -304,54 +303,59 @@ void TestTree::closeSessionDeletesItsListThenLeftovers() {
 // §14.8 no. 23: without the list a replay would not know what went with the session.
 void TestTree::closeSessionOverAFuzzySnapshotGoesByItsList() {
     DataTree tree;
-    tree.apply({1}, kAnna, 1, createSessionBody(4000));
-    tree.apply({2}, kAnna, 2, createBody("/lock", 1, {}, true));
-    tree.apply({3}, kAnna, 3, closeSessionBody({"/lock"}));
-    tree.apply({4}, kBert, 4, createBody("/lock", 2, {}, true));
+    applyAt(tree, {1}, kAnna, 1, createSessionBody(4000));
+    applyAt(tree, {2}, kAnna, 2, createBody("/lock", 1, {}, true));
+    applyAt(tree, {3}, kAnna, 3, closeSessionBody({"/lock"}));
+    applyAt(tree, {4}, kBert, 4, createBody("/lock", 2, {}, true));
     const DataTree complete = tree;
-    tree.apply({2}, kAnna, 2, createBody("/lock", 1, {}, true));
+    applyAt(tree, {2}, kAnna, 2, createBody("/lock", 1, {}, true));
     QVERIFY(tree.find("/lock")->ephemeralOwner == kBert);
-    tree.apply({3}, kAnna, 3, closeSessionBody({"/lock"}));
+    applyAt(tree, {3}, kAnna, 3, closeSessionBody({"/lock"}));
     QVERIFY(tree.find("/lock") == nullptr);
-    tree.apply({4}, kBert, 4, createBody("/lock", 2, {}, true));
+    applyAt(tree, {4}, kBert, 4, createBody("/lock", 2, {}, true));
     compareTrees(tree, complete);
 }
 
 void TestTree::impossibleTransactionsAreRefused() {
     DataTree tree;
     const std::uint64_t before = tree.digest();
-    const auto error = [&](const TxnBody& body) { return static_cast<int>(tree.apply({3}, kAnna, 1, body).reply.error); };
+    const auto error = [&](const TxnBody& body) { return static_cast<int>(applyAt(tree, {3}, kAnna, 1, body).reply.error); };
     QCOMPARE(error(createBody("/no/parent", 1)), static_cast<int>(ErrorCode::NoNode));
     QCOMPARE(error(createBody("/", 1)), static_cast<int>(ErrorCode::NoNode));
     QCOMPARE(error(createBody("", 1)), static_cast<int>(ErrorCode::NoNode));
     QCOMPARE(error(deleteBody("/no/parent")), static_cast<int>(ErrorCode::NoNode));
     QCOMPARE(error(deleteBody("/")), static_cast<int>(ErrorCode::NoNode));
     QCOMPARE(error(setDataBody("/none", "x", 1)), static_cast<int>(ErrorCode::NoNode));
-    TxnBody read;
-    read.type = OpCode::GetData;
-    QCOMPARE(error(read), static_cast<int>(ErrorCode::Unimplemented));
     QCOMPARE(tree.digest(), before);
     QCOMPARE(tree.size(), std::size_t{4});
 }
 
 void TestTree::changesComeInFiringOrder() {
     DataTree tree;
-    QVERIFY(names(tree.apply({1}, kAnna, 1, createBody("/a", 1)).changes) == (Changes{"NodeCreated /a", "NodeChildrenChanged /"}));
-    QVERIFY(names(tree.apply({2}, kAnna, 1, createBody("/a/b", 1)).changes) == (Changes{"NodeCreated /a/b", "NodeChildrenChanged /a"}));
-    QVERIFY(names(tree.apply({3}, kAnna, 1, setDataBody("/a", "x", 1)).changes) == Changes{"NodeDataChanged /a"});
-    QVERIFY(names(tree.apply({4}, kAnna, 1, deleteBody("/a/b")).changes) == (Changes{"NodeDeleted /a/b", "NodeChildrenChanged /a"}));
-    QVERIFY(tree.apply({5}, kAnna, 1, createSessionBody(1)).changes.empty());
+    QVERIFY(names(applyAt(tree, {1}, kAnna, 1, createBody("/a", 1)).changes) == (Changes{"NodeCreated /a", "NodeChildrenChanged /"}));
+    QVERIFY(names(applyAt(tree, {2}, kAnna, 1, createBody("/a/b", 1)).changes) == (Changes{"NodeCreated /a/b", "NodeChildrenChanged /a"}));
+    QVERIFY(names(applyAt(tree, {3}, kAnna, 1, setDataBody("/a", "x", 1)).changes) == Changes{"NodeDataChanged /a"});
+    QVERIFY(names(applyAt(tree, {4}, kAnna, 1, deleteBody("/a/b")).changes) == (Changes{"NodeDeleted /a/b", "NodeChildrenChanged /a"}));
+    QVERIFY(applyAt(tree, {5}, kAnna, 1, createSessionBody(1)).changes.empty());
 }
 
-void TestTree::quietApplyDoesTheSame() {
+// §14.2: seen on the first transaction of a real server.
+void TestTree::theDigestOfAFreshTreeIsZooKeepers() { QCOMPARE(DataTree().digest(), std::uint64_t{1371985504}); }
+
+void TestTree::aSnapshotFileHoldsTheWholeTree() {
     History history(7);
     history.run(400);
-    DataTree quiet;
-    for (const LoggedTxn& t : history.log) {
-        DataTree loud = quiet;
-        QCOMPARE(quiet.applyQuietly(t.zxid, t.session, t.timeMs, t.body), loud.apply(t.zxid, t.session, t.timeMs, t.body).reply.error);
+    DataTree tree = history.trees.back();
+    const std::string plain = tree.toSnapshot(Zxid::make(1, 400));
+    QCOMPARE(std::ssize(plain), tree.approximateBytes());
+    compareTrees(DataTree::fromSnapshot(plain).value(), tree);
+    tree.setAcl("/", aclFromText("ip:10.0.0.1:r").value(), 1);
+    QVERIFY(DataTree::fromSnapshot(tree.toSnapshot({}))->find("/")->acl == tree.find("/")->acl);
+    for (std::size_t at = 0; at + 50 < plain.size(); at += 7) {   // the digest behind the first seal is optional
+        std::string damaged = plain;
+        damaged[at] ^= 1;
+        QVERIFY(!DataTree::fromSnapshot(damaged) && !DataTree::fromSnapshot(plain.substr(0, at)));
     }
-    compareTrees(quiet, history.trees.back());
 }
 
 void TestTree::childrenAreSortedAndTheirOwn() {
@@ -389,35 +393,14 @@ void TestTree::parentsWithEqualHashesKeepTheirChildren() {
     QVERIFY(zk.tree.find(twins.second + "/a")->data == "second");
 }
 
-void TestTree::readsAnswerFromTheTree() {
-    Standalone zk;
-    zk.request(createRequest("/a", CreateMode::Persistent, "data"));
-    zk.request(createRequest("/a/c"));
-    zk.request(createRequest("/a/b"));
-    const auto error = [&](OpCode op, const char* path) { return zk.tree.read(readRequest(op, path)).error; };
-    for (const OpCode op : {OpCode::Exists, OpCode::GetData, OpCode::GetChildren}) {
-        QCOMPARE(error(op, "/none"), ErrorCode::NoNode);
-        QCOMPARE(error(op, ""), ErrorCode::NoNode);
-        QCOMPARE(error(op, "/a"), ErrorCode::Ok);
-    }
-    QCOMPARE(error(OpCode::Delete, "/a"), ErrorCode::Unimplemented);
-    const Reply exists = zk.tree.read(readRequest(OpCode::Exists, "/a"));
-    QCOMPARE(exists.stat.numChildren, 2);
-    QVERIFY(exists.data.empty());
-    const Reply data = zk.tree.read(readRequest(OpCode::GetData, "/a"));
-    QVERIFY(data.data == "data");
-    QVERIFY(data.stat == exists.stat);
-    QVERIFY(zk.tree.read(readRequest(OpCode::GetChildren, "/a")).children == (Changes{"b", "c"}));
-}
-
 void TestTree::digestDoesNotDependOnOrder() {
     DataTree one;
-    one.apply({1}, {}, 1, createBody("/a", 1, "x"));
-    one.apply({2}, {}, 2, createBody("/b", 2, "y"));
+    applyAt(one, {1}, {}, 1, createBody("/a", 1, "x"));
+    applyAt(one, {2}, {}, 2, createBody("/b", 2, "y"));
     DataTree two;
-    two.apply({2}, {}, 2, createBody("/b", 2, "y"));
+    applyAt(two, {2}, {}, 2, createBody("/b", 2, "y"));
     QVERIFY(one.digest() != two.digest());
-    two.apply({1}, {}, 1, createBody("/a", 1, "x"));
+    applyAt(two, {1}, {}, 1, createBody("/a", 1, "x"));
     QCOMPARE(one.digest(), two.digest());
     QVERIFY(one.digest() != DataTree().digest());
 }
@@ -444,8 +427,8 @@ void TestTree::digestSeesEveryField() {
     QFETCH(int, version);
     const auto digestOf = [](int z, int t, bool e, const QByteArray& d, int v) {
         DataTree tree;
-        tree.apply({1}, kAnna, 1, createBody("/a", 1, "first", e));
-        tree.apply({z}, kAnna, t, setDataBody("/a", d.toStdString(), v));
+        applyAt(tree, {1}, kAnna, 1, createBody("/a", 1, "first", e));
+        applyAt(tree, {z}, kAnna, t, setDataBody("/a", d.toStdString(), v));
         return tree.digest();
     };
     QVERIFY(digestOf(zxid, time, ephemeral, data, version) != digestOf(3, 3, true, "d", 1));
@@ -459,7 +442,7 @@ void TestTree::copiesAreValues() {
     for (std::size_t i = 0; i < history.log.size(); ++i) {
         compareTrees(tree, kept[i]);
         const LoggedTxn& t = history.log[i];
-        tree.apply(t.zxid, t.session, t.timeMs, t.body);
+        applyAt(tree, t.zxid, t.session, t.timeMs, t.body);
         if (QTest::currentTestFailed()) return;
     }
     compareTrees(tree, kept.back());
@@ -478,7 +461,7 @@ void TestTree::replayOverAFuzzySnapshotEndsInTheSameTree() {
             DataTree tree = history.trees[content];
             for (std::size_t i = name; i < history.log.size(); ++i) {
                 const LoggedTxn& t = history.log[i];
-                tree.apply(t.zxid, t.session, t.timeMs, t.body);
+                applyAt(tree, t.zxid, t.session, t.timeMs, t.body);
             }
             compareTrees(tree, history.trees.back());
             if (QTest::currentTestFailed()) QFAIL(qPrintable(QString("seed %1: snapshot.%2 with %3").arg(seed).arg(name).arg(content)));

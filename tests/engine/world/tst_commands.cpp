@@ -118,9 +118,7 @@ private slots:
             lab.execute(ConnectClient{ClientId{1}, ServerId{1}, {}});
             run(lab, msec(300));
             lab.execute(SetFsync{ServerId{2}, sec(5), {}});
-            Request create;
-            create.op = OpCode::Create;
-            create.path = "/a";
+            const Request create = createRequest("/a");
             lab.execute(ClientCall{ClientId{1}, create});
             run(lab, msec(100));
             const Zxid appended = replica(lab, 2).disk().log.last();
@@ -286,8 +284,7 @@ private slots:
         // A machine that dies takes along what it has not got rid of, and says nothing more.
         lab.execute(CutLink{ServerId{1}, c1, true});
         ClientCall call{c1, {}, {}};
-        call.request.op = OpCode::Exists;
-        call.request.path = "/";
+        call.request = Request(OpCode::Exists, "/");
         lab.execute(call);
         run(lab, msec(100));
         QCOMPARE(lab.world().clients()[0]->held.size(), std::size_t{1});

@@ -11,30 +11,10 @@
 
 namespace zab::paper {
 
-class Nothing final : public Snapshot {
-public:
-    Zxid contentZxid() const override { return {}; }
-    std::uint64_t history() const override { return 0; }
-    std::int64_t sizeBytes() const override { return 0; }
-};
-/// What is applied does not matter here.
-class Void final : public StateMachine {
-public:
-    void apply(const TxnRef&) override {}
-    void tell(const TxnRef&) override {}
-    void replay(const TxnRef&) override {}
-    SnapshotRef snapshot(Zxid, std::uint64_t) const override { return std::make_shared<Nothing>(); }
-    void restore(const SnapshotRef&) override {}
-    void startServing(ServerState) override {}
-    void stopServing() override {}
-    void carried(ServerId, const Forwarded&) override {}
-    OpaqueRef touchedSessions() override { return nullptr; }
-};
-
 struct One {
     explicit One(int servers, int self, int observer = 0) : config(ensemble(servers, observer)), replica(config, ServerId{self}) {
         out.begin(ServerId{self});
-        replica.start(config, app, {}, out);
+        replica.start(config, {}, out);
     }
     static EnsembleConfig ensemble(int n, int observer) {
         EnsembleConfig c;
@@ -59,17 +39,17 @@ struct One {
     void hear(int from, const Vote& vote) { receive(from, 0, Notification{vote}); }
     void receive(int from, ConnectionId connection, const Message& m) {
         begin();
-        replica.receive(config, app, {}, ServerId{from}, connection, m, out);
+        replica.receive(config, {}, ServerId{from}, connection, m, out);
         finishFiles({});
     }
     void timer(TimerKind kind, SimTime now) {
         begin();
-        replica.timer(config, app, now, kind, out);
+        replica.timer(config, now, kind, out);
         finishFiles(now);
     }
     /// Its disk takes no time.
     void finishFiles(SimTime now) {
-        while (replica.writesFile()) replica.fileWritten(config, app, now, out);
+        while (replica.writesFile()) replica.fileWritten(config, now, out);
     }
     void fromLeader(const Message& m) { receive(3, std::get<Learning>(replica.role()).connection, m); }
     const Looking& looking() const { return std::get<Looking>(replica.role()); }
@@ -81,7 +61,6 @@ struct One {
         return std::any_of(out.list().begin(), out.list().end(), [](const Effect& e) { return std::holds_alternative<Exit>(e); });
     }
     EnsembleConfig config;
-    Void app;
     Effects out;
     Replica replica;
     std::vector<RuleId> ruled;   ///< by all inputs before the last one

@@ -19,20 +19,8 @@ inline DiskImage disk(Epoch accepted, Epoch current, std::vector<Zxid> log) {
     return d;
 }
 
-inline Request create(const std::string& path, CreateMode mode = CreateMode::Persistent) {
-    Request r;
-    r.op = OpCode::Create;
-    r.path = path;
-    r.mode = mode;
-    return r;
-}
-inline Request ask(OpCode op, const std::string& path, bool watch = false) {
-    Request r;
-    r.op = op;
-    r.path = path;
-    r.watch = watch;
-    return r;
-}
+inline Request create(const std::string& path, CreateMode mode = CreateMode::Persistent) { return createRequest(path, mode); }
+inline Request ask(OpCode op, const std::string& path, bool watch = false) { return {op, path, watch}; }
 
 struct Play {
     explicit Play(Scenario s) : lab(std::move(s)) {}

@@ -89,7 +89,7 @@ private slots:
         s.hear(2, vote(3, 1, ServerState::Following));
         s.hear(3, vote(3, 1, ServerState::Leading));
         s.fromLeader(LeaderInfo{1});
-        s.fromLeader(Snap{Zxid::make(0, 5), std::make_shared<Nothing>()});
+        s.fromLeader(Snap{Zxid::make(0, 5), std::make_shared<Snapshot>()});
         QCOMPARE(s.replica.lastProcessed().value, Zxid::make(0, 5).value);
         s.receive(3, std::get<Learning>(s.replica.role()).connection, Disconnect{});
         QCOMPARE(s.looking().proposal.zxid.value, std::int64_t{0});
@@ -108,7 +108,7 @@ private slots:
         QCOMPARE(s.replica.round(), Round{5});
         s.replica.crash(0);
         s.begin();
-        s.replica.start(s.config, s.app, {}, s.out);
+        s.replica.start(s.config, {}, s.out);
         QCOMPARE(s.replica.round(), Round{1});
     }
 };

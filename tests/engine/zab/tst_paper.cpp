@@ -3,6 +3,7 @@
 // where only the order of packets matters, one replica that is spoken to directly (tst_paper_replica).
 // Not here: multi, ACLs, persistent watches, digests and reconfiguration (15b, 17, 25 to 28), which this engine has not.
 #include "engine/server/payloads.h"
+#include "tests/engine/tree/requests.h"
 #include "tests/engine/zab/paper_play.h"
 
 using namespace zab;
@@ -388,12 +389,11 @@ private slots:
         p.command(CloseClient{ClientId{1}});
         p.run(msec(100));
         const LogFile& file = p.replica(2).disk().log.files().back();
-        const TxnBody& body = static_cast<const TreePayload&>(*file.records.back()->payload).body;
-        QVERIFY(body.type == OpCode::CloseSession);
-        QCOMPARE(body.paths, (std::vector<std::string>{"/e1", "/e2"}));
+        const TxnBody& body = bodyOf(*file.records.back());
+        QVERIFY(body == closeSessionBody({"/e1", "/e2"}));
         DataTree later = p.tree(2);   // a fuzzy snapshot may hold the effect already: once more changes nothing
         const std::uint64_t digest = later.digest();
-        later.apply(file.records.back()->zxid, file.records.back()->session, file.records.back()->timeMs, body);
+        applyAt(later, file.records.back()->zxid, file.records.back()->session, file.records.back()->timeMs, body);
         QCOMPARE(later.digest(), digest);
     }
     void p24ObserversNeverAcknowledgeAndAreInformed() {

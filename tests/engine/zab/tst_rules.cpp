@@ -89,12 +89,13 @@ void leading(Rules& hit) {
     s.hear(1, vote(3, 1, ServerState::Looking));
     s.hear(2, vote(3, 1, ServerState::Looking));
     s.timer(TimerKind::FinalizeWait, msec(300));
+    s.receive(1, 1, FollowerInfo{0, false, Zxid::make(9, 1)});   // with a list that this leader has never seen
     for (const int learner : {1, 2, 4}) s.receive(learner, 1, FollowerInfo{0, learner == 4});
     for (const int learner : {1, 2, 4}) s.receive(learner, 1, AckEpoch{Zxid{}, 0});
     s.receive(1, 1, Ack{Zxid::make(9, 0)});   // of another NEWLEADER
     s.receive(2, 1, Ack{Zxid::make(1, 0)});
     s.receive(4, 1, Ack{Zxid::make(1, 0)});
-    for (int i = 0; i < 3; ++i) s.replica.propose(s.config, s.app, {}, {}, 0, std::make_shared<Bytes>(), s.out);
+    for (int i = 0; i < 3; ++i) s.replica.propose(s.config, {}, {}, 0, std::make_shared<Bytes>(), s.out);
     s.receive(4, 1, Ack{Zxid::make(1, 1)});
     s.receive(2, 1, Ack{Zxid::make(1, 9)});
     s.receive(1, 1, Ack{Zxid::make(1, 2)});
@@ -104,7 +105,7 @@ void leading(Rules& hit) {
 /// A snapshot ends whose beginning was cut away meanwhile.
 void snapshotOfTheCut(Rules& hit) {
     One s = serving();
-    s.replica.snapshotDone(s.config, s.app, Zxid::make(1, 5), s.out);
+    s.replica.snapshotDone(s.config, Zxid::make(1, 5), s.out);
     collect(s, hit);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Text in, text out: traces and trees from compact descriptions, models printed as lines.
 #include "engine/zab/rules.h"
+#include "tests/engine/tree/requests.h"
 #include "ui/models/event_list_model.h"
 #include "ui/models/inspection.h"
 #include "ui/models/znode_tree_model.h"
@@ -62,31 +63,9 @@ QStringList treeLines(const ZnodeTreeModel& model) {
     return out.filter(QRegularExpression(QStringLiteral("^(?!.*(zookeeper|quota|config)).*$")));
 }
 
-TxnBody create(const char* path, const char* data = "", bool ephemeral = false) {
-    TxnBody b;
-    b.type = OpCode::Create;
-    b.path = path;
-    b.data = data;
-    b.ephemeral = ephemeral;
-    b.parentCVersion = 1;
-    return b;
-}
-
-TxnBody change(const char* path, const char* data, int version) {
-    TxnBody b;
-    b.type = OpCode::SetData;
-    b.path = path;
-    b.data = data;
-    b.version = version;
-    return b;
-}
-
-TxnBody removal(const char* path) {
-    TxnBody b;
-    b.type = OpCode::Delete;
-    b.path = path;
-    return b;
-}
+TxnBody create(const char* path, const char* data = "", bool ephemeral = false) { return createBody(path, 1, data, ephemeral); }
+TxnBody change(const char* path, const char* data, int version) { return setDataBody(path, data, version); }
+TxnBody removal(const char* path) { return deleteBody(path); }
 
 }  // namespace
 
@@ -191,8 +170,8 @@ void TestModels::eventListFiltersAsItGrows() {
 
 void TestModels::znodeTree() {
     DataTree tree;
-    tree.apply(Zxid::make(1, 1), {}, 0, create("/app", "hello"));
-    tree.apply(Zxid::make(1, 2), SessionId{0x100}, 0, create("/app/lock", "", true));
+    applyAt(tree, Zxid::make(1, 1), {}, 0, create("/app", "hello"));
+    applyAt(tree, Zxid::make(1, 2), SessionId{0x100}, 0, create("/app/lock", "", true));
     ZnodeTreeModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setTree(tree);
@@ -203,17 +182,17 @@ void TestModels::znodeTree() {
 
 void TestModels::znodeTreeSaysWhatChanged() {
     DataTree tree;
-    tree.apply(Zxid::make(1, 1), {}, 0, create("/b", "1"));
-    tree.apply(Zxid::make(1, 2), {}, 0, create("/d", "2"));
+    applyAt(tree, Zxid::make(1, 1), {}, 0, create("/b", "1"));
+    applyAt(tree, Zxid::make(1, 2), {}, 0, create("/d", "2"));
     ZnodeTreeModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setTree(tree);
     QSignalSpy reset(&model, &QAbstractItemModel::modelReset), inserted(&model, &QAbstractItemModel::rowsInserted),
         removed(&model, &QAbstractItemModel::rowsRemoved), changed(&model, &QAbstractItemModel::dataChanged);
     const QPersistentModelIndex d(model.indexOf("/d"));
-    tree.apply(Zxid::make(1, 3), {}, 0, create("/c", "3"));
-    tree.apply(Zxid::make(1, 4), {}, 0, change("/d", "22", 1));
-    tree.apply(Zxid::make(1, 5), {}, 0, removal("/b"));
+    applyAt(tree, Zxid::make(1, 3), {}, 0, create("/c", "3"));
+    applyAt(tree, Zxid::make(1, 4), {}, 0, change("/d", "22", 1));
+    applyAt(tree, Zxid::make(1, 5), {}, 0, removal("/b"));
     model.setTree(tree);
     QCOMPARE(treeLines(model).mid(1), (QStringList{QStringLiteral("  b (deleted) -"), QStringLiteral("  c (v0 · 1 B) +"), QStringLiteral("  d (v1 · 2 B) *")}));
     QVERIFY(d.isValid());
@@ -224,7 +203,7 @@ void TestModels::znodeTreeSaysWhatChanged() {
     changed.clear();
     model.setTree(tree);
     QCOMPARE(changed.size(), 0);   // nothing differs: nothing is said
-    tree.apply(Zxid::make(1, 6), {}, 0, create("/e", ""));
+    applyAt(tree, Zxid::make(1, 6), {}, 0, create("/e", ""));
     model.setTree(tree);
     QCOMPARE(treeLines(model).mid(1), (QStringList{QStringLiteral("  c (v0 · 1 B)"), QStringLiteral("  d (v1 · 2 B)"), QStringLiteral("  e +")}));
     QCOMPARE(removed.size(), 1);
@@ -233,22 +212,22 @@ void TestModels::znodeTreeSaysWhatChanged() {
 /// What is gone stays to be seen until something else changes, with all that stood below it; and it may come again at once.
 void TestModels::deletedZnodesAreSeenOnceMore() {
     DataTree tree;
-    tree.apply(Zxid::make(1, 1), {}, 0, create("/a", "1"));
-    tree.apply(Zxid::make(1, 2), {}, 0, create("/a/x", "2"));
-    tree.apply(Zxid::make(1, 3), {}, 0, create("/m", "3"));
+    applyAt(tree, Zxid::make(1, 1), {}, 0, create("/a", "1"));
+    applyAt(tree, Zxid::make(1, 2), {}, 0, create("/a/x", "2"));
+    applyAt(tree, Zxid::make(1, 3), {}, 0, create("/m", "3"));
     ZnodeTreeModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
     model.setTree(tree);
     DataTree less = tree;
-    less.apply(Zxid::make(1, 4), {}, 0, removal("/a/x"));
-    less.apply(Zxid::make(1, 5), {}, 0, removal("/a"));
+    applyAt(less, Zxid::make(1, 4), {}, 0, removal("/a/x"));
+    applyAt(less, Zxid::make(1, 5), {}, 0, removal("/a"));
     model.setTree(less);
     const QStringList both{QStringLiteral("  a (deleted) -"), QStringLiteral("    x (deleted) -"), QStringLiteral("  m (v0 · 1 B)")};
     QCOMPARE(treeLines(model).mid(1), both);
     model.setTree(less);
     QCOMPARE(treeLines(model).mid(1), both);
     DataTree again = less;
-    again.apply(Zxid::make(1, 6), {}, 0, create("/a", "4"));
+    applyAt(again, Zxid::make(1, 6), {}, 0, create("/a", "4"));
     model.setTree(again);
     QCOMPARE(treeLines(model).mid(1), (QStringList{QStringLiteral("  a (v0 · 1 B) +"), QStringLiteral("  m (v0 · 1 B)")}));
     model.replaceTree(less);   // another server's tree: not a word of what this one has not

@@ -61,7 +61,7 @@ const char* const kBadLines[] = {
     "link S1-S2 x",
     "link S1-S2 latency x", "link S1-S2 jitter", "link S1-S2 loss x", "drop", "drop packet", "drop packet x", "duplicate packet", "duplicate", "duplicate x", "duplicate S2 fsync", "pass", "pass x", "pass 0s",
     "deliver 3", "deliver PROPOSAL 1.1", "deliver PROPOSAL S1-S9", "deliver S2", "deliver S2 timer x", "deliver S2 fsync number 0", "drop S2 fsync",
-    "delay packet 3", "delay packet 3 by", "delay packet 3 by 0s", "C1", "C1 x", "C0 close", "C201 close", "client", "C1 connect S9",
+    "delay packet 3", "delay packet 3 by", "delay packet 3 by 0s", "C1", "C1 x", "C0 close", "C99999 close", "client", "C1 connect S9",
     "C1 connect timeout x", "C1 connect timeout 0s", "C1 create", "C1 create x", "C1 set /a", "C1 set /a x",
     "C1 set /a \"\" version x", "C1 delete",
     "C1 get", "C1 load x", "C1 load outstanding 0", "C1 load bytes x", "C1 load total x", "run", "run x", "run to", "run until",
@@ -199,7 +199,7 @@ QStringList englishIn(QString chinese) {
         "torn damaged new logged fsynced not "
         "latency jitter loss duplicate znode rule session sync refused down same trees violation no commit quiet phase event "
         "packet vote-round back "
-        "connect at provide withdraw lookup eureka close load callback create set delete get exists children lock starting waiting holding unsure lost done accepted rejected holder notifications reads packets naive read write recipe recipes times hold like unprotected curator kazoo release resign leave stop knows outstanding bytes total reply watch frozen at watch unwatch auth async persistent recursive callback digest Disconnected Expired Closed Agreement until to xHH").split(' ');
+        "connect at provide withdraw lookup eureka close load callback multi getacl setacl reconfig create set delete get exists children lock starting waiting holding unsure lost done accepted rejected holder notifications reads packets naive read write recipe recipes times hold like unprotected curator kazoo release resign leave stop knows outstanding bytes total reply watch frozen at watch unwatch auth async persistent recursive callback digest Disconnected Expired Closed Agreement until to xHH").split(' ');
     chinese.remove(kept);
     QStringList found;
     for (auto it = word.globalMatch(chinese); it.hasNext();)

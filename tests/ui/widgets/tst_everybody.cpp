@@ -220,6 +220,8 @@ private slots:
         QVERIFY(m_window->documents().name().startsWith("02-"));
         QCOMPARE(panels(), QStringList());
         for (std::size_t i = 0; i < m_window->documents().lessons().size(); ++i) press("Ctrl+PgDown");  // the last one stays
+        QVERIFY(m_window->documents().name().startsWith("20-"));
+        press("Ctrl+PgUp, Ctrl+PgUp");
         QCOMPARE(panels(), QStringList{"capDock"});
         press("Ctrl+PgUp");
         QCOMPARE(panels(), QStringList{"recipeDock"});

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Taking apart the short texts that ZooKeeper keeps in znodes and settings.
+#pragma once
+
+#include <charconv>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace zab {
+
+/// One more than there are signs; they point into `text`.
+inline std::vector<std::string_view> splitAt(char sign, std::string_view text) {
+    std::vector<std::string_view> parts;
+    for (std::size_t at = text.find(sign); at != std::string_view::npos; at = text.find(sign)) {
+        parts.push_back(text.substr(0, at));
+        text.remove_prefix(at + 1);
+    }
+    parts.push_back(text);
+    return parts;
+}
+
+/// Nothing unless all of the text is one number, perhaps with a minus.
+inline std::optional<std::int64_t> wholeNumber(std::string_view text, int base = 10) {
+    std::int64_t value = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value, base);
+    return error == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
+}
+
+/// As Java's Long.toHexString: without "0x", and a negative number by its bits.
+inline std::string hexText(std::int64_t value) {
+    char digits[16];
+    return {digits, std::to_chars(digits, digits + sizeof digits, static_cast<std::uint64_t>(value), 16).ptr};
+}
+
+}  // namespace zab

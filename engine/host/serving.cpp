@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/host/serving.h"
+
+#include "engine/base/phrases.h"
+#include "engine/lab/mark.h"
+#include "engine/script/words.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+bool beginsByStarting(const Script& script) {
+    for (const Statement& statement : script.statements)
+        if (const auto* command = std::get_if<Command>(&statement.what); command && !textOf(statement)) return std::holds_alternative<StartServers>(*command);
+    return false;
+}
+
+}  // namespace
+
+Serving::Serving(ServingOptions options)
+    : m_options(std::move(options)), m_gateway(m_options.gateway, {[this]() -> const World& { return world(); }, [this](const Command& c) { m_lab->execute(c); }, [this] { settle(); }}), m_record(m_options.record) {
+    m_timer.setSingleShot(true);
+    m_timer.setTimerType(Qt::PreciseTimer);
+    connect(&m_timer, &QTimer::timeout, this, &Serving::pump);
+    // Behind all sockets that have something now: their writes share an fsync.
+    connect(&m_gateway, &Gateway::arrived, this, [this] {
+        if (!std::exchange(m_isPumpDue, true)) QMetaObject::invokeMethod(this, &Serving::pump, Qt::QueuedConnection);
+    });
+    connect(&m_gateway, &Gateway::portLost, this, [this](int port) { emit complains(say::portIsLost(port)); });
+}
+
+Serving::~Serving() = default;
+
+Phrase Serving::start() {
+    Scenario& scenario = m_options.script.scenario;
+    const int servers = scenario.ensemble.serverCount();
+    if (Phrase why = m_gateway.open(servers); !why.empty()) return why;
+    if (!m_options.gateway.dataDir.empty()) m_dataDir = std::make_unique<DataDir>(QString::fromStdString(m_options.gateway.dataDir), m_options.forceSync);
+    if (Phrase why = m_dataDir ? m_dataDir->open(servers, scenario.files) : Phrase(); !why.empty()) return why;
+    if (!m_options.record.isEmpty() && !scenario.files.empty()) return say::recordNeedsEmptyFolder;
+    if (m_options.gateway.address == GatewayOptions().address) scenario.ensemble.clientPort = m_gateway.state().options.firstPort;
+    if (scenario.ensemble.clockStartMs == 0) scenario.ensemble.clockStartMs = QDateTime::currentMSecsSinceEpoch() - scenario.ensemble.finalizeWait.us / 1000;  // the first election is skipped
+    if (!m_options.record.isEmpty() && (!m_record.open(QIODevice::WriteOnly) || m_record.write(QByteArray::fromStdString(formatScript(scenario, {}, m_options.script.title))) < 0))
+        return say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString());
+    m_lab = std::make_unique<Lab>(scenario, false);
+    m_lab->setTap([this](const PendingInput& packet) { m_gateway.deliver(packet); });
+    m_waitsForLeader = !beginsByStarting(m_options.script);
+    m_player = std::make_unique<ScriptPlayer>(std::move(m_options.script), *m_lab);
+    m_clock.start();
+    StartServers all;
+    for (int i = 1; i <= servers; ++i) all.servers.push_back({i});
+    if (m_waitsForLeader) m_lab->execute(all);
+    m_timer.start(0);
+    return {};
+}
+
+Phrase Serving::execute(const Command& command) {
+    pump();
+    Phrase why = m_lab->execute(command, formatCommand(command));
+    pump();
+    return why;
+}
+
+void Serving::fail(Phrase why) {
+    if (!why.empty() && m_failure.empty()) emit fails(m_failure = std::move(why));
+}
+
+void Serving::pump() {
+    m_isPumpDue = false;
+    if (!m_failure.empty()) return;
+    try {
+        catchUp();
+        m_gateway.feed();
+        settle();
+    } catch (const BrokenPromise& broken) {
+        fail(say::brokenPromiseEnds(broken.what()));
+    }
+    keepFiles();
+    if (!m_failure.empty()) return;  // nobody is told of a write that is not on disk
+    m_gateway.flush();
+    if (!m_hasServed && isServing()) {
+        m_hasServed = true, m_waitsForLeader = false;
+        emit serves(QString::fromStdString(m_gateway.state().connectString));
+    }
+    const SimTime due = m_player && !m_waitsForLeader ? m_player->nextDue() : m_lab->nextDue();
+    if (due == kNever || (m_timer.isActive() && m_timerDue == due - m_ahead)) return;
+    m_timerDue = due - m_ahead;
+    m_timer.start(static_cast<int>(std::clamp<std::int64_t>(((due - wallTime()).us + 999) / 1000, 0, 60'000)));
+}
+
+bool Serving::isServing() const {
+    bool hasLeader = false, isAnybodyOnItsWay = false;
+    for (const MemberConfig& m : world().config().members) {
+        const Host& host = world().host(m.id);
+        if (host.life != Life::Up) continue;
+        hasLeader = hasLeader || (host.server.replica().serving() && host.server.replica().state() == ServerState::Leading);
+        isAnybodyOnItsWay = isAnybodyOnItsWay || !host.server.replica().serving();
+    }
+    return hasLeader && (!isAnybodyOnItsWay || world().now() > world().config().finalizeWait + sec(2));
+}
+
+/// Never a timer by which somebody is found silent: real clients need their time.
+bool Serving::skipsNext() {
+    const PendingInput* next = m_lab->peek();
+    if (!next || (m_hasServed && !m_options.skipsWaits) || (m_player && !m_waitsForLeader && m_player->nextDue() < next->due)) return false;
+    if (!m_hasServed && !m_options.skipsWaits && isServing()) return false;
+    if (!m_hasServed && m_waitsForLeader) return next->due < sec(2);
+    const auto isWait = [this](const PendingInput& in) { return !world().isVoid(in) && (in.kind != InputKind::Timer || in.timer == TimerKind::FinalizeWait || in.timer == TimerKind::ConnectRetry); };
+    return world().pending().find(isWait) != nullptr;
+}
+
+void Serving::catchUp() {
+    while (step(wallTime()) && m_failure.empty()) {}
+    m_lab->advanceTo(std::max(world().now(), m_player && !m_waitsForLeader ? std::min(wallTime(), m_player->nextDue()) : wallTime()));
+}
+
+void Serving::settle() {
+    constexpr std::int64_t kLongestSkipNs = 20'000'000;  // a load of the lab's own never ends
+    const std::int64_t begun = m_clock.nsecsElapsed();
+    while (m_failure.empty()) {
+        if (step(world().now())) continue;
+        if (!skipsNext() || m_clock.nsecsElapsed() - begun > kLongestSkipNs) return;
+        const SimTime due = m_lab->nextDue();
+        m_ahead += std::max(due - wallTime(), SimTime());
+        m_lab->advanceTo(due);
+    }
+}
+
+bool Serving::step(SimTime limit) {
+    if (m_player && !m_waitsForLeader && m_player->atEnd()) {
+        m_player.reset();
+        m_lab->setChecks(false);
+        m_lab->stopTracing();
+    }
+    bool hasMoved = false;
+    if (m_player && !m_waitsForLeader) {
+        const Unit unit = m_player->next(limit);
+        if (unit == Unit::Failed) emit complains(m_player->problem());
+        hasMoved = unit != Unit::Waiting && unit != Unit::Idle;
+    } else {
+        hasMoved = m_lab->stepInput(limit);
+    }
+    if (m_dataDir && m_dataDir->hasOtherEpochs(world())) fail(m_dataDir->keep(world()));
+    return hasMoved;
+}
+
+void Serving::keepFiles() {
+    std::string lines;
+    for (const LoggedCommand& c : m_lab->takeCommands())
+        if (m_record.isOpen()) lines.append(script::momentText(c.time, c.step, c.mark)).append(" ").append(formatCommand(c.command)).append("\n");
+    if (!lines.empty() && (m_record.write(lines.data(), std::ssize(lines)) < 0 || !m_record.flush())) fail(say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString()));
+    if (m_dataDir && m_failure.empty()) fail(m_dataDir->keep(world()));
+}
+
+Phrase Serving::finish() {
+    pump();
+    m_timer.stop();
+    const std::string last = script::momentText(world().now(), m_lab->step(), markOf(world())) + " run 0s\n";  // how far the run has come
+    if (m_record.isOpen() && (m_record.write(last.c_str()) < 0 || !m_record.flush())) fail(say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString()));
+    return m_failure;
+}
+
+}  // namespace zab

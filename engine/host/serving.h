@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// An ensemble for real clients, without a window: the lab's clock follows that on the wall.
+#pragma once
+
+#include "engine/host/data_dir.h"
+#include "engine/host/gateway.h"
+#include "engine/script/script_player.h"
+
+#include <QElapsedTimer>
+#include <QFile>
+#include <QTimer>
+
+namespace zab {
+
+struct ServingOptions {
+    Script script;  ///< its scenario, and what happens by itself; all servers start first unless it begins by starting some
+    GatewayOptions gateway;
+    bool skipsWaits = false;  ///< packets, disks and the wait at the end of an election take no time on the wall
+    bool forceSync = true;
+    QString record;  ///< the file that gets all commands; empty: none
+};
+
+/// Its memory does not grow with the run: behind the end of the script it keeps no trace, and no command.
+class Serving : public QObject {
+    Q_OBJECT
+public:
+    explicit Serving(ServingOptions options);
+    ~Serving() override;
+
+    /// Empty, or why it cannot begin.
+    Phrase start();
+    /// A command of a person, at once. Empty, or why not.
+    Phrase execute(const Command& command);
+    const World& world() const { return m_lab->world(); }
+    /// Ends the record and the files. Empty, or why they are not whole.
+    Phrase finish();
+
+signals:
+    /// Once: a leader serves, and so does everybody who can.
+    void serves(const QString& connectString);
+    /// A line of the script has failed, or a port is lost; it goes on.
+    void complains(const zab::Phrase& what);
+    /// It cannot go on: a file cannot be written, or the engine has broken a promise.
+    void fails(const zab::Phrase& why);
+
+private:
+    void pump();
+    void catchUp();
+    void settle();
+    bool step(SimTime limit);
+    bool skipsNext();
+    bool isServing() const;
+    void keepFiles();
+    void fail(Phrase why);
+    SimTime wallTime() const { return usec(m_clock.nsecsElapsed() / 1000) + m_ahead; }
+
+    ServingOptions m_options;
+    std::unique_ptr<Lab> m_lab;
+    std::unique_ptr<ScriptPlayer> m_player;  ///< until its end
+    std::unique_ptr<DataDir> m_dataDir;
+    Gateway m_gateway;
+    QFile m_record;
+    QElapsedTimer m_clock;
+    SimTime m_ahead;  ///< the waits that were skipped
+    QTimer m_timer;
+    SimTime m_timerDue;  ///< on the real clock
+    Phrase m_failure;
+    bool m_hasServed = false, m_waitsForLeader = false, m_isPumpDue = false;
+};
+
+}  // namespace zab

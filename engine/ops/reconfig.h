@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// reconfig: another list of servers, as a transaction on /zookeeper/config (§3.11).
+#pragma once
+
+#include "engine/base/split.h"
+#include "engine/ops/set_data.h"
+#include "engine/ops/stages.h"
+#include "engine/zab/replica.h"
+
+#include <algorithm>
+
+namespace zab::ops {
+
+struct ReconfigTxn {
+    OpCode op = OpCode::Reconfig;
+    std::string path = std::string(kConfigPath), data = {};
+    std::int32_t version = -1;
+    bool operator==(const ReconfigTxn&) const = default;
+
+    static void fields(auto& r, auto& io) { io(r.path, r.data, r.version); }
+    Reply apply(Applying& a) const {
+        Reply reply = a.withStat(a.tree.setData(a.stamp, path, data, false, version, a.changes), path);
+        reply.data = data;
+        return reply;
+    }
+};
+
+struct Reconfig {
+    OpCode op = OpCode::Reconfig;
+    std::string joining = {}, leaving = {}, members = {};  ///< with commas between; a whole new list counts before the two others
+    std::int64_t fromVersion = -1;                         ///< expected; -1: any
+    /// No client of ZooKeeper can say that: in place of lines stand "4" and "5:observer", with the addresses that the lab gives its servers.
+    bool byNumbers = false;
+    bool operator==(const Reconfig&) const = default;
+
+    static void fields(auto& r, auto& io) { io(orEmpty(r.joining), orEmpty(r.leaving), orEmpty(r.members), r.fromVersion); }
+    static std::vector<std::string_view> items(std::string_view text) { return text.empty() ? std::vector<std::string_view>() : splitAt(',', text); }
+    bool join(Membership& list, std::string_view item, const EnsembleConfig& config) const {
+        if (!byNumbers) return list.read(item);
+        const ServerId id{static_cast<std::int32_t>(wholeNumber(item.substr(0, item.find(':'))).value_or(0))};
+        list.members[id.value] = Membership::usualLine(config, id, item.ends_with(":observer"));
+        return true;
+    }
+    /// Nothing: BADARGUMENTS. A voter has to be one of the lab's servers, and there is no reconfig of groups.
+    std::optional<Membership> changed(Membership list, const EnsembleConfig& config) const {
+        if (!members.empty()) list.members.clear();
+        for (const std::string_view id : items(members.empty() ? leaving : std::string_view())) {
+            const std::optional<std::int64_t> number = wholeNumber(id.substr(std::min(id.size(), id.find_first_not_of(' '))));
+            if (!number) return std::nullopt;
+            list.members.erase(*number);
+        }
+        for (const std::string_view item : items(members.empty() ? joining : members))
+            if (list.members.size() > 255 || !join(list, item, config)) return std::nullopt;
+        const std::int64_t voters = std::ranges::count_if(list.members, [](const auto& m) { return !m.second.observer; });
+        const bool hasGroups = std::ranges::any_of(config.members, [](const MemberConfig& m) { return m.group != 0; });
+        if (hasGroups || voters != list.in(config).voterCount() || voters < (config.standaloneEnabled ? 2 : 1)) return std::nullopt;
+        return list;
+    }
+    TxnBody prepare(Preparing& p) const {
+        if (!p.config.reconfigEnabled) return ErrorCode::ReconfigDisabled;
+        if (p.isExpired()) return ErrorCode::SessionExpired;
+        if (!p.leader || !p.leader->disk().activeList) return ErrorCode::Unimplemented;  // a server alone
+        const Membership& present = *p.leader->disk().activeList;
+        if (p.leader->proposedConfig()) return ErrorCode::ReconfigInProgress;
+        if (fromVersion != -1 && fromVersion != present.version.value) return ErrorCode::BadVersion;
+        std::optional<Membership> next = changed(present, p.config);
+        if (!next) return ErrorCode::BadArguments;
+        ServerSet synced;
+        synced.add(p.leader->self());
+        for (const Learner& learner : std::get<Leading>(p.leader->role()).learners)
+            if (learner.forwarding && !learner.observer) synced.add(learner.id);
+        if (!isQuorum(next->in(p.config), synced)) return ErrorCode::NewConfigNoQuorum;
+        const Prep::Future node = p.futureOf(PathRef(kConfigPath));
+        if (!p.may(*node, AclEntry::kWrite)) return ErrorCode::NoAuth;
+
+        next->version = p.stamp.zxid;
+        const ReconfigTxn txn{.data = next->text()};
+        SetDataTxn{.path = txn.path, .data = txn.data, .version = txn.version}.foretell(p, *node);
+        return txn;
+    }
+};
+
+}  // namespace zab::ops

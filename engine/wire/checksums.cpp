@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/wire/checksums.h"
+
+#include <nettle/base64.h>
+#include <nettle/sha1.h>
+#include <zlib.h>
+
+#include <array>
+
+namespace zab {
+namespace {
+
+const std::uint8_t* unsignedBytes(std::string_view bytes) { return reinterpret_cast<const std::uint8_t*>(bytes.data()); }
+
+}  // namespace
+
+// To zlib a null pointer asks for the first value.
+std::uint32_t crc32Of(std::string_view bytes, std::uint32_t before) { return bytes.empty() ? before : static_cast<std::uint32_t>(crc32_z(before, unsignedBytes(bytes), bytes.size())); }
+
+std::uint32_t adler32Of(std::string_view bytes, std::uint32_t before) { return bytes.empty() ? before : static_cast<std::uint32_t>(adler32_z(before, unsignedBytes(bytes), bytes.size())); }
+
+std::string sha1InBase64(std::string_view bytes) {
+    sha1_ctx state{};
+    std::array<std::uint8_t, SHA1_DIGEST_SIZE> hash{};
+    sha1_init(&state);
+    sha1_update(&state, bytes.size(), unsignedBytes(bytes));
+    sha1_digest(&state, hash.size(), hash.data());
+    std::string text(BASE64_ENCODE_RAW_LENGTH(hash.size()), '\0');
+    base64_encode_raw(text.data(), hash.size(), hash.data());
+    return text;
+}
+
+}  // namespace zab

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/gateway_bar.h"
+
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+
+#include <QAction>
+#include <QCheckBox>
+#include <QClipboard>
+#include <QEvent>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QNetworkInterface>
+#include <QPushButton>
+#include <QTcpServer>
+
+namespace zab {
+namespace {
+
+/// ZooKeeper's usual ports if they are free, else any.
+int firstGatewayPort(int servers) {
+    const int usual = GatewayOptions().firstPort;
+    for (int i = 0; i < servers; ++i)
+        if (!QTcpServer().listen(QHostAddress::LocalHost, static_cast<quint16>(usual + i))) return 0;
+    return usual;
+}
+
+QString addressForOthers() {
+    for (const QHostAddress& address : QNetworkInterface::allAddresses())
+        if (address.protocol() == QAbstractSocket::IPv4Protocol && !address.isLoopback()) return address.toString();
+    return QStringLiteral("127.0.0.1");
+}
+
+}  // namespace
+
+GatewayBar::GatewayBar(const Workbench& bench, QWidget* parent)
+    : QWidget(parent), action(new QAction(this)), m_bench(bench), m_title(new QLabel), m_state(new QLabel), m_address(new QLineEdit), m_copy(new QPushButton), m_pings(new QCheckBox), m_others(new QCheckBox) {
+    setObjectName(QStringLiteral("gateway"));
+    auto* rows = new QVBoxLayout(this);
+    auto *top = new QHBoxLayout, *bottom = new QHBoxLayout;
+    rows->setContentsMargins(8, 4, 8, 4);
+    rows->setSpacing(2);
+    rows->addLayout(top);
+    rows->addLayout(bottom);
+    top->addWidget(m_title);
+    top->addWidget(m_address, 1);
+    top->addWidget(m_copy);
+    bottom->addWidget(m_state, 1);
+    bottom->addWidget(m_pings);
+    bottom->addWidget(m_others);
+    m_title->setBuddy(m_address);
+    m_address->setReadOnly(true);
+    m_state->setWordWrap(true);
+    m_pings->setChecked(true);
+    action->setCheckable(true);
+    connect(action, &QAction::triggered, this, [this](bool on) {
+        m_others->setChecked(false);
+        if (on) open(true), m_bench.client.ask(Play{});
+        else m_bench.client.post(SetGateway{});
+    });
+    connect(m_pings, &QCheckBox::clicked, this, [this] { open(false); });
+    connect(m_others, &QCheckBox::clicked, this, [this] { open(true); });
+    connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_address->text()); });
+    connect(&bench.feed, &TraceFeed::progressChanged, this, &GatewayBar::follow);
+    retranslate();
+}
+
+void GatewayBar::open(bool anew) {
+    const std::optional<GatewayState>& present = m_bench.feed.progress().gateway;
+    GatewayOptions options;
+    options.firstPort = present ? present->options.firstPort : firstGatewayPort(m_bench.client.scenario().ensemble.serverCount());
+    options.answersPings = m_pings->isChecked();
+    if (m_others->isChecked()) options.address = "0.0.0.0";
+    if (anew) m_bench.client.post(SetGateway{});
+    m_bench.client.post(SetGateway{options});
+}
+
+void GatewayBar::follow() {
+    const Progress& progress = m_bench.feed.progress();
+    action->setChecked(progress.gateway.has_value());
+    setVisible(progress.gateway.has_value());
+    if (!progress.gateway) return;
+    const bool isForOthers = progress.gateway->options.address != GatewayOptions().address;
+    QString address = QString::fromStdString(progress.gateway->connectString);
+    if (isForOthers) address.replace(QLatin1String("0.0.0.0"), addressForOthers());
+    if (address != m_address->text()) m_address->setText(address), m_address->home(false);
+    QString state = tr("Connections: %1.").arg(progress.gateway->connections) + QLatin1Char(' ');
+    if (progress.gateway->options.answersPings) state += progress.playing ? tr("The gateway answers their pings, however slow the lab is.") : tr("Paused: their requests wait, and the gateway answers their pings.");
+    else state += tr("While the lab is paused or slow they hear nothing, and give their server up.");
+    if (isForOthers) state += QLatin1Char(' ') + tr("Anybody in your network can read and change all znodes.");
+    m_state->setText(state);
+}
+
+void GatewayBar::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    QWidget::changeEvent(event);
+}
+
+void GatewayBar::retranslate() {
+    action->setText(tr("Let real clients connect"));
+    action->setStatusTip(tr("Each server listens on a port of this computer, for zkCli, kazoo, Curator or the C client"));
+    m_title->setText(tr("Real clients connect to"));
+    m_copy->setText(tr("Copy"));
+    m_pings->setText(tr("Answer their pings"));
+    m_others->setText(tr("Other computers too"));
+    m_others->setToolTip(tr("Anybody in your network can read and change all znodes."));
+    follow();
+}
+
+}  // namespace zab

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The switch that lets real ZooKeeper clients in, and the line below the stage that says how they get there.
+#pragma once
+
+#include "ui/widgets/workbench.h"
+
+#include <QWidget>
+
+class QCheckBox;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
+namespace zab {
+
+/// Hidden while the gateway is closed.
+class GatewayBar : public QWidget {
+    Q_OBJECT
+public:
+    GatewayBar(const Workbench& bench, QWidget* parent);
+
+    QAction* action;  ///< checkable
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    /// `anew`: on another address.
+    void open(bool anew);
+    void follow();
+    void retranslate();
+
+    const Workbench& m_bench;
+    QLabel *m_title, *m_state;
+    QLineEdit* m_address;
+    QPushButton* m_copy;
+    QCheckBox *m_pings, *m_others;
+};
+
+}  // namespace zab
