@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`zab serve --data-dir`: what was acknowledged stays, and the files are ZooKeeper's."""
+import random
+import subprocess
+import threading
+import unittest
+
+from serving import ALL, JARS, ZOOKEEPER, Case, Raw, RealZooKeeper, Serving, Writer, connected, creation, main, proto, zab
+
+
+def fill(client):
+    """One transaction of each kind that leaves something behind, and one that fails."""
+    client.create("/a", b"one")
+    client.create("/a")
+    client.create("/a/n-", None, flags=2)
+    client.call("createcontainer", creation("/box", flags=4))
+    client.set("/a", b"two")
+    client.call("multi", proto.Op("multi", parts=[proto.Op("create", creation("/m")), proto.Op("delete", Writer().string("/a/n-0000000000").int(-1).bytes())]).body)
+    client.call("setacl", Writer().string("/m").vector([proto.Acl(1, "world", "anyone")], proto.put_acl).int(-1).bytes())
+    for i in range(30):
+        client.create(f"/a/{i}", bytes([i]))
+
+
+def tree(client, path=""):
+    """Data, ACL and Stat of every znode that clients have made."""
+    found = {path: (client.read("get", path), client.call("getacl", Writer().string(path).bytes()))} if path else {}
+    for name in client.read("children", path or "/")[1]:
+        found |= tree(client, f"{path}/{name}") if name != "zookeeper" else {}
+    return found
+
+
+class OwnFiles(Case):
+    def test_a_kill_loses_no_acknowledged_write(self):
+        folder, dice, acknowledged = self.folder(), random.Random(1), set()
+        for life in range(201 if ALL else 6):
+            ensemble = self.keep(Serving("--data-dir", folder, "snapCount=500"))
+            with connected(dice.choice(ensemble.addresses)) as client:
+                client.sync()
+                client.create(f"/{life}")
+                for parent in range(0 if life % 50 == 0 else life - 1, life):
+                    names = {f"/{parent}/{name}" for name in client.read("children", f"/{parent}")[1]}
+                    self.assertEqual({path for path in acknowledged if path.startswith(f"/{parent}/")} - names, set(), f"life {life}")
+                killer = threading.Timer(dice.uniform(0.02, 0.15), ensemble.process.kill)
+                killer.start()
+                with self.assertRaises(OSError):
+                    while True:
+                        for _ in range(16):
+                            client.send("create", creation(f"/{life}/", b"x" * 100, flags=2))
+                        for _ in range(16):
+                            acknowledged.add(client.reply("create")[1])
+                killer.join()
+            ensemble.kill()
+        self.assertGreater(len(acknowledged), 16)
+
+    def test_a_folder_is_for_one_at_a_time(self):
+        folder = self.folder()
+        self.keep(Serving("--data-dir", folder))
+        done = zab("serve", "--client-port", 0, "--data-dir", folder)
+        self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
+
+
+@unittest.skipUnless(ZOOKEEPER.exists(), "the package zookeeper is not installed")
+class ZooKeepersFiles(Case):
+    def test_zookeeper_reads_and_restores_those_of_the_lab(self):
+        folder = self.folder()
+        with Serving("--data-dir", folder, "snapCount=20") as ensemble, Raw(ensemble.addresses[0]) as client:
+            fill(client)
+            before = tree(client)
+        for tool, pattern, part in ("persistence.TxnLogToolkit", "log.*", "/a/29"), ("SnapshotFormatter", "snapshot.*", "/box"):
+            files = sorted((folder / "S1/version-2").glob(pattern))[-2:]
+            said = [subprocess.run(["java", "-cp", JARS, "org.apache.zookeeper.server." + tool, file], capture_output=True, text=True, errors="replace", check=True).stdout for file in files]
+            self.assertIn(part, "".join(said))
+        real = self.keep(RealZooKeeper(folder, 3))
+        self.assertEqual(tree(self.keep(connected(real.addresses[0]))), before)
+
+    def test_the_lab_starts_from_those_of_zookeeper(self):
+        folder = self.folder()
+        with RealZooKeeper(folder, 1, ["snapCount=20"]) as real, connected(real.addresses[0]) as client:
+            fill(client)
+            before = tree(client)
+        ensemble = self.keep(Serving("--data-dir", folder / "S1"))
+        self.assertEqual(tree(self.keep(Raw(ensemble.addresses[1]))), before)
+
+
+main()

@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`zab serve` as a program: its words, its faults, its record, and clients that misbehave."""
+import random
+import resource
+import signal
+import socket
+import struct
+import time
+
+from serving import ALL, SUPER, Case, Raw, Serving, Writer, connected, creation, frame, main, until, word, zab
+
+
+class Program(Case):
+    def test_bad_words_get_one_sentence(self):
+        taken = self.keep(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
+        for words, part in [("--set tickTim=2", "tickTim"), ("--set tickTime=soon", "tickTime"), ("--servers 99", "--servers"), ("--speed slow", "slow"),
+                            ("--client-port 65535", "65535"), (f"--servers 1 --client-port {taken}", str(taken)), ("--script nowhere.lab", "nowhere.lab")]:
+            with self.subTest(words):
+                done = zab("serve", *words.split())
+                self.assertEqual((done.returncode, done.stdout, done.stderr.count("\n")), (2, "", 1))
+                self.assertIn(part, done.stderr)
+
+    def test_it_outlives_its_input_and_ends_by_a_signal(self):
+        for end in signal.SIGINT, signal.SIGTERM:
+            ensemble = self.keep(Serving())
+            ensemble.process.stdin.close()
+            self.assertEqual(self.keep(Raw(ensemble.addresses[0])).create("/a")[0], "Ok")
+            ensemble.process.send_signal(end)
+            self.assertEqual(ensemble.process.wait(20), 0)
+
+    def test_a_crash_closes_the_sockets_and_a_restart_opens_them(self):
+        ensemble = self.keep(Serving("--servers", 3, "--observers", 1))
+        self.assertIn("Mode: observer", word(ensemble.addresses[3], "srvr"))
+        client = self.keep(Raw(ensemble.addresses[1]))
+        client.create("/mine", flags=1)
+        ensemble.tell("crash 2")
+        self.assertRaises(OSError, client.frame)
+        self.assertEqual(word(ensemble.addresses[1], "ruok"), "")
+        self.assertRaisesRegex(RuntimeError, "S9", ensemble.tell, "crash 9")
+        ensemble.tell("restart 2")
+        again = self.keep(connected(ensemble.addresses[1], session=client.greeting.session, password=client.greeting.passwd))
+        self.assertEqual(again.read("exists", "/mine")[1].owner, client.greeting.session)
+
+    def test_a_minority_only_reads(self):
+        ensemble = self.keep(Serving("tickTime=100", "readonlymode.enabled=true"))
+        self.keep(Raw(ensemble.addresses[0])).create("/a", b"x")
+        ensemble.tell("partition 1 | 2 3")
+        until(lambda: word(ensemble.addresses[0], "isro") == "ro")
+        self.assertRaises(OSError, Raw, ensemble.addresses[0])
+        reader = self.keep(Raw(ensemble.addresses[0], read_only=True))
+        self.assertEqual((reader.greeting.read_only, reader.read("get", "/a")[1][0], reader.create("/b")[0]), (True, b"x", "NotReadOnly"))
+        ensemble.tell("heal")
+        until(lambda: word(ensemble.addresses[0], "isro") == "rw")
+
+    def test_the_leader_leaves_the_list(self):
+        ensemble = self.keep(Serving("reconfigEnabled=true", SUPER))
+        leader = ensemble.leader()
+        address = ensemble.addresses[leader % 3]
+        client = self.keep(Raw(address))
+        leave = Writer().string(None).string(str(leader)).string(None).long(-1).bytes()
+        self.assertEqual(client.call("reconfig", leave)[0], "NoAuth")
+        client.call("auth", Writer().int(0).string("digest").buffer(b"super:test").bytes())
+        client.send("reconfig", leave)
+        until(lambda: ensemble.leader() != leader)
+        listed = self.keep(connected(address)).read("get", "/zookeeper/config")[1][0].decode()
+        self.assertEqual((listed.count("server."), f"server.{leader}=" in listed), (2, False))
+
+    def test_the_record_plays_again_without_the_clients(self):
+        record = self.folder() / "record.lab"
+        with Serving("--record", record) as ensemble:
+            self.keep(Raw(ensemble.addresses[0])).create("/a", b'"\xff\n')
+            ensemble.tell(f"crash {ensemble.leader()}")
+            client = self.keep(connected(ensemble.addresses[ensemble.leader() - 1]))
+            client.call(4711, b"?")
+            client.create("/b", b"x")
+        with record.open("a") as lines:
+            lines.write(f'expect znode /a "\\"\\xff\\n"\nexpect znode /b "x"\nexpect S{ensemble.addresses.index(client.address) + 1} zxid {client.zxid >> 32}.{client.zxid & 0xffffffff}\nexpect no violation\n')
+        done = zab("run", record, "--quiet")
+        self.assertEqual((done.returncode, done.stderr), (0, ""))
+
+
+class BadClients(Case):
+    def setUp(self):
+        self.ensemble = self.keep(Serving())
+        self.address = self.ensemble.addresses[0]
+        self.bystander = self.keep(Raw(self.address))
+        self.bystander.create("/big", bytes(1000000))
+
+    def tearDown(self):
+        self.assertEqual(self.bystander.create("/after")[0], "Ok")
+        self.assertLess(self.ensemble.megabytes(), 500)
+
+    def test_a_wrong_length_closes_the_connection(self):
+        for length in -1, 0, 3, 0x100000, 0x7fffffff:
+            with self.subTest(length), Raw(self.address) as client:
+                client.socket.sendall(struct.pack(">i", length) + bytes(3))
+                self.assertRaises(ConnectionError, client.frame)
+
+    def test_a_broken_record_gets_an_error(self):
+        client, whole = self.keep(Raw(self.address)), creation("/a", b"data")
+        for length in range(len(whole)):
+            self.assertEqual(client.call("create", whole[:length])[0], "MarshallingError")
+        self.assertEqual(client.call(4711)[0], "Unimplemented")
+        self.assertEqual(client.call("create", whole)[0], "Ok")
+
+    def test_garbage(self):
+        dice = random.Random(1)
+        for _ in range(3000 if ALL else 200):
+            with Raw(self.address) as client, socket.create_connection(self.address) as stranger:
+                stranger.sendall(dice.randbytes(dice.randrange(1, 60)))
+                client.socket.sendall(frame(struct.pack(">ii", 1, dice.choice([*range(-11, 23), *range(100, 108)])) + dice.randbytes(dice.randrange(40))))
+
+    def test_who_does_not_read_is_not_served(self):
+        slow = self.keep(Raw(self.address))
+        for _ in range(2000):
+            slow.send("get", Writer().string("/big").bool(False).bytes())
+        time.sleep(0.5)
+        self.assertEqual(self.bystander.sync()[0], "Ok")
+        self.assertLess(self.ensemble.megabytes(), 500)
+        for _ in range(2000 if ALL else 200):
+            self.assertEqual(len(slow.reply("get")[1][0]), 1000000)
+
+    def test_many_connections(self):
+        most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+        clients = [self.keep(Raw(self.address)) for _ in range(min(10000 if ALL else 500, most - 100))]
+        self.assertEqual(len({client.greeting.session for client in clients}), len(clients))
+
+
+main()

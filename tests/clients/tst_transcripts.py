@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`zab serve` answers every script of transcripts/ as the real ZooKeeper has. ZAB_SCRIPT=NAME plays one."""
+import difflib
+import os
+from concurrent.futures import ThreadPoolExecutor
+
+from serving import ROOT, SUPER, Case, Serving, main
+from zkdiff.runner import Runner
+
+SETTINGS = ("tickTime=200 initLimit=50 syncLimit=25 minSessionTimeout=400 maxSessionTimeout=10000 maxClientCnxns=0 4lw.commands.whitelist=* "
+            "zookeeper.extendedTypesEnabled=true zookeeper.enforceQuota=true znode.container.checkIntervalMs=300 " + SUPER).split()
+
+
+def difference(script):
+    with Serving(*SETTINGS) as ensemble:
+        got = Runner(ensemble.addresses).run(script.read_text(encoding="utf-8"))
+    want = script.with_suffix(".golden").read_text(encoding="utf-8")
+    return "".join(difflib.unified_diff(want.splitlines(True), got.splitlines(True), "ZooKeeper", f"ZAB_SCRIPT={script.stem}"))
+
+
+class Transcripts(Case):
+    def test_each_is_that_of_zookeeper(self):
+        scripts = sorted((ROOT / "tests/clients/transcripts").glob(os.environ.get("ZAB_SCRIPT", "*") + ".zks"))
+        self.assertTrue(scripts)
+        with ThreadPoolExecutor(4) as pool:  # they mostly wait
+            differences = "".join(pool.map(difference, scripts))
+        self.assertFalse(differences, "\n" + differences)
+
+
+main()
