@@ -91,7 +91,7 @@ QString exploreHelp() {
     return QCoreApplication::translate("zab",
         "  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]\n"
         "              [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]\n"
-        "              [--drops N] [--timeouts N] [--writes N] [--reads N] [--elections N] [--symmetry on|off]\n"
+        "              [--drops N] [--timeouts N] [--writes N] [--reads N] [--reconfigs N] [--elections N] [--symmetry on|off]\n"
         "      lets every input of a small ensemble come in every order, with faults within the budgets of the\n"
         "      'explore' line of FILE or of these options, and checks every property of the ensemble and of its clients in every state\n"
         "      --out OUT     where the counterexample is written (counterexample.lab); breadth first it is the shortest\n"

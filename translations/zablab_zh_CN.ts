@@ -1123,6 +1123,18 @@
         <source>We place %1 beside %2.</source>
         <translation>我们把 %1 放在 %2 旁边。</translation>
     </message>
+    <message>
+        <source>%1 asks to add %2 to the list of servers.</source>
+        <translation>%1 请求把 %2 加入服务器列表。</translation>
+    </message>
+    <message>
+        <source>%1 asks to take %2 off the list of servers.</source>
+        <translation>%1 请求把 %2 移出服务器列表。</translation>
+    </message>
+    <message>
+        <source>%1 says who it is.</source>
+        <translation>%1 表明身份。</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -4081,6 +4093,18 @@
     <message>
         <source>another program has taken port %1; it is tried again</source>
         <translation>端口 %1 已被别的程序占用；将再次尝试</translation>
+    </message>
+    <message>
+        <source>%1 holds no list of these servers</source>
+        <translation>%1 里不是这些服务器的列表</translation>
+    </message>
+    <message>
+        <source>%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start as then, and change the list by reconfig</source>
+        <translation>%1 是为投票者 %2 建立的，不是 %3：后者过半时可能丢失其中的写入；请按当初的方式启动，再用 reconfig 修改列表</translation>
+    </message>
+    <message>
+        <source>for reconfigs the script needs &apos;set reconfigEnabled yes&apos;, &apos;set superDigest&apos;, and a client that has sent &apos;auth&apos;</source>
+        <translation>要探索列表变更，脚本需要 &apos;set reconfigEnabled yes&apos;、&apos;set superDigest&apos;，以及一个已发送 &apos;auth&apos; 的客户端</translation>
     </message>
 </context>
 <context>
@@ -10329,14 +10353,6 @@
         <translation>拒绝。否则 S1、S4 和 S5 在五台中已过半，却都不知道这笔付款。</translation>
     </message>
     <message>
-        <source>The right order: start the new servers first. They follow without a vote, and get all the data.</source>
-        <translation>正确的顺序：先启动新服务器。它们跟随 leader，没有投票权，但会得到全部数据。</translation>
-    </message>
-    <message>
-        <source>Now the list is committed. That took two quorums: two of the old three, and three of the new five.</source>
-        <translation>现在列表已提交。这需要两个过半：旧的三台中有两台，新的五台中有三台。</translation>
-    </message>
-    <message>
         <source>Next S2 and S3 crash, and S1 comes back with its old data. What becomes of the payment?</source>
         <translation>接下来 S2 和 S3 崩溃，S1 带着旧数据回来。这笔付款会怎样？</translation>
     </message>
@@ -10347,10 +10363,6 @@
     <message>
         <source>Only the servers that committed a write have it.</source>
         <translation>只有当初参与提交的服务器才有这次写入。</translation>
-    </message>
-    <message>
-        <source>S4 and S5 lose their data, and all three get the list of five by their zoo.cfg</source>
-        <translation>S4 和 S5 丢了数据，这三台都从 zoo.cfg 得到五台的列表</translation>
     </message>
     <message>
         <source>It is kept</source>
@@ -10512,6 +10524,18 @@
         <source>The trees differ for good. Both leaders have given out the same zxids, so S5 finds nothing to send.</source>
         <translation>znode 树从此不一致。两个 leader 分配了相同的 zxid，所以 S5 认为无需发送任何内容。</translation>
     </message>
+    <message>
+        <source>The right order: start the new servers first. They follow without a vote, as the eye shows, and get all the data.</source>
+        <translation>正确的顺序：先启动新服务器。它们跟随 leader，没有投票权（见眼睛图标），但会得到全部数据。</translation>
+    </message>
+    <message>
+        <source>Now the list is committed. Its ACKs had to make two quorums: two of the old three, and three of the new five.</source>
+        <translation>现在列表已提交。它的 ACK 必须在两边都过半：旧的三台中有两台，新的五台中有三台。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 are empty, and they and S1 get the list of five by their zoo.cfg</source>
+        <translation>S4 和 S5 没有数据，它们和 S1 都从 zoo.cfg 得到五台的列表</translation>
+    </message>
 </context>
 <context>
     <name>Milestone</name>
@@ -10592,10 +10616,6 @@
         <translation>%1 在 %3 读取了 %2。</translation>
     </message>
     <message>
-        <source>%1 has the answer to %2 %3: %4.</source>
-        <translation>%1 收到了 %2 %3 的应答：%4。</translation>
-    </message>
-    <message>
         <source>%1 notifies %2: %3. That watch is used up.</source>
         <translation>%1 向 %2 发送 %3 通知，这个监听随即失效。</translation>
     </message>
@@ -10658,6 +10678,14 @@
     <message>
         <source>%1 has lost its place at %2.</source>
         <translation>%1 失去了在 %2 的位置。</translation>
+    </message>
+    <message>
+        <source>%1 has sent %2.</source>
+        <translation>%1 发出了 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has the answer to %2: %3.</source>
+        <translation>%1 收到 %2 的应答：%3。</translation>
     </message>
 </context>
 <context>
@@ -15200,6 +15228,15 @@
         <source>a real program</source>
         <translation>真实程序</translation>
     </message>
+    <message>
+        <source>of %1</source>
+        <comment>behind the name of a server: so many voters has its list</comment>
+        <translation>共%1台</translation>
+    </message>
+    <message>
+        <source>lists differ</source>
+        <translation>列表不一致</translation>
+    </message>
 </context>
 <context>
     <name>TwinWords</name>
@@ -16576,26 +16613,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>无法写入文件“%1”。</translation>
     </message>
     <message>
-        <source>  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
-              [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]
-              [--drops N] [--timeouts N] [--writes N] [--reads N] [--elections N] [--symmetry on|off]
-      lets every input of a small ensemble come in every order, with faults within the budgets of the
-      &apos;explore&apos; line of FILE or of these options, and checks every property of the ensemble and of its clients in every state
-      --out OUT     where the counterexample is written (counterexample.lab); breadth first it is the shortest
-      --symmetry off   counts each state by itself; on (as it is): where nothing can fail and no server be
-                    elected, states that differ by an exchange of followers count once
-</source>
-        <translation>  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
-              [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]
-              [--drops N] [--timeouts N] [--writes N] [--reads N] [--elections N] [--symmetry on|off]
-      让小型集群的每个输入以每种次序到来，故障次数不超过 FILE 的“explore”行
-      或这些选项给出的预算，并在每个状态检查集群及其客户端的每条性质
-      --out OUT     反例写到哪里（counterexample.lab）；广度优先时是最短的反例
-      --symmetry off   每个状态各算一个；on（默认）：在不会出故障、也不会选举的地方，
-                    只差 follower 互换的状态算作一个
-</translation>
-    </message>
-    <message>
         <source>The engine has broken a promise of its own: %1</source>
         <translation>引擎违背了自己的承诺：%1</translation>
     </message>
@@ -17206,6 +17223,26 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Anybody who reaches %1 can read and change all znodes: there is no login and no encryption.</source>
         <translation>凡是能访问 %1 的人都可以读取和修改所有 znode：没有登录，也没有加密。</translation>
+    </message>
+    <message>
+        <source>  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
+              [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]
+              [--drops N] [--timeouts N] [--writes N] [--reads N] [--reconfigs N] [--elections N] [--symmetry on|off]
+      lets every input of a small ensemble come in every order, with faults within the budgets of the
+      &apos;explore&apos; line of FILE or of these options, and checks every property of the ensemble and of its clients in every state
+      --out OUT     where the counterexample is written (counterexample.lab); breadth first it is the shortest
+      --symmetry off   counts each state by itself; on (as it is): where nothing can fail and no server be
+                    elected, states that differ by an exchange of followers count once
+</source>
+        <translation>  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
+              [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]
+              [--drops N] [--timeouts N] [--writes N] [--reads N] [--reconfigs N] [--elections N] [--symmetry on|off]
+      让小型集群的每个输入以每种次序到来，故障次数不超过 FILE 的“explore”行
+      或这些选项给出的预算，并在每个状态检查集群及其客户端的每条性质
+      --out OUT     反例写到哪里（counterexample.lab）；广度优先时是最短的反例
+      --symmetry off   每个状态各算一个；on（默认）：在不会出故障、也不会选举的地方，
+                    只差 follower 互换的状态算作一个
+</translation>
     </message>
 </context>
 <context>
@@ -18523,6 +18560,14 @@ S%1 多一次写入</translation>
     <message>
         <source>How many leaders are elected in one run at most; elections make the search many times larger</source>
         <translation>一次运行中最多选出多少任 leader；选举使搜索大许多倍</translation>
+    </message>
+    <message>
+        <source>Reconfigs</source>
+        <translation>列表变更</translation>
+    </message>
+    <message>
+        <source>How often a client changes the list of servers in one run; for a scenario that allows it, such as lesson 19</source>
+        <translation>一次运行中客户端修改服务器列表的次数；适用于允许这样做的场景，例如第 19 课</translation>
     </message>
 </context>
 <context>

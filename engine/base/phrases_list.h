@@ -456,5 +456,8 @@ ZAB_PHRASE(folderIsInUse, 1, QT_TRANSLATE_NOOP("Engine", "another zab serve uses
 ZAB_PHRASE(recordNeedsEmptyFolder, 0, QT_TRANSLATE_NOOP("Engine", "a record begins with empty servers, and the data folder has files"))
 ZAB_PHRASE(brokenPromiseEnds, 1, QT_TRANSLATE_NOOP("Engine", "the engine has broken a promise of its own: %1"))
 ZAB_PHRASE(needsReconfigEnabled, 0, QT_TRANSLATE_NOOP("Engine", "a spare server needs 'set reconfigEnabled yes'"))
+ZAB_PHRASE(holdsNoList, 1, QT_TRANSLATE_NOOP("Engine", "%1 holds no list of these servers"))
+ZAB_PHRASE(folderHasOtherVoters, 3, QT_TRANSLATE_NOOP("Engine", "%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start as then, and change the list by reconfig"))
+ZAB_PHRASE(reconfigsNeedSuperUser, 0, QT_TRANSLATE_NOOP("Engine", "for reconfigs the script needs 'set reconfigEnabled yes', 'set superDigest', and a client that has sent 'auth'"))
 // --- Questions about any moment (engine/lesson/quiz*) ----------------------------------------------------------------
 #include "engine/base/quiz_phrases_list.h"

@@ -6,6 +6,7 @@
 #include "engine/wire/checksums.h"
 #include "engine/wire/file_records.h"
 #include "engine/world/world.h"
+#include "engine/zab/membership.h"
 
 #include <QDir>
 #include <QSaveFile>
@@ -87,6 +88,25 @@ std::optional<Epoch> readEpochFile(const QString& path) {
     return epoch;
 }
 
+/// The lists of a reconfig stand above version-2, where a real server has its zoo.cfg.
+constexpr QLatin1String kActiveList("../zoo.cfg.dynamic"), kNextList("../zoo.cfg.dynamic.next");
+
+/// With the client ports of this start.
+MembershipRef readListFile(const QString& path, const EnsembleConfig& config) {
+    if (!QFile::exists(path)) return nullptr;
+    std::optional<Membership> list = Membership::fromText(contentOfFile(path));
+    if (!list || list->in(config).voterCount() == 0 || list->in(config).voterCount() != std::ranges::count_if(list->members, [](const auto& m) { return !m.second.observer; }))
+        throw FileTrouble{say::holdsNoList(QDir::cleanPath(path).toStdString())};
+    for (const MemberConfig& m : config.members)
+        if (const auto line = list->members.find(m.id.value); line != list->members.end()) line->second.forClients = Membership::usualLine(config, m.id, false).forClients;
+    return std::make_shared<const Membership>(std::move(*list));
+}
+
+void replaceFile(const QString& path, const std::string& bytes) {
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(bytes.data(), std::ssize(bytes)) != std::ssize(bytes) || !file.commit()) failAt(file);
+}
+
 std::map<Zxid, QString> filesNamed(const QDir& folder, const QString& kind) {
     std::map<Zxid, QString> found;
     for (const QString& name : folder.entryList({kind + QLatin1String(".*")}, QDir::Files)) {
@@ -117,16 +137,17 @@ Durable durableIn(const QDir& folder) {
 /// One server's, and what it is known to hold.
 class DataDir::Folder {
 public:
-    Folder(const QString& path, const Durable& there, bool forceSync) : m_folder(path), m_forceSync(forceSync), m_accepted(there.acceptedEpoch), m_current(there.currentEpoch) {
+    Folder(const QString& path, const Durable& there, bool forceSync) : m_folder(path), m_forceSync(forceSync), m_accepted(there.acceptedEpoch), m_current(there.currentEpoch), m_active(there.activeList), m_next(there.lastSeenList) {
         for (const SnapshotFile& file : there.snapshots) m_snapshots[file.name] = file.content;
         for (const LogFile& file : there.log.files()) m_logs[file.name()] = {file.records.size(), file.records.back()};
     }
 
-    bool hasOtherEpochs(const Durable& disk) const { return disk.acceptedEpoch != m_accepted || disk.currentEpoch != m_current; }
+    bool hasNewPromise(const Durable& disk) const { return disk.acceptedEpoch != m_accepted || disk.currentEpoch != m_current || disk.activeList != m_active || disk.lastSeenList != m_next; }
 
     /// In an order in which each moment is one that the server can start from. What is appended is not fsynced yet, unless an epoch follows it.
     void write(const Durable& disk) {
         if (disk.acceptedEpoch != m_accepted) writeEpoch(QStringLiteral("acceptedEpoch"), m_accepted = disk.acceptedEpoch);
+        if (disk.lastSeenList && disk.lastSeenList != m_next) writeList(kNextList, m_next = disk.lastSeenList);
         const bool entersEpoch = disk.currentEpoch != m_current;
         if (entersEpoch) writeEpoch(QStringLiteral("currentEpoch.tmp"), disk.currentEpoch);
         for (const SnapshotFile& file : disk.snapshots)
@@ -138,8 +159,11 @@ public:
         }
         const Zxid synced = disk.log.lastSynced();
         for (const LogFile& file : disk.log.files()) append(file, synced);
-        if (!entersEpoch) return;
+        if (!hasNewPromise(disk)) return;
         if (!sync()) failToSync();
+        if (disk.activeList != m_active) writeList(kActiveList, m_active = disk.activeList);
+        if (disk.lastSeenList != m_next) writeList(kNextList, m_next = disk.lastSeenList);
+        if (!entersEpoch) return;
         writeEpoch(QStringLiteral("currentEpoch"), m_current = disk.currentEpoch);
         remove(QStringLiteral("currentEpoch.tmp"));
     }
@@ -156,15 +180,15 @@ private:
     static QString nameOf(const char* kind, Zxid zxid) { return QString::fromStdString(std::string(kind) + "." + hexText(zxid.value)); }
 
     void replace(const QString& name, const std::string& bytes) {
-        QSaveFile file(m_folder.filePath(name));
-        if (!file.open(QIODevice::WriteOnly) || file.write(bytes.data(), std::ssize(bytes)) != std::ssize(bytes) || !file.commit()) failAt(file);
-        if (m_forceSync) syncFolder(m_folder.path());
+        replaceFile(m_folder.filePath(name), bytes);
+        if (m_forceSync) syncFolder(QFileInfo(m_folder.filePath(name)).path());
     }
     void remove(const QString& name) {
         if (QFile file(m_folder.filePath(name)); file.exists() && !file.remove()) failAt(file);
-        if (m_forceSync) syncFolder(m_folder.path());
+        if (m_forceSync) syncFolder(QFileInfo(m_folder.filePath(name)).path());
     }
     void writeEpoch(const QString& name, std::optional<Epoch> epoch) { epoch ? replace(name, std::to_string(*epoch)) : remove(name); }
+    void writeList(const QString& name, const MembershipRef& list) { list ? replace(name, list->text()) : remove(name); }
     void close() {
         if (!sync()) failToSync();
         m_open.close();
@@ -218,6 +242,7 @@ private:
     QDir m_folder;
     bool m_forceSync, m_isUnsynced = false;
     std::optional<Epoch> m_accepted, m_current;
+    MembershipRef m_active, m_next;
     std::map<Zxid, SnapshotRef> m_snapshots;
     std::map<Zxid, Written> m_logs;
     QFile m_open;
@@ -240,17 +265,30 @@ DataDir::DataDir(const QString& path, bool forceSync) : m_path(path), m_forceSyn
 
 DataDir::~DataDir() = default;
 
-Phrase DataDir::open(int servers, std::map<int, std::shared_ptr<const Durable>>& files) {
+void DataDir::holdToVoters(const EnsembleConfig& config) const {
+    std::string voters;
+    for (const MemberConfig& m : config.members)
+        if (m.votes()) voters.append(voters.empty() ? "" : " ").append(toString(m.id));
+    const QString path = m_path + QLatin1String("/voters");
+    if (!QFile::exists(path)) return replaceFile(path, voters + "\n");
+    if (const std::string first = QString::fromStdString(contentOfFile(path)).simplified().left(80).toStdString(); first != voters) throw FileTrouble{say::folderHasOtherVoters(m_path.toStdString(), first, voters)};
+}
+
+Phrase DataDir::open(const EnsembleConfig& config, std::map<int, std::shared_ptr<const Durable>>& files) {
     const auto folderOf = [this](int server) { return QStringLiteral("%1/S%2/version-2").arg(m_path).arg(server); };
     if (!QDir().mkpath(m_path)) return say::cannotMakeFolder(m_path.toStdString());
     if (!m_lock.tryLock()) return m_lock.error() == QLockFile::LockFailedError ? say::folderIsInUse(m_path.toStdString()) : say::cannotMakeFolder(folderOf(1).toStdString());
     try {
         std::optional<Durable> ofRealServer;
-        for (int server = 1; server <= servers; ++server) {
+        holdToVoters(config);
+        for (int server = 1; server <= config.serverCount(); ++server) {
             if (!QDir().mkpath(folderOf(server))) return say::cannotMakeFolder(folderOf(server).toStdString());
             Durable disk = durableIn(QDir(folderOf(server)));
+            disk.activeList = readListFile(QDir(folderOf(server)).filePath(kActiveList), config);
+            disk.lastSeenList = readListFile(QDir(folderOf(server)).filePath(kNextList), config);
+            if (disk.activeList && disk.lastSeenList && disk.lastSeenList->version <= disk.activeList->version) disk.lastSeenList = nullptr;  // it was about to be deleted
             m_folders.push_back(std::make_unique<Folder>(folderOf(server), disk, m_forceSync));
-            if (disk.snapshots.empty() && !ofRealServer) ofRealServer = durableIn(QDir(m_path + QLatin1String("/version-2")));
+            if (disk.snapshots.empty() && !ofRealServer) ofRealServer = durableIn(QDir(m_path).exists(QStringLiteral("version-2")) ? QDir(m_path + QLatin1String("/version-2")) : QDir(m_path));
             if (disk.snapshots.empty() && ofRealServer) disk = *ofRealServer;
             if (!disk.snapshots.empty()) files[server] = std::make_shared<const Durable>(std::move(disk));
         }
@@ -260,9 +298,9 @@ Phrase DataDir::open(int servers, std::map<int, std::shared_ptr<const Durable>>&
     return {};
 }
 
-bool DataDir::hasOtherEpochs(const World& world) const {
+bool DataDir::hasNewPromise(const World& world) const {
     for (std::size_t i = 0; i < m_folders.size(); ++i)
-        if (m_folders[i]->hasOtherEpochs(world.host({static_cast<int>(i) + 1}).server.replica().disk())) return true;
+        if (m_folders[i]->hasNewPromise(world.host({static_cast<int>(i) + 1}).server.replica().disk())) return true;
     return false;
 }
 
@@ -271,7 +309,7 @@ Phrase DataDir::keep(const World& world) {
         std::vector<Folder*> unsynced;
         for (const bool withEpoch : {false, true})  // what led to a promise comes before it
             for (std::size_t i = 0; i < m_folders.size(); ++i)
-                if (const Durable& disk = world.host({static_cast<int>(i) + 1}).server.replica().disk(); m_folders[i]->hasOtherEpochs(disk) == withEpoch) m_folders[i]->write(disk);
+                if (const Durable& disk = world.host({static_cast<int>(i) + 1}).server.replica().disk(); m_folders[i]->hasNewPromise(disk) == withEpoch) m_folders[i]->write(disk);
         for (const auto& folder : m_folders)
             if (folder->isUnsynced()) unsynced.push_back(folder.get());
         std::atomic<Folder*> failed = nullptr;

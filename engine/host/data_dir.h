@@ -23,16 +23,17 @@ public:
     DataDir(const QString& path, bool forceSync);
     ~DataDir();
 
-    /// Makes the folders, and reads what they hold. A server without files begins with those of DIR/version-2, a real server's, which are never
-    /// changed. Empty, or why not. O(bytes).
-    Phrase open(int servers, std::map<int, std::shared_ptr<const Durable>>& files);
-    /// A promise of one server has to be on disk before what others do upon it: keep() is due at once. O(servers).
-    bool hasOtherEpochs(const World& world) const;
+    /// Makes the folders, and reads what they hold. A server without files begins with those of DIR/version-2 or DIR, a real server's, which are never
+    /// changed. Empty, or why not: a folder is for the voters that it was made for, since quorums of others need not have its writes. O(bytes).
+    Phrase open(const EnsembleConfig& config, std::map<int, std::shared_ptr<const Durable>>& files);
+    /// An epoch or a list of one server has to be on disk before what others do upon it: keep() is due at once. O(servers).
+    bool hasNewPromise(const World& world) const;
     /// Writes what is new, with one fsync for each log, side by side. Empty, or why not. O(what is new).
     Phrase keep(const World& world);
 
 private:
     class Folder;
+    void holdToVoters(const EnsembleConfig& config) const;
 
     QString m_path;
     bool m_forceSync;

@@ -149,8 +149,10 @@ ClientId Gateway::numberFor(SessionId session) const {
         const ClientId id{kMostOwnClients + 1 + i};
         if (id.value > std::ssize(world.clients())) return unused ? unused : id;
         if (realIndexOf(id) < m_ofClient.size() && m_ofClient[realIndexOf(id)]) continue;
-        const SessionId its = world.clients()[static_cast<std::size_t>(id.value - 1)]->client.session();
+        const ClientHost& host = *world.clients()[static_cast<std::size_t>(id.value - 1)];
+        const SessionId its = host.client.session();
         if (session && its == session) return id;
+        if (host.cutUp != 0 || host.cutDown != 0 || host.at) continue;  // a fault is for the one that it was meant for
         if (!unused && !(its && lives(its))) unused = id;
         deserted = id;
     }
@@ -198,6 +200,23 @@ bool Gateway::answersPing(ClientSocket& socket, std::string_view frame, bool may
     }
     socket.answerPing(portOf(socket.server));
     return true;
+}
+
+void Gateway::keepAlive(const std::function<void(const Command&)>& execute) {
+    const SimTime now = m_run.world().now();
+    for (const auto& [key, socket] : m_sockets) {
+        if (!m_options.answersPings || !socket->facts.session || now - socket->lastInLab <= msec(socket->facts.timeoutMs / 6) || !isLinked(socket->client, socket->connection)) continue;
+        socket->lastInLab = now;
+        ++socket->pingsAnswered;
+        execute(RealSend{socket->client, kPingXid, Request(OpCode::Ping)});
+    }
+}
+
+bool Gateway::isAnybodyGreeting() const {
+    return std::ranges::any_of(m_sockets, [this](const auto& one) {
+        const Host& host = m_run.world().host(one.second->server);
+        return !one.second->facts.session && isLinked(one.second->client, one.second->connection) && host.life == Life::Up && host.server.serves();
+    });
 }
 
 void Gateway::deliver(const PendingInput& packet) {

@@ -41,6 +41,10 @@ public:
     void deliver(const PendingInput& packet);
     /// Sends what was delivered, and, unless the run stands in its past, opens and closes ports as servers have started and ended.
     void flush(bool isPresent = true);
+    /// For a run that goes on faster than the clients ping, as in a step: pings in their place, if it answers their pings. O(sockets).
+    void keepAlive(const std::function<void(const Command&)>& execute);
+    /// A server that serves has not answered a greeting yet: clients wait only seconds for that. O(sockets).
+    bool isAnybodyGreeting() const;
     /// The run that they knew is gone; they may come again.
     void dropClients();
 

@@ -82,6 +82,7 @@ void LabHost::handle(const EngineRequest& request, std::uint64_t number) {
 
 bool LabHost::interrupted() {
     if (m_answered == m_request) return false;   // play is no request
+    if (!m_loads) keepClientsAlive();
     if (m_cancelled.load(std::memory_order_relaxed) >= m_request || lab().isFull()) return true;
     if ((++m_looks & 63) != 0 || m_clock.nsecsElapsed() / 1000 - m_lastHandOverUs <= kShowEveryUs) return false;
     if (!m_branches.both() && m_slot.empty()) handOver();
@@ -126,7 +127,7 @@ void LabHost::begin(std::uint64_t run) {
     QTimer::singleShot(kDropMs, this, giveBackMemory);   // by then the window has dropped the old run as well
     m_network = std::make_unique<LoopbackNetwork>(lab().scenario().ensemble.serverCount());
     attach();
-    restartGateway();
+    m_gateway.reset();
     for (Phrase& problem : m_branches.answerQuestions([this] { return m_cancelled.load(std::memory_order_relaxed) >= m_request; }))
         notice(Notice::Kind::BrokenLesson, std::move(problem));
 }
@@ -310,6 +311,7 @@ void LabHost::playFor(std::int64_t wallUs) {
         return;
     }
     m_wallLimit = m_gateway ? lab().world().now() + usec(std::min(wallUs, kLongestSliceUs)) : kNever;
+    if (!hurryGreetings()) return;
     const Pacing& pacing = m_pacer.pacing();
     if (pacing.mode == Pacing::Mode::VirtualTime && !pacing.unlimited) playVirtualTime();
     else playEvents();
@@ -347,7 +349,7 @@ void LabHost::playEvents() {
     while (m_pacer.mayFire()) {
         const EventId before = lab().trace().size(), besideBefore = beside.size();
         const Unit unit = next(m_wallLimit);
-        if (unit == Unit::Waiting && m_gateway) return advanceTo(m_wallLimit);
+        if (unit == Unit::Waiting && m_gateway) return m_pacer.waited(), advanceTo(m_wallLimit);
         if (!goOn(unit)) return;
         if (lab().trace().size() > before || beside.size() > besideBefore) m_pacer.fired(isAllNoise(lab().trace(), before) && isAllNoise(beside, besideBefore));
         if (isWatched() && endsStep(StepSize::Milestone, lab().trace(), before, lab().trace().size())) {

@@ -89,8 +89,10 @@ private:
     /// Takes in what they have sent, and sends what the run has come to.
     void serveClients();
     /// The shown run is not the one that they know.
-    void restartGateway();
     void tapClients();
+    void keepClientsAlive();
+    /// Plays on at once while a real client is being let in. False: play has stopped, or waits for the clock.
+    bool hurryGreetings();
     // Questions (lab_host_questions.cpp)
     void carryOutRequest(const GoOn& r);
     void carryOutRequest(const TryOption& r);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real clients in the window. They cannot go back in time: while the run stands in its past they wait, and in another future they come anew.
+// Showing another run closes the gateway: a client that comes back by itself would take the lecturer out of the lesson.
 #include "engine/host/gateway.h"
 #include "engine/host/lab_host.h"
 
@@ -39,17 +40,23 @@ void LabHost::openGateway(GatewayOptions options) {
     m_gateway->dropClients();
 }
 
-void LabHost::restartGateway() {
-    if (!m_gateway) return;
-    GatewayOptions options = m_gateway->state().options;
-    m_gateway.reset();
-    openGateway(std::move(options));
-}
-
 void LabHost::tapClients() {
     lab().setTap([this, own = &lab()](const PendingInput& packet) {
         if (m_gateway && own == &lab() && own->step() >= m_toldStep) m_gateway->deliver(packet);
     });
+}
+
+void LabHost::keepClientsAlive() {
+    if (m_gateway && !m_branches.both() && !player().isReplaying() && lab().step() >= m_toldStep) m_gateway->keepAlive([this](const Command& ping) { lab().execute(ping); });
+}
+
+bool LabHost::hurryGreetings() {
+    while (m_gateway && m_gateway->isAnybodyGreeting()) {
+        const Unit unit = next(m_wallLimit);
+        if (unit == Unit::Waiting) return advanceTo(m_wallLimit), false;
+        if (!goOn(unit)) return false;
+    }
+    return true;
 }
 
 void LabHost::serveClients() {

@@ -6,11 +6,15 @@
 #include "engine/script/words.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
 
 #include <algorithm>
 
 namespace zab {
 namespace {
+
+/// Sockets, input and signals get their turn whatever the lab has to do: a load of its own never ends.
+constexpr std::chrono::milliseconds kLongestTurn{20};
 
 bool beginsByStarting(const Script& script) {
     for (const Statement& statement : script.statements)
@@ -38,10 +42,10 @@ Phrase Serving::start() {
     Scenario& scenario = m_options.script.scenario;
     const int servers = scenario.ensemble.serverCount();
     if (Phrase why = m_gateway.open(servers); !why.empty()) return why;
-    if (!m_options.gateway.dataDir.empty()) m_dataDir = std::make_unique<DataDir>(QString::fromStdString(m_options.gateway.dataDir), m_options.forceSync);
-    if (Phrase why = m_dataDir ? m_dataDir->open(servers, scenario.files) : Phrase(); !why.empty()) return why;
-    if (!m_options.record.isEmpty() && !scenario.files.empty()) return say::recordNeedsEmptyFolder;
     if (m_options.gateway.address == GatewayOptions().address) scenario.ensemble.clientPort = m_gateway.state().options.firstPort;
+    if (!m_options.gateway.dataDir.empty()) m_dataDir = std::make_unique<DataDir>(QString::fromStdString(m_options.gateway.dataDir), m_options.forceSync);
+    if (Phrase why = m_dataDir ? m_dataDir->open(scenario.ensemble, scenario.files) : Phrase(); !why.empty()) return why;
+    if (!m_options.record.isEmpty() && !scenario.files.empty()) return say::recordNeedsEmptyFolder;
     if (scenario.ensemble.clockStartMs == 0) scenario.ensemble.clockStartMs = QDateTime::currentMSecsSinceEpoch() - scenario.ensemble.finalizeWait.us / 1000;  // the first election is skipped
     if (!m_options.record.isEmpty() && (!m_record.open(QIODevice::WriteOnly) || m_record.write(QByteArray::fromStdString(formatScript(scenario, {}, m_options.script.title))) < 0))
         return say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString());
@@ -113,16 +117,17 @@ bool Serving::skipsNext() {
 }
 
 void Serving::catchUp() {
-    while (step(wallTime()) && m_failure.empty()) {}
-    m_lab->advanceTo(std::max(world().now(), m_player && !m_waitsForLeader ? std::min(wallTime(), m_player->nextDue()) : wallTime()));
+    const SimTime until = wallTime();
+    const QDeadlineTimer turn(kLongestTurn);
+    while (step(until) && m_failure.empty())
+        if (turn.hasExpired()) return;
+    m_lab->advanceTo(std::max(world().now(), m_player && !m_waitsForLeader ? std::min(until, m_player->nextDue()) : until));
 }
 
 void Serving::settle() {
-    constexpr std::int64_t kLongestSkipNs = 20'000'000;  // a load of the lab's own never ends
-    const std::int64_t begun = m_clock.nsecsElapsed();
-    while (m_failure.empty()) {
+    for (const QDeadlineTimer turn(kLongestTurn); m_failure.empty() && !turn.hasExpired();) {
         if (step(world().now())) continue;
-        if (!skipsNext() || m_clock.nsecsElapsed() - begun > kLongestSkipNs) return;
+        if (!skipsNext()) return;
         const SimTime due = m_lab->nextDue();
         m_ahead += std::max(due - wallTime(), SimTime());
         m_lab->advanceTo(due);
@@ -143,7 +148,7 @@ bool Serving::step(SimTime limit) {
     } else {
         hasMoved = m_lab->stepInput(limit);
     }
-    if (m_dataDir && m_dataDir->hasOtherEpochs(world())) fail(m_dataDir->keep(world()));
+    if (m_dataDir && m_dataDir->hasNewPromise(world())) fail(m_dataDir->keep(world()));
     return hasMoved;
 }
 

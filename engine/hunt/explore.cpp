@@ -14,6 +14,8 @@ Phrase cannotFit(const Stage& stage, const ExploreOptions& options) {
     const World& world = stage.lab().world();
     const bool connected = std::any_of(world.clients().begin(), world.clients().end(), [](const auto& c) { return c->client.isAlive(); });
     if (options.budgets.writes > 0 && !connected) return say::writesNeedClient;
+    const bool hasSaidWho = std::any_of(world.clients().begin(), world.clients().end(), [](const auto& c) { return c->client.isAlive() && !c->client.auth().empty(); });
+    if (options.budgets.reconfigs > 0 && (!world.config().reconfigEnabled || !hasSaidWho)) return say::reconfigsNeedSuperUser;
     if (options.budgets.heals > 0 && options.budgets.cuts == 0) {
         for (int a = 1; a <= world.config().serverCount(); ++a)
             for (int b = 1; b <= world.config().serverCount(); ++b)

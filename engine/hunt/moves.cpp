@@ -2,6 +2,7 @@
 #include "engine/hunt/moves.h"
 
 #include "engine/base/check.h"
+#include "engine/ops/reconfig.h"
 #include "engine/world/world_parts.h"
 
 #include <algorithm>
@@ -16,6 +17,7 @@ Cost costOf(MoveKind kind) {
     case MoveKind::Wake: return Cost::Timeout;
     case MoveKind::Write: return Cost::Write;
     case MoveKind::Read: return Cost::Read;
+    case MoveKind::Reconfig: return Cost::Reconfig;
     case MoveKind::Crash: return Cost::Crash;
     case MoveKind::Restart: return Cost::Restart;
     case MoveKind::Cut: return Cost::Cut;
@@ -75,6 +77,11 @@ Command commandOf(const World& world, const Move& move, int writes) {
     case MoveKind::Restart: return StartServers{{actor.server()}};
     case MoveKind::Cut: return CutLink{actor.server(), move.other == move.actor ? ServerId{} : actorOf(world, move.other).server()};
     case MoveKind::HealAll: return HealAll{};
+    case MoveKind::Reconfig: {
+        ops::Reconfig change{.byNumbers = true};
+        (move.place == 0 ? change.leaving : change.joining) = std::to_string(move.other + 1) + (move.place == 2 ? ":observer" : "");
+        return ClientCall{actor.client(), change, {}};
+    }
     case MoveKind::Write:
     case MoveKind::Read: break;
     }

@@ -53,6 +53,7 @@ void StateSpace::movesOfFaults(const State& s, const Purse& purse, std::vector<M
             if (purse.has(Cost::Timeout)) out.push_back({MoveKind::Wake, a, 0, place});
         if (purse.has(Cost::Write) && r.canCall) out.push_back({MoveKind::Write, a});
         if (purse.has(Cost::Read) && r.canCall) out.push_back({MoveKind::Read, a});
+        for (std::size_t change = 0; purse.has(Cost::Reconfig) && r.canCall && change < 3 * m_servers; ++change) out.push_back({MoveKind::Reconfig, a, byte(change / 3), byte(change % 3)});
         int whole = 0;
         for (std::size_t b = 0; i < m_servers && b < m_servers; ++b) {
             if (b == i) continue;

@@ -84,7 +84,7 @@ void showRole(ServerView& v, const Replica& r, const EnsembleConfig& config) {
             if (learner.forwarding) v.synced.push_back(learner.id);
         for (const Outstanding& o : lead->outstanding) {
             if (v.outstanding.size() >= 64) break;
-            v.outstanding.push_back({o.txn->zxid, members(o.acks), quorumSize(config, o.acks), kNoEvent});
+            v.outstanding.push_back({o.txn->zxid, members(o.acks), ackTally(config, o.other.get(), o.acks).needed, kNoEvent});
         }
     }
 }
@@ -153,6 +153,9 @@ ServerView serverView(const World& world, ServerId id) {
     v.round = r.round();
     v.vote = voteView(r.currentVote());
     v.needed = quorumSize(config);
+    v.voters = config.voterCount();
+    for (const MemberConfig& m : config.members)
+        if (m.votes() || (r.proposedConfig() && r.proposedConfig()->isVoter(m.id))) v.counts.push_back(m.id);
     for (const MemberConfig& m : h.zooCfg ? h.zooCfg->members : world.config().members)
         if (list && !h.dropsLists ? list->isVoter(m.id.value) : m.votes()) v.zooCfgVoters.push_back(m.id);
     v.zooCfgDiffers = h.zooCfg != nullptr;
@@ -423,6 +426,7 @@ ClusterView buildView(const World& world, const Trace& trace, const SafetyChecke
             v.epoch = s.epochCandidate;
         }
     }
+    if (v.leader) v.needed = quorumSize(world.configOf(v.leader)), v.voters = world.configOf(v.leader).voterCount();
     showReasons(v, trace);
     showPackets(v, world);
     showLinks(v, world);

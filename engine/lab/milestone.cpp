@@ -49,8 +49,11 @@ News newsOf(const Event& e) {
         case ProposalMade:
         case Committed: return News::OfAWrite;
         case ClientReply: return News::OfAnswers;
+        case ClientRequest: return isRealClient(e.actor.client()) && e.args[1] >= 0 ? News::Always : News::Never;  // it stands for a command
         default: break;
     }
+    if (e.rule == RuleId::RequestFails) return News::OfAWrite;
+    if (e.rule == RuleId::ListProposed || e.rule == RuleId::ListInForce || e.rule == RuleId::LeaderHandsOver || e.rule == RuleId::ReadOnlyServes) return News::Once;
     return e.rule != RuleId::None && ruleInfo(e.rule).group >= RuleGroup::SwitchedOff ? News::Once : News::Never;
 }
 
@@ -58,6 +61,7 @@ News newsOf(const Event& e) {
 bool tellsAlready(const Event& earlier, const Event& e, News news) {
     const bool ofRecipe = earlier.kind >= EventKind::RecipeAsked && earlier.kind <= EventKind::RecipeLearned;
     if (news == News::OfAWrite && (ofRecipe || earlier.kind == EventKind::ClientConnecting)) return true;
+    if (news == News::OfAWrite && earlier.rule == RuleId::RequestFails) return true;  // its commit would pass for a success
     if (news == News::OfAnswers && (ofRecipe || earlier.args[2] != e.args[2])) return ofRecipe;
     if (e.kind == EventKind::StateChanged && earlier.time == e.time && earlier.kind == EventKind::ServerStarted) return true;
     const auto rank = [](const Event& vote) { return std::tuple(vote.args[2], vote.args[1], vote.args[0]); };

@@ -27,16 +27,23 @@ struct ReconfigTxn {
 
 struct Reconfig {
     OpCode op = OpCode::Reconfig;
-    std::string joining = {}, leaving = {}, members = {};  ///< with commas between; a whole new list counts before the two others
+    std::string joining = {}, leaving = {}, members = {};  ///< with commas or lines between; a whole new list counts before the two others
     std::int64_t fromVersion = -1;                         ///< expected; -1: any
     /// No client of ZooKeeper can say that: in place of lines stand "4" and "5:observer", with the addresses that the lab gives its servers.
     bool byNumbers = false;
     bool operator==(const Reconfig&) const = default;
 
     static void fields(auto& r, auto& io) { io(orEmpty(r.joining), orEmpty(r.leaving), orEmpty(r.members), r.fromVersion); }
-    static std::vector<std::string_view> items(std::string_view text) { return text.empty() ? std::vector<std::string_view>() : splitAt(',', text); }
+    static std::vector<std::string_view> items(std::string_view text) {
+        std::vector<std::string_view> all;
+        for (const std::string_view line : splitAt('\n', text))
+            for (const std::string_view item : splitAt(',', line))
+                if (item.find_first_not_of(" \t\r") != std::string_view::npos) all.push_back(item);
+        return all;
+    }
     bool join(Membership& list, std::string_view item, const EnsembleConfig& config) const {
-        if (!byNumbers) return list.read(item);
+        if (!members.empty() && (item.starts_with("version=") || item.starts_with('#'))) return true;              // a whole list is a file of properties
+        if (!byNumbers) return (!members.empty() || item.find(';') != std::string_view::npos) && list.read(item);  // a joiner needs its client port
         const ServerId id{static_cast<std::int32_t>(wholeNumber(item.substr(0, item.find(':'))).value_or(0))};
         list.members[id.value] = Membership::usualLine(config, id, item.ends_with(":observer"));
         return true;

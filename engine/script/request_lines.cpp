@@ -18,11 +18,11 @@ namespace {
 
 /// Those that take a path and nothing else, or a watch as well.
 struct PlainCall {
-    OpCode op;
     std::string_view word;
+    OpCode op;
     bool mayWatch;
 };
-constexpr PlainCall kPlainCalls[] = {{OpCode::GetData, "get", true}, {OpCode::Exists, "exists", true}, {OpCode::GetChildren, "children", true}, {OpCode::GetChildren2, "children2", true}, {OpCode::GetAcl, "getacl", false}, {OpCode::GetAllChildrenNumber, "descendants", false}, {OpCode::GetEphemerals, "ephemerals", false}};
+constexpr PlainCall kPlainCalls[] = {{"get", OpCode::GetData, true}, {"exists", OpCode::Exists, true}, {"children", OpCode::GetChildren, true}, {"children2", OpCode::GetChildren2, true}, {"getacl", OpCode::GetAcl, false}, {"descendants", OpCode::GetAllChildrenNumber, false}, {"ephemerals", OpCode::GetEphemerals, false}};
 
 std::int32_t takeVersion(LineReader& line) { return line.acceptWord("version") ? static_cast<std::int32_t>(line.number(say::aVersion, INT32_MIN, INT32_MAX)) : -1; }
 
@@ -187,7 +187,7 @@ std::string pathText(const std::string& path) {
 Request parseRequest(LineReader& line) {
     if (std::optional<Request> change = parseChange(line)) return *change;
     if (std::optional<Request> ofWatches = parseWatchRequest(line)) return *ofWatches;
-    for (const auto& [op, word, mayWatch] : kPlainCalls)
+    for (const auto& [word, op, mayWatch] : kPlainCalls)
         if (line.acceptWord(word)) return {op, line.path(), mayWatch && line.acceptWord("watch")};
     if (line.acceptWord("sync")) return {OpCode::Sync, line.atEnd() ? "/" : line.path()};
     if (line.acceptWord("setacl")) return ops::SetAcl{.path = line.path(), .acl = takeAcl(line), .version = takeVersion(line)};

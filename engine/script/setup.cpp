@@ -131,7 +131,7 @@ void parseExplore(LineReader& line, Scenario& s) {
     ExploreBudgets& b = s.explore.emplace();
     while (!line.atEnd()) {
         const auto budget = std::find_if(std::begin(kExploreBudgets), std::end(kExploreBudgets), [&](const ExploreBudget& e) { return line.acceptWord(e.name); });
-        if (budget == std::end(kExploreBudgets)) line.failExpected(say::oneOfWords("crashes, restarts, cuts, heals, drops, timeouts, writes, reads", "elections"));
+        if (budget == std::end(kExploreBudgets)) line.failExpected(say::oneOfWords("crashes, restarts, cuts, heals, drops, timeouts, writes, reads, reconfigs", "elections"));
         b.*budget->value = static_cast<int>(line.number(say::howOften, 0, ExploreBudgets::kMost));
     }
 }

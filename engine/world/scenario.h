@@ -57,6 +57,7 @@ struct DiskConfig {
 struct ExploreBudgets {
     int crashes = 0, restarts = 0, cuts = 0, heals = 0, drops = 0, timeouts = 0, writes = 0, reads = 0;
     int elections = -1;                    ///< so many servers become leaders at most; -1 = no matter how many
+    int reconfigs = 0;
     static constexpr int kMost = 15;
     bool operator==(const ExploreBudgets&) const = default;
 };
@@ -69,7 +70,8 @@ struct ExploreBudget {
 inline constexpr ExploreBudget kExploreBudgets[] = {
     {"crashes", &ExploreBudgets::crashes}, {"restarts", &ExploreBudgets::restarts}, {"cuts", &ExploreBudgets::cuts},
     {"heals", &ExploreBudgets::heals},     {"drops", &ExploreBudgets::drops},       {"timeouts", &ExploreBudgets::timeouts},
-    {"writes", &ExploreBudgets::writes},   {"reads", &ExploreBudgets::reads},       {"elections", &ExploreBudgets::elections}};
+    {"writes", &ExploreBudgets::writes},   {"reads", &ExploreBudgets::reads},       {"elections", &ExploreBudgets::elections},
+    {"reconfigs", &ExploreBudgets::reconfigs}};
 
 /// What a lesson is about. It changes the picture, never the run.
 struct Shown {

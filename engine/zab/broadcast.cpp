@@ -74,7 +74,8 @@ void Replica::processAck(Step& s, ServerId from, Zxid zxid) {
     }
     Outstanding& o = l.outstanding[static_cast<std::size_t>(index)];
     o.acks.add(from);
-    const std::array<std::int64_t, 6> operands{zxid.value, votersOf(s.config, o.acks).count(), s.needed(o.acks)};
+    const AckTally tally = ackTally(s.config, o.other.get(), o.acks);
+    const std::array<std::int64_t, 6> operands{zxid.value, tally.counted, tally.needed};
     if (!s.quorum(o.acks)) {
         s.out.note(EventKind::AckCounted, operands, from, RuleId::AckBelowQuorum);
         return;

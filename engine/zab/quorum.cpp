@@ -93,4 +93,12 @@ int quorumSize(const EnsembleConfig& config, ServerSet have) {
     return size;
 }
 
+AckTally ackTally(const EnsembleConfig& config, const EnsembleConfig* other, ServerSet acks) {
+    AckTally tally{votersOf(config, acks).count(), quorumSize(config, acks)};
+    if (!other) return tally;
+    const int lacking = std::max(tally.needed - tally.counted, quorumSize(*other, acks) - votersOf(*other, acks).count());
+    acks.forEach([&](ServerId id) { tally.counted += !config.isVoter(id) && other->isVoter(id) ? 1 : 0; });
+    return {tally.counted, tally.counted + lacking};
+}
+
 }  // namespace zab

@@ -44,4 +44,10 @@ int quorumSize(const EnsembleConfig& config, ServerSet have = {});
 /// The members of `set` that vote.
 ServerSet votersOf(const EnsembleConfig& config, ServerSet set);
 
+struct AckTally {
+    int counted = 0, needed = 0;
+};
+/// With `other`, the second list of a reconfig: those of either list count, and as many more are needed as one of the two still lacks.
+AckTally ackTally(const EnsembleConfig& config, const EnsembleConfig* other, ServerSet acks);
+
 }  // namespace zab

@@ -101,7 +101,8 @@ void Replica::commitWhatWaited(Step& s) {
     auto& l = std::get<Leading>(m_role);
     while (l.mayCommit && !l.outstanding.empty() && hasQuorums(s, l.outstanding.front())) {
         const Outstanding& o = l.outstanding.front();
-        s.out.note(EventKind::Committed, {o.txn->zxid.value, votersOf(s.config, o.acks).count(), s.needed(o.acks)}, m_self, RuleId::AckQuorumCommits);
+        const AckTally tally = ackTally(s.config, o.other.get(), o.acks);
+        s.out.note(EventKind::Committed, {o.txn->zxid.value, tally.counted, tally.needed}, m_self, RuleId::AckQuorumCommits);
         commit(s, 0);
     }
 }

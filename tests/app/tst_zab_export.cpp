@@ -151,6 +151,10 @@ private slots:
             return exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n" + lines + "say \"Over.\"\n"), format);
         };
         QVERIFY(told("C1 create /a\nrun 1s\nC1 set /a \"x\"\nC1 set /a \"y\" version 0\nrun 1s\n").contains("BADVERSION"));
+        const QByteArray real = told("C201 opens S1 from \"a:1\" timeout 9000\nrun 1s\nC201 sends 1 create /a\nrun 1s\nC201 sends 2 create /a\nrun 1s\nC201 sends 3 delete /a\nrun 1s\n");
+        QVERIFY2(real.contains("create /a: NODEEXISTS") && real.contains("C201 has sent delete /a") && real.count("has committed") == 2, real);
+        QVERIFY(told("C1 multi create /a | delete /b\nrun 1s\n").contains("multi /b: NONODE"));
+        QVERIFY(told("C1 auth foo \"x\"\nrun 1s\n").contains("AUTHFAILED"));
         QVERIFY(told("crash all\n").contains("We crash S1, S2, S3."));
         const QByteArray afterLoad = "C1 load outstanding 100 total 8000\nrun 5s\ncrash all\nrun 1s\nstart all\nrun 5s\n";
         for (const char* format : {"markdown", "html"})
@@ -164,6 +168,18 @@ private slots:
         QVERIFY2(one.contains("delete /zz: NONODE"), one);
         const QByteArray many = exported(fileWith(m_folder, lines + QByteArray("C1 delete /zz\nrun 100ms\n").repeated(70) + "say \"Over.\"\n"), "markdown");
         QVERIFY2(many.count("NONODE") > 30 && many.count("/zz") == many.count("NONODE"), many);
+    }
+
+    void aNewListOfServersOutweighsTheCallsAroundIt() {
+        const QByteArray setUp = "servers 3\nset reconfigEnabled yes\nset superDigest \"super:D/InIHSb7yEEbrWz8b9l71RjZJU=\"\nstart all\nrun 1s\nC1 connect S1\nC1 auth digest \"super:test\"\n";
+        const QByteArray told = exported(fileWith(m_folder, setUp + "C1 reconfig remove S2\n" + QByteArray("C1 create /n sequential\n").repeated(50) + "run 2s\n"), "markdown");
+        QVERIFY2(told.count("is in force") == 1, told);
+    }
+
+    void theCallsOfRecipesGoBeforeAFaultAndAnError() {
+        const QByteArray rounds = QByteArray("C1 lock /l\nrun 100ms\nC1 release /l\nrun 100ms\n").repeated(12);
+        const QByteArray told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n" + rounds + "crash S2\nC1 delete /nope\n" + rounds + "say \"Over.\"\n"), "markdown");
+        QVERIFY2(told.contains("We crash S2") && told.contains("NONODE"), told);
     }
 
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {

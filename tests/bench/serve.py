@@ -109,6 +109,7 @@ def soak(seconds=1800.0):
                         client.sync()
                         if not acknowledged <= (seen := int(client.read("get", f"/{i}")[1][0])) <= sent:
                             wrong.append((i, acknowledged, seen, sent))
+                        time.sleep(0.004)  # it has the machine for half an hour
                         sent += 1
                         if client.set(f"/{i}", b"%d" % sent)[0] == "Ok":
                             acknowledged, counts[i] = sent, counts[i] + 1

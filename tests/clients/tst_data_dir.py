@@ -5,7 +5,7 @@ import subprocess
 import threading
 import unittest
 
-from serving import ALL, JARS, ZOOKEEPER, Case, Raw, RealZooKeeper, Serving, Writer, connected, creation, main, proto, zab
+from serving import ALL, JARS, SUPER, ZOOKEEPER, Case, Raw, RealZooKeeper, Serving, Writer, connected, creation, main, proto, zab
 
 
 def fill(client):
@@ -52,11 +52,22 @@ class OwnFiles(Case):
             ensemble.kill()
         self.assertGreater(len(acknowledged), 16)
 
-    def test_a_folder_is_for_one_at_a_time(self):
+    def test_a_folder_is_for_one_at_a_time_and_for_its_voters(self):
         folder = self.folder()
-        self.keep(Serving("--data-dir", folder))
-        done = zab("serve", "--client-port", 0, "--data-dir", folder)
-        self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
+        with Serving("--data-dir", folder):
+            meanwhile = zab("serve", "--client-port", 0, "--data-dir", folder)
+        for done in meanwhile, zab("serve", "--client-port", 0, "--data-dir", folder, "--servers", 1):
+            self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
+
+    def test_a_reconfig_stays(self):
+        words = "--data-dir", self.folder(), "--servers", 5, "reconfigEnabled=true", SUPER
+        with Serving(*words) as ensemble, Raw(ensemble.addresses[4]) as client:
+            client.call("auth", Writer().int(0).string("digest").buffer(b"super:test").bytes())
+            self.assertEqual(client.call("reconfig", Writer().string(None).string("1,2").string(None).long(-1).bytes())[0], "Ok")
+            ensemble.kill()
+        ensemble = self.keep(Serving(*words))
+        listed = self.keep(connected(ensemble.addresses[4])).read("get", "/zookeeper/config")[1][0].decode()
+        self.assertEqual([line.split(";")[1] for line in listed.split("\n")[:-1]], ensemble.hosts.split(",")[2:])
 
 
 @unittest.skipUnless(ZOOKEEPER.exists(), "the package zookeeper is not installed")

@@ -41,6 +41,13 @@ class Program(Case):
         again = self.keep(connected(ensemble.addresses[1], session=client.greeting.session, password=client.greeting.passwd))
         self.assertEqual(again.read("exists", "/mine")[1].owner, client.greeting.session)
 
+    def test_the_next_client_does_not_inherit_a_cut(self):
+        ensemble = self.keep(Serving("tickTime=50"))
+        with Raw(ensemble.addresses[0], timeout=100):
+            ensemble.tell("cut C201")
+        until(lambda: "zk_global_sessions\t0" in word(ensemble.addresses[0], "mntr"))
+        self.assertEqual(self.keep(Raw(ensemble.addresses[0])).create("/a")[0], "Ok")
+
     def test_a_minority_only_reads(self):
         ensemble = self.keep(Serving("tickTime=100", "readonlymode.enabled=true"))
         self.keep(Raw(ensemble.addresses[0])).create("/a", b"x")
@@ -64,6 +71,15 @@ class Program(Case):
         until(lambda: ensemble.leader() != leader)
         listed = self.keep(connected(address)).read("get", "/zookeeper/config")[1][0].decode()
         self.assertEqual((listed.count("server."), f"server.{leader}=" in listed), (2, False))
+
+    def test_a_list_is_read_edited_and_sent_back(self):
+        ensemble = self.keep(Serving("reconfigEnabled=true", SUPER))
+        client = self.keep(Raw(ensemble.addresses[0]))
+        client.call("auth", Writer().int(0).string("digest").buffer(b"super:test").bytes())
+        lines = [line for line in client.read("get", "/zookeeper/config")[1][0].decode().split("\n") if not line.startswith("server.2=")]
+        self.assertEqual(client.call("reconfig", Writer().string(None).string(None).string("\n".join(lines)).long(-1).bytes())[0], "Ok")
+        ensemble.tell("restart 1")  # it and S2 answer each other's votes without a pause
+        self.assertEqual(self.keep(connected(ensemble.addresses[0])).create("/a")[0], "Ok")
 
     def test_the_record_plays_again_without_the_clients(self):
         record = self.folder() / "record.lab"

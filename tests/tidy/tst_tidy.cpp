@@ -206,7 +206,7 @@ Problems citedSections(const SourceFile& file) {
 
 Problems noReentrancy(const SourceFile& file) {
     if (!file.path.startsWith("ui/") && !file.path.startsWith("app/")) return {};
-    return linesMatching(file, codeLines(file), "\\bprocessEvents\\s*\\(", "re-enters the event loop: %1)");
+    return linesMatching(file, codeLines(file), "(?<!bool )\\bprocessEvents\\s*\\(", "re-enters the event loop: %1)");
 }
 
 Problems plotHeaderInUnitsOnly(const SourceFile& file) {

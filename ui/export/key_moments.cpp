@@ -2,10 +2,14 @@
 #include "ui/export/key_moments.h"
 
 #include "engine/lab/milestone.h"
+#include "engine/zab/rules.h"
 #include "ui/text/milestone_words.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace zab {
 namespace {
@@ -14,7 +18,9 @@ using Weight = KeyMoment::Weight;
 
 /// Not a request of a recipe's, whose errors are a part of its way.
 bool isCommandedCall(const Trace& trace, EventId id) {
-    const Event* cause = trace.has(id) && trace.at(id).kind == EventKind::ClientRequest ? trace.find(trace.at(id).cause) : nullptr;
+    if (!trace.has(id) || trace.at(id).kind != EventKind::ClientRequest) return false;
+    if (isRealClient(trace.at(id).actor.client())) return trace.at(id).args[1] >= 0;
+    const Event* cause = trace.find(trace.at(id).cause);
     return cause && (cause->kind == EventKind::Command || cause->kind == EventKind::ClientThawed);
 }
 
@@ -26,19 +32,31 @@ public:
         if (isCommandedCall(m_trace, e.id)) m_calls.emplace(e.actor.value, e.args[1]);
     }
     void see(const Event& e) {
-        using enum EventKind;
         noteCall(e);
-        const bool isAnswer = e.kind == ClientReply && m_calls.erase({e.actor.value, e.args[1]}) > 0, fails = e.kind == ClientReply && e.args[3] != 0;
-        if (e.kind == Command) addCommand(e);
-        else if (e.kind == LeaderEstablished || e.kind == QuorumLost || e.kind == SessionExpired || e.kind == Violation) addOutcome(e);
-        else if ((isAnswer && fails) || (m_trace.has(e.id) && isMilestone(m_trace, e.id))) found.push_back({{e.id}, fails ? Weight::FailedCall : Weight::Detail});
+        if (e.kind == EventKind::Command) addCommand(e);
+        else if (isOutcome(e)) addOutcome(e);
+        else if (isFailure(e)) found.push_back({{e.id}, Weight::FailedCall});
+        else if (isRealClient(e.actor.client()) && isCommandedCall(m_trace, e.id)) found.push_back({{e.id}, Weight::Call});
+        else if (m_trace.has(e.id) && isMilestone(m_trace, e.id)) found.push_back({{e.id}, isError(e) ? Weight::FailedCall : Weight::Detail});
     }
 
     std::vector<KeyMoment> found;
 
 private:
+    static bool isError(const Event& e) { return e.kind == EventKind::ClientReply && e.args[3] != 0; }
+    /// Of a call that somebody has commanded.
+    bool isFailure(const Event& e) {
+        if (e.kind == EventKind::ClientReply) return m_calls.erase({e.actor.value, e.args[1]}) > 0 && isError(e);
+        return e.rule == RuleId::ClientAuthFails || e.rule == RuleId::AuthRefused || e.rule == RuleId::FencingRejects;
+    }
+    bool isOutcome(const Event& e) {
+        using enum EventKind;
+        if (e.rule == RuleId::ListInForce) return std::exchange(m_list, e.args[0]) != e.args[0];  // at the first server
+        return e.rule == RuleId::LeaderHandsOver || e.rule == RuleId::ReadOnlyServes || e.kind == LeaderEstablished || e.kind == QuorumLost || e.kind == SessionExpired || e.kind == Violation;
+    }
     void addCommand(const Event& e) {
-        const Weight weight = isCommandedCall(m_trace, e.id + 1) ? Weight::Call : Weight::Deed;
+        static const QRegularExpression ofClient(QStringLiteral(R"(^(client )?C[-C\d]+ (?!crash|close|at ))"), QRegularExpression::CaseInsensitiveOption);
+        const Weight weight = ofClient.match(QString::fromStdString(m_trace.text(e.text))).hasMatch() ? Weight::Call : Weight::Deed;
         const bool goesOn = weight == Weight::Deed && !found.empty() && found.back().weight == weight && m_trace.find(found.back().events.back())->time == e.time;
         if (goesOn) found.back().events.push_back(e.id);
         else found.push_back({{e.id}, weight});
@@ -52,6 +70,7 @@ private:
     }
 
     const Trace& m_trace;
+    std::int64_t m_list = 0;                                  ///< the version that came into force last
     std::set<std::pair<std::int32_t, std::int64_t>> m_calls;  ///< client and xid
 };
 

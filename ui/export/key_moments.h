@@ -14,7 +14,7 @@ struct KeyMoment {
     /// From the lightest to the weightiest.
     enum class Weight : std::uint8_t {
         Detail,      ///< any milestone that is nothing below
-        Call,        ///< a command that makes a client send a request
+        Call,        ///< a client connects or sends a request, by a command or as a real one
         FailedCall,  ///< the error that a client is told
         Deed,        ///< any other command
         Outcome,     ///< a new or lost leader, an expired session, a violation, and the last deeds before one of them

@@ -41,7 +41,8 @@ QString lampsSummary(const std::vector<PropertyLamp>& lamps) {
     for (const PropertyLamp& lamp : lamps)
         if (!lamp.holds()) violated << propertyName(lamp.property);
     if (violated.isEmpty()) return PropertyModel::tr("%1 properties hold").arg(lamps.size());
-    return PropertyModel::tr("violated: %1").arg(listText(violated));
+    constexpr qsizetype kMostNamed = 2;   // more would make the window wider than the screen
+    return PropertyModel::tr("violated: %1").arg(listText(violated.mid(0, kMostNamed))) + (violated.size() > kMostNamed ? QStringLiteral(" +%1").arg(violated.size() - kMostNamed) : QString());
 }
 
 QString lampSentence(const PropertyLamp& lamp) {

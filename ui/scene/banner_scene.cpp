@@ -100,7 +100,7 @@ Chip rest(const std::vector<Chip>& chips, std::size_t from) {
     Chip chip = chips[from];
     QStringList hidden;
     for (std::size_t i = from; i < chips.size(); ++i) hidden << chips[i].text;
-    if (hidden.size() > 1) {
+    if (hidden.size() > 1 || from > 0) {
         chip.text = QStringLiteral("+%1").arg(hidden.size());
         chip.name = chip.tip = hidden.join(QStringLiteral(", "));
     }

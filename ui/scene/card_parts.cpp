@@ -10,11 +10,16 @@
 
 namespace zab {
 
-std::vector<ServerId> votersOf(const ClusterView& view) {
+std::vector<ServerId> votersOf(const CardContext& c) {
+    if (!c.server.counts.empty()) return c.server.counts;
     std::vector<ServerId> ids;
-    for (const ServerView& server : view.servers)
+    for (const ServerView& server : c.view.servers)
         if (server.votes()) ids.push_back(server.id);
     return ids;
+}
+
+bool listsDiffer(const ClusterView& view) {
+    return std::ranges::any_of(view.servers, [&view](const ServerView& s) { return s.life == ServerLife::Up && s.votes() && s.voters > 0 && s.voters != view.voters; });
 }
 
 const ProposalView* freshQuorum(const ServerView& leader) {
@@ -195,7 +200,7 @@ void addProposalRow(std::vector<ShapeGroup>& groups, const CardContext& c, const
                     const QColor& ground) {
     const ShapeBuilder& draw = c.draw;
     const double s = draw.scale();
-    const std::vector<ServerId> voters = votersOf(c.view);
+    const std::vector<ServerId> voters = votersOf(c);
     const auto acked = [&](ServerId id) { return std::find(proposal.acks.begin(), proposal.acks.end(), id) != proposal.acks.end(); };
     const int count = static_cast<int>(proposal.acks.size()), missing = std::max(0, proposal.needed - count);
 

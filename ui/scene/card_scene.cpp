@@ -83,6 +83,12 @@ void drawHeader(const Pen& p, const QRectF& card, double height) {
         c.draw.icon(p.g, QRectF(left, head.center().y() - icon / 2, icon, icon), QStringLiteral("observer"), on);
         left += icon + 3 * s;
     }
+    if (c.server.votes() && c.server.life == ServerLife::Up && listsDiffer(c.view)) {
+        const QString list = StageText::tr("of %1", "behind the name of a server: so many voters has its list").arg(c.server.voters);
+        const double width = textWidth(FontRole::State, statePixels, list) + 2;
+        c.draw.labelAt(p.g, QRectF(left, head.top(), width, height), list, {FontRole::State, on, fill, Qt::AlignLeft | Qt::AlignVCenter, true}, statePixels);
+        left += width + 3 * s;
+    }
     const char* mark = c.server.life == ServerLife::Frozen                                                      ? "freeze"
                        : c.server.life == ServerLife::Up && c.server.state == ServerState::Leading             ? "crown"
                        : c.server.life == ServerLife::Refused || c.server.life == ServerLife::Exited           ? "warning"
@@ -99,7 +105,7 @@ void drawHeader(const Pen& p, const QRectF& card, double height) {
 void drawVoteLamps(const Pen& p, const QRectF& row, double belowHeight) {
     std::vector<Lamp> lamps;
     const ShapeBuilder& draw = p.draw();
-    for (ServerId id : votersOf(p.c.view)) {
+    for (ServerId id : votersOf(p.c)) {
         const auto heard = std::find_if(p.c.server.heard.begin(), p.c.server.heard.end(), [&](const HeardVote& h) { return h.from == id; });
         const bool any = heard != p.c.server.heard.end();
         const bool counts = any && heard->vote.leader == p.c.server.vote.leader && heard->vote.zxid == p.c.server.vote.zxid;
@@ -137,7 +143,7 @@ void drawTally(const Pen& p, const QRectF& row, bool words) {
     }
     const double s = c.draw.scale();
     const bool won = c.server.tally >= c.server.needed && c.server.needed > 0;
-    const int all = c.view.voters;
+    const int all = c.server.voters > 0 ? c.server.voters : c.view.voters;
     QString text = words ? StageText::tr("%1 of %2 · needs %3").arg(c.server.tally).arg(all).arg(c.server.needed)
                          : StageText::tr("%1/%2").arg(c.server.tally).arg(c.server.needed);
     if (c.server.finalizing) {
@@ -190,7 +196,7 @@ void drawBarrier(const Pen& p, const QRectF& row, const QString& label, const st
     const double head = row.width() * 0.40;
     c.draw.label(p.g, QRectF(row.left(), row.top(), head, row.height()), label, {FontRole::Small, c.draw.ink(Ink::TextSoft), p.ground()});
     std::vector<Lamp> lamps;
-    for (ServerId id : votersOf(c.view)) {
+    for (ServerId id : votersOf(c)) {
         const bool on = std::find(passed.begin(), passed.end(), id) != passed.end();
         lamps.push_back({id, c.draw.ink(on ? ink : Ink::Surface), c.draw.ink(on ? ink : Ink::LineStrong), c.draw.ink(on ? onInk : Ink::TextSoft), {},
                          {HitKind::Barrier, c.server.id, id}, StageText::tr("%1: %2").arg(label, serverWord(id)),
@@ -333,12 +339,13 @@ void drawCompact(const Pen& p, Rows& rows) {
         p.pair(rows.next(17, 2), {StageText::tr("→ %1  %2").arg(serverWord(server.vote.leader), zxidWord(server.vote.zxid)), Aspect::Vote}, FontRole::MonoStrong,
                Ink::LookingText, {StageText::tr("round %1").arg(server.round), Aspect::Round}, FontRole::Small, Ink::TextSoft);
         // The log decides the election: it has a row where lamps and tally can share one.
-        const bool shared = p.c.view.voters <= 5;
+        const auto voters = static_cast<double>(votersOf(p.c).size());
+        const bool shared = voters <= 5;
         if (shared) addLogStrip(p.groups, p.c, rows.next(19, 2));
         else drawVoteLamps(p, rows.next(18, 3), 0);
         const QRectF row = rows.next(18);
         if (drawObstacle(p, row)) return;
-        const double lamps = shared ? p.c.view.voters * 20 * p.draw().scale() : 0;
+        const double lamps = shared ? voters * 20 * p.draw().scale() : 0;
         if (shared) drawVoteLamps(p, QRectF(row.left(), row.top(), lamps, row.height()), 0);
         drawTally(p, row.adjusted(lamps * 1.03, 0, 0, 0), false);
         return;
@@ -359,7 +366,7 @@ void drawMini(const Pen& p, Rows& rows) {
     const ServerView& server = p.c.server;
     const QRectF row = rows.next(19);
     if (drawObstacle(p, row)) return;
-    if (hasLampsInCard(p.c) && p.c.view.voters <= 5 && server.slowDisk.us == 0) {
+    if (hasLampsInCard(p.c) && votersOf(p.c).size() <= 5 && server.slowDisk.us == 0) {
         const ProposalView* decided = freshQuorum(server);
         return addProposalRow(p.groups, p.c, decided ? *decided : server.outstanding.front(), row, p.ground());
     }

@@ -45,6 +45,8 @@ void addLogStrip(std::vector<ShapeGroup>& groups, const CardContext& c, QRectF r
 void addProposalRow(std::vector<ShapeGroup>& groups, const CardContext& c, const ProposalView& proposal, const QRectF& row, const QColor& ground);
 /// The proposal that was committed last, until something happens to the next one; else nullptr.
 const ProposalView* freshQuorum(const ServerView& leader);
-std::vector<ServerId> votersOf(const ClusterView& view);
+std::vector<ServerId> votersOf(const CardContext& c);
+/// Voters that run do not agree on how many they are.
+bool listsDiffer(const ClusterView& view);
 
 }  // namespace zab

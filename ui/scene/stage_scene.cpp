@@ -33,8 +33,10 @@ Ink onPhaseInk(Phase phase) {
 
 /// A crown is worn from the election on, but a leader is established only with a quorum.
 QString leaderWord(const ClusterView& view) {
-    if (view.leader) return StageText::tr("leader %1").arg(serverWord(view.leader));
     QStringList crowns;
+    for (const ServerView& server : view.servers)   // in one epoch there are two only where a rule is broken
+        if (server.id == view.leader || (view.leader && isUp(server) && server.state == ServerState::Leading && server.serving && server.epochCandidate == view.epoch)) crowns << serverWord(server.id);
+    if (view.leader) return StageText::tr("leader %1").arg(crowns.join(QLatin1String(" + ")));
     for (const ServerView& server : view.servers) {
         if (!isUp(server) || server.state != ServerState::Leading) continue;
         const QString why = server.life == ServerLife::Frozen ? StageText::tr("%1 is elected but frozen")
@@ -73,7 +75,10 @@ double addHeadline(std::vector<ShapeGroup>& groups, const ClusterView& view, con
     const auto up = std::count_if(view.servers.begin(), view.servers.end(), [](const ServerView& s) { return isUp(s) && s.votes(); });
     const double left = pill.right() + used + 26 * s;
     double end = left;
-    if (up < view.needed && view.needed > 0)
+    const auto hasItsQuorum = [&view](const ServerView& one) {
+        return isUp(one) && !one.counts.empty() && std::ranges::count_if(view.servers, [&one](const ServerView& other) { return isUp(other) && std::ranges::count(one.counts, other.id) > 0; }) >= one.needed;
+    };
+    if (up < view.needed && view.needed > 0 && std::ranges::none_of(view.servers, hasItsQuorum))
         end += draw.label(g, QRectF(left, box.top(), box.right() - left, box.height()),
                    StageText::tr("no quorum: %1 of the %2 needed are up").arg(up).arg(view.needed),
                    {FontRole::Title, theme.color(Ink::DownText), theme.color(Ink::Surface)});
@@ -129,7 +134,8 @@ QString headlineText(const ClusterView& view) {
         if (most >= 0) parts << (least == most ? StageText::tr("round %1").arg(most) : StageText::tr("rounds %1 to %2").arg(least).arg(most));
         else if (view.epoch > 0) parts << StageText::tr("epoch %1").arg(view.epoch);
     }
-    if (view.voters > 0) parts << StageText::tr("quorum = %1 of %2").arg(view.needed).arg(view.voters);
+    if (listsDiffer(view)) parts << StageText::tr("lists differ");
+    else if (view.voters > 0) parts << StageText::tr("quorum = %1 of %2").arg(view.needed).arg(view.voters);
     parts << leaderWord(view);
     return parts.join(QStringLiteral(" · "));
 }

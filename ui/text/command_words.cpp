@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/command_words.h"
 
+#include "engine/ops/reconfig.h"
 #include "engine/script/script.h"
 #include "ui/text/event_text.h"
 
@@ -101,6 +102,11 @@ struct Sentence {
     QString operator()(const UseResource& c) const { return CommandText::tr("%1 wants to use what the lock %2 protects.").arg(names(c.client, c.last), QString::fromStdString(c.path)); }
     QString operator()(const LookupService& c) const { return c.every.us == 0 ? QString() : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path)); }
     QString operator()(const SetCallbackTime& c) const { return CommandText::tr("Each callback of %1 takes %2 from now on.").arg(actorText(c.client), durationText(c.takes)); }
+    static QString reconfigWords(const QString& who, const ops::Reconfig& r) {
+        const auto servers = [](const std::string& numbers) { return listText((QLatin1Char('S') + QString::fromStdString(numbers).replace(QLatin1String(","), QLatin1String(",S"))).split(QLatin1Char(','))); };
+        if (!r.byNumbers || r.joining.empty() == r.leaving.empty() || r.joining.find(':') != std::string::npos) return {};
+        return r.leaving.empty() ? CommandText::tr("%1 asks to add %2 to the list of servers.").arg(who, servers(r.joining)) : CommandText::tr("%1 asks to take %2 off the list of servers.").arg(who, servers(r.leaving));
+    }
     QString operator()(const ClientCall& c) const {
         const Request& r = c.request;
         const QStringList words{actorText(c.client), QString::fromStdString(r.path()), QString::fromStdString(r.data())};
@@ -111,6 +117,8 @@ struct Sentence {
             case OpCode::GetData: return filled(r.watch() ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."), words);
             case OpCode::Exists: return filled(r.watch() ? CommandText::tr("%1 asks whether %2 exists, and sets a watch.") : CommandText::tr("%1 asks whether %2 exists."), words);
             case OpCode::Sync: return filled(CommandText::tr("%1 sends sync."), words);
+            case OpCode::Auth: return filled(CommandText::tr("%1 says who it is."), words);
+            case OpCode::Reconfig: return reconfigWords(words.front(), *r.as<ops::Reconfig>());
             default: return {};
         }
     }

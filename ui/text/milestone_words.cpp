@@ -44,7 +44,7 @@ QString MilestoneText::ofServer(const Event& e) {
 }
 
 QString MilestoneText::ofClient(const Event& e, const QString& path) {
-    const QString who = actorText(e.actor);
+    const QString who = actorText(e.actor), call = operandText(e.args[2], OperandType::Op) + (path.isEmpty() ? path : QLatin1Char(' ') + path);
     switch (e.kind) {
         case EventKind::ClientConnected: return tr("%1 has connected to %2.").arg(who, actorText(e.peer));
         case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer));
@@ -58,11 +58,12 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
         case EventKind::RecipeWaits: return tr("%1 has to wait at %2.").arg(who, path);
         case EventKind::RecipeLost:
             return (e.rule == RuleId::RecipeSessionOver ? tr("%1 has given up the session that it used for %2.") : tr("%1 has lost its place at %2.")).arg(who, path);
+        case EventKind::ClientRequest: return tr("%1 has sent %2.").arg(who, call);
         case EventKind::ClientReply:
             if (e.args[3] == static_cast<std::int64_t>(ErrorCode::ConnectionLoss)) return tr("%1 got no answer, only CONNECTIONLOSS.").arg(who);
             if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::Sync)) return tr("The sync of %1 has come back.").arg(who);
             if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::GetData)) return tr("%1 has read %2 at %3.").arg(who, path, actorText(e.peer));
-            return tr("%1 has the answer to %2 %3: %4.").arg(who, operandText(e.args[2], OperandType::Op), path, operandText(e.args[3], OperandType::Error));
+            return tr("%1 has the answer to %2: %3.").arg(who, call, operandText(e.args[3], OperandType::Error));
         default: return {};
     }
 }

@@ -24,6 +24,7 @@ ExplorePage::ExplorePage(QWidget* parent) : QWidget(parent), m_baseLabel(new QLa
     grid->addWidget(m_orderLabel, 4, 0);
     grid->addWidget(m_order, 4, 1, 1, 3);
     m_budgets["elections"] = grid->add(4, 2, -1, ExploreBudgets::kMost, 1);
+    m_budgets["reconfigs"] = grid->add(5, 0, 0, ExploreBudgets::kMost, 0);
     m_thousands = grid->add(4, 3, 1, kMostThousands, 1);
     for (QComboBox* box : {m_base, m_order}) box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     setNumbers(usualExplore({}));
@@ -87,6 +88,7 @@ void ExplorePage::retranslate() {
     NumberGrid::setName(m_servers, tr("Servers"), tr("How many servers the ensemble has; each one more makes the search many times larger"));
     name("writes", tr("Writes"), tr("How many znodes the clients create in one run"));
     name("reads", tr("Reads"), tr("How often a client asks for the children of the root in one run"));
+    name("reconfigs", tr("Reconfigs"), tr("How often a client changes the list of servers in one run; for a scenario that allows it, such as lesson 19"));
     name("crashes", tr("Crashes"), tr("How many servers crash in one run, with and without losing what is not on disk yet"));
     name("restarts", tr("Restarts"), tr("How many crashed servers start again in one run"));
     name("timeouts", tr("Timeouts"), tr("How many timers run out in one run, beyond those of every election: that of a ping, for example"));

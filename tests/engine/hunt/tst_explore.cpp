@@ -200,6 +200,15 @@ private slots:
     }
 
     // The tree is told by what it holds, not by when: both servers say the same of one transaction, at other times.
+    void aChangingListIsExplored() {
+        const std::string setUp = "servers 3\nset reconfigEnabled yes\nset superDigest \"super:D/InIHSb7yEEbrWz8b9l71RjZJU=\"\nexplore reconfigs 1 elections 0\n";
+        const std::string deeds = kServing + "C1 auth digest \"super:test\"\nrun 100ms\n";
+        const ExploreResult sound = exploreText(setUp + deeds, 18);
+        QVERIFY(sound.problem.empty() && sound.findings.empty());
+        QVERIFY(std::ranges::count(sound.rulesHit, RuleId::ListInForce) == 1 && std::ranges::count(sound.rulesHit, RuleId::LeaderHandsOver) == 1);
+        QVERIFY(!exploreText(setUp + kServing).problem.empty());
+    }
+
     void treesAreComparedWithoutTheirTimes() {
         Lab lab(scriptOf("servers 3\n").scenario);
         const Script script = scriptOf("servers 3\n" + kServing + "C1 create /a \"x\"\nrun until commit\nrun 200ms\n");

@@ -2,7 +2,9 @@
 // A real client at the window's gateway: it is served at the pace of the lab, and what it has sent is part of the run.
 #include "engine/wire/jute.h"
 #include "tests/ui/widgets/shown_window.h"
+#include "ui/models/timeline.h"
 #include "ui/widgets/console_panel.h"
+#include "ui/widgets/documents.h"
 #include "ui/widgets/gateway_bar.h"
 #include "ui/widgets/run_actions.h"
 
@@ -61,6 +63,18 @@ private slots:
         QVERIFY(next.size() == 16 && next.startsWith(juteOf(2)) && next.endsWith(juteOf(ErrorCode::NodeExists)));
     }
 
+    void noStepExpiresItsSession() {
+        const SimTime before = view().now;
+        for (int steps = 0; steps < 10 && view().now < before + sec(60); ++steps) {
+            m_window->client().ask(StepForwardBy{StepSize::Milestone});
+            QTRY_VERIFY(!m_window->feed().waits());
+        }
+        QVERIFY(view().now >= before + sec(60));
+        m_window->client().ask(Play{});
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        QVERIFY(frame().endsWith("/real"));
+    }
+
     void itHasTheLaneBehindTheLabsOwn() {
         const ClientId real{kMostOwnClients + 1};
         QTRY_VERIFY(!view().clients.empty() && view().clients.back().id == real);
@@ -68,6 +82,11 @@ private slots:
         line.follow(m_window->feed().trace(), view(), view().now);
         QCOMPARE(line.lanes(), std::ssize(view().servers) + std::ssize(view().clients));
         QVERIFY(line.actorOf(line.lanes() - 1) == ActorId(real) && line.laneOf(real) == line.lanes() - 1);
+    }
+
+    void goingBackToTheLessonClosesTheGateway() {
+        QVERIFY(m_window->documents().openReadyLesson());
+        QTRY_VERIFY(!m_window->findChild<GatewayBar*>()->isVisible() && m_socket.state() == QAbstractSocket::UnconnectedState);
     }
 
     void aCrashClosesItsSocket() {
@@ -92,4 +111,3 @@ private:
 
 QTEST_MAIN(TestGatewayFlow)
 #include "tst_gateway_flow.moc"
-#include "ui/models/timeline.h"
