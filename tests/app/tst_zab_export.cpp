@@ -155,6 +155,7 @@ private slots:
         QVERIFY2(real.contains("create /a: NODEEXISTS") && real.contains("C201 has sent delete /a") && real.count("has committed") == 2, real);
         QVERIFY(told("C1 multi create /a | delete /b\nrun 1s\n").contains("multi /b: NONODE"));
         QVERIFY(told("C1 auth foo \"x\"\nrun 1s\n").contains("AUTHFAILED"));
+        QVERIFY(told("C1 create /a\nC1 create /x/y\nC1 create /b\nrun 1s\n", "html").contains("create /x/y: NONODE"));
         QVERIFY(told("crash all\n").contains("We crash S1, S2, S3."));
         const QByteArray afterLoad = "C1 load outstanding 100 total 8000\nrun 5s\ncrash all\nrun 1s\nstart all\nrun 5s\n";
         for (const char* format : {"markdown", "html"})

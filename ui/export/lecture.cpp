@@ -14,6 +14,13 @@ namespace {
 
 bool isLesson(const Chapter& chapter) { return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson; }
 
+/// A step has one sentence, and stops at one answer of a kind only.
+bool tellsEveryFailure(const std::vector<Batch>& steps, const std::vector<KeyMoment>& moments, const Trace& trace) {
+    QStringList told;
+    for (const Batch& still : steps) told << sentenceOf(still);
+    return std::ranges::all_of(moments, [&](const KeyMoment& m) { return m.weight != KeyMoment::Weight::FailedCall || told.removeOne(sentenceOf(m, trace)); });
+}
+
 /// The steps of the passage, and its end. Where they are too many, those at its weightiest moments: a load must not crowd out the new leader.
 void addPassage(Chapter& chapter, Reel& reel, Passage passage, bool withDetails, bool& isWhole) {
     std::vector<KeyMoment> moments = reel.keyMoments(passage);
@@ -23,7 +30,7 @@ void addPassage(Chapter& chapter, Reel& reel, Passage passage, bool withDetails,
     std::vector<Batch> steps;
     if (withDetails && hasAllSteps) steps = reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps, hasAllSteps);
     isWhole = isWhole && hasAllSteps;
-    if (withDetails && hasAllSteps) {
+    if (withDetails && hasAllSteps && tellsEveryFailure(steps, moments, reel.goTo(passage.to).trace)) {
         for (Batch& still : steps) chapter.slides.push_back({std::move(still), true});
     } else {
         for (const KeyMoment& moment : moments)
