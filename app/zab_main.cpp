@@ -14,6 +14,7 @@
 
 #include <QCoreApplication>
 #include <QFile>
+#include <QFileInfo>
 #include <QGuiApplication>
 #include <QTextStream>
 
@@ -135,7 +136,10 @@ std::unique_ptr<QCoreApplication> applicationFor(int& argc, char** argv) {
 
 }  // namespace
 
-bool isLabFile(const QString& path) { return path.endsWith(QLatin1String(".lab"), Qt::CaseInsensitive) && QFile::exists(path); }
+bool isLabFile(const QString& path) {
+    const QString target = QFileInfo(path).canonicalFilePath();   // behind a link, too; empty if there is none
+    return !target.isEmpty() && (path.endsWith(QLatin1String(".lab"), Qt::CaseInsensitive) || target.endsWith(QLatin1String(".lab"), Qt::CaseInsensitive));
+}
 
 bool isSameFile(const QString& a, const QString& b) {
     std::error_code missing;

@@ -4739,6 +4739,10 @@
         <source>Test myself in a run</source>
         <translation>自测一下</translation>
     </message>
+    <message>
+        <source>Some steps are left out. What has happened</source>
+        <translation>省略了一些步骤。其间发生的事</translation>
+    </message>
 </context>
 <context>
     <name>Faq</name>

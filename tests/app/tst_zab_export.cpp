@@ -183,6 +183,12 @@ private slots:
         QVERIFY2(told.contains("We crash S2") && told.contains("NONODE"), told);
     }
 
+    void aLinkToALabFileIsNotWrittenOver() {
+        const QString link = m_folder.filePath("link.md");
+        QVERIFY(QFile::link(fileWith(m_folder, "servers 1\n"), link));
+        QCOMPARE(callZab({"export", ZAB_SOURCE_DIR "/resources/lessons/04-zxid.lab", "--markdown", link}).code, 2);
+    }
+
     void aLoadDoesNotCrowdTheNewLeaderOutOfTheNarration() {
         const QByteArray told = exported(fileWith(m_folder, "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\nsay \"Over.\"\n"), "markdown");
         QVERIFY2(told.contains("crash S5") && told.contains("has become the leader of epoch 2"), told);

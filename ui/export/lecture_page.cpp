@@ -135,7 +135,14 @@ private:
                                                : still.progress.asks ? "text question"
                                                                      : "text";
         const QString number = slide.isStep ? QString() : QStringLiteral(" data-stop=\"%1\"").arg(++m_stops) + (isAtText(still) ? QStringLiteral(" data-text=\"%1\"").arg(still.progress.beat) : QString());
-        return QStringLiteral("<section %1%2>%3<div>%4</div></section>\n").arg(webClass(kind), number, picture, words);
+        return QStringLiteral("<section %1%2>%3<div>%4</div></section>\n").arg(webClass(kind), number, picture, wordsForLostSteps(slide) + words);
+    }
+    /// Where pictures have had to go, the faults, errors and leaders among them are still told.
+    QString wordsForLostSteps(const Slide& slide) const {
+        QStringList sentences;
+        for (const KeyMoment& moment : slide.moments)
+            if (m_stride > 1 && !slide.isStep && moment.weight >= KeyMoment::Weight::FailedCall) sentences << sentenceOf(moment, slide.still.trace);
+        return sentences.isEmpty() ? QString() : webDetails(ExportText::tr("Some steps are left out. What has happened"), webElement("p", sentences.join(QLatin1Char(' '))));
     }
 
     const Lecture& m_lecture;
