@@ -183,6 +183,13 @@ private slots:
         QVERIFY2(told.contains("We crash S2") && told.contains("NONODE"), told);
     }
 
+    void noCrowdOfClientsHidesWhatBecomesOfTheServers() {
+        const auto told = [this](const QByteArray& lines) { return exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1-C60 connect S1\nrun 2s\nsay \"Now.\"\n" + lines + "say \"Over.\"\n"), "markdown"); };
+        QVERIFY(told("C1-C30 crash\nrun 20s\ncrash S3\nrun 5s\nC31-C60 crash\nrun 30s\n").contains("leader of epoch 2"));
+        QVERIFY(told("C1-C50 lock /l hold 10ms\nrun 5s\n").contains("for the lock /l"));
+        QVERIFY(told("fill S3\nforce timeout S3\nrun 5s\n" + QByteArray("C1 get /x\nrun 50ms\n").repeated(45)).contains("The process of S3 ends"));
+    }
+
     void aLinkToALabFileIsNotWrittenOver() {
         const QString link = m_folder.filePath("link.md");
         QVERIFY(QFile::link(fileWith(m_folder, "servers 1\n"), link));

@@ -37,22 +37,21 @@ public:
         else if (isOutcome(e)) addOutcome(e);
         else if (isFailure(e)) found.push_back({{e.id}, Weight::FailedCall});
         else if (isRealClient(e.actor.client()) && isCommandedCall(m_trace, e.id)) found.push_back({{e.id}, Weight::Call});
-        else if (m_trace.has(e.id) && isMilestone(m_trace, e.id)) found.push_back({{e.id}, isError(e) ? Weight::FailedCall : Weight::Detail});
+        else if (m_trace.has(e.id) && isMilestone(m_trace, e.id)) found.push_back({{e.id}, Weight::Detail});
     }
 
     std::vector<KeyMoment> found;
 
 private:
-    static bool isError(const Event& e) { return e.kind == EventKind::ClientReply && e.args[3] != 0; }
-    /// Of a call that somebody has commanded.
+    /// Of a call that somebody has commanded, or of a session.
     bool isFailure(const Event& e) {
-        if (e.kind == EventKind::ClientReply) return m_calls.erase({e.actor.value, e.args[1]}) > 0 && isError(e);
-        return e.rule == RuleId::ClientAuthFails || e.rule == RuleId::AuthRefused || e.rule == RuleId::FencingRejects;
+        if (e.kind == EventKind::ClientReply) return m_calls.erase({e.actor.value, e.args[1]}) > 0 && e.args[3] != 0;
+        return e.kind == EventKind::SessionExpired || e.rule == RuleId::ClientAuthFails || e.rule == RuleId::AuthRefused || e.rule == RuleId::FencingRejects;
     }
     bool isOutcome(const Event& e) {
         using enum EventKind;
         if (e.rule == RuleId::ListInForce) return std::exchange(m_list, e.args[0]) != e.args[0];  // at the first server
-        return e.rule == RuleId::LeaderHandsOver || e.rule == RuleId::ReadOnlyServes || e.kind == LeaderEstablished || e.kind == QuorumLost || e.kind == SessionExpired || e.kind == Violation;
+        return e.rule == RuleId::LeaderHandsOver || e.rule == RuleId::ReadOnlyServes || e.kind == LeaderEstablished || e.kind == QuorumLost || e.kind == ServerExited || e.kind == ServerRefused || e.kind == Violation;
     }
     void addCommand(const Event& e) {
         static const QRegularExpression ofClient(QStringLiteral(R"(^(client )?C[-C\d]+ (?!crash|close|at ))"), QRegularExpression::CaseInsensitiveOption);

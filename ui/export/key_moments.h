@@ -15,9 +15,9 @@ struct KeyMoment {
     enum class Weight : std::uint8_t {
         Detail,      ///< any milestone that is nothing below
         Call,        ///< a client connects or sends a request, by a command or as a real one
-        FailedCall,  ///< the error that a client is told
+        FailedCall,  ///< the error that a client is told, or its expired session
         Deed,        ///< any other command
-        Outcome,     ///< a new or lost leader, an expired session, a violation, and the last deeds before one of them
+        Outcome,     ///< a new or lost leader, a new list, a server that ends by itself, a violation, and the last deeds before one of them
     };
     std::vector<EventId> events;  ///< one, or the deeds of one instant
     Weight weight = Weight::Detail;
