@@ -156,6 +156,7 @@ private slots:
         QVERIFY(told("C1 multi create /a | delete /b\nrun 1s\n").contains("multi /b: NONODE"));
         QVERIFY(told("C1 auth foo \"x\"\nrun 1s\n").contains("AUTHFAILED"));
         QVERIFY(told("C1 create /a\nC1 create /x/y\nC1 create /b\nrun 1s\n", "html").contains("create /x/y: NONODE"));
+        QVERIFY(told(QByteArray("C1 create /n sequential\n").repeated(45), "html").contains("some are left out"));
         QVERIFY(told("crash all\n").contains("We crash S1, S2, S3."));
         const QByteArray afterLoad = "C1 load outstanding 100 total 8000\nrun 5s\ncrash all\nrun 1s\nstart all\nrun 5s\n";
         for (const char* format : {"markdown", "html"})

@@ -37,6 +37,7 @@ public:
         QString slides;
         m_stops = 0;
         for (const Chapter& chapter : m_lecture.chapters) slides += chapterMarkup(chapter);
+        if (!m_lecture.isWhole) slides += webElement("p", ExportText::tr("This run is too long for all its key moments: some are left out."), webClass("note"));
         const auto button = [](const char* deed, const QString& sign, const QString& words) {
             return webElement("button", sign, QStringLiteral("data-do=\"%1\" aria-label=\"%2\" title=\"%2\"").arg(QLatin1String(deed), asXmlText(words)));
         };
