@@ -64,8 +64,8 @@ void World::transmit(PendingInput&& in, Trace& trace) {
     }
     in.leaves = std::max({ready, through, last.leaves});
     in.due = in.leaves + (line ? line->latency : everywhere.latency) + usec(m_random.below((line ? line->jitter : everywhere.jitter).us + 1));
-    // Two servers with different lists may answer each other's votes for ever (§2.3): time has to pass meanwhile.
-    if (in.due == m_now && std::holds_alternative<Notification>(in.message)) in.due += msec(1);
+    // A stranger's vote is always answered (§2.3), and it may answer in turn, for ever: time has to pass meanwhile.
+    if (in.due == m_now && std::holds_alternative<Notification>(in.message) && !configOf(in.to.server()).isVoter(in.from.server())) in.due += msec(1);
     if (isFifo(in)) in.due = std::max(in.due, last.due);
     last.leaves = in.leaves;
     last.due = in.due;
