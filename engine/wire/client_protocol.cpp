@@ -56,7 +56,7 @@ void Acl::fields(Acl& acl, JuteReader& in) {
 
 ErrorCode Reply::outcome(OpCode asked) const {
     const auto failed = std::ranges::find_if(parts, [](const Reply& part) { return part.error != ErrorCode::Ok; });
-    return asked == OpCode::Multi && failed != parts.end() ? failed->error : error;
+    return opInfo(asked).reply == OpInfo::kParts && failed != parts.end() ? failed->error : error;
 }
 
 std::optional<Handshake> readHandshake(std::string_view frame) {
