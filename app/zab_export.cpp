@@ -35,7 +35,7 @@ public:
         if (const auto* why = std::get_if<QString>(&made)) return badInput(*why);
         if (!write(m_words.out, std::get<QByteArray>(made))) return badInput(m_problem);
         if (!m_isWhole) remark(QCoreApplication::translate("zab", "This passage is too long to be shown whole, so a part of it is left out. A shorter one has every step."));
-        for (const QString& sentence : m_reel->remarks()) remark(sentence);
+        for (const Phrase& phrase : m_reel->remarks()) remark(engineSentence(phrase));
         if (m_damage) return badInput(damageSentence(*m_damage));
         return m_reel->hasFailed() ? kExpectationFailed : kAllGood;
     }
@@ -121,8 +121,8 @@ private:
         if (m_words.isPicture()) return picture();
         if (is("html") || is("markdown")) {
             const Lecture lecture = lectureOf(*m_reel, m_passage || !m_words.branch ? m_passage : m_reel->whole(), m_passage || is("markdown") ? Prelude::Told : Prelude::LeftOut);
-            m_isWhole = lecture.isWhole;
-            return is("html") ? lecturePage(lecture, {m_language}, m_texts, pulse(), m_isWhole) : markdownOf(lecture);
+            m_isWhole = lecture.isWhole();
+            return is("html") ? lecturePage(lecture, {m_language}, m_texts, pulse()) : markdownOf(lecture);
         }
         const Passage passage = m_passage ? *m_passage : m_reel->whole();
         if (is("mermaid") || is("shiviz")) {

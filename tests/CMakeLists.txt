@@ -81,31 +81,26 @@ else()
     zab_tests(GLOB engine/script/tst_*.cpp engine/hunt/tst_*.cpp engine/host/tst_*.cpp LINK zab_host SHARED script_tests)
     zab_tests(GLOB engine/tst_*.cpp EXCEPT "/tests/engine/(base|tree|zab|script|hunt|host)/" LINK zab_host SHARED world_tests)
     # What stands below the widgets does not link them.
-    zab_tests(GLOB ui/tst_*.cpp EXCEPT "/tests/ui/(scene|theme|widgets)/" LINK zab_ui_core SHARED model_tests)
+    zab_tests(GLOB ui/tst_*.cpp EXCEPT "/tests/ui/(scene|theme|widgets)/" LINK zab_export SHARED model_tests)
     zab_tests(GLOB ui/scene/tst_*.cpp ui/theme/tst_*.cpp LINK zab_ui SHARED scene_tests)
     zab_tests(GLOB ui/widgets/tst_*.cpp LINK zab_ui RUNS zab zablab SHARED window_tests)
     zab_tests(GLOB app/tst_*.cpp mutation/tst_*.cpp translations/tst_*.cpp LINK zab_ui_core RUNS zab zablab SHARED program_tests)
     zab_tests(GLOB tidy/tst_*.cpp LINK Qt6::Core)
 endif()
 
-# The reader of .lab files takes whatever bytes there are. libFuzzer looks for those that it does not take (preset fuzz); the corpus that has
-# come of it, with some changes of each file, is played in every run of the tests.
-add_executable(tst_corpus fuzz/read_lab.cpp fuzz/corpus_main.cpp)
-target_link_libraries(tst_corpus PRIVATE zab_engine)
-add_test(NAME tst_corpus COMMAND tst_corpus "${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus" 300)
-if(ZAB_SANITIZE MATCHES "fuzzer-no-link")
-    add_executable(fuzz_lab fuzz/read_lab.cpp)
-    target_link_libraries(fuzz_lab PRIVATE zab_engine -fsanitize=fuzzer)
-endif()
-
-# The same for what a client sends, with a real ensemble behind the decoder, and for ZooKeeper's files.
-add_executable(tst_wire_corpus fuzz/read_wire.cpp fuzz/corpus_main.cpp)
-target_link_libraries(tst_wire_corpus PRIVATE zab_engine)
-add_test(NAME tst_wire_corpus COMMAND tst_wire_corpus "${CMAKE_CURRENT_SOURCE_DIR}/fuzz/wire_corpus" 100)
-if(ZAB_SANITIZE MATCHES "fuzzer-no-link")
-    add_executable(fuzz_wire fuzz/read_wire.cpp)
-    target_link_libraries(fuzz_wire PRIVATE zab_engine -fsanitize=fuzzer)
-endif()
+# A reader takes whatever bytes there are. libFuzzer looks for those that it does not take (preset fuzz); the corpus that has
+# come of it, with so many changes of each file, is played in every run of the tests.
+function(zab_fuzz reader test corpus changes)
+    add_executable(${test} fuzz/read_${reader}.cpp fuzz/corpus_main.cpp)
+    target_link_libraries(${test} PRIVATE zab_engine)
+    add_test(NAME ${test} COMMAND ${test} "${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${corpus}" ${changes})
+    if(ZAB_SANITIZE MATCHES "fuzzer-no-link")
+        add_executable(fuzz_${reader} fuzz/read_${reader}.cpp)
+        target_link_libraries(fuzz_${reader} PRIVATE zab_engine -fsanitize=fuzzer)
+    endif()
+endfunction()
+zab_fuzz(lab tst_corpus corpus 300)
+zab_fuzz(wire tst_wire_corpus wire_corpus 100)  # what a client sends, with a real ensemble behind the decoder, and ZooKeeper's files
 
 # Every tests/clients/tst_<name>.py speaks to `zab serve` from outside. The system's Python has the system's kazoo.
 find_program(ZAB_PYTHON python3 HINTS /usr/bin)

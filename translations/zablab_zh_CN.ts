@@ -1135,6 +1135,66 @@
         <source>%1 says who it is.</source>
         <translation>%1 表明身份。</translation>
     </message>
+    <message>
+        <source>We make the disk of %1 lie: it reports each fsync and writes nothing.</source>
+        <translation>我们让 %1 的磁盘说谎：每次 fsync 都报告完成，却什么也不写。</translation>
+    </message>
+    <message>
+        <source>We make the disk of %1 honest again.</source>
+        <translation>我们让 %1 的磁盘恢复如实写入。</translation>
+    </message>
+    <message>
+        <source>We let the clock of %1 go at %2% of its pace.</source>
+        <translation>我们让 %1 的时钟按正常速度的 %2% 走。</translation>
+    </message>
+    <message>
+        <source>%1 ends its load.</source>
+        <translation>%1 结束它的负载。</translation>
+    </message>
+    <message>
+        <source>%1 begins a load of writes: %2 at a time, %3 in all.</source>
+        <translation>%1 开始持续写入：同时 %2 个，共 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 begins a load of writes: %2 at a time, without an end.</source>
+        <translation>%1 开始持续写入：同时 %2 个，不限总数。</translation>
+    </message>
+    <message>
+        <source>%1 asks to set %2 to “%3”, if its version is %4.</source>
+        <translation>%1 请求把 %2 设为“%3”，条件是其版本为 %4。</translation>
+    </message>
+    <message>
+        <source>%1 asks to delete %2, if its version is %4.</source>
+        <translation>%1 请求删除 %2，条件是其版本为 %4。</translation>
+    </message>
+    <message>
+        <source>%1 lists the children of %2 and sets a watch.</source>
+        <translation>%1 列出 %2 的子节点并设置监听。</translation>
+    </message>
+    <message>
+        <source>%1 lists the children of %2.</source>
+        <translation>%1 列出 %2 的子节点。</translation>
+    </message>
+    <message>
+        <source>%1 sets a watch on %2 that stays.</source>
+        <translation>%1 在 %2 上设置持久监听。</translation>
+    </message>
+    <message>
+        <source>%1 asks for all or nothing: %2.</source>
+        <translation>%1 请求要么全做，要么全不做：%2。</translation>
+    </message>
+    <message>
+        <source>%1 reads at one moment: %2.</source>
+        <translation>%1 在同一时刻读取：%2。</translation>
+    </message>
+    <message>
+        <source>%1 calls %5.</source>
+        <translation>%1 调用 %5。</translation>
+    </message>
+    <message>
+        <source>%1 calls %5 for %2.</source>
+        <translation>%1 对 %2 调用 %5。</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -4732,16 +4792,44 @@
         <translation>答错了：你选的是“%1”。</translation>
     </message>
     <message>
-        <source>This run is too long for all its key moments: some are left out.</source>
-        <translation>这次运行太长，部分关键时刻没有列出。</translation>
-    </message>
-    <message>
         <source>Test myself in a run</source>
         <translation>自测一下</translation>
     </message>
     <message>
-        <source>Some steps are left out. What has happened</source>
-        <translation>省略了一些步骤。其间发生的事</translation>
+        <source>… Up to here only commands and the fate of servers are told: the run is very long.</source>
+        <translation>…… 这次运行很长：到此为止只讲述命令和各服务器的状况。</translation>
+    </message>
+    <message>
+        <source>… Key moments left out here: %1.</source>
+        <translation>…… 此处省略了 %1 个关键时刻。</translation>
+    </message>
+    <message>
+        <source>… Key moments left out here: %1. Errors among them: %2.</source>
+        <translation>…… 此处省略了 %1 个关键时刻，其中有 %2 个错误。</translation>
+    </message>
+    <message>
+        <source>%1 has read %2 at %3: “%4”.</source>
+        <translation>%1 在 %3 上读到 %2：“%4”。</translation>
+    </message>
+    <message>
+        <source>%1 has listed %2 at %3: no children.</source>
+        <translation>%1 在 %3 上列出了 %2：没有子节点。</translation>
+    </message>
+    <message>
+        <source>%1 has listed %2 at %3: %4.</source>
+        <translation>%1 在 %3 上列出了 %2：%4。</translation>
+    </message>
+    <message>
+        <source>%1 (%2 times)</source>
+        <translation>%1（%2 次）</translation>
+    </message>
+    <message>
+        <source>“%1” has more than %2 texts and marks: the rest is left out.</source>
+        <translation>“%1”的文字和标记超过 %2 个：其余的已省略。</translation>
+    </message>
+    <message>
+        <source>Before this picture (%1)</source>
+        <translation>这幅图之前（%1）</translation>
     </message>
 </context>
 <context>
@@ -10608,10 +10696,6 @@
         <translation>%1 要在 %2 等待。</translation>
     </message>
     <message>
-        <source>%1 got no answer, only CONNECTIONLOSS.</source>
-        <translation>%1 没有等到应答，只得到 CONNECTIONLOSS。</translation>
-    </message>
-    <message>
         <source>The sync of %1 has come back.</source>
         <translation>%1 的 sync 返回了。</translation>
     </message>
@@ -10690,6 +10774,22 @@
     <message>
         <source>%1 has the answer to %2: %3.</source>
         <translation>%1 收到 %2 的应答：%3。</translation>
+    </message>
+    <message>
+        <source>%1 does not accept who %2 says it is, and closes the connection.</source>
+        <translation>%1 不接受 %2 表明的身份，并关闭连接。</translation>
+    </message>
+    <message>
+        <source>%1 has got AUTHFAILED: all its further calls fail.</source>
+        <translation>%1 得到 AUTHFAILED：此后它的所有调用都会失败。</translation>
+    </message>
+    <message>
+        <source>%1 got no answer to %2, only CONNECTIONLOSS.</source>
+        <translation>%1 的 %2 没有得到应答，只得到 CONNECTIONLOSS。</translation>
+    </message>
+    <message>
+        <source>%1 has the answer to multiRead: its part for %2 has failed with %3.</source>
+        <translation>%1 收到 multiRead 的应答：其中读 %2 的部分失败，错误为 %3。</translation>
     </message>
 </context>
 <context>

@@ -322,9 +322,10 @@ void showThreads(ClientView& view, const Client& c) {
 }
 
 AnswerView answerView(OpCode op, const std::string& path, const Reply& reply) {
-    AnswerView answer{op, reply.path.empty() ? path : reply.path, reply.error, reply.data.substr(0, kAnswerBytes)};
+    AnswerView answer{op, reply.path.empty() ? path : reply.path, reply.error, reply.data.substr(0, kAnswerBytes), reply.data.size() > kAnswerBytes};
     for (const std::string& child : reply.children) {
-        if (answer.value.size() >= kAnswerBytes) break;
+        answer.isCut = answer.value.size() >= kAnswerBytes;
+        if (answer.isCut) break;
         answer.value += answer.value.empty() ? child : ", " + child;
     }
     return answer;

@@ -145,6 +145,7 @@ struct AnswerView {
     std::string path;
     ErrorCode error = ErrorCode::Ok;
     std::string value;                  ///< the beginning of the data or of the list of children
+    bool isCut = false;                 ///< there is more
 };
 /// A client's newest lookup in one registry.
 struct LookupView {

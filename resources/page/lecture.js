@@ -51,7 +51,7 @@ function show(index) {
   button("back").disabled = button("previous-text").disabled = at === 0;
   button("on").disabled = button("next-text").disabled = at === slides.length - 1;
   if (hadFocus && !slide.contains(document.activeElement)) button("on").focus({preventScroll: true});
-  page.querySelector(".spoken").textContent = [...[...slide.querySelectorAll(".verdict.chosen, .says, .note")].map(part => part.innerText), ...[...slide.querySelectorAll(".options li")].map((item, i) => `${i + 1}. ${item.innerText}`)].join("\n");
+  page.querySelector(".spoken").textContent = [...[...slide.querySelectorAll(".verdict.chosen, .says, .note, .earlier")].map(part => part.innerText), ...[...slide.querySelectorAll(".options li")].map((item, i) => `${i + 1}. ${item.innerText}`)].join("\n");
   try {
     if (isText(at)) history.replaceState(null, "", "#slide" + stop);
   } catch {

@@ -156,20 +156,29 @@ private slots:
         QVERIFY(told("C1 multi create /a | delete /b\nrun 1s\n").contains("multi /b: NONODE"));
         QVERIFY(told("C1 auth foo \"x\"\nrun 1s\n").contains("AUTHFAILED"));
         QVERIFY(told("C1 create /a\nC1 create /x/y\nC1 create /b\nrun 1s\n", "html").contains("create /x/y: NONODE"));
-        QVERIFY(told(QByteArray("C1 create /n sequential\n").repeated(45), "html").contains("some are left out"));
+        QVERIFY(told("C1 multiread get / | get /zz\nrun 1s\n").contains("its part for /zz has failed with NONODE"));
+        QVERIFY(told("C1 create /a \"old\"\nC1 get /a\nC1 set /a \"new\"\nrun 1s\n").contains("C1 has read /a at S1: “old”."));
+        QVERIFY(told("C1 create /a\ncrash S1\nrun 9s\n").contains("no answer to create /a, only CONNECTIONLOSS"));
+        QVERIFY(told(QByteArray("C1 create /n sequential\n").repeated(45)).contains("C1 asks to create /n. (45 times)"));
         QVERIFY(told("crash all\n").contains("We crash S1, S2, S3."));
         const QByteArray afterLoad = "C1 load outstanding 100 total 8000\nrun 5s\ncrash all\nrun 1s\nstart all\nrun 5s\n";
         for (const char* format : {"markdown", "html"})
             QVERIFY2(told(afterLoad, format).contains("We crash S1, S2, S3.") && told(afterLoad, format).contains("We start S1, S2, S3."), format);
     }
 
-    void noCallOfALongPassageStandsWithoutItsError() {
+    void bothFormatsTellEveryCallOfALongPassageWithItsAnswer() {
         QByteArray lines = "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n";
-        for (int i = 0; i < 70; ++i) lines += "C1 create /a" + QByteArray::number(i) + "\nrun 100ms\n";
-        const QByteArray one = exported(fileWith(m_folder, lines + "C1 delete /zz\nrun 1s\nsay \"Over.\"\n"), "markdown");
-        QVERIFY2(one.contains("delete /zz: NONODE"), one);
-        const QByteArray many = exported(fileWith(m_folder, lines + QByteArray("C1 delete /zz\nrun 100ms\n").repeated(70) + "say \"Over.\"\n"), "markdown");
-        QVERIFY2(many.count("NONODE") > 30 && many.count("/zz") == many.count("NONODE"), many);
+        for (int i = 0; i < 70; ++i) lines += "C1 create /a" + QByteArray::number(i) + "\nrun 100ms\nC1 delete /zz\nrun 100ms\n";
+        for (const char* format : {"markdown", "html"}) {
+            const QByteArray told = exported(fileWith(m_folder, lines + "say \"Over.\"\n"), format);
+            QVERIFY2(told.count("C1 has the answer to create /a") == 70 && told.count("C1 has the answer to delete /zz: NONODE") == 70 && !told.contains("left out") && told.size() < 2'000'000, format);
+        }
+    }
+
+    void aGapIsMarkedWhereItIs() {
+        const QByteArray calls = QByteArray("C1 exists /\nrun 10ms\n").repeated(400);
+        const QString told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n" + calls + "crash S2\n" + calls + "say \"Over.\"\n"), "markdown");
+        QVERIFY2(told.contains(QRegularExpression("left out here: 550.\n.*We crash S2.\n.*left out here: 550.\n")), qPrintable(told));
     }
 
     void aNewListOfServersOutweighsTheCallsAroundIt() {
@@ -201,16 +210,16 @@ private slots:
         const QByteArray told = exported(fileWith(m_folder, "servers 5\nstart all\nrun until leader\nC1 connect S1\nrun 1s\nC1 load outstanding 10 total 300\nrun 200ms\ncrash S5\nrun 5s\nsay \"Over.\"\n"), "markdown");
         QVERIFY2(told.contains("crash S5") && told.contains("has become the leader of epoch 2"), told);
         const QByteArray often = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + QByteArray("crash S1\nrun 1s\nstart S1\nrun 1s\n").repeated(40) + "crash S3\nrun 1s\nsay \"Over.\"\n"), "markdown");
-        QVERIFY2(often.count("We crash S1") > 15 && often.count("We start S1.") > 15 && often.contains("some are left out"), often);
+        QVERIFY2(often.count("We crash S1") == 40 && often.count("We start S1.") == 40, often);
         QVERIFY2(often.contains("We crash S3") && often.contains("leader of epoch 2"), often);
         const QByteArray outages = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + QByteArray("crash all\nrun 1s\nstart all\nrun 2s\n").repeated(25) + "crash S3\nrun 1s\nsay \"Over.\"\n"), "markdown");
-        QVERIFY2(outages.count("We crash S1, S2") > 10 && outages.contains("leader of epoch 27"), outages);
+        QVERIFY2(outages.count("We crash S1, S2") == 25 && outages.contains("leader of epoch 27"), outages);
     }
 
     void aDocumentThatWasChangedByHandSaysSoAndKeepsItsNotes() {
         const QString file = fileWith(m_folder, "version 3\nfuture 1\n played 1s after 9000\n bookmark 1s after 8000 \"mine\"\nservers 3\nstart all\nrun 1s\nexpect leader S1\nrun 1s\nend\n");
         const Called called = callZab({"export", file, "--markdown", "-"});
-        QVERIFY2(called.code == 1 && called.err.contains("leader S1") && called.err.contains("another way") && called.out.contains("> mine"), qPrintable(called.err + called.out));
+        QVERIFY2(called.code == 1 && called.err.contains("leader S1") && called.err.contains("another way") && called.out.contains("> mine") && called.out.contains("leader S1"), qPrintable(called.err + called.out));
     }
 
     void theSiteHasNoDeadLinkAndNoLargePage() {

@@ -3,11 +3,14 @@
 
 #include "engine/lab/milestone.h"
 #include "engine/zab/rules.h"
+#include "ui/text/command_words.h"
+#include "ui/text/event_text.h"
 #include "ui/text/milestone_words.h"
 
-#include <QRegularExpression>
+#include <QCoreApplication>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -16,37 +19,39 @@ namespace {
 
 using Weight = KeyMoment::Weight;
 
-/// Not a request of a recipe's, whose errors are a part of its way.
-bool isCommandedCall(const Trace& trace, EventId id) {
-    if (!trace.has(id) || trace.at(id).kind != EventKind::ClientRequest) return false;
-    if (isRealClient(trace.at(id).actor.client())) return trace.at(id).args[1] >= 0;
-    const Event* cause = trace.find(trace.at(id).cause);
-    return cause && (cause->kind == EventKind::Command || cause->kind == EventKind::ClientThawed);
+struct KeyMomentText {
+    Q_DECLARE_TR_FUNCTIONS(Export)
+};
+
+/// Not a request of a recipe's, whose errors are a part of its way, nor one of a load.
+bool isCommandedCall(const Trace& trace, const Event& e) {
+    if (e.kind != EventKind::ClientRequest) return false;
+    if (isRealClient(e.actor.client())) return e.args[1] >= 0;
+    const Event* cause = trace.find(e.cause);
+    return cause && (cause->kind == EventKind::ClientThawed || (cause->kind == EventKind::Command && doerOf(trace.text(cause->text)) == Doer::Caller));
 }
 
 class KeyMomentFinder {
 public:
     explicit KeyMomentFinder(const Trace& trace) : m_trace(trace) {}
 
-    void noteCall(const Event& e) {
-        if (isCommandedCall(m_trace, e.id)) m_calls.emplace(e.actor.value, e.args[1]);
-    }
+    bool notesCall(const Event& e) { return isCommandedCall(m_trace, e) && (m_calls.emplace(e.actor.value, e.args[1]), true); }
+
     void see(const Event& e) {
-        noteCall(e);
-        if (e.kind == EventKind::Command) addCommand(e);
-        else if (isOutcome(e)) addOutcome(e);
-        else if (isFailure(e)) found.push_back({{e.id}, Weight::FailedCall});
-        else if (isRealClient(e.actor.client()) && isCommandedCall(m_trace, e.id)) found.push_back({{e.id}, Weight::Call});
-        else if (m_trace.has(e.id) && isMilestone(m_trace, e.id)) found.push_back({{e.id}, Weight::Detail});
+        if (notesCall(e) && isRealClient(e.actor.client())) add(e, Weight::Call);
+        else if (e.kind == EventKind::Command) addCommand(e);
+        else if (isOutcome(e)) add(e, Weight::Outcome);
+        else if (e.kind == EventKind::ClientReply && m_calls.erase({e.actor.value, e.args[1]}) > 0) add(e, e.args[3] != 0 ? Weight::Error : Weight::Call);
+        else if (e.kind == EventKind::SessionExpired || e.rule == RuleId::ClientAuthFails || e.rule == RuleId::AuthRefused || e.rule == RuleId::FencingRejects) add(e, Weight::Error);
+        else if (m_trace.has(e.id) && isMilestone(m_trace, e.id) && !repeatsEarlierChunk(e)) found.push_back({{e.id}, Weight::Detail});
     }
 
     std::vector<KeyMoment> found;
 
 private:
-    /// Of a call that somebody has commanded, or of a session.
-    bool isFailure(const Event& e) {
-        if (e.kind == EventKind::ClientReply) return m_calls.erase({e.actor.value, e.args[1]}) > 0 && e.args[3] != 0;
-        return e.kind == EventKind::SessionExpired || e.rule == RuleId::ClientAuthFails || e.rule == RuleId::AuthRefused || e.rule == RuleId::FencingRejects;
+    void add(const Event& e, Weight weight) {
+        found.push_back({{e.id}, weight});
+        m_details.clear();
     }
     bool isOutcome(const Event& e) {
         using enum EventKind;
@@ -54,24 +59,38 @@ private:
         return e.rule == RuleId::LeaderHandsOver || e.rule == RuleId::ReadOnlyServes || e.kind == LeaderEstablished || e.kind == QuorumLost || e.kind == ServerExited || e.kind == ServerRefused || e.kind == Violation;
     }
     void addCommand(const Event& e) {
-        static const QRegularExpression ofClient(QStringLiteral(R"(^(client )?C[-C\d]+ (?!crash|close|at ))"), QRegularExpression::CaseInsensitiveOption);
-        const Weight weight = ofClient.match(QString::fromStdString(m_trace.text(e.text))).hasMatch() ? Weight::Call : Weight::Deed;
-        const bool goesOn = weight == Weight::Deed && !found.empty() && found.back().weight == weight && m_trace.find(found.back().events.back())->time == e.time;
-        if (goesOn) found.back().events.push_back(e.id);
-        else found.push_back({{e.id}, weight});
+        const Weight weight = doerOf(m_trace.text(e.text)) == Doer::Lecturer ? Weight::Deed : Weight::Call;
+        KeyMoment* last = found.empty() ? nullptr : &found.back();
+        if (weight == Weight::Deed && last && last->weight == weight && last->events.size() < kMostDeedsTold && m_trace.find(last->events.back())->time == e.time) last->events.push_back(e.id);
+        else add(e, weight);
     }
-    /// The last two deeds before it weigh as much: what has broken the ensemble, and what has mended it.
-    void addOutcome(const Event& e) {
-        int wanted = 2;
-        for (auto m = found.rbegin(); m != found.rend() && m->weight != Weight::Outcome && wanted > 0; ++m)
-            if (m->weight == Weight::Deed) m->weight = Weight::Outcome, --wanted;
-        found.push_back({{e.id}, Weight::Outcome});
+    /// A milestone is news again with each chunk, so that a step has an end. A reader needs no commit of a load twice.
+    bool repeatsEarlierChunk(const Event& e) {
+        const EventId chunk = e.id / static_cast<EventId>(EventChunk::kSize);
+        return m_details.try_emplace({e.kind, e.rule, e.actor.value}, chunk).first->second != chunk;
     }
 
     const Trace& m_trace;
-    std::int64_t m_list = 0;                                  ///< the version that came into force last
-    std::set<std::pair<std::int32_t, std::int64_t>> m_calls;  ///< client and xid
+    std::int64_t m_list = 0;                                                   ///< the version that came into force last
+    std::set<std::pair<std::int32_t, std::int64_t>> m_calls;                   ///< client and xid
+    std::map<std::tuple<EventKind, RuleId, std::int32_t>, EventId> m_details;  ///< since the last moment that is none, each with its chunk
 };
+
+QString sentenceOfGap(const KeyMoment& gap) {
+    if (gap.leftOut == 0) return KeyMomentText::tr("… Up to here only commands and the fate of servers are told: the run is very long.");
+    if (gap.errors == 0) return KeyMomentText::tr("… Key moments left out here: %1.").arg(gap.leftOut);
+    return KeyMomentText::tr("… Key moments left out here: %1. Errors among them: %2.").arg(gap.leftOut).arg(gap.errors);
+}
+
+QString sentenceOfMoment(const KeyMoment& moment, const Trace& trace) {
+    if (moment.weight == Weight::Gap) return sentenceOfGap(moment);
+    const Event& e = *trace.find(moment.events.front());
+    const AnswerView& answer = moment.answer;
+    const QStringList words{actorText(e.actor), QString::fromStdString(answer.path), actorText(e.peer), QString::fromStdString(answer.value) + (answer.isCut ? QStringLiteral("…") : QString())};
+    if (answer.op == OpCode::GetData) return filled(KeyMomentText::tr("%1 has read %2 at %3: “%4”."), words);
+    if (answer.op != OpCode::None) return filled(answer.value.empty() ? KeyMomentText::tr("%1 has listed %2 at %3: no children.") : KeyMomentText::tr("%1 has listed %2 at %3: %4."), words);
+    return moment.events.size() > 1 ? deedSentences(moment.events, trace) : milestoneSentence(e, trace);
+}
 
 }  // namespace
 
@@ -80,29 +99,63 @@ std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first) {
     KeyMomentFinder finder(trace);
     for (std::size_t i = trace.moments().first(); i < trace.moments().end() && trace.moments()[i].id < trace.firstKept(); ++i)
         if (trace.moments()[i].id >= first) finder.see(trace.moments()[i]);
+    if (first < trace.firstKept()) finder.found.push_back({{trace.firstKept()}, Weight::Gap});
     for (EventId id = std::max(first - kOldestCall, trace.firstKept()); id < trace.size(); ++id) {
-        if (id < first) finder.noteCall(trace.at(id));
+        if (id < first) finder.notesCall(trace.at(id));
         else finder.see(trace.at(id));
     }
     return std::move(finder.found);
 }
 
-void thin(std::vector<KeyMoment>& moments, std::size_t most) {
-    while (moments.size() > most) {
-        const Weight lightest = std::ranges::min_element(moments, {}, &KeyMoment::weight)->weight;
-        const auto there = static_cast<std::size_t>(std::ranges::count(moments, lightest, &KeyMoment::weight));
-        const std::size_t staying = lightest == Weight::Call ? 0 : there - std::min(there, moments.size() - most);
-        const auto stays = [&](std::size_t i) { return lightest == Weight::Detail ? (i + 1) * staying / there > i * staying / there : i < staying / 2 || i >= there - (staying + 1) / 2; };
-        std::vector<KeyMoment> kept;
-        std::size_t seen = 0;
-        for (KeyMoment& moment : moments)
-            if (moment.weight != lightest || stays(seen++)) kept.push_back(std::move(moment));
-        moments = std::move(kept);
+std::vector<KeyMoment> shortened(std::vector<KeyMoment> moments, std::size_t most) {
+    if (moments.size() <= most) return moments;
+    const std::span middle = std::span(moments).subspan(most / 4, moments.size() - most / 4 * 2);
+    std::optional<Weight> lightest;
+    for (const Weight weight : {Weight::Outcome, Weight::Deed, Weight::Error})
+        if (std::cmp_less_equal(std::ranges::count_if(middle, [=](const KeyMoment& m) { return m.weight >= weight; }), most / 2)) lightest = weight;
+    std::vector<KeyMoment> kept;
+    for (KeyMoment& moment : moments) {
+        const bool isInMiddle = &moment >= &middle.front() && &moment <= &middle.back();
+        if (!isInMiddle || moment.weight == Weight::Gap || (lightest && moment.weight >= *lightest)) {
+            kept.push_back(std::move(moment));
+            continue;
+        }
+        if (kept.empty() || kept.back().leftOut == 0) kept.push_back({{}, Weight::Gap});
+        kept.back().events = {moment.events.back()};
+        ++kept.back().leftOut;
+        kept.back().errors += moment.weight == Weight::Error;
     }
+    return kept;
 }
 
-QString sentenceOf(const KeyMoment& moment, const Trace& trace) {
-    return moment.events.size() > 1 ? deedSentences(moment.events, trace) : milestoneSentence(*trace.find(moment.events.front()), trace);
+std::vector<std::size_t> weightiest(const std::vector<KeyMoment>& moments, std::vector<std::size_t> places, std::size_t most) {
+    const auto weightAt = [&](std::size_t place) { return moments[place].weight; };
+    std::erase_if(places, [&](std::size_t place) { return weightAt(place) == Weight::Gap; });
+    while (places.size() > most) {
+        const Weight lightest = weightAt(std::ranges::min(places, {}, weightAt));
+        const auto there = static_cast<std::size_t>(std::ranges::count(places, lightest, weightAt));
+        const std::size_t staying = there - std::min(there, places.size() - most);
+        std::vector<std::size_t> kept;
+        for (std::size_t seen = 0; const std::size_t place : places) {
+            seen += weightAt(place) == lightest;
+            if (weightAt(place) != lightest || seen * staying / there > (seen - 1) * staying / there) kept.push_back(place);
+        }
+        places = std::move(kept);
+    }
+    return places;
+}
+
+std::vector<ToldLine> linesOf(std::span<const KeyMoment> moments, const Trace& trace) {
+    std::vector<ToldLine> lines;
+    QString last;
+    int times = 0;
+    for (const KeyMoment& moment : moments) {
+        const QString sentence = sentenceOfMoment(moment, trace);
+        times = std::exchange(last, sentence) == sentence ? times + 1 : 1;
+        if (times > 1) lines.back().sentence = filled(KeyMomentText::tr("%1 (%2 times)"), {sentence, QString::number(times)});
+        else lines.push_back({trace.find(moment.events.back())->time, sentence});
+    }
+    return lines;
 }
 
 }  // namespace zab

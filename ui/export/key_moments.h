@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is told of a passage of a run, and what goes first where that is too much.
+// What is told of a passage of a run: one list, from which the narration and the web page are both made.
 #pragma once
 
+#include "engine/lab/cluster_view.h"
 #include "engine/trace/trace.h"
 
 #include <QString>
 
+#include <span>
 #include <vector>
 
 namespace zab {
@@ -13,23 +15,34 @@ namespace zab {
 struct KeyMoment {
     /// From the lightest to the weightiest.
     enum class Weight : std::uint8_t {
-        Detail,      ///< any milestone that is nothing below
-        Call,        ///< a client connects or sends a request, by a command or as a real one
-        FailedCall,  ///< the error that a client is told, or its expired session
-        Deed,        ///< any other command
-        Outcome,     ///< a new or lost leader, a new list, a server that ends by itself, a violation, and the last deeds before one of them
+        Gap,      ///< it stands for moments that are not told
+        Detail,   ///< any milestone that is nothing below
+        Call,     ///< what a client does, by a command or as a real one, and the answer to it
+        Error,    ///< the error that a client is told, or its expired session
+        Deed,     ///< any other command
+        Outcome,  ///< a new or lost leader, a new list, a server that ends by itself, a violation
     };
-    std::vector<EventId> events;  ///< one, or the deeds of one instant
+    std::vector<EventId> events;  ///< one, or deeds of one instant; of a gap its last event
     Weight weight = Weight::Detail;
+    AnswerView answer = {};               ///< of a read, if somebody has looked it up: the trace holds no data
+    std::size_t leftOut = 0, errors = 0;  ///< of a gap; none left out: the trace has forgotten how many
 };
 
-/// From event `first` on, in order. O(events).
+/// From event `first` on, in order: every command, every answer to a commanded call, and the milestones between them. O(events).
 std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first);
 
-/// Leaves `most` at most. The lighter go first: details evenly, calls all at once, for one without its error would pass for done, of the others the middle.
-void thin(std::vector<KeyMoment>& moments, std::size_t most);
+/// Of more than `most`, the first and the last quarter of `most` stay, and between them the weightiest kinds, each whole or not at all. A gap stands for all others.
+std::vector<KeyMoment> shortened(std::vector<KeyMoment> moments, std::size_t most);
 
-/// `trace` is one in which it has happened.
-QString sentenceOf(const KeyMoment& moment, const Trace& trace);
+/// Those `most` of `places` that deserve a picture, in order. Of the lightest weight that has any, they are spread evenly.
+std::vector<std::size_t> weightiest(const std::vector<KeyMoment>& moments, std::vector<std::size_t> places, std::size_t most);
+
+struct ToldLine {
+    SimTime time;
+    QString sentence;
+};
+
+/// In the present language; the same sentence many times in a row is one line. `trace` is one in which all have happened.
+std::vector<ToldLine> linesOf(std::span<const KeyMoment> moments, const Trace& trace);
 
 }  // namespace zab

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A lecture's slides, and their words as Markdown.
+// A lecture's stops, and their words as Markdown.
 #include "ui/export/lecture.h"
 
 #include "ui/text/branch_words.h"
@@ -9,34 +9,22 @@
 
 #include <QRegularExpression>
 
+#include <numeric>
+
 namespace zab {
 namespace {
 
 bool isLesson(const Chapter& chapter) { return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson; }
 
-/// A step has one sentence, and stops at one answer of a kind only.
-bool tellsEveryFailure(const std::vector<Batch>& steps, const std::vector<KeyMoment>& moments, const Trace& trace) {
-    QStringList told;
-    for (const Batch& still : steps) told << sentenceOf(still);
-    return std::ranges::all_of(moments, [&](const KeyMoment& m) { return m.weight != KeyMoment::Weight::FailedCall || told.removeOne(sentenceOf(m, trace)); });
-}
-
-/// The steps of the passage, and its end. Where they are too many, those at its weightiest moments: a load must not crowd out the new leader.
-void addPassage(Chapter& chapter, Reel& reel, Passage passage, bool withDetails, bool& isWhole) {
+Stop stopAtEndOf(Reel& reel, Passage passage, bool withDetails) {
     std::vector<KeyMoment> moments = reel.keyMoments(passage);
     if (!withDetails) std::erase_if(moments, [](const KeyMoment& m) { return m.weight == KeyMoment::Weight::Detail; });
-    bool hasAllSteps = moments.size() <= Lecture::kMostSteps;
-    thin(moments, Lecture::kMostSteps);
-    std::vector<Batch> steps;
-    if (withDetails && hasAllSteps) steps = reel.steps(passage, StepSize::Milestone, Lecture::kMostSteps, hasAllSteps);
-    isWhole = isWhole && hasAllSteps;
-    if (withDetails && hasAllSteps && tellsEveryFailure(steps, moments, reel.goTo(passage.to).trace)) {
-        for (Batch& still : steps) chapter.slides.push_back({std::move(still), true});
-    } else {
-        for (const KeyMoment& moment : moments)
-            if (reel.goBehind(moment.events.back()).view->step < passage.to.step) chapter.slides.push_back({reel.now(), true, {moment}});
-    }
-    chapter.slides.push_back({reel.goTo(passage.to), false, std::move(moments)});
+    std::vector<std::size_t> places(moments.size());
+    std::iota(places.begin(), places.end(), 0);
+    std::map<std::size_t, Batch> pictures;
+    for (const std::size_t place : weightiest(moments, std::move(places), Lecture::kMostPictures))
+        if (reel.goBehind(moments[place].events.back()).view->step < passage.to.step) pictures.emplace(place, reel.now());
+    return {reel.goTo(passage.to), std::move(moments), std::move(pictures)};
 }
 
 /// In the order in which they were given; at least one.
@@ -50,14 +38,12 @@ std::vector<BranchInfo> futuresToTell(const Progress& progress) {
     return all;
 }
 
-Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude, bool& isWhole) {
-    const std::vector<RunPlace> stops = reel.stops(passage);
-    isWhole = isWhole && stops.back().step == passage.to.step;
-    Chapter chapter;
-    const bool hasPrelude = prelude == Prelude::Told && passage.from.step < stops.front().step;  // a step goes through it at once
-    chapter.slides.push_back({reel.goTo(hasPrelude ? passage.from : stops.front())});
-    if (hasPrelude) addPassage(chapter, reel, {passage.from, stops.front()}, false, isWhole);
-    for (std::size_t i = 1; i < stops.size(); ++i) addPassage(chapter, reel, {stops[i - 1], stops[i]}, true, isWhole);
+Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude) {
+    const std::vector<RunPlace> places = reel.stops(passage);
+    const bool hasPrelude = prelude == Prelude::Told && passage.from.step < places.front().step;
+    Chapter chapter{{{reel.goTo(hasPrelude ? passage.from : places.front())}}, places.back().step != passage.to.step};
+    if (hasPrelude) chapter.stops.push_back(stopAtEndOf(reel, {passage.from, places.front()}, false));
+    for (std::size_t i = 1; i < places.size(); ++i) chapter.stops.push_back(stopAtEndOf(reel, {places[i - 1], places[i]}, true));
     return chapter;
 }
 
@@ -68,10 +54,9 @@ QString asMarkdownText(const QString& text) {
     return text.simplified().replace(control, QChar(QChar::ReplacementCharacter)).replace(sign, QStringLiteral("\\\\1")).replace(number, QStringLiteral("\\1\\\\2"));
 }
 
-QString markdownOfMoments(const Slide& slide) {
-    const Trace& trace = slide.still.trace;
+QString markdownOfMoments(const Stop& stop) {
     QString out;
-    for (const KeyMoment& moment : slide.moments) out += QStringLiteral("- `%1` %2\n").arg(timeText(trace.find(moment.events.back())->time), asMarkdownText(sentenceOf(moment, trace)));
+    for (const auto& [time, sentence] : linesOf(stop.moments, stop.still.trace)) out += QStringLiteral("- `%1` %2\n").arg(timeText(time), asMarkdownText(sentence));
     return out.isEmpty() ? out : out + QLatin1Char('\n');
 }
 
@@ -90,7 +75,7 @@ QString markdownOfOptions(const Batch& still, const Asking& asking) {
     out += QLatin1Char('\n');
     if (!isRevealed) return out;
     out += QStringLiteral("**%1**\n\n").arg(ExportText::tr("Why?"));
-    for (const QString& sentence : storySentences(question.evidence.story, still.trace)) out += QStringLiteral("- %1\n").arg(asMarkdownText(sentence));
+    for (const QString& sentence : storySentences(question.evidence.story, still.trace)) out += QStringLiteral("* %1\n").arg(asMarkdownText(sentence));  // another sign than that of the key moments, or both would be one list
     return out + QLatin1Char('\n');
 }
 
@@ -106,17 +91,31 @@ QString markdownOfStop(const Batch& still) {
 
 Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude) {
     Lecture lecture;
-    if (passage) lecture.chapters.push_back(chapterOf(reel, *passage, prelude, lecture.isWhole));
+    if (passage) lecture.chapters.push_back(chapterOf(reel, *passage, prelude));
     for (const BranchInfo& branch : passage ? std::vector<BranchInfo>() : futuresToTell(reel.now().progress)) {
         reel.show(branch.id);
-        lecture.chapters.push_back(chapterOf(reel, reel.own(), branch.leftAt == kNoEvent ? prelude : Prelude::LeftOut, lecture.isWhole));
+        lecture.chapters.push_back(chapterOf(reel, reel.own(), branch.leftAt == kNoEvent ? prelude : Prelude::LeftOut));
     }
     for (auto chapter = lecture.chapters.begin(); chapter != lecture.chapters.end(); ++chapter) {
         const auto givesItAgain = [&](const Chapter& later) { return isLesson(later) && isSameScript(*later.branch().script, *chapter->branch().script); };
         chapter->isOfEarlierClass = chapter->branch().wasLesson && std::any_of(chapter + 1, lecture.chapters.end(), givesItAgain);
     }
     std::stable_partition(lecture.chapters.begin(), lecture.chapters.end(), [](const Chapter& chapter) { return !chapter.isOfEarlierClass; });
+    lecture.remarks = reel.remarks();
     return lecture;
+}
+
+bool Lecture::isWhole() const {
+    const auto hasGap = [](const Stop& stop) { return std::ranges::count(stop.moments, KeyMoment::Weight::Gap, &KeyMoment::weight) > 0; };
+    return std::ranges::none_of(chapters, [&](const Chapter& chapter) { return chapter.isCut || std::ranges::any_of(chapter.stops, hasGap); });
+}
+
+QStringList Lecture::closingWords() const {
+    QStringList words;
+    for (const Chapter& chapter : chapters)
+        if (chapter.isCut) words << filled(ExportText::tr("“%1” has more than %2 texts and marks: the rest is left out."), {branchName(chapter.branch()), QString::number(Reel::kMostStops)});
+    for (const Phrase& remark : remarks) words << engineSentence(remark);
+    return words;
 }
 
 QString Lecture::title() const {
@@ -138,13 +137,12 @@ QByteArray markdownOf(const Lecture& lecture) {
         const BranchInfo& branch = chapter.branch();
         if (const QString heading = lecture.headingOf(chapter); !heading.isEmpty()) out += QStringLiteral("## %1\n\n").arg(asMarkdownText(heading));
         if (!branch.note.empty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
-        for (const Slide& slide : chapter.slides) {
-            if (slide.isStep) continue;
-            out += markdownOfMoments(slide);
-            if (!branch.tells || isAtText(slide.still) || !noteOf(slide.still).isEmpty()) out += markdownOfStop(slide.still);  // among texts a caption would pass for one
+        for (const Stop& stop : chapter.stops) {
+            out += markdownOfMoments(stop);
+            if (!branch.tells || isAtText(stop.still) || !noteOf(stop.still).isEmpty()) out += markdownOfStop(stop.still);  // among texts a caption would pass for one
         }
     }
-    if (!lecture.isWhole) out += QStringLiteral("*%1*\n\n").arg(ExportText::tr("This run is too long for all its key moments: some are left out."));
+    for (const QString& sentence : lecture.closingWords()) out += QStringLiteral("*%1*\n\n").arg(asMarkdownText(sentence));
     return out.chopped(1).toUtf8();
 }
 

@@ -1,41 +1,48 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A lecture as a row of slides: every text with its stage, and the steps that lead from one to the next.
+// A lecture as a row of stops: every text with its stage, and the key moments that lead from one to the next.
 #pragma once
 
 #include "ui/export/reel.h"
+
+#include <QStringList>
+
+#include <map>
 
 namespace zab {
 
 class Language;
 
-struct Slide {
+/// A text, a bookmark or an end, with the way that leads there from the one before.
+struct Stop {
     Batch still;
-    bool isStep = false;  ///< on the way to the next text, bookmark or end
-    /// Of a step, the one that it is there for, if it was chosen so; else those since the slide before that is no step.
     std::vector<KeyMoment> moments = {};
-
-    QString sentence() const { return isStep && !moments.empty() ? sentenceOf(moments.front(), still.trace) : sentenceOf(still); }
+    std::map<std::size_t, Batch> pictures = {};  ///< of the weightiest moments, by their place
 };
 
 /// One future.
 struct Chapter {
-    std::vector<Slide> slides;
+    std::vector<Stop> stops;
+    bool isCut = false;             ///< it has more than Reel::kMostStops
     bool isOfEarlierClass = false;  ///< the same lesson was given once more after it
 
-    const BranchInfo& branch() const { return slides.front().still.progress.branch; }
+    const BranchInfo& branch() const { return stops.front().still.progress.branch; }
 };
 
 struct Lecture {
     /// Between two texts.
-    static constexpr std::size_t kMostSteps = 40;
+    static constexpr std::size_t kMostPictures = 40;
 
     std::vector<Chapter> chapters;
-    bool isWhole = true;  ///< it has every key moment
+    std::vector<Phrase> remarks;  ///< as Reel::remarks
 
+    /// It has every key moment.
+    bool isWhole() const;
     /// In the present language: that of its lesson, if it has only one.
     QString title() const;
     /// Empty where the title says it.
     QString headingOf(const Chapter& chapter) const;
+    /// What a reader has to know at its end: that it is cut, that a line has failed.
+    QStringList closingWords() const;
 };
 
 /// What happens before the first text. In a lesson it only sets the stage.
@@ -54,9 +61,9 @@ struct PageOptions {
     bool hasIndex = false;  ///< it is a page of the site
 };
 
-/// One HTML file that needs no other, in both languages and both themes. Steps are left out until it is below kLargestPage, if that helps; then `isWhole` becomes false.
+/// One HTML file that needs no other, in both languages and both themes. Pictures of steps, and never their words, are left out until it is below kLargestPage, if that helps.
 constexpr qsizetype kLargestPage = 1'900'000;
-QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse, bool& isWhole);
+QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse);
 
 /// By their names: index.html, and a page for each lesson and for each run that answers a question that people ask.
 std::map<QString, QByteArray> lectureSite(const QString& language, Language& texts, const Pulse& pulse);

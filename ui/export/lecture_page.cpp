@@ -24,20 +24,21 @@ QString webList(const char* tag, const QStringList& items) {
     return QStringLiteral("<%1>%2</%1>").arg(QLatin1String(tag), out);
 }
 
-QString webDetails(const QString& summary, const QString& markup, const char* className = "") { return QStringLiteral("<details %1>%2%3</details>").arg(webClass(className), webElement("summary", summary), markup); }
+QString webDetails(const QString& summary, const QString& markup, const char* className = "", bool isOpen = false) {
+    return QStringLiteral("<details %1%2>%3%4</details>").arg(webClass(className), QLatin1String(isOpen ? " open" : ""), webElement("summary", summary), markup);
+}
 
 class PageWriter {
 public:
-    /// Of the steps every `stride`th is kept.
-    PageWriter(const Lecture& lecture, std::size_t stride, const Pulse& pulse) : m_lecture(lecture), m_stride(stride), m_pulse(pulse) {
-        for (const Chapter& chapter : lecture.chapters) m_all += 2 * chapter.slides.size();
+    /// `mostPictures`: between two texts.
+    PageWriter(const Lecture& lecture, std::size_t mostPictures, const Pulse& pulse) : m_lecture(lecture), m_mostPictures(mostPictures), m_pulse(pulse) {
+        for (const Chapter& chapter : lecture.chapters) m_all += 2 * chapter.stops.size();
     }
 
     WebBody body() {
         QString slides;
         m_stops = 0;
         for (const Chapter& chapter : m_lecture.chapters) slides += chapterMarkup(chapter);
-        if (!m_lecture.isWhole) slides += webElement("p", ExportText::tr("This run is too long for all its key moments: some are left out."), webClass("note"));
         const auto button = [](const char* deed, const QString& sign, const QString& words) {
             return webElement("button", sign, QStringLiteral("data-do=\"%1\" aria-label=\"%2\" title=\"%2\"").arg(QLatin1String(deed), asXmlText(words)));
         };
@@ -56,30 +57,28 @@ private:
         QString heading = m_lecture.headingOf(chapter), out;
         if (!heading.isEmpty()) heading = webElement("h2", heading);
         if (!branch.note.empty()) heading += webElement("p", QString::fromStdString(branch.note), webClass("note"));
-        for (std::size_t i = 0, step = 0; i < chapter.slides.size() && m_pulse(static_cast<double>(++m_done) / static_cast<double>(m_all)); ++i) {
-            step = chapter.slides[i].isStep ? step + 1 : 0;
-            if (step % m_stride == 0) out += slideMarkup(chapter.slides[i]);
-        }
+        for (const Stop& stop : chapter.stops)
+            if (m_pulse(static_cast<double>(++m_done) / static_cast<double>(m_all))) out += slidesOf(stop);
         return QStringLiteral("<article>%1\n%2</article>\n").arg(heading, out);
     }
 
-    QString figure(const Slide& slide, QStringList& inWords) {
+    QString figure(const Batch& still, bool isOnPaper, QStringList& inWords) {
         struct Format {
             const char* name;
             QSize size;
             int screenHeight;
         };
         QString out;
-        for (const Format& format : {Format{"wide", {960, 470}, 580}, Format{"narrow", slide.still.view->cap.eureka ? QSize(440, 520) : QSize(380, 400), 440}}) {
+        for (const Format& format : {Format{"wide", {960, 470}, 580}, Format{"narrow", still.view->cap.eureka ? QSize(440, 520) : QSize(380, 400), 440}}) {
             const auto pictureIn = [&](const Theme& theme) {
                 const Look look{theme, format.size, format.screenHeight};
-                Picture picture = stagePicture(slide.still, look, slide.still.view->now);
+                Picture picture = stagePicture(still, look, still.view->now);
                 std::stable_partition(picture.groups.begin(), picture.groups.end(), [](const ShapeGroup& g) { return g.target.kind != HitKind::Answer; });  // a packet that stands still would hide it for good
-                picture.addBelow(recipePicture(slide.still, look));
+                picture.addBelow(recipePicture(still, look));
                 return picture;
             };
             const Picture light = pictureIn(Theme::light(true));
-            out += parts.svg(light, pictureIn(Theme::dark(true)), QLatin1String(format.name), !slide.isStep);
+            out += parts.svg(light, pictureIn(Theme::dark(true)), QLatin1String(format.name), isOnPaper);
             for (const ShapeGroup& g : light.groups) {
                 constexpr std::array kTold{HitKind::Stage, HitKind::Server, HitKind::Client, HitKind::Value, HitKind::Answer, HitKind::Eureka, HitKind::RecipePart, HitKind::Property};
                 if (format.size.width() > format.size.height() && !g.state.isEmpty() && std::ranges::count(kTold, g.target.kind) > 0) inWords << ExportText::tr("%1: %2").arg(g.name, g.state);
@@ -120,34 +119,56 @@ private:
         return out;
     }
 
-    QString slideMarkup(const Slide& slide) {
-        const Batch& still = slide.still;
+    /// Its steps, and then the stop itself. Each key moment is told on one of them: beside its own picture, or before the next.
+    QString slidesOf(const Stop& stop) {
+        constexpr std::size_t kMostSaid = 3;
+        std::vector<std::size_t> places;
+        for (const auto& [place, still] : stop.pictures) places.push_back(place);
+        const auto lines = [&](std::size_t from, std::size_t to) { return linesOf(std::span(stop.moments).subspan(from, to - from), stop.still.trace); };
+        QString out;
+        std::size_t told = 0;
+        for (const std::size_t place : weightiest(stop.moments, std::move(places), m_mostPictures)) {
+            if (place < told) continue;
+            const Batch& still = stop.pictures.at(place);
+            const QString before = earlierMarkup(lines(told, place));
+            for (told = place + 1; told < std::min(place + kMostSaid, stop.moments.size()) && stop.moments[told].events.back() < still.trace.size();) ++told;  // of the same step
+            QStringList sentences, inWords;
+            for (const ToldLine& line : lines(place, told)) sentences << line.sentence;
+            out += QStringLiteral("<section class=\"step\">%1<div>%2</div></section>\n").arg(figure(still, false, inWords), webElement("p", sentences.join(QLatin1Char('\n')), webClass("says")) + askedMarkup(still) + before);
+        }
+        return out + stopMarkup(stop.still, earlierMarkup(lines(told, stop.moments.size())));
+    }
+
+    static QString earlierMarkup(const std::vector<ToldLine>& lines) {
+        constexpr std::size_t kMostOpen = 6;
+        QStringList sentences;
+        for (const auto& [time, sentence] : lines) sentences << ExportText::tr("%1: %2").arg(timeText(time), sentence);
+        return lines.empty() ? QString() : webDetails(ExportText::tr("Before this picture (%1)").arg(lines.size()), webList("ul", sentences), "earlier", lines.size() <= kMostOpen);
+    }
+
+    static QString askedMarkup(const Batch& still) {
+        const std::optional<Asking>& asking = still.progress.asking;
+        return asking && asking->stage != Asking::Stage::Open ? webElement("p", ExportText::tr("The question was: %1").arg(lessonText(asking->question->text)), webClass("asked")) : QString();
+    }
+
+    QString stopMarkup(const Batch& still, const QString& earlier) {
         const std::optional<Asking>& asking = still.progress.asking;
         const bool isRevealed = asking && asking->stage == Asking::Stage::Revealed, isOpen = asking && asking->stage == Asking::Stage::Open;
         QStringList inWords;
-        QString words = webElement("p", slide.sentence(), webClass("says"));
-        const QString picture = figure(slide, inWords);
-        const QString asked = asking && !isOpen ? webElement("p", ExportText::tr("The question was: %1").arg(lessonText(asking->question->text)), webClass("asked")) : QString();
-        words = isRevealed ? asked + verdictsMarkup(*asking->question) + words : words + asked;
-        if (!slide.isStep && !noteOf(still).isEmpty()) words += webElement("p", noteOf(still), webClass("note"));
-        if (asking && (isOpen || isRevealed)) words += optionsMarkup(still, *asking->question, isRevealed);
-        if (!slide.isStep) words += webDetails(ExportText::tr("The picture in words"), webList("ul", inWords), "in-words");
-        const char* kind = slide.isStep ? "step" : isRevealed        ? "text answer"
-                                               : still.progress.asks ? "text question"
-                                                                     : "text";
-        const QString number = slide.isStep ? QString() : QStringLiteral(" data-stop=\"%1\"").arg(++m_stops) + (isAtText(still) ? QStringLiteral(" data-text=\"%1\"").arg(still.progress.beat) : QString());
-        return QStringLiteral("<section %1%2>%3<div>%4</div></section>\n").arg(webClass(kind), number, picture, wordsForLostSteps(slide) + words);
-    }
-    /// Where pictures have had to go, the faults, errors and leaders among them are still told.
-    QString wordsForLostSteps(const Slide& slide) const {
-        QStringList sentences;
-        for (const KeyMoment& moment : slide.moments)
-            if (m_stride > 1 && !slide.isStep && moment.weight >= KeyMoment::Weight::FailedCall) sentences << sentenceOf(moment, slide.still.trace);
-        return sentences.isEmpty() ? QString() : webDetails(ExportText::tr("Some steps are left out. What has happened"), webElement("p", sentences.join(QLatin1Char(' '))));
+        const QString picture = figure(still, true, inWords), says = webElement("p", sentenceOf(still), webClass("says"));
+        QString words = isRevealed ? askedMarkup(still) + verdictsMarkup(*asking->question) + says : says + askedMarkup(still);
+        if (!noteOf(still).isEmpty()) words += webElement("p", noteOf(still), webClass("note"));
+        if (isOpen || isRevealed) words += optionsMarkup(still, *asking->question, isRevealed);
+        words += earlier + webDetails(ExportText::tr("The picture in words"), webList("ul", inWords), "in-words");
+        if (&still == &m_lecture.chapters.back().stops.back().still)
+            for (const QString& sentence : m_lecture.closingWords()) words += webElement("p", sentence, webClass("note"));
+        const char* kind = still.progress.asks ? "text question" : "text";
+        const QString number = QStringLiteral(" data-stop=\"%1\"").arg(++m_stops) + (isAtText(still) ? QStringLiteral(" data-text=\"%1\"").arg(still.progress.beat) : QString());
+        return QStringLiteral("<section %1%2>%3<div>%4</div></section>\n").arg(webClass(isRevealed ? "text answer" : kind), number, picture, words);
     }
 
     const Lecture& m_lecture;
-    std::size_t m_stride;
+    std::size_t m_mostPictures;
     const Pulse& m_pulse;
     std::size_t m_done = 0, m_all = 1;
     int m_stops = 0;
@@ -187,12 +208,11 @@ WebBody indexBody() {
 
 }  // namespace
 
-QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse, bool& isWhole) {
-    for (std::size_t stride = 1;; stride *= 2) {
-        PageWriter writer(lecture, stride, pulse);
+QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse) {
+    for (std::size_t mostPictures = Lecture::kMostPictures;; mostPictures = mostPictures * 2 / 5) {
+        PageWriter writer(lecture, mostPictures, pulse);
         QByteArray page = webPage([&] { return writer.body(); }, writer.parts, options.language, options.hasIndex, texts);
-        if (page.size() <= kLargestPage || stride > Lecture::kMostSteps / 8) return page;
-        isWhole = false;
+        if (page.size() <= kLargestPage || mostPictures == 0) return page;
     }
 }
 
@@ -204,9 +224,8 @@ std::map<QString, QByteArray> lectureSite(const QString& language, Language& tex
     for (std::size_t i = 0; i < wanted.size(); ++i) {
         const Pulse ofPage = [&](double part) { return pulse((static_cast<double>(i) + part) / static_cast<double>(wanted.size())); };
         if (!ofPage(0)) break;
-        bool isWhole = true;
         Reel reel(OpenDocument{1, documentOf(*wanted[i]->script)});
-        pages[pageOfShipped(QString::fromStdString(wanted[i]->name))] = lecturePage(lectureOf(reel, {}, Prelude::LeftOut), {language, true}, texts, ofPage, isWhole);
+        pages[pageOfShipped(QString::fromStdString(wanted[i]->name))] = lecturePage(lectureOf(reel, {}, Prelude::LeftOut), {language, true}, texts, ofPage);
     }
     return pages;
 }

@@ -42,7 +42,7 @@ const Batch& Reel::ask(const EngineRequest& request) {
     for (const Notice& notice : m_replay.ask(request).notices) {
         using enum Notice::Kind;
         const bool fails = notice.kind == BrokenPromise || notice.kind == BrokenLesson || (notice.kind == Stopped && (std::holds_alternative<PlayScript>(request) || std::holds_alternative<OpenDocument>(request)));
-        if (const QString sentence = engineSentence(notice.text); (fails || notice.kind == OtherWay) && !m_remarks.contains(sentence)) m_remarks << sentence;
+        if ((fails || notice.kind == OtherWay) && std::ranges::count(m_remarks, notice.text) == 0) m_remarks.push_back(notice.text);
         m_hasFailed = m_hasFailed || fails;
     }
     return now();
@@ -128,7 +128,16 @@ std::vector<RunPlace> Reel::stops(Passage passage) {
 
 std::vector<KeyMoment> Reel::keyMoments(Passage passage) {
     const EventId first = goTo(passage.from).trace.size();
-    return keyMomentsOf(goTo(passage.to).trace, first);
+    const Trace trace = goTo(passage.to).trace;
+    std::vector<KeyMoment> moments = shortened(keyMomentsOf(trace, first), kMostMoments);
+    for (KeyMoment& moment : moments) {
+        const Event& e = *trace.find(moment.events.front());
+        const auto op = static_cast<OpCode>(e.args[2]);
+        if (e.kind != EventKind::ClientReply || e.args[3] != 0 || (op != OpCode::GetData && op != OpCode::GetChildren && op != OpCode::GetChildren2)) continue;
+        for (const ClientView& client : goBehind(e.id).view->clients)
+            if (const AnswerView& answer = op == OpCode::GetData ? client.read : client.answer; client.id == e.actor.client() && answer.op == op) moment.answer = answer;
+    }
+    return moments;
 }
 
 std::vector<Batch> Reel::steps(Passage passage, StepSize size, std::size_t most, bool& isAll) {

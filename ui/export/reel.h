@@ -6,7 +6,6 @@
 #include "ui/export/key_moments.h"
 
 #include <QCoreApplication>
-#include <QStringList>
 
 namespace zab {
 
@@ -33,7 +32,7 @@ std::vector<int> votesAt(const Batch& still);
 
 class Reel {
 public:
-    static constexpr std::size_t kMostStops = 300;
+    static constexpr std::size_t kMostStops = 300, kMostMoments = 1000;
 
     /// With OpenDocument or OpenMoment.
     explicit Reel(const EngineRequest& opening);
@@ -53,12 +52,13 @@ public:
 
     /// Its texts and bookmarks, and its end; its beginning too, unless a text comes first. The first kMostStops.
     std::vector<RunPlace> stops(Passage passage);
+    /// Shortened to about kMostMoments, and reads with what was read.
     std::vector<KeyMoment> keyMoments(Passage passage);
     /// Where steps of that size rest between its ends; of more than `most` so many, evenly, and then `isAll` becomes false.
     std::vector<Batch> steps(Passage passage, StepSize size, std::size_t most, bool& isAll);
 
     /// What the run has had to say so far: a line that has failed, another way than when it was saved.
-    const QStringList& remarks() const { return m_remarks; }
+    const std::vector<Phrase>& remarks() const { return m_remarks; }
     bool hasFailed() const { return m_hasFailed; }
 
 private:
@@ -68,7 +68,7 @@ private:
     Replay m_replay;
     RunPlace m_here;
     std::optional<RunPlace> m_end;
-    QStringList m_remarks;
+    std::vector<Phrase> m_remarks;
     bool m_hasFailed = false;
 };
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/command_words.h"
 
+#include "engine/ops/delete.h"
 #include "engine/ops/reconfig.h"
+#include "engine/ops/set_data.h"
+#include "engine/script/request_lines.h"
 #include "engine/script/script.h"
 #include "ui/text/event_text.h"
 
@@ -28,6 +31,13 @@ QString partText(DiskPart part) {
     return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
 }
 
+std::int32_t expectedVersion(const Request& r) {
+    if (const auto* set = r.as<ops::SetData>()) return set->version;
+    return r.as<ops::Delete>() ? r.as<ops::Delete>()->version : -1;
+}
+
+QString partsOf(const Request& multi) { return QString::fromStdString(script::requestText(multi)).section(QLatin1Char(' '), 1); }
+
 struct Sentence {
     // Servers
     QString operator()(const StartServers& c) const { return CommandText::tr("We start %1.").arg(names(c.servers)); }
@@ -42,6 +52,10 @@ struct Sentence {
         return (c.part == DiskPart::DataDir ? CommandText::tr("We change the disk of %1: an epoch file or a snapshot takes %2 now.") : CommandText::tr("We change the disk of %1: an fsync of the log takes %2 now."))
             .arg(c.server ? actorText(c.server) : CommandText::tr("every server"), durationText(c.latency));
     }
+    QString operator()(const SetLying& c) const {
+        return (c.lies ? CommandText::tr("We make the disk of %1 lie: it reports each fsync and writes nothing.") : CommandText::tr("We make the disk of %1 honest again.")).arg(c.server ? actorText(c.server) : CommandText::tr("every server"));
+    }
+    QString operator()(const SetClock& c) const { return CommandText::tr("We let the clock of %1 go at %2% of its pace.").arg(actorText(c.server)).arg(c.percent); }
     QString operator()(const WipeDisk& c) const {
         if (c.part == DiskPart::All) return CommandText::tr("We delete all files of %1.").arg(actorText(c.server));
         return CommandText::tr("We delete the %2 of %1.", "%2 is dataDir or dataLogDir").arg(actorText(c.server), partText(c.part));
@@ -101,6 +115,11 @@ struct Sentence {
     QString operator()(const StandAt& c) const { return c.server ? CommandText::tr("We place %1 beside %2.").arg(actorText(c.client), actorText(c.server)) : QString(); }
     QString operator()(const UseResource& c) const { return CommandText::tr("%1 wants to use what the lock %2 protects.").arg(names(c.client, c.last), QString::fromStdString(c.path)); }
     QString operator()(const LookupService& c) const { return c.every.us == 0 ? QString() : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path)); }
+    QString operator()(const ClientLoad& c) const {
+        const QStringList words{actorText(c.client), QString::number(c.outstanding), QString::number(c.total)};
+        if (c.outstanding == 0) return filled(CommandText::tr("%1 ends its load."), words);
+        return filled(c.total > 0 ? CommandText::tr("%1 begins a load of writes: %2 at a time, %3 in all.") : CommandText::tr("%1 begins a load of writes: %2 at a time, without an end."), words);
+    }
     QString operator()(const SetCallbackTime& c) const { return CommandText::tr("Each callback of %1 takes %2 from now on.").arg(actorText(c.client), durationText(c.takes)); }
     static QString reconfigWords(const QString& who, const ops::Reconfig& r) {
         const auto servers = [](const std::string& numbers) { return listText((QLatin1Char('S') + QString::fromStdString(numbers).replace(QLatin1String(","), QLatin1String(",S"))).split(QLatin1Char(','))); };
@@ -109,17 +128,22 @@ struct Sentence {
     }
     QString operator()(const ClientCall& c) const {
         const Request& r = c.request;
-        const QStringList words{actorText(c.client), QString::fromStdString(r.path()), QString::fromStdString(r.data())};
+        const QStringList words{actorText(c.client), QString::fromStdString(r.path()), QString::fromStdString(r.data()), QString::number(expectedVersion(r)), operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
         switch (r.op()) {
             case OpCode::Create: return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral.") : CommandText::tr("%1 asks to create %2."), words);
-            case OpCode::SetData: return filled(CommandText::tr("%1 asks to set %2 to “%3”."), words);
-            case OpCode::Delete: return filled(CommandText::tr("%1 asks to delete %2."), words);
+            case OpCode::SetData: return filled(expectedVersion(r) == -1 ? CommandText::tr("%1 asks to set %2 to “%3”.") : CommandText::tr("%1 asks to set %2 to “%3”, if its version is %4."), words);
+            case OpCode::Delete: return filled(expectedVersion(r) == -1 ? CommandText::tr("%1 asks to delete %2.") : CommandText::tr("%1 asks to delete %2, if its version is %4."), words);
             case OpCode::GetData: return filled(r.watch() ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."), words);
             case OpCode::Exists: return filled(r.watch() ? CommandText::tr("%1 asks whether %2 exists, and sets a watch.") : CommandText::tr("%1 asks whether %2 exists."), words);
             case OpCode::Sync: return filled(CommandText::tr("%1 sends sync."), words);
             case OpCode::Auth: return filled(CommandText::tr("%1 says who it is."), words);
             case OpCode::Reconfig: return reconfigWords(words.front(), *r.as<ops::Reconfig>());
-            default: return {};
+            case OpCode::GetChildren:
+            case OpCode::GetChildren2: return filled(r.watch() ? CommandText::tr("%1 lists the children of %2 and sets a watch.") : CommandText::tr("%1 lists the children of %2."), words);
+            case OpCode::AddWatch: return filled(CommandText::tr("%1 sets a watch on %2 that stays."), words);
+            case OpCode::Multi: return filled(CommandText::tr("%1 asks for all or nothing: %2."), {words.front(), partsOf(r)});
+            case OpCode::MultiRead: return filled(CommandText::tr("%1 reads at one moment: %2."), {words.front(), partsOf(r)});
+            default: return filled(r.path().empty() ? CommandText::tr("%1 calls %5.") : CommandText::tr("%1 calls %5 for %2."), words);
         }
     }
     template <class Other>
@@ -157,15 +181,27 @@ const Scenario& largest() {
     return scenario;
 }
 
+struct DoerOf {
+    Doer operator()(const ClientCall&) const { return Doer::Caller; }
+    template <class C>
+    Doer operator()(const C&) const {
+        const bool isFate = std::is_same_v<C, CrashClient> || std::is_same_v<C, CloseClient> || std::is_same_v<C, FreezeClient> || std::is_same_v<C, StandAt>;
+        return requires(C c) { c.client; }
+        &&!isFate ? Doer::Client : Doer::Lecturer;
+    }
+};
+
 template <class Words>
-QString wordsOf(const std::string& line) {
+auto wordsOf(const std::string& line) {
     const auto parsed = parseLine(line, largest());
     const auto* statement = std::get_if<Statement>(&parsed);
     const auto* command = statement ? std::get_if<Command>(&statement->what) : nullptr;
-    return command ? std::visit(Words{}, static_cast<const AnyCommand&>(*command)) : QString();
+    return command ? std::visit(Words{}, static_cast<const AnyCommand&>(*command)) : std::invoke_result_t<Words, ClientCall>();
 }
 
 }  // namespace
+
+Doer doerOf(const std::string& line) { return wordsOf<DoerOf>(line); }
 
 QString commandSentence(const std::string& line) { return wordsOf<Sentence>(line); }
 

@@ -4,9 +4,18 @@
 
 #include <QString>
 
+#include <cstdint>
 #include <string>
 
 namespace zab {
+
+enum class Doer : std::uint8_t {
+    Lecturer,  ///< a fault, its repair, the end of a client
+    Caller,    ///< a client makes one call
+    Client,    ///< a client connects, plays a recipe or a load
+};
+/// Of a command as a .lab line.
+Doer doerOf(const std::string& line);
 
 /// Of a command as a .lab line; empty where the line itself says it best.
 QString commandSentence(const std::string& line);

@@ -26,6 +26,7 @@ public:
 
 QString MilestoneText::ofServer(const Event& e) {
     const QString who = actorText(e.actor), server = operandText(e.args[0], OperandType::Server), zxid = operandText(e.args[0], OperandType::Zxid);
+    if (e.rule == RuleId::AuthRefused) return tr("%1 does not accept who %2 says it is, and closes the connection.").arg(who, actorText(e.peer));
     switch (e.kind) {
         case EventKind::StateChanged:
             if (e.args[0] == static_cast<std::int64_t>(ServerState::Looking)) return tr("%1 has begun to look for a leader.").arg(who);
@@ -44,7 +45,11 @@ QString MilestoneText::ofServer(const Event& e) {
 }
 
 QString MilestoneText::ofClient(const Event& e, const QString& path) {
-    const QString who = actorText(e.actor), call = operandText(e.args[2], OperandType::Op) + (path.isEmpty() ? path : QLatin1Char(' ') + path);
+    const auto error = static_cast<ErrorCode>(e.args[3]);
+    const bool isOfMany = e.args[2] == static_cast<std::int64_t>(OpCode::Multi) || e.args[2] == static_cast<std::int64_t>(OpCode::MultiRead);
+    const bool namesPath = !path.isEmpty() && (!isOfMany || (e.kind == EventKind::ClientReply && error != ErrorCode::Ok && error != ErrorCode::ConnectionLoss));  // that of the part that has failed
+    const QString who = actorText(e.actor), call = operandText(e.args[2], OperandType::Op) + (namesPath ? QLatin1Char(' ') + path : QString());
+    if (e.rule == RuleId::ClientAuthFails) return tr("%1 has got AUTHFAILED: all its further calls fail.").arg(who);
     switch (e.kind) {
         case EventKind::ClientConnected: return tr("%1 has connected to %2.").arg(who, actorText(e.peer));
         case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer));
@@ -60,7 +65,8 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
             return (e.rule == RuleId::RecipeSessionOver ? tr("%1 has given up the session that it used for %2.") : tr("%1 has lost its place at %2.")).arg(who, path);
         case EventKind::ClientRequest: return tr("%1 has sent %2.").arg(who, call);
         case EventKind::ClientReply:
-            if (e.args[3] == static_cast<std::int64_t>(ErrorCode::ConnectionLoss)) return tr("%1 got no answer, only CONNECTIONLOSS.").arg(who);
+            if (error == ErrorCode::ConnectionLoss) return tr("%1 got no answer to %2, only CONNECTIONLOSS.").arg(who, call);
+            if (e.args[2] == static_cast<std::int64_t>(OpCode::MultiRead) && (error == ErrorCode::NoNode || error == ErrorCode::NoAuth)) return tr("%1 has the answer to multiRead: its part for %2 has failed with %3.").arg(who, path, operandText(e.args[3], OperandType::Error));
             if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::Sync)) return tr("The sync of %1 has come back.").arg(who);
             if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::GetData)) return tr("%1 has read %2 at %3.").arg(who, path, actorText(e.peer));
             return tr("%1 has the answer to %2: %3.").arg(who, call, operandText(e.args[3], OperandType::Error));
@@ -97,7 +103,7 @@ QString withClientsForSessions(QString sentence, EventId before, const Trace& tr
 }  // namespace
 
 QString deedSentences(const std::vector<EventId>& deeds, const Trace& trace) {
-    constexpr qsizetype kMostTold = 20;  // more than an ensemble has servers
+    constexpr auto kMostTold = static_cast<qsizetype>(kMostDeedsTold);
     static const QRegularExpression crash(QStringLiteral("^crash (S\\d+)$"));
     QStringList sentences, crashed;
     for (const EventId id : deeds) {

@@ -236,7 +236,9 @@ void TestEventText::whatTheLecturerDoesIsASentence_data() {
     row("free S1", "We make room on the disk of S1.");
     row("zoo.cfg S1 voters S1 S2", "We change the zoo.cfg of S1. Its voters: S1, S2.");
     row("C1 create /a", "C1 asks to create /a.");
-    row("C1 children /a", "Command: C1 children /a");   // in ZooKeeper's own words
+    row("C1 getacl /a", "C1 calls getACL for /a.");
+    row("C1 delete /a version 3", "C1 asks to delete /a, if its version is 3.");
+    row("C1 multi create /a | delete /b", "C1 asks for all or nothing: create /a | delete /b.");
 }
 
 void TestEventText::whatTheLecturerDoesIsASentence() {
