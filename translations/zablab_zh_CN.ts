@@ -1195,6 +1195,14 @@
         <source>%1 calls %5 for %2.</source>
         <translation>%1 对 %2 调用 %5。</translation>
     </message>
+    <message>
+        <source>%1 asks to create %2, ephemeral and sequential.</source>
+        <translation>%1 请求创建临时顺序节点 %2。</translation>
+    </message>
+    <message>
+        <source>%1 asks to create %2, sequential.</source>
+        <translation>%1 请求创建顺序节点 %2。</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -4830,6 +4838,18 @@
     <message>
         <source>Before this picture (%1)</source>
         <translation>这幅图之前（%1）</translation>
+    </message>
+    <message>
+        <source>%1 has found at %3 that %2 exists.</source>
+        <translation>%1 在 %3 上查到 %2 存在。</translation>
+    </message>
+    <message>
+        <source>%1 has the answer to %5: [%4].</source>
+        <translation>%1 收到 %5 的应答：[%4]。</translation>
+    </message>
+    <message>
+        <source>%1 has the answer to %5: %4.</source>
+        <translation>%1 收到 %5 的应答：%4。</translation>
     </message>
 </context>
 <context>
@@ -10790,6 +10810,30 @@
     <message>
         <source>%1 has the answer to multiRead: its part for %2 has failed with %3.</source>
         <translation>%1 收到 multiRead 的应答：其中读 %2 的部分失败，错误为 %3。</translation>
+    </message>
+    <message>
+        <source>The list that %1 has got is correct.</source>
+        <translation>%1 得到的列表是正确的。</translation>
+    </message>
+    <message>
+        <source>The list that %1 has got is out of date. Gone or out of reach: %2; missing: %3.</source>
+        <translation>%1 得到的列表已过时。已消失或连不上的：%2 个；缺少的：%3 个。</translation>
+    </message>
+    <message>
+        <source>%1 has reached an instance from the list of %2.</source>
+        <translation>%1 连上了 %2 列表中的一个实例。</translation>
+    </message>
+    <message>
+        <source>%1 has reached no instance from the list of %2.</source>
+        <translation>%1 没有连上 %2 列表中的任何实例。</translation>
+    </message>
+    <message>
+        <source>%2 has told %1 the instances of %3: %4.</source>
+        <translation>%2 告诉 %1，%3 的实例有：%4。</translation>
+    </message>
+    <message>
+        <source>%2 has told %1 that %3 has no instance.</source>
+        <translation>%2 告诉 %1，%3 没有实例。</translation>
     </message>
 </context>
 <context>

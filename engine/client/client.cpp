@@ -170,7 +170,8 @@ void Client::finish(SimTime now, const Call& c, Reply reply, Effects& out) {
     ++m_done;
     m_answered = q.op();
     const auto failed = static_cast<std::size_t>(std::ranges::find_if(reply.parts, [](const Reply& part) { return part.error != ErrorCode::Ok; }) - reply.parts.begin());
-    const std::string& path = failed < reply.parts.size() ? q.as<ops::Multi>()->parts[failed].path() : reply.path.empty() ? q.path() : reply.path;
+    if (failed < reply.parts.size()) reply.path = q.as<ops::Multi>()->parts[failed].path();
+    const std::string& path = reply.path.empty() ? q.path() : reply.path;
     const auto op = static_cast<std::int64_t>(q.op());
     const auto error = static_cast<std::int64_t>(reply.error);
     out.noteText(EventKind::ClientReply, path, {m_session.value, c.body->xid, op, error, reply.zxid.value}, m_server);

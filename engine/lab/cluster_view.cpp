@@ -3,6 +3,7 @@
 #include "engine/lab/cluster_view.h"
 
 #include "engine/check/safety.h"
+#include "engine/lab/answer_view.h"
 #include "engine/lab/past_view.h"
 #include "engine/ops/auth.h"
 #include "engine/server/payloads.h"
@@ -15,7 +16,6 @@ namespace zab {
 namespace {
 
 constexpr std::size_t kLogCells = 12;
-constexpr std::size_t kAnswerBytes = 120;   // more than any stage has room for
 constexpr SimTime kSlowDisk = msec(100);    // slow even where all disks are like that
 
 VoteView voteView(const Vote& v) { return {v.leader, v.zxid, v.peerEpoch, v.round}; }
@@ -321,20 +321,11 @@ void showThreads(ClientView& view, const Client& c) {
     showWatches(view, c.watches());
 }
 
-AnswerView answerView(OpCode op, const std::string& path, const Reply& reply) {
-    AnswerView answer{op, reply.path.empty() ? path : reply.path, reply.error, reply.data.substr(0, kAnswerBytes), reply.data.size() > kAnswerBytes};
-    for (const std::string& child : reply.children) {
-        answer.isCut = answer.value.size() >= kAnswerBytes;
-        if (answer.isCut) break;
-        answer.value += answer.value.empty() ? child : ", " + child;
-    }
-    return answer;
-}
-
 void showAnswers(ClientView& view, const Client& c) {
     view.loading = c.load().outstanding > 0 && (c.load().total == 0 || c.load().sent < c.load().total);
     // Calls are answered in their order: with none open, the last answer is that of the last call.
     if (c.hasReply() && c.outstanding() == 0 && c.answered() == c.lastCall().op()) view.answer = answerView(c.answered(), c.lastCall().path(), c.lastReply());
+    if (c.hasReply()) view.newest = answerView(c.answered(), {}, c.lastReply());
     if (!c.lastRead().path.empty()) view.read = answerView(OpCode::GetData, {}, c.lastRead());
 }
 

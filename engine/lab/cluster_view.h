@@ -144,7 +144,7 @@ struct AnswerView {
     OpCode op = OpCode::None;           ///< None = nothing
     std::string path;
     ErrorCode error = ErrorCode::Ok;
-    std::string value;                  ///< the beginning of the data or of the list of children
+    std::string value;                  ///< the beginning of what was read: data, names, an ACL, a number, the parts of a multiRead
     bool isCut = false;                 ///< there is more
 };
 /// A client's newest lookup in one registry.
@@ -173,6 +173,7 @@ struct ClientView {
     std::int64_t done = 0;              ///< replies so far
     bool loading = false;               ///< it writes by itself, as fast as it is answered
     AnswerView answer;                  ///< to its last call, once no call is open
+    AnswerView newest;                  ///< the answer that has come last, whatever is still open; as a rule without its path
     AnswerView read;                    ///< to its last getData that a server has answered
     std::vector<LookupView> lookups;    ///< recent ones
     // SendThread

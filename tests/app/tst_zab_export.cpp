@@ -156,10 +156,8 @@ private slots:
         QVERIFY(told("C1 multi create /a | delete /b\nrun 1s\n").contains("multi /b: NONODE"));
         QVERIFY(told("C1 auth foo \"x\"\nrun 1s\n").contains("AUTHFAILED"));
         QVERIFY(told("C1 create /a\nC1 create /x/y\nC1 create /b\nrun 1s\n", "html").contains("create /x/y: NONODE"));
-        QVERIFY(told("C1 multiread get / | get /zz\nrun 1s\n").contains("its part for /zz has failed with NONODE"));
-        QVERIFY(told("C1 create /a \"old\"\nC1 get /a\nC1 set /a \"new\"\nrun 1s\n").contains("C1 has read /a at S1: “old”."));
         QVERIFY(told("C1 create /a\ncrash S1\nrun 9s\n").contains("no answer to create /a, only CONNECTIONLOSS"));
-        QVERIFY(told(QByteArray("C1 create /n sequential\n").repeated(45)).contains("C1 asks to create /n. (45 times)"));
+        QVERIFY(told(QByteArray("C1 create /n sequential\n").repeated(45)).contains("C1 asks to create /n, sequential. (45 times)"));
         QVERIFY(told("crash all\n").contains("We crash S1, S2, S3."));
         const QByteArray afterLoad = "C1 load outstanding 100 total 8000\nrun 5s\ncrash all\nrun 1s\nstart all\nrun 5s\n";
         for (const char* format : {"markdown", "html"})
@@ -173,6 +171,28 @@ private slots:
             const QByteArray told = exported(fileWith(m_folder, lines + "say \"Over.\"\n"), format);
             QVERIFY2(told.count("C1 has the answer to create /a") == 70 && told.count("C1 has the answer to delete /zz: NONODE") == 70 && !told.contains("left out") && told.size() < 2'000'000, format);
         }
+    }
+
+    void everyReadIsToldWithWhatItHasRead() {
+        const QString told = exported(fileWith(m_folder,
+                                               "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nC1 create /a \"old\"\nC1 create /a/x ephemeral\nC1 get /a\nC1 children /a\nC1 exists /a\nC1 getacl /a\n"
+                                               "C1 descendants /a\nC1 ephemerals /\nC1 multiread get /a | get /zz | children /a\nC1 whoami\nC1 set /a \"new\"\nrun 1s\n"),
+                                      "markdown");
+        for (const char* words : {"read /a at S1: “old”.", "listed /a at S1: x.", "that /a exists.", "getACL /a: world:anyone:cdrwa.", "getAllChildrenNumber /a: 1.", "getEphemerals /: [/a/x].", "multiRead: \"old\" | NONODE | [x].", "whoAmI: ip:"})
+            QVERIFY2(QString(told).remove('\\').contains(words), qPrintable(words + told));
+    }
+
+    void aLookupIsToldWithItsEndAndOneThatRepeatsWhereItChanges() {
+        const QByteArray setUp = "servers 3\neureka\nstart all\nrun 1s\nC1 connect S1\nC2 connect S2\nrun 1s\nC1 provide /s \"h:1\"\nrun 70s\n";
+        const QByteArray told = exported(fileWith(m_folder, setUp + "C2 lookup /s every 1s\nrun 5s\nC1 crash\nrun 5s\n"), "markdown");
+        QVERIFY2(told.count("ZooKeeper has told C2 the instances of /s: h:1.") == 1 && told.count("reached an instance from the list of ZooKeeper") == 1, told);
+        QVERIFY2(told.contains("is out of date") && told.count("reached no instance from the list of ZooKeeper") == 1, told);
+    }
+
+    void everyBranchOfAFileIsTold() {
+        const Called called = callZab({"export", fileWith(m_folder, "title \"T\"\nservers 3\nstart all\nrun 1s\nbranch \"A\"\nsay \"a\"\nbranch \"B\"\nsay \"b\"\nexpect leader S1\n"), "--markdown", "-"});
+        QCOMPARE(called.out.split('\n').filter(QRegularExpression("^#|^.$")), (QStringList{"# T", "## A", "a", "## B", "b"}));
+        QCOMPARE(called.code, 1);
     }
 
     void aGapIsMarkedWhereItIs() {

@@ -31,6 +31,42 @@ bool isCommandedCall(const Trace& trace, const Event& e) {
     return cause && (cause->kind == EventKind::ClientThawed || (cause->kind == EventKind::Command && doerOf(trace.text(cause->text)) == Doer::Caller));
 }
 
+bool isRefusal(const Event& e) {
+    using enum RuleId;
+    return e.kind == EventKind::SessionExpired || e.rule == ClientAuthFails || e.rule == AuthRefused || e.rule == FencingRejects || e.rule == RecipeHoldsNothing;
+}
+
+/// What a registry has answered, whether that was true, and whether an instance was reached. Of a lookup that repeats itself, only what has changed.
+class LookupNews {
+public:
+    bool isNews(const Event& e, const Trace& trace) {
+        using enum EventKind;
+        if (e.kind != LookupStarted && e.kind != LookupAnswered && e.kind != LookupRefused && e.kind != LookupJudged && e.kind != LookupDone) return false;
+        if (e.kind == LookupStarted) {
+            const Asker asker = m_askers[{e.actor.value, e.args[0]}] = {e.actor.value, e.args[1], e.text};
+            if (const Event* cause = trace.find(e.cause); cause && (cause->kind == Command || cause->kind == ClientThawed)) m_told.erase(asker);
+            return false;
+        }
+        Told& told = m_told[m_askers[{e.actor.value, e.args[0]}]];
+        if (e.kind == LookupDone) return std::exchange(told.found, e.args[2]) != e.args[2];
+        if (e.kind == LookupJudged) return std::exchange(told.verdict, e.rule) != e.rule;
+        const std::pair answer(e.rule, e.text);
+        if (told.answer == answer) return false;
+        told = {answer};
+        return true;
+    }
+
+private:
+    using Asker = std::tuple<std::int32_t, std::int64_t, std::int32_t>;  ///< client, registry, path
+    struct Told {
+        std::pair<RuleId, std::int32_t> answer = {RuleId::None, -1};
+        RuleId verdict = RuleId::LookupFresh;
+        std::int64_t found = -1;
+    };
+    std::map<std::pair<std::int32_t, std::int64_t>, Asker> m_askers;  ///< by client and lookup
+    std::map<Asker, Told> m_told;
+};
+
 class KeyMomentFinder {
 public:
     explicit KeyMomentFinder(const Trace& trace) : m_trace(trace) {}
@@ -42,7 +78,8 @@ public:
         else if (e.kind == EventKind::Command) addCommand(e);
         else if (isOutcome(e)) add(e, Weight::Outcome);
         else if (e.kind == EventKind::ClientReply && m_calls.erase({e.actor.value, e.args[1]}) > 0) add(e, e.args[3] != 0 ? Weight::Error : Weight::Call);
-        else if (e.kind == EventKind::SessionExpired || e.rule == RuleId::ClientAuthFails || e.rule == RuleId::AuthRefused || e.rule == RuleId::FencingRejects) add(e, Weight::Error);
+        else if (isRefusal(e)) add(e, Weight::Error);
+        else if (m_lookups.isNews(e, m_trace)) add(e, Weight::Call);
         else if (m_trace.has(e.id) && isMilestone(m_trace, e.id) && !repeatsEarlierChunk(e)) found.push_back({{e.id}, Weight::Detail});
     }
 
@@ -71,6 +108,7 @@ private:
     }
 
     const Trace& m_trace;
+    LookupNews m_lookups;
     std::int64_t m_list = 0;                                                   ///< the version that came into force last
     std::set<std::pair<std::int32_t, std::int64_t>> m_calls;                   ///< client and xid
     std::map<std::tuple<EventKind, RuleId, std::int32_t>, EventId> m_details;  ///< since the last moment that is none, each with its chunk
@@ -82,13 +120,26 @@ QString sentenceOfGap(const KeyMoment& gap) {
     return KeyMomentText::tr("… Key moments left out here: %1. Errors among them: %2.").arg(gap.leftOut).arg(gap.errors);
 }
 
+/// Empty where nothing was read.
+QString sentenceOfRead(const Event& e, const AnswerView& answer, const Trace& trace) {
+    const QString value = QString::fromStdString(answer.value).replace(QLatin1Char('\n'), QChar(0x21b5)) + (answer.isCut ? QStringLiteral("…") : QString()), path = QString::fromStdString(trace.text(e.text));
+    const QString op = operandText(e.args[2], OperandType::Op);
+    const QStringList words{actorText(e.actor), path, actorText(e.peer), value, answer.op == OpCode::MultiRead ? op : (op + QLatin1Char(' ') + path).trimmed()};
+    if (answer.error != ErrorCode::Ok && value.isEmpty()) return {};
+    switch (answer.op) {
+        case OpCode::GetData: return filled(KeyMomentText::tr("%1 has read %2 at %3: “%4”."), words);
+        case OpCode::GetChildren:
+        case OpCode::GetChildren2: return filled(value.isEmpty() ? KeyMomentText::tr("%1 has listed %2 at %3: no children.") : KeyMomentText::tr("%1 has listed %2 at %3: %4."), words);
+        case OpCode::Exists: return filled(KeyMomentText::tr("%1 has found at %3 that %2 exists."), words);
+        case OpCode::GetEphemerals: return filled(KeyMomentText::tr("%1 has the answer to %5: [%4]."), words);
+        default: return value.isEmpty() ? QString() : filled(KeyMomentText::tr("%1 has the answer to %5: %4."), words);
+    }
+}
+
 QString sentenceOfMoment(const KeyMoment& moment, const Trace& trace) {
     if (moment.weight == Weight::Gap) return sentenceOfGap(moment);
     const Event& e = *trace.find(moment.events.front());
-    const AnswerView& answer = moment.answer;
-    const QStringList words{actorText(e.actor), QString::fromStdString(answer.path), actorText(e.peer), QString::fromStdString(answer.value) + (answer.isCut ? QStringLiteral("…") : QString())};
-    if (answer.op == OpCode::GetData) return filled(KeyMomentText::tr("%1 has read %2 at %3: “%4”."), words);
-    if (answer.op != OpCode::None) return filled(answer.value.empty() ? KeyMomentText::tr("%1 has listed %2 at %3: no children.") : KeyMomentText::tr("%1 has listed %2 at %3: %4."), words);
+    if (QString read = moment.answer.op == OpCode::None ? QString() : sentenceOfRead(e, moment.answer, trace); !read.isEmpty()) return read;
     return moment.events.size() > 1 ? deedSentences(moment.events, trace) : milestoneSentence(e, trace);
 }
 

@@ -16,6 +16,9 @@ namespace {
 
 bool isLesson(const Chapter& chapter) { return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson; }
 
+/// A `branch` line has made it.
+bool isOfFile(const BranchInfo& b) { return b.script && !b.script->branch.empty() && b.leftAt == kNoEvent && !b.variation; }
+
 Stop stopAtEndOf(Reel& reel, Passage passage, bool withDetails) {
     std::vector<KeyMoment> moments = reel.keyMoments(passage);
     if (!withDetails) std::erase_if(moments, [](const KeyMoment& m) { return m.weight == KeyMoment::Weight::Detail; });
@@ -30,7 +33,7 @@ Stop stopAtEndOf(Reel& reel, Passage passage, bool withDetails) {
 /// In the order in which they were given; at least one.
 std::vector<BranchInfo> futuresToTell(const Progress& progress) {
     std::vector<BranchInfo> all = progress.branches;
-    std::erase_if(all, [&](const BranchInfo& b) { return b.id != BranchInfo::kLesson && !b.hasWork() && b.name.empty() && b.id != progress.branch.id; });
+    std::erase_if(all, [&](const BranchInfo& b) { return b.id != BranchInfo::kLesson && !isOfFile(b) && !b.hasWork() && b.name.empty() && b.id != progress.branch.id; });
     const BranchInfo& lesson = all.front();
     const auto hasGivenIt = [&](const BranchInfo& b) { return b.wasLesson && b.bookmarks == lesson.bookmarks && isSameScript(*b.script, *lesson.script); };
     if (lesson.votes.empty() && lesson.name.empty() && lesson.note.empty() && std::any_of(all.begin() + 1, all.end(), hasGivenIt)) all.erase(all.begin());
@@ -120,7 +123,9 @@ QStringList Lecture::closingWords() const {
 
 QString Lecture::title() const {
     const auto lessons = std::ranges::count_if(chapters, [](const Chapter& chapter) { return isLesson(chapter) && !chapter.isOfEarlierClass; });
-    return lessons > 1 ? ExportText::tr("A lecture in %1 lessons").arg(lessons) : branchName(chapters.front().branch());
+    const BranchInfo& first = chapters.front().branch();
+    if (lessons > 1) return ExportText::tr("A lecture in %1 lessons").arg(lessons);
+    return isOfFile(first) && !first.script->title.empty() ? lessonText(first.script->title) : branchName(first);
 }
 
 QString Lecture::headingOf(const Chapter& chapter) const {

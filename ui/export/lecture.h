@@ -49,7 +49,7 @@ struct Lecture {
 enum class Prelude : bool { LeftOut,
                             Told };
 
-/// Of that passage of the shown future. Without one: every lesson of the document, and each future that is shown, has a name or has work in it, from where it begins.
+/// Of that passage of the shown future. Without one: every lesson of the document, and each future that is shown, is a branch of the file, has a name or has work in it, from where it begins.
 /// Lessons stand in the order in which they were given; what an earlier class has answered in the same lesson stands last.
 Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude);
 

@@ -134,9 +134,11 @@ private:
             for (told = place + 1; told < std::min(place + kMostSaid, stop.moments.size()) && stop.moments[told].events.back() < still.trace.size();) ++told;  // of the same step
             QStringList sentences, inWords;
             for (const ToldLine& line : lines(place, told)) sentences << line.sentence;
-            out += QStringLiteral("<section class=\"step\">%1<div>%2</div></section>\n").arg(figure(still, false, inWords), webElement("p", sentences.join(QLatin1Char('\n')), webClass("says")) + askedMarkup(still) + before);
+            out += QStringLiteral("<section class=\"step\">%1<div>%2</div></section>\n").arg(figure(still, false, inWords), webElement("p", sentences.join(QLatin1Char('\n')), webClass("says")) + webElement("p", timeText(still.view->now), webClass("asked")) + askedMarkup(still) + before);
         }
-        return out + stopMarkup(stop.still, earlierMarkup(lines(told, stop.moments.size())));
+        std::vector<ToldLine> rest = lines(told, stop.moments.size());
+        if (!rest.empty() && rest.back().sentence == sentenceOf(stop.still)) rest.pop_back();
+        return out + stopMarkup(stop.still, earlierMarkup(rest));
     }
 
     static QString earlierMarkup(const std::vector<ToldLine>& lines) {

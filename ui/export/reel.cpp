@@ -132,10 +132,9 @@ std::vector<KeyMoment> Reel::keyMoments(Passage passage) {
     std::vector<KeyMoment> moments = shortened(keyMomentsOf(trace, first), kMostMoments);
     for (KeyMoment& moment : moments) {
         const Event& e = *trace.find(moment.events.front());
-        const auto op = static_cast<OpCode>(e.args[2]);
-        if (e.kind != EventKind::ClientReply || e.args[3] != 0 || (op != OpCode::GetData && op != OpCode::GetChildren && op != OpCode::GetChildren2)) continue;
+        if (e.kind != EventKind::ClientReply || isForwarded(static_cast<OpCode>(e.args[2]))) continue;
         for (const ClientView& client : goBehind(e.id).view->clients)
-            if (const AnswerView& answer = op == OpCode::GetData ? client.read : client.answer; client.id == e.actor.client() && answer.op == op) moment.answer = answer;
+            if (client.id == e.actor.client() && static_cast<std::int64_t>(client.newest.op) == e.args[2]) moment.answer = client.newest;
     }
     return moments;
 }

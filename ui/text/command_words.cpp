@@ -130,7 +130,9 @@ struct Sentence {
         const Request& r = c.request;
         const QStringList words{actorText(c.client), QString::fromStdString(r.path()), QString::fromStdString(r.data()), QString::number(expectedVersion(r)), operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
         switch (r.op()) {
-            case OpCode::Create: return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral.") : CommandText::tr("%1 asks to create %2."), words);
+            case OpCode::Create:
+                if (isSequential(r.mode())) return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral and sequential.") : CommandText::tr("%1 asks to create %2, sequential."), words);
+                return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral.") : CommandText::tr("%1 asks to create %2."), words);
             case OpCode::SetData: return filled(expectedVersion(r) == -1 ? CommandText::tr("%1 asks to set %2 to “%3”.") : CommandText::tr("%1 asks to set %2 to “%3”, if its version is %4."), words);
             case OpCode::Delete: return filled(expectedVersion(r) == -1 ? CommandText::tr("%1 asks to delete %2.") : CommandText::tr("%1 asks to delete %2, if its version is %4."), words);
             case OpCode::GetData: return filled(r.watch() ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."), words);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/milestone_words.h"
 
+#include "engine/lab/cap_view.h"
 #include "engine/lesson/evidence.h"
 #include "engine/wire/codes.h"
 #include "engine/zab/rules.h"
@@ -21,6 +22,7 @@ public:
     /// `goesOn`: what an event leaves behind is told only where it explains a later one. At the end it would answer the next question.
     static QString inStory(const Event& e, const Trace& trace, bool goesOn);
     static QString ofServer(const Event& e);
+    static QString ofLookup(const Event& e, const QString& text);
     static QString ofClient(const Event& e, const QString& path);
 };
 
@@ -44,6 +46,16 @@ QString MilestoneText::ofServer(const Event& e) {
     }
 }
 
+QString MilestoneText::ofLookup(const Event& e, const QString& text) {
+    const QStringList words = text.split(QLatin1Char(' '));  // the path, then the instances
+    const bool isOfEureka = e.kind == EventKind::LookupDone ? e.args[1] == static_cast<std::int64_t>(Registry::Eureka) : e.rule == RuleId::LookupFromClientCache;
+    const QString who = actorText(e.actor), registry = isOfEureka ? QStringLiteral("Eureka") : QStringLiteral("ZooKeeper");
+    if (e.rule == RuleId::LookupFresh) return tr("The list that %1 has got is correct.").arg(who);
+    if (e.rule == RuleId::LookupStale) return tr("The list that %1 has got is out of date. Gone or out of reach: %2; missing: %3.").arg(who).arg(e.args[2]).arg(e.args[3]);
+    if (e.kind == EventKind::LookupDone) return (e.args[2] != 0 ? tr("%1 has reached an instance from the list of %2.") : tr("%1 has reached no instance from the list of %2.")).arg(who, registry);
+    return words.size() > 1 ? tr("%2 has told %1 the instances of %3: %4.").arg(who, registry, words.front(), listText(words.mid(1))) : tr("%2 has told %1 that %3 has no instance.").arg(who, registry, words.front());
+}
+
 QString MilestoneText::ofClient(const Event& e, const QString& path) {
     const auto error = static_cast<ErrorCode>(e.args[3]);
     const bool isOfMany = e.args[2] == static_cast<std::int64_t>(OpCode::Multi) || e.args[2] == static_cast<std::int64_t>(OpCode::MultiRead);
@@ -63,6 +75,9 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
         case EventKind::RecipeWaits: return tr("%1 has to wait at %2.").arg(who, path);
         case EventKind::RecipeLost:
             return (e.rule == RuleId::RecipeSessionOver ? tr("%1 has given up the session that it used for %2.") : tr("%1 has lost its place at %2.")).arg(who, path);
+        case EventKind::LookupAnswered:
+        case EventKind::LookupJudged:
+        case EventKind::LookupDone: return ofLookup(e, path);
         case EventKind::ClientRequest: return tr("%1 has sent %2.").arg(who, call);
         case EventKind::ClientReply:
             if (error == ErrorCode::ConnectionLoss) return tr("%1 got no answer to %2, only CONNECTIONLOSS.").arg(who, call);
