@@ -50,6 +50,11 @@ int printHelp() {
     return kAllGood;
 }
 
+int printHelp(const QString& ofOneCommand) {
+    QTextStream(stdout) << ofOneCommand;
+    return kAllGood;
+}
+
 bool asksForHelp(const QStringList& words) { return words.contains(QLatin1String("--help")) || words.contains(QLatin1String("-h")); }
 
 int run(const QStringList& words) {
@@ -95,7 +100,7 @@ int dispatch(const QStringList& words, Language& texts) {
         return kAllGood;
     }
     if (words.first() == QLatin1String("run")) return run(words.mid(1));
-    if (words.first() == QLatin1String("serve")) return asksForHelp(words) ? printHelp() : serve(words.mid(1));
+    if (words.first() == QLatin1String("serve")) return asksForHelp(words) ? printHelp(serveHelp()) : serve(words.mid(1));
     if (words.first() == QLatin1String("check")) return asksForHelp(words) ? printHelp() : checkFiles(words.mid(1));
     if (words.first() == QLatin1String("worksheet")) return asksForHelp(words) ? printHelp() : writeWorksheetOfFile(words.mid(1), texts);
     if (words.first() == QLatin1String("export")) return asksForHelp(words) ? printHelp() : exportFile(words.mid(1), texts);

@@ -52,7 +52,7 @@ private:
     }
     /// "crash 2" is "crash S2", "heal" is "heal all".
     static QString inLanguage(QString line) {
-        static const QRegularExpression bare(QStringLiteral(R"(^((?:crash|start|restart|freeze|thaw|partition|cut|heal|wipe|fill|free|copy|restore|clock|fsync|link|force timeout)(?:\s|S\d+|[|,-])+?)(?<![S\d])(\d+)(?![\w%.]| *[mu]?s\b))"));
+        static const QRegularExpression bare(QStringLiteral(R"(^((?:crash|start|restart|freeze|thaw|partition|cut|heal|wipe|fill|free|copy|restore|clock|processor|fsync|link|force timeout)(?:\s|S\d+|[|,-])+?)(?<![S\d])(\d+)(?![\w%.]| *[mu]?s\b))"));
         while (line.size() < 200 && bare.match(line).hasMatch()) line.replace(bare, QStringLiteral("\\1S\\2"));
         return line == QLatin1String("heal") ? QStringLiteral("heal all") : line;
     }

@@ -76,6 +76,7 @@ private:
             isGood = m_options.forceSync || value == QLatin1String("no");
         } else if (ensembleSettings().contains(name)) {
             m_settings[name] = name.endsWith(QLatin1String("superDigest")) ? script::quoted(value.toStdString()) : value.toStdString();
+            if (const qint64 number = value.startsWith(QLatin1String("0x")) ? value.toLongLong(nullptr, 16) : 0) m_settings[name] = std::to_string(number);  // as Java's Integer.getInteger
             isGood = isGood && !value.contains(QLatin1Char('\n'));
         } else {
             m_reader.fail(tr("--set does not know '%1'. It knows: %2.").arg(given.left(60), (ensembleSettings() + QStringList{"maxClientCnxns", "4lw.commands.whitelist", "forceSync"}).join(QLatin1String(", "))));

@@ -29,7 +29,10 @@ struct FileTrouble {
     Phrase why;
 };
 
-[[noreturn]] void failAt(const QFileDevice& file) { throw FileTrouble{say::cannotUseFile(file.fileName().toStdString(), file.errorString().toStdString())}; }
+[[noreturn]] void failAt(const QFileDevice& file) {
+    const bool qtKnowsWhy = file.error() != QFileDevice::NoError;  // not of a write that has ended halfway, as on a full disk
+    throw FileTrouble{say::cannotUseFile(file.fileName().toStdString(), (qtKnowsWhy ? file.errorString() : qt_error_string()).toStdString())};
+}
 
 bool syncFile(int handle) {
 #if defined(Q_OS_WIN)

@@ -192,24 +192,23 @@ bool Gateway::answersPing(ClientSocket& socket, std::string_view frame, bool may
     if (mayExecute && isLinked(socket.client, socket.connection)) {
         const ClientHost& host = *world.clients()[static_cast<std::size_t>(socket.client.value - 1)];
         if (world.now() - host.client.lastHeard() > host.client.readTimeout() && socket.pingsAnswered > 0) return false;
-        if (world.now() - socket.lastInLab > msec(socket.facts.timeoutMs / 6)) {
-            socket.lastInLab = world.now();
-            ++socket.pingsAnswered;
-            m_run.execute(RealSend{socket.client, kPingXid, Request(OpCode::Ping)});
-        }
+        pingIfDue(socket, m_run.execute);
     }
     socket.answerPing(portOf(socket.server));
     return true;
 }
 
-void Gateway::keepAlive(const std::function<void(const Command&)>& execute) {
+void Gateway::pingIfDue(ClientSocket& socket, const std::function<void(const Command&)>& execute) {
     const SimTime now = m_run.world().now();
-    for (const auto& [key, socket] : m_sockets) {
-        if (!m_options.answersPings || !socket->facts.session || now - socket->lastInLab <= msec(socket->facts.timeoutMs / 6) || !isLinked(socket->client, socket->connection)) continue;
-        socket->lastInLab = now;
-        ++socket->pingsAnswered;
-        execute(RealSend{socket->client, kPingXid, Request(OpCode::Ping)});
-    }
+    if (now - socket.lastInLab <= msec(socket.facts.timeoutMs / 6)) return;
+    socket.lastInLab = now;
+    ++socket.pingsAnswered;
+    execute(RealSend{socket.client, kPingXid, Request(OpCode::Ping)});
+}
+
+void Gateway::keepAlive(const std::function<void(const Command&)>& execute) {
+    for (const auto& [key, socket] : m_sockets)
+        if (m_options.answersPings && socket->facts.session && isLinked(socket->client, socket->connection)) pingIfDue(*socket, execute);
 }
 
 bool Gateway::isAnybodyGreeting() const {

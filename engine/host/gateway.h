@@ -72,6 +72,7 @@ private:
     void greet(ClientSocket& socket, std::string_view frame);
     void request(ClientSocket& socket, std::string_view frame);
     bool answersPing(ClientSocket& socket, std::string_view frame, bool mayExecute);
+    void pingIfDue(ClientSocket& socket, const std::function<void(const Command&)>& execute);  ///< in the client's place
     void tellWord(ClientSocket& socket);
     ClientId numberFor(SessionId session) const;
     bool isLinked(ClientId client, ConnectionId connection) const;

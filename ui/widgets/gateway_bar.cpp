@@ -3,6 +3,8 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/widgets/appearance.h"
+#include "ui/widgets/room_font.h"
 
 #include <QAction>
 #include <QCheckBox>
@@ -64,6 +66,7 @@ GatewayBar::GatewayBar(const Workbench& bench, QWidget* parent)
     connect(m_others, &QCheckBox::clicked, this, [this] { open(true); });
     connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_address->text()); });
     connect(&bench.feed, &TraceFeed::progressChanged, this, &GatewayBar::follow);
+    connect(&bench.appearance, &Appearance::themeChanged, this, &GatewayBar::follow);
     retranslate();
 }
 
@@ -82,6 +85,7 @@ void GatewayBar::follow() {
     action->setChecked(progress.gateway.has_value());
     setVisible(progress.gateway.has_value());
     if (!progress.gateway) return;
+    setRoomFont(*m_address, m_bench.appearance.theme(), *window());  // the class types it
     const bool isForOthers = progress.gateway->options.address != GatewayOptions().address;
     QString address = QString::fromStdString(progress.gateway->connectString);
     if (isForOthers) address.replace(QLatin1String("0.0.0.0"), addressForOthers());
