@@ -23,12 +23,12 @@ News newsOf(const Event& e) {
     switch (e.kind) {
         using enum EventKind;
         case Command:
-        case Violation:
         case LeaderEstablished:
         case QuorumLost:
         case SessionExpired: return News::Always;
         case StateChanged: return e.args[0] == static_cast<std::int64_t>(ServerState::Looking) ? News::Once : News::Never;
         case SyncPlanned: return e.args[0] != static_cast<std::int64_t>(SyncMode::Diff) || e.args[2] < e.args[4] ? News::Once : News::Never;  // it lacks something
+        case Violation:                                                                                                                       // one brings others after it
         case RoundJumped:
         case VoteChanged:
         case LeaderElected:

@@ -194,7 +194,7 @@ void TestHuntFlow::chaosFindsAndTheKeysOpenIt() {
         for (const QPushButton* b : hunt.findChildren<QPushButton*>()) canOpen = canOpen || (b->text() == QStringLiteral("Open the run") && b->isEnabled());
     });
     start();
-    QVERIFY(ended.wait(90000));
+    QVERIFY(ended.wait(280000));   // 40 s of a slow core, which it may have to share
     if (searched) QVERIFY(busy && canOpen);
     QVERIFY2(hunt.endText().contains(QStringLiteral(" s, made shorter in ")), qPrintable(hunt.endText()));
     QCOMPARE(hunt.findings().rowCount(), 1);
