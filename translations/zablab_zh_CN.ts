@@ -1203,6 +1203,14 @@
         <source>%1 asks to create %2, sequential.</source>
         <translation>%1 请求创建顺序节点 %2。</translation>
     </message>
+    <message>
+        <source>As the leader, %1 takes %2 to check a write from now on.</source>
+        <translation>从现在起，%1 作为 leader 检查一次写入需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 takes %2 to apply a write from now on.</source>
+        <translation>从现在起，%1 应用一次写入需要 %2。</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -4173,6 +4181,14 @@
     <message>
         <source>for reconfigs the script needs &apos;set reconfigEnabled yes&apos;, &apos;set superDigest&apos;, and a client that has sent &apos;auth&apos;</source>
         <translation>要探索列表变更，脚本需要 &apos;set reconfigEnabled yes&apos;、&apos;set superDigest&apos;，以及一个已发送 &apos;auth&apos; 的客户端</translation>
+    </message>
+    <message>
+        <source>the time that it takes for one write</source>
+        <translation>处理一次写入所需的时间</translation>
+    </message>
+    <message>
+        <source>%1 still has requests in a queue</source>
+        <translation>%1 的队列中还有请求</translation>
     </message>
 </context>
 <context>
@@ -10648,6 +10664,26 @@
         <source>S4 and S5 are empty, and they and S1 get the list of five by their zoo.cfg</source>
         <translation>S4 和 S5 没有数据，它们和 S1 都从 zoo.cfg 得到五台的列表</translation>
     </message>
+    <message>
+        <source>Where does a write wait inside a server?</source>
+        <translation>一次写入在服务器内部的哪些地方等待？</translation>
+    </message>
+    <message>
+        <source>The leader S3 takes 100 ms to check a write, and S1 takes one second to apply one. Three writes wait at the leader.</source>
+        <translation>leader S3 检查一次写入需要 100 毫秒，S1 应用一次写入需要 1 秒。三次写入在 leader 处排队。</translation>
+    </message>
+    <message>
+        <source>The leader has checked each write against the tree as it will be, and all three are committed.</source>
+        <translation>leader 对照树将来的样子检查了每次写入，三次写入都已提交。</translation>
+    </message>
+    <message>
+        <source>S1 has logged and acknowledged all three, but applied none. A read at S1 still finds the old value.</source>
+        <translation>S1 已把三次写入都记入日志并确认，但一次也没有应用。在 S1 上读到的仍是旧值。</translation>
+    </message>
+    <message>
+        <source>A sync waits in the same queue as the commits. The read behind it finds the newest value.</source>
+        <translation>sync 与各次提交在同一个队列中等待。排在它后面的读取得到最新的值。</translation>
+    </message>
 </context>
 <context>
     <name>Milestone</name>
@@ -14251,6 +14287,14 @@
         <source>The client has read /zookeeper/config. Servers in its list from now on: %1.</source>
         <translation>客户端读到了 /zookeeper/config。此后它的列表中有 %1 台服务器。</translation>
     </message>
+    <message>
+        <source>The leader checks one request at a time. Requests before this one: %1.</source>
+        <translation>leader 一次只检查一个请求。排在它前面的请求：%1 个。</translation>
+    </message>
+    <message>
+        <source>%1 is committed, but not applied here yet. Before it in the queue: %2.</source>
+        <translation>%1 已提交，但在这里尚未应用。队列中排在它前面的：%2 个。</translation>
+    </message>
 </context>
 <context>
     <name>Seal</name>
@@ -15384,6 +15428,23 @@
     <message>
         <source>lists differ</source>
         <translation>列表不一致</translation>
+    </message>
+    <message>
+        <source>ACKs of the list in force: %1 so far, %2 needed; of the other list: %3 so far, %4 needed</source>
+        <translation>现行列表的 ACK：已有 %1 个，需要 %2 个；另一列表：已有 %3 个，需要 %4 个</translation>
+    </message>
+    <message>
+        <source>%1 to check</source>
+        <translation>%1 个待检查</translation>
+    </message>
+    <message>
+        <source>%1 to apply</source>
+        <translation>%1 个待应用</translation>
+    </message>
+    <message>
+        <source>%1 throttled</source>
+        <comment>so many clients</comment>
+        <translation>%1 个被限流</translation>
     </message>
 </context>
 <context>
@@ -17391,6 +17452,34 @@ The language of .lab files is described in resources/LANGUAGE.md.
       --symmetry off   每个状态各算一个；on（默认）：在不会出故障、也不会选举的地方，
                     只差 follower 互换的状态算作一个
 </translation>
+    </message>
+    <message>
+        <source>%1, and each write takes %2</source>
+        <translation>%1，每次写入需要 %2</translation>
+    </message>
+    <message>
+        <source>Clients throttled</source>
+        <translation>被限流的客户端</translation>
+    </message>
+    <message>
+        <source>To check (prepare)</source>
+        <translation>待检查（prepare）</translation>
+    </message>
+    <message>
+        <source>Znodes about to change</source>
+        <translation>即将改变的 znode</translation>
+    </message>
+    <message>
+        <source>To fsync (sync)</source>
+        <translation>待 fsync（sync）</translation>
+    </message>
+    <message>
+        <source>Not answered (commit)</source>
+        <translation>尚未应答（commit）</translation>
+    </message>
+    <message>
+        <source>To apply (final)</source>
+        <translation>待应用（final）</translation>
     </message>
 </context>
 <context>
@@ -21870,6 +21959,18 @@ S%1 多一次写入</translation>
     <message>
         <source>%1: click to see how the client&apos;s last attempt there ended</source>
         <translation>%1：单击查看客户端上次连接它的结果</translation>
+    </message>
+    <message>
+        <source>Slow processor</source>
+        <translation>让处理器变慢</translation>
+    </message>
+    <message>
+        <source>As the leader, checking a write takes</source>
+        <translation>作为 leader，检查一次写入需要</translation>
+    </message>
+    <message>
+        <source>Applying a write takes</source>
+        <translation>应用一次写入需要</translation>
     </message>
 </context>
 <context>

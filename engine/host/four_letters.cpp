@@ -114,7 +114,7 @@ private:
         if (m_server.isReadOnly()) m_out << "READ-ONLY mode; serving only read-only clients\n";
         if (withClients) m_out << "Clients:\n", connections(false);
         m_out << "Latency min/avg/max: " << t.leastMs << '/' << average(t) << '/' << t.mostMs << "\nReceived: " << t.received << "\nSent: " << t.sent << "\nConnections: " << m_sockets.size();
-        m_out << "\nOutstanding: " << m_server.inProcess() << "\nZxid: " << hex(m_server.replica().lastProcessed().value) << "\nMode: " << mode() << "\nNode count: " << znodes() << '\n';
+        m_out << "\nOutstanding: " << m_server.inProcess() << "\nZxid: " << hex(m_server.applied().value) << "\nMode: " << mode() << "\nNode count: " << znodes() << '\n';
         if (!leading()) return;
         const auto [last, least, most] = proposalSizes();
         m_out << "Proposal sizes last/min/max: " << last << '/' << least << '/' << most << '\n';

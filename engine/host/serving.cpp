@@ -112,7 +112,7 @@ bool Serving::skipsNext() {
     if (!next || (m_hasServed && !m_options.skipsWaits) || (m_player && !m_waitsForLeader && m_player->nextDue() < next->due)) return false;
     if (!m_hasServed && !m_options.skipsWaits && isServing()) return false;
     if (!m_hasServed && m_waitsForLeader) return next->due < sec(2);
-    const auto isWait = [this](const PendingInput& in) { return !world().isVoid(in) && (in.kind != InputKind::Timer || in.timer == TimerKind::FinalizeWait || in.timer == TimerKind::ConnectRetry); };
+    const auto isWait = [this](const PendingInput& in) { return !world().isVoid(in) && (in.kind != InputKind::Timer || in.timer == TimerKind::FinalizeWait || in.timer == TimerKind::ConnectRetry || in.timer == TimerKind::Prepare || in.timer == TimerKind::Final); };
     return world().pending().find(isWait) != nullptr;
 }
 

@@ -85,6 +85,8 @@ void showRole(ServerView& v, const Replica& r, const EnsembleConfig& config) {
         for (const Outstanding& o : lead->outstanding) {
             if (v.outstanding.size() >= 64) break;
             v.outstanding.push_back({o.txn->zxid, members(o.acks), ackTally(config, o.other.get(), o.acks).needed, kNoEvent});
+            if (!o.other) continue;
+            for (const EnsembleConfig* list : {&config, o.other.get()}) v.outstanding.back().lists.emplace_back(votersOf(*list, o.acks).count(), quorumSize(*list, o.acks));
         }
     }
 }
@@ -127,6 +129,18 @@ void showWatches(ServerView& v, const WatchTable::Table& table, bool child) {
     }
 }
 
+PipelineView pipelineView(const Server& server) {
+    constexpr std::size_t kMostShown = 6;
+    const auto shown = [](const Server::Queue& queue) {
+        PipelineView::Queue view{queue.size, {}};
+        for (const auto& [op, path] : queue.first) view.first.push_back(std::string(opName(op)) + (path.empty() ? "" : " " + path));
+        return view;
+    };
+    const Server::Queues q = server.queues(kMostShown);
+    const std::size_t toLog = server.replica().syncQueue().size() + server.replica().disk().log.unsynced();
+    return {shown(q.prepare), shown(q.commit), shown(q.final), server.outstandingChanges().size(), toLog, q.throttled, server.timeOf(Processor::Prepare), server.timeOf(Processor::Final)};
+}
+
 ServerView serverView(const World& world, ServerId id) {
     const Host& h = world.host(id);
     const Replica& r = h.server.replica();
@@ -148,7 +162,8 @@ ServerView serverView(const World& world, ServerId id) {
     v.serving = r.serving();
     v.acceptedEpoch = r.disk().acceptedEpoch.value_or(0);
     v.currentEpoch = r.disk().currentEpoch.value_or(0);
-    v.lastProcessed = r.lastProcessed();
+    v.lastProcessed = h.server.applied();
+    v.pipeline = pipelineView(h.server);
     v.lastCommitted = r.lastCommitted();
     v.round = r.round();
     v.vote = voteView(r.currentVote());

@@ -39,6 +39,7 @@ struct ProposalView {
     std::vector<ServerId> acks;
     int needed = 0;
     EventId reason = kNoEvent;  ///< the newest event about it: made, an acknowledgement counted, or why it has to wait
+    std::vector<std::pair<int, int>> lists = {};   ///< where it needs two quorums: ACKs and how many are needed, in the list in force and in the other
 };
 struct WatchView {
     std::string path;
@@ -51,6 +52,18 @@ struct ConnectionView {
     ClientId client;
     SessionId session;
     std::vector<std::string> auth;      ///< ids that it has proved: "digest anna"
+};
+/// What waits inside a server, processor by processor (§4).
+struct PipelineView {
+    struct Queue {
+        std::size_t size = 0;
+        std::vector<std::string> first;   ///< "create /a"
+    };
+    Queue prepare, commit, final;
+    std::size_t changes = 0;              ///< znodes that proposals will change: the leader's outstandingChanges
+    std::size_t toLog = 0;                ///< transactions that are not on disk yet
+    std::size_t throttled = 0;            ///< clients that it does not read from
+    SimTime prepareTime, finalTime;
 };
 struct ServerView {
     ServerId id;
@@ -97,6 +110,7 @@ struct ServerView {
     DataTree tree;                      ///< shares structure with the world's
     std::vector<WatchView> watches;
     std::vector<ConnectionView> connections;
+    PipelineView pipeline;
 };
 /// A packet on its way or waiting in its sender's FIFO queue.
 struct PacketView {

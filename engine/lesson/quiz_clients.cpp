@@ -47,10 +47,10 @@ Draft readBehind(Rehearsal& r, ClientId client, ServerId leader, const std::stri
     r.waitForReply(client, sec(1));
     const Client& reader = clientOf(w, client);
     if (reader.state() == Client::State::Connected && reader.server() == server && replicaOf(w, server).serving()) {
-        if (replicaOf(w, server).lastProcessed() < written) stale.reason = say::quizReadsOwnTree(server, written);
+        if (w.host(server).server.applied() < written) stale.reason = say::quizReadsOwnTree(server, written);
         if (syncs && isCut(w, server, leader) && r.wasForwarded(client)) none.reason = say::quizSyncWaits(server);
     }
-    stale.because = lineOf(server, "zxid", replicaOf(w, server).lastProcessed(), "and", stale.holds);
+    stale.because = lineOf(server, "zxid", w.host(server).server.applied(), "and", stale.holds);
     return {std::move(ask), say::quizHintRead, {std::move(fresh), std::move(stale), std::move(none)}};
 }
 
@@ -145,7 +145,7 @@ std::optional<Draft> staleRead(Rehearsal& r) {
     const World& w = r.before();
     const ServerId leader = script::leaderOf(w);
     if (!leader) return std::nullopt;
-    for (const ServerId server : serversWhere(w, [&](ServerId s) { return runs(w, s) && replicaOf(w, s).serving() && replicaOf(w, s).lastProcessed() < replicaOf(w, leader).lastProcessed(); })) {
+    for (const ServerId server : serversWhere(w, [&](ServerId s) { return runs(w, s) && replicaOf(w, s).serving() && w.host(s).server.applied() < w.host(leader).server.applied(); })) {
         const ClientId client = r.idleClient({server});
         const std::string path = client ? pathThatDiffers(treeOf(w, leader), treeOf(w, server)) : std::string();
         // With the COMMIT a moment away the answer is a matter of microseconds, which nobody sees.

@@ -82,7 +82,7 @@ std::optional<Draft> openProposal(Rehearsal& r) {
     const Zxid zxid = (r.draw(2) == 0 ? open.front() : open.back()).txn->zxid;
     const ServerId next = afterCrashOf(r, leader);
     if (!next) return std::nullopt;
-    const bool isApplied = replicaOf(r.world(), next).lastProcessed() >= zxid;
+    const bool isApplied = r.world().host(next).server.applied() >= zxid;
     return Draft{say::quizAskOpenProposal(zxid, leader),
                  say::quizHintOpenProposal,
                  {{say::quizIsKept, lineOf(next, "logged", zxid, "and leader", next), say::quizBeliefAlwaysKept, isApplied ? say::quizNewLeaderHasIt(next, zxid) : Phrase()},

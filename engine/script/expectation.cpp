@@ -58,7 +58,7 @@ public:
         });
     }
     Phrase operator()(const that::HasZxid& c) const {
-        return eachUp(c.servers, [&](ServerId s) { return replica(s).lastProcessed() == c.zxid ? Phrase() : say::lastZxidIs(s, replica(s).lastProcessed()); });
+        return eachUp(c.servers, [&](ServerId s) { return applied(s) == c.zxid ? Phrase() : say::lastZxidIs(s, applied(s)); });
     }
     Phrase operator()(const that::Logged& c) const {
         return each(c.servers, [&](ServerId s) -> Phrase {
@@ -113,7 +113,7 @@ public:
         ServerId first;
         return eachUp(c.servers, [&](ServerId s) {
             if (!first) first = s;
-            return tree(s).digest() == tree(first).digest() ? Phrase() : say::treesDiffer(first, replica(first).lastProcessed(), s, replica(s).lastProcessed());
+            return tree(s).digest() == tree(first).digest() ? Phrase() : say::treesDiffer(first, applied(first), s, applied(s));
         });
     }
 
@@ -255,6 +255,7 @@ public:
 private:
     const Host& host(ServerId s) const { return m_world.host(s); }
     const Replica& replica(ServerId s) const { return host(s).server.replica(); }
+    Zxid applied(ServerId s) const { return host(s).server.applied(); }
     const DataTree& tree(ServerId s) const { return host(s).server.tree(); }
     bool isUp(ServerId s) const { return host(s).life == Life::Up || host(s).life == Life::Frozen; }
     const ClientHost* hostOf(ClientId c) const { return c.value <= std::ssize(m_world.clients()) ? &*m_world.clients()[static_cast<std::size_t>(c.value - 1)] : nullptr; }

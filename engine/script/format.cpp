@@ -70,6 +70,7 @@ struct Formatter {
                (c.tick.us ? " tick " + timeText(c.tick) : "") + (c.initLimit ? " init-limit " + std::to_string(c.initLimit) : "") +
                (c.syncLimit ? " sync-limit " + std::to_string(c.syncLimit) : "");
     }
+    std::string operator()(const SetProcessorTime& c) const { return "processor " + name(c.server) + " " + std::string(processorName(c.processor)) + " " + timeText(c.time); }
     std::string operator()(const SetClock& c) const { return "clock " + name(c.server) + " " + std::to_string(c.percent) + "%"; }
     std::string operator()(const Demand& c) const { return "demand " + list(c.servers) + " within " + timeText(c.within); }
     std::string operator()(const FreezeServer& c) const { return (c.frozen ? "freeze " : "thaw ") + name(c.server); }

@@ -193,7 +193,7 @@ std::string LineReader::validPath() {
 }
 
 std::vector<LineReader> LineReader::oneForEach() const {
-    constexpr std::string_view several[] = {"crash", "freeze", "thaw", "force", "fsync", "copy", "wipe", "fill", "free", "clock"};
+    constexpr std::string_view several[] = {"crash", "freeze", "thaw", "force", "fsync", "copy", "wipe", "fill", "free", "clock", "processor"};
     const bool known = std::any_of(std::begin(several), std::end(several), [this](std::string_view word) { return isWord(word); });
     const std::size_t first = m_at + (isWord("force") ? 2 : 1);
     if (known && !isWord("fsync") && isWord("all", first - m_at)) {

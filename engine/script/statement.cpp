@@ -119,6 +119,13 @@ Command parseCrash(LineReader& line) {
     return c;
 }
 
+Command parseProcessor(LineReader& line) {
+    const ServerId server = line.server();
+    const std::string word = line.acceptOneOf({"prepare", "final"});
+    if (word.empty()) line.failExpected(say::oneOfWords("prepare", "final"));
+    return SetProcessorTime{server, word == "final" ? Processor::Final : Processor::Prepare, line.time(say::timeOfProcessor)};
+}
+
 Command parseClock(LineReader& line) {
     SetClock c{line.server(), 100};
     const Token where = line.peek();
@@ -224,6 +231,7 @@ Statement::What parseStatement(LineReader& line) {
     if (line.acceptWord("copy")) return Command(CopyDisk{line.server()});
     if (line.acceptWord("restore")) return parseRestore(line);
     if (line.acceptWord("clock")) return parseClock(line);
+    if (line.acceptWord("processor")) return parseProcessor(line);
     if (line.acceptWord("demand")) return parseDemand(line);
     if (line.acceptWord("cut")) return parseCut(line);
     if (line.acceptWord("heal")) return parseHeal(line);

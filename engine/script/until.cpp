@@ -133,9 +133,11 @@ Phrase unrest(const World& w, bool waitForElections) {
     const PendingInput* due = w.pending().find([&](const PendingInput& in) {
         if (w.isVoid(in) || (!waitForElections && (seeks(in.from) || seeks(in.to)))) return false;
         const MessageType type = in.kind == InputKind::Packet ? messageType(in.message) : MessageType::None;
-        return in.kind != InputKind::Timer && type != MessageType::Ping && type != MessageType::ClientPing;
+        if (in.kind == InputKind::Timer) return in.timer == TimerKind::Prepare || in.timer == TimerKind::Final;
+        return type != MessageType::Ping && type != MessageType::ClientPing;
     });
     if (due && due->kind == InputKind::Packet) return say::isOnItsWay(messageName(messageType(due->message)), due->from, due->to);
+    if (due && due->kind == InputKind::Timer) return say::processorWorks(due->to);
     if (due) return due->kind == InputKind::ResourceWrite ? say::waitsForReply(due->to) : say::diskWorks(due->to);
     for (const auto& host : w.clients()) {   // it will come back with what it was told to ask
         const Client& c = host->client;

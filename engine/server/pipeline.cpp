@@ -33,8 +33,12 @@ void Server::Step::process(Connection& c, std::shared_ptr<const ClientCallBody> 
         m_out.ignored(RuleId::RequestOfClosingSession, {c.session.value}, c.client);
         return;
     }
+    if (needsCommit(body->request.op()) || !m_s.m_submitted.empty()) return submit(c, std::move(body));
+    read(c, std::move(body));
+}
+
+void Server::Step::read(Connection& c, std::shared_ptr<const ClientCallBody> body) {
     const OpCode op = body->request.op();
-    if (needsCommit(op)) return submit(c, std::move(body));
     if (!m_s.m_pending.contains(queueOf(c.session))) return answerRead(c, *body);
     const RuleId why = m_config.standalone() ? RuleId::RequestWaitsForDisk : op == OpCode::Ping ? RuleId::PingWaitsForOwnWrite : RuleId::ReadWaitsForOwnWrite;
     m_out.decided(why, {c.session.value}, c.client);
@@ -42,7 +46,7 @@ void Server::Step::process(Connection& c, std::shared_ptr<const ClientCallBody> 
 }
 
 void Server::Step::submit(Connection& c, std::shared_ptr<const ClientCallBody> body) {
-    if (leading()) return propose({c.session, c.id, std::move(body)}, self(), c.ids);
+    if (leading() || !m_s.m_submitted.empty()) return toPrepare({{c.session, c.id, std::move(body)}, self(), c.ids});
     enter({c.session, c.id, body});   // before it is shipped (§4)
     const ServerId leader = m_s.m_replica.leader();
     m_out.note(EventKind::RequestForwarded, {c.session.value, body->xid, static_cast<std::int64_t>(body->request.op())}, leader);
@@ -68,7 +72,7 @@ void Server::Step::propose(Waiting request, ServerId owner, const std::shared_pt
 }
 
 void Server::Step::proposeOwn(SessionId session, Request request, ServerId owner) {
-    propose({session, 0, std::make_shared<ClientCallBody>(0, std::move(request))}, owner, nullptr);
+    toPrepare({{session, 0, std::make_shared<ClientCallBody>(0, std::move(request))}, owner, nullptr});
 }
 
 void Server::Step::enter(Waiting request) {

@@ -29,6 +29,8 @@ void Server::timer(const EnsembleConfig& config, SimTime now, TimerKind kind, Ef
     if (kind == TimerKind::SessionTick) step.sessionTick();
     else if (kind == TimerKind::ContainerCheck) step.containerCheck();
     else if (kind == TimerKind::ReadOnlyStart) step.startReadOnly();
+    else if (kind == TimerKind::Prepare) step.prepareDone();
+    else if (kind == TimerKind::Final) step.finalDone();
     else step.toReplica([&](Replica& r) { r.timer(config, now, kind, out, votesDelivered); });
     step.readOn();
 }
@@ -63,6 +65,8 @@ void Server::crash(std::size_t lost, bool torn, bool power) {
     m_connections.clear();
     m_bySession.clear();
     m_pending.clear();
+    m_submitted.clear();
+    m_committed.clear();
     m_inProcess = m_unread = m_firstLocalSession = 0;
     m_tracked.clear();
     m_touched.clear();
@@ -105,10 +109,16 @@ void Server::Step::takeOutput(std::size_t from) {
         if (const auto* output = std::get_if<Output>(&effect)) std::visit([this](const auto& o) { take(o); }, *output);
         else list.push_back(std::move(effect));
     }
-    m_applied = m_s.m_replica.lastProcessed();
+    m_applied = m_s.applied();
 }
 
 void Server::Step::take(const output::Apply& o) {
+    if (o.serving) return toFinal(o);
+    endProcessors();
+    apply(o);
+}
+
+void Server::Step::apply(const output::Apply& o) {
     const Txn& txn = *o.txn;
     TreeChanges changes;
     Reply reply = applyTo(m_s.m_tree, {txn.zxid, txn.session, txn.timeMs}, bodyOf(txn), changes);
@@ -147,7 +157,7 @@ void Server::Step::tell(const Txn& txn, Reply reply, const TreeChanges& changes)
     if (body.op() == OpCode::CloseSession) closed(txn.session);
 }
 
-void Server::Step::take(const output::Picture& o) { o.snapshot->content = std::make_shared<TreeContent>(m_s.m_tree); }
+void Server::Step::take(const output::Picture& o) { o.snapshot->content = std::make_shared<TreeContent>(m_s.committedTree()); }
 
 void Server::Step::take(const output::Restore& o) { m_s.m_tree = o.snapshot ? treeOf(*o.snapshot) : DataTree(); }
 
@@ -189,6 +199,7 @@ void Server::Step::take(const output::StartServing& o) {
 }
 
 void Server::Step::take(const output::StopServing&) {
+    endProcessors();
     m_s.m_pending.clear();
     m_s.m_inProcess = 0;
     for (const auto& [client, connection] : m_s.clientConnections()) close(client, true);
@@ -206,13 +217,12 @@ void Server::Step::take(const output::Carried& o) {
         const auto& f = static_cast<const ForwardedCall&>(*packet.body);
         const Request& request = f.call->request;
         m_out.noteText(EventKind::RequestReceived, request.path(), {f.session.value, f.call->xid, static_cast<std::int64_t>(request.op())}, from);
-        if (request.op() == OpCode::Sync) m_s.m_replica.answerSync(from, Forwarded{MessageType::Sync, packet.body}, m_out);
-        else propose({f.session, 0, f.call}, from, f.ids);
+        toPrepare({{f.session, 0, f.call}, from, f.ids});
         break;
     }
     case MessageType::Sync: {
         const auto& f = static_cast<const ForwardedCall&>(*packet.body);
-        completed(f.session, f.call->xid, std::nullopt);
+        toFinal(Waiting{f.session, 0, f.call});
         break;
     }
     case MessageType::Ping:

@@ -3,13 +3,16 @@
 #pragma once
 
 #include "engine/server/payloads.h"
+#include "engine/server/processor.h"
 #include "engine/server/protocol.h"
 #include "engine/tree/prep.h"
 #include "engine/tree/watches.h"
 #include "engine/zab/replica.h"
 
+#include <array>
 #include <deque>
 #include <map>
+#include <variant>
 
 namespace zab {
 
@@ -27,6 +30,23 @@ public:
     void forceTimeout(const EnsembleConfig& config, SimTime now, Effects& out, bool votesDelivered = true);
     /// As Replica::crash.
     void crash(std::size_t lost, bool torn = false, bool power = false);
+
+    /// For each write or transaction that it begins from now on. It outlasts a crash.
+    void setTimeOf(Processor p, SimTime time) { m_processorTimes[static_cast<std::size_t>(p)] = time; }
+    SimTime timeOf(Processor p) const { return m_processorTimes[static_cast<std::size_t>(p)]; }
+
+    struct Queue {
+        std::size_t size = 0;
+        std::vector<std::pair<OpCode, std::string>> first;   ///< each with its path
+    };
+    struct Queues {
+        Queue prepare, commit, final;   ///< commit: session by session
+        std::size_t throttled = 0;      ///< connections that it does not read from
+    };
+    /// With the first `most` of each. O(requests in process + connections).
+    Queues queues(std::size_t most) const;
+    /// The newest transaction in its tree. The replica's lastProcessed is further while commits wait for the final processor.
+    Zxid applied() const { return m_committed.empty() ? m_replica.lastProcessed() : m_applied; }
 
     void addTo(StateDigest& d) const;   ///< all that can matter (state_digest.cpp)
     /// Paths of the containers that a check of the leader has found empty and not yet asked to delete.
@@ -54,6 +74,12 @@ private:
         ConnectionId connection = 0;   ///< of the client that is answered; 0: it came through another server, or from this one itself
         std::shared_ptr<const ClientCallBody> call;
     };
+    struct Submitted {   ///< a request before the leader's PrepRequestProcessor
+        Waiting request;
+        ServerId owner;   ///< the server that holds the session's connection
+        std::shared_ptr<const AuthIds> ids;
+    };
+    using Committed = std::variant<output::Apply, Waiting>;   ///< a transaction, or the leader's answer to a sync
     struct Connection {
         ClientId client;
         ConnectionId id = 0;
@@ -75,6 +101,8 @@ private:
     class Step;               // one input being handled
     friend class Step;
 
+    DataTree committedTree() const;   ///< with what waits for the final processor
+
     Replica m_replica;
     DataTree m_tree;
     Prep m_prep;
@@ -84,7 +112,11 @@ private:
     /// CommitProcessor.pendingRequests: behind a write of a session waits everything else of that session, whatever connection it came by.
     /// A server alone has no such queues; its one thread for the log is a queue for all (session 0).
     std::map<SessionId, std::deque<Waiting>> m_pending;
-    std::int64_t m_inProcess = 0;           ///< of those, requests of its own clients
+    std::deque<Submitted> m_submitted;
+    std::deque<Committed> m_committed;
+    Zxid m_applied;                         ///< while m_committed has something
+    std::array<SimTime, 2> m_processorTimes{};
+    std::int64_t m_inProcess = 0;           ///< requests of its own clients in m_pending and m_submitted
     std::int64_t m_unread = 0;              ///< packets in the sockets of clients that it does not read from
     std::map<SessionId, Tracked> m_tracked;
     std::map<SessionId, std::int32_t> m_touched;

@@ -9,7 +9,7 @@ namespace zab {
 class Server::Step {
 public:
     Step(Server& server, const EnsembleConfig& config, SimTime now, Effects& out)
-        : m_s(server), m_config(config), m_now(now), m_out(out), m_applied(server.m_replica.lastProcessed()) {}
+        : m_s(server), m_config(config), m_now(now), m_out(out), m_applied(server.applied()) {}
 
     /// Lets `input` call the replica, and then takes in its output, each at its place among the effects.
     template <class Input>
@@ -24,6 +24,8 @@ public:
     void sessionTick();
     void containerCheck();
     void startReadOnly();
+    void prepareDone();
+    void finalDone();
     void readOn();   ///< the end of every input: what waited in a socket that is read again
 
 private:
@@ -39,6 +41,7 @@ private:
     void take(const output::Looks& o);
     void take(const output::Carried& o);
     void take(const output::Pinged& o);
+    void apply(const output::Apply& o);
     void tell(const Txn& txn, Reply reply, const TreeChanges& changes);   ///< who waits for it, and who watches
     void revalidate(ServerId from, const Revalidation& r);
     void showMembers();
@@ -62,6 +65,7 @@ private:
     void packet(Connection& c, const Message& m);
     void call(Connection& c, std::shared_ptr<const ClientCallBody> body);
     void process(Connection& c, std::shared_ptr<const ClientCallBody> body);
+    void read(Connection& c, std::shared_ptr<const ClientCallBody> body);   ///< now, or behind a write of its session
     void submit(Connection& c, std::shared_ptr<const ClientCallBody> body);
     /// At the leader: check, make the transaction, propose. `owner` is the server that holds the session's connection.
     void propose(Waiting request, ServerId owner, const std::shared_ptr<const AuthIds>& ids);
@@ -77,6 +81,13 @@ private:
     bool tooMuch(const Connection& c) const;
     void pauseIfTooMuch(Connection& c);
     void answered(Connection& c);
+
+    // Its first and its last processor (processors.cpp)
+    void toPrepare(Submitted s);
+    void prepared(Submitted s);
+    void toFinal(Committed c);
+    void finish(const Committed& c);
+    void endProcessors();
 
     // The end of the pipeline (answers.cpp)
     void answerRead(Connection& c, const ClientCallBody& body);

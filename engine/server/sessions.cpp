@@ -48,13 +48,13 @@ void Server::Step::connect(ClientId client, ConnectionId connection, const Conne
         m_out.send(client, connection, Disconnect{});
         return;
     }
-    const bool ahead = request.lastZxidSeen > r.lastProcessed();
+    const bool ahead = request.lastZxidSeen > m_applied;
     if (ahead && m_config.variants.holds(Seal::ClientNotAhead)) {
-        m_out.decided(RuleId::ClientAheadRefused, {request.lastZxidSeen.value, r.lastProcessed().value}, client);
+        m_out.decided(RuleId::ClientAheadRefused, {request.lastZxidSeen.value, m_applied.value}, client);
         m_out.send(client, connection, Disconnect{});
         return;
     }
-    m_out.decided(ahead ? RuleId::WithoutClientNotAhead : RuleId::ClientAccepted, {request.lastZxidSeen.value, r.lastProcessed().value}, client);
+    m_out.decided(ahead ? RuleId::WithoutClientNotAhead : RuleId::ClientAccepted, {request.lastZxidSeen.value, m_applied.value}, client);
     Connection& c = m_s.m_connections[client];
     c = Connection{client, connection, request.session, 0, false, std::make_shared<const AuthIds>(AuthIds{{"ip", request.address}}), m_now, 0, false, {}};
     c.timeoutMs = static_cast<std::int32_t>(
@@ -170,6 +170,7 @@ void Server::Step::sessionTick() {
         m_out.decided(RuleId::SessionExpires, {session.value});
         Tracked& t = m_s.m_tracked[session];
         m_out.note(EventKind::SessionExpired, {session.value, t.timeoutMs});
+        t.closing = true;   // SessionTrackerImpl.setSessionClosing: its end may have to wait
         proposeOwn(session, ops::CloseSession{}, t.owner ? t.owner : self());
     }
 }

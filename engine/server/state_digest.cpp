@@ -44,7 +44,7 @@ void TouchedSessions::addTo(StateDigest& d) const {
 }
 
 void Server::addTo(StateDigest& d) const {
-    const auto& [zab, znodes, prep, watchTable, connections, bySession, pending, inProcess, unread, tracked, touched, nextSession, firstLocalSession, leadsSince, containerCheck, emptyContainers] = *this;
+    const auto& [zab, znodes, prep, watchTable, connections, bySession, pending, submitted, committed, applied, processorTimes, inProcess, unread, tracked, touched, nextSession, firstLocalSession, leadsSince, containerCheck, emptyContainers] = *this;
     d.add(zab, znodes, prep, watchTable, connections.size());
     for (const auto& [client, c] : connections) {
         const auto& [owner, id, session, timeoutMs, ready, ids, used, outstanding, paused, arrived] = c;
@@ -60,6 +60,15 @@ void Server::addTo(StateDigest& d) const {
         d.add(queue, requests.size());
         for (const auto& [session, connection, call] : requests) d.add(session, connection, *call);
     }
+    for (const auto& [request, owner, ids] : submitted) {
+        d.add(request.session, request.connection, *request.call, owner);
+        addIds(d, ids);
+    }
+    for (const Committed& c : committed) {
+        if (const auto* sync = std::get_if<Waiting>(&c)) d.add(sync->session, *sync->call, applied);
+        else d.add(std::get<output::Apply>(c).txn->zxid, applied);
+    }
+    for (const SimTime time : processorTimes) d.add(time.us);
     (void)inProcess, (void)unread;            // counted from what stands above
     d.add(tracked.size());
     for (const auto& [session, t] : tracked) {

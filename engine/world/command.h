@@ -6,6 +6,7 @@
 #include "engine/client/client.h"
 #include "engine/client/recipes/recipe_options.h"
 #include "engine/ops/request.h"
+#include "engine/server/processor.h"
 #include "engine/world/input_name.h"
 
 #include <cstdint>
@@ -33,6 +34,7 @@ struct CopyDisk { ServerId server; bool operator==(const CopyDisk&) const = defa
 struct FillDisk { ServerId server; DiskPart part = DiskPart::All; bool full = true; bool operator==(const FillDisk&) const = default; };   ///< no room, or room again
 struct RestoreDisk { ServerId server; ServerId from; bool operator==(const RestoreDisk&) const = default; };   ///< `from`: whose copy
 struct SetClock { ServerId server; int percent = 100; bool operator==(const SetClock&) const = default; };   ///< how fast its clock goes
+struct SetProcessorTime { ServerId server; Processor processor{}; SimTime time; bool operator==(const SetProcessorTime&) const = default; };   ///< for each write
 /// The file that each of these servers reads when it starts next. Empty lists and 0: as it was.
 struct ChangeZooCfg {
     std::vector<ServerId> servers, voters, observers;
@@ -108,7 +110,7 @@ struct Say {
 using AnyCommand = std::variant<StartServers, CrashServer, FreezeServer, ForceTimeout, SetFsync, SetLying, WipeDisk, CopyDisk, RestoreDisk, FillDisk, ChangeZooCfg, SetClock, CutLink, HealLink, Partition, HealAll,
                                 SetLink, DropPacket, DuplicatePacket, DeliverNext, DelayPacket, DeliverInput, DropInput, DuplicateInput, PassTime, ConnectClient,
                                 ClientCall, CloseClient, CrashClient, ClientLoad, SetCallbackTime, FreezeClient, StartRecipe, LeaveRecipe, UseResource, StandAt,
-                                LookupService, Demand, Say, RealOpen, RealSend, RealHangUp>;
+                                LookupService, Demand, Say, RealOpen, RealSend, RealHangUp, SetProcessorTime>;
 
 /// Any of them. To copy, to compare and to destroy one is compiled once, in command.cpp: it is a third of what a test would have to compile.
 struct Command : AnyCommand {

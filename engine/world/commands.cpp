@@ -106,6 +106,12 @@ public:
         }
         return {};
     }
+    Phrase operator()(const SetProcessorTime& c) {
+        if (auto why = unknown(c.server); !why.empty()) return why;
+        begin();
+        m_w.editHost(c.server).server.setTimeOf(c.processor, c.time);
+        return {};
+    }
     /// It goes on from what it shows now; what it waits for comes when it shows the same time as before.
     Phrase operator()(const SetClock& c) {
         if (auto why = unknown(c.server); !why.empty()) return why;
@@ -319,7 +325,8 @@ private:
     Phrase clientLines(ActorId a, ActorId b, EventKind all, EventKind one, std::array<std::int64_t, 6> args, F f) {
         const ClientId client = a.isClient() ? a.client() : b.client();
         const ActorId peer = a.isClient() ? b : a;
-        if (client.value < 1 || (isRealClient(client) && client.value > static_cast<int>(m_w.m_clients.size()))) return say::clientsAreNumbered;
+        if (client.value < 1) return say::clientsAreNumbered;
+        if (isRealClient(client) && client.value > static_cast<int>(m_w.m_clients.size())) return say::noSuchClient(client);
         if (peer != ActorId()) {
             if (auto why = unknown(peer.server()); !why.empty()) return why;
         }

@@ -191,7 +191,7 @@ void World::deliver(PendingInput& in, Trace& trace) {
         o.args = {static_cast<std::int64_t>(in.sequence), static_cast<std::int64_t>(overtaken->sequence)};
         m_input = log(trace, o, m_input);
     }
-    const bool http = isHttp(in) || (in.kind == InputKind::Timer && in.timer >= TimerKind::EurekaTask);
+    const bool http = isHttp(in) || (in.kind == InputKind::Timer && in.timer >= TimerKind::EurekaTask && in.timer <= TimerKind::LookupWake);
     if (in.to.isServer()) {
         http ? deliverToEureka(in) : deliverToServer(in);
         return;

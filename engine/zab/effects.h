@@ -13,7 +13,7 @@
 
 namespace zab {
 
-enum class TimerKind : std::uint8_t { Notification, FinalizeWait, JoinLimit, ConnectRetry, ReadTimeout, LeaderTick, SessionTick, ContainerCheck, ObserverSleep, ReadOnlyStart, ClientWake, ClientCallback, ClientRecipe, EurekaTask, EurekaWake, LookupWake, Count_ };
+enum class TimerKind : std::uint8_t { Notification, FinalizeWait, JoinLimit, ConnectRetry, ReadTimeout, LeaderTick, SessionTick, ContainerCheck, ObserverSleep, ReadOnlyStart, ClientWake, ClientCallback, ClientRecipe, EurekaTask, EurekaWake, LookupWake, Prepare, Final, Count_ };
 std::string_view timerName(TimerKind t);
 
 /// A packet on its way out. A send that must wait for a write is made by the step that hears of the finished write.

@@ -10,7 +10,7 @@ namespace zab {
 
 std::string_view timerName(TimerKind t) {
     constexpr std::string_view names[] = {"notification", "finalizeWait", "joinLimit", "connectRetry", "readTimeout", "leaderTick", "sessionTick", "containerCheck", "observerSleep", "readOnlyStart", "clientWake", "clientCallback",
-                                          "clientRecipe", "eurekaTask", "eurekaWake", "lookupWake"};
+                                          "clientRecipe", "eurekaTask", "eurekaWake", "lookupWake", "prepare", "final"};
     static_assert(std::size(names) == static_cast<std::size_t>(TimerKind::Count_));
     return names[static_cast<std::size_t>(t)];
 }
@@ -176,16 +176,7 @@ void Replica::timer(const EnsembleConfig& config, SimTime now, TimerKind kind, E
     case TimerKind::LeaderTick:
         if (const auto* l = std::get_if<Leading>(&m_role); l && l->established) leaderTick(s);
         break;
-    case TimerKind::SessionTick:
-    case TimerKind::ContainerCheck:
-    case TimerKind::ReadOnlyStart:
-    case TimerKind::ClientWake:
-    case TimerKind::ClientCallback:
-    case TimerKind::ClientRecipe:
-    case TimerKind::EurekaTask:
-    case TimerKind::EurekaWake:
-    case TimerKind::LookupWake:
-    case TimerKind::Count_: break;   // not the replica's
+    default: break;   // not the replica's
     }
 }
 

@@ -402,3 +402,5 @@ ZAB_RULE(HandedOverIgnoresAck, Broadcast, ZooKeeper("Leader.processAck"), "3.11"
 ZAB_RULE(DesignatedWithoutElection, Election, ZooKeeper("QuorumPeer.updateServerState"), "3.11", QT_TRANSLATE_NOOP("Rule", "The reconfig has named %1 as the leader: no election is needed."), {"leader", T::Server})
 ZAB_RULE(LearnerHasNewerList, Discovery, ZooKeeper("LearnerHandler.run"), "3.11", QT_TRANSLATE_NOOP("Rule", "%1 has a newer list of servers in force than this leader: its connection is closed."), {"learner", T::Server})
 ZAB_RULE(ClientTakesList, Clients, ZooKeeper("ZooKeeper.updateServerList"), "3.11", QT_TRANSLATE_NOOP("Rule", "The client has read /zookeeper/config. Servers in its list from now on: %1."), {"servers", T::Number})
+ZAB_RULE(RequestWaitsForPrepare, Clients, ZooKeeper("PrepRequestProcessor.run"), "4", QT_TRANSLATE_NOOP("Rule", "The leader checks one request at a time. Requests before this one: %1."), {"ahead", T::Number})
+ZAB_RULE(CommitWaitsForFinal, Broadcast, ZooKeeper("CommitProcessor.run"), "4", QT_TRANSLATE_NOOP("Rule", "%1 is committed, but not applied here yet. Before it in the queue: %2."), {"zxid", T::Zxid}, {"ahead", T::Number})

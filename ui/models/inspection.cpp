@@ -144,6 +144,26 @@ void addHistory(Inspection& i, const ServerView& s) {
     }
 }
 
+/// In the order in which a write passes them.
+void addPipeline(Inspection& i, const ServerView& s) {
+    const PipelineView& p = s.pipeline;
+    const auto add = [&i](const QString& name, const PipelineView::Queue& queue, SimTime each) {
+        QStringList lines(each.us > 0 ? tr("%1, and each write takes %2").arg(queue.size).arg(durationText(each)) : QString::number(queue.size));
+        for (const std::string& request : queue.first) lines << QString::fromStdString(request);
+        if (queue.size > queue.first.size()) lines << QStringLiteral("…");
+        i.facts.emplace_back(name, lines.join(QLatin1Char('\n')));
+    };
+    if (p.throttled > 0) i.facts.emplace_back(tr("Clients throttled"), QString::number(p.throttled));
+    if (s.state == ServerState::Leading) {
+        add(tr("To check (prepare)"), p.prepare, p.prepareTime);
+        i.facts.emplace_back(tr("Znodes about to change"), QString::number(p.changes));
+        i.facts.emplace_back(tr("Outstanding"), QString::number(s.outstanding.size()));
+    }
+    i.facts.emplace_back(tr("To fsync (sync)"), QString::number(p.toLog));
+    add(tr("Not answered (commit)"), p.commit, {});
+    add(tr("To apply (final)"), p.final, p.finalTime);
+}
+
 Inspection inspectServer(ServerId id, const Trace& trace, const ClusterView& cluster) {
     Inspection i;
     const auto s = std::find_if(cluster.servers.begin(), cluster.servers.end(), [id](const ServerView& v) { return v.id == id; });
@@ -161,10 +181,8 @@ Inspection inspectServer(ServerId id, const Trace& trace, const ClusterView& clu
     if (up) i.facts.emplace_back(tr("Serves clients"), s->serving ? tr("yes, %1 connected").arg(s->sessions) : tr("no"));
     if (up) addVote(i, *s);
     addHistory(i, *s);
-    if (s->state == ServerState::Leading && up) {
-        i.facts.emplace_back(tr("Synchronized"), serverList(s->synced));
-        i.facts.emplace_back(tr("Outstanding"), QString::number(s->outstanding.size()));
-    }
+    if (s->state == ServerState::Leading && up) i.facts.emplace_back(tr("Synchronized"), serverList(s->synced));
+    if (up && s->serving) addPipeline(i, *s);
     if (const CapServerView* eureka = eurekaAt(cluster.cap, id)) {
         i.facts.emplace_back(QStringLiteral("Eureka"), eurekaSentence(*eureka));
         if (const QStringList leases = leaseLines(*eureka, cluster.now, kMostLeases); !leases.isEmpty())

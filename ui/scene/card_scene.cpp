@@ -236,6 +236,15 @@ QString phaseIn(const Pen& p, const QRectF& row) {
     return p.draw().firstFitting(FontRole::SmallStrong, row.width() - 6, {word, word.section(QStringLiteral(" · "), -1)});
 }
 
+/// In place of a word that says less; false if there is nothing to tell.
+bool drawQueues(const Pen& p, const QRectF& box, Qt::Alignment side) {
+    const QStringList words = queueWords(p.c.server);
+    if (words.isEmpty()) return false;
+    const QString text = p.draw().firstFitting(FontRole::SmallStrong, box.width(), {words.join(QStringLiteral(" · ")), words.mid(0, 2).join(QStringLiteral(" · ")), words.front()});
+    p.write(box, {text}, {FontRole::SmallStrong, p.draw().ink(Ink::SyncText), p.ground(), side | Qt::AlignVCenter});
+    return true;
+}
+
 void drawLeading(const Pen& p, Rows& rows, std::size_t lines) {
     const ServerView& server = p.c.server;
     if (server.phase == Phase::Discovery) {
@@ -325,7 +334,8 @@ void drawFull(const Pen& p, Rows& rows) {
     const bool crowded = server.state == ServerState::Leading && p.c.place.panel.isEmpty();
     addLogStrip(p.groups, p.c, rows.next(crowded ? 20 : 26, 5));
     const Ink phaseInk = server.phase == Phase::Broadcast ? Ink::TextSoft : Ink::SyncText;
-    p.pair(rows.next(17, 2), {phaseWord(server), Aspect::Phase}, FontRole::SmallStrong, phaseInk, {clientsWord(server.sessions), Aspect::Sessions}, FontRole::Small, Ink::TextSoft, 0.42);
+    if (const QRectF row = rows.next(17, 2); !drawQueues(p, row, Qt::AlignLeft))
+        p.pair(row, {phaseWord(server), Aspect::Phase}, FontRole::SmallStrong, phaseInk, {clientsWord(server.sessions), Aspect::Sessions}, FontRole::Small, Ink::TextSoft, 0.42);
     if (server.state == ServerState::Leading) return drawLeading(p, rows, 2);
     const QString serving = server.serving ? StageText::tr("serves clients") : StageText::tr("not serving yet");
     p.pair(rows.next(18, 2), {server.leader ? StageText::tr("follows %1").arg(serverWord(server.leader)) : QString(), Aspect::Followed}, FontRole::Strong,
@@ -351,7 +361,8 @@ void drawCompact(const Pen& p, Rows& rows) {
         return;
     }
     const QRectF first = rows.next(17, 2);
-    p.pair(first, {zxidWord(server.lastProcessed), Aspect::Applied}, FontRole::MonoStrong, Ink::Text, {epochIn(p, first), Aspect::ServerEpoch}, FontRole::Small, Ink::TextSoft);
+    const bool hasQueues = drawQueues(p, first.adjusted(first.width() * 0.36, 0, 0, 0), Qt::AlignRight);
+    p.pair(first, {zxidWord(server.lastProcessed), Aspect::Applied}, FontRole::MonoStrong, Ink::Text, {hasQueues ? QString() : epochIn(p, first), Aspect::ServerEpoch}, FontRole::Small, Ink::TextSoft);
     addLogStrip(p.groups, p.c, rows.next(19, 2));
     if (server.state == ServerState::Leading && (server.phase != Phase::Broadcast || hasLampsInCard(p.c))) return drawLeading(p, rows, 1);
     const QRectF row = rows.next(18);

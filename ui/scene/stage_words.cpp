@@ -88,6 +88,16 @@ QString clientsWord(int sessions) {
     return StageText::tr("%n clients", nullptr, sessions);
 }
 
+QStringList queueWords(const ServerView& server) {
+    const PipelineView& p = server.pipeline;
+    QStringList words;
+    if (!server.serving) return words;
+    if (p.prepare.size > 0 || (p.prepareTime.us > 0 && server.state == ServerState::Leading)) words << StageText::tr("%1 to check").arg(p.prepare.size);
+    if (p.final.size > 0 || p.finalTime.us > 0) words << StageText::tr("%1 to apply").arg(p.final.size);
+    if (p.throttled > 0) words << StageText::tr("%1 throttled", "so many clients").arg(p.throttled);
+    return words;
+}
+
 QString stateWord(const ServerView& server) {
     switch (server.life) {
         case ServerLife::Down: return StageText::tr("DOWN");
@@ -259,7 +269,7 @@ QString serverStateSentence(const ServerView& server) {
                   << StageText::tr("%1 votes, needs %2").arg(server.tally).arg(server.needed);
         } else {
             if (server.leader && server.leader != server.id) parts << StageText::tr("follows %1").arg(serverWord(server.leader));
-            parts << clientsWord(server.sessions);
+            parts << clientsWord(server.sessions) << queueWords(server);
         }
     } else {
         parts << StageText::tr("the disk keeps %1").arg(diskWord(server));

@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 #include <QString>
+#include <QStringList>
 
 namespace zab {
 
@@ -19,6 +20,8 @@ QString serverWord(ServerId id);                       ///< "S3"; "-" for none
 QString clientWord(ClientId id);                       ///< "C1"
 QString durationWord(SimTime t);                       ///< "1.2 ms"
 QString clientsWord(int sessions);
+/// The queues inside it, the most telling first: "3 to check", "2 to apply". None where no processor is slow and no client throttled.
+QStringList queueWords(const ServerView& server);
 QString stateWord(const ServerView& server);           ///< "LOOKING", "DOWN", ...
 QString phaseWord(const ServerView& server);           ///< "SYNCHRONIZATION · DIFF", "DISCOVERY · disk"
 QString epochWord(const ServerView& server);           ///< "epoch 2", or both where they differ

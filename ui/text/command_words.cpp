@@ -55,6 +55,9 @@ struct Sentence {
     QString operator()(const SetLying& c) const {
         return (c.lies ? CommandText::tr("We make the disk of %1 lie: it reports each fsync and writes nothing.") : CommandText::tr("We make the disk of %1 honest again.")).arg(c.server ? actorText(c.server) : CommandText::tr("every server"));
     }
+    QString operator()(const SetProcessorTime& c) const {
+        return (c.processor == Processor::Prepare ? CommandText::tr("As the leader, %1 takes %2 to check a write from now on.") : CommandText::tr("%1 takes %2 to apply a write from now on.")).arg(actorText(c.server), durationText(c.time));
+    }
     QString operator()(const SetClock& c) const { return CommandText::tr("We let the clock of %1 go at %2% of its pace.").arg(actorText(c.server)).arg(c.percent); }
     QString operator()(const WipeDisk& c) const {
         if (c.part == DiskPart::All) return CommandText::tr("We delete all files of %1.").arg(actorText(c.server));

@@ -114,6 +114,11 @@ void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
     QMenu* disk = menu->addMenu(themedIcon(QStringLiteral("disk"), theme), StageView::tr("Disk: one fsync takes"));
     for (const std::int64_t us : withPresent({1000, 5000, 20000, 100000, 500000}, s.fsyncLatency.us))
         addTick(disk, msText(us), SetFsync{s.id, usec(us), {}}, s.fsyncLatency.us == us);
+    QMenu* processors = menu->addMenu(StageView::tr("Slow processor"));
+    for (const auto& [processor, present] : {std::pair(Processor::Prepare, s.pipeline.prepareTime), std::pair(Processor::Final, s.pipeline.finalTime)}) {
+        QMenu* times = processors->addMenu(processor == Processor::Prepare ? StageView::tr("As the leader, checking a write takes") : StageView::tr("Applying a write takes"));
+        for (const std::int64_t us : withPresent({0, 20000, 100000, 500000}, present.us)) addTick(times, msText(us), SetProcessorTime{s.id, processor, usec(us)}, present.us == us);
+    }
     fillFilesMenu(menu, s);
     fillZooCfgMenu(menu, s);
     add(menu, "scissors", StageView::tr("Cut %1 off from all others").arg(id), CutLink{s.id, {}, false});

@@ -60,6 +60,33 @@ private slots:
         QVERIFY(p.tree(1).find("/a"));   // it was carried out all the same
         QVERIFY(p.sound());
     }
+    void aSlowLeaderChecksOneWriteAfterTheOtherAndReadsKeepTheirPlace() {
+        Play p = withClients(3, 3);
+        p.command(SetProcessorTime{ServerId{3}, Processor::Prepare, msec(100)});
+        const EventId since = p.now();
+        p.call(1, create("/a"));
+        p.call(1, create("/a/b"));
+        p.run(msec(20));
+        p.call(2, ask(OpCode::Exists, "/"));
+        p.run(msec(130));
+        QCOMPARE(count(p, since, [](const Event& e) { return e.kind == EventKind::ProposalMade; }), 1);
+        QCOMPARE(p.find(since, EventKind::ClientReply, -2), kNoEvent);
+        p.run(msec(100));
+        QVERIFY(p.find(since, EventKind::ClientReply, -2) != kNoEvent && p.tree(1).find("/a/b") && p.sound());
+    }
+    void aServerThatIsSlowToApplyRefusesAClientThatHasSeenMore() {
+        Play p = withClients(3, 3);
+        p.command(SetProcessorTime{ServerId{1}, Processor::Final, sec(5)});
+        p.call(1, create("/a"));
+        p.run(msec(100));
+        const EventId since = p.now();
+        p.connect(1, 1);
+        p.run(msec(100));
+        QVERIFY(p.ruled(since, RuleId::ClientAheadRefused, 1) != kNoEvent && !p.tree(1).find("/a"));
+        p.command(CrashServer{ServerId{3}});   // with its role ends the wait
+        p.run(sec(1));
+        QVERIFY(p.tree(1).find("/a") && p.sound());
+    }
     // The queue belongs to the session, not to the connection (CommitProcessor.pendingRequests).
     void whoComesBackToTheSameServerWaitsBehindItsOldWrite() {
         Play p = withClients(3, 1);

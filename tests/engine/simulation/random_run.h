@@ -29,6 +29,8 @@ struct Outcome {
     std::int64_t commits = 0, elections = 0, crashes = 0, turns = 0, taken = 0;
 };
 
+constexpr std::uint64_t kFirstWithSlowProcessors = 1'000'001;  ///< seed
+
 class RandomRun {
 public:
     /// With variants it is no wonder if a property falls.
@@ -251,6 +253,10 @@ private:
         command(p);
     }
     void diskActs() {
+        if (m_out.seed >= kFirstWithSlowProcessors && m_random.below(3) > 0) {
+            command(SetProcessorTime{anyServer(), m_random.below(2) == 0 ? Processor::Prepare : Processor::Final, usec(m_random.below(4) * m_random.below(200000))});
+            return;
+        }
         const bool slow = m_random.below(2) == 0;
         command(
             SetFsync{anyServer(), slow ? msec(20 + m_random.below(1500)) : usec(300 + m_random.below(8000)), usec(m_random.below(5000))});
@@ -277,6 +283,8 @@ private:
         for (int i = 1; i <= servers(); ++i) {
             command(SetLink{ServerId{i}, {}, net.latency, net.jitter, 0, 0});
             command(FreezeServer{ServerId{i}, false});
+            for (const Processor p : {Processor::Prepare, Processor::Final})
+                if (m_lab.world().host(ServerId{i}).server.timeOf(p).us > 0) command(SetProcessorTime{ServerId{i}, p, {}});
         }
         command(SetFsync{{}, m_lab.scenario().disk.fsync, m_lab.scenario().disk.jitter});
         for (std::int32_t i = 1; i <= m_clients; ++i) command(FreezeClient{ClientId{i}, false});

@@ -101,6 +101,7 @@ private slots:
         QTest::addColumn<quint64>("first");
         for (std::uint64_t first = 1; first <= kRuns; first += 500)
             QTest::addRow("seeds %d-%d", int(first), int(first + 499)) << quint64(first);
+        QTest::newRow("with slow processors") << quint64(kFirstWithSlowProcessors);
     }
     void randomRunsHold() {
         QFETCH(quint64, first);
