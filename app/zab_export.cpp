@@ -3,6 +3,7 @@
 
 #include "app/zab_files.h"
 #include "app/zab_signals.h"
+#include "engine/script/played_branches.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/export/film.h"
 #include "ui/export/lecture.h"
@@ -67,7 +68,9 @@ private:
             if (!document || !m_problem.isEmpty()) return false;
             view = which ? std::string() : document->view;
             m_damage = document->damage, m_isScript = document->isScript;
+            const std::vector<Phrase> failed = which ? std::vector<Phrase>() : failedComparisons(scriptOfAll(*document));
             m_reel = std::make_unique<Reel>(OpenDocument{1, std::move(*document)});
+            for (const Phrase& why : failed) m_reel->fail(why);
             if (which) m_reel->show(m_reel->now().progress.branches.at(*which).id);
         }
         if (!view.empty()) m_look.view = parseView(view, m_reel->now().progress.branch.script->scenario.ensemble.serverCount());
@@ -120,7 +123,9 @@ private:
         if (m_look.view && isSmall) m_look.view->selection = {};  // it is of one moment
         if (m_words.isPicture()) return picture();
         if (is("html") || is("markdown")) {
-            const Lecture lecture = lectureOf(*m_reel, m_passage || !m_words.branch ? m_passage : m_reel->whole(), m_passage || is("markdown") ? Prelude::Told : Prelude::LeftOut);
+            const Prelude prelude = m_passage ? Prelude::WithSteps : Prelude::InWords;
+            if (!m_passage && m_words.branch) m_passage = m_reel->whole();
+            const Lecture lecture = lectureOf(*m_reel, m_passage, prelude);
             m_isWhole = lecture.isWhole();
             return is("html") ? lecturePage(lecture, {m_language}, m_texts, pulse()) : markdownOf(lecture);
         }

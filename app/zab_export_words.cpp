@@ -69,7 +69,7 @@ ExportWords parseExportWords(const QStringList& words, QString& problem) {
     WordReader reader(words, problem);
     while (reader.hasMore()) takeExportWord(reader.take(), reader, read);
     if (isSameFile(read.out, read.file)) reader.fail(QCoreApplication::translate("zab", "'%1' would be overwritten: it is the file to be played.").arg(read.out));
-    if (isLabFile(read.out)) reader.fail(QCoreApplication::translate("zab", "'%1' is a .lab file, and zab does not write over one. Give another name.").arg(read.out));
+    if (isLabFile(read.out)) reader.fail(QCoreApplication::translate("zab", "'%1' is a .lab file, and this command does not write over one. Give another name.").arg(read.out));
     if (read.at.size() == 1 && hasMoment(read.at.front())) read.file = read.at.takeFirst();  // it has its run in it
     if (read.format.isEmpty()) reader.fail(QCoreApplication::translate("zab", "In which format? Give one of %1, and the name of the file to be written.").arg(exportFormats().join(QStringLiteral(", "))));
     if (read.all && (!read.file.isEmpty() || read.format != QLatin1String("html") || !read.at.isEmpty() || read.branch))

@@ -95,7 +95,7 @@ RunOptions parseRunOptions(const QStringList& words, QString& problem) {
     if (options.file.isEmpty()) reader.fail(QCoreApplication::translate("zab", "Which file? zab run FILE plays it."));
     if (options.traceFile && isSameFile(*options.traceFile, options.file))
         reader.fail(QCoreApplication::translate("zab", "'%1' would be overwritten: it is the file to be played.").arg(*options.traceFile));
-    if (options.traceFile && isLabFile(*options.traceFile)) reader.fail(QCoreApplication::translate("zab", "'%1' is a .lab file, and zab does not write over one. Give another name.").arg(*options.traceFile));
+    if (options.traceFile && isLabFile(*options.traceFile)) reader.fail(QCoreApplication::translate("zab", "'%1' is a .lab file, and this command does not write over one. Give another name.").arg(*options.traceFile));
     return options;
 }
 

@@ -3,6 +3,7 @@
 
 #include "app/zab_options.h"
 #include "app/zab_signals.h"
+#include "engine/zab/rules.h"
 #include "ui/text/engine_text.h"
 
 #include <QCoreApplication>
@@ -52,7 +53,9 @@ private:
     }
     /// "crash 2" is "crash S2", "heal" is "heal all".
     static QString inLanguage(QString line) {
-        static const QRegularExpression bare(QStringLiteral(R"(^((?:crash|start|restart|freeze|thaw|partition|cut|heal|wipe|fill|free|copy|restore|clock|processor|fsync|link|force timeout)(?:\s|S\d+|[|,-])+?)(?<![S\d])(\d+)(?![\w%.]| *[mu]?s\b))"));
+        static const QString faults = QStringLiteral("crash|start|restart|freeze|thaw|partition|cut|heal|wipe|fill|free|copy|restore|clock|processor|fsync|link|force timeout");
+        static const QRegularExpression fault(QStringLiteral(R"(^(?:%1)\s)").arg(faults)), bare(QLatin1String("^((?:") + faults + QLatin1String(R"()(?:\s|S\d+|[|,-])+?)(?<![S\d])(\d+)(?![\w%.]| *[mu]?s\b))"));
+        if (const QString plain = line.normalized(QString::NormalizationForm_KC); fault.match(plain).hasMatch()) line = plain;  // typed on a Chinese keyboard
         while (line.size() < 200 && bare.match(line).hasMatch()) line.replace(bare, QStringLiteral("\\1S\\2"));
         return line == QLatin1String("heal") ? QStringLiteral("heal all") : line;
     }
@@ -69,8 +72,15 @@ private:
             if (const auto* start = restarts ? std::get_if<StartServers>(command) : nullptr)
                 for (const ServerId server : start->servers) m_serving.execute(CrashServer{server, true});  // unless it is down already
             if (const Phrase why = m_serving.execute(*command); !why.empty() && !statement.ifRunning) return refuse(typed, engineSentence(why));
+            if (const ServerId server = refusingOne(*command)) return refuse(typed, tr("S%1 refuses to start from its files: %2.").arg(server.value).arg(fromStd(std::string(ruleInfo(m_serving.world().host(server).refusal).id))));
         }
         QTextStream(stderr) << "ok " << printable(line.left(200)) << '\n';
+    }
+    ServerId refusingOne(const Command& command) const {
+        if (const auto* start = std::get_if<StartServers>(&command))
+            for (const ServerId server : start->servers)
+                if (m_serving.world().host(server).life == Life::Refused) return server;
+        return {};
     }
     static void refuse(const QString& line, const QString& why) { badInput(QStringLiteral("'%1': %2").arg(line.left(60), why)); }
 

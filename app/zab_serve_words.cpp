@@ -85,7 +85,7 @@ private:
     }
     /// ZooKeeper 3.8 on a network and disks that take no time. Old files are purged, so that memory stays flat.
     Scenario usualScenario() {
-        std::string lines = "servers " + std::to_string(m_servers + m_observers) + "\nlatency 0s jitter 0s\npacket-time 0s\nfsync 0s jitter 0s\nset snapRetainCount 3\nas in 3.8.0 ZOOKEEPER-4466\n";
+        std::string lines = "servers " + std::to_string(m_servers + m_observers) + "\nlatency 0s jitter 0s\npacket-time 0s\nfsync 0s jitter 0s\nset snapRetainCount 3\nas in 3.8.0 ZOOKEEPER-2590 ZOOKEEPER-4466\n";
         if (m_observers > 0) lines += "observers";
         for (int i = 1; i <= m_observers; ++i) lines.append(" S").append(std::to_string(m_servers + i));
         for (const auto& [name, value] : m_settings) lines.append("\n").append(name.toStdString()).append(" ").append(value);

@@ -1136,28 +1136,8 @@
         <translation>%1 表明身份。</translation>
     </message>
     <message>
-        <source>We make the disk of %1 lie: it reports each fsync and writes nothing.</source>
-        <translation>我们让 %1 的磁盘说谎：每次 fsync 都报告完成，却什么也不写。</translation>
-    </message>
-    <message>
         <source>We make the disk of %1 honest again.</source>
         <translation>我们让 %1 的磁盘恢复如实写入。</translation>
-    </message>
-    <message>
-        <source>We let the clock of %1 go at %2% of its pace.</source>
-        <translation>我们让 %1 的时钟按正常速度的 %2% 走。</translation>
-    </message>
-    <message>
-        <source>%1 ends its load.</source>
-        <translation>%1 结束它的负载。</translation>
-    </message>
-    <message>
-        <source>%1 begins a load of writes: %2 at a time, %3 in all.</source>
-        <translation>%1 开始持续写入：同时 %2 个，共 %3 个。</translation>
-    </message>
-    <message>
-        <source>%1 begins a load of writes: %2 at a time, without an end.</source>
-        <translation>%1 开始持续写入：同时 %2 个，不限总数。</translation>
     </message>
     <message>
         <source>%1 asks to set %2 to “%3”, if its version is %4.</source>
@@ -1176,16 +1156,8 @@
         <translation>%1 列出 %2 的子节点。</translation>
     </message>
     <message>
-        <source>%1 sets a watch on %2 that stays.</source>
-        <translation>%1 在 %2 上设置持久监听。</translation>
-    </message>
-    <message>
         <source>%1 asks for all or nothing: %2.</source>
         <translation>%1 请求要么全做，要么全不做：%2。</translation>
-    </message>
-    <message>
-        <source>%1 reads at one moment: %2.</source>
-        <translation>%1 在同一时刻读取：%2。</translation>
     </message>
     <message>
         <source>%1 calls %5.</source>
@@ -1204,12 +1176,48 @@
         <translation>%1 请求创建顺序节点 %2。</translation>
     </message>
     <message>
-        <source>As the leader, %1 takes %2 to check a write from now on.</source>
+        <source>We make the disk of %1 lie: it reports each fsync as done but writes nothing.</source>
+        <translation>我们让 %1 的磁盘说谎：每次 fsync 都报告完成，却什么也不写。</translation>
+    </message>
+    <message>
+        <source>From now on, %1 as the leader takes %2 to check each write.</source>
         <translation>从现在起，%1 作为 leader 检查一次写入需要 %2。</translation>
     </message>
     <message>
-        <source>%1 takes %2 to apply a write from now on.</source>
+        <source>From now on, %1 takes %2 to apply each write.</source>
         <translation>从现在起，%1 应用一次写入需要 %2。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 now runs at %2% of normal speed.</source>
+        <translation>我们让 %1 的时钟按正常速度的 %2% 走。</translation>
+    </message>
+    <message>
+        <source>%1 stops writing.</source>
+        <translation>%1 结束它的负载。</translation>
+    </message>
+    <message>
+        <source>%1 starts writing: %2 at a time, %3 in all.</source>
+        <translation>%1 开始持续写入：同时 %2 个，共 %3 个。</translation>
+    </message>
+    <message>
+        <source>%1 starts writing: %2 at a time, endlessly.</source>
+        <translation>%1 开始持续写入：同时 %2 个，不限总数。</translation>
+    </message>
+    <message>
+        <source>%1 sets a persistent watch on %2.</source>
+        <translation>%1 在 %2 上设置持久监听。</translation>
+    </message>
+    <message>
+        <source>%1 reads in one multiRead: %2.</source>
+        <translation>%1 在同一时刻读取：%2。</translation>
+    </message>
+    <message>
+        <source>%1 sends %2</source>
+        <translation>%1 发送 %2</translation>
+    </message>
+    <message>
+        <source>%1 hangs up</source>
+        <translation>%1 断开连接</translation>
     </message>
 </context>
 <context>
@@ -1531,6 +1539,10 @@
     <message>
         <source>What came after TRUNC is missing from the committedLog.</source>
         <translation>TRUNC 之后到来的事务不在 committedLog 里。</translation>
+    </message>
+    <message>
+        <source>exists tells the Stat of a znode that the client may not read.</source>
+        <translation>exists 会返回客户端无权读取的 znode 的 Stat。</translation>
     </message>
 </context>
 <context>
@@ -4190,6 +4202,10 @@
         <source>%1 still has requests in a queue</source>
         <translation>%1 的队列中还有请求</translation>
     </message>
+    <message>
+        <source>&apos;%1&apos; exists and is no record of zab serve, so it is not written over. Give another name.</source>
+        <translation>“%1”已存在，且不是 zab serve 的记录，因此不会被覆盖。请换一个名字。</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -4820,10 +4836,6 @@
         <translation>自测一下</translation>
     </message>
     <message>
-        <source>… Up to here only commands and the fate of servers are told: the run is very long.</source>
-        <translation>…… 这次运行很长：到此为止只讲述命令和各服务器的状况。</translation>
-    </message>
-    <message>
         <source>… Key moments left out here: %1.</source>
         <translation>…… 此处省略了 %1 个关键时刻。</translation>
     </message>
@@ -4856,16 +4868,20 @@
         <translation>这幅图之前（%1）</translation>
     </message>
     <message>
-        <source>%1 has found at %3 that %2 exists.</source>
-        <translation>%1 在 %3 上查到 %2 存在。</translation>
-    </message>
-    <message>
         <source>%1 has the answer to %5: [%4].</source>
         <translation>%1 收到 %5 的应答：[%4]。</translation>
     </message>
     <message>
         <source>%1 has the answer to %5: %4.</source>
         <translation>%1 收到 %5 的应答：%4。</translation>
+    </message>
+    <message>
+        <source>… The run is very long: up to here, only commands and what happens to servers are listed.</source>
+        <translation>…… 这次运行很长：到此为止只讲述命令和各服务器的状况。</translation>
+    </message>
+    <message>
+        <source>%3 has told %1 that %2 exists.</source>
+        <translation>%1 在 %3 上查到 %2 存在。</translation>
     </message>
 </context>
 <context>
@@ -10477,10 +10493,6 @@
         <translation>指出 S1、S4 和 S5：在五台中已过半，却都没有这笔付款。先改列表、后传数据，这个顺序会丢数据。</translation>
     </message>
     <message>
-        <source>It refuses. S1, S4 and S5 would be a quorum of five that has never heard of the payment.</source>
-        <translation>拒绝。否则 S1、S4 和 S5 在五台中已过半，却都不知道这笔付款。</translation>
-    </message>
-    <message>
         <source>Next S2 and S3 crash, and S1 comes back with its old data. What becomes of the payment?</source>
         <translation>接下来 S2 和 S3 崩溃，S1 带着旧数据回来。这笔付款会怎样？</translation>
     </message>
@@ -10501,20 +10513,8 @@
         <translation>谁确认了新列表？在它们的日志里，排在新列表前面的是什么？</translation>
     </message>
     <message>
-        <source>It is kept. A quorum of the five had the payment before the list came into force, and every other quorum meets that one.</source>
-        <translation>保留。列表生效之前，五台中已有过半服务器拥有这笔付款，而任何过半服务器都与它们相交。</translation>
-    </message>
-    <message>
-        <source>The data first, then the list: reconfig holds you to that order. Editing zoo.cfg does not, as the next lesson shows.</source>
-        <translation>先有数据，再改列表：reconfig 保证这个顺序。修改 zoo.cfg 则不保证，请看下一课。</translation>
-    </message>
-    <message>
         <source>Why is a rolling change of zoo.cfg not safe?</source>
         <translation>为什么滚动修改 zoo.cfg 不安全？</translation>
-    </message>
-    <message>
-        <source>The old servers get the new file one by one. S3 is the first, and is down for it. S1 and S2, two of three, have elected S2.</source>
-        <translation>旧服务器逐台换上新文件。S3 是第一台，为此已停机。S1 和 S2 是三台中的两台，选出了 S2。</translation>
     </message>
     <message>
         <source>No link is cut. Next S3 starts with the list of five. How many leaders will there be?</source>
@@ -10541,20 +10541,12 @@
         <translation>指出两组过半服务器：三台中的 S1 和 S2，五台中的 S3、S4 和 S5。两组没有共同的服务器。</translation>
     </message>
     <message>
-        <source>Two. S1 and S2 are a quorum of the old list; S3, S4 and S5 are one of the new list. No server is in both.</source>
-        <translation>两个。S1 和 S2 在旧列表中过半；S3、S4 和 S5 在新列表中过半。没有一台服务器同在两边。</translation>
-    </message>
-    <message>
         <source>Each leader has committed a write, and both clients were told OK.</source>
         <translation>两个 leader 各提交了一次写入，两个客户端都得到了 OK。</translation>
     </message>
     <message>
         <source>Next S1 and S2 restart with the new file, too, and follow S5. Do all five have the same data then?</source>
         <translation>接下来 S1 和 S2 也换上新文件重启，并跟随 S5。那时五台的数据相同吗？</translation>
-    </message>
-    <message>
-        <source>Yes</source>
-        <translation>能</translation>
     </message>
     <message>
         <source>A follower always gets what its leader has.</source>
@@ -10565,16 +10557,8 @@
         <translation>S1 和 S2 丢了磁盘，于是 leader 把全部数据发给它们</translation>
     </message>
     <message>
-        <source>No</source>
-        <translation>不能</translation>
-    </message>
-    <message>
         <source>Compare the last zxids of S1 and S5. What else does a leader compare?</source>
         <translation>比较 S1 和 S5 最后的 zxid。除此之外，leader 还比较什么？</translation>
-    </message>
-    <message>
-        <source>Point at 2.2 in both logs: one zxid, two writes. Nothing was broken: all that happened was a change of files.</source>
-        <translation>指出两份日志里的 2.2：同一个 zxid，两次不同的写入。没有任何故障，只是改了文件。</translation>
     </message>
     <message>
         <source>Who may read a znode?</source>
@@ -10633,10 +10617,6 @@
         <translation>S4 和 S5 失去了 leader。按它们自己的列表，还需要谁才能过半？</translation>
     </message>
     <message>
-        <source>Grow the list by one server at a time, so that any two quorums meet. Or use reconfig: there both lists have to agree.</source>
-        <translation>列表每次只加一台服务器，任意两组过半服务器就必然相交。或者使用 reconfig：两份列表都必须同意。</translation>
-    </message>
-    <message>
         <source>It commits the list</source>
         <translation>提交这份列表</translation>
     </message>
@@ -10645,24 +10625,8 @@
         <translation>拒绝这份列表</translation>
     </message>
     <message>
-        <source>Three servers are to become five, without reconfig. The zoo.cfg of S4 and S5 lists five; that of the others lists three.</source>
-        <translation>要把三台服务器扩成五台，不用 reconfig。S4 和 S5 的 zoo.cfg 列出五台；其余服务器的只列三台。</translation>
-    </message>
-    <message>
         <source>The trees differ for good. Both leaders have given out the same zxids, so S5 finds nothing to send.</source>
         <translation>znode 树从此不一致。两个 leader 分配了相同的 zxid，所以 S5 认为无需发送任何内容。</translation>
-    </message>
-    <message>
-        <source>The right order: start the new servers first. They follow without a vote, as the eye shows, and get all the data.</source>
-        <translation>正确的顺序：先启动新服务器。它们跟随 leader，没有投票权（见眼睛图标），但会得到全部数据。</translation>
-    </message>
-    <message>
-        <source>Now the list is committed. Its ACKs had to make two quorums: two of the old three, and three of the new five.</source>
-        <translation>现在列表已提交。它的 ACK 必须在两边都过半：旧的三台中有两台，新的五台中有三台。</translation>
-    </message>
-    <message>
-        <source>S4 and S5 are empty, and they and S1 get the list of five by their zoo.cfg</source>
-        <translation>S4 和 S5 没有数据，它们和 S1 都从 zoo.cfg 得到五台的列表</translation>
     </message>
     <message>
         <source>Where does a write wait inside a server?</source>
@@ -10673,16 +10637,88 @@
         <translation>leader S3 检查一次写入需要 100 毫秒，S1 应用一次写入需要 1 秒。三次写入在 leader 处排队。</translation>
     </message>
     <message>
-        <source>The leader has checked each write against the tree as it will be, and all three are committed.</source>
-        <translation>leader 对照树将来的样子检查了每次写入，三次写入都已提交。</translation>
-    </message>
-    <message>
-        <source>S1 has logged and acknowledged all three, but applied none. A read at S1 still finds the old value.</source>
-        <translation>S1 已把三次写入都记入日志并确认，但一次也没有应用。在 S1 上读到的仍是旧值。</translation>
-    </message>
-    <message>
         <source>A sync waits in the same queue as the commits. The read behind it finds the newest value.</source>
         <translation>sync 与各次提交在同一个队列中等待。排在它后面的读取得到最新的值。</translation>
+    </message>
+    <message>
+        <source>It refuses: only two of the five are connected. S1, S4 and S5 would be a quorum without the payment.</source>
+        <translation>它拒绝：五台中只有两台已连接。否则 S1、S4 和 S5 就能过半，却都没有这笔付款。</translation>
+    </message>
+    <message>
+        <source>The right order: start the new servers first. They get all the data, but cannot vote yet.</source>
+        <translation>正确的顺序：先启动新服务器。它们得到全部数据，但还不能投票。</translation>
+    </message>
+    <message>
+        <source>Now the list is committed. It needed two quorums: two of the old three, and three of the new five.</source>
+        <translation>现在列表已提交。它的 ACK 必须在两边都过半：旧的三台中有两台，新的五台中有三台。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 are wiped, and S1, S4 and S5 get the new list from zoo.cfg</source>
+        <translation>S4 和 S5 没有数据，它们和 S1 都从 zoo.cfg 得到五台的列表</translation>
+    </message>
+    <message>
+        <source>It is kept. A quorum of the five had the payment before the list came into force, and any two quorums share a server.</source>
+        <translation>付款还在。列表生效之前，五台中已有过半服务器有这笔付款，而任意两个多数派必有交集。</translation>
+    </message>
+    <message>
+        <source>reconfig commits a list only when a quorum of it has the data. Editing zoo.cfg checks nothing: see the next lesson.</source>
+        <translation>只有新列表中过半服务器已有数据，reconfig 才提交它。修改 zoo.cfg 则不做任何检查：见下一课。</translation>
+    </message>
+    <message>
+        <source>Three servers are to become five, without reconfig. The zoo.cfg of S4 and S5 lists five; that of the old ones lists three.</source>
+        <translation>要把三台服务器扩成五台，不用 reconfig。S4 和 S5 的 zoo.cfg 列出五台；其余服务器的只列三台。</translation>
+    </message>
+    <message>
+        <source>The old servers get the new file one by one. S3 is first: it is down now. S1 and S2, two of three, have elected S2.</source>
+        <translation>旧服务器逐台换上新文件。S3 是第一台，为此已停机。S1 和 S2 是三台中的两台，选出了 S2。</translation>
+    </message>
+    <message>
+        <source>Two. S1 and S2 are a quorum of the old list; S3, S4 and S5 are a quorum of the new list. No server is in both.</source>
+        <translation>两个。S1 和 S2 在旧列表中过半；S3、S4 和 S5 在新列表中过半。没有一台服务器同在两边。</translation>
+    </message>
+    <message>
+        <source>Different data</source>
+        <translation>数据不同</translation>
+    </message>
+    <message>
+        <source>Point at 2.2 in both logs: one zxid, two writes. No link or disk failed: we only changed files and restarted.</source>
+        <translation>指出两份日志中的 2.2：同一个 zxid，两次写入。没有链路或磁盘出故障：我们只是改了文件并重启。</translation>
+    </message>
+    <message>
+        <source>Add one server, and restart all with that list before you add the next. Or use reconfig: there both lists have to agree.</source>
+        <translation>每次只加一台服务器，所有服务器都按新列表重启后再加下一台。或者使用 reconfig：那时两份列表都必须同意。</translation>
+    </message>
+    <message>
+        <source>All three are committed: /a is “one”, then “two”, then “new”. S1 has logged them, and is still applying the first.</source>
+        <translation>三次写入都已提交：/a 依次为“one”“two”“new”。S1 已把它们记入日志，还在应用第一个。</translation>
+    </message>
+    <message>
+        <source>Next C2 reads /a at S1. What does it get?</source>
+        <translation>接下来 C2 在 S1 上读取 /a。它会读到什么？</translation>
+    </message>
+    <message>
+        <source>At once: “old”</source>
+        <translation>立即读到“old”</translation>
+    </message>
+    <message>
+        <source>After a wait: “one”</source>
+        <translation>等一会儿，读到“one”</translation>
+    </message>
+    <message>
+        <source>After a wait: “new”</source>
+        <translation>等一会儿，读到“new”</translation>
+    </message>
+    <message>
+        <source>Can a server read its tree while it changes it?</source>
+        <translation>服务器能一边修改 znode 树，一边读它吗？</translation>
+    </message>
+    <message>
+        <source>“one”. A read waits while a write is applied, and comes before the next one. It is slow, and still old.</source>
+        <translation>读到“one”。应用写入期间，读取要等待，并在下一次写入之前得到应答。它既慢，又仍是旧的。</translation>
+    </message>
+    <message>
+        <source>The same data on all</source>
+        <translation>数据相同</translation>
     </message>
 </context>
 <context>
@@ -10832,28 +10868,12 @@
         <translation>%1 收到 %2 的应答：%3。</translation>
     </message>
     <message>
-        <source>%1 does not accept who %2 says it is, and closes the connection.</source>
-        <translation>%1 不接受 %2 表明的身份，并关闭连接。</translation>
-    </message>
-    <message>
-        <source>%1 has got AUTHFAILED: all its further calls fail.</source>
-        <translation>%1 得到 AUTHFAILED：此后它的所有调用都会失败。</translation>
-    </message>
-    <message>
         <source>%1 got no answer to %2, only CONNECTIONLOSS.</source>
         <translation>%1 的 %2 没有得到应答，只得到 CONNECTIONLOSS。</translation>
     </message>
     <message>
         <source>%1 has the answer to multiRead: its part for %2 has failed with %3.</source>
         <translation>%1 收到 multiRead 的应答：其中读 %2 的部分失败，错误为 %3。</translation>
-    </message>
-    <message>
-        <source>The list that %1 has got is correct.</source>
-        <translation>%1 得到的列表是正确的。</translation>
-    </message>
-    <message>
-        <source>The list that %1 has got is out of date. Gone or out of reach: %2; missing: %3.</source>
-        <translation>%1 得到的列表已过时。已消失或连不上的：%2 个；缺少的：%3 个。</translation>
     </message>
     <message>
         <source>%1 has reached an instance from the list of %2.</source>
@@ -10870,6 +10890,22 @@
     <message>
         <source>%2 has told %1 that %3 has no instance.</source>
         <translation>%2 告诉 %1，%3 没有实例。</translation>
+    </message>
+    <message>
+        <source>%1 rejects the credentials of %2 and closes the connection.</source>
+        <translation>%1 不接受 %2 表明的身份，并关闭连接。</translation>
+    </message>
+    <message>
+        <source>The list of %1 is correct.</source>
+        <translation>%1 得到的列表是正确的。</translation>
+    </message>
+    <message>
+        <source>The list of %1 is out of date. Gone or out of reach: %2; missing: %3.</source>
+        <translation>%1 得到的列表已过时。已消失或连不上的：%2 个；缺少的：%3 个。</translation>
+    </message>
+    <message>
+        <source>%1 got AUTHFAILED: all its further calls fail.</source>
+        <translation>%1 得到 AUTHFAILED：此后它的所有调用都会失败。</translation>
     </message>
 </context>
 <context>
@@ -13060,10 +13096,6 @@
         <translation>对 %1 的确认来晚了：到 %2 为止都已提交。</translation>
     </message>
     <message>
-        <source>COMMIT %1 is next in line: it is applied to the tree.</source>
-        <translation>按顺序轮到 COMMIT %1：应用到 znode 树。</translation>
-    </message>
-    <message>
         <source>COMMIT %1 does not match the oldest logged proposal, %2.</source>
         <translation>COMMIT %1 与最早写入日志的提议 %2 不符。</translation>
     </message>
@@ -14288,12 +14320,36 @@
         <translation>客户端读到了 /zookeeper/config。此后它的列表中有 %1 台服务器。</translation>
     </message>
     <message>
-        <source>The leader checks one request at a time. Requests before this one: %1.</source>
+        <source>COMMIT %1 is next in line: it may be applied to the tree.</source>
+        <translation>COMMIT %1 正是下一个：可以应用到 znode 树。</translation>
+    </message>
+    <message>
+        <source>The leader checks one request at a time. Ahead in the queue: %1.</source>
         <translation>leader 一次只检查一个请求。排在它前面的请求：%1 个。</translation>
     </message>
     <message>
-        <source>%1 is committed, but not applied here yet. Before it in the queue: %2.</source>
+        <source>%1 is committed, but not applied here yet. Ahead in the queue: %2.</source>
         <translation>%1 已提交，但在这里尚未应用。队列中排在它前面的：%2 个。</translation>
+    </message>
+    <message>
+        <source>A write is being applied: reads and pings of all sessions wait.</source>
+        <translation>正在应用一次写入：所有会话的读取和 ping 都要等待。</translation>
+    </message>
+    <message>
+        <source>The client may not read this znode, but exists checks no ACL (ZOOKEEPER-2590, fixed in 3.8.4).</source>
+        <translation>客户端无权读取这个 znode，但 exists 不检查 ACL（ZOOKEEPER-2590，3.8.4 修复）。</translation>
+    </message>
+    <message>
+        <source>ACKs for %1. Current list: %3 so far, %4 needed. Other list: %5 so far, %6 needed.</source>
+        <translation>%1 的 ACK。现行列表：已有 %3 个，需要 %4 个。另一列表：已有 %5 个，需要 %6 个。</translation>
+    </message>
+    <message>
+        <source>Both lists have a quorum for %1. Current list: %3 ACKs, %4 needed. Other list: %5 ACKs, %6 needed.</source>
+        <translation>%1 在两份列表中的 ACK 都已够。现行列表：已有 %3 个，需要 %4 个。另一列表：已有 %5 个，需要 %6 个。</translation>
+    </message>
+    <message>
+        <source>Voters of the new list that are connected and up to date: %1, %2 needed. The leader refuses the list.</source>
+        <translation>新列表中已连接且已同步的投票者：%1 个，需要 %2 个。leader 拒绝这份列表。</translation>
     </message>
 </context>
 <context>
@@ -15430,10 +15486,6 @@
         <translation>列表不一致</translation>
     </message>
     <message>
-        <source>ACKs of the list in force: %1 so far, %2 needed; of the other list: %3 so far, %4 needed</source>
-        <translation>现行列表的 ACK：已有 %1 个，需要 %2 个；另一列表：已有 %3 个，需要 %4 个</translation>
-    </message>
-    <message>
         <source>%1 to check</source>
         <translation>%1 个待检查</translation>
     </message>
@@ -15442,7 +15494,11 @@
         <translation>%1 个待应用</translation>
     </message>
     <message>
-        <source>%1 throttled</source>
+        <source>ACKs from the current list: %1 so far, %2 needed; from the other list: %3 so far, %4 needed</source>
+        <translation>现行列表的 ACK：已有 %1 个，需要 %2 个；另一列表：已有 %3 个，需要 %4 个</translation>
+    </message>
+    <message>
+        <source>throttled: %1</source>
         <comment>so many clients</comment>
         <translation>%1 个被限流</translation>
     </message>
@@ -17352,10 +17408,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>按住：在讲师栏中显示答案和备注</translation>
     </message>
     <message>
-        <source>&apos;%1&apos; is a .lab file, and zab does not write over one. Give another name.</source>
-        <translation>“%1”是 .lab 文件，zab 不会覆盖它。请换一个名字。</translation>
-    </message>
-    <message>
         <source>      --reconfig        clients also change the list of servers
 </source>
         <translation>      --reconfig        客户端还会修改服务器列表
@@ -17455,7 +17507,7 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
     <message>
         <source>%1, and each write takes %2</source>
-        <translation>%1，每次写入需要 %2</translation>
+        <translation>%1 个（每次写入需 %2）</translation>
     </message>
     <message>
         <source>Clients throttled</source>
@@ -17470,16 +17522,24 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>即将改变的 znode</translation>
     </message>
     <message>
-        <source>To fsync (sync)</source>
-        <translation>待 fsync（sync）</translation>
-    </message>
-    <message>
-        <source>Not answered (commit)</source>
-        <translation>尚未应答（commit）</translation>
-    </message>
-    <message>
         <source>To apply (final)</source>
         <translation>待应用（final）</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is a .lab file, and this command does not write over one. Give another name.</source>
+        <translation>“%1”是 .lab 文件，zab 不会覆盖它。请换一个名字。</translation>
+    </message>
+    <message>
+        <source>S%1 refuses to start from its files: %2.</source>
+        <translation>S%1 拒绝从它的文件启动：%2。</translation>
+    </message>
+    <message>
+        <source>To fsync (log)</source>
+        <translation>待 fsync（日志）</translation>
+    </message>
+    <message>
+        <source>Waiting for a commit</source>
+        <translation>等待提交</translation>
     </message>
 </context>
 <context>
@@ -19283,22 +19343,6 @@ S%1 多一次写入</translation>
         <translation>连接数：%1。</translation>
     </message>
     <message>
-        <source>The gateway answers their pings, however slow the lab is.</source>
-        <translation>无论实验室多慢，网关都会回应它们的 ping。</translation>
-    </message>
-    <message>
-        <source>Paused: their requests wait, and the gateway answers their pings.</source>
-        <translation>已暂停：它们的请求在等待，网关代为回应 ping。</translation>
-    </message>
-    <message>
-        <source>While the lab is paused or slow they hear nothing, and give their server up.</source>
-        <translation>实验室暂停或很慢时，它们收不到回应，会放弃所连的服务器。</translation>
-    </message>
-    <message>
-        <source>Anybody in your network can read and change all znodes.</source>
-        <translation>同一网络中的任何人都能读取和修改所有 znode。</translation>
-    </message>
-    <message>
         <source>Let real clients connect</source>
         <translation>允许真实客户端连接</translation>
     </message>
@@ -19315,11 +19359,31 @@ S%1 多一次写入</translation>
         <translation>复制</translation>
     </message>
     <message>
-        <source>Answer their pings</source>
+        <source>Client pings are answered, however slow the lab is.</source>
+        <translation>无论实验室多慢，网关都会回应它们的 ping。</translation>
+    </message>
+    <message>
+        <source>Paused: requests wait, but pings are answered.</source>
+        <translation>已暂停：它们的请求在等待，网关代为回应 ping。</translation>
+    </message>
+    <message>
+        <source>While the lab is paused or slow, clients hear nothing and disconnect.</source>
+        <translation>实验室暂停或很慢时，它们收不到回应，会放弃所连的服务器。</translation>
+    </message>
+    <message>
+        <source>Anybody on your network can read and change all znodes.</source>
+        <translation>同一网络中的任何人都能读取和修改所有 znode。</translation>
+    </message>
+    <message>
+        <source>You have changed the past. What real clients were told after that moment has not happened in this future.</source>
+        <translation>你改变了过去。真实客户端在那一刻之后得到的应答，在这个未来中并未发生。</translation>
+    </message>
+    <message>
+        <source>Answer client pings</source>
         <translation>代为回应 ping</translation>
     </message>
     <message>
-        <source>Other computers too</source>
+        <source>Allow other computers</source>
         <translation>也允许其他计算机</translation>
     </message>
 </context>

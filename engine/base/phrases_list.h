@@ -151,6 +151,7 @@ ZAB_PHRASE(howLongToRun, 0, QT_TRANSLATE_NOOP("Engine", "how long (a time such a
 ZAB_PHRASE(whatToExpect, 0, QT_TRANSLATE_NOOP("Engine", "what to expect: leader, epoch, ACKs, znode, rule, session, sync, refused, down, same trees, violation, no, holder, notifications, reads, packets, accepted, rejected, children, eureka, self-preservation, a server or a client"))
 ZAB_PHRASE(timeOfProcessor, 0, QT_TRANSLATE_NOOP("Engine", "the time that it takes for one write"))
 ZAB_PHRASE(processorWorks, 1, QT_TRANSLATE_NOOP("Engine", "%1 still has requests in a queue"))
+ZAB_PHRASE(isNoRecord, 1, QT_TRANSLATE_NOOP("Engine", "'%1' exists and is no record of zab serve, so it is not written over. Give another name."))
 ZAB_PHRASE(aScheme, 0, QT_TRANSLATE_NOOP("Engine", "a scheme such as digest"))
 ZAB_PHRASE(numberFromTo, 3, QT_TRANSLATE_NOOP("Engine", "%1 (a number from %2 to %3)"))
 ZAB_PHRASE(timeSuchAs, 1, QT_TRANSLATE_NOOP("Engine", "%1 (a time such as 2s, 5ms or 500us, at most 1000000s)"))

@@ -142,7 +142,7 @@ void SafetyChecker::established(const Event& e) {
     for (const auto& [old, leader] : m_leaders)
         if (old == epoch && leader != self && !standalone) report(Property::Leadership2, e.id);
     // A server alone goes on in the epoch in which its log ends: what was lost with its process was told to nobody, and its numbers come again.
-    if (Broadcasts* own = broadcasts(epoch); own && (standalone || own->primary == self)) {
+    if (Broadcasts* own = broadcasts(epoch, standalone ? ServerId() : self)) {
         own->primary = self;
         const std::int64_t kept = zxidOf(e, 1).epoch() == epoch ? zxidOf(e, 1).counter() + 1 - own->firstCounter : 0;
         own->payloads.cut(std::clamp(kept, own->payloads.begin(), own->payloads.end()));
@@ -201,9 +201,9 @@ void SafetyChecker::newLeaderAccepted(const Event& e) {
 
 // --- Broadcast -------------------------------------------------------------------------------------------------------
 
-SafetyChecker::Broadcasts* SafetyChecker::broadcasts(Epoch epoch) {
+SafetyChecker::Broadcasts* SafetyChecker::broadcasts(Epoch epoch, ServerId primary) {
     for (auto i = m_broadcasts.rbegin(); i != m_broadcasts.rend(); ++i)
-        if (i->epoch == epoch) return &*i;
+        if (i->epoch == epoch && (!primary || i->primary == primary)) return &*i;
     return nullptr;
 }
 
@@ -233,7 +233,7 @@ bool SafetyChecker::broughtByPrimary(const Entry& txn) const {
 void SafetyChecker::proposed(const Event& e) {
     Server& s = server(e);
     const Zxid zxid = zxidOf(e, 0);
-    Broadcasts* b = broadcasts(zxid.epoch());
+    Broadcasts* b = broadcasts(zxid.epoch(), e.actor.server());   // a second leader of the epoch breaks Leadership2, and has an order of its own
     if (!b) {
         normalise(s.held);
         const std::int64_t older = find(Zxid::make(zxid.epoch(), 0));
@@ -243,7 +243,7 @@ void SafetyChecker::proposed(const Event& e) {
         b = &m_broadcasts.back();
         m_newestBroadcast = std::max(m_newestBroadcast, zxid.epoch());
     }
-    if (b->primary != e.actor.server() || zxid.counter() - b->firstCounter != b->payloads.end()) {
+    if (zxid.counter() - b->firstCounter != b->payloads.end()) {
         report(Property::LocalPrimaryOrder, e.id);
         return;
     }
@@ -253,7 +253,7 @@ void SafetyChecker::proposed(const Event& e) {
 void SafetyChecker::committed(const Event& e) {
     Server& s = server(e);
     const Zxid zxid = zxidOf(e, 0);
-    const Broadcasts* b = broadcasts(zxid.epoch());
+    const Broadcasts* b = broadcasts(zxid.epoch(), e.actor.server());
     const std::int64_t i = b ? zxid.counter() - b->firstCounter : -1;
     if (!b || i < 0 || i >= b->payloads.end()) {
         report(Property::Integrity, e.id);   // nobody broadcast it

@@ -165,7 +165,7 @@ private:
     void extendWith(Held& h, EventId event);
     bool broughtByPrimary(const Entry& txn) const;
     bool isBroadcastBy(ServerId primary, Zxid zxid) const;
-    Broadcasts* broadcasts(Epoch epoch);
+    Broadcasts* broadcasts(Epoch epoch, ServerId primary = {});   ///< without a primary: the newest of that epoch
 
     // What a server holds, compared with the committed sequence (held.cpp)
     std::int64_t find(Zxid zxid) const;

@@ -96,8 +96,10 @@ void takeDeed(LineReader& line, BranchInfo& info) {
 
 void takeBookmark(LineReader& line, BranchInfo& info) {
     const RunPlace at = takePlace(line);
-    std::erase_if(info.bookmarks, [at](const Bookmark& other) { return other.at.step == at.step; });
-    info.bookmarks.insert(std::ranges::upper_bound(info.bookmarks, at, {}, &Bookmark::at), {at, line.atText() ? line.string(say::aSentence) : std::string()});
+    std::string note = line.atText() ? line.string(say::aSentence) : std::string();
+    const auto same = std::ranges::find(info.bookmarks, at.step, [](const Bookmark& other) { return other.at.step; });
+    if (same != info.bookmarks.end()) same->note += (same->note.empty() || note.empty() ? "" : "\n") + note;
+    else info.bookmarks.insert(std::ranges::upper_bound(info.bookmarks, at, {}, &Bookmark::at), {at, std::move(note)});
 }
 
 void takeVotes(LineReader& line, BranchInfo& info) {

@@ -59,7 +59,7 @@ Phrase Gateway::open(int servers) {
 bool Gateway::listen(Port& port) { return port.port <= UINT16_MAX && port.listener->listen(QHostAddress(QString::fromStdString(m_options.address)), static_cast<quint16>(port.port)); }
 
 GatewayState Gateway::state() const {
-    GatewayState state{m_options, {}, static_cast<int>(m_sockets.size())};
+    GatewayState state{m_options, {}, static_cast<int>(m_sockets.size()), m_hasLeftTheirFuture};
     for (const Port& port : m_ports) state.connectString.append(state.connectString.empty() ? "" : ",").append(m_options.address).append(":").append(std::to_string(port.port));
     return state;
 }

@@ -62,7 +62,7 @@ bool LabHost::hurryGreetings() {
 void LabHost::serveClients() {
     if (!m_gateway || m_broken) return;
     const bool isInPast = player().isReplaying();
-    if (!isInPast && lab().step() < m_toldStep) m_gateway->dropClients();  // somebody has done something else back there
+    if (!isInPast && lab().step() < m_toldStep) m_gateway->leaveTheirFuture();
     try {
         // A script that has a real client of its own, such as a record, goes first; so does a comparison.
         const bool isRecord = !player().atEnd() && player().script().version > 0;

@@ -47,8 +47,7 @@ Phrase Serving::start() {
     if (Phrase why = m_dataDir ? m_dataDir->open(scenario.ensemble, scenario.files) : Phrase(); !why.empty()) return why;
     if (!m_options.record.isEmpty() && !scenario.files.empty()) return say::recordNeedsEmptyFolder;
     if (scenario.ensemble.clockStartMs == 0) scenario.ensemble.clockStartMs = QDateTime::currentMSecsSinceEpoch() - scenario.ensemble.finalizeWait.us / 1000;  // the first election is skipped
-    if (!m_options.record.isEmpty() && (!m_record.open(QIODevice::WriteOnly) || m_record.write(QByteArray::fromStdString(formatScript(scenario, {}, m_options.script.title))) < 0))
-        return say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString());
+    if (Phrase why = m_options.record.isEmpty() ? Phrase() : beginRecord(scenario); !why.empty()) return why;
     m_lab = std::make_unique<Lab>(scenario, false);
     m_lab->setTap([this](const PendingInput& packet) { m_gateway.deliver(packet); });
     m_waitsForLeader = !beginsByStarting(m_options.script);
@@ -59,6 +58,23 @@ Phrase Serving::start() {
     if (m_waitsForLeader) m_lab->execute(all);
     m_timer.start(0);
     return {};
+}
+
+Phrase Serving::beginRecord(const Scenario& scenario) {
+    const QByteArray mark = "# Recorded by zab serve.\n";
+    if (QFile old(m_options.record); old.size() > 0 && old.open(QIODevice::ReadOnly) && old.read(mark.size()) != mark) return say::isNoRecord(m_options.record.toStdString());
+    if (!m_record.open(QIODevice::WriteOnly | QIODevice::Unbuffered)) return say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString());
+    return record(mark.toStdString() + formatScript(scenario, {}, m_options.script.title));
+}
+
+// Half a line would make the whole record unreadable.
+Phrase Serving::record(const std::string& lines) {
+    const qint64 before = m_record.pos();
+    if (m_record.write(lines.data(), std::ssize(lines)) == std::ssize(lines)) return {};
+    const QString why = m_record.error() != QFileDevice::NoError ? m_record.errorString() : qt_error_string();
+    m_record.resize(before);
+    m_record.close();
+    return say::cannotUseFile(m_options.record.toStdString(), why.toStdString());
 }
 
 Phrase Serving::execute(const Command& command) {
@@ -156,7 +172,7 @@ void Serving::keepFiles() {
     std::string lines;
     for (const LoggedCommand& c : m_lab->takeCommands())
         if (m_record.isOpen()) lines.append(script::momentText(c.time, c.step, c.mark)).append(" ").append(formatCommand(c.command)).append("\n");
-    if (!lines.empty() && (m_record.write(lines.data(), std::ssize(lines)) < 0 || !m_record.flush())) fail(say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString()));
+    if (!lines.empty()) fail(record(lines));
     if (m_dataDir && m_failure.empty()) fail(m_dataDir->keep(world()));
 }
 
@@ -164,7 +180,7 @@ Phrase Serving::finish() {
     pump();
     m_timer.stop();
     const std::string last = script::momentText(world().now(), m_lab->step(), markOf(world())) + " run 0s\n";  // how far the run has come
-    if (m_record.isOpen() && (m_record.write(last.c_str()) < 0 || !m_record.flush())) fail(say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString()));
+    if (m_record.isOpen()) fail(record(last));
     return m_failure;
 }
 

@@ -50,6 +50,8 @@ private:
     bool step(SimTime limit);
     bool skipsNext();
     bool isServing() const;
+    Phrase beginRecord(const Scenario& scenario);
+    Phrase record(const std::string& lines);
     void keepFiles();
     void fail(Phrase why);
     SimTime wallTime() const { return usec(m_clock.nsecsElapsed() / 1000) + m_ahead; }

@@ -3,6 +3,7 @@
 
 #include "engine/trace/trace.h"
 #include "engine/world/world.h"
+#include "engine/zab/rules.h"
 
 #include <algorithm>
 #include <map>
@@ -26,7 +27,8 @@ std::optional<ProposalView> lastQuorumOf(const ServerView& leader, const Trace& 
         if (e.args[0] != p.zxid.value || e.actor != ActorId(leader.id)) continue;
         if (e.kind == EventKind::Committed) {
             p.reason = id;
-            p.needed = static_cast<int>(e.args[2]);
+            p.needed = static_cast<int>(e.args[e.rule == RuleId::TwoQuorumsCommit ? 1 : 2]);
+            if (e.rule == RuleId::TwoQuorumsCommit) p.lists = {{e.args[2], e.args[3]}, {e.args[4], e.args[5]}};
         }
         if (e.kind != EventKind::AckCounted) continue;
         if (std::ranges::count(p.acks, e.peer.server()) == 0) p.acks.push_back(e.peer.server());

@@ -28,8 +28,11 @@ struct Exists {
     static void fields(auto& r, auto& io) { io(r.path, r.watch); }
     Reply answer(Answering& a) const {
         if (path.find('\0') != std::string::npos) return ErrorCode::BadArguments;
-        Reply reply = readZnode(a, path, 0, [](Reply&, std::string_view, const Znode&) {});
-        if (watch) a.leaveWatch(WatchKind::Data, path, op);  // found or not
+        const bool asksNoAcl = a.config.variants.has(Defect::Zk2590);
+        Reply reply = readZnode(a, path, asksNoAcl ? 0 : AclEntry::kRead, [&](Reply&, std::string_view, const Znode& node) {
+            if (asksNoAcl && !allows(node.acl, AclEntry::kRead, a.ids())) a.decided(RuleId::ExistsAsksNoAcl, {a.session.value});
+        });
+        if (watch && reply.error != ErrorCode::NoAuth) a.leaveWatch(WatchKind::Data, path, op);  // found or not
         return reply;
     }
 };

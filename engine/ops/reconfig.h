@@ -76,7 +76,10 @@ struct Reconfig {
         synced.add(p.leader->self());
         for (const Learner& learner : std::get<Leading>(p.leader->role()).learners)
             if (learner.forwarding && !learner.observer) synced.add(learner.id);
-        if (!isQuorum(next->in(p.config), synced)) return ErrorCode::NewConfigNoQuorum;
+        if (const EnsembleConfig list = next->in(p.config); !isQuorum(list, synced)) {
+            p.out.decided(RuleId::NewListLacksServers, {votersOf(list, synced).count(), quorumSize(list)});
+            return ErrorCode::NewConfigNoQuorum;
+        }
         const Prep::Future node = p.futureOf(PathRef(kConfigPath));
         if (!p.may(*node, AclEntry::kWrite)) return ErrorCode::NoAuth;
 

@@ -10,5 +10,7 @@ namespace zab {
 
 /// A sentence for each comparison between these runs that does not hold.
 std::vector<Phrase> failedComparisons(const std::deque<PlayedRun>& runs);
+/// The same of a file, which is played for that if it has any. None where a branch does not come to its end.
+std::vector<Phrase> failedComparisons(Script file);
 
 }  // namespace zab

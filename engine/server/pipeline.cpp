@@ -39,9 +39,9 @@ void Server::Step::process(Connection& c, std::shared_ptr<const ClientCallBody> 
 
 void Server::Step::read(Connection& c, std::shared_ptr<const ClientCallBody> body) {
     const OpCode op = body->request.op();
-    if (!m_s.m_pending.contains(queueOf(c.session))) return answerRead(c, *body);
+    if (!m_s.m_pending.contains(queueOf(c.session)) && m_s.m_committed.empty()) return answerRead(c, *body);
     const RuleId why = m_config.standalone() ? RuleId::RequestWaitsForDisk : op == OpCode::Ping ? RuleId::PingWaitsForOwnWrite : RuleId::ReadWaitsForOwnWrite;
-    m_out.decided(why, {c.session.value}, c.client);
+    m_out.decided(m_s.m_committed.empty() ? why : RuleId::ReadWaitsForFinal, {c.session.value}, c.client);
     enter({c.session, c.id, std::move(body)});
 }
 

@@ -8,7 +8,7 @@ namespace zab {
 
 // Reads take no time there, but keep their place: a session's order must not change on the way to the CommitProcessor.
 void Server::Step::toPrepare(Submitted s) {
-    std::deque<Submitted>& queue = m_s.m_submitted;
+    std::list<Submitted>& queue = m_s.m_submitted;
     const bool takesTime = needsCommit(s.request.call->request.op()) && m_s.timeOf(Processor::Prepare).us > 0;
     if (queue.empty() && !takesTime) return prepared(std::move(s));
     if (queue.empty()) m_out.timer(TimerKind::Prepare, m_now + m_s.timeOf(Processor::Prepare));
@@ -18,7 +18,7 @@ void Server::Step::toPrepare(Submitted s) {
 }
 
 void Server::Step::prepareDone() {
-    std::deque<Submitted>& queue = m_s.m_submitted;
+    std::list<Submitted>& queue = m_s.m_submitted;
     for (bool isFirst = true; !queue.empty() && leading(); isFirst = false) {
         if (!isFirst && needsCommit(queue.front().request.call->request.op()) && m_s.timeOf(Processor::Prepare).us > 0) return m_out.timer(TimerKind::Prepare, m_now + m_s.timeOf(Processor::Prepare));
         Submitted s = std::move(queue.front());
@@ -36,7 +36,7 @@ void Server::Step::prepared(Submitted s) {
 }
 
 void Server::Step::toFinal(Committed c) {
-    std::deque<Committed>& queue = m_s.m_committed;
+    std::list<Committed>& queue = m_s.m_committed;
     const auto* commit = std::get_if<output::Apply>(&c);
     if (queue.empty() && (!commit || m_s.timeOf(Processor::Final).us == 0)) return finish(c);
     if (commit) m_out.decided(RuleId::CommitWaitsForFinal, {commit->txn->zxid.value, std::ssize(queue)});
@@ -48,14 +48,22 @@ void Server::Step::toFinal(Committed c) {
 }
 
 void Server::Step::finalDone() {
-    std::deque<Committed>& queue = m_s.m_committed;
+    std::list<Committed>& queue = m_s.m_committed;
     for (bool isFirst = true; !queue.empty(); isFirst = false) {
         if (!isFirst && std::holds_alternative<output::Apply>(queue.front()) && m_s.timeOf(Processor::Final).us > 0) return m_out.timer(TimerKind::Final, m_now + m_s.timeOf(Processor::Final));
         const Committed c = std::move(queue.front());
         queue.pop_front();
         finish(c);
         m_s.m_applied = m_applied;
+        releaseAll();
     }
+}
+
+// CommitProcessor.run: between two commits all reads are answered that wait for no write of their own session.
+void Server::Step::releaseAll() {
+    std::vector<SessionId> sessions;
+    for (const auto& [session, requests] : m_s.m_pending) sessions.push_back(session);
+    for (const SessionId session : sessions) release(session);
 }
 
 void Server::Step::finish(const Committed& c) {

@@ -11,6 +11,7 @@
 
 #include <array>
 #include <deque>
+#include <list>
 #include <map>
 #include <variant>
 
@@ -112,8 +113,8 @@ private:
     /// CommitProcessor.pendingRequests: behind a write of a session waits everything else of that session, whatever connection it came by.
     /// A server alone has no such queues; its one thread for the log is a queue for all (session 0).
     std::map<SessionId, std::deque<Waiting>> m_pending;
-    std::deque<Submitted> m_submitted;
-    std::deque<Committed> m_committed;
+    std::list<Submitted> m_submitted;       ///< lists, for these are nearly always empty, and servers are copied often
+    std::list<Committed> m_committed;
     Zxid m_applied;                         ///< while m_committed has something
     std::array<SimTime, 2> m_processorTimes{};
     std::int64_t m_inProcess = 0;           ///< requests of its own clients in m_pending and m_submitted

@@ -87,6 +87,7 @@ private:
     void prepared(Submitted s);
     void toFinal(Committed c);
     void finish(const Committed& c);
+    void releaseAll();
     void endProcessors();
 
     // The end of the pipeline (answers.cpp)

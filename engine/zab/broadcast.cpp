@@ -74,13 +74,12 @@ void Replica::processAck(Step& s, ServerId from, Zxid zxid) {
     }
     Outstanding& o = l.outstanding[static_cast<std::size_t>(index)];
     o.acks.add(from);
-    const AckTally tally = ackTally(s.config, o.other.get(), o.acks);
-    const std::array<std::int64_t, 6> operands{zxid.value, tally.counted, tally.needed};
+    const std::array<std::int64_t, 6> operands = ackOperands(zxid, s.config, o.other.get(), o.acks);
     if (!s.quorum(o.acks)) {
-        s.out.note(EventKind::AckCounted, operands, from, RuleId::AckBelowQuorum);
+        s.out.note(EventKind::AckCounted, operands, from, o.other ? RuleId::AcksOfTwoLists : RuleId::AckBelowQuorum);
         return;
     }
-    s.out.note(EventKind::AckCounted, operands, from, RuleId::None);
+    s.out.note(EventKind::AckCounted, operands, from, o.other ? RuleId::AcksOfTwoLists : RuleId::None);
     if (!hasQuorums(s, o)) return;
     if (overrun) {
         takenForNewLeader(s, from);
@@ -91,7 +90,7 @@ void Replica::processAck(Step& s, ServerId from, Zxid zxid) {
         return;
     }
     if (index != 0) s.out.decided(RuleId::WithoutCommitInOrder, {zxid.value, l.outstanding.front().txn->zxid.value}, from);
-    s.out.note(EventKind::Committed, operands, from, RuleId::AckQuorumCommits);
+    s.out.note(EventKind::Committed, operands, from, o.other ? RuleId::TwoQuorumsCommit : RuleId::AckQuorumCommits);
     commit(s, static_cast<std::size_t>(index));
 }
 

@@ -101,4 +101,10 @@ AckTally ackTally(const EnsembleConfig& config, const EnsembleConfig* other, Ser
     return {tally.counted, tally.counted + lacking};
 }
 
+std::array<std::int64_t, 6> ackOperands(Zxid zxid, const EnsembleConfig& config, const EnsembleConfig* other, ServerSet acks) {
+    const AckTally tally = ackTally(config, other, acks);
+    if (!other) return {zxid.value, tally.counted, tally.needed};
+    return {zxid.value, tally.counted, votersOf(config, acks).count(), quorumSize(config, acks), votersOf(*other, acks).count(), quorumSize(*other, acks)};
+}
+
 }  // namespace zab

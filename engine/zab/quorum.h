@@ -5,6 +5,7 @@
 #include "engine/base/state_digest.h"
 #include "engine/zab/config.h"
 
+#include <array>
 #include <bit>
 #include <cstdint>
 
@@ -49,5 +50,7 @@ struct AckTally {
 };
 /// With `other`, the second list of a reconfig: those of either list count, and as many more are needed as one of the two still lacks.
 AckTally ackTally(const EnsembleConfig& config, const EnsembleConfig* other, ServerSet acks);
+/// For the trace: the zxid, the ACKs that count, and how many are needed; with `other`, behind the ACKs both numbers for each list.
+std::array<std::int64_t, 6> ackOperands(Zxid zxid, const EnsembleConfig& config, const EnsembleConfig* other, ServerSet acks);
 
 }  // namespace zab

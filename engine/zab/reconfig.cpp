@@ -101,8 +101,7 @@ void Replica::commitWhatWaited(Step& s) {
     auto& l = std::get<Leading>(m_role);
     while (l.mayCommit && !l.outstanding.empty() && hasQuorums(s, l.outstanding.front())) {
         const Outstanding& o = l.outstanding.front();
-        const AckTally tally = ackTally(s.config, o.other.get(), o.acks);
-        s.out.note(EventKind::Committed, {o.txn->zxid.value, tally.counted, tally.needed}, m_self, RuleId::AckQuorumCommits);
+        s.out.note(EventKind::Committed, ackOperands(o.txn->zxid, s.config, o.other.get(), o.acks), m_self, o.other ? RuleId::TwoQuorumsCommit : RuleId::AckQuorumCommits);
         commit(s, 0);
     }
 }

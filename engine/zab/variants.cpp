@@ -67,6 +67,7 @@ const std::array<DefectInfo, static_cast<std::size_t>(Defect::Count_)>& defects(
         {"ZOOKEEPER-1549", QT_TRANSLATE_NOOP("Defect", "TRUNC cuts the log only: a snapshot brings back what was cut."), "processConsistency", {{3, 0, 0}}, {}, {RuleId::TruncKeepsSnapshot}},
         {"ZOOKEEPER-2332", QT_TRANSLATE_NOOP("Defect", "A full disk leaves an empty log file, and the server refuses to start."), "", {{3, 0, 0}}, {{3, 9, 3}}, {RuleId::StartEmptyLogFile}},
         {"ZOOKEEPER-2355", QT_TRANSLATE_NOOP("Defect", "A follower claims to have transactions that were only announced."), "PrefixConsistency", {{3, 4, 7}, {3, 5, 1}}, {{3, 4, 11}, {3, 5, 4}, {3, 6, 0}}, {RuleId::SyncDiffBelieved}},
+        {"ZOOKEEPER-2590", QT_TRANSLATE_NOOP("Defect", "exists tells the Stat of a znode that the client may not read."), "", {{3, 0, 0}}, {{3, 7, 3}, {3, 8, 4}, {3, 9, 2}}, {RuleId::ExistsAsksNoAcl}},
         {"ZOOKEEPER-2845", QT_TRANSLATE_NOOP("Defect", "A server votes with the zxid of its tree, although its log goes further."), "processConsistency", {{3, 4, 10}, {3, 5, 3}}, {{3, 4, 12}, {3, 5, 4}, {3, 6, 0}}, {RuleId::RoleEndForgetsLog}},
         {"ZOOKEEPER-2846", QT_TRANSLATE_NOOP("Defect", "A leader sends from its log what SNAP has replaced, and leaves out what SNAP has brought."), "PrefixConsistency", {{3, 5, 0}}, {}, {RuleId::LogKeptBehindSnap}},
         {"ZOOKEEPER-3023", QT_TRANSLATE_NOOP("Defect", "A follower serves before its tree holds what came with the DIFF."), "", {{3, 4, 10}, {3, 5, 3}}, {{3, 9, 3}}, {RuleId::UpToDateServesOldTree}},

@@ -56,7 +56,7 @@ std::optional<Seal> sealByName(std::string_view name);
 
 /// A defect of a release of ZooKeeper. In order of their numbers; behind them those that have none.
 enum class Defect : std::uint8_t {
-    Zk1154, Zk1277, Zk1549, Zk2332, Zk2355, Zk2845, Zk2846, Zk3023, Zk3104, Zk3911, Zk4394, Zk4466, Zk4475, Zk4643, Zk4646, Zk4685, Zk4712, Zk4785, Zk4882, Zk4925, Zk5094,
+    Zk1154, Zk1277, Zk1549, Zk2332, Zk2355, Zk2590, Zk2845, Zk2846, Zk3023, Zk3104, Zk3911, Zk4394, Zk4466, Zk4475, Zk4643, Zk4646, Zk4685, Zk4712, Zk4785, Zk4882, Zk4925, Zk5094,
     AckOutlivesTrunc, VoteForgetsLog, TruncLeavesGap,
     Count_
 };

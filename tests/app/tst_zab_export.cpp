@@ -195,6 +195,17 @@ private slots:
         QCOMPARE(called.code, 1);
     }
 
+    void aPageHasTheStepsOfEachBranchAndSaysWhichComparisonFails() {
+        const QString file = fileWith(m_folder, "servers 3\nstart all\nrun 1s\nbranch \"A\"\ncrash S1\nrun 1s\nsay \"a\"\nbranch \"B\"\ncrash S3\nrun 2s\nsay \"b\"\nexpect same leader as \"A\"\n");
+        const Called called = callZab({"export", file, "--html", "-"});
+        QVERIFY2(called.code == 1 && called.out.contains("says\">We crash S1.") && called.out.contains("says\">We crash S3.") && called.out.contains("same leader"), qPrintable(called.err));
+    }
+
+    void everyClientThatIsNotifiedIsTold() {
+        const QByteArray watches = "C1-C3 connect S1\nrun 1s\nC1 exists /a watch\nC2 exists /a watch\nC3 exists /a watch\nrun 1s\nC1 create /a\nrun 1s\n";
+        QCOMPARE(exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + watches), "markdown").count("A watch has notified"), 3);
+    }
+
     void aGapIsMarkedWhereItIs() {
         const QByteArray calls = QByteArray("C1 exists /\nrun 10ms\n").repeated(400);
         const QString told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\nsay \"Now.\"\n" + calls + "crash S2\n" + calls + "say \"Over.\"\n"), "markdown");

@@ -116,7 +116,8 @@ def soak(seconds=1800.0):
             except OSError:
                 time.sleep(0.01)
 
-    with Serving("tickTime=200") as lab:
+    # The logs of three snapshots stay in memory. With the usual snapCount they take ten minutes to fill, and would hide a leak.
+    with Serving("tickTime=200", "snapCount=10000") as lab:
         workers, sizes, dice = [threading.Thread(target=work, args=(i,)) for i in range(len(counts))], [], random.Random(1)
         for worker in workers:
             worker.start()

@@ -94,6 +94,14 @@ class Program(Case):
         done = zab("run", record, "--quiet")
         self.assertEqual((done.returncode, done.stderr), (0, ""))
 
+    def test_a_record_replaces_a_record_and_nothing_else(self):
+        record = self.folder() / "record.lab"
+        for _ in range(2):
+            with Serving("--record", record):
+                pass
+        record.write_text("servers 3\n")
+        self.assertEqual((zab("serve", "--client-port", "0", "--record", record).returncode, record.read_text()), (2, "servers 3\n"))
+
 
 class BadClients(Case):
     def setUp(self):

@@ -10,6 +10,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <utility>
@@ -34,6 +35,13 @@ bool isCommandedCall(const Trace& trace, const Event& e) {
 bool isRefusal(const Event& e) {
     using enum RuleId;
     return e.kind == EventKind::SessionExpired || e.rule == ClientAuthFails || e.rule == AuthRefused || e.rule == FencingRejects || e.rule == RecipeHoldsNothing;
+}
+
+/// The window rests at the first of these and shows the others. A reader would take the first for the only one.
+bool isNewsForEachClient(const Event& e) {
+    using enum EventKind;
+    constexpr std::array kKinds{ClientConnected, ClientDisconnected, ClientSessionExpired, ClientWatchEvent, RecipeWaits, RecipeAcquired, RecipeUnsure, RecipeLost, RecipeLearned, ResourceAnswered};
+    return std::ranges::count(kKinds, e.kind) > 0;
 }
 
 /// What a registry has answered, whether that was true, and whether an instance was reached. Of a lookup that repeats itself, only what has changed.
@@ -80,6 +88,7 @@ public:
         else if (e.kind == EventKind::ClientReply && m_calls.erase({e.actor.value, e.args[1]}) > 0) add(e, e.args[3] != 0 ? Weight::Error : Weight::Call);
         else if (isRefusal(e)) add(e, Weight::Error);
         else if (m_lookups.isNews(e, m_trace)) add(e, Weight::Call);
+        else if (isNewsForEachClient(e)) found.push_back({{e.id}, Weight::Detail});
         else if (m_trace.has(e.id) && isMilestone(m_trace, e.id) && !repeatsEarlierChunk(e)) found.push_back({{e.id}, Weight::Detail});
     }
 
@@ -115,7 +124,7 @@ private:
 };
 
 QString sentenceOfGap(const KeyMoment& gap) {
-    if (gap.leftOut == 0) return KeyMomentText::tr("… Up to here only commands and the fate of servers are told: the run is very long.");
+    if (gap.leftOut == 0) return KeyMomentText::tr("… The run is very long: up to here, only commands and what happens to servers are listed.");
     if (gap.errors == 0) return KeyMomentText::tr("… Key moments left out here: %1.").arg(gap.leftOut);
     return KeyMomentText::tr("… Key moments left out here: %1. Errors among them: %2.").arg(gap.leftOut).arg(gap.errors);
 }
@@ -130,7 +139,7 @@ QString sentenceOfRead(const Event& e, const AnswerView& answer, const Trace& tr
         case OpCode::GetData: return filled(KeyMomentText::tr("%1 has read %2 at %3: “%4”."), words);
         case OpCode::GetChildren:
         case OpCode::GetChildren2: return filled(value.isEmpty() ? KeyMomentText::tr("%1 has listed %2 at %3: no children.") : KeyMomentText::tr("%1 has listed %2 at %3: %4."), words);
-        case OpCode::Exists: return filled(KeyMomentText::tr("%1 has found at %3 that %2 exists."), words);
+        case OpCode::Exists: return filled(KeyMomentText::tr("%3 has told %1 that %2 exists."), words);
         case OpCode::GetEphemerals: return filled(KeyMomentText::tr("%1 has the answer to %5: [%4]."), words);
         default: return value.isEmpty() ? QString() : filled(KeyMomentText::tr("%1 has the answer to %5: %4."), words);
     }
@@ -202,9 +211,10 @@ std::vector<ToldLine> linesOf(std::span<const KeyMoment> moments, const Trace& t
     int times = 0;
     for (const KeyMoment& moment : moments) {
         const QString sentence = sentenceOfMoment(moment, trace);
-        times = std::exchange(last, sentence) == sentence ? times + 1 : 1;
+        const SimTime time = trace.find(moment.events.back())->time;
+        times = std::exchange(last, sentence) == sentence && lines.back().time == time ? times + 1 : 1;
         if (times > 1) lines.back().sentence = filled(KeyMomentText::tr("%1 (%2 times)"), {sentence, QString::number(times)});
-        else lines.push_back({trace.find(moment.events.back())->time, sentence});
+        else lines.push_back({time, sentence});
     }
     return lines;
 }

@@ -43,10 +43,14 @@ std::vector<BranchInfo> futuresToTell(const Progress& progress) {
 
 Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude) {
     const std::vector<RunPlace> places = reel.stops(passage);
-    const bool hasPrelude = prelude == Prelude::Told && passage.from.step < places.front().step;
-    Chapter chapter{{{reel.goTo(hasPrelude ? passage.from : places.front())}}, places.back().step != passage.to.step};
-    if (hasPrelude) chapter.stops.push_back(stopAtEndOf(reel, {passage.from, places.front()}, false));
+    const bool hasSteps = prelude == Prelude::WithSteps || isOfFile(reel.now().progress.branch) || places.size() == 1;
+    Chapter chapter{{}, places.back().step != passage.to.step};
+    if (hasSteps && passage.from.step < places.front().step) chapter.stops.push_back({reel.goTo(passage.from)});
+    chapter.stops.push_back(stopAtEndOf(reel, {passage.from, places.front()}, false));
+    if (!hasSteps) chapter.stops.back().pictures.clear();
     for (std::size_t i = 1; i < places.size(); ++i) chapter.stops.push_back(stopAtEndOf(reel, {places[i - 1], places[i]}, true));
+    const Stop& end = chapter.stops.back();
+    if (chapter.stops.size() > 1 && end.moments.empty() && !isAtText(end.still) && noteOf(end.still).isEmpty() && sentenceOf(end.still) == sentenceOf(chapter.stops.rbegin()[1].still)) chapter.stops.pop_back();
     return chapter;
 }
 
@@ -97,7 +101,7 @@ Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude) {
     if (passage) lecture.chapters.push_back(chapterOf(reel, *passage, prelude));
     for (const BranchInfo& branch : passage ? std::vector<BranchInfo>() : futuresToTell(reel.now().progress)) {
         reel.show(branch.id);
-        lecture.chapters.push_back(chapterOf(reel, reel.own(), branch.leftAt == kNoEvent ? prelude : Prelude::LeftOut));
+        lecture.chapters.push_back(chapterOf(reel, reel.own(), prelude));
     }
     for (auto chapter = lecture.chapters.begin(); chapter != lecture.chapters.end(); ++chapter) {
         const auto givesItAgain = [&](const Chapter& later) { return isLesson(later) && isSameScript(*later.branch().script, *chapter->branch().script); };

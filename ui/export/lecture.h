@@ -46,8 +46,8 @@ struct Lecture {
 };
 
 /// What happens before the first text. In a lesson it only sets the stage.
-enum class Prelude : bool { LeftOut,
-                            Told };
+enum class Prelude : bool { InWords,
+                            WithSteps };
 
 /// Of that passage of the shown future. Without one: every lesson of the document, and each future that is shown, is a branch of the file, has a name or has work in it, from where it begins.
 /// Lessons stand in the order in which they were given; what an earlier class has answered in the same lesson stands last.

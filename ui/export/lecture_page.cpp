@@ -227,7 +227,7 @@ std::map<QString, QByteArray> lectureSite(const QString& language, Language& tex
         const Pulse ofPage = [&](double part) { return pulse((static_cast<double>(i) + part) / static_cast<double>(wanted.size())); };
         if (!ofPage(0)) break;
         Reel reel(OpenDocument{1, documentOf(*wanted[i]->script)});
-        pages[pageOfShipped(QString::fromStdString(wanted[i]->name))] = lecturePage(lectureOf(reel, {}, Prelude::LeftOut), {language, true}, texts, ofPage);
+        pages[pageOfShipped(QString::fromStdString(wanted[i]->name))] = lecturePage(lectureOf(reel, {}, Prelude::InWords), {language, true}, texts, ofPage);
     }
     return pages;
 }

@@ -59,6 +59,8 @@ public:
 
     /// What the run has had to say so far: a line that has failed, another way than when it was saved.
     const std::vector<Phrase>& remarks() const { return m_remarks; }
+    /// For what the run itself does not judge.
+    void fail(Phrase why) { m_remarks.push_back(std::move(why)), m_hasFailed = true; }
     bool hasFailed() const { return m_hasFailed; }
 
 private:

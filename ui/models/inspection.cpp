@@ -159,8 +159,8 @@ void addPipeline(Inspection& i, const ServerView& s) {
         i.facts.emplace_back(tr("Znodes about to change"), QString::number(p.changes));
         i.facts.emplace_back(tr("Outstanding"), QString::number(s.outstanding.size()));
     }
-    i.facts.emplace_back(tr("To fsync (sync)"), QString::number(p.toLog));
-    add(tr("Not answered (commit)"), p.commit, {});
+    i.facts.emplace_back(tr("To fsync (log)"), QString::number(p.toLog));
+    add(tr("Waiting for a commit"), p.commit, {});
     add(tr("To apply (final)"), p.final, p.finalTime);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/timeline.h"
 
+#include "engine/wire/codes.h"
 #include "ui/models/pointing.h"
 
 #include <cmath>
@@ -144,6 +145,9 @@ void Timeline::takeState(const Event& e) {
         case K::ClientConnecting:
         case K::ClientDisconnected:
         case K::ClientRefused: return become(S::Unconnected);
+        case K::ClientReply:  // a real client has no Disconnect behind it
+            if (e.args[2] == static_cast<std::int64_t>(OpCode::CloseSession) && isRealClient(e.actor.client())) become(S::Unconnected);
+            return;
         case K::PacketSent:  // all that tells of a client that closes or crashes
             if (e.message == MessageType::Disconnect && e.actor.isClient() && ActorId(lastBand(e.actor).server) == e.peer) become(S::Unconnected);
             return;

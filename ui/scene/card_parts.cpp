@@ -212,19 +212,19 @@ void addProposalRow(std::vector<ShapeGroup>& groups, const CardContext& c, const
     g.name = StageText::tr("proposal %1").arg(zxidWord(proposal.zxid));
     g.state = StageText::tr("ACKs: %1 so far, %2 needed").arg(count).arg(proposal.needed);
     QString twoQuorums;
-    if (const auto& l = proposal.lists; !l.empty() && missing > 0) {
+    if (const auto& l = proposal.lists; !l.empty()) {
         twoQuorums = QStringLiteral("%1/%2 + %3/%4").arg(l[0].first).arg(l[0].second).arg(l[1].first).arg(l[1].second);
-        g.state = StageText::tr("ACKs of the list in force: %1 so far, %2 needed; of the other list: %3 so far, %4 needed").arg(l[0].first).arg(l[0].second).arg(l[1].first).arg(l[1].second);
+        g.state = StageText::tr("ACKs from the current list: %1 so far, %2 needed; from the other list: %3 so far, %4 needed").arg(l[0].first).arg(l[0].second).arg(l[1].first).arg(l[1].second);
     }
     const double wanted = textWidth(FontRole::MonoStrong, draw.pixels(FontRole::MonoStrong), zxidWord(proposal.zxid)) + 7 * s;
     const double least = c.place.panel.isEmpty() ? 0 : 50 * s;   // in a panel the lamps of all rows are in columns
     const double named = std::clamp(wanted, least, std::max(least, row.width() * 0.36));
-    const double tail = twoQuorums.isEmpty() ? std::clamp(row.width() * 0.24, 38 * s, 54 * s) : textWidth(FontRole::Body, draw.pixels(FontRole::Body), twoQuorums) + 4 * s;
+    const double tail = twoQuorums.isEmpty() ? std::clamp(row.width() * 0.24, 38 * s, 54 * s) : textWidth(FontRole::Strong, draw.pixels(FontRole::Strong), twoQuorums) + 4 * s;
     const double spare = row.width() - tail - draw.least() * 1.1 * static_cast<double>(voters.size());
     const double head = c.layout.level == CardLevel::Mini && spare >= 0 && spare < named ? 0 : named;   // of a single proposal the lamps tell more than the zxid
     if (head > 0) draw.label(g, QRectF(row.left(), row.top(), head, row.height()), zxidWord(proposal.zxid), {FontRole::MonoStrong, draw.ink(Ink::Text), ground});
     const bool done = c.server.decided && c.server.decided->zxid == proposal.zxid;
-    if (done) g.state = StageText::tr("committed; ACKs: %1, %2 needed").arg(count).arg(proposal.needed);
+    if (done && twoQuorums.isEmpty()) g.state = StageText::tr("committed; ACKs: %1, %2 needed").arg(count).arg(proposal.needed);
     const bool oldest = done || (!c.server.outstanding.empty() && c.server.outstanding.front().zxid == proposal.zxid);
     const QString word = !twoQuorums.isEmpty() ? twoQuorums
                          : missing > 0 ? StageText::tr("%1/%2").arg(count).arg(proposal.needed)

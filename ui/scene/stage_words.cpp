@@ -94,7 +94,7 @@ QStringList queueWords(const ServerView& server) {
     if (!server.serving) return words;
     if (p.prepare.size > 0 || (p.prepareTime.us > 0 && server.state == ServerState::Leading)) words << StageText::tr("%1 to check").arg(p.prepare.size);
     if (p.final.size > 0 || p.finalTime.us > 0) words << StageText::tr("%1 to apply").arg(p.final.size);
-    if (p.throttled > 0) words << StageText::tr("%1 throttled", "so many clients").arg(p.throttled);
+    if (p.throttled > 0) words << StageText::tr("throttled: %1", "so many clients").arg(p.throttled);
     return words;
 }
 

@@ -53,12 +53,12 @@ struct Sentence {
             .arg(c.server ? actorText(c.server) : CommandText::tr("every server"), durationText(c.latency));
     }
     QString operator()(const SetLying& c) const {
-        return (c.lies ? CommandText::tr("We make the disk of %1 lie: it reports each fsync and writes nothing.") : CommandText::tr("We make the disk of %1 honest again.")).arg(c.server ? actorText(c.server) : CommandText::tr("every server"));
+        return (c.lies ? CommandText::tr("We make the disk of %1 lie: it reports each fsync as done but writes nothing.") : CommandText::tr("We make the disk of %1 honest again.")).arg(c.server ? actorText(c.server) : CommandText::tr("every server"));
     }
     QString operator()(const SetProcessorTime& c) const {
-        return (c.processor == Processor::Prepare ? CommandText::tr("As the leader, %1 takes %2 to check a write from now on.") : CommandText::tr("%1 takes %2 to apply a write from now on.")).arg(actorText(c.server), durationText(c.time));
+        return (c.processor == Processor::Prepare ? CommandText::tr("From now on, %1 as the leader takes %2 to check each write.") : CommandText::tr("From now on, %1 takes %2 to apply each write.")).arg(actorText(c.server), durationText(c.time));
     }
-    QString operator()(const SetClock& c) const { return CommandText::tr("We let the clock of %1 go at %2% of its pace.").arg(actorText(c.server)).arg(c.percent); }
+    QString operator()(const SetClock& c) const { return CommandText::tr("The clock of %1 now runs at %2% of normal speed.").arg(actorText(c.server)).arg(c.percent); }
     QString operator()(const WipeDisk& c) const {
         if (c.part == DiskPart::All) return CommandText::tr("We delete all files of %1.").arg(actorText(c.server));
         return CommandText::tr("We delete the %2 of %1.", "%2 is dataDir or dataLogDir").arg(actorText(c.server), partText(c.part));
@@ -120,8 +120,8 @@ struct Sentence {
     QString operator()(const LookupService& c) const { return c.every.us == 0 ? QString() : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path)); }
     QString operator()(const ClientLoad& c) const {
         const QStringList words{actorText(c.client), QString::number(c.outstanding), QString::number(c.total)};
-        if (c.outstanding == 0) return filled(CommandText::tr("%1 ends its load."), words);
-        return filled(c.total > 0 ? CommandText::tr("%1 begins a load of writes: %2 at a time, %3 in all.") : CommandText::tr("%1 begins a load of writes: %2 at a time, without an end."), words);
+        if (c.outstanding == 0) return filled(CommandText::tr("%1 stops writing."), words);
+        return filled(c.total > 0 ? CommandText::tr("%1 starts writing: %2 at a time, %3 in all.") : CommandText::tr("%1 starts writing: %2 at a time, endlessly."), words);
     }
     QString operator()(const SetCallbackTime& c) const { return CommandText::tr("Each callback of %1 takes %2 from now on.").arg(actorText(c.client), durationText(c.takes)); }
     static QString reconfigWords(const QString& who, const ops::Reconfig& r) {
@@ -145,9 +145,9 @@ struct Sentence {
             case OpCode::Reconfig: return reconfigWords(words.front(), *r.as<ops::Reconfig>());
             case OpCode::GetChildren:
             case OpCode::GetChildren2: return filled(r.watch() ? CommandText::tr("%1 lists the children of %2 and sets a watch.") : CommandText::tr("%1 lists the children of %2."), words);
-            case OpCode::AddWatch: return filled(CommandText::tr("%1 sets a watch on %2 that stays."), words);
+            case OpCode::AddWatch: return filled(CommandText::tr("%1 sets a persistent watch on %2."), words);
             case OpCode::Multi: return filled(CommandText::tr("%1 asks for all or nothing: %2."), {words.front(), partsOf(r)});
-            case OpCode::MultiRead: return filled(CommandText::tr("%1 reads at one moment: %2."), {words.front(), partsOf(r)});
+            case OpCode::MultiRead: return filled(CommandText::tr("%1 reads in one multiRead: %2."), {words.front(), partsOf(r)});
             default: return filled(r.path().empty() ? CommandText::tr("%1 calls %5.") : CommandText::tr("%1 calls %5 for %2."), words);
         }
     }
@@ -169,6 +169,9 @@ struct Deed {
         if (op == OpCode::Create || op == OpCode::SetData || op == OpCode::Delete) return CommandText::tr("%1 writes").arg(actorText(c.client));
         return op == OpCode::GetData || op == OpCode::Exists || op == OpCode::GetChildren ? CommandText::tr("%1 reads").arg(actorText(c.client)) : QString();
     }
+    QString operator()(const RealSend& c) const { return CommandText::tr("%1 sends %2").arg(actorText(c.client), operandText(static_cast<std::int64_t>(c.request.op()), OperandType::Op)); }
+    QString operator()(const RealOpen& c) const { return CommandText::tr("%1 connects").arg(actorText(c.client)); }
+    QString operator()(const RealHangUp& c) const { return CommandText::tr("%1 hangs up").arg(actorText(c.client)); }
     QString operator()(const SetFsync& c) const { return c.server ? CommandText::tr("%1's disk: %2").arg(actorText(c.server), durationText(c.latency)) : QString(); }
     QString operator()(const HealAll&) const { return CommandText::tr("all links healed"); }
     QString operator()(const Partition&) const { return CommandText::tr("network partitioned"); }

@@ -28,7 +28,7 @@ public:
 
 QString MilestoneText::ofServer(const Event& e) {
     const QString who = actorText(e.actor), server = operandText(e.args[0], OperandType::Server), zxid = operandText(e.args[0], OperandType::Zxid);
-    if (e.rule == RuleId::AuthRefused) return tr("%1 does not accept who %2 says it is, and closes the connection.").arg(who, actorText(e.peer));
+    if (e.rule == RuleId::AuthRefused) return tr("%1 rejects the credentials of %2 and closes the connection.").arg(who, actorText(e.peer));
     switch (e.kind) {
         case EventKind::StateChanged:
             if (e.args[0] == static_cast<std::int64_t>(ServerState::Looking)) return tr("%1 has begun to look for a leader.").arg(who);
@@ -50,8 +50,8 @@ QString MilestoneText::ofLookup(const Event& e, const QString& text) {
     const QStringList words = text.split(QLatin1Char(' '));  // the path, then the instances
     const bool isOfEureka = e.kind == EventKind::LookupDone ? e.args[1] == static_cast<std::int64_t>(Registry::Eureka) : e.rule == RuleId::LookupFromClientCache;
     const QString who = actorText(e.actor), registry = isOfEureka ? QStringLiteral("Eureka") : QStringLiteral("ZooKeeper");
-    if (e.rule == RuleId::LookupFresh) return tr("The list that %1 has got is correct.").arg(who);
-    if (e.rule == RuleId::LookupStale) return tr("The list that %1 has got is out of date. Gone or out of reach: %2; missing: %3.").arg(who).arg(e.args[2]).arg(e.args[3]);
+    if (e.rule == RuleId::LookupFresh) return tr("The list of %1 is correct.").arg(who);
+    if (e.rule == RuleId::LookupStale) return tr("The list of %1 is out of date. Gone or out of reach: %2; missing: %3.").arg(who).arg(e.args[2]).arg(e.args[3]);
     if (e.kind == EventKind::LookupDone) return (e.args[2] != 0 ? tr("%1 has reached an instance from the list of %2.") : tr("%1 has reached no instance from the list of %2.")).arg(who, registry);
     return words.size() > 1 ? tr("%2 has told %1 the instances of %3: %4.").arg(who, registry, words.front(), listText(words.mid(1))) : tr("%2 has told %1 that %3 has no instance.").arg(who, registry, words.front());
 }
@@ -61,7 +61,7 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
     const bool isOfMany = e.args[2] == static_cast<std::int64_t>(OpCode::Multi) || e.args[2] == static_cast<std::int64_t>(OpCode::MultiRead);
     const bool namesPath = !path.isEmpty() && (!isOfMany || (e.kind == EventKind::ClientReply && error != ErrorCode::Ok && error != ErrorCode::ConnectionLoss));  // that of the part that has failed
     const QString who = actorText(e.actor), call = operandText(e.args[2], OperandType::Op) + (namesPath ? QLatin1Char(' ') + path : QString());
-    if (e.rule == RuleId::ClientAuthFails) return tr("%1 has got AUTHFAILED: all its further calls fail.").arg(who);
+    if (e.rule == RuleId::ClientAuthFails) return tr("%1 got AUTHFAILED: all its further calls fail.").arg(who);
     switch (e.kind) {
         case EventKind::ClientConnected: return tr("%1 has connected to %2.").arg(who, actorText(e.peer));
         case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer));

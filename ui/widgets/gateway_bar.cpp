@@ -21,9 +21,8 @@
 namespace zab {
 namespace {
 
-/// ZooKeeper's usual ports if they are free, else any.
-int firstGatewayPort(int servers) {
-    const int usual = GatewayOptions().firstPort;
+/// 0, which is any, unless the usual ones are free.
+int firstGatewayPort(int usual, int servers) {
     for (int i = 0; i < servers; ++i)
         if (!QTcpServer().listen(QHostAddress::LocalHost, static_cast<quint16>(usual + i))) return 0;
     return usual;
@@ -38,7 +37,7 @@ QString addressForOthers() {
 }  // namespace
 
 GatewayBar::GatewayBar(const Workbench& bench, QWidget* parent)
-    : QWidget(parent), action(new QAction(this)), m_bench(bench), m_title(new QLabel), m_state(new QLabel), m_address(new QLineEdit), m_copy(new QPushButton), m_pings(new QCheckBox), m_others(new QCheckBox) {
+    : QWidget(parent), action(new QAction(this)), m_bench(bench), m_title(new QLabel), m_state(new QLabel), m_rewound(new QLabel), m_address(new QLineEdit), m_copy(new QPushButton), m_pings(new QCheckBox), m_others(new QCheckBox) {
     setObjectName(QStringLiteral("gateway"));
     auto* rows = new QVBoxLayout(this);
     auto *top = new QHBoxLayout, *bottom = new QHBoxLayout;
@@ -46,6 +45,8 @@ GatewayBar::GatewayBar(const Workbench& bench, QWidget* parent)
     rows->setSpacing(2);
     rows->addLayout(top);
     rows->addLayout(bottom);
+    rows->addWidget(m_rewound);
+    m_rewound->setWordWrap(true);
     top->addWidget(m_title);
     top->addWidget(m_address, 1);
     top->addWidget(m_copy);
@@ -73,7 +74,7 @@ GatewayBar::GatewayBar(const Workbench& bench, QWidget* parent)
 void GatewayBar::open(bool anew) {
     const std::optional<GatewayState>& present = m_bench.feed.progress().gateway;
     GatewayOptions options;
-    options.firstPort = present ? present->options.firstPort : firstGatewayPort(m_bench.client.scenario().ensemble.serverCount());
+    options.firstPort = present ? present->options.firstPort : firstGatewayPort(m_firstPort, m_bench.client.scenario().ensemble.serverCount());
     options.answersPings = m_pings->isChecked();
     if (m_others->isChecked()) options.address = "0.0.0.0";
     if (anew) m_bench.client.post(SetGateway{});
@@ -85,15 +86,18 @@ void GatewayBar::follow() {
     action->setChecked(progress.gateway.has_value());
     setVisible(progress.gateway.has_value());
     if (!progress.gateway) return;
+    m_firstPort = progress.gateway->options.firstPort;
     setRoomFont(*m_address, m_bench.appearance.theme(), *window());  // the class types it
+    setRoomFont(*m_rewound, m_bench.appearance.theme(), *window(), QStringLiteral("QLabel { font-weight: 700; }"));
+    m_rewound->setVisible(progress.gateway->hasLeftTheirFuture);
     const bool isForOthers = progress.gateway->options.address != GatewayOptions().address;
     QString address = QString::fromStdString(progress.gateway->connectString);
     if (isForOthers) address.replace(QLatin1String("0.0.0.0"), addressForOthers());
     if (address != m_address->text()) m_address->setText(address), m_address->home(false);
     QString state = tr("Connections: %1.").arg(progress.gateway->connections) + QLatin1Char(' ');
-    if (progress.gateway->options.answersPings) state += progress.playing ? tr("The gateway answers their pings, however slow the lab is.") : tr("Paused: their requests wait, and the gateway answers their pings.");
-    else state += tr("While the lab is paused or slow they hear nothing, and give their server up.");
-    if (isForOthers) state += QLatin1Char(' ') + tr("Anybody in your network can read and change all znodes.");
+    if (progress.gateway->options.answersPings) state += progress.playing ? tr("Client pings are answered, however slow the lab is.") : tr("Paused: requests wait, but pings are answered.");
+    else state += tr("While the lab is paused or slow, clients hear nothing and disconnect.");
+    if (isForOthers) state += QLatin1Char(' ') + tr("Anybody on your network can read and change all znodes.");
     m_state->setText(state);
 }
 
@@ -106,10 +110,11 @@ void GatewayBar::retranslate() {
     action->setText(tr("Let real clients connect"));
     action->setStatusTip(tr("Each server listens on a port of this computer, for zkCli, kazoo, Curator or the C client"));
     m_title->setText(tr("Real clients connect to"));
+    m_rewound->setText(tr("You have changed the past. What real clients were told after that moment has not happened in this future."));
     m_copy->setText(tr("Copy"));
-    m_pings->setText(tr("Answer their pings"));
-    m_others->setText(tr("Other computers too"));
-    m_others->setToolTip(tr("Anybody in your network can read and change all znodes."));
+    m_pings->setText(tr("Answer client pings"));
+    m_others->setText(tr("Allow other computers"));
+    m_others->setToolTip(tr("Anybody on your network can read and change all znodes."));
     follow();
 }
 

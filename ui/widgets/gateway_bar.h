@@ -2,6 +2,7 @@
 // The switch that lets real ZooKeeper clients in, and the line below the stage that says how they get there.
 #pragma once
 
+#include "engine/host/gateway_options.h"
 #include "ui/widgets/workbench.h"
 
 #include <QWidget>
@@ -31,10 +32,11 @@ private:
     void retranslate();
 
     const Workbench& m_bench;
-    QLabel *m_title, *m_state;
+    QLabel *m_title, *m_state, *m_rewound;
     QLineEdit* m_address;
     QPushButton* m_copy;
     QCheckBox *m_pings, *m_others;
+    int m_firstPort = GatewayOptions().firstPort;  ///< that it had last: clients look for their sessions there
 };
 
 }  // namespace zab

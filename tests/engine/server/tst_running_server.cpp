@@ -74,6 +74,14 @@ private slots:
         p.run(msec(100));
         QVERIFY(p.find(since, EventKind::ClientReply, -2) != kNoEvent && p.tree(1).find("/a/b") && p.sound());
     }
+    void noPingIsAnsweredWhileAWriteIsApplied() {
+        Play p = withClients(3, 1);
+        p.command(SetProcessorTime{ServerId{1}, Processor::Final, sec(30)});
+        const EventId since = p.now();
+        p.call(1, create("/a"));
+        p.run(sec(8));
+        QVERIFY(p.ruled(since, RuleId::ClientHeardNothing, -2) != kNoEvent);
+    }
     void aServerThatIsSlowToApplyRefusesAClientThatHasSeenMore() {
         Play p = withClients(3, 3);
         p.command(SetProcessorTime{ServerId{1}, Processor::Final, sec(5)});

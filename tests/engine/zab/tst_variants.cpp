@@ -26,7 +26,7 @@ private slots:
         for (int i = 0; i < static_cast<int>(Defect::Count_); ++i) {
             const auto defect = static_cast<Defect>(i);
             const DefectInfo& info = defectInfo(defect);
-            QVERIFY2(propertyByName(info.breaks).has_value() || ((defect == Defect::Zk2332 || defect == Defect::Zk3023 || defect == Defect::Zk4466 || defect == Defect::Zk4475) && info.breaks.empty()), info.title.data());
+            QVERIFY2(propertyByName(info.breaks).has_value() || ((defect == Defect::Zk2332 || defect == Defect::Zk2590 || defect == Defect::Zk3023 || defect == Defect::Zk4466 || defect == Defect::Zk4475) && info.breaks.empty()), info.title.data());
             QVERIFY(defectByName(toString(defect)) == defect);
             for (const Release& first : info.since) QVERIFY(hasDefect(first, defect));
             for (const Release& fix : info.fixed) QVERIFY(!hasDefect(fix, defect));
