@@ -1,84 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One input for the readers of ZooKeeper's formats: libFuzzer calls this, and corpus_main.cpp. The bytes are taken for a greeting, a log's entry, a snapshot,
-// and for frames of a client, each behind one byte of length. Every request can be written down and read again as the same, and an ensemble that
-// is sent them all stays safe. ZAB_DECODERS_ONLY=1 leaves the ensemble out, which is a hundred times as fast.
-#include "engine/lab/lab.h"
-#include "engine/script/script.h"
+// One input for the decoders of ZooKeeper's formats: libFuzzer calls this, and corpus_main.cpp. The bytes are taken for a greeting, a log's entry,
+// a snapshot, and for frames of a client. What is read can be written and read again as the same.
+//   fuzz_wire -entropic=0 -max_len=256 -runs=10000000 FOLDER tests/fuzz/wire_corpus
 #include "engine/server/payloads.h"
 #include "engine/wire/client_protocol.h"
-
-#include <cstdio>
-#include <cstdlib>
+#include "tests/fuzz/requests.h"
 
 using namespace zab;
-
-namespace {
-
-constexpr ClientId kClient{kMostOwnClients + 1};
-
-void demand(bool holds, const char* what, const std::string& shown) {
-    if (holds) return;
-    std::fprintf(stderr, "%s:\n%s\n", what, shown.c_str());
-    std::abort();
-}
-
-void settle(Lab& lab, SimTime length) {
-    for (const SimTime end = lab.world().now() + length; lab.stepInput(end);) {}
-}
-
-const Lab& servingLab() {
-    static const Lab ready = [] {
-        const char* const setUp = "servers 3\nset extendedTypesEnabled yes\nset enforceQuota yes\nset reconfigEnabled yes\nset superDigest \"super:D/InIHSb7yEEbrWz8b9l71RjZJU=\"";
-        Lab lab(std::get<Script>(parseScript(setUp, "fuzz.lab")).scenario, false);
-        lab.execute(StartServers{{{1}, {2}, {3}}});
-        settle(lab, sec(1));
-        lab.execute(RealOpen{kClient, {1}, "127.0.0.1:5000", 10000});
-        settle(lab, msec(100));
-        return lab;
-    }();
-    return ready;
-}
-
-std::vector<Command> commandsOf(std::string_view bytes) {
-    std::vector<Command> commands;
-    while (bytes.size() > 1) {
-        const std::string_view frame = bytes.substr(1, static_cast<unsigned char>(bytes[0]));
-        bytes.remove_prefix(1 + frame.size());
-        JuteReader in(frame);
-        OpCode op{};
-        in(op);
-        if (!in.isGood()) continue;
-        const Command command = RealSend{kClient, static_cast<std::int32_t>(commands.size()) + 1, Request::read(op, in)};
-        const std::string line = formatCommand(command);
-        const auto parsed = parseLine(line, servingLab().scenario());
-        const auto* read = std::get_if<Statement>(&parsed);
-        demand(read && std::get<Command>(read->what) == command, "a request is recorded as another one", line);
-        commands.push_back(command);
-    }
-    return commands;
-}
-
-void play(const std::vector<Command>& commands) {
-    Lab lab = servingLab();
-    lab.setTap([](const PendingInput&) {});
-    std::string lines;
-    for (const Command& command : commands) lab.execute(command), lines += formatCommand(command) + "\n";
-    settle(lab, msec(500));
-    demand(lab.checker().violations().empty(), "a client has broken a promise of the ensemble", lines);
-    const Server& server = lab.world().host({3}).server;
-    const std::optional<DataTree> again = DataTree::fromSnapshot(server.tree().toSnapshot(server.replica().lastProcessed()));
-    demand(again && again->digest() == server.tree().digest(), "the tree changes in a snapshot", lines);
-}
-
-}  // namespace
+using namespace zab::fuzz;
 
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char* data, std::size_t size) {
-    static const bool decodersOnly = std::getenv("ZAB_DECODERS_ONLY") != nullptr;
     const std::string_view bytes(reinterpret_cast<const char*>(data), size);
     readHandshake(bytes);
     DataTree::fromSnapshot(bytes);
     if (const TxnRef txn = txnOfLogEntry(bytes)) demand(txnOfLogEntry(logEntryOf(*txn)) != nullptr, "an entry of a log cannot be read again", "");
-    const std::vector<Command> commands = commandsOf(bytes);
-    if (!decodersOnly && !commands.empty()) play(commands);
+    for (const Request& request : requestsOf(bytes)) {
+        const std::string written = juteOf(request);
+        JuteReader in(written);
+        demand(Request::read(request.op(), in) == request, "a request is read again as another one", std::string(opName(request.op())));
+    }
     return 0;
 }
