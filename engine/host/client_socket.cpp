@@ -54,6 +54,23 @@ std::optional<std::string_view> ClientSocket::peekFrame(std::int32_t longest) {
 
 void ClientSocket::dropFrame() { m_taken += m_frame, ++facts.traffic.received; }
 
+void ClientSocket::answerWaitingPings(PortFacts& port) {
+    static const std::string ping = juteOf(juteOf(kPingXid, OpCode::Ping));
+    fill(16 * kSocketChunk);
+    for (std::size_t at = m_taken; at + ping.size() <= m_in.size();) {
+        if (m_in.compare(at, ping.size(), ping) == 0) {
+            m_in.erase(at, ping.size());
+            answerPing(port);
+            continue;
+        }
+        std::int32_t length = 0;
+        JuteReader in(std::string_view(m_in).substr(at));
+        in(length);
+        if (length < 0) return;
+        at += kLengthBytes + static_cast<std::size_t>(length);
+    }
+}
+
 bool ClientSocket::hasEnded() const { return m_isBroken || m_socket.state() != QAbstractSocket::ConnectedState; }
 
 void ClientSocket::noteRequest(std::int32_t xid, std::int64_t nowMs) {

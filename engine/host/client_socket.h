@@ -25,6 +25,8 @@ public:
     /// The next whole frame, until the next call. A length below 0 or above `longest` breaks the connection.
     std::optional<std::string_view> peekFrame(std::int32_t longest);
     void dropFrame();
+    /// Takes out the pings among the frames that wait, and answers them. O(bytes that wait), of which it reads a megabyte at most.
+    void answerWaitingPings(PortFacts& port);
     /// The other side has closed, or it is broken; whole frames may still be there.
     bool hasEnded() const;
     void breakOff() { m_isBroken = true; }

@@ -115,6 +115,7 @@ bool Gateway::read(ClientSocket& socket, bool mayExecute) {
     }
     for (int frames = 1; const auto frame = socket.peekFrame(m_run.world().configOf(socket.server).maxBuffer); ++frames) {
         if (!answersPing(socket, *frame, mayExecute)) {
+            if (!mayExecute && m_options.answersPings && socket.facts.session && socket.unsentBytes() <= kMostUnsent) socket.answerWaitingPings(portOf(socket.server));
             if (!mayExecute || socket.facts.queued >= kMostQueued || socket.unsentBytes() > kMostUnsent) return socket.hasEnded();
             if (socket.client) request(socket, *frame);
             else greet(socket, *frame);

@@ -58,9 +58,31 @@ private slots:
         m_window->client().seek(before);
         QTRY_COMPARE(view().step, before);
         send(juteOf(2, createRequest("/real").op(), createRequest("/real")));
+        send(juteOf(kPingXid, OpCode::Ping));
+        QCOMPARE(qFromBigEndian<std::int32_t>(frame().constData()), kPingXid);  // although a request waits before it
         m_window->client().ask(Play{});
         const QByteArray next = frame();
         QVERIFY(next.size() == 16 && next.startsWith(juteOf(2)) && next.endsWith(juteOf(ErrorCode::NodeExists)));
+    }
+
+    void aFaultInItsPastIsSaidAndThePortsStay() {
+        const std::int64_t before = view().step;
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        QVERIFY(frame().endsWith("/real"));
+        m_window->client().ask(Pause{});
+        QTRY_VERIFY(!m_window->feed().progress().playing);
+        m_window->client().seek(before);
+        QTRY_COMPARE(view().step, before);
+        const GatewayState first = m_window->feed().progress().gateway.value();
+        QVERIFY(!first.hasLeftTheirFuture);
+        m_window->client().execute(CrashServer{{2}});
+        QTRY_VERIFY(m_window->feed().progress().gateway.value().hasLeftTheirFuture);
+        auto* bar = m_window->findChild<GatewayBar*>();
+        bar->action->trigger();
+        QTRY_VERIFY(!bar->isVisible());
+        bar->action->trigger();
+        QTRY_VERIFY(bar->isVisible());
+        QCOMPARE(m_window->feed().progress().gateway.value().connectString, first.connectString);
     }
 
     void noStepExpiresItsSession() {
