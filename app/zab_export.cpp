@@ -36,7 +36,7 @@ public:
         if (const auto* why = std::get_if<QString>(&made)) return badInput(*why);
         if (!write(m_words.out, std::get<QByteArray>(made))) return badInput(m_problem);
         if (!m_isWhole) remark(QCoreApplication::translate("zab", "This passage is too long to be shown whole, so a part of it is left out. A shorter one has every step."));
-        for (const Phrase& phrase : m_reel->remarks()) remark(engineSentence(phrase));
+        for (const BranchFailure& one : m_reel->remarks()) remark(sentenceOf(one));
         if (m_damage) return badInput(damageSentence(*m_damage));
         return m_reel->hasFailed() ? kExpectationFailed : kAllGood;
     }
@@ -68,9 +68,9 @@ private:
             if (!document || !m_problem.isEmpty()) return false;
             view = which ? std::string() : document->view;
             m_damage = document->damage, m_isScript = document->isScript;
-            const std::vector<Phrase> failed = which ? std::vector<Phrase>() : failedComparisons(scriptOfAll(*document));
-            m_reel = std::make_unique<Reel>(OpenDocument{1, std::move(*document)});
-            for (const Phrase& why : failed) m_reel->fail(why);
+            std::vector<BranchFailure> failures;
+            if (!which && isOfFile(document->futures.front().info)) failures = failuresOf(scriptOfAll(*document));
+            m_reel = std::make_unique<Reel>(OpenDocument{1, std::move(*document)}, std::move(failures));
             if (which) m_reel->show(m_reel->now().progress.branches.at(*which).id);
         }
         if (!view.empty()) m_look.view = parseView(view, m_reel->now().progress.branch.script->scenario.ensemble.serverCount());

@@ -1219,6 +1219,10 @@
         <source>%1 hangs up</source>
         <translation>%1 断开连接</translation>
     </message>
+    <message>
+        <source>%1 sets a persistent watch on %2 and all below it.</source>
+        <translation>%1 在 %2 及其下所有节点上设置持久监听。</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -4721,7 +4725,7 @@
     </message>
     <message>
         <source>Back</source>
-        <translation>返回</translation>
+        <translation>后退</translation>
     </message>
     <message>
         <source>Back (left arrow)</source>
@@ -10677,10 +10681,6 @@
         <translation>两个。S1 和 S2 在旧列表中过半；S3、S4 和 S5 在新列表中过半。没有一台服务器同在两边。</translation>
     </message>
     <message>
-        <source>Different data</source>
-        <translation>数据不同</translation>
-    </message>
-    <message>
         <source>Point at 2.2 in both logs: one zxid, two writes. No link or disk failed: we only changed files and restarted.</source>
         <translation>指出两份日志中的 2.2：同一个 zxid，两次写入。没有链路或磁盘出故障：我们只是改了文件并重启。</translation>
     </message>
@@ -10713,12 +10713,16 @@
         <translation>服务器能一边修改 znode 树，一边读它吗？</translation>
     </message>
     <message>
-        <source>“one”. A read waits while a write is applied, and comes before the next one. It is slow, and still old.</source>
-        <translation>读到“one”。应用写入期间，读取要等待，并在下一次写入之前得到应答。它既慢，又仍是旧的。</translation>
+        <source>All have the same</source>
+        <translation>数据相同</translation>
     </message>
     <message>
-        <source>The same data on all</source>
-        <translation>数据相同</translation>
+        <source>They differ now</source>
+        <translation>数据不同</translation>
+    </message>
+    <message>
+        <source>“one”. A read waits while a write is applied, but not for all that are committed. It is slow, and still old.</source>
+        <translation>读到“one”。应用写入期间，读取要等待，但不等所有已提交的写入。它既慢，又仍是旧的。</translation>
     </message>
 </context>
 <context>
@@ -10906,6 +10910,10 @@
     <message>
         <source>%1 got AUTHFAILED: all its further calls fail.</source>
         <translation>%1 得到 AUTHFAILED：此后它的所有调用都会失败。</translation>
+    </message>
+    <message>
+        <source>%1 is sure again that it holds %2.</source>
+        <translation>%1 再次确认自己持有 %2。</translation>
     </message>
 </context>
 <context>
@@ -14922,10 +14930,6 @@
         <translation>关闭 %1 的卡片</translation>
     </message>
     <message>
-        <source>frozen: %1 packets in its socket, %2 calls for later</source>
-        <translation>冻结：套接字中 %1 个数据包，稍后的调用 %2 个</translation>
-    </message>
-    <message>
         <source>session %1</source>
         <translation>会话 %1</translation>
     </message>
@@ -15501,6 +15505,19 @@
         <source>throttled: %1</source>
         <comment>so many clients</comment>
         <translation>%1 个被限流</translation>
+    </message>
+    <message>
+        <source>voters in its list: %1</source>
+        <translation>它的列表中有 %1 个投票者</translation>
+    </message>
+    <message>
+        <source>list of %1</source>
+        <comment>so many voters</comment>
+        <translation>列表 %1 台</translation>
+    </message>
+    <message>
+        <source>frozen; packets waiting: %1, calls for later: %2</source>
+        <translation>已冻结；等待的数据包：%1 个，待发的调用：%2 个</translation>
     </message>
 </context>
 <context>

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/played_branches.h"
 
-#include <algorithm>
-
 namespace zab {
 
 std::vector<Phrase> failedComparisons(const std::deque<PlayedRun>& runs) {
@@ -16,17 +14,17 @@ std::vector<Phrase> failedComparisons(const std::deque<PlayedRun>& runs) {
     return failed;
 }
 
-std::vector<Phrase> failedComparisons(Script file) {
-    std::vector<Script> branches = branchesOf(std::move(file));
-    if (std::ranges::all_of(branches, [](const Script& branch) { return branch.comparisons.empty(); })) return {};
+std::vector<BranchFailure> failuresOf(Script file) {
+    std::vector<BranchFailure> failures;
     std::deque<PlayedRun> runs;
-    for (Script& branch : branches) {
-        PlayedRun& run = runs.emplace_back(std::move(branch));
-        run.lab.keepNewest();
-        while (!run.player.atEnd())
-            if (run.player.next() == Unit::Failed) return {};
+    for (Script& branch : branchesOf(std::move(file))) {
+        auto& [lab, player] = runs.emplace_back(std::move(branch));
+        lab.keepNewest();
+        if (!player.play()) failures.push_back({player.problem(), player.script().branch, lab.step(), lab.world().now()});
     }
-    return failedComparisons(runs);
+    if (!failures.empty()) return failures;
+    for (Phrase& why : failedComparisons(runs)) failures.push_back({std::move(why)});
+    return failures;
 }
 
 }  // namespace zab

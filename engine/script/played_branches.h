@@ -10,7 +10,14 @@ namespace zab {
 
 /// A sentence for each comparison between these runs that does not hold.
 std::vector<Phrase> failedComparisons(const std::deque<PlayedRun>& runs);
-/// The same of a file, which is played for that if it has any. None where a branch does not come to its end.
-std::vector<Phrase> failedComparisons(Script file);
+
+struct BranchFailure {
+    Phrase why;
+    std::string branch = {};  ///< empty: a comparison
+    std::int64_t step = 0;    ///< how far that branch has come ...
+    SimTime time = {};        ///< ... and when
+};
+/// Plays each branch alone, as `zab run` does: the first line of each that fails, or else the comparisons that do not hold.
+std::vector<BranchFailure> failuresOf(Script file);
 
 }  // namespace zab

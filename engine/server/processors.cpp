@@ -59,7 +59,7 @@ void Server::Step::finalDone() {
     }
 }
 
-// CommitProcessor.run: between two commits all reads are answered that wait for no write of their own session.
+// Between two commits all reads are answered that wait for no write of their own session. CommitProcessor.run may let fewer pass (LANGUAGE.md).
 void Server::Step::releaseAll() {
     std::vector<SessionId> sessions;
     for (const auto& [session, requests] : m_s.m_pending) sessions.push_back(session);

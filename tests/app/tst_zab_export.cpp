@@ -195,15 +195,30 @@ private slots:
         QCOMPARE(called.code, 1);
     }
 
+    void aBranchEndsAtItsFailingLineWhicheverItIs() {
+        for (const char* failing : {"a", "b", "c"}) {
+            QByteArray lines = "servers 3\nstart all\nrun 1s\n";
+            for (const QByteArray name : {"a", "b", "c"}) lines += "branch \"" + name + "\"\nexpect leader " + (name == failing ? "S1" : "S3") + "\nsay \"past " + name + "\"\nrun 1s\n";
+            const Called called = callZab({"export", fileWith(m_folder, lines), "--markdown", "-"});
+            QVERIFY2(called.code == 1 && called.err.startsWith(failing) && called.out.count("past ") == 2 && !called.out.contains(QLatin1String("past ") + failing), qPrintable(called.err + called.out));
+        }
+    }
+
     void aPageHasTheStepsOfEachBranchAndSaysWhichComparisonFails() {
         const QString file = fileWith(m_folder, "servers 3\nstart all\nrun 1s\nbranch \"A\"\ncrash S1\nrun 1s\nsay \"a\"\nbranch \"B\"\ncrash S3\nrun 2s\nsay \"b\"\nexpect same leader as \"A\"\n");
         const Called called = callZab({"export", file, "--html", "-"});
         QVERIFY2(called.code == 1 && called.out.contains("says\">We crash S1.") && called.out.contains("says\">We crash S3.") && called.out.contains("same leader"), qPrintable(called.err));
     }
 
+    void anAnswerIsToldHoweverLongAgoItsCallWas() {
+        const QByteArray calls = "freeze S1\nC1 create /x\nC1 create /x\nC1 create /y\nC2 load outstanding 20 total 2000\nrun 3s\nsay \"Middle.\"\nthaw S1\nrun 2s\n";
+        const QByteArray told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nC2 connect S2\nrun 1s\n" + calls), "markdown");
+        QVERIFY2(told.contains("create /x: NODEEXISTS") && told.contains("create /y: OK"), told);
+    }
+
     void everyClientThatIsNotifiedIsTold() {
         const QByteArray watches = "C1-C3 connect S1\nrun 1s\nC1 exists /a watch\nC2 exists /a watch\nC3 exists /a watch\nrun 1s\nC1 create /a\nrun 1s\n";
-        QCOMPARE(exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + watches), "markdown").count("A watch has notified"), 3);
+        QCOMPARE(exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + watches + "say \"Who has heard?\"\n"), "markdown").count("A watch has notified"), 3);
     }
 
     void aGapIsMarkedWhereItIs() {

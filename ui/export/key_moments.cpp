@@ -12,7 +12,6 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <set>
 #include <utility>
 
 namespace zab {
@@ -55,7 +54,9 @@ public:
             if (const Event* cause = trace.find(e.cause); cause && (cause->kind == Command || cause->kind == ClientThawed)) m_told.erase(asker);
             return false;
         }
-        Told& told = m_told[m_askers[{e.actor.value, e.args[0]}]];
+        const auto asker = m_askers.find({e.actor.value, e.args[0]});
+        if (asker == m_askers.end()) return true;  // it has begun before the passage
+        Told& told = m_told[asker->second];
         if (e.kind == LookupDone) return std::exchange(told.found, e.args[2]) != e.args[2];
         if (e.kind == LookupJudged) return std::exchange(told.verdict, e.rule) != e.rule;
         const std::pair answer(e.rule, e.text);
@@ -77,18 +78,25 @@ private:
 
 class KeyMomentFinder {
 public:
-    explicit KeyMomentFinder(const Trace& trace) : m_trace(trace) {}
+    KeyMomentFinder(const Trace& trace, OpenCalls& open) : m_trace(trace), m_open(open) {}
 
-    bool notesCall(const Event& e) { return isCommandedCall(m_trace, e) && (m_calls.emplace(e.actor.value, e.args[1]), true); }
+    /// True of a commanded call, and of its answer.
+    bool followCalls(const Event& e) {
+        if (e.kind == EventKind::ClientReply) return m_open.calls.erase({e.actor.value, e.args[1]}) > 0;
+        if (!isCommandedCall(m_trace, e)) return false;
+        m_open.calls.emplace(e.actor.value, e.args[1]);
+        return true;
+    }
 
     void see(const Event& e) {
-        if (notesCall(e) && isRealClient(e.actor.client())) add(e, Weight::Call);
+        const bool isOfCall = followCalls(e);
+        if (isOfCall && e.kind == EventKind::ClientReply) add(e, e.args[3] != 0 ? Weight::Error : Weight::Call);
+        else if (isOfCall && isRealClient(e.actor.client())) add(e, Weight::Call);  // it stands for a command
         else if (e.kind == EventKind::Command) addCommand(e);
         else if (isOutcome(e)) add(e, Weight::Outcome);
-        else if (e.kind == EventKind::ClientReply && m_calls.erase({e.actor.value, e.args[1]}) > 0) add(e, e.args[3] != 0 ? Weight::Error : Weight::Call);
         else if (isRefusal(e)) add(e, Weight::Error);
         else if (m_lookups.isNews(e, m_trace)) add(e, Weight::Call);
-        else if (isNewsForEachClient(e)) found.push_back({{e.id}, Weight::Detail});
+        else if (isNewsForEachClient(e)) found.push_back({{e.id}, Weight::Call});
         else if (m_trace.has(e.id) && isMilestone(m_trace, e.id) && !repeatsEarlierChunk(e)) found.push_back({{e.id}, Weight::Detail});
     }
 
@@ -117,9 +125,9 @@ private:
     }
 
     const Trace& m_trace;
+    OpenCalls& m_open;
     LookupNews m_lookups;
     std::int64_t m_list = 0;                                                   ///< the version that came into force last
-    std::set<std::pair<std::int32_t, std::int64_t>> m_calls;                   ///< client and xid
     std::map<std::tuple<EventKind, RuleId, std::int32_t>, EventId> m_details;  ///< since the last moment that is none, each with its chunk
 };
 
@@ -154,14 +162,14 @@ QString sentenceOfMoment(const KeyMoment& moment, const Trace& trace) {
 
 }  // namespace
 
-std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first) {
-    constexpr EventId kOldestCall = 20'000;  // events before the passage in which one of its replies may have been asked for
-    KeyMomentFinder finder(trace);
+std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first, OpenCalls& open) {
+    if (open.before > first) open = {};
+    KeyMomentFinder finder(trace, open);
     for (std::size_t i = trace.moments().first(); i < trace.moments().end() && trace.moments()[i].id < trace.firstKept(); ++i)
         if (trace.moments()[i].id >= first) finder.see(trace.moments()[i]);
     if (first < trace.firstKept()) finder.found.push_back({{trace.firstKept()}, Weight::Gap});
-    for (EventId id = std::max(first - kOldestCall, trace.firstKept()); id < trace.size(); ++id) {
-        if (id < first) finder.notesCall(trace.at(id));
+    for (EventId id = std::max(std::exchange(open.before, trace.size()), trace.firstKept()); id < trace.size(); ++id) {
+        if (id < first) finder.followCalls(trace.at(id));
         else finder.see(trace.at(id));
     }
     return std::move(finder.found);

@@ -7,6 +7,7 @@
 
 #include <QString>
 
+#include <set>
 #include <span>
 #include <vector>
 
@@ -16,8 +17,8 @@ struct KeyMoment {
     /// From the lightest to the weightiest.
     enum class Weight : std::uint8_t {
         Gap,      ///< it stands for moments that are not told
-        Detail,   ///< any milestone that is nothing below
-        Call,     ///< what a client does, by a command or as a real one, and the answer to it
+        Detail,   ///< the first of its kind that a server does
+        Call,     ///< what a client does or learns
         Error,    ///< the error that a client is told, or its expired session
         Deed,     ///< any other command
         Outcome,  ///< a new or lost leader, a new list, a server that ends by itself, a violation
@@ -28,8 +29,14 @@ struct KeyMoment {
     std::size_t leftOut = 0, errors = 0;  ///< of a gap; none left out: the trace has forgotten how many
 };
 
-/// From event `first` on, in order: every command, every answer to a commanded call, and the milestones between them. O(events).
-std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first);
+/// The commanded calls that have no answer yet. It is carried from passage to passage of one run.
+struct OpenCalls {
+    EventId before = 0;                                     ///< all events before this one have been seen
+    std::set<std::pair<std::int32_t, std::int64_t>> calls;  ///< client and xid
+};
+
+/// From event `first` on, in order: every command, every answer to a commanded call, and the milestones between them. O(events that `open` has not seen).
+std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first, OpenCalls& open);
 
 /// Of more than `most`, the first and the last quarter of `most` stay, and between them the weightiest kinds, each whole or not at all. A gap stands for all others.
 std::vector<KeyMoment> shortened(std::vector<KeyMoment> moments, std::size_t most);

@@ -16,9 +16,6 @@ namespace {
 
 bool isLesson(const Chapter& chapter) { return chapter.branch().wasLesson || chapter.branch().id == BranchInfo::kLesson; }
 
-/// A `branch` line has made it.
-bool isOfFile(const BranchInfo& b) { return b.script && !b.script->branch.empty() && b.leftAt == kNoEvent && !b.variation; }
-
 Stop stopAtEndOf(Reel& reel, Passage passage, bool withDetails) {
     std::vector<KeyMoment> moments = reel.keyMoments(passage);
     if (!withDetails) std::erase_if(moments, [](const KeyMoment& m) { return m.weight == KeyMoment::Weight::Detail; });
@@ -46,7 +43,7 @@ Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude) {
     const bool hasSteps = prelude == Prelude::WithSteps || isOfFile(reel.now().progress.branch) || places.size() == 1;
     Chapter chapter{{}, places.back().step != passage.to.step};
     if (hasSteps && passage.from.step < places.front().step) chapter.stops.push_back({reel.goTo(passage.from)});
-    chapter.stops.push_back(stopAtEndOf(reel, {passage.from, places.front()}, false));
+    chapter.stops.push_back(stopAtEndOf(reel, {passage.from, places.front()}, hasSteps));
     if (!hasSteps) chapter.stops.back().pictures.clear();
     for (std::size_t i = 1; i < places.size(); ++i) chapter.stops.push_back(stopAtEndOf(reel, {places[i - 1], places[i]}, true));
     const Stop& end = chapter.stops.back();
@@ -57,8 +54,8 @@ Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude) {
 /// One line in which nothing is markup, a link, a formula or the beginning of a list.
 QString asMarkdownText(const QString& text) {
     static const QRegularExpression sign(QStringLiteral(R"(([\\`*_{}\[\]<>#|$~&@^]|^[-+=:!]|:(?=//|\w+:)|(?<=www)\.))"), QRegularExpression::CaseInsensitiveOption), number(QStringLiteral(R"(^(\d+)([.)]))")),
-        control(QStringLiteral("\\p{Cc}"));
-    return text.simplified().replace(control, QChar(QChar::ReplacementCharacter)).replace(sign, QStringLiteral("\\\\1")).replace(number, QStringLiteral("\\1\\\\2"));
+        blank(QStringLiteral("\\s"), QRegularExpression::UseUnicodePropertiesOption), control(QStringLiteral("\\p{Cc}"));
+    return text.trimmed().replace(blank, QStringLiteral(" ")).replace(control, QChar(QChar::ReplacementCharacter)).replace(sign, QStringLiteral("\\\\1")).replace(number, QStringLiteral("\\1\\\\2"));
 }
 
 QString markdownOfMoments(const Stop& stop) {
@@ -121,7 +118,7 @@ QStringList Lecture::closingWords() const {
     QStringList words;
     for (const Chapter& chapter : chapters)
         if (chapter.isCut) words << filled(ExportText::tr("“%1” has more than %2 texts and marks: the rest is left out."), {branchName(chapter.branch()), QString::number(Reel::kMostStops)});
-    for (const Phrase& remark : remarks) words << engineSentence(remark);
+    for (const BranchFailure& remark : remarks) words << sentenceOf(remark);
     return words;
 }
 
@@ -148,7 +145,8 @@ QByteArray markdownOf(const Lecture& lecture) {
         if (!branch.note.empty()) out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
         for (const Stop& stop : chapter.stops) {
             out += markdownOfMoments(stop);
-            if (!branch.tells || isAtText(stop.still) || !noteOf(stop.still).isEmpty()) out += markdownOfStop(stop.still);  // among texts a caption would pass for one
+            const bool hasCaption = !branch.tells && stop.still.trace.size() > 0;  // among texts it would pass for one
+            if (hasCaption || isAtText(stop.still) || !noteOf(stop.still).isEmpty()) out += markdownOfStop(stop.still);
         }
     }
     for (const QString& sentence : lecture.closingWords()) out += QStringLiteral("*%1*\n\n").arg(asMarkdownText(sentence));

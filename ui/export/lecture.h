@@ -33,7 +33,7 @@ struct Lecture {
     static constexpr std::size_t kMostPictures = 40;
 
     std::vector<Chapter> chapters;
-    std::vector<Phrase> remarks;  ///< as Reel::remarks
+    std::vector<BranchFailure> remarks;  ///< as Reel::remarks
 
     /// It has every key moment.
     bool isWhole() const;

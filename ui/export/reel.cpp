@@ -24,6 +24,8 @@ QString sentenceOf(const Batch& still) {
     return headline.isEmpty() && n.latest ? narrate(*n.latest, still.trace) : headline;
 }
 
+bool isOfFile(const BranchInfo& b) { return b.script && !b.script->branch.empty() && b.leftAt == kNoEvent && !b.variation; }
+
 QString noteOf(const Batch& still) {
     for (const Bookmark& mark : still.progress.branch.bookmarks)
         if (mark.at.step == still.view->step) return QString::fromStdString(mark.note);
@@ -36,13 +38,15 @@ std::vector<int> votesAt(const Batch& still) {
     return found == all.end() ? std::vector<int>() : found->second;
 }
 
-Reel::Reel(const EngineRequest& opening) { m_here = placeOf(ask(opening)); }
+QString sentenceOf(const BranchFailure& remark) { return remark.branch.empty() ? engineSentence(remark.why) : ExportText::tr("%1: %2").arg(lessonText(remark.branch), engineSentence(remark.why)); }
+
+Reel::Reel(const EngineRequest& opening, std::vector<BranchFailure> failures) : m_remarks(std::move(failures)), m_hasFailed(!m_remarks.empty()) { m_here = placeOf(ask(opening)); }
 
 const Batch& Reel::ask(const EngineRequest& request) {
     for (const Notice& notice : m_replay.ask(request).notices) {
         using enum Notice::Kind;
         const bool fails = notice.kind == BrokenPromise || notice.kind == BrokenLesson || (notice.kind == Stopped && (std::holds_alternative<PlayScript>(request) || std::holds_alternative<OpenDocument>(request)));
-        if ((fails || notice.kind == OtherWay) && std::ranges::count(m_remarks, notice.text) == 0) m_remarks.push_back(notice.text);
+        if ((fails || notice.kind == OtherWay) && std::ranges::count(m_remarks, notice.text, &BranchFailure::why) == 0) m_remarks.push_back({notice.text});
         m_hasFailed = m_hasFailed || fails;
     }
     return now();
@@ -51,12 +55,15 @@ const Batch& Reel::ask(const EngineRequest& request) {
 void Reel::show(int id) {
     m_here = placeOf(ask(ShowBranch{now().run + 1, id, false}));
     m_end.reset();
+    m_openCalls = {};
 }
 
 Passage Reel::whole() {
     if (!m_end) {
         ask(SeekToTime{script::kLongestTime});
         m_end = placeOf(ask(PlayScript{}));
+        for (const BranchFailure& failure : m_remarks)
+            if (!failure.branch.empty() && isOfFile(now().progress.branch) && failure.branch == now().progress.branch.script->branch) m_end = {failure.step, failure.time};
     }
     return {{}, *m_end};
 }
@@ -129,7 +136,7 @@ std::vector<RunPlace> Reel::stops(Passage passage) {
 std::vector<KeyMoment> Reel::keyMoments(Passage passage) {
     const EventId first = goTo(passage.from).trace.size();
     const Trace trace = goTo(passage.to).trace;
-    std::vector<KeyMoment> moments = shortened(keyMomentsOf(trace, first), kMostMoments);
+    std::vector<KeyMoment> moments = shortened(keyMomentsOf(trace, first, m_openCalls), kMostMoments);
     for (KeyMoment& moment : moments) {
         const Event& e = *trace.find(moment.events.front());
         if (e.kind != EventKind::ClientReply || isForwarded(static_cast<OpCode>(e.args[2]))) continue;

@@ -2,6 +2,7 @@
 // A run as a row of stills: the places that a person can name, and the steps between them.
 #pragma once
 
+#include "engine/script/played_branches.h"
 #include "ui/bridge/replay.h"
 #include "ui/export/key_moments.h"
 
@@ -25,17 +26,22 @@ RunPlace placeOf(const Batch& still);
 bool isAtText(const Batch& still);
 /// What the window says there in large type.
 QString sentenceOf(const Batch& still);
+/// A `branch` line has made it.
+bool isOfFile(const BranchInfo& branch);
 /// Of a bookmark there; may be empty.
 QString noteOf(const Batch& still);
 /// What the class has answered to the question that stands there; may be empty.
 std::vector<int> votesAt(const Batch& still);
 
+/// With the name of its branch, if it has one.
+QString sentenceOf(const BranchFailure& remark);
+
 class Reel {
 public:
     static constexpr std::size_t kMostStops = 300, kMostMoments = 1000;
 
-    /// With OpenDocument or OpenMoment.
-    explicit Reel(const EngineRequest& opening);
+    /// With OpenDocument or OpenMoment. `failures`: of its file's branches, which end there. Side by side a branch would go on unjudged.
+    explicit Reel(const EngineRequest& opening, std::vector<BranchFailure> failures = {});
 
     const Batch& now() const { return m_replay.now(); }
     const Batch& goTo(RunPlace place) { return ask(SeekToPlace{place}); }
@@ -58,9 +64,7 @@ public:
     std::vector<Batch> steps(Passage passage, StepSize size, std::size_t most, bool& isAll);
 
     /// What the run has had to say so far: a line that has failed, another way than when it was saved.
-    const std::vector<Phrase>& remarks() const { return m_remarks; }
-    /// For what the run itself does not judge.
-    void fail(Phrase why) { m_remarks.push_back(std::move(why)), m_hasFailed = true; }
+    const std::vector<BranchFailure>& remarks() const { return m_remarks; }
     bool hasFailed() const { return m_hasFailed; }
 
 private:
@@ -68,9 +72,10 @@ private:
     std::optional<RunPlace> placeOfText(int number);
 
     Replay m_replay;
+    OpenCalls m_openCalls;
     RunPlace m_here;
     std::optional<RunPlace> m_end;
-    std::vector<Phrase> m_remarks;
+    std::vector<BranchFailure> m_remarks;
     bool m_hasFailed = false;
 };
 

@@ -102,7 +102,8 @@ Chip rest(const std::vector<Chip>& chips, std::size_t from) {
     for (std::size_t i = from; i < chips.size(); ++i) hidden << chips[i].text;
     if (hidden.size() > 1 || from > 0) {
         chip.text = QStringLiteral("+%1").arg(hidden.size());
-        chip.name = chip.tip = hidden.join(QStringLiteral(", "));
+        chip.state = chip.tip = hidden.join(QStringLiteral(", "));
+        chip.name = chip.text;
     }
     return chip;
 }

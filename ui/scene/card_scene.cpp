@@ -6,6 +6,7 @@
 #include "ui/scene/difference_marks.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/text_fit.h"
+#include "ui/text/event_text.h"
 
 #include <algorithm>
 
@@ -79,13 +80,13 @@ void drawHeader(const Pen& p, const QRectF& card, double height) {
     c.draw.labelAt(p.g, QRectF(head.left() + pad, head.top(), idWidth, height), serverWord(c.server.id),
                    {FontRole::Id, on, fill, Qt::AlignLeft | Qt::AlignVCenter, true}, idPixels);
     double left = head.left() + pad + idWidth + 4 * s;
-    if (!c.server.votes() && !mini) {
+    if (!c.server.votes()) {
         c.draw.icon(p.g, QRectF(left, head.center().y() - icon / 2, icon, icon), QStringLiteral("observer"), on);
         left += icon + 3 * s;
     }
     if (c.server.votes() && c.server.life == ServerLife::Up && listsDiffer(c.view)) {
-        const QString list = StageText::tr("of %1", "behind the name of a server: so many voters has its list").arg(c.server.voters);
-        const double width = textWidth(FontRole::State, statePixels, list) + 2;
+        const QString list = (mini ? StageText::tr("of %1", "behind the name of a server: so many voters has its list") : StageText::tr("list of %1", "so many voters")).arg(c.server.voters);
+        const double width = textWidth(FontRole::State, std::max(statePixels, c.draw.least()), list) + 2;
         c.draw.labelAt(p.g, QRectF(left, head.top(), width, height), list, {FontRole::State, on, fill, Qt::AlignLeft | Qt::AlignVCenter, true}, statePixels);
         left += width + 3 * s;
     }
@@ -412,6 +413,7 @@ void addCard(std::vector<ShapeGroup>& groups, const CardContext& c) {
     if (c.draw.words()) {
         g.name = StageText::tr("Server %1").arg(serverWord(c.server.id));
         g.state = serverStateSentence(c.server);
+        if (c.server.life == ServerLife::Up && listsDiffer(c.view)) g.state = listText({g.state, StageText::tr("voters in its list: %1").arg(c.server.voters)});
     }
     const bool down = isDown(c.server);
     const QColor edge = theme.server(c.server.life, c.server.state);

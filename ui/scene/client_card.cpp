@@ -100,7 +100,7 @@ void ClientCardPen::identity(const QRectF& row) {
     const QString seen = StageText::tr("has seen %1").arg(zxidWord(m_client->lastZxid));
     const double tail = std::min(row.width() * 0.45, textWidth(FontRole::Small, m_draw.pixels(FontRole::Small), seen) + 3);
     m_draw.label(g, QRectF(row.right() - tail, row.top(), tail, row.height()), seen, {FontRole::Small, m_draw.ink(Ink::TextSoft), ground(), Qt::AlignRight | Qt::AlignVCenter});
-    const QString held = StageText::tr("frozen: %1 packets in its socket, %2 calls for later").arg(m_client->socketSize).arg(m_client->toldSize);
+    const QString held = StageText::tr("frozen; packets waiting: %1, calls for later: %2").arg(m_client->socketSize).arg(m_client->toldSize);
     const QString cut = clientCutWord(*m_client);
     const QString text = m_client->frozen ? held : m_client->expired ? StageText::tr("its session has expired") : cut.isEmpty() ? session : cut;
     m_draw.label(g, QRectF(row.left(), row.top(), row.width() - tail - 4, row.height()), text, small(m_client->expired || !cut.isEmpty() ? Ink::DownText : Ink::TextSoft, ground()));

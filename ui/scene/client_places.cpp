@@ -99,8 +99,9 @@ void addChip(std::vector<ShapeGroup>& groups, const ClusterView& view, const Cli
     };
     if (client.frozen) badge(place.chip.topLeft() - QPointF(0, 12 * s * 0.35), QStringLiteral("freeze"), edge, Ink::Text);
     if (!client.cutFrom.empty()) badge(place.chip.bottomLeft() - QPointF(0, 12 * s * 0.65), QStringLiteral("scissors"), draw.ink(Ink::Down), Ink::DownText);
-    draw.labelAt(g, place.chip.adjusted(2 * s, 0, -2 * s, 0), clientWord(client.id),
-                 {FontRole::SmallStrong, draw.ink(gone ? Ink::DownText : Ink::OnClient), fill, Qt::AlignCenter}, draw.pixels(FontRole::Body));
+    const TextStyle style{FontRole::SmallStrong, draw.ink(gone ? Ink::DownText : Ink::OnClient), fill, Qt::AlignCenter};
+    if (draw.labelAt(g, place.chip.adjusted(2 * s, 0, -2 * s, 0), clientWord(client.id), style, draw.pixels(FontRole::Body)) == 0)
+        draw.labelAt(g, place.chip, QString::number(client.id.value), style, draw.pixels(FontRole::Body));  // "C201" in large letters
     if (client.outstanding > 0 && !gone) {
         const double d = 7 * s;
         draw.ellipse(g, QRectF(place.chip.right() - d * 0.6, place.chip.top() - d * 0.4, d, d), draw.ink(options.differences ? Ink::OnClient : Ink::Looking), draw.ink(Ink::Surface), 1);

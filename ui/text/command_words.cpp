@@ -4,6 +4,7 @@
 #include "engine/ops/delete.h"
 #include "engine/ops/reconfig.h"
 #include "engine/ops/set_data.h"
+#include "engine/ops/watches.h"
 #include "engine/script/request_lines.h"
 #include "engine/script/script.h"
 #include "ui/text/event_text.h"
@@ -131,7 +132,8 @@ struct Sentence {
     }
     QString operator()(const ClientCall& c) const {
         const Request& r = c.request;
-        const QStringList words{actorText(c.client), QString::fromStdString(r.path()), QString::fromStdString(r.data()), QString::number(expectedVersion(r)), operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
+        const QString what = QString::fromStdString(r.path()) + (isCreate(r.op()) && !r.data().empty() ? QStringLiteral(" = “%1”").arg(QString::fromStdString(r.data())) : QString());
+        const QStringList words{actorText(c.client), what, QString::fromStdString(r.data()), QString::number(expectedVersion(r)), operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
         switch (r.op()) {
             case OpCode::Create:
                 if (isSequential(r.mode())) return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral and sequential.") : CommandText::tr("%1 asks to create %2, sequential."), words);
@@ -145,7 +147,8 @@ struct Sentence {
             case OpCode::Reconfig: return reconfigWords(words.front(), *r.as<ops::Reconfig>());
             case OpCode::GetChildren:
             case OpCode::GetChildren2: return filled(r.watch() ? CommandText::tr("%1 lists the children of %2 and sets a watch.") : CommandText::tr("%1 lists the children of %2."), words);
-            case OpCode::AddWatch: return filled(CommandText::tr("%1 sets a persistent watch on %2."), words);
+            case OpCode::AddWatch:
+                return filled(r.as<ops::AddWatch>()->mode == WatchMode::Persistent ? CommandText::tr("%1 sets a persistent watch on %2.") : CommandText::tr("%1 sets a persistent watch on %2 and all below it."), words);
             case OpCode::Multi: return filled(CommandText::tr("%1 asks for all or nothing: %2."), {words.front(), partsOf(r)});
             case OpCode::MultiRead: return filled(CommandText::tr("%1 reads in one multiRead: %2."), {words.front(), partsOf(r)});
             default: return filled(r.path().empty() ? CommandText::tr("%1 calls %5.") : CommandText::tr("%1 calls %5 for %2."), words);

@@ -66,8 +66,9 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
         case EventKind::ClientConnected: return tr("%1 has connected to %2.").arg(who, actorText(e.peer));
         case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer));
         case EventKind::ClientSessionExpired: return tr("%1 has learned that its session has expired.").arg(who);
-        case EventKind::ClientWatchEvent: return tr("A watch has notified %1: %2.").arg(who, operandText(e.args[1], OperandType::Watch));
+        case EventKind::ClientWatchEvent: return tr("A watch has notified %1: %2.").arg(who, (operandText(e.args[1], OperandType::Watch) + QLatin1Char(' ') + shortNames(path)).trimmed());
         case EventKind::RecipeAcquired:
+            if (e.args[4] != 0) return tr("%1 is sure again that it holds %2.").arg(who, path);
             if (e.rule == RuleId::LockLowestHolds) return tr("%1 now has the lock %2.").arg(who, path);
             if (e.rule == RuleId::ElectionLowestLeads) return tr("%1 has won the election at %2.").arg(who, path);
             if (e.rule == RuleId::ServiceRegistered) return tr("%1 has registered at %2.").arg(who, path);
