@@ -216,6 +216,17 @@ private slots:
         QVERIFY2(told.contains("create /x: NODEEXISTS") && told.contains("create /y: OK"), told);
     }
 
+    void aRecipeThatComesToNothingSaysSo() {
+        const QByteArray told = exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\nC1 connect S1\nC1 create /l acl \"world:anyone:r\"\nrun 1s\nC1 lock /l\nrun 1s\nC1 use /l \"y\"\nrun 1s\n"), "markdown");
+        QVERIFY2(told.contains("NOAUTH") && told.contains("writes nothing"), told);
+    }
+
+    void aNoteOfAFutureIsToldWhereItStandsBeforeTheFork() {
+        const QByteArray lesson = "servers 3\nstart all\nrun until quiet\n";
+        const QByteArray document = "version 3\nfuture 1\n" + lesson + "future 2 of 1\n left 0.220820s text 0 event 179\n bookmark 0s after 1 \"early\"\n" + lesson + "crash S1\nend\n";
+        QVERIFY(exported(fileWith(m_folder, document), "markdown").contains("> early"));
+    }
+
     void everyClientThatIsNotifiedIsTold() {
         const QByteArray watches = "C1-C3 connect S1\nrun 1s\nC1 exists /a watch\nC2 exists /a watch\nC3 exists /a watch\nrun 1s\nC1 create /a\nrun 1s\n";
         QCOMPARE(exported(fileWith(m_folder, "servers 3\nstart all\nrun 1s\n" + watches + "say \"Who has heard?\"\n"), "markdown").count("A watch has notified"), 3);

@@ -40,7 +40,10 @@ bool isRefusal(const Event& e) {
 bool isNewsForEachClient(const Event& e) {
     using enum EventKind;
     constexpr std::array kKinds{ClientConnected, ClientDisconnected, ClientSessionExpired, ClientWatchEvent, RecipeWaits, RecipeAcquired, RecipeUnsure, RecipeLost, RecipeLearned, ResourceAnswered};
-    return std::ranges::count(kKinds, e.kind) > 0;
+    // What a recipe decides is told unless it is known to be routine: so no end of one passes in silence.
+    constexpr std::array kRoutine{RuleId::LockReadsAgain, RuleId::RecipeReadsAgain, RuleId::RecipeMakesContainers, RuleId::RecipeMakesParents, RuleId::CacheReadsZnode};
+    const bool isDecision = (e.kind == Decided || e.kind == Ignored) && e.rule != RuleId::None && ruleInfo(e.rule).group == RuleGroup::Recipes;
+    return isDecision ? std::ranges::count(kRoutine, e.rule) == 0 : std::ranges::count(kKinds, e.kind) > 0;
 }
 
 /// What a registry has answered, whether that was true, and whether an instance was reached. Of a lookup that repeats itself, only what has changed.

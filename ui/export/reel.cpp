@@ -72,6 +72,7 @@ Passage Reel::own() {
     const BranchInfo branch = now().progress.branch;
     Passage passage = whole();
     if (branch.leftAt > 0) passage.from = std::min(placeOf(ask(SeekToEvent{branch.leftAt - 1})), passage.to);
+    if (!branch.bookmarks.empty()) passage.from = std::min(passage.from, branch.bookmarks.front().at);
     return passage;
 }
 

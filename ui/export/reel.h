@@ -51,7 +51,7 @@ public:
 
     /// To the end of its script, or as far as it has been played if that is further.
     Passage whole();
-    /// The same from where it has left its parent.
+    /// The same from where it has left its parent, or from a mark of its own before that.
     Passage own();
     /// "start", "end", "here", "text3", "mark2", "step839", "4.2s"; else nothing, and one sentence why.
     std::optional<RunPlace> placeNamed(const QString& name, QString& problem);

@@ -75,6 +75,7 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
             return tr("%1 has got its turn at %2.").arg(who, path);
         case EventKind::RecipeWaits: return tr("%1 has to wait at %2.").arg(who, path);
         case EventKind::RecipeLost:
+            if (e.rule == RuleId::RecipeCannotCreate) return {};
             return (e.rule == RuleId::RecipeSessionOver ? tr("%1 has given up the session that it used for %2.") : tr("%1 has lost its place at %2.")).arg(who, path);
         case EventKind::LookupAnswered:
         case EventKind::LookupJudged:
