@@ -122,6 +122,10 @@ int serve(const QStringList& words) {
     signalLook.start(100);
     QCoreApplication::exec();
     const Phrase why = serving.finish();
+    if (const int line = serving.uncheckedLine(); line > 0 && why.empty()) {
+        badInput(QCoreApplication::translate("zab", "The script was ended early: its expectations from line %1 on are not checked.").arg(line));
+        return kExpectationFailed;
+    }
     return why.empty() ? code : badInput(engineSentence(why));
 }
 

@@ -17558,6 +17558,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>Waiting for a commit</source>
         <translation>等待提交</translation>
     </message>
+    <message>
+        <source>The script was ended early: its expectations from line %1 on are not checked.</source>
+        <translation>脚本提前结束：从第 %1 行起的预期未被检查。</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>

@@ -9,6 +9,7 @@
 #include <QDeadlineTimer>
 
 #include <algorithm>
+#include <span>
 
 namespace zab {
 namespace {
@@ -174,6 +175,13 @@ void Serving::keepFiles() {
         if (m_record.isOpen()) lines.append(script::momentText(c.time, c.step, c.mark)).append(" ").append(formatCommand(c.command)).append("\n");
     if (!lines.empty()) fail(record(lines));
     if (m_dataDir && m_failure.empty()) fail(m_dataDir->keep(world()));
+}
+
+int Serving::uncheckedLine() const {
+    if (!m_player) return 0;
+    for (const Statement& statement : std::span(m_player->script().statements).subspan(m_player->beat()))
+        if (std::holds_alternative<Expect>(statement.what)) return statement.line;
+    return 0;
 }
 
 Phrase Serving::finish() {

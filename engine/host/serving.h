@@ -34,6 +34,8 @@ public:
     const World& world() const { return m_lab->world(); }
     /// Ends the record and the files. Empty, or why they are not whole.
     Phrase finish();
+    /// The line of the first expectation that its script has not come to; 0: none.
+    int uncheckedLine() const;
 
 signals:
     /// Once: a leader serves, and so does everybody who can.

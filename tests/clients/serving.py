@@ -163,8 +163,8 @@ def connected(address, **how):
     return until(attempt, 60)
 
 
-def zab(*words):
-    return subprocess.run([ZAB, *map(str, words)], stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=600)
+def zab(*words, typed=""):
+    return subprocess.run([ZAB, *map(str, words)], input=typed, capture_output=True, text=True, timeout=600)
 
 
 def free_ports(count):

@@ -94,6 +94,12 @@ class Program(Case):
         done = zab("run", record, "--quiet")
         self.assertEqual((done.returncode, done.stderr), (0, ""))
 
+    def test_an_expectation_that_is_not_reached_is_no_success(self):
+        script = self.folder() / "long.lab"
+        script.write_text("run 60s\nexpect leader S1\n")
+        done = zab("serve", "--client-port", "0", "--script", script, typed="quit\n")
+        self.assertEqual((done.returncode, "line 2" in done.stderr), (1, True))
+
     def test_a_record_replaces_a_record_and_nothing_else(self):
         record = self.folder() / "record.lab"
         for _ in range(2):
