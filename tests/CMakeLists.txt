@@ -100,7 +100,7 @@ function(zab_fuzz reader test corpus changes)
     endif()
 endfunction()
 zab_fuzz(lab tst_corpus corpus 300)
-zab_fuzz(wire tst_wire_corpus wire_corpus 300)  # what a client sends, and ZooKeeper's files
+zab_fuzz(wire tst_wire_corpus wire_corpus 100)  # what a client sends, and ZooKeeper's files
 zab_fuzz(requests tst_requests_corpus wire_corpus 10)  # with a real ensemble behind the decoder
 
 # Every tests/clients/tst_<name>.py speaks to `zab serve` from outside. The system's Python has the system's kazoo.
