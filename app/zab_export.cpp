@@ -68,9 +68,9 @@ private:
             if (!document || !m_problem.isEmpty()) return false;
             view = which ? std::string() : document->view;
             m_damage = document->damage, m_isScript = document->isScript;
-            std::vector<BranchFailure> failures;
-            if (!which && isOfFile(document->futures.front().info)) failures = failuresOf(scriptOfAll(*document));
-            m_reel = std::make_unique<Reel>(OpenDocument{1, std::move(*document)}, std::move(failures));
+            BranchResults branches;
+            if (!which && isOfFile(document->futures.front().info)) branches = resultsOf(scriptOfAll(*document));
+            m_reel = std::make_unique<Reel>(OpenDocument{1, std::move(*document)}, std::move(branches));
             if (which) m_reel->show(m_reel->now().progress.branches.at(*which).id);
         }
         if (!view.empty()) m_look.view = parseView(view, m_reel->now().progress.branch.script->scenario.ensemble.serverCount());

@@ -211,10 +211,10 @@ int compareEnds(const std::deque<PlayedRun>& runs, const RunOptions& options) {
         comparisons += run.player.script().comparisons.size();
         if (!options.quiet && &run != &runs.front()) tellDifferences(runs.front(), run);
     }
-    const std::vector<Phrase> failed = failedComparisons(runs);
+    const std::vector<BranchFailure> failed = failedComparisons(runs);
     if (!options.quiet && comparisons > 0)
         QTextStream(stdout) << '\n' << QCoreApplication::translate("zab", "Comparisons that hold: %1 of %2.").arg(comparisons - failed.size()).arg(comparisons) << '\n';
-    for (const Phrase& why : failed) QTextStream(stderr) << printable(engineSentence(why)) << '\n';
+    for (const auto& [why, branch] : failed) QTextStream(stderr) << printable(engineSentence(why)) << '\n';
     return failed.empty() ? kAllGood : kExpectationFailed;
 }
 

@@ -62,7 +62,7 @@ public:
         for (std::size_t i = 0; i < m_branches.size(); ++i) addRefuted(m_branches[i], m_judges[i]);
         for (const Script& branch : m_branches) m_result.expectations += static_cast<int>(branch.comparisons.size());
         if (!m_result.isBadInput)
-            for (const Phrase& why : failedComparisons(m_runs)) add(INT_MAX, why);
+            for (const auto& [why, branch] : failedComparisons(m_runs)) add(INT_MAX, why);
         if (chineseOf) checkLanguages(chineseOf);
         for (LessonCheck::Finding& finding : m_result.findings)
             if (finding.branches.size() == m_branches.size()) finding.branches.clear();

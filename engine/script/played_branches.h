@@ -5,19 +5,23 @@
 #include "engine/script/played_run.h"
 
 #include <deque>
+#include <map>
 
 namespace zab {
 
-/// A sentence for each comparison between these runs that does not hold.
-std::vector<Phrase> failedComparisons(const std::deque<PlayedRun>& runs);
-
 struct BranchFailure {
     Phrase why;
-    std::string branch = {};  ///< empty: a comparison
-    std::int64_t step = 0;    ///< how far that branch has come ...
-    SimTime time = {};        ///< ... and when
+    std::string branch = {};  ///< whose line it is
 };
-/// Plays each branch alone, as `zab run` does: the first line of each that fails, or else the comparisons that do not hold.
-std::vector<BranchFailure> failuresOf(Script file);
+
+/// Each comparison between these runs that does not hold.
+std::vector<BranchFailure> failedComparisons(const std::deque<PlayedRun>& runs);
+
+struct BranchResults {
+    std::map<std::string, std::pair<std::int64_t, SimTime>> ends;  ///< step and time, by the name of the branch
+    std::vector<BranchFailure> failures;                           ///< the first line of each that fails, or else the comparisons
+};
+/// Plays each branch alone, as `zab run` does.
+BranchResults resultsOf(Script file);
 
 }  // namespace zab

@@ -204,10 +204,16 @@ private slots:
         }
     }
 
+    void theShorterOfTwoBranchesEndsWithItsScript() {
+        const QByteArray setUp = "servers 3\nstart all\nrun 1s\nC1 connect S1\nrun 1s\n";
+        const QByteArray told = exported(fileWith(m_folder, setUp + "branch \"long\"\nfreeze C1\nrun 30s\nbranch \"short\"\nfreeze C1\nrun 2s\n"), "markdown");
+        QVERIFY2(told.count("heard nothing from C1") == 1 && told.endsWith("its session still lives.\n"), told);
+    }
+
     void aPageHasTheStepsOfEachBranchAndSaysWhichComparisonFails() {
         const QString file = fileWith(m_folder, "servers 3\nstart all\nrun 1s\nbranch \"A\"\ncrash S1\nrun 1s\nsay \"a\"\nbranch \"B\"\ncrash S3\nrun 2s\nsay \"b\"\nexpect same leader as \"A\"\n");
         const Called called = callZab({"export", file, "--html", "-"});
-        QVERIFY2(called.code == 1 && called.out.contains("says\">We crash S1.") && called.out.contains("says\">We crash S3.") && called.out.contains("same leader"), qPrintable(called.err));
+        QVERIFY2(called.code == 1 && called.out.contains("says\">We crash S1.") && called.out.contains("says\">We crash S3.") && called.out.contains("same leader") && called.err.startsWith("B: "), qPrintable(called.err));
     }
 
     void anAnswerIsToldHoweverLongAgoItsCallWas() {

@@ -40,13 +40,13 @@ std::vector<int> votesAt(const Batch& still) {
 
 QString sentenceOf(const BranchFailure& remark) { return remark.branch.empty() ? engineSentence(remark.why) : ExportText::tr("%1: %2").arg(lessonText(remark.branch), engineSentence(remark.why)); }
 
-Reel::Reel(const EngineRequest& opening, std::vector<BranchFailure> failures) : m_remarks(std::move(failures)), m_hasFailed(!m_remarks.empty()) { m_here = placeOf(ask(opening)); }
+Reel::Reel(const EngineRequest& opening, BranchResults branches) : m_branches(std::move(branches)), m_hasFailed(!remarks().empty()) { m_here = placeOf(ask(opening)); }
 
 const Batch& Reel::ask(const EngineRequest& request) {
     for (const Notice& notice : m_replay.ask(request).notices) {
         using enum Notice::Kind;
         const bool fails = notice.kind == BrokenPromise || notice.kind == BrokenLesson || (notice.kind == Stopped && (std::holds_alternative<PlayScript>(request) || std::holds_alternative<OpenDocument>(request)));
-        if ((fails || notice.kind == OtherWay) && std::ranges::count(m_remarks, notice.text, &BranchFailure::why) == 0) m_remarks.push_back({notice.text});
+        if ((fails || notice.kind == OtherWay) && std::ranges::count(remarks(), notice.text, &BranchFailure::why) == 0) m_branches.failures.push_back({notice.text});
         m_hasFailed = m_hasFailed || fails;
     }
     return now();
@@ -62,8 +62,6 @@ Passage Reel::whole() {
     if (!m_end) {
         ask(SeekToTime{script::kLongestTime});
         m_end = placeOf(ask(PlayScript{}));
-        for (const BranchFailure& failure : m_remarks)
-            if (!failure.branch.empty() && isOfFile(now().progress.branch) && failure.branch == now().progress.branch.script->branch) m_end = {failure.step, failure.time};
     }
     return {{}, *m_end};
 }
@@ -72,8 +70,9 @@ Passage Reel::own() {
     const BranchInfo branch = now().progress.branch;
     Passage passage = whole();
     if (branch.leftAt > 0) passage.from = std::min(placeOf(ask(SeekToEvent{branch.leftAt - 1})), passage.to);
-    if (!branch.bookmarks.empty()) passage.from = std::min(passage.from, branch.bookmarks.front().at);
-    return passage;
+    if (const auto end = isOfFile(branch) ? m_branches.ends.find(branch.script->branch) : m_branches.ends.end(); end != m_branches.ends.end()) passage.to = {end->second.first, end->second.second};
+    if (branch.bookmarks.empty()) return passage;
+    return {std::min(passage.from, branch.bookmarks.front().at), std::max(passage.to, branch.bookmarks.back().at)};
 }
 
 std::optional<RunPlace> Reel::placeOfText(int number) {

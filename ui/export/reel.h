@@ -40,8 +40,8 @@ class Reel {
 public:
     static constexpr std::size_t kMostStops = 300, kMostMoments = 1000;
 
-    /// With OpenDocument or OpenMoment. `failures`: of its file's branches, which end there. Side by side a branch would go on unjudged.
-    explicit Reel(const EngineRequest& opening, std::vector<BranchFailure> failures = {});
+    /// With OpenDocument or OpenMoment. `branches`: of its file. Side by side a branch goes on past its end, and unjudged.
+    explicit Reel(const EngineRequest& opening, BranchResults branches = {});
 
     const Batch& now() const { return m_replay.now(); }
     const Batch& goTo(RunPlace place) { return ask(SeekToPlace{place}); }
@@ -51,7 +51,7 @@ public:
 
     /// To the end of its script, or as far as it has been played if that is further.
     Passage whole();
-    /// The same from where it has left its parent, or from a mark of its own before that.
+    /// The same from where it has left its parent, or from a mark of its own before that. A branch of the file ends with its script, or its last mark.
     Passage own();
     /// "start", "end", "here", "text3", "mark2", "step839", "4.2s"; else nothing, and one sentence why.
     std::optional<RunPlace> placeNamed(const QString& name, QString& problem);
@@ -64,7 +64,7 @@ public:
     std::vector<Batch> steps(Passage passage, StepSize size, std::size_t most, bool& isAll);
 
     /// What the run has had to say so far: a line that has failed, another way than when it was saved.
-    const std::vector<BranchFailure>& remarks() const { return m_remarks; }
+    const std::vector<BranchFailure>& remarks() const { return m_branches.failures; }
     bool hasFailed() const { return m_hasFailed; }
 
 private:
@@ -75,7 +75,7 @@ private:
     OpenCalls m_openCalls;
     RunPlace m_here;
     std::optional<RunPlace> m_end;
-    std::vector<BranchFailure> m_remarks;
+    BranchResults m_branches;  ///< with the remarks among its failures
     bool m_hasFailed = false;
 };
 

@@ -62,7 +62,7 @@ QString problemsOfBranches(const Script& script) {
     std::deque<PlayedRun> runs;
     for (const Script& branch : branchesOf(script))
         if (ScriptPlayer& player = runs.emplace_back(branch).player; !player.play()) problems += english(player.problem());
-    for (const Phrase& failed : failedComparisons(runs)) problems += english(failed);
+    for (const auto& [failed, branch] : failedComparisons(runs)) problems += english(failed);
     return QString::fromStdString(problems);
 }
 

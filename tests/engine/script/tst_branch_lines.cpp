@@ -16,8 +16,8 @@ QString verdict(const std::string& own, const std::string& line) {
     std::deque<PlayedRun> runs;
     const Script whole = scriptOf(shared + own + "\nexpect " + line + " \"a\"");
     for (const Script& branch : branchesOf(whole)) runs.emplace_back(branch).player.play();
-    const std::vector<Phrase> failed = failedComparisons(runs);
-    return failed.empty() ? QString() : QString::fromStdString(english(failed.front()));
+    const std::vector<BranchFailure> failed = failedComparisons(runs);
+    return failed.empty() ? QString() : QString::fromStdString(english(failed.front().why));
 }
 
 }  // namespace
