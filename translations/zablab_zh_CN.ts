@@ -4887,6 +4887,22 @@
         <source>%3 has told %1 that %2 exists.</source>
         <translation>%1 在 %3 上查到 %2 存在。</translation>
     </message>
+    <message>
+        <source>a session begins or ends</source>
+        <translation>一个会话开始或结束</translation>
+    </message>
+    <message>
+        <source>%1 stops waiting for the lock %2.</source>
+        <translation>%1 不再等待锁 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has committed write %2: %3.</source>
+        <translation>%1 提交了写入 %2：%3。</translation>
+    </message>
+    <message>
+        <source>%1 has proposed write %2: %3.</source>
+        <translation>%1 发出了提议 %2：%3。</translation>
+    </message>
 </context>
 <context>
     <name>Faq</name>
@@ -10914,6 +10930,22 @@
     <message>
         <source>%1 is sure again that it holds %2.</source>
         <translation>%1 再次确认自己持有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 gets no list of %2 from ZooKeeper: it has no connection, or no copy yet.</source>
+        <translation>%1 没有从 ZooKeeper 得到 %2 的列表：它没有连接，或者还没有本地缓存。</translation>
+    </message>
+    <message>
+        <source>%1 takes %2&apos;s list of %3 from its own copy: %4.</source>
+        <translation>%1 从本地缓存中取出 %2 的 %3 列表：%4。</translation>
+    </message>
+    <message>
+        <source>no instance</source>
+        <translation>没有实例</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected, and goes on with what it knew last of %2. That may have changed.</source>
+        <translation>%1 连接已断，继续使用它最后知道的 %2，而这可能已经变了。</translation>
     </message>
 </context>
 <context>

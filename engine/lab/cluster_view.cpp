@@ -369,6 +369,7 @@ void showClients(ClusterView& v, const World& world) {
         view.outstanding = c.outstanding();
         view.lastCall = callText(c.lastCall());
         if (c.hasReply()) view.lastReply = std::string(errorName(c.lastReply().error));
+        if (c.hasReply() && !c.lastReply().parts.empty() && c.lastReply().error != ErrorCode::Ok) view.lastReply += " " + c.lastReply().path;   // of the part that has failed
         view.done = c.done();
         view.frozen = host->frozen;
         view.socketSize = std::count_if(host->arrived.begin(), host->arrived.end(), [](const PendingInput& in) { return in.kind == InputKind::Packet; });

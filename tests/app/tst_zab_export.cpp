@@ -154,6 +154,11 @@ private slots:
         const QByteArray real = told("C201 opens S1 from \"a:1\" timeout 9000\nrun 1s\nC201 sends 1 create /a\nrun 1s\nC201 sends 2 create /a\nrun 1s\nC201 sends 3 delete /a\nrun 1s\n");
         QVERIFY2(real.contains("create /a: NODEEXISTS") && real.contains("C201 has sent delete /a") && real.count("has committed") == 2, real);
         QVERIFY(told("C1 multi create /a | delete /b\nrun 1s\n").contains("multi /b: NONODE"));
+        QVERIFY(told("C2 connect S1\nC2 create /a\nrun 1s\n").contains("has committed write 1.2: a session begins or ends."));
+        QVERIFY(told("C1 create /a\nrun 1s\n").contains("has committed write 1.2: create /a."));
+        const QByteArray turns = told("C2 connect S1\nC1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nC2 release /l\nrun 1s\nC1 release /l\nrun 1s\n");
+        QVERIFY2(turns.contains("C2 stops waiting for the lock /l.") && turns.contains("C1 releases the lock /l."), turns);
+        QVERIFY(told("C1 create /c\nC1 configure /c\nrun 1s\ncrash S1\nrun 1s\n").contains("goes on with what it knew last of /c."));
         QVERIFY(told("C1 auth foo \"x\"\nrun 1s\n").contains("AUTHFAILED"));
         QVERIFY(told("C1 create /a\nC1 create /x/y\nC1 create /b\nrun 1s\n", "html").contains("create /x/y: NONODE"));
         QVERIFY(told("C1 create /a\ncrash S1\nrun 9s\n").contains("no answer to create /a, only CONNECTIONLOSS"));
@@ -186,6 +191,7 @@ private slots:
         const QByteArray setUp = "servers 3\neureka\nstart all\nrun 1s\nC1 connect S1\nC2 connect S2\nrun 1s\nC1 provide /s \"h:1\"\nrun 70s\n";
         const QByteArray told = exported(fileWith(m_folder, setUp + "C2 lookup /s every 1s\nrun 5s\nC1 crash\nrun 5s\n"), "markdown");
         QVERIFY2(told.count("ZooKeeper has told C2 the instances of /s: h:1.") == 1 && told.count("reached an instance from the list of ZooKeeper") == 1, told);
+        QVERIFY2(told.contains("C2 takes Eureka's list of /s from its own copy") && !told.contains("Eureka has told"), told);
         QVERIFY2(told.contains("is out of date") && told.count("reached no instance from the list of ZooKeeper") == 1, told);
     }
 

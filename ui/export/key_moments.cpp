@@ -2,6 +2,7 @@
 #include "ui/export/key_moments.h"
 
 #include "engine/lab/milestone.h"
+#include "engine/script/request_lines.h"
 #include "engine/zab/rules.h"
 #include "ui/text/command_words.h"
 #include "ui/text/event_text.h"
@@ -18,6 +19,8 @@ namespace zab {
 namespace {
 
 using Weight = KeyMoment::Weight;
+
+constexpr EventId kMostRead = 20'000;  ///< events before a moment, for its sentence
 
 struct KeyMomentText {
     Q_DECLARE_TR_FUNCTIONS(Export)
@@ -156,10 +159,39 @@ QString sentenceOfRead(const Event& e, const AnswerView& answer, const Trace& tr
     }
 }
 
+/// What a proposal or a commit is of: "create /a". Empty if its request lies too far back.
+QString subjectOfWrite(const Event& write, const Trace& trace) {
+    const Event* proposal = nullptr;
+    for (EventId id = write.id; id > write.id - kMostRead && trace.has(id); --id) {
+        const Event& e = trace.at(id);
+        if (e.actor != write.actor) continue;
+        if (e.kind == EventKind::ProposalMade && e.args[0] == write.args[0]) proposal = &e;
+        if (!proposal) continue;
+        if (proposal->args[4] == 0) return proposal->args[3] != 0 ? KeyMomentText::tr("a session begins or ends") : QString();
+        if (e.kind == EventKind::RequestReceived && e.args[0] == proposal->args[3] && e.args[1] == proposal->args[4]) return (operandText(e.args[2], OperandType::Op) + QLatin1Char(' ') + shortNames(QString::fromStdString(trace.text(e.text)))).trimmed();
+    }
+    return {};
+}
+
+/// The command `release` of one client that is only waiting has a sentence of its own; else empty.
+QString sentenceOfGivingUp(const Event& command, const Trace& trace) {
+    const std::string& line = trace.text(command.text);
+    if (command.kind != EventKind::Command || line.find(" release ") == std::string::npos) return {};
+    for (EventId id = command.id; id > command.id - kMostRead && trace.has(id); --id) {
+        const Event& e = trace.at(id);
+        if ((e.kind != EventKind::RecipeAcquired && e.kind != EventKind::RecipeWaits) || line != toString(e.actor) + " release " + script::pathText(trace.text(e.text))) continue;
+        return e.kind == EventKind::RecipeWaits ? KeyMomentText::tr("%1 stops waiting for the lock %2.").arg(actorText(e.actor), QString::fromStdString(trace.text(e.text))) : QString();
+    }
+    return {};
+}
+
 QString sentenceOfMoment(const KeyMoment& moment, const Trace& trace) {
     if (moment.weight == Weight::Gap) return sentenceOfGap(moment);
     const Event& e = *trace.find(moment.events.front());
     if (QString read = moment.answer.op == OpCode::None ? QString() : sentenceOfRead(e, moment.answer, trace); !read.isEmpty()) return read;
+    if (const QString subject = e.kind == EventKind::ProposalMade || e.kind == EventKind::Committed ? subjectOfWrite(e, trace) : QString(); !subject.isEmpty())
+        return filled(e.kind == EventKind::Committed ? KeyMomentText::tr("%1 has committed write %2: %3.") : KeyMomentText::tr("%1 has proposed write %2: %3."), {actorText(e.actor), operandText(e.args[0], OperandType::Zxid), subject});
+    if (QString givingUp = sentenceOfGivingUp(e, trace); !givingUp.isEmpty()) return givingUp;
     return moment.events.size() > 1 ? deedSentences(moment.events, trace) : milestoneSentence(e, trace);
 }
 

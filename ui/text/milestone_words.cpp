@@ -53,6 +53,9 @@ QString MilestoneText::ofLookup(const Event& e, const QString& text) {
     if (e.rule == RuleId::LookupFresh) return tr("The list of %1 is correct.").arg(who);
     if (e.rule == RuleId::LookupStale) return tr("The list of %1 is out of date. Gone or out of reach: %2; missing: %3.").arg(who).arg(e.args[2]).arg(e.args[3]);
     if (e.kind == EventKind::LookupDone) return (e.args[2] != 0 ? tr("%1 has reached an instance from the list of %2.") : tr("%1 has reached no instance from the list of %2.")).arg(who, registry);
+    if (e.rule == RuleId::LookupNotConnected) return tr("%1 gets no list of %2 from ZooKeeper: it has no connection, or no copy yet.").arg(who, words.front());
+    if (e.kind == EventKind::LookupRefused) return {};
+    if (e.rule != RuleId::LookupFromServer) return tr("%1 takes %2's list of %3 from its own copy: %4.").arg(who, registry, words.front(), words.size() > 1 ? listText(words.mid(1)) : tr("no instance"));
     return words.size() > 1 ? tr("%2 has told %1 the instances of %3: %4.").arg(who, registry, words.front(), listText(words.mid(1))) : tr("%2 has told %1 that %3 has no instance.").arg(who, registry, words.front());
 }
 
@@ -73,11 +76,13 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
             if (e.rule == RuleId::ElectionLowestLeads) return tr("%1 has won the election at %2.").arg(who, path);
             if (e.rule == RuleId::ServiceRegistered) return tr("%1 has registered at %2.").arg(who, path);
             return tr("%1 has got its turn at %2.").arg(who, path);
+        case EventKind::RecipeUnsure: return e.rule == RuleId::ListenerKeepsWhatItKnew ? tr("%1 is disconnected, and goes on with what it knew last of %2. That may have changed.").arg(who, path) : QString();
         case EventKind::RecipeWaits: return tr("%1 has to wait at %2.").arg(who, path);
         case EventKind::RecipeLost:
             if (e.rule == RuleId::RecipeCannotCreate) return {};
             return (e.rule == RuleId::RecipeSessionOver ? tr("%1 has given up the session that it used for %2.") : tr("%1 has lost its place at %2.")).arg(who, path);
         case EventKind::LookupAnswered:
+        case EventKind::LookupRefused:
         case EventKind::LookupJudged:
         case EventKind::LookupDone: return ofLookup(e, path);
         case EventKind::ClientRequest: return tr("%1 has sent %2.").arg(who, call);
