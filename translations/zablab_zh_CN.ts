@@ -1057,7 +1057,7 @@
     </message>
     <message>
         <source>We cut %1 off from all others.</source>
-        <translation>我们把 %1 与其他服务器全部断开。</translation>
+        <translation>我们切断 %1 的全部链路。</translation>
     </message>
     <message>
         <source>We cut the link from %1 to %2, not the way back.</source>
@@ -1086,10 +1086,6 @@
     <message>
         <source>We change the link between %1 and %2: a packet takes %3.</source>
         <translation>我们调整 %1 与 %2 之间的链路：延迟为 %3。</translation>
-    </message>
-    <message>
-        <source>We change all links of %1.</source>
-        <translation>我们调整 %1 的所有链路。</translation>
     </message>
     <message>
         <source>We drop a packet.</source>
@@ -1222,6 +1218,22 @@
     <message>
         <source>%1 sets a persistent watch on %2 and all below it.</source>
         <translation>%1 在 %2 及其下所有节点上设置持久监听。</translation>
+    </message>
+    <message>
+        <source>We change all links of %1: a packet takes %2.</source>
+        <translation>我们调整 %1 的全部链路：延迟为 %2。</translation>
+    </message>
+    <message>
+        <source>Jitter: %1.</source>
+        <translation>抖动：%1。</translation>
+    </message>
+    <message>
+        <source>Loss: %1%.</source>
+        <translation>丢包率：%1%。</translation>
+    </message>
+    <message>
+        <source>Votes that come twice: %1%.</source>
+        <translation>重复送达的选票：%1%。</translation>
     </message>
 </context>
 <context>
@@ -4902,6 +4914,10 @@
     <message>
         <source>%1 has proposed write %2: %3.</source>
         <translation>%1 发出了提议 %2：%3。</translation>
+    </message>
+    <message>
+        <source>%1 now knows of %2: “%4”.</source>
+        <translation>%1 从 %2 得知：“%4”。</translation>
     </message>
 </context>
 <context>

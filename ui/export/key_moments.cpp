@@ -97,13 +97,12 @@ public:
     void see(const Event& e) {
         const bool isOfCall = followCalls(e);
         if (isOfCall && e.kind == EventKind::ClientReply) add(e, e.args[3] != 0 ? Weight::Error : Weight::Call);
-        else if (isOfCall && isRealClient(e.actor.client())) add(e, Weight::Call);  // it stands for a command
+        else if ((isOfCall && isRealClient(e.actor.client())) || m_lookups.isNews(e, m_trace)) add(e, Weight::Call);  // a real call has no command
         else if (e.kind == EventKind::Command) addCommand(e);
         else if (isOutcome(e)) add(e, Weight::Outcome);
         else if (isRefusal(e)) add(e, Weight::Error);
-        else if (m_lookups.isNews(e, m_trace)) add(e, Weight::Call);
         else if (isNewsForEachClient(e)) found.push_back({{e.id}, Weight::Call});
-        else if (m_trace.has(e.id) && isMilestone(m_trace, e.id) && !repeatsEarlierChunk(e)) found.push_back({{e.id}, Weight::Detail});
+        else if (e.kind != EventKind::ClientReply && m_trace.has(e.id) && isMilestone(m_trace, e.id) && !repeatsEarlierChunk(e)) found.push_back({{e.id}, Weight::Detail});
     }
 
     std::vector<KeyMoment> found;
@@ -148,6 +147,7 @@ QString sentenceOfRead(const Event& e, const AnswerView& answer, const Trace& tr
     const QString value = QString::fromStdString(answer.value).replace(QLatin1Char('\n'), QChar(0x21b5)) + (answer.isCut ? QStringLiteral("…") : QString()), path = QString::fromStdString(trace.text(e.text));
     const QString op = operandText(e.args[2], OperandType::Op);
     const QStringList words{actorText(e.actor), path, actorText(e.peer), value, answer.op == OpCode::MultiRead ? op : (op + QLatin1Char(' ') + path).trimmed()};
+    if (e.kind == EventKind::RecipeLearned) return filled(KeyMomentText::tr("%1 now knows of %2: “%4”."), words);
     if (answer.error != ErrorCode::Ok && value.isEmpty()) return {};
     switch (answer.op) {
         case OpCode::GetData: return filled(KeyMomentText::tr("%1 has read %2 at %3: “%4”."), words);
@@ -188,7 +188,7 @@ QString sentenceOfGivingUp(const Event& command, const Trace& trace) {
 QString sentenceOfMoment(const KeyMoment& moment, const Trace& trace) {
     if (moment.weight == Weight::Gap) return sentenceOfGap(moment);
     const Event& e = *trace.find(moment.events.front());
-    if (QString read = moment.answer.op == OpCode::None ? QString() : sentenceOfRead(e, moment.answer, trace); !read.isEmpty()) return read;
+    if (QString read = moment.answer.op == OpCode::None && moment.answer.value.empty() ? QString() : sentenceOfRead(e, moment.answer, trace); !read.isEmpty()) return read;
     if (const QString subject = e.kind == EventKind::ProposalMade || e.kind == EventKind::Committed ? subjectOfWrite(e, trace) : QString(); !subject.isEmpty())
         return filled(e.kind == EventKind::Committed ? KeyMomentText::tr("%1 has committed write %2: %3.") : KeyMomentText::tr("%1 has proposed write %2: %3."), {actorText(e.actor), operandText(e.args[0], OperandType::Zxid), subject});
     if (QString givingUp = sentenceOfGivingUp(e, trace); !givingUp.isEmpty()) return givingUp;

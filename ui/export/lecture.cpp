@@ -54,7 +54,7 @@ Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude) {
 /// One line in which nothing is markup, a link, a formula or the beginning of a list.
 QString asMarkdownText(const QString& text) {
     static const QRegularExpression sign(QStringLiteral(R"(([\\`*_{}\[\]<>#|$~&@^]|^[-+=:!]|:(?=//|\w+:)|(?<=www)\.))"), QRegularExpression::CaseInsensitiveOption), number(QStringLiteral(R"(^(\d+)([.)]))")),
-        blank(QStringLiteral("\\s"), QRegularExpression::UseUnicodePropertiesOption), control(QStringLiteral("\\p{Cc}"));
+        blank(QStringLiteral("[\\s\\x{85}\\x{2028}\\x{2029}]")), control(QStringLiteral("\\p{Cc}"));
     return text.trimmed().replace(blank, QStringLiteral(" ")).replace(control, QChar(QChar::ReplacementCharacter)).replace(sign, QStringLiteral("\\\\1")).replace(number, QStringLiteral("\\1\\\\2"));
 }
 

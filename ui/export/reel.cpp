@@ -13,6 +13,19 @@
 
 namespace zab {
 
+namespace {
+
+/// What a client's recipe has learned last: members, data, an element.
+AnswerView knownTo(ClientId client, const std::string& path, const ClusterView& view) {
+    constexpr qsizetype kMostLetters = 120;
+    for (const RecipeView& recipe : view.recipes)
+        for (const RecipePartView& part : recipe.parts)
+            if (const QString known = QString::fromStdString(part.detail); recipe.path == path && part.client == client) return {OpCode::None, path, ErrorCode::Ok, known.left(kMostLetters).toStdString(), known.size() > kMostLetters};
+    return {};
+}
+
+}  // namespace
+
 RunPlace placeOf(const Batch& still) { return {still.view->step, still.view->now}; }
 
 bool isAtText(const Batch& still) { return still.trace.size() > 0 && isLessonText(still.trace.at(still.trace.size() - 1).kind); }
@@ -139,6 +152,7 @@ std::vector<KeyMoment> Reel::keyMoments(Passage passage) {
     std::vector<KeyMoment> moments = shortened(keyMomentsOf(trace, first, m_openCalls), kMostMoments);
     for (KeyMoment& moment : moments) {
         const Event& e = *trace.find(moment.events.front());
+        if (e.kind == EventKind::RecipeLearned) moment.answer = knownTo(e.actor.client(), trace.text(e.text), *goBehind(e.id).view);
         if (e.kind != EventKind::ClientReply || isForwarded(static_cast<OpCode>(e.args[2]))) continue;
         for (const ClientView& client : goBehind(e.id).view->clients)
             if (client.id == e.actor.client() && static_cast<std::int64_t>(client.newest.op) == e.args[2]) moment.answer = client.newest;

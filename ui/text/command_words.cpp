@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/command_words.h"
 
+#include "engine/ops/create.h"
 #include "engine/ops/delete.h"
 #include "engine/ops/reconfig.h"
 #include "engine/ops/set_data.h"
 #include "engine/ops/watches.h"
 #include "engine/script/request_lines.h"
 #include "engine/script/script.h"
+#include "engine/tree/access.h"
 #include "ui/text/event_text.h"
 
 #include <QCoreApplication>
@@ -35,6 +37,15 @@ QString partText(DiskPart part) {
 std::int32_t expectedVersion(const Request& r) {
     if (const auto* set = r.as<ops::SetData>()) return set->version;
     return r.as<ops::Delete>() ? r.as<ops::Delete>()->version : -1;
+}
+
+/// Of a create, with its data and an ACL of its own.
+QString znodeOf(const Request& r) {
+    QString words = QString::fromStdString(r.path());
+    const auto* create = r.as<ops::Create>();
+    if (create && !create->data.empty()) words += QStringLiteral(" = “%1”").arg(QString::fromStdString(create->data));
+    if (create && !create->acl.isOpen()) words += QStringLiteral(" (ACL %1)").arg(QString::fromStdString(aclText(create->acl)));
+    return words;
 }
 
 QString partsOf(const Request& multi) { return QString::fromStdString(script::requestText(multi)).section(QLatin1Char(' '), 1); }
@@ -93,7 +104,13 @@ struct Sentence {
         return CommandText::tr("We partition the network: %1.").arg(sides.join(QStringLiteral(" | ")));
     }
     QString operator()(const SetLink& c) const {
-        return c.b ? CommandText::tr("We change the link between %1 and %2: a packet takes %3.").arg(actorText(c.a), actorText(c.b), durationText(c.latency)) : CommandText::tr("We change all links of %1.").arg(actorText(c.a));
+        const auto percent = [](std::int64_t ppm) { return static_cast<double>(ppm) / 10000; };
+        QStringList said(c.b ? CommandText::tr("We change the link between %1 and %2: a packet takes %3.").arg(actorText(c.a), actorText(c.b), durationText(c.latency))
+                             : CommandText::tr("We change all links of %1: a packet takes %2.").arg(actorText(c.a), durationText(c.latency)));
+        if (c.jitter.us > 0) said << CommandText::tr("Jitter: %1.").arg(durationText(c.jitter));
+        if (c.lossPpm > 0) said << CommandText::tr("Loss: %1%.").arg(percent(c.lossPpm));
+        if (c.duplicatePpm > 0) said << CommandText::tr("Votes that come twice: %1%.").arg(percent(c.duplicatePpm));
+        return said.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。"));
     }
     // Packets
     QString operator()(const DropPacket&) const { return CommandText::tr("We drop a packet."); }
@@ -132,8 +149,7 @@ struct Sentence {
     }
     QString operator()(const ClientCall& c) const {
         const Request& r = c.request;
-        const QString what = QString::fromStdString(r.path()) + (isCreate(r.op()) && !r.data().empty() ? QStringLiteral(" = “%1”").arg(QString::fromStdString(r.data())) : QString());
-        const QStringList words{actorText(c.client), what, QString::fromStdString(r.data()), QString::number(expectedVersion(r)), operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
+        const QStringList words{actorText(c.client), znodeOf(r), QString::fromStdString(r.data()), QString::number(expectedVersion(r)), operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
         switch (r.op()) {
             case OpCode::Create:
                 if (isSequential(r.mode())) return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral and sequential.") : CommandText::tr("%1 asks to create %2, sequential."), words);

@@ -236,6 +236,8 @@ void TestEventText::whatTheLecturerDoesIsASentence_data() {
     row("free S1", "We make room on the disk of S1.");
     row("zoo.cfg S1 voters S1 S2", "We change the zoo.cfg of S1. Its voters: S1, S2.");
     row("C1 create /a", "C1 asks to create /a.");
+    row("link S1-S3 latency 2ms jitter 0s loss 50%", "We change the link between S1 and S3: a packet takes 2 ms. Loss: 50%.");
+    row("C1 create /a acl \"world:anyone:r\"", "C1 asks to create /a (ACL world:anyone:r).");
     row("C1 getacl /a", "C1 calls getACL for /a.");
     row("C1 delete /a version 3", "C1 asks to delete /a, if its version is 3.");
     row("C1 multi create /a | delete /b", "C1 asks for all or nothing: create /a | delete /b.");
