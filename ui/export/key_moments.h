@@ -5,10 +5,7 @@
 #include "engine/lab/cluster_view.h"
 #include "engine/trace/trace.h"
 
-#include <QString>
-
 #include <set>
-#include <span>
 #include <vector>
 
 namespace zab {
@@ -43,13 +40,5 @@ std::vector<KeyMoment> shortened(std::vector<KeyMoment> moments, std::size_t mos
 
 /// Those `most` of `places` that deserve a picture, in order. Of the lightest weight that has any, they are spread evenly.
 std::vector<std::size_t> weightiest(const std::vector<KeyMoment>& moments, std::vector<std::size_t> places, std::size_t most);
-
-struct ToldLine {
-    SimTime time;
-    QString sentence;
-};
-
-/// In the present language; the same sentence many times at one instant is one line. `trace` is one in which all have happened.
-std::vector<ToldLine> linesOf(std::span<const KeyMoment> moments, const Trace& trace);
 
 }  // namespace zab

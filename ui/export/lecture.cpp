@@ -2,6 +2,7 @@
 // A lecture's stops, and their words as Markdown.
 #include "ui/export/lecture.h"
 
+#include "ui/export/key_moment_words.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"

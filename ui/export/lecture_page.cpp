@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecture as one web page, and all that ships as a site.
 #include "ui/bridge/moment_text.h"
+#include "ui/export/key_moment_words.h"
 #include "ui/export/lecture.h"
 #include "ui/export/still_pictures.h"
 #include "ui/export/web_page.h"
