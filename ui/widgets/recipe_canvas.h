@@ -78,7 +78,7 @@ private:
     RecipeSceneOptions m_options;
     StageScene m_scene;
     StagePainter m_painter;
-    QVariantAnimation m_glide;
+    QVariantAnimation m_glide{this};
     std::map<std::string, std::pair<QRectF, QRectF>> m_ways;   ///< from where to where, by recipeKey()
     QSize m_size;
     int m_zoom = 0;

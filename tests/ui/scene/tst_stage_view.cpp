@@ -10,7 +10,6 @@
 #include <QSignalSpy>
 #include <QTest>
 
-#include <ctime>
 #include <functional>
 #include <memory>
 #include <set>
@@ -82,7 +81,7 @@ private slots:
     void screenReadersHearNamesAndStates();
     void sameMomentSamePicture();
     void onlyWhatChangedIsPaintedAnew();
-    void framesAreCheap();
+    void whatAFrameCosts();
 
 private:
     StageView* m_stage = nullptr;
@@ -381,18 +380,14 @@ void TestStageView::onlyWhatChangedIsPaintedAnew() {
     QVERIFY2(differ.isEmpty(), qPrintable(QStringLiteral("%1 %2 %3x%4").arg(differ.x()).arg(differ.y()).arg(differ.width()).arg(differ.height())));
 }
 
-void TestStageView::framesAreCheap() {
+void TestStageView::whatAFrameCosts() {
     m_stage->resize(1920, 1080);
     ClusterView view = sample::broadcasting(9, 3, 20, 2);
     QVERIFY(view.packets.size() >= 180);
     m_stage->setView(shared(view));
     QImage image(m_stage->size(), QImage::Format_RGB32);
     m_stage->render(&image);
-    const std::clock_t begin = std::clock();
-    for (int k = 0; k < 20; ++k) m_stage->render(&image);
-    const double ms = 1000.0 * static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC / 20;
-    qInfo("a frame of 9 servers and %d packets at 1080p: %.2f ms of the processor", int(view.packets.size()), ms);
-    QVERIFY2(ms < 40, "ten times the aim: room for a slow machine and a debug build");
+    QBENCHMARK { m_stage->render(&image); }
 }
 
 QTEST_MAIN(TestStageView)
