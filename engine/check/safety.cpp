@@ -116,7 +116,7 @@ void SafetyChecker::snapshotLoaded(const Event& e) {
 void SafetyChecker::syncPlanned(const Event& e) {
     if (!e.peer.isServer()) return;
     const Epoch epoch = m_liveness.promised(e.actor.server());   // that of its plan, established or not
-    const bool deposed = std::any_of(m_servers.begin(), m_servers.end(), [epoch](const Server& other) { return other.established > epoch; });
+    const bool deposed = std::ranges::any_of(m_leaders, [epoch](const auto& leader) { return leader.first > epoch; });   // though that one may be gone again
     m_servers[static_cast<std::size_t>(e.peer.value)].plannedAt = deposed ? -1 : m_committed.end() - 1;
 }
 

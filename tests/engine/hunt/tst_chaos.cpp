@@ -76,6 +76,11 @@ private slots:
         QVERIFY2(r.findings.empty(), "zab chaos --seeds 1..100 --servers 5 --reconfig");
         for (const RuleId rule : {RuleId::ListInForce, RuleId::LeaderHandsOver, RuleId::NextListLacksQuorum, RuleId::ListFromVote}) QVERIFY2(r.coverage.of(rule) > 0, ruleInfo(rule).id.data());
     }
+    // A leader that has taken itself off the list still synchronizes a learner, after its successor has come and gone.
+    void aDeposedLeaderMayCutOffItsOwnProposals() {
+        const ChaosResult r = runChaos({.firstSeed = 5, .lastSeed = 5, .servers = 5, .length = sec(20), .operationsPerSecond = 100, .variants = {}, .reconfigures = true});
+        QVERIFY2(r.findings.empty(), "zab chaos --seeds 5 --servers 5 --seconds 20 --operations 100 --reconfig");
+    }
     // As released, the recovery of ZooKeeper 3.8 loses data now and then (config.h): chaos finds it, and the run plays again.
     void findsWhatIsThere() {
         ChaosOptions o = some(1, 3000, 3, 2);
