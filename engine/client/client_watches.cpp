@@ -2,6 +2,7 @@
 #include "engine/client/client_watches.h"
 
 #include "engine/ops/watches.h"
+#include "engine/tree/paths.h"
 
 #include <algorithm>
 
@@ -74,10 +75,7 @@ ClientWatches::Found ClientWatches::materialize(WatchEventType type, const std::
     const std::size_t others = found.watchers.size();
     if ((!children || tellsRecursiveOfChildren) && !of(Kind::Recursive).empty()) {
         add(Kind::Recursive, path);
-        for (std::string above = path; above.size() > 1;) {
-            above.resize(std::max<std::size_t>(above.rfind('/'), 1));
-            add(Kind::Recursive, above);
-        }
+        for (std::string above(parentPath(path)); !above.empty(); above.resize(parentPath(above).size())) add(Kind::Recursive, above);
     }
     if (found.watchers.empty()) found.rule = RuleId::MaterializeNothing;
     else if (children && found.watchers.size() > others) found.rule = RuleId::MaterializeRecursiveToo;

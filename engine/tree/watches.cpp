@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/tree/watches.h"
 
+#include "engine/tree/paths.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -110,8 +112,7 @@ std::map<SessionId, bool> WatchTable::take(Cow<Table>& table, const std::string&
         else if (usedUp) table.edit()[path] = std::move(stay);
     }
     if (m_recursive == 0 || type == WatchEventType::NodeChildrenChanged) return told;
-    for (std::string above = path; above.size() > 1;) {
-        above.resize(std::max<std::size_t>(above.rfind('/'), 1));
+    for (std::string above(parentPath(path)); !above.empty(); above.resize(parentPath(above).size())) {
         const auto it = table->find(above);
         if (it == table->end()) continue;
         for (const auto& [session, left] : it->second)
