@@ -45,11 +45,22 @@ struct Reconfig {
         if (!members.empty() && (item.starts_with("version=") || item.starts_with('#'))) return true;              // a whole list is a file of properties
         if (!byNumbers) return (!members.empty() || item.find(';') != std::string_view::npos) && list.read(item);  // a joiner needs its client port
         const ServerId id{static_cast<std::int32_t>(wholeNumber(item.substr(0, item.find(':'))).value_or(0))};
-        list.members[id.value] = Membership::usualLine(config, id, item.ends_with(":observer"));
+        list.members.try_emplace(id.value, Membership::usualLine(config, id, false)).first->second.observer = item.ends_with(":observer");
         return true;
     }
+    /// The lab's servers stay on their ports: a list that named others would send clients to where nobody listens.
+    static bool movesPort(const Membership& present, const Membership& next, const EnsembleConfig& config) {
+        return std::ranges::any_of(config.members, [&](const MemberConfig& m) {
+            const auto was = present.members.find(m.id.value), is = next.members.find(m.id.value);
+            if (is == next.members.end()) return false;
+            const MemberLine& line = is->second;
+            if (config.clientPort != 0 && !line.forClients.empty() && !line.forClients.ends_with(":" + std::to_string(config.clientPort + m.id.value - 1))) return true;
+            return was != present.members.end() && (was->second.quorumPort != line.quorumPort || was->second.electionPort != line.electionPort);
+        });
+    }
     /// Nothing: BADARGUMENTS. A voter has to be one of the lab's servers, and there is no reconfig of groups.
-    std::optional<Membership> changed(Membership list, const EnsembleConfig& config) const {
+    std::optional<Membership> changed(const Membership& present, const EnsembleConfig& config) const {
+        Membership list = present;
         if (!members.empty()) list.members.clear();
         for (const std::string_view id : items(members.empty() ? leaving : std::string_view())) {
             const std::optional<std::int64_t> number = wholeNumber(id.substr(std::min(id.size(), id.find_first_not_of(' '))));
@@ -60,7 +71,7 @@ struct Reconfig {
             if (list.members.size() > 255 || !join(list, item, config)) return std::nullopt;
         const std::int64_t voters = std::ranges::count_if(list.members, [](const auto& m) { return !m.second.observer; });
         const bool hasGroups = std::ranges::any_of(config.members, [](const MemberConfig& m) { return m.group != 0; });
-        if (hasGroups || voters != list.in(config).voterCount() || voters < (config.standaloneEnabled ? 2 : 1)) return std::nullopt;
+        if (hasGroups || movesPort(present, list, config) || voters != list.in(config).voterCount() || voters < (config.standaloneEnabled ? 2 : 1)) return std::nullopt;
         return list;
     }
     TxnBody prepare(Preparing& p) const {

@@ -25,7 +25,7 @@ struct Malformed {
     static Reply answer(Answering&) { return ErrorCode::MarshallingError; }
 };
 
-/// UNIMPLEMENTED, at once.
+/// UNIMPLEMENTED, at once, and the connection is closed.
 struct Unknown {
     OpCode op = OpCode::None;
     bool operator==(const Unknown&) const = default;

@@ -53,7 +53,7 @@ void Server::Step::answerAtOnce(Connection& c, const ClientCallBody& body) {
     r.zxid = {isAuth ? 0 : -1};
     if (!isAuth) r.error = ErrorCode::Unimplemented;
     if (r.error != ErrorCode::MarshallingError) reply(c, body, std::move(r));
-    if (isAuth && fails) close(c.client, true);
+    if (!isAuth || fails) close(c.client, true);  // UnimplementedRequestProcessor closes too; the session stays
 }
 
 void Server::Step::refuseWrite(Connection& c, const ClientCallBody& body) {

@@ -21,8 +21,10 @@ int portIn(std::string_view text) {
 std::optional<MemberLine> memberLineOf(std::string_view text) {
     const std::vector<std::string_view> halves = splitAt(';', text), parts = splitAt(':', halves.front());
     if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4 || text.find_first_of("\n=") != std::string_view::npos) return std::nullopt;
-    MemberLine line{std::string(parts[0]), portIn(parts[1]), portIn(parts[2]), parts.size() == 4 && parts[3] == "observer", {}};
-    if (line.quorumPort == 0 || line.electionPort == 0 || line.quorumPort == line.electionPort || (parts.size() == 4 && !line.observer && parts[3] != "participant")) return std::nullopt;
+    std::string role(parts.size() == 4 ? parts[3] : "participant");
+    for (char& c : role) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+    MemberLine line{std::string(parts[0]), portIn(parts[1]), portIn(parts[2]), role == "observer", {}};
+    if (line.quorumPort == 0 || line.electionPort == 0 || line.quorumPort == line.electionPort || (!line.observer && role != "participant")) return std::nullopt;
     if (halves.size() == 1) return line;
     const std::vector<std::string_view> client = splitAt(':', halves.back());
     if (client.size() > 2 || portIn(client.back()) == 0) return std::nullopt;
