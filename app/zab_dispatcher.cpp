@@ -73,26 +73,30 @@ private:
         std::uint32_t wanted = 0, told = 0;           ///< events; what the kernel knows of them
     };
 
+    Watched& of(int descriptor) {
+        m_notifiers.resize(std::max(m_notifiers.size(), static_cast<std::size_t>(descriptor) + 1));
+        return m_notifiers[static_cast<std::size_t>(descriptor)];
+    }
     bool watch(int change, int descriptor, std::uint32_t events) const {
         epoll_event wanted{events, {.fd = descriptor}};
         return epoll_ctl(m_epoll, change, descriptor, &wanted) == 0;
     }
     void set(const QSocketNotifier& which, QSocketNotifier* notifier) {
         const int descriptor = static_cast<int>(which.socket());
-        Watched& watched = m_notifiers[descriptor];
+        Watched& watched = of(descriptor);
         watched.notifiers[which.type()] = notifier;
         watched.wanted = notifier ? watched.wanted | kEventsOfType[which.type()] : watched.wanted & ~kEventsOfType[which.type()];
         if (watched.wanted != 0) return m_changed.push_back(descriptor);
         if (watched.told != 0) watch(EPOLL_CTL_DEL, descriptor, 0);  // now, for it may be closed next
-        m_notifiers.erase(descriptor), m_files.erase(descriptor);
+        watched = {}, m_files.erase(descriptor);
     }
     // Once a turn: a socket wants to write and has written within one.
     void tellChanges() {
         for (const int descriptor : m_changed) {
-            const auto at = m_notifiers.find(descriptor);
-            if (at == m_notifiers.end() || at->second.wanted == at->second.told) continue;
-            if (!watch(at->second.told == 0 ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, descriptor, at->second.wanted)) m_files.insert(descriptor);
-            at->second.told = at->second.wanted;
+            Watched& watched = of(descriptor);
+            if (watched.wanted == watched.told) continue;
+            if (!watch(watched.told == 0 ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, descriptor, watched.wanted)) m_files.insert(descriptor);
+            watched.told = watched.wanted;
         }
         m_changed.clear();
     }
@@ -100,8 +104,10 @@ private:
     void activate(int descriptor, std::uint32_t events) {
         if (eventfd_t count = 0; descriptor == m_wake) eventfd_read(m_wake, &count);
         for (std::size_t type = 0; type < kEventsOfType.size(); ++type) {
-            const auto at = (events & (kEventsOfType[type] | EPOLLHUP | EPOLLERR)) != 0 ? m_notifiers.find(descriptor) : m_notifiers.end();
-            if (QEvent event(QEvent::SockAct); at != m_notifiers.end() && at->second.notifiers[type]) QCoreApplication::sendEvent(at->second.notifiers[type], &event);
+            QSocketNotifier* notifier = of(descriptor).notifiers[type];
+            if (!notifier || (events & (kEventsOfType[type] | EPOLLHUP | EPOLLERR)) == 0) continue;
+            QEvent event(QEvent::SockAct);
+            QCoreApplication::sendEvent(notifier, &event);
         }
     }
     bool fireTimers() {
@@ -126,7 +132,7 @@ private:
 
     const int m_epoll = epoll_create1(EPOLL_CLOEXEC), m_wake = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     std::atomic<bool> m_isWoken = false, m_sleeps = false;
-    std::map<int, Watched> m_notifiers;
+    std::vector<Watched> m_notifiers;  ///< by descriptor
     std::vector<int> m_changed;
     std::set<int> m_files;  ///< what epoll does not take, such as a file as standard input, is always ready
     std::map<int, Timer> m_timers;

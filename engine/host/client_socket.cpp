@@ -8,10 +8,22 @@
 
 #include <algorithm>
 
+#ifdef Q_OS_LINUX
+#include <sys/socket.h>
+#endif
+
 namespace zab {
 namespace {
 
 constexpr std::size_t kLengthBytes = sizeof(std::int32_t), kSocketChunk = std::size_t{64} * 1024;
+
+/// How many bytes the kernel has taken. Qt's way, through a buffer, a notifier and a signal, is for the rest.
+qint64 sendAtOnce([[maybe_unused]] const QTcpSocket& socket, [[maybe_unused]] std::string_view bytes) {
+#ifdef Q_OS_LINUX
+    if (socket.bytesToWrite() == 0) return std::max<qint64>(0, ::send(static_cast<int>(socket.socketDescriptor()), bytes.data(), bytes.size(), MSG_NOSIGNAL));
+#endif
+    return 0;
+}
 
 }  // namespace
 
@@ -119,8 +131,8 @@ void ClientSocket::answer(const Message& message, PortFacts& port, std::int64_t 
 }
 
 bool ClientSocket::flush() {
-    if (!m_out.empty() && !hasEnded()) {
-        m_socket.write(m_out.data(), std::ssize(m_out));
+    if (const qint64 sent = m_out.empty() || hasEnded() ? std::ssize(m_out) : sendAtOnce(m_socket, m_out); sent < std::ssize(m_out)) {
+        m_socket.write(m_out.data() + sent, std::ssize(m_out) - sent);
         m_socket.flush();
     }
     m_out.clear();

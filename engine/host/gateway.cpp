@@ -16,13 +16,14 @@ namespace zab {
 namespace {
 
 // A client is not read from while it has so much open, or so much that it does not take. So memory is bounded, whatever it sends.
-constexpr std::int64_t kMostQueued = 256, kMostUnsent = std::int64_t{1} << 20;
+constexpr std::int64_t kMostQueued = 256, kMostUnsent = std::int64_t{1} << 20, kFewBytes = kMostUnsent / 16;
 constexpr std::int64_t kMostHeldForAll = std::int64_t{256} << 20;  // beyond it the largest holder is cut off
 constexpr int kFramesToSettle = 16, kFramesInTurn = 256;
 constexpr std::int64_t kHandshakeMs = 10'000;  // zookeeper.nio.sessionlessCnxnTimeout
 constexpr int kSweepMs = 250, kListenBacklog = 4096;
 
 std::size_t realIndexOf(ClientId client) { return static_cast<std::size_t>(client.value - kMostOwnClients - 1); }
+bool isBurden(const ClientSocket& socket) { return !socket.client || socket.closes() || socket.heldBytes() > kFewBytes; }
 std::string hostOfSocket(const ClientSocket& socket) { return socket.facts.address.substr(0, socket.facts.address.rfind(':')); }
 
 }  // namespace
@@ -72,6 +73,7 @@ void Gateway::accept(Port& port) {
         ++fromThere;
         ClientSocket* socket = made.get();
         m_sockets.emplace(socket, std::move(made));
+        m_burdens.insert(socket);
         connect(tcp, &QTcpSocket::readyRead, this, [this, socket] { wake(*socket); });
         connect(tcp, &QTcpSocket::disconnected, this, [this, socket] { wake(*socket); });
         connect(tcp, &QTcpSocket::bytesWritten, this, [this, socket] {
@@ -235,6 +237,7 @@ void Gateway::flush(bool isPresent) {
         socket->isDirty = false;
         mayReadOn = mayReadOn || (hasSent && socket->isReady && socket->unsentBytes() <= kMostUnsent);
         if (!stays) remove(*socket);
+        else if (isBurden(*socket)) m_burdens.insert(socket);
     }
     for (Port& port : m_ports)
         if (isPresent) follow(port);
@@ -263,6 +266,7 @@ void Gateway::remove(ClientSocket& socket) {
     if (socket.isDirty) std::erase(m_dirty, &socket);
     auto& counts = portOf(socket.server).fromAddress;
     if (const auto at = counts.find(hostOfSocket(socket)); --at->second == 0) counts.erase(at);
+    m_burdens.erase(&socket);
     m_sockets.erase(&socket);
 }
 
@@ -278,11 +282,12 @@ void Gateway::sweep() {
     std::vector<std::pair<std::int64_t, ClientSocket*>> holders;
     std::int64_t held = 0;
     const std::size_t before = m_gone.size();
-    for (auto at = m_sockets.begin(); at != m_sockets.end();) {
-        ClientSocket& socket = *(at++)->second;
+    for (auto at = m_burdens.begin(); at != m_burdens.end();) {
+        ClientSocket& socket = **at++;
         const bool isOverdue = socket.closes() ? nowMs - std::max(socket.facts.repliedMs, socket.facts.establishedMs) > kHandshakeMs : !socket.client && nowMs - socket.facts.establishedMs > kHandshakeMs;
         if (isOverdue) remove(socket);
-        else if (const std::int64_t bytes = socket.heldBytes(); bytes > kMostUnsent / 16) holders.emplace_back(bytes, &socket), held += bytes;
+        else if (!isBurden(socket)) m_burdens.erase(&socket);
+        else if (const std::int64_t bytes = socket.heldBytes(); bytes > kFewBytes) holders.emplace_back(bytes, &socket), held += bytes;
     }
     std::ranges::sort(holders, {}, &std::pair<std::int64_t, ClientSocket*>::first);
     for (const std::int64_t most = kMostHeldForAll + m_run.world().config().maxBuffer; held > most; holders.pop_back()) held -= holders.back().first, remove(*holders.back().second);

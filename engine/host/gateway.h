@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The door for real clients: a port for each server. What they send becomes commands, and what the lab sends them becomes bytes. It decides nothing.
+// The door for real clients: a port for each server. What they send becomes commands, and what the lab sends them becomes bytes. It decides only what is a socket's matter.
 #pragma once
 
 #include "engine/base/phrase.h"
@@ -11,6 +11,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 
 class QTcpServer;
 
@@ -87,6 +88,7 @@ private:
     std::vector<Port> m_ports;
     std::map<const ClientSocket*, std::unique_ptr<ClientSocket>> m_sockets;
     std::vector<ClientSocket*> m_ofClient;  ///< by number, from the first real one
+    std::set<ClientSocket*> m_burdens;      ///< what sweep() looks at: not greeted yet, closing, or holding much
     std::vector<ClientSocket*> m_ready, m_dirty;
     std::vector<std::pair<ClientId, ConnectionId>> m_gone;  ///< the lab has not heard of it yet
 };
