@@ -9,6 +9,7 @@
 #include <QCoreApplication>
 #include <QHostAddress>
 #include <QRegularExpression>
+#include <QScopedValueRollback>
 #include <QSocketNotifier>
 #include <QTextStream>
 
@@ -41,6 +42,12 @@ public:
 #endif
     }
 
+    /// While a line is carried out it becomes the answer: a line has one.
+    void warn(const Phrase& what) {
+        if (m_trouble) m_trouble = engineSentence(what);
+        else badInput(engineSentence(what));
+    }
+
 private:
     void take(const QByteArray& bytes) {
         constexpr qsizetype kLongestLine = qsizetype{8} << 20;
@@ -51,31 +58,61 @@ private:
         for (const QByteArray& line : std::as_const(lines))
             if (const QString text = QString::fromUtf8(line).trimmed(); !m_hasQuit && !text.isEmpty() && !text.startsWith(QLatin1Char('#'))) carryOut(text);
     }
-    /// "crash 2" is "crash S2", "heal" is "heal all".
-    static QString inLanguage(QString line) {
+    /// "crash 2" is "crash S2", "crash leader" too while S2 leads, and "heal" is "heal all".
+    QString inLanguage(QString line) const {
+        constexpr auto kAnyCase = QRegularExpression::CaseInsensitiveOption;
         static const QString faults = QStringLiteral("crash|start|restart|freeze|thaw|partition|cut|heal|wipe|fill|free|copy|restore|clock|processor|fsync|link|force timeout");
-        static const QRegularExpression fault(QStringLiteral(R"(^(?:%1)\s)").arg(faults)), bare(QLatin1String("^((?:") + faults + QLatin1String(R"()(?:\s|S\d+|[|,-])+?)(?<![S\d])(\d+)(?![\w%.]| *[mu]?s\b))"));
-        if (const QString plain = line.normalized(QString::NormalizationForm_KC); fault.match(plain).hasMatch()) line = plain;  // typed on a Chinese keyboard
+        static const QRegularExpression fault(QStringLiteral(R"(^(?:%1)\s)").arg(faults), kAnyCase), leader(QStringLiteral(R"(\bleader\b)"), kAnyCase),
+            bare(QLatin1String("^((?:") + faults + QLatin1String(R"()(?:\s|S\d+|[|,-])+?)(?<![S\d])(\d+)(?![\w%.]| *[mu]?s\b))"), kAnyCase);
+        if (QString plain = line.normalized(QString::NormalizationForm_KC); fault.match(plain).hasMatch())  // perhaps typed on a Chinese keyboard
+            line = m_serving.leader() ? plain.replace(leader, fromStd(toString(m_serving.leader()))) : plain;
         while (line.size() < 200 && bare.match(line).hasMatch()) line.replace(bare, QStringLiteral("\\1S\\2"));
-        return line == QLatin1String("heal") ? QStringLiteral("heal all") : line;
+        return line.toLower() == QLatin1String("heal") ? QStringLiteral("heal all") : line;
     }
     void carryOut(const QString& typed) {
-        m_hasQuit = typed == QLatin1String("quit");
+        const QString line = inLanguage(typed), plain = line.simplified().toLower();
+        m_hasQuit = plain == QLatin1String("quit");
         if (m_hasQuit) return QCoreApplication::quit();
-        const QString line = inLanguage(typed);
-        const bool restarts = line.startsWith(QLatin1String("restart "));
+        if (plain == QLatin1String("help")) return answer(tr("For example: crash 2, crash leader, restart 2, freeze 2, thaw all, partition 1 | 2 3, heal, fsync all 2s, cut C201, quit."));
+        if (!m_serving.leader() && plain.section(QLatin1Char(' '), 1, 1) == QLatin1String("leader")) return refuse(typed, tr("No server leads at the moment."));
+        const bool restarts = plain.startsWith(QLatin1String("restart "));
         const auto parsed = parseTyped(line.mid(restarts ? 2 : 0).toStdString(), m_serving.world().scenario());
         if (const auto* error = std::get_if<ScriptError>(&parsed)) return refuse(typed, engineSentence(error->message));
+        const bool isForAll = QStringList{"crash all", "start all", "freeze all", "thaw all"}.contains(plain);
+        std::vector<Command> commands;
         for (const Statement& statement : std::get<std::vector<Statement>>(parsed)) {
             const auto* command = std::get_if<Command>(&statement.what);
-            if (!command) return refuse(typed, tr("Standard input takes commands only; run, step and expect belong in a script."));
-            if (const auto* start = restarts ? std::get_if<StartServers>(command) : nullptr)
-                for (const ServerId server : start->servers) m_serving.execute(CrashServer{server, true});  // unless it is down already
-            if (const Phrase why = m_serving.execute(*command); !why.empty() && !statement.ifRunning) return refuse(typed, engineSentence(why));
-            if (const ServerId server = refusingOne(*command)) return refuse(typed, tr("S%1 refuses to start from its files: %2.").arg(server.value).arg(fromStd(std::string(ruleInfo(m_serving.world().host(server).refusal).id))));
+            if (!command || std::holds_alternative<PassTime>(*command)) return refuse(typed, tr("Standard input takes commands only, and time is real; run, pass and expect belong in a script."));
+            add(commands, *command, restarts, isForAll);
         }
-        QTextStream(stderr) << "ok " << printable(line.left(200)) << '\n';
+        const QString why = execute(commands);
+        why.isEmpty() ? answer(printable(line.left(200))) : refuse(typed, why);
     }
+    /// `isForAll`: for all that need it.
+    void add(std::vector<Command>& commands, const Command& command, bool restarts, bool isForAll) const {
+        if (const auto* start = std::get_if<StartServers>(&command)) {
+            StartServers those;
+            for (const ServerId server : start->servers) {
+                if (restarts && runs(server)) commands.emplace_back(CrashServer{server, true});
+                if (restarts || !isForAll || !runs(server)) those.servers.push_back(server);
+            }
+            if (!those.servers.empty()) commands.emplace_back(std::move(those));
+        } else if (!isForAll || m_serving.wouldRefuse({command}).empty()) {
+            commands.push_back(command);
+        }
+    }
+    /// All or none of them. Empty, or what has gone wrong.
+    QString execute(const std::vector<Command>& commands) {
+        if (const Phrase why = commands.size() > 1 ? m_serving.wouldRefuse(commands) : Phrase(); !why.empty()) return engineSentence(why);
+        const QScopedValueRollback<std::optional<QString>> answering(m_trouble, QString());
+        for (const Command& command : commands) {
+            if (const Phrase why = m_serving.execute(command); !why.empty()) return engineSentence(why);
+            if (const ServerId server = refusingOne(command)) return tr("S%1 refuses to start from its files: %2.").arg(server.value).arg(fromStd(std::string(ruleInfo(m_serving.world().host(server).refusal).id)));
+        }
+        return *m_trouble;
+    }
+    bool runs(ServerId server) const { return m_serving.world().host(server).life == Life::Up || m_serving.world().host(server).life == Life::Frozen; }
+    static void answer(const QString& text) { QTextStream(stderr) << "ok " << text << '\n'; }
     ServerId refusingOne(const Command& command) const {
         if (const auto* start = std::get_if<StartServers>(&command))
             for (const ServerId server : start->servers)
@@ -86,6 +123,7 @@ private:
 
     Serving& m_serving;
     QByteArray m_pending;
+    std::optional<QString> m_trouble;
     bool m_hasQuit = false;
 };
 
@@ -110,6 +148,7 @@ int serve(const QStringList& words) {
     int code = kAllGood;
     QObject::connect(&serving, &Serving::serves, [](const QString& connectString) { QTextStream(stdout) << "serving " << connectString << Qt::endl; });
     QObject::connect(&serving, &Serving::complains, [&code](const Phrase& what) { badInput(engineSentence(what)), code = kExpectationFailed; });
+    QObject::connect(&serving, &Serving::warns, &console, &ServeConsole::warn);
     QObject::connect(&serving, &Serving::fails, qApp, &QCoreApplication::quit, Qt::QueuedConnection);
     if (const Phrase why = serving.start(); !why.empty()) return badInput(engineSentence(why));
     if (!QHostAddress(address).isLoopback())

@@ -456,11 +456,14 @@ ZAB_PHRASE(snapshotIsCompressed, 1, QT_TRANSLATE_NOOP("Engine", "'%1' is compres
 ZAB_PHRASE(noWholeSnapshot, 1, QT_TRANSLATE_NOOP("Engine", "the folder '%1' has no whole snapshot to begin from"))
 ZAB_PHRASE(cannotMakeFolder, 1, QT_TRANSLATE_NOOP("Engine", "the folder '%1' cannot be made"))
 ZAB_PHRASE(folderIsInUse, 1, QT_TRANSLATE_NOOP("Engine", "another zab serve uses the folder '%1'"))
-ZAB_PHRASE(recordNeedsEmptyFolder, 0, QT_TRANSLATE_NOOP("Engine", "a record begins with empty servers, and the data folder has files"))
+ZAB_PHRASE(recordNeedsEmptyFolder, 1, QT_TRANSLATE_NOOP("Engine", "--record needs an empty --data-dir, but '%1' has files; give another folder, or leave out --record"))
+ZAB_PHRASE(recordIsInUse, 1, QT_TRANSLATE_NOOP("Engine", "another zab serve records to '%1'"))
+ZAB_PHRASE(digestDiffers, 2, QT_TRANSLATE_NOOP("Engine", "digest mismatch in '%1' at zxid %2: a log is missing or cut short, and a server that starts from these files lacks writes"))
 ZAB_PHRASE(brokenPromiseEnds, 1, QT_TRANSLATE_NOOP("Engine", "the engine has broken a promise of its own: %1"))
 ZAB_PHRASE(needsReconfigEnabled, 0, QT_TRANSLATE_NOOP("Engine", "a spare server needs 'set reconfigEnabled yes'"))
 ZAB_PHRASE(holdsNoList, 1, QT_TRANSLATE_NOOP("Engine", "%1 holds no list of these servers"))
-ZAB_PHRASE(folderHasOtherVoters, 3, QT_TRANSLATE_NOOP("Engine", "%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start as then, and change the list by reconfig"))
+ZAB_PHRASE(copyIsMisplaced, 2, QT_TRANSLATE_NOOP("Engine", "%1 would not be read; to start from it, make it %2"))
+ZAB_PHRASE(folderHasOtherVoters, 3, QT_TRANSLATE_NOOP("Engine", "%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start with the original voters, then use reconfig"))
 ZAB_PHRASE(reconfigsNeedSuperUser, 0, QT_TRANSLATE_NOOP("Engine", "for reconfigs the script needs 'set reconfigEnabled yes', 'set superDigest', and a client that has sent 'auth'"))
 // --- Questions about any moment (engine/lesson/quiz*) ----------------------------------------------------------------
 #include "engine/base/quiz_phrases_list.h"

@@ -135,6 +135,31 @@ Durable durableIn(const QDir& folder) {
     return disk;
 }
 
+/// The last transaction that carries a digest, if the tree behind it has another (ZKDatabase's "digest mismatch"). O(log since the snapshot).
+std::optional<Zxid> digestMismatchIn(const Durable& disk) {
+    const SnapshotFile* snapshot = disk.newestValidSnapshot();
+    if (!snapshot) return std::nullopt;
+    DataTree tree = treeOf(*snapshot->content);
+    std::optional<Zxid> mismatch;
+    for (const LogFile& file : disk.log.files())
+        for (std::size_t i = 0; i < file.records.size(); ++i) {
+            const TxnRef& txn = file.records[i];
+            if (txn->zxid <= snapshot->name) continue;
+            TreeChanges nobodyWatches;
+            applyTo(tree, {txn->zxid, txn->session, txn->timeMs}, bodyOf(*txn), nobodyWatches);
+            if (const auto& digest = static_cast<const TreePayload&>(*txn->payload).treeDigest) mismatch = *digest == tree.digest() ? std::nullopt : std::optional(txn->zxid);
+        }
+    return mismatch;
+}
+
+/// A real server's data that stand one folder too deep, where nothing else is to start from. Empty: none.
+QString misplacedCopyIn(const QDir& top) {
+    if (top.exists(QStringLiteral("voters")) || top.exists(QStringLiteral("version-2")) || top.exists(QStringLiteral("S1"))) return {};
+    for (const QString& name : top.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        if (const QString copy = top.filePath(name + QLatin1String("/version-2")); !(name.startsWith(QLatin1Char('S')) && name.mid(1).toInt() > 0) && QFile::exists(copy)) return copy;
+    return {};
+}
+
 }  // namespace
 
 /// One server's, and what it is known to hold.
@@ -280,18 +305,24 @@ void DataDir::holdToVoters(const EnsembleConfig& config) const {
 Phrase DataDir::open(const EnsembleConfig& config, std::map<int, std::shared_ptr<const Durable>>& files) {
     const auto folderOf = [this](int server) { return QStringLiteral("%1/S%2/version-2").arg(m_path).arg(server); };
     if (!QDir().mkpath(m_path)) return say::cannotMakeFolder(m_path.toStdString());
+    if (const QString copy = misplacedCopyIn(QDir(m_path)); !copy.isEmpty()) return say::copyIsMisplaced(copy.toStdString(), m_path.toStdString() + "/version-2");
     if (!m_lock.tryLock()) return m_lock.error() == QLockFile::LockFailedError ? say::folderIsInUse(m_path.toStdString()) : say::cannotMakeFolder(folderOf(1).toStdString());
     try {
         std::optional<Durable> ofRealServer;
+        const auto read = [this](const QDir& folder) {
+            Durable disk = durableIn(folder);
+            if (const std::optional<Zxid> at = digestMismatchIn(disk)) m_warnings.push_back(say::digestDiffers(folder.path().toStdString(), "0x" + hexText(at->value)));
+            return disk;
+        };
         holdToVoters(config);
         for (int server = 1; server <= config.serverCount(); ++server) {
             if (!QDir().mkpath(folderOf(server))) return say::cannotMakeFolder(folderOf(server).toStdString());
-            Durable disk = durableIn(QDir(folderOf(server)));
+            Durable disk = read(QDir(folderOf(server)));
             disk.activeList = readListFile(QDir(folderOf(server)).filePath(kActiveList), config);
             disk.lastSeenList = readListFile(QDir(folderOf(server)).filePath(kNextList), config);
             if (disk.activeList && disk.lastSeenList && disk.lastSeenList->version <= disk.activeList->version) disk.lastSeenList = nullptr;  // it was about to be deleted
             m_folders.push_back(std::make_unique<Folder>(folderOf(server), disk, m_forceSync));
-            if (disk.snapshots.empty() && !ofRealServer) ofRealServer = durableIn(QDir(m_path).exists(QStringLiteral("version-2")) ? QDir(m_path + QLatin1String("/version-2")) : QDir(m_path));
+            if (disk.snapshots.empty() && !ofRealServer) ofRealServer = read(QDir(m_path).exists(QStringLiteral("version-2")) ? QDir(m_path + QLatin1String("/version-2")) : QDir(m_path));
             if (disk.snapshots.empty() && ofRealServer) disk = *ofRealServer;
             if (!disk.snapshots.empty()) files[server] = std::make_shared<const Durable>(std::move(disk));
         }

@@ -26,6 +26,8 @@ public:
     /// Makes the folders, and reads what they hold. A server without files begins with those of DIR/version-2 or DIR, a real server's, which are never
     /// changed. Empty, or why not: a folder is for the voters that it was made for, since quorums of others need not have its writes. O(bytes).
     Phrase open(const EnsembleConfig& config, std::map<int, std::shared_ptr<const Durable>>& files);
+    /// What open() has found wrong, and ZooKeeper would start with all the same.
+    const std::vector<Phrase>& warnings() const { return m_warnings; }
     /// An epoch or a list of one server has to be on disk before what others do upon it: keep() is due at once. O(servers).
     bool hasNewPromise(const World& world) const;
     /// Writes what is new, with one fsync for each log, side by side. Empty, or why not. O(what is new).
@@ -39,6 +41,7 @@ private:
     bool m_forceSync;
     QLockFile m_lock;
     std::vector<std::unique_ptr<Folder>> m_folders;
+    std::vector<Phrase> m_warnings;
     QThreadPool m_syncers;
 };
 

@@ -26,7 +26,7 @@ bool beginsByStarting(const Script& script) {
 }  // namespace
 
 Serving::Serving(ServingOptions options)
-    : m_options(std::move(options)), m_gateway(m_options.gateway, {[this]() -> const World& { return world(); }, [this](const Command& c) { m_lab->execute(c); }, [this] { settle(); }}), m_record(m_options.record) {
+    : m_options(std::move(options)), m_gateway(m_options.gateway, {[this]() -> const World& { return world(); }, [this](const Command& c) { m_lab->execute(c); }, [this] { settle(); }}), m_record(m_options.record), m_recordLock(m_options.record + QLatin1String(".lock")) {
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &Serving::pump);
@@ -34,7 +34,7 @@ Serving::Serving(ServingOptions options)
     connect(&m_gateway, &Gateway::arrived, this, [this] {
         if (!std::exchange(m_isPumpDue, true)) QMetaObject::invokeMethod(this, &Serving::pump, Qt::QueuedConnection);
     });
-    connect(&m_gateway, &Gateway::portLost, this, [this](int port) { emit complains(say::portIsLost(port)); });
+    connect(&m_gateway, &Gateway::portLost, this, [this](int port) { emit warns(say::portIsLost(port)); });
 }
 
 Serving::~Serving() = default;
@@ -46,9 +46,10 @@ Phrase Serving::start() {
     if (m_options.gateway.address == GatewayOptions().address) scenario.ensemble.clientPort = m_gateway.state().options.firstPort;
     if (!m_options.gateway.dataDir.empty()) m_dataDir = std::make_unique<DataDir>(QString::fromStdString(m_options.gateway.dataDir), m_options.forceSync);
     if (Phrase why = m_dataDir ? m_dataDir->open(scenario.ensemble, scenario.files) : Phrase(); !why.empty()) return why;
-    if (!m_options.record.isEmpty() && !scenario.files.empty()) return say::recordNeedsEmptyFolder;
+    if (!m_options.record.isEmpty() && !scenario.files.empty()) return say::recordNeedsEmptyFolder(m_options.gateway.dataDir);
     if (scenario.ensemble.clockStartMs == 0) scenario.ensemble.clockStartMs = QDateTime::currentMSecsSinceEpoch() - scenario.ensemble.finalizeWait.us / 1000;  // the first election is skipped
     if (Phrase why = m_options.record.isEmpty() ? Phrase() : beginRecord(scenario); !why.empty()) return why;
+    for (const Phrase& warning : m_dataDir ? m_dataDir->warnings() : std::vector<Phrase>()) emit warns(warning);
     m_lab = std::make_unique<Lab>(scenario, false);
     m_lab->setTap([this](const PendingInput& packet) { m_gateway.deliver(packet); });
     m_waitsForLeader = !beginsByStarting(m_options.script);
@@ -63,6 +64,8 @@ Phrase Serving::start() {
 
 Phrase Serving::beginRecord(const Scenario& scenario) {
     const QByteArray mark = "# Recorded by zab serve.\n";
+    m_recordLock.setStaleLockTime(0);
+    if (!m_recordLock.tryLock() && m_recordLock.error() == QLockFile::LockFailedError) return say::recordIsInUse(m_options.record.toStdString());
     if (QFile old(m_options.record); old.size() > 0 && old.open(QIODevice::ReadOnly) && old.read(mark.size()) != mark) return say::isNoRecord(m_options.record.toStdString());
     if (!m_record.open(QIODevice::WriteOnly | QIODevice::Unbuffered)) return say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString());
     return record(mark.toStdString() + formatScript(scenario, {}, m_options.script.title));
@@ -85,6 +88,15 @@ Phrase Serving::execute(const Command& command) {
     return why;
 }
 
+Phrase Serving::wouldRefuse(const std::vector<Command>& commands) const {
+    World trial = world();
+    trial.setTap({});
+    Trace trace;
+    for (const Command& command : commands)
+        if (Phrase why = trial.apply(command, {}, trace); !why.empty()) return why;
+    return {};
+}
+
 void Serving::fail(Phrase why) {
     if (!why.empty() && m_failure.empty()) emit fails(m_failure = std::move(why));
 }
@@ -96,7 +108,7 @@ void Serving::pump() {
         catchUp();
         m_gateway.feed();
         settle();
-    } catch (const BrokenPromise& broken) {
+    } catch (const std::exception& broken) {
         fail(say::brokenPromiseEnds(broken.what()));
     }
     keepFiles();
@@ -106,27 +118,32 @@ void Serving::pump() {
         m_hasServed = true, m_waitsForLeader = false;
         emit serves(QString::fromStdString(m_gateway.state().connectString));
     }
-    const SimTime due = m_player && !m_waitsForLeader ? m_player->nextDue() : m_lab->nextDue();
+    const SimTime due = playsScript() ? m_player->nextDue() : m_lab->nextDue();
     if (due == kNever || (m_timer.isActive() && m_timerDue == due - m_ahead)) return;
     m_timerDue = due - m_ahead;
     m_timer.start(static_cast<int>(std::clamp<std::int64_t>(((due - wallTime()).us + 999) / 1000, 0, 60'000)));
 }
 
-bool Serving::isServing() const {
-    bool hasLeader = false, isAnybodyOnItsWay = false;
+ServerId Serving::leader() const {
+    const Replica* newest = nullptr;
     for (const MemberConfig& m : world().config().members) {
         const Host& host = world().host(m.id);
-        if (host.life != Life::Up) continue;
-        hasLeader = hasLeader || (host.server.replica().serving() && host.server.replica().state() == ServerState::Leading);
-        isAnybodyOnItsWay = isAnybodyOnItsWay || !host.server.replica().serving();
+        const Replica& replica = host.server.replica();
+        const bool leads = (host.life == Life::Up || host.life == Life::Frozen) && replica.serving() && replica.state() == ServerState::Leading;
+        if (leads && (!newest || replica.disk().currentEpoch > newest->disk().currentEpoch)) newest = &replica;
     }
-    return hasLeader && (!isAnybodyOnItsWay || world().now() > world().config().finalizeWait + sec(2));
+    return newest ? newest->self() : ServerId();
+}
+
+bool Serving::isServing() const {
+    const auto isOnItsWay = [this](const MemberConfig& m) { return world().host(m.id).life == Life::Up && !world().host(m.id).server.replica().serving(); };
+    return leader() && (std::ranges::none_of(world().config().members, isOnItsWay) || world().now() > world().config().finalizeWait + sec(2));
 }
 
 /// Never a timer by which somebody is found silent: real clients need their time.
 bool Serving::skipsNext() {
     const PendingInput* next = m_lab->peek();
-    if (!next || (m_hasServed && !m_options.skipsWaits) || (m_player && !m_waitsForLeader && m_player->nextDue() < next->due)) return false;
+    if (!next || (m_hasServed && !m_options.skipsWaits) || (playsScript() && m_player->nextDue() < next->due)) return false;
     if (!m_hasServed && !m_options.skipsWaits && isServing()) return false;
     if (!m_hasServed && m_waitsForLeader) return next->due < sec(2);
     const auto isWait = [this](const PendingInput& in) { return !world().isVoid(in) && (in.kind != InputKind::Timer || in.timer == TimerKind::FinalizeWait || in.timer == TimerKind::ConnectRetry || in.timer == TimerKind::Prepare || in.timer == TimerKind::Final); };
@@ -138,7 +155,7 @@ void Serving::catchUp() {
     const QDeadlineTimer turn(kLongestTurn);
     while (step(until) && m_failure.empty())
         if (turn.hasExpired()) return;
-    m_lab->advanceTo(std::max(world().now(), m_player && !m_waitsForLeader ? std::min(until, m_player->nextDue()) : until));
+    m_lab->advanceTo(std::max(world().now(), playsScript() ? std::min(until, m_player->nextDue()) : until));
 }
 
 void Serving::settle() {
@@ -152,13 +169,13 @@ void Serving::settle() {
 }
 
 bool Serving::step(SimTime limit) {
-    if (m_player && !m_waitsForLeader && m_player->atEnd()) {
+    if (playsScript() && m_player->atEnd()) {
         m_player.reset();
         m_lab->setChecks(false);
         m_lab->stopTracing();
     }
     bool hasMoved = false;
-    if (m_player && !m_waitsForLeader) {
+    if (playsScript()) {
         const Unit unit = m_player->next(limit);
         if (unit == Unit::Failed) emit complains(m_player->problem());
         hasMoved = unit != Unit::Waiting && unit != Unit::Idle;

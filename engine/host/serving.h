@@ -31,7 +31,11 @@ public:
     Phrase start();
     /// A command of a person, at once. Empty, or why not.
     Phrase execute(const Command& command);
+    /// Why one of these commands would not be carried out behind the others; empty if all would. O(servers + clients).
+    Phrase wouldRefuse(const std::vector<Command>& commands) const;
     const World& world() const { return m_lab->world(); }
+    /// The server that leads and serves, of several that with the newest epoch; none if there is none.
+    ServerId leader() const;
     /// Ends the record and the files. Empty, or why they are not whole.
     Phrase finish();
     /// The line of the first expectation that its script has not come to; 0: none.
@@ -40,8 +44,10 @@ public:
 signals:
     /// Once: a leader serves, and so does everybody who can.
     void serves(const QString& connectString);
-    /// A line of the script has failed, or a port is lost; it goes on.
+    /// A line of the script has failed; it goes on.
     void complains(const zab::Phrase& what);
+    /// A port is lost, or files are doubtful; it goes on.
+    void warns(const zab::Phrase& what);
     /// It cannot go on: a file cannot be written, or the engine has broken a promise.
     void fails(const zab::Phrase& why);
 
@@ -50,6 +56,7 @@ private:
     void catchUp();
     void settle();
     bool step(SimTime limit);
+    bool playsScript() const { return m_player && !m_waitsForLeader; }
     bool skipsNext();
     bool isServing() const;
     Phrase beginRecord(const Scenario& scenario);
@@ -64,6 +71,7 @@ private:
     std::unique_ptr<DataDir> m_dataDir;
     Gateway m_gateway;
     QFile m_record;
+    QLockFile m_recordLock;
     QElapsedTimer m_clock;
     SimTime m_ahead;  ///< the waits that were skipped
     QTimer m_timer;

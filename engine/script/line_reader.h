@@ -85,6 +85,7 @@ struct Setup {
     std::string title;
     int version = 0;                     ///< as in Script
     std::optional<bool> curedRecovery;   ///< `set curedRecovery`; without it `as in` decides alone
+    std::map<std::string, std::string> readOver;   ///< as in Script
     std::set<int> listed;                ///< the servers that have a line "server.N=" of a zoo.cfg
     std::map<std::string, int, std::less<>> lines;   ///< where each word of the set-up began a line last
 };

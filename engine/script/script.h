@@ -8,6 +8,7 @@
 #include "engine/world/command.h"
 #include "engine/world/scenario.h"
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -66,6 +67,7 @@ struct Script {
     bool lenient = false;            ///< made from another run: a statement that makes no sense here is left out
     std::vector<Phrase> notes;       ///< of a lenient one: what could not be taken over as it was
     std::vector<BranchComparison> comparisons;   ///< of its end with those of other branches
+    std::map<std::string, std::string> readOver{};   ///< the lines of a zoo.cfg that mean nothing to a run: by their key in lower case
     static constexpr std::size_t kMostBranches = 8;
 };
 

@@ -112,6 +112,7 @@ bool parseZooCfgLine(LineReader& line, Scenario& scenario, Setup& setup) {
     }
     if (!isOfZooCfg(first)) return false;
     if (isOfMembers(lowered(first.text))) parseMembers(line, scenario, setup);
+    else setup.readOver[lowered(first.text)] = line.peek(1).text;
     while (!line.atEnd()) line.take();
     return true;
 }

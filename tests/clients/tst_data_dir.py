@@ -59,6 +59,21 @@ class OwnFiles(Case):
         for done in meanwhile, zab("serve", "--client-port", 0, "--data-dir", folder, "--servers", 1):
             self.assertEqual((done.returncode, done.stderr.count("\n")), (2, 1))
 
+    def test_a_copy_that_stands_too_deep_is_not_passed_over(self):
+        folder = self.folder()
+        (folder / "data/version-2").mkdir(parents=True)
+        done = zab("serve", "--client-port", 0, "--data-dir", folder, typed="quit\n")
+        self.assertEqual((done.returncode, "data/version-2" in done.stderr, [one.name for one in folder.iterdir()]), (2, True, ["data"]))
+
+    def test_a_missing_log_is_told(self):
+        folder = self.folder()
+        for life in range(3):
+            with Serving("--data-dir", folder) as ensemble, Raw(ensemble.addresses[0]) as client:
+                client.create(f"/{life}")
+                ensemble.tell("heal")  # nothing stands before its answer
+        (folder / "S1/version-2/log.200000001").unlink()
+        self.assertRegex(zab("serve", "--client-port", 0, "--data-dir", folder, typed="quit\n").stderr, r"^zab: digest mismatch in '.*/S1/version-2'[^\n]*\n$")
+
     def test_a_reconfig_stays(self):
         words = "--data-dir", self.folder(), "--servers", 5, "reconfigEnabled=true", SUPER
         with Serving(*words) as ensemble, Raw(ensemble.addresses[4]) as client:

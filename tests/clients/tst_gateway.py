@@ -7,7 +7,7 @@ import socket
 import struct
 import time
 
-from serving import ALL, SUPER, Case, Raw, Serving, Writer, connected, creation, frame, main, until, word, zab
+from serving import ALL, SUPER, Case, Raw, Serving, Writer, connected, creation, frame, main, proto, until, word, zab
 
 
 class Program(Case):
@@ -81,16 +81,65 @@ class Program(Case):
         ensemble.tell("restart 1")  # it and S2 answer each other's votes without a pause
         self.assertEqual(self.keep(connected(ensemble.addresses[0])).create("/a")[0], "Ok")
 
+    def test_a_reconfig_moves_no_port(self):
+        ensemble = self.keep(Serving("reconfigEnabled=true", SUPER))
+        client, port = self.keep(Raw(ensemble.addresses[0])), ensemble.addresses[1][1]
+        client.call("auth", Writer().int(0).string("digest").buffer(b"super:test").bytes())
+        for line, answer in (f"2889:3889;{port + 7}", "BadArguments"), (f"7001:7002;{port}", "BadArguments"), (f"2889:3889:OBSERVER;{port}", "Ok"):
+            self.assertEqual(client.call("reconfig", Writer().string(f"server.2=127.0.0.1:{line}").string(None).string(None).long(-1).bytes())[0], answer)
+
+    def test_no_setting_is_dropped_without_a_word(self):
+        script = self.folder() / "zoo.lab"
+        script.write_text("tickTime=2000\ninitLimit=7\nmaxClientCnxns=2\n4lw.commands.whitelist=ruok, conf\n")
+        address = self.keep(Serving("--script", script, "tickTime=100")).addresses[0]
+        self.assertLessEqual({"tickTime=100", "maxSessionTimeout=2000", "initLimit=7", "maxClientCnxns=2"}, set(word(address, "conf").split()))
+        self.assertIn("whitelist", word(address, "mntr"))
+        for lines, words in ("skipACL=yes", []), ("servers 5", ["--servers", 3]), ("maxClientCnxns=many", []):
+            script.write_text(lines)
+            done = zab("serve", "--client-port", 0, "--script", script, *words, typed="quit\n")
+            self.assertEqual((done.returncode, done.stderr.count("\n"), script.name in done.stderr), (2, 1, True), lines)
+
+    def test_a_test_names_the_leader_and_brings_back_whoever_is_down(self):
+        ensemble = self.keep(Serving())
+        leader = ensemble.leader()
+        ensemble.tell("Crash Leader")
+        self.assertEqual(word(ensemble.addresses[leader - 1], "ruok"), "")
+        for line in f"FREEZE {leader % 3 + 1}", "thaw all", "start all", "start all", "Heal":
+            ensemble.tell(line)
+        until(lambda: all("Mode:" in word(address, "srvr") for address in ensemble.addresses))
+        ensemble.tell("crash 2")
+        self.assertRaisesRegex(RuntimeError, "S2", ensemble.tell, "crash 1 2 3")  # all of a line, or nothing
+        self.assertRaisesRegex(RuntimeError, "real", ensemble.tell, "pass 1h")
+        self.assertEqual(word(ensemble.addresses[0], "ruok"), "imok")
+        ensemble.tell("crash all")
+        self.assertRaisesRegex(RuntimeError, "leads", ensemble.tell, "crash leader")
+
+    def test_a_port_that_is_taken_meanwhile_is_the_one_answer(self):
+        with Serving() as ensemble:
+            ensemble.tell("crash 2")
+            with socket.create_server(ensemble.addresses[1]):
+                self.assertRaisesRegex(RuntimeError, "taken port", ensemble.tell, "start 2")
+            self.assertRaisesRegex(RuntimeError, "S2 is running", ensemble.tell, "start 2")
+
+    def test_a_record_is_written_by_one_at_a_time(self):
+        record = self.folder() / "record.lab"
+        with Serving("--record", record):
+            self.assertRaisesRegex(RuntimeError, "another zab serve", Serving, "--record", record)
+        Serving("--record", record).kill()
+        with Serving("--record", record):
+            pass
+
     def test_the_record_plays_again_without_the_clients(self):
         record = self.folder() / "record.lab"
         with Serving("--record", record) as ensemble:
             self.keep(Raw(ensemble.addresses[0])).create("/a", b'"\xff\n')
             ensemble.tell(f"crash {ensemble.leader()}")
             client = self.keep(connected(ensemble.addresses[ensemble.leader() - 1]))
-            client.call(4711, b"?")
             client.create("/b", b"x")
+            zxid = client.zxid
+            client.call(4711, b"?")
         with record.open("a") as lines:
-            lines.write(f'expect znode /a "\\"\\xff\\n"\nexpect znode /b "x"\nexpect S{ensemble.addresses.index(client.address) + 1} zxid {client.zxid >> 32}.{client.zxid & 0xffffffff}\nexpect no violation\n')
+            lines.write(f'expect znode /a "\\"\\xff\\n"\nexpect znode /b "x"\nexpect S{ensemble.addresses.index(client.address) + 1} zxid {zxid >> 32}.{zxid & 0xffffffff}\nexpect no violation\n')
         done = zab("run", record, "--quiet")
         self.assertEqual((done.returncode, done.stderr), (0, ""))
 
@@ -130,8 +179,39 @@ class BadClients(Case):
         client, whole = self.keep(Raw(self.address)), creation("/a", b"data")
         for length in range(len(whole)):
             self.assertEqual(client.call("create", whole[:length])[0], "MarshallingError")
-        self.assertEqual(client.call(4711)[0], "Unimplemented")
         self.assertEqual(client.call("create", whole)[0], "Ok")
+
+    def test_an_unknown_operation_ends_the_connection_and_not_the_session(self):
+        client = self.keep(Raw(self.address))
+        self.assertEqual(client.call(4711)[0], "Unimplemented")
+        self.assertRaises(ConnectionError, client.frame)
+        self.assertEqual(self.keep(Raw(self.address, session=client.greeting.session, password=client.greeting.passwd)).create("/a")[0], "Ok")
+
+    def test_odd_paths_in_every_operation_beside_watches_of_every_kind(self):
+        dice = random.Random(1)
+        paths = ["", "/", "bad", "a/b", "//", "/m", "/m/", "/m/x", "/m//x", "/m/..", "/\0", "/zookeeper", "/zookeeper/config", "/zookeeper/quota/m", "/zookeeper/quota/m/zookeeper_limits", None]
+
+        def body(op):
+            w, path = Writer(), dice.choice(paths)
+            if op.startswith("create"):
+                return creation(path, dice.choice([b"count=1", b"?"]), flags=dice.randrange(7)) + bytes(7) + b"\1"
+            if op.startswith("setwatches"):
+                w.long(dice.choice([0, 1 << 40]))
+                for _ in range(5):
+                    w.vector(dice.sample(paths, dice.randrange(3)), Writer.string)
+                return w.bytes()
+            return w.string(path).int(dice.choice([-1, 0, 1, 2, 3, 1 << 24])).int(-1).bytes()
+
+        operations = [op for op in proto.OPS if op not in ("closesession", "auth", "sasl", "check", "ping")]
+        for _ in range(2000 if ALL else 100):
+            with Raw(self.address) as client:
+                try:
+                    for op in dice.choices(operations, k=50) + ["closesession"]:
+                        client.send(op, body(op))
+                    while client.frame():
+                        pass
+                except OSError:
+                    pass
 
     def test_garbage(self):
         dice = random.Random(1)
