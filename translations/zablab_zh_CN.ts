@@ -1052,10 +1052,6 @@
         <translation>我们修改 %1 的 zoo.cfg。</translation>
     </message>
     <message>
-        <source>We change the zoo.cfg of %1. Its voters: %2.</source>
-        <translation>我们修改 %1 的 zoo.cfg。投票者：%2。</translation>
-    </message>
-    <message>
         <source>We cut %1 off from all others.</source>
         <translation>我们切断 %1 的全部链路。</translation>
     </message>
@@ -1153,7 +1149,7 @@
     </message>
     <message>
         <source>%1 asks for all or nothing: %2.</source>
-        <translation>%1 请求要么全做，要么全不做：%2。</translation>
+        <translation>%1 请求原子执行（multi）：%2。</translation>
     </message>
     <message>
         <source>%1 calls %5.</source>
@@ -1235,6 +1231,10 @@
         <source>Votes that come twice: %1%.</source>
         <translation>重复送达的选票：%1%。</translation>
     </message>
+    <message>
+        <source>We change the zoo.cfg of %1. The voters in it: %2.</source>
+        <translation>我们修改 %1 的 zoo.cfg。其中的投票者：%2。</translation>
+    </message>
 </context>
 <context>
     <name>Contest</name>
@@ -1273,6 +1273,10 @@
     <message>
         <source>There is no leader: they will wait until there is one.</source>
         <translation>现在没有 leader：它们会一直等到选出 leader。</translation>
+    </message>
+    <message>
+        <source>Curator and kazoo ignore each other&apos;s znodes: these clients will not wait for those who are there.</source>
+        <translation>Curator 和 kazoo 互不理会对方的 znode：这些客户端不会等待已在排队的客户端。</translation>
     </message>
 </context>
 <context>
@@ -4096,7 +4100,7 @@
     </message>
     <message>
         <source>%1 is no real client with an open connection</source>
-        <translation>%1 不是连接尚未关闭的真实客户端</translation>
+        <translation>%1 不是已连接的真实客户端</translation>
     </message>
     <message>
         <source>%1 is a real client: only its own program can do that</source>
@@ -4183,10 +4187,6 @@
         <translation>另一个 zab serve 正在使用文件夹“%1”</translation>
     </message>
     <message>
-        <source>a record begins with empty servers, and the data folder has files</source>
-        <translation>录制要从空的服务器开始，而数据文件夹中已有文件</translation>
-    </message>
-    <message>
         <source>the engine has broken a promise of its own: %1</source>
         <translation>引擎违背了自己的约定：%1</translation>
     </message>
@@ -4203,10 +4203,6 @@
         <translation>%1 里不是这些服务器的列表</translation>
     </message>
     <message>
-        <source>%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start as then, and change the list by reconfig</source>
-        <translation>%1 是为投票者 %2 建立的，不是 %3：后者过半时可能丢失其中的写入；请按当初的方式启动，再用 reconfig 修改列表</translation>
-    </message>
-    <message>
         <source>for reconfigs the script needs &apos;set reconfigEnabled yes&apos;, &apos;set superDigest&apos;, and a client that has sent &apos;auth&apos;</source>
         <translation>要探索列表变更，脚本需要 &apos;set reconfigEnabled yes&apos;、&apos;set superDigest&apos;，以及一个已发送 &apos;auth&apos; 的客户端</translation>
     </message>
@@ -4221,6 +4217,26 @@
     <message>
         <source>&apos;%1&apos; exists and is no record of zab serve, so it is not written over. Give another name.</source>
         <translation>“%1”已存在，且不是 zab serve 的记录，因此不会被覆盖。请换一个名字。</translation>
+    </message>
+    <message>
+        <source>%1 would not be read; to start from it, make it %2</source>
+        <translation>%1 不会被读取；若要从它启动，请把它移到 %2</translation>
+    </message>
+    <message>
+        <source>--record needs an empty --data-dir, but &apos;%1&apos; has files; give another folder, or leave out --record</source>
+        <translation>--record 需要空的 --data-dir，但“%1”里已有文件；请换一个文件夹，或去掉 --record</translation>
+    </message>
+    <message>
+        <source>another zab serve records to &apos;%1&apos;</source>
+        <translation>另一个 zab serve 正在向“%1”写记录</translation>
+    </message>
+    <message>
+        <source>digest mismatch in &apos;%1&apos; at zxid %2: a log is missing or cut short, and a server that starts from these files lacks writes</source>
+        <translation>“%1”在 zxid %2 处摘要不一致：有日志缺失或被截断，从这些文件启动的服务器会缺少写入</translation>
+    </message>
+    <message>
+        <source>%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start with the original voters, then use reconfig</source>
+        <translation>%1 是为投票者 %2 建立的，不是 %3：后者过半时可能丢失其中的写入；请按当初的方式启动，再用 reconfig 修改列表</translation>
     </message>
 </context>
 <context>
@@ -10537,10 +10553,6 @@
         <translation>丢失</translation>
     </message>
     <message>
-        <source>Only the servers that committed a write have it.</source>
-        <translation>只有当初参与提交的服务器才有这次写入。</translation>
-    </message>
-    <message>
         <source>It is kept</source>
         <translation>保留</translation>
     </message>
@@ -10755,6 +10767,10 @@
     <message>
         <source>“one”. A read waits while a write is applied, but not for all that are committed. It is slow, and still old.</source>
         <translation>读到“one”。应用写入期间，读取要等待，但不等所有已提交的写入。它既慢，又仍是旧的。</translation>
+    </message>
+    <message>
+        <source>New servers get only the writes that come after them.</source>
+        <translation>新服务器只会得到加入之后的写入。</translation>
     </message>
 </context>
 <context>
@@ -11959,10 +11975,6 @@
         <translation>该服务器为客户端服务</translation>
     </message>
     <message>
-        <source>Violated: %T — %V</source>
-        <translation>被违反：%T——%V</translation>
-    </message>
-    <message>
         <source>its files are deleted: %T</source>
         <translation>文件被删除：%T</translation>
     </message>
@@ -12093,6 +12105,10 @@
     <message>
         <source>Command: %T</source>
         <translation>命令：%T</translation>
+    </message>
+    <message>
+        <source>Violated: %T — This is no longer true: %V</source>
+        <translation>被违反：%T——以下内容不再成立：%V</translation>
     </message>
 </context>
 <context>
@@ -12907,6 +12923,14 @@
     <message>
         <source>%1 is disconnected and unsure</source>
         <translation>%1 已断开，无法确定</translation>
+    </message>
+    <message>
+        <source>%1 is disconnected, but its znode is still first</source>
+        <translation>%1 已断开连接，但它的 znode 仍排在最前</translation>
+    </message>
+    <message>
+        <source>Curator and kazoo ignore each other&apos;s znodes</source>
+        <translation>Curator 和 kazoo 互不理会对方的 znode</translation>
     </message>
 </context>
 <context>
@@ -14325,31 +14349,31 @@
     </message>
     <message>
         <source>This znode has no children and has not been written for %1: the leader asks itself to delete it.</source>
-        <translation>这个 znode 没有子节点，且已有 %1 未被写入：Leader 请求自己删除它。</translation>
+        <translation>这个 znode 没有子节点，且已有 %1 未被写入：leader 请求自己删除它。</translation>
     </message>
     <message>
         <source>Still no quorum: this server now answers the reads of clients that allow it, from its tree at %1.</source>
-        <translation>仍然没有多数派：本服务器开始用它在 %1 时的树，回答允许只读的客户端的读请求。</translation>
+        <translation>仍然没有过半：本服务器开始用它在 %1 时的树，回答允许只读的客户端的读请求。</translation>
     </message>
     <message>
         <source>%1 needs a leader, and this server is read-only: NOTREADONLY.</source>
-        <translation>%1 需要 Leader，而本服务器是只读的：NOTREADONLY。</translation>
+        <translation>%1 需要 leader，而本服务器是只读的：NOTREADONLY。</translation>
     </message>
     <message>
         <source>The present list has its quorum. The other one needs its own too: %1 so far, %2 needed.</source>
-        <translation>当前列表已达到多数派。另一个列表也要有自己的多数派：目前 %1，需要 %2。</translation>
+        <translation>当前列表已过半。另一个列表也要过半：目前 %1，需要 %2。</translation>
     </message>
     <message>
         <source>%1 proposes a list of %2 voters instead of %3. Until it is committed, both lists need their quorum.</source>
-        <translation>%1 提议把投票者从 %3 个改为 %2 个。在它提交之前，两个列表都要有各自的多数派。</translation>
+        <translation>%1 提议把投票者从 %3 个改为 %2 个。在它提交之前，两个列表都要各自过半。</translation>
     </message>
     <message>
         <source>The list of version %1 is in force here: %2 voters, and %3 are a quorum.</source>
-        <translation>版本为 %1 的列表在此生效：%2 个投票者，%3 个构成多数派。</translation>
+        <translation>版本为 %1 的列表在此生效：%2 个投票者，%3 个即为过半。</translation>
     </message>
     <message>
         <source>The list of version %1 gives this server another leader or another role: it closes its connection.</source>
-        <translation>版本为 %1 的列表让本服务器换了 Leader 或角色：它关闭连接。</translation>
+        <translation>版本为 %1 的列表让本服务器换了 leader 或角色：它关闭连接。</translation>
     </message>
     <message>
         <source>This vote carries a newer list of servers, of version %1: the election begins anew with it.</source>
@@ -14357,19 +14381,19 @@
     </message>
     <message>
         <source>This leader is no voter of the new list. It names %1 as the next one, and commits nothing more.</source>
-        <translation>本 Leader 不是新列表的投票者。它指定 %1 为下一任，之后不再提交。</translation>
+        <translation>本 leader 不是新列表的投票者。它指定 %1 为下一任，之后不再提交。</translation>
     </message>
     <message>
         <source>This leader has handed over: the ACK of %1 is not counted.</source>
-        <translation>本 Leader 已交出领导权：对 %1 的 ACK 不再计数。</translation>
+        <translation>本 leader 已交出领导权：对 %1 的 ACK 不再计数。</translation>
     </message>
     <message>
         <source>The reconfig has named %1 as the leader: no election is needed.</source>
-        <translation>reconfig 已指定 %1 为 Leader：无需选举。</translation>
+        <translation>reconfig 已指定 %1 为 leader：无需选举。</translation>
     </message>
     <message>
         <source>%1 has a newer list of servers in force than this leader: its connection is closed.</source>
-        <translation>%1 上生效的服务器列表比本 Leader 的更新：关闭它的连接。</translation>
+        <translation>%1 上生效的服务器列表比本 leader 的更新：关闭它的连接。</translation>
     </message>
     <message>
         <source>The client has read /zookeeper/config. Servers in its list from now on: %1.</source>
@@ -14404,7 +14428,7 @@
         <translation>%1 在两份列表中的 ACK 都已够。现行列表：已有 %3 个，需要 %4 个。另一列表：已有 %5 个，需要 %6 个。</translation>
     </message>
     <message>
-        <source>Voters of the new list that are connected and up to date: %1, %2 needed. The leader refuses the list.</source>
+        <source>Voters of the new list that are connected and up to date: %1 so far, %2 needed. The leader refuses the list.</source>
         <translation>新列表中已连接且已同步的投票者：%1 个，需要 %2 个。leader 拒绝这份列表。</translation>
     </message>
 </context>
@@ -17479,10 +17503,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
 </translation>
     </message>
     <message>
-        <source>Standard input takes commands only; run, step and expect belong in a script.</source>
-        <translation>标准输入只接受命令；run、step 和 expect 应写在脚本里。</translation>
-    </message>
-    <message>
         <source>There may be %1 servers at most, observers included.</source>
         <translation>服务器最多 %1 台，包括 observer。</translation>
     </message>
@@ -17503,10 +17523,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>--set 不认识“%1”。它认识：%2。</translation>
     </message>
     <message>
-        <source>--set %1: that is no value for it.</source>
-        <translation>--set %1：这不是它可取的值。</translation>
-    </message>
-    <message>
         <source>With real clients time only runs: there is no step.</source>
         <translation>有真实客户端时，时间只能连续运行：不能使用 step。</translation>
     </message>
@@ -17515,36 +17531,12 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>zab serve 只播放没有分支的脚本。</translation>
     </message>
     <message>
-        <source>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
-            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT]
-      an ensemble for real ZooKeeper clients; prints &apos;serving&apos; and the connect string when it is ready
-      --client-port P   S1 listens on P (2181), the others on the next ones; 0: any that are free
-      --speed max       latencies, disks and elections take no time; timeouts do
-      --data-dir DIR    logs and snapshots on disk, in ZooKeeper&apos;s formats
-      --set NAME=VALUE  a setting by ZooKeeper&apos;s name, such as tickTime=200
-      --record OUT      writes what happened as a .lab file
-      Standard input takes commands: crash 2, restart 2, partition 1 | 2 3, heal, quit.
-      More in resources/REAL_CLIENTS.md.
-</source>
-        <translation>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
-            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT]
-      供真实 ZooKeeper 客户端连接的集群；就绪后输出 serving 和连接串
-      --client-port P   S1 监听端口 P（2181），其余服务器依次使用后面的端口；0：任意空闲端口
-      --speed max       网络延迟、磁盘和选举不占时间；超时照常
-      --data-dir DIR    日志和快照写入磁盘，采用 ZooKeeper 的格式
-      --set NAME=VALUE  按 ZooKeeper 的名称给出设置，例如 tickTime=200
-      --record OUT      把发生的一切写成 .lab 文件
-      标准输入接受命令：crash 2、restart 2、partition 1 | 2 3、heal、quit。
-      详见 resources/REAL_CLIENTS.md。
-</translation>
-    </message>
-    <message>
         <source>A real program at</source>
         <translation>真实程序，地址</translation>
     </message>
     <message>
         <source>with a time to live: the leader deletes it when it has no children and was not written for %1</source>
-        <translation>带存活时间：没有子节点且 %1 内未被写入时，Leader 会删除它</translation>
+        <translation>带存活时间：没有子节点且 %1 内未被写入时，leader 会删除它</translation>
     </message>
     <message>
         <source>Anybody who reaches %1 can read and change all znodes: there is no login and no encryption.</source>
@@ -17609,6 +17601,62 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>The script was ended early: its expectations from line %1 on are not checked.</source>
         <translation>脚本提前结束：从第 %1 行起的预期未被检查。</translation>
+    </message>
+    <message>
+        <source>For example: crash 2, crash leader, restart 2, freeze 2, thaw all, partition 1 | 2 3, heal, fsync all 2s, cut C201, quit.</source>
+        <translation>例如：crash 2、crash leader、restart 2、freeze 2、thaw all、partition 1 | 2 3、heal、fsync all 2s、cut C201、quit。</translation>
+    </message>
+    <message>
+        <source>No server leads at the moment.</source>
+        <translation>目前没有 leader。</translation>
+    </message>
+    <message>
+        <source>--set takes NAME=VALUE, not &apos;%1&apos;.</source>
+        <translation>--set 的写法是 NAME=VALUE，而不是“%1”。</translation>
+    </message>
+    <message>
+        <source>--set forceSync takes yes or no, not &apos;%1&apos;.</source>
+        <translation>--set forceSync 只接受 yes 或 no，而不是“%1”。</translation>
+    </message>
+    <message>
+        <source>%1: &apos;%2&apos; is no value for %3.</source>
+        <translation>%1：“%2”不是 %3 的有效值。</translation>
+    </message>
+    <message>
+        <source>%1: zab serve does not play %2; take that line out.</source>
+        <translation>%1：zab serve 不支持 %2；请删除该行。</translation>
+    </message>
+    <message>
+        <source>%1 has other servers than the options say; name them in one place.</source>
+        <translation>%1 中的服务器与选项所指定的不一致；请只在一处指定。</translation>
+    </message>
+    <message>
+        <source>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
+            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT]
+      an ensemble for real ZooKeeper clients; prints &apos;serving&apos; and the connect string when it is ready
+      --client-port P   S1 listens on P (2181), the others on the next ones; 0: any that are free
+      --speed max       latencies, disks and elections take no time; timeouts do
+      --data-dir DIR    logs and snapshots on disk, in ZooKeeper&apos;s formats
+      --set NAME=VALUE  a setting by ZooKeeper&apos;s name, such as tickTime=200
+      --record OUT      writes what happened as a .lab file
+      Standard input takes commands: crash 2, crash leader, restart 2, partition 1 | 2 3, heal, quit.
+      More in resources/REAL_CLIENTS.md.
+</source>
+        <translation>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
+            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT]
+      供真实 ZooKeeper 客户端连接的集群；就绪后输出 serving 和连接串
+      --client-port P   S1 监听端口 P（2181），其余服务器依次使用后面的端口；0：任意空闲端口
+      --speed max       网络延迟、磁盘和选举不占时间；超时照常
+      --data-dir DIR    日志和快照写入磁盘，采用 ZooKeeper 的格式
+      --set NAME=VALUE  按 ZooKeeper 的名称给出设置，例如 tickTime=200
+      --record OUT      把发生的一切写成 .lab 文件
+      标准输入接受命令：crash 2、crash leader、restart 2、partition 1 | 2 3、heal、quit。
+      详见 resources/REAL_CLIENTS.md。
+</translation>
+    </message>
+    <message>
+        <source>Standard input takes commands only, and time is real; run, pass and expect belong in a script.</source>
+        <translation>标准输入只接受命令，时间是真实的；run、pass 和 expect 请写在脚本里。</translation>
     </message>
 </context>
 <context>
@@ -19429,31 +19477,35 @@ S%1 多一次写入</translation>
     </message>
     <message>
         <source>Client pings are answered, however slow the lab is.</source>
-        <translation>无论实验室多慢，网关都会回应它们的 ping。</translation>
+        <translation>无论实验室多慢，网关都会应答客户端的心跳。</translation>
     </message>
     <message>
         <source>Paused: requests wait, but pings are answered.</source>
-        <translation>已暂停：它们的请求在等待，网关代为回应 ping。</translation>
+        <translation>已暂停：客户端的请求在等待，心跳由网关代为应答。</translation>
     </message>
     <message>
         <source>While the lab is paused or slow, clients hear nothing and disconnect.</source>
-        <translation>实验室暂停或很慢时，它们收不到回应，会放弃所连的服务器。</translation>
+        <translation>实验室暂停或很慢时，客户端收不到应答，会放弃所连的服务器。</translation>
     </message>
     <message>
         <source>Anybody on your network can read and change all znodes.</source>
         <translation>同一网络中的任何人都能读取和修改所有 znode。</translation>
     </message>
     <message>
-        <source>You have changed the past. What real clients were told after that moment has not happened in this future.</source>
-        <translation>你改变了过去。真实客户端在那一刻之后得到的应答，在这个未来中并未发生。</translation>
-    </message>
-    <message>
         <source>Answer client pings</source>
-        <translation>代为回应 ping</translation>
+        <translation>代为应答心跳</translation>
     </message>
     <message>
         <source>Allow other computers</source>
         <translation>也允许其他计算机</translation>
+    </message>
+    <message>
+        <source>You have changed the past. What real clients were told after that moment has not happened in this future; restart a client that is refused for it.</source>
+        <translation>你改变了过去。真实客户端在那一刻之后得到的应答，在这个未来中并未发生；因此被拒绝的客户端需要重启。</translation>
+    </message>
+    <message>
+        <source>Real clients are disconnected, since another run is shown. The menu Clients lets them in again.</source>
+        <translation>已切换到另一次运行，真实客户端的连接已断开。可在“客户端”菜单中重新允许连接。</translation>
     </message>
 </context>
 <context>
@@ -21953,10 +22005,6 @@ S%1 多一次写入</translation>
         <translation>让它的会话过期</translation>
     </message>
     <message>
-        <source>by a pause: freeze it until the timeout has passed</source>
-        <translation>冻结它，直到会话超时</translation>
-    </message>
-    <message>
         <source>The session ends at once, and its ephemeral znodes with it</source>
         <translation>会话立即结束，它的临时节点随之消失</translation>
     </message>
@@ -22062,10 +22110,6 @@ S%1 多一次写入</translation>
         <translation>恢复它的网络</translation>
     </message>
     <message>
-        <source>by its network: cut it until the timeout has passed</source>
-        <translation>切断它的网络，直到超时</translation>
-    </message>
-    <message>
         <source>Crash it first: only then can its files be deleted or replaced</source>
         <translation>先让它崩溃：之后才能删除或替换它的文件</translation>
     </message>
@@ -22104,6 +22148,14 @@ S%1 多一次写入</translation>
     <message>
         <source>Applying a write takes</source>
         <translation>应用一次写入需要</translation>
+    </message>
+    <message>
+        <source>by a pause: freeze it, and let the timeout pass</source>
+        <translation>通过停顿：冻结它，等待超时</translation>
+    </message>
+    <message>
+        <source>by its network: cut it off, and let the timeout pass</source>
+        <translation>通过网络：切断它，等待超时</translation>
     </message>
 </context>
 <context>

@@ -113,18 +113,18 @@ Said clientFindsNobody(const Facts& f) {
     for (const ClientView& c : f.view.clients) {
         const ServerSet inReach = (c.at ? f.linkedWith(c.at, f.serving) : f.serving) - setOf(c.cutFrom);
         // Of a client without any network there is more to say: what becomes of its session.
-        if (c.state == "CONNECTING" && !c.frozen && !(c.cut && c.session) && !any(inReach)) return tell(CaptionId::ClientFindsNobody, c.id);
+        if (c.state == "CONNECTING" && !c.frozen && !isRealClient(c.id) && !(c.cut && c.session) && !any(inReach)) return tell(CaptionId::ClientFindsNobody, c.id);
     }
     return {};
 }
 
 Said sessionOverUntold(const Facts& f) {
-    // Without that rule a client may have a session that the leader does not have yet.
+    // Not of a real program, which may be long dead. Without that rule a client may have a session that the leader does not have yet.
     if (!f.config->variants.holds(Seal::ApplyOnCommit) && !f.leader->outstanding.empty()) return {};
     for (const ClientView& view : f.view.clients) {
         const Client& c = f.client(view.id);
         const bool closes = !c.pending().empty() && c.pending().back().body->request.op() == OpCode::CloseSession;
-        if (c.isAlive() && c.session() && !closes && !f.lives(c.session())) return tell(CaptionId::SessionOverUntold, c.id());
+        if (c.isAlive() && !c.isReal() && c.session() && !closes && !f.lives(c.session())) return tell(CaptionId::SessionOverUntold, c.id());
     }
     return {};
 }

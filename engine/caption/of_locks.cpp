@@ -50,7 +50,7 @@ Said lockDeadHolder(const Facts& f) {
 }
 
 Said lockSleepingHolder(const Facts& f) {
-    const auto sleeps = [&](const RecipePartView& p) { return p.state == RecipeState::Holding && f.view.clients[static_cast<std::size_t>(p.client.value - 1)].frozen; };
+    const auto sleeps = [&](const RecipePartView& p) { return p.state == RecipeState::Holding && !isRealClient(p.client) && f.view.clients[static_cast<std::size_t>(p.client.value - 1)].frozen; };
     for (const RecipeView& r : f.view.recipes) {
         const RecipePartView* next = partIn(r, RecipeState::Waiting);
         const RecipePartView* holder = next && std::ranges::any_of(r.parts, sleeps) ? trueHolder(f, r) : nullptr;
@@ -61,7 +61,7 @@ Said lockSleepingHolder(const Facts& f) {
 
 Said lockUnsureHolder(const Facts& f) {
     for (const RecipeView& r : f.view.recipes)
-        if (const RecipePartView* p = partIn(r, RecipeState::Unsure); p && isContested(r)) return tell(lockOrJob(r, CaptionId::LockUnsureHolder, CaptionId::JobUnsureHolder), p->client);
+        if (const RecipePartView* p = partIn(r, RecipeState::Unsure); p && isContested(r) && !isRealClient(p->client)) return tell(lockOrJob(r, CaptionId::LockUnsureHolder, CaptionId::JobUnsureHolder), p->client);
     return {};
 }
 

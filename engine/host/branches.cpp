@@ -231,7 +231,8 @@ Phrase Branches::execute(const Command& command) {
     if (Phrase why = shown().player.execute(command); !why.empty()) return why;
     BranchInfo& info = m_all.at(m_shownId).info;
     notePath(info, &command);
-    info.deeds.push_back({step, shown().lab.commands().back().line});
+    const auto* sent = std::get_if<RealSend>(&command);  // a ping is nobody's deed
+    if (!sent || sent->xid != kPingXid || info.deeds.empty()) info.deeds.push_back({step, shown().lab.commands().back().line});
     if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin() + 1);
     if (m_both) pairUp();
     return {};

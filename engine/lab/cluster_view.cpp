@@ -344,6 +344,15 @@ void showAnswers(ClientView& view, const Client& c) {
     if (!c.lastRead().path.empty()) view.read = answerView(OpCode::GetData, {}, c.lastRead());
 }
 
+/// A real program does not say that it has ended. It is shown for a little longer than it has a connection, a session or a fault.
+bool hasLeft(const ClientHost& host, const ClusterView& v) {
+    constexpr SimTime kLingers = sec(5);
+    const Client& c = host.client;
+    const SimTime end = c.lastHeard() + (c.session() ? c.negotiated() : SimTime()) + kLingers;
+    const auto knowsIt = [&c](const ServerView& s) { return s.tree.sessionTimeout(c.lastSession()).has_value(); };
+    return !c.isLinked() && host.cutUp == 0 && host.cutDown == 0 && v.now > end && std::ranges::none_of(v.servers, knowsIt);
+}
+
 void showClients(ClusterView& v, const World& world) {
     // Real clients stand behind all of the lab's own, and of those as a rule few are in use.
     const auto& all = world.clients();
@@ -351,7 +360,7 @@ void showClients(ClusterView& v, const World& world) {
     while (all.size() > kMostOwnClients && own > 0 && all[own - 1]->client.state() == Client::State::Idle && !all[own - 1]->at) --own;
     for (const auto& host : all) {
         const Client& c = host->client;
-        if (c.id().value > static_cast<int>(own) && !c.isReal()) continue;
+        if (c.id().value > static_cast<int>(own) && (!c.isReal() || hasLeft(*host, v))) continue;
         ClientView view;
         view.id = c.id();
         view.address = c.address();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lab/recipe_view.h"
 
+#include "engine/lab/real_contenders.h"
 #include "engine/lab/recipe_observer.h"
 #include "engine/world/world.h"
 
@@ -42,11 +43,11 @@ void addTally(RecipeView& v, const RecipeObserver::Tally* tally) {
     for (const RecipeObserver::Turn& t : tally->turns) v.turns.push_back(t.view);
 }
 
-const Server* newestServer(const World& world) {
+const Server* newestServer(const World& world, bool mustServe = true) {
     const Server* newest = nullptr;
     for (int i = 1; i <= world.config().serverCount(); ++i) {
         const auto& host = world.host(ServerId{i});
-        if (host.life == Life::Up && host.server.replica().serving() && (!newest || newest->replica().lastCommitted() < host.server.replica().lastCommitted())) newest = &host.server;
+        if (host.life == Life::Up && (!mustServe || host.server.replica().serving()) && (!newest || newest->replica().lastCommitted() < host.server.replica().lastCommitted())) newest = &host.server;
     }
     return newest;
 }
@@ -99,6 +100,7 @@ std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& o
         }
     }
     addDead(byPath, world);
+    if (const Server* server = newestServer(world, newestServer(world) != nullptr)) addRealContenders(byPath, world, server->tree());
     std::vector<RecipeView> views;
     for (auto& [path, v] : byPath) {
         std::sort(v.parts.begin(), v.parts.end(), before);

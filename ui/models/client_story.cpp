@@ -105,8 +105,9 @@ void ClientStories::takeOne(const Trace& trace, const Event& e) {
         Client& c = m_clients[-e.actor.value];
         takeConnection(c, e);
         if (e.rule != RuleId::None && !isNoise(e)) c.decisions.push_back(e.id);
-        if (e.kind == EventKind::ClientEventQueued) c.facts.push_back({e.id, What::Queued, e.args[1], e.text});
-        if (e.kind == EventKind::CallbackStarted) c.facts.push_back({e.id, What::Called, e.args[1], e.text});
+        const bool leavesTheLab = e.kind == EventKind::ClientWatchEvent && isRealClient(e.actor.client());   // the rest is its program's
+        if (e.kind == EventKind::ClientEventQueued || leavesTheLab) c.facts.push_back({e.id, What::Queued, e.args[1], e.text});
+        if (e.kind == EventKind::CallbackStarted || leavesTheLab) c.facts.push_back({e.id, What::Called, e.args[1], e.text});
         if (e.rule == RuleId::None) return;
         const std::optional<Kind> kind = registeredBy(e.rule);
         if (!kind) return;

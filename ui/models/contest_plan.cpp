@@ -150,7 +150,16 @@ QString contestProblem(const ContestPlan& plan, const ClusterView& view, const S
     return {};
 }
 
-QString contestWarning(const ClusterView& view) {
+std::optional<RecipeLibrary> libraryAt(const std::string& path, const ClusterView& view) {
+    for (const RecipeView& r : view.recipes)
+        for (const RecipePartView& p : r.parts)
+            if (r.path == path && isChain(r.kind) && !p.znode.empty() && !isDead(p)) return p.options.like;
+    return std::nullopt;
+}
+
+QString contestWarning(const ContestPlan& plan, const ClusterView& view) {
+    if (const auto theirs = libraryAt(plan.path.toStdString(), view); theirs && (theirs == RecipeLibrary::Kazoo) != plan.kazoo)
+        return Contest::tr("Curator and kazoo ignore each other's znodes: these clients will not wait for those who are there.");
     const bool up = std::any_of(view.servers.begin(), view.servers.end(), [](const ServerView& s) { return s.life == ServerLife::Up; });
     if (!up) return Contest::tr("No server is running: they will wait until servers are started.");
     return view.leader ? QString() : Contest::tr("There is no leader: they will wait until there is one.");
@@ -169,7 +178,7 @@ int nextClient(const std::string& path, const ClusterView& view) {
     int next = 1;
     for (const RecipeView& r : view.recipes)
         if (r.path == path)
-            for (const RecipePartView& p : r.parts) next = std::max(next, p.client.value + 1);
+            for (const RecipePartView& p : r.parts) next = std::max(next, isRealClient(p.client) ? 1 : p.client.value + 1);
     return std::min(next, 200);
 }
 

@@ -35,7 +35,9 @@ QStringList contestLines(const ContestPlan& plan, const ClusterView& view);
 /// Why it cannot be started, in a sentence; empty if it can.
 QString contestProblem(const ContestPlan& plan, const ClusterView& view, const Scenario& scenario);
 /// What it has to reckon with though it can be started; empty for nothing.
-QString contestWarning(const ClusterView& view);
+QString contestWarning(const ContestPlan& plan, const ClusterView& view);
+/// Whose names those have who stand in line at that path; nothing if nobody does.
+std::optional<RecipeLibrary> libraryAt(const std::string& path, const ClusterView& view);
 /// Where such a recipe usually stands: a path at which none is played in `view`.
 QString usualPath(RecipeKind kind, const ClusterView& view);
 /// The first client with a larger number than all who take part there; 1 if nobody does.

@@ -51,7 +51,7 @@ void addFacts(Inspection& i, const RecipeView& r, const RecipePartView& p) {
     if (p.token.value) fact(tr("Fencing token"), tr("%1, the zxid that created its znode").arg(zxidText(p.token)));
     fact(tr("Watches"), QString::fromStdString(p.watches));
     if (p.waitsFor) fact(tr("Waits for"), actorText(p.waitsFor));
-    fact(tr("Since"), timeText(p.since));
+    if (!isRealClient(p.client)) fact(tr("Since"), timeText(p.since));
     fact(tr("Knows"), QString::fromStdString(p.detail));
     if (r.accepted + r.rejected > 0) fact(tr("Resource"), tr("newest token %1, accepted %2, rejected %3").arg(zxidText(r.highestToken)).arg(r.accepted).arg(r.rejected));
 }

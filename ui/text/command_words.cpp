@@ -87,7 +87,7 @@ struct Sentence {
     }
     QString operator()(const ChangeZooCfg& c) const {
         if (c.voters.empty()) return CommandText::tr("We change the zoo.cfg of %1.").arg(names(c.servers));
-        return CommandText::tr("We change the zoo.cfg of %1. Its voters: %2.").arg(names(c.servers), names(c.voters));
+        return CommandText::tr("We change the zoo.cfg of %1. The voters in it: %2.").arg(names(c.servers), names(c.voters));
     }
     // Links
     QString operator()(const CutLink& c) const {

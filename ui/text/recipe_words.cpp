@@ -101,7 +101,7 @@ bool isOutdated(const RecipeView& recipe, const RecipePartView& part) {
     if (part.state != RecipeState::Holding || !isChain(recipe.kind) || part.role == "read") return false;
     if (part.token < recipe.highestToken) return true;
     return std::any_of(recipe.parts.begin(), recipe.parts.end(),
-                       [&](const RecipePartView& p) { return p.client != part.client && p.state == RecipeState::Holding && p.token > part.token; });
+                       [&](const RecipePartView& p) { return p.client != part.client && p.state == RecipeState::Holding && p.token > part.token && p.options.like == part.options.like; });
 }
 
 int countOf(const RecipeView& recipe, RecipeState state) {
@@ -125,9 +125,12 @@ QString recipeSummary(const RecipeView& recipe) {
     if (holding == 0 && recipe.kind <= RecipeKind::Election && !recipe.parts.empty() && !recipe.parts.front().znode.empty()) {
         const RecipePartView& first = recipe.parts.front();   // nobody else gets a turn while its znode is there
         if (isDead(first)) all[0] = RecipeText::tr("%1 is gone, but its znode is still first").arg(actorText(first.client));
-        if (first.state == RecipeState::Unsure) all[0] = RecipeText::tr("%1 is disconnected and unsure").arg(actorText(first.client));
+        if (first.state == RecipeState::Unsure)
+            all[0] = (isRealClient(first.client) ? RecipeText::tr("%1 is disconnected, but its znode is still first") : RecipeText::tr("%1 is disconnected and unsure")).arg(actorText(first.client));
     }
     for (const QString& b : believers) all << RecipeText::tr("%1 believes it holds").arg(b);
+    const auto isHeldWith = [&](RecipeLibrary like) { return std::ranges::any_of(recipe.parts, [like](const RecipePartView& p) { return p.state == RecipeState::Holding && p.options.like == like; }); };
+    if (recipe.kind <= RecipeKind::Election && isHeldWith(RecipeLibrary::Curator) && isHeldWith(RecipeLibrary::Kazoo)) all.prepend(RecipeText::tr("Curator and kazoo ignore each other's znodes"));
     all << RecipeText::tr("%1 waiting").arg(countOf(recipe, RecipeState::Waiting));
     return all.join(RecipeText::tr(", "));
 }

@@ -78,7 +78,7 @@ void CallActions::fillFor(QMenu* menu, ActorId actor) {
     if (actor == ActorId()) return;
     if (actor.isServer()) {
         fillForServer(menu, actor.server());
-    } else {
+    } else if (!isRealClient(actor.client())) {  // a real one takes orders from its program alone
         addCalls(menu, actor, m_znode);
         addLocks(menu, actor.client());
     }

@@ -120,6 +120,7 @@ void ContestDialog::follow() {
     for (QSpinBox* box : {m_first, m_count, m_readers, m_givers, m_elements, m_needed, m_hold, m_turns}) connect(box, &QSpinBox::valueChanged, this, &ContestDialog::check);
     for (QCheckBox* box : {m_protected, m_prepare, m_goOn}) connect(box, &QCheckBox::toggled, this, &ContestDialog::check);
     for (QComboBox* box : {m_watches, m_library}) connect(box, &QComboBox::currentIndexChanged, this, &ContestDialog::check);
+    connect(m_path, &QLineEdit::textChanged, this, [this] { joinThoseThere(); });
     for (QLineEdit* line : {m_path, m_text}) connect(line, &QLineEdit::textChanged, this, &ContestDialog::check);
     connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
         m_ownPath = false;
@@ -130,11 +131,17 @@ void ContestDialog::follow() {
     connect(&m_bench.feed, &TraceFeed::viewChanged, this, &ContestDialog::check);   // the run may go on behind it
 }
 
+/// Only with the names of those who stand in line there will they wait for them.
+void ContestDialog::joinThoseThere() {
+    if (const auto theirs = libraryAt(plan().path.toStdString(), *m_bench.feed.view())) m_library->setCurrentIndex(theirs == RecipeLibrary::Kazoo ? 1 : 0);
+}
+
 /// Only what this recipe can be told is asked for.
 void ContestDialog::takeKind() {
     const auto kind = static_cast<RecipeKind>(m_kind->currentIndex());
     const ClusterView& view = *m_bench.feed.view();
     if (!m_ownPath) m_path->setText(usualPath(kind, view));
+    joinThoseThere();
     if (!m_ownFirst) m_first->setValue(nextClient(m_path->text().toStdString(), view));
     const bool queue = kind == RecipeKind::Queue, service = kind == RecipeKind::Service, config = kind == RecipeKind::Config, barrier = kind == RecipeKind::Barrier;
     m_form->setRowVisible(m_giversLabel, queue || service);
@@ -198,7 +205,7 @@ void ContestDialog::check() {
     if (lines.size() > kShownLines) lines = lines.mid(0, kShownLines) << QStringLiteral("…");
     m_lines->setText(lines.join(QLatin1Char('\n')));
     const QString problem = contestProblem(wanted, view, m_bench.client.scenario());
-    m_problem->setText(problem.isEmpty() ? contestWarning(view) : problem);
+    m_problem->setText(problem.isEmpty() ? contestWarning(wanted, view) : problem);
     m_buttons->button(QDialogButtonBox::Ok)->setEnabled(problem.isEmpty());
 }
 

@@ -33,6 +33,7 @@ private:
     void addRows();
     void follow();
     void takeKind();
+    void joinThoseThere();
     void check();
 
     Workbench m_bench;

@@ -131,7 +131,10 @@ void FuturesPanel::addFuturesOf(int parent, QTreeWidgetItem& row) {
         item->setData(0, kFutureOnStage, onStage);
         item->setData(0, kFutureDepth, parent == BranchInfo::kNone ? 0 : row.data(0, kFutureDepth).toInt() + 1);
         for (const int role : {kFutureDetail, int{Qt::AccessibleDescriptionRole}}) item->setData(0, role, details.join(QLatin1Char('\n')));
-        if (isB) m_tree->setCurrentItem(item);
+        if (isB) {
+            const QSignalBlocker quiet(m_tree->hasFocus() ? nullptr : m_tree->selectionModel());  // Qt would tell a screen reader that the focus is here
+            m_tree->setCurrentItem(item);
+        }
         addFuturesOf(branch.id, *item);
     }
 }

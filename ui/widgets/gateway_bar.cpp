@@ -40,19 +40,20 @@ GatewayBar::GatewayBar(const Workbench& bench, QWidget* parent)
     : QWidget(parent), action(new QAction(this)), m_bench(bench), m_title(new QLabel), m_state(new QLabel), m_rewound(new QLabel), m_address(new QLineEdit), m_copy(new QPushButton), m_pings(new QCheckBox), m_others(new QCheckBox) {
     setObjectName(QStringLiteral("gateway"));
     auto* rows = new QVBoxLayout(this);
-    auto *top = new QHBoxLayout, *bottom = new QHBoxLayout;
+    auto *top = new QHBoxLayout, *boxes = new QHBoxLayout;
     rows->setContentsMargins(8, 4, 8, 4);
     rows->setSpacing(2);
     rows->addLayout(top);
-    rows->addLayout(bottom);
+    rows->addLayout(m_bottom = new QHBoxLayout);
     rows->addWidget(m_rewound);
     m_rewound->setWordWrap(true);
     top->addWidget(m_title);
     top->addWidget(m_address, 1);
     top->addWidget(m_copy);
-    bottom->addWidget(m_state, 1);
-    bottom->addWidget(m_pings);
-    bottom->addWidget(m_others);
+    m_bottom->addWidget(m_state, 1);
+    m_bottom->addLayout(boxes);
+    boxes->addWidget(m_pings);
+    boxes->addWidget(m_others);
     m_title->setBuddy(m_address);
     m_address->setReadOnly(true);
     m_state->setWordWrap(true);
@@ -60,6 +61,7 @@ GatewayBar::GatewayBar(const Workbench& bench, QWidget* parent)
     action->setCheckable(true);
     connect(action, &QAction::triggered, this, [this](bool on) {
         m_others->setChecked(false);
+        m_isOpening = on;
         if (on) open(true), m_bench.client.ask(Play{});
         else m_bench.client.post(SetGateway{});
     });
@@ -67,6 +69,7 @@ GatewayBar::GatewayBar(const Workbench& bench, QWidget* parent)
     connect(m_others, &QCheckBox::clicked, this, [this] { open(true); });
     connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_address->text()); });
     connect(&bench.feed, &TraceFeed::progressChanged, this, &GatewayBar::follow);
+    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_isLeaving = action->isChecked(); });
     connect(&bench.appearance, &Appearance::themeChanged, this, &GatewayBar::follow);
     retranslate();
 }
@@ -85,20 +88,30 @@ void GatewayBar::follow() {
     const Progress& progress = m_bench.feed.progress();
     action->setChecked(progress.gateway.has_value());
     setVisible(progress.gateway.has_value());
+    if (std::exchange(m_isLeaving, false) && !progress.gateway) emit closed(tr("Real clients are disconnected, since another run is shown. The menu Clients lets them in again."));
     if (!progress.gateway) return;
+    if (m_isOpening) m_isOpening = false, emit opened(m_title->text() + QLatin1Char(' ') + QString::fromStdString(progress.gateway->connectString));
     m_firstPort = progress.gateway->options.firstPort;
     setRoomFont(*m_address, m_bench.appearance.theme(), *window());  // the class types it
+    setRoomFont(*m_state, m_bench.appearance.theme(), *window());    // it says why a terminal waits
     setRoomFont(*m_rewound, m_bench.appearance.theme(), *window(), QStringLiteral("QLabel { font-weight: 700; }"));
     m_rewound->setVisible(progress.gateway->hasLeftTheirFuture);
     const bool isForOthers = progress.gateway->options.address != GatewayOptions().address;
     QString address = QString::fromStdString(progress.gateway->connectString);
     if (isForOthers) address.replace(QLatin1String("0.0.0.0"), addressForOthers());
     if (address != m_address->text()) m_address->setText(address), m_address->home(false);
-    QString state = tr("Connections: %1.").arg(progress.gateway->connections) + QLatin1Char(' ');
+    QStringList state{tr("Connections: %1.").arg(progress.gateway->connections)};
     if (progress.gateway->options.answersPings) state += progress.playing ? tr("Client pings are answered, however slow the lab is.") : tr("Paused: requests wait, but pings are answered.");
     else state += tr("While the lab is paused or slow, clients hear nothing and disconnect.");
-    if (isForOthers) state += QLatin1Char(' ') + tr("Anybody on your network can read and change all znodes.");
-    m_state->setText(state);
+    if (isForOthers) state += tr("Anybody on your network can read and change all znodes.");
+    m_state->setText(state.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。")));
+    // Beside the boxes, large letters would make it a tower.
+    m_bottom->setDirection(m_pings->sizeHint().width() + m_others->sizeHint().width() > width() / 2 ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+}
+
+void GatewayBar::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    if (isVisible()) follow();
 }
 
 void GatewayBar::changeEvent(QEvent* event) {
@@ -110,7 +123,7 @@ void GatewayBar::retranslate() {
     action->setText(tr("Let real clients connect"));
     action->setStatusTip(tr("Each server listens on a port of this computer, for zkCli, kazoo, Curator or the C client"));
     m_title->setText(tr("Real clients connect to"));
-    m_rewound->setText(tr("You have changed the past. What real clients were told after that moment has not happened in this future."));
+    m_rewound->setText(tr("You have changed the past. What real clients were told after that moment has not happened in this future; restart a client that is refused for it."));
     m_copy->setText(tr("Copy"));
     m_pings->setText(tr("Answer client pings"));
     m_others->setText(tr("Allow other computers"));

@@ -7,6 +7,7 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QCheckBox;
 class QLabel;
 class QLineEdit;
@@ -22,7 +23,13 @@ public:
 
     QAction* action;  ///< checkable
 
+signals:
+    /// In a sentence each; closed(): by another run, not by the switch.
+    void opened(const QString& sentence);
+    void closed(const QString& sentence);
+
 protected:
+    void resizeEvent(QResizeEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:
@@ -33,10 +40,12 @@ private:
 
     const Workbench& m_bench;
     QLabel *m_title, *m_state, *m_rewound;
+    QBoxLayout* m_bottom = nullptr;
     QLineEdit* m_address;
     QPushButton* m_copy;
     QCheckBox *m_pings, *m_others;
     int m_firstPort = GatewayOptions().firstPort;  ///< that it had last: clients look for their sessions there
+    bool m_isOpening = false, m_isLeaving = false;
 };
 
 }  // namespace zab

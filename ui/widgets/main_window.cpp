@@ -139,6 +139,8 @@ void MainWindow::addOwnTools() {
     column->insertWidget(column->indexOf(own->answers), gateway);
     own->calls->addSeparator();
     own->calls->addAction(gateway->action);
+    connect(gateway, &GatewayBar::opened, this, [this](const QString& sentence) { m_problem->clear(), m_announcer->say(sentence); });
+    connect(gateway, &GatewayBar::closed, this, &MainWindow::showProblem, Qt::QueuedConnection);
     m_menu->addOwnTools(*own);
     m_faultBar->addSeparator();
     m_faultBar->addAction(own->newEnsemble);

@@ -66,7 +66,7 @@ ClientId RecipeActs::actorFor(const char* role) const {
     const auto can = [&](ClientId id) {
         const ClientView* c = client(id);
         const RecipePartView* p = partOf(id);
-        return c && c->alive && !c->expired && (!*role || !p || !takesPart(*p) || p->role == role);
+        return c && c->alive && !c->expired && !isRealClient(id) && (!*role || !p || !takesPart(*p) || p->role == role);
     };
     if (m_subject && can(m_subject)) return m_subject;
     if (m_recipe)
@@ -111,7 +111,8 @@ void RecipeActs::update(const std::string& path, const RecipeView* recipe, Clien
     m_subject = subject;
     const RecipePartView* part = partOf(subject);
     const ClientView* c = client(subject);
-    const bool alive = part && c && c->alive, frozen = alive && c->frozen, takes = part && takesPart(*part), dead = part && isDead(*part);
+    const bool obeys = part && !isRealClient(subject);
+    const bool alive = obeys && c && c->alive, frozen = alive && c->frozen, takes = obeys && takesPart(*part), dead = part && isDead(*part);
     const RecipeKind kind = recipe ? recipe->kind : RecipeKind::Lock;
     const QString who = subject ? actorText(subject) : QString();
     const auto show = [this](Act act, bool visible, bool enabled, const QString& text) {

@@ -48,6 +48,15 @@ QTableView* makeTable(QAbstractItemModel* model) {
     return view;
 }
 
+/// Qt tells a screen reader that the focus is on a new current row, wherever the focus is.
+void markRow(QTableView& view, int row) {
+    if (view.currentIndex().row() == row) return;
+    const QSignalBlocker quiet(view.hasFocus() ? nullptr : view.selectionModel());
+    view.setCurrentIndex(view.model()->index(row, 0));
+    view.scrollTo(view.currentIndex());
+    view.viewport()->update();
+}
+
 }  // namespace
 
 RecipePanel::RecipePanel(const Workbench& bench, QWidget* parent)
@@ -220,11 +229,11 @@ void RecipePanel::updateLists() {
     m_list.setRecipes(m_bench.feed.view()->recipes);
     if (m_list.rowCount() != before || m_bench.feed.progress().comparison.has_value() != (m_pages->currentWidget() == m_futures)) arrange();
     const int row = m_list.rowOf(m_path);
-    if (row >= 0 && m_listView->currentIndex().row() != row) m_listView->setCurrentIndex(m_list.index(row, 0));
+    if (row >= 0) markRow(*m_listView, row);
     m_parts.setRecipe(recipe() ? *recipe() : RecipeView());
     const int part = m_selected ? m_parts.rowOf(m_selected) : -1;
     if (part < 0) m_partView->clearSelection();
-    else if (m_partView->currentIndex().row() != part) m_partView->setCurrentIndex(m_parts.index(part, 0));
+    else markRow(*m_partView, part);
 }
 
 /// What the window looks at: the part itself, its client, or its znode.

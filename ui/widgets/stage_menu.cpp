@@ -182,14 +182,15 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     const bool open = layout.openedCard(client) != nullptr;
     QAction* card = menu->addAction(themedIcon(QStringLiteral("inspect"), theme), open ? StageView::tr("Close its card") : StageView::tr("Open: its threads, queues and watches"));
     QObject::connect(card, &QAction::triggered, q, [this, client] { toggleClient(client); });
-    QMenu* move = menu->addMenu(themedIcon(QStringLiteral("client"), theme), it->connected ? StageView::tr("Move to another server") : StageView::tr("Connect to"));
-    for (const ServerView& s : view->servers) addTick(move, serverWord(s.id), ConnectClient{client, s.id, {}}, it->connected && it->server == s.id);
     QMenu* beside = menu->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Placed beside"));
     beside->menuAction()->setStatusTip(StageView::tr("A cut between that server and another one cuts the client off from the other one too"));
     for (const ServerView& s : view->servers) addTick(beside, serverWord(s.id), StandAt{client, s.id}, it->at == s.id);
     addTick(beside, StageView::tr("nowhere: nothing is cut"), StandAt{client, {}}, !it->at);
     if (!it->cut) add(menu, "scissors", StageView::tr("Cut its network"), CutLink{client, {}, false})->setStatusTip(StageView::tr("Nobody is told: the client and the servers notice only silence"));
     if (!it->cutFrom.empty()) add(menu, "heal", StageView::tr("Heal its network"), HealLink{client, {}});
+    if (isRealClient(client)) return;   // the rest is up to its program
+    QMenu* move = menu->addMenu(themedIcon(QStringLiteral("client"), theme), it->connected ? StageView::tr("Move to another server") : StageView::tr("Connect to"));
+    for (const ServerView& s : view->servers) addTick(move, serverWord(s.id), ConnectClient{client, s.id, {}}, it->connected && it->server == s.id);
     QMenu* callback = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("A callback takes"));
     for (const std::int64_t us : withPresent({0, 100000, 1000000, 5000000, 30000000}, it->callbackTime.us))
         addTick(callback, us == 0 ? StageView::tr("no time") : durationWord(usec(us)), SetCallbackTime{client, usec(us)}, it->callbackTime.us == us);
@@ -198,8 +199,8 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
             ->setStatusTip(StageView::tr("Frozen longer than its timeout it loses its session without knowing it"));
     menu->addSeparator();
     QMenu* expire = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("Let its session expire"));
-    add(expire, "freeze", StageView::tr("by a pause: freeze it until the timeout has passed"), FreezeClient{client, true})->setEnabled(it->alive && !it->frozen);
-    add(expire, "scissors", StageView::tr("by its network: cut it until the timeout has passed"), CutLink{client, {}, false})->setEnabled(it->alive && !it->cut);
+    add(expire, "freeze", StageView::tr("by a pause: freeze it, and let the timeout pass"), FreezeClient{client, true})->setEnabled(it->alive && !it->frozen);
+    add(expire, "scissors", StageView::tr("by its network: cut it off, and let the timeout pass"), CutLink{client, {}, false})->setEnabled(it->alive && !it->cut);
     add(expire, "crash", StageView::tr("by a crash: the servers wait for the timeout"), CrashClient{client})->setEnabled(it->alive);
     add(menu, "close", StageView::tr("Close the session"), CloseClient{client})->setStatusTip(StageView::tr("The session ends at once, and its ephemeral znodes with it"));
     add(menu, "crash", StageView::tr("Crash the client"), CrashClient{client})

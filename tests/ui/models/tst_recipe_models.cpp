@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Recipes as tables and in the inspector: the same facts as in the picture.
+#include "engine/caption/captioner.h"
+#include "engine/script/script_player.h"
+#include "tests/engine/script_of.h"
 #include "tests/ui/scene/recipe_samples.h"
 #include "ui/models/inspection.h"
 #include "ui/models/recipe_models.h"
@@ -43,6 +46,7 @@ class TestRecipeModels : public QObject {
 private slots:
     void listTellsHolderWaitersAndCost();
     void partsComeAndGo();
+    void realProgramsStandInLine();
     void turnsNewestFirst();
     void inspectorLeadsThroughTheTransaction();
     void averagesOfNothing();
@@ -87,6 +91,44 @@ void TestRecipeModels::partsComeAndGo() {
     model.setRecipe(outdated);
     QCOMPARE(model.index(0, RecipePartModel::State).data().toString(), QStringLiteral("dead"));
     QCOMPARE(recipeSummary(sample::readWrite()), QStringLiteral("holds: C1 C2 C3, 4 waiting"));
+}
+
+void TestRecipeModels::realProgramsStandInLine() {
+    std::string lines = R"(servers 3
+start all
+run until quiet
+C201 opens S1 from "127.0.0.1:5000" timeout 4000
+C202 opens S2 from "127.0.0.1:5001" timeout 40000
+C1 connect S3
+run until quiet
+C201 sends 1 create /k
+C201 sends 2 create /k/a__lock__ ephemeral sequential
+run until quiet
+C202 sends 1 create /k/b__lock__ ephemeral sequential
+C202 sends 2 get /k/a__lock__0000000000 watch
+run until quiet
+)";
+    ClusterView view;
+    bool saysItDoesNotKnow = false;
+    const auto after = [&](const char* more) {
+        const Script script = tests::scriptOf(lines.append(more));
+        Lab lab(script.scenario);
+        for (ScriptPlayer player(script, lab); !player.atEnd();)
+            if (player.next() == Unit::Failed) return QStringLiteral("a line fails");
+        view = lab.view();
+        const std::optional<Caption> caption = Captioner().update(lab, view, false, 0);
+        saysItDoesNotKnow = caption && caption->id == CaptionId::SessionOverUntold;
+        return recipeSummary(view.recipes.at(0));
+    };
+    QCOMPARE(after(""), "C201 holds, 1 waiting");
+    QCOMPARE(view.recipes[0].parts[1].waitsFor, ClientId{201});
+    QCOMPARE(after("C201 hangs up\nrun 1s\n"), "C201 is disconnected, but its znode is still first, 1 waiting");
+    QCOMPARE(after("run 6s\n"), "C202 holds, 0 waiting");
+    QVERIFY(!saysItDoesNotKnow);
+    QCOMPARE(view.clients.size(), 3);
+    QCOMPARE(after("C1 lock /k\nrun 5s\n"), "Curator and kazoo ignore each other's znodes, holds: C202 C1, 0 waiting");
+    QCOMPARE(view.clients.size(), 2);   // the dead one has left the stage
+    QCOMPARE(after("C1 release /k\nrun 1s\nC1 lock /k like kazoo\nrun 1s\n"), "C202 holds, 1 waiting");
 }
 
 void TestRecipeModels::turnsNewestFirst() {

@@ -234,7 +234,7 @@ void TestEventText::whatTheLecturerDoesIsASentence_data() {
     row("restore S1", "We restore the files of S1 from their copy.");
     row("fill S1", "We fill the disk of S1.");
     row("free S1", "We make room on the disk of S1.");
-    row("zoo.cfg S1 voters S1 S2", "We change the zoo.cfg of S1. Its voters: S1, S2.");
+    row("zoo.cfg S1 voters S1 S2", "We change the zoo.cfg of S1. The voters in it: S1, S2.");
     row("C1 create /a", "C1 asks to create /a.");
     row("link S1-S3 latency 2ms jitter 0s loss 50%", "We change the link between S1 and S3: a packet takes 2 ms. Loss: 50%.");
     row("C1 create /a acl \"world:anyone:r\"", "C1 asks to create /a (ACL world:anyone:r).");

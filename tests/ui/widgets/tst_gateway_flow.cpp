@@ -5,6 +5,7 @@
 #include "ui/models/timeline.h"
 #include "ui/widgets/console_panel.h"
 #include "ui/widgets/documents.h"
+#include "ui/widgets/elided_label.h"
 #include "ui/widgets/gateway_bar.h"
 #include "ui/widgets/run_actions.h"
 
@@ -109,6 +110,7 @@ private slots:
     void goingBackToTheLessonClosesTheGateway() {
         QVERIFY(m_window->documents().openReadyLesson());
         QTRY_VERIFY(!m_window->findChild<GatewayBar*>()->isVisible() && m_socket.state() == QAbstractSocket::UnconnectedState);
+        QTRY_VERIFY(m_window->findChild<ElidedLabel*>(QStringLiteral("problem"))->text().contains("disconnected"));
     }
 
     void aCrashClosesItsSocket() {
