@@ -2,6 +2,7 @@
 #include "engine/host/four_letters.h"
 
 #include "engine/base/split.h"
+#include "engine/wire/file_records.h"
 #include "engine/world/world.h"
 
 #include <QDateTime>
@@ -55,12 +56,20 @@ private:
     }
     std::size_t znodes() const { return m_server.tree().size() + 1; }  // ZooKeeper keeps the root under two names
     std::string folder() const { return m_options.dataDir.empty() ? std::string() : m_options.dataDir + "/" + toString(m_port.server) + "/version-2"; }
+    std::int64_t folderBytes() const {
+        std::int64_t bytes = 0;
+        for (const QFileInfo& file : QDir(QString::fromStdString(folder())).entryInfoList(QDir::Files)) bytes += file.size();
+        return bytes;
+    }
+    // With real files, both are one folder.
     std::int64_t snapshotBytes() const {
+        if (!folder().empty()) return folderBytes();
         std::int64_t bytes = 0;
         for (const SnapshotFile& file : m_server.replica().disk().snapshots) bytes += file.content->sizeBytes();
         return bytes;
     }
     std::int64_t logBytes() const {
+        if (!folder().empty()) return folderBytes();
         std::int64_t bytes = 0;
         for (const LogFile& file : m_server.replica().disk().log.files()) bytes += file.bytes;
         return bytes;
@@ -98,16 +107,6 @@ private:
         }
         m_out << '\n';
     }
-    /// Of the proposals in the leader's memory: the last, the least, the greatest; -1 before the first.
-    std::array<std::int64_t, 3> proposalSizes() const {
-        const CommittedLog& log = m_server.replica().committedLog();
-        std::array<std::int64_t, 3> sizes{-1, -1, -1};
-        for (std::size_t i = 0; i < log.size(); ++i) {
-            const auto bytes = std::ssize(logEntryOf(*log[i]));
-            sizes = {bytes, i == 0 ? bytes : std::min(sizes[1], bytes), std::max(sizes[2], bytes)};
-        }
-        return sizes;
-    }
     void status(bool withClients) {
         const Traffic& t = m_port.traffic;
         m_out << "Zookeeper version: " << kZooKeeperVersion << '\n';
@@ -116,7 +115,7 @@ private:
         m_out << "Latency min/avg/max: " << t.leastMs << '/' << average(t) << '/' << t.mostMs << "\nReceived: " << t.received << "\nSent: " << t.sent << "\nConnections: " << m_sockets.size();
         m_out << "\nOutstanding: " << m_server.inProcess() << "\nZxid: " << hex(m_server.applied().value) << "\nMode: " << mode() << "\nNode count: " << znodes() << '\n';
         if (!leading()) return;
-        const auto [last, least, most] = proposalSizes();
+        const auto [last, least, most] = m_port.proposalBytes;
         m_out << "Proposal sizes last/min/max: " << last << '/' << least << '/' << most << '\n';
     }
 
@@ -128,6 +127,7 @@ private:
     void dirs() { m_out << "datadir_size: " << snapshotBytes() << "\nlogdir_size: " << logBytes() << '\n'; }
     void srst() {
         m_port.traffic = {};
+        m_port.proposalBytes = PortFacts().proposalBytes;
         m_out << "Server stats reset.\n";
     }
     void crst() {
@@ -226,7 +226,7 @@ private:
     }
     void leaderFigures(const Leading& l) {
         const auto synced = [&l](bool observers) { return std::ranges::count_if(l.learners, [observers](const Learner& one) { return one.forwarding && one.observer == observers; }); };
-        const auto [last, least, most] = proposalSizes();
+        const auto [last, least, most] = m_port.proposalBytes;
         figure("learners", l.learners.size());
         figure("synced_followers", synced(false));
         figure("synced_observers", synced(true));
@@ -252,6 +252,19 @@ void Traffic::addLatency(std::int64_t ms) {
     leastMs = ++replies == 1 ? ms : std::min(leastMs, ms);
     mostMs = std::max(mostMs, ms);
     sumMs += lastMs = ms;
+}
+
+void PortFacts::noteProposals(const Replica& replica) {
+    if (replica.state() != ServerState::Leading) proposalBytes = PortFacts().proposalBytes;
+    if (replica.state() != ServerState::Leading || replica.lastCommitted() == newestProposal) return;
+    const CommittedLog& log = replica.committedLog();
+    std::size_t first = log.size();
+    while (first > 0 && log[first - 1]->zxid > newestProposal && log[first - 1]->zxid.epoch() == replica.lastCommitted().epoch()) --first;
+    for (std::size_t i = first; i < log.size(); ++i) {
+        const auto bytes = log[i]->payload->sizeBytes() - static_cast<std::int64_t>(juteSize(LogRecord()));
+        proposalBytes = {bytes, proposalBytes[1] < 0 ? bytes : std::min(proposalBytes[1], bytes), std::max(proposalBytes[2], bytes)};
+    }
+    newestProposal = replica.lastCommitted();
 }
 
 bool isFourLetterWord(std::string_view word) { return FourLetters::find(word) != nullptr; }

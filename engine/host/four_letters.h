@@ -5,10 +5,12 @@
 #include "engine/host/gateway_options.h"
 #include "engine/wire/codes.h"
 
+#include <array>
 #include <optional>
 
 namespace zab {
 
+class Replica;
 class World;
 
 /// What has gone through one socket, or through all of a server.
@@ -33,6 +35,10 @@ struct PortFacts {
     int port = 0;
     SimTime since;  ///< when it was opened
     Traffic traffic;
+    std::array<std::int64_t, 3> proposalBytes{-1, -1, -1};  ///< while it leads: the last, the least, the greatest
+    Zxid newestProposal;
+    /// Takes in what it has committed as the leader since the last call. O(those).
+    void noteProposals(const Replica& replica);
 };
 
 bool isFourLetterWord(std::string_view word);

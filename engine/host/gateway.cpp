@@ -246,6 +246,7 @@ void Gateway::flush(bool isPresent) {
 
 void Gateway::follow(Port& port) {
     const Host& host = m_run.world().host(port.server);
+    port.noteProposals(host.server.replica());
     const bool runs = host.life == Life::Up || host.life == Life::Frozen;
     if (std::exchange(port.process, host.process) != host.process || (!runs && port.listener->isListening())) {
         port.listener->close();

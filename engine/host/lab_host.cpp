@@ -416,7 +416,7 @@ Progress LabHost::progressOf(int branch) {
     p.title = its.script().title;
     if (m_stopAtGoal && its.hasGoal()) p.goal = m_goal;
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
-    if (m_gateway) p.gateway = m_gateway->state();
+    if (m_gateway) p.gateway = m_gateway->state(), p.gateway->isInPast = player().isReplaying();
     p.asking = m_branches.askingOf(branch);
     p.branches = m_branches.infos();
     p.branch = *std::ranges::find(p.branches, branch, &BranchInfo::id);

@@ -9,7 +9,6 @@
 #include <QDeadlineTimer>
 
 #include <algorithm>
-#include <span>
 
 namespace zab {
 namespace {
@@ -196,8 +195,12 @@ void Serving::keepFiles() {
 
 int Serving::uncheckedLine() const {
     if (!m_player) return 0;
-    for (const Statement& statement : std::span(m_player->script().statements).subspan(m_player->beat()))
-        if (std::holds_alternative<Expect>(statement.what)) return statement.line;
+    const std::vector<Statement>& statements = m_player->script().statements;
+    const std::size_t next = m_player->beat();
+    for (std::size_t i = next > 0 && !m_player->atEnd() ? next - 1 : next; i < statements.size(); ++i) {  // a `run until` that has begun is still open
+        const auto* run = std::get_if<RunUntil>(&statements[i].what);
+        if ((run && !run->goal.empty()) || (i >= next && std::holds_alternative<Expect>(statements[i].what))) return statements[i].line;
+    }
     return 0;
 }
 

@@ -38,7 +38,7 @@ public:
     ServerId leader() const;
     /// Ends the record and the files. Empty, or why they are not whole.
     Phrase finish();
-    /// The line of the first expectation that its script has not come to; 0: none.
+    /// The line of the first expectation, or goal of a `run until`, that its script has not come to; 0: none.
     int uncheckedLine() const;
 
 signals:

@@ -57,6 +57,7 @@ int main(int argc, char** argv) {
     zoo_set_debug_level(ZOO_LOG_LEVEL_ERROR);
     zk = zookeeper_init(argv[1], NULL, 30000, NULL, NULL, 0);
     if (!zk || !times) return perror("load"), 1;
+    demand(zoo_set_servers_resolution_delay(zk, -1));  // or it looks the address up for every call, and that is what is measured
     demand(zoo_create(zk, "/load-", data, sizeof data, &ZOO_OPEN_ACL_UNSAFE, ZOO_SEQUENCE, parent, sizeof parent));
     snprintf(child, sizeof child, "%s/n-", parent);
     sem_init(&finished, 0, 0);

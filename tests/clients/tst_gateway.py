@@ -121,6 +121,17 @@ class Program(Case):
                 self.assertRaisesRegex(RuntimeError, "taken port", ensemble.tell, "start 2")
             self.assertRaisesRegex(RuntimeError, "S2 is running", ensemble.tell, "start 2")
 
+    def test_the_words_remember_the_largest_proposal_and_know_the_files(self):
+        folder = self.folder()
+        ensemble = self.keep(Serving("--data-dir", folder, "forceSync=no"))
+        leader = ensemble.leader()
+        client = self.keep(Raw(ensemble.addresses[leader - 1]))
+        client.create("/a", bytes(5000))
+        for _ in range(600):
+            client.set("/a", b"1")
+        self.assertIn("last/min/max: 59/48/5086", word(client.address, "srvr"))
+        self.assertIn(f"logdir_size: {sum(one.stat().st_size for one in (folder / f'S{leader}/version-2').iterdir())}\n", word(client.address, "dirs"))
+
     def test_a_record_is_written_by_one_at_a_time(self):
         record = self.folder() / "record.lab"
         with Serving("--record", record):
@@ -145,6 +156,8 @@ class Program(Case):
 
     def test_an_expectation_that_is_not_reached_is_no_success(self):
         script = self.folder() / "long.lab"
+        script.write_text("crash S3\nrun until leader S3 within 60s\n")
+        self.assertEqual(zab("serve", "--client-port", "0", "--script", script, typed="quit\n").returncode, 1)
         script.write_text("run 60s\nexpect leader S1\n")
         done = zab("serve", "--client-port", "0", "--script", script, typed="quit\n")
         self.assertEqual((done.returncode, "line 2" in done.stderr), (1, True))
@@ -203,15 +216,17 @@ class BadClients(Case):
             return w.string(path).int(dice.choice([-1, 0, 1, 2, 3, 1 << 24])).int(-1).bytes()
 
         operations = [op for op in proto.OPS if op not in ("closesession", "auth", "sasl", "check", "ping")]
+        answers = 0
         for _ in range(2000 if ALL else 100):
             with Raw(self.address) as client:
                 try:
                     for op in dice.choices(operations, k=50) + ["closesession"]:
                         client.send(op, body(op))
                     while client.frame():
-                        pass
+                        answers += 1
                 except OSError:
                     pass
+        self.assertGreater(answers, 4000)
 
     def test_garbage(self):
         dice = random.Random(1)
