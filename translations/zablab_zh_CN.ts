@@ -10709,10 +10709,6 @@
         <translation>付款还在。列表生效之前，五台中已有过半服务器有这笔付款，而任意两个多数派必有交集。</translation>
     </message>
     <message>
-        <source>reconfig commits a list only when a quorum of it has the data. Editing zoo.cfg checks nothing: see the next lesson.</source>
-        <translation>只有新列表中过半服务器已有数据，reconfig 才提交它。修改 zoo.cfg 则不做任何检查：见下一课。</translation>
-    </message>
-    <message>
         <source>Three servers are to become five, without reconfig. The zoo.cfg of S4 and S5 lists five; that of the old ones lists three.</source>
         <translation>要把三台服务器扩成五台，不用 reconfig。S4 和 S5 的 zoo.cfg 列出五台；其余服务器的只列三台。</translation>
     </message>
@@ -10771,6 +10767,10 @@
     <message>
         <source>New servers get only the writes that come after them.</source>
         <translation>新服务器只会得到加入之后的写入。</translation>
+    </message>
+    <message>
+        <source>reconfig commits a list only when a quorum of it has the data. The list first, the data later: that order loses data.</source>
+        <translation>reconfig 只在新列表中过半服务器已有数据时才提交它。先改列表、后给数据：这个顺序会丢数据。</translation>
     </message>
 </context>
 <context>
@@ -13544,10 +13544,6 @@
         <translation>removeWatches：会话 %1 的连接在这里没有这类监听，所以应答是 NOWATCHER。</translation>
     </message>
     <message>
-        <source>The connection of session %1 carries this id until it ends. Nobody has checked it: the ACLs decide what it opens. The answer has xid -4.</source>
-        <translation>会话 %1 的连接从此带着这个身份，直到连接结束。没有人核实过它：能打开什么由 ACL 决定。应答的 xid 是 -4。</translation>
-    </message>
-    <message>
         <source>No provider takes that scheme from session %1: the answer is AUTHFAILED, with xid -4, and the connection is closed.</source>
         <translation>没有 provider 接受会话 %1 的这种认证方式：应答是 AUTHFAILED，xid 为 -4，然后关闭连接。</translation>
     </message>
@@ -14430,6 +14426,10 @@
     <message>
         <source>Voters of the new list that are connected and up to date: %1 so far, %2 needed. The leader refuses the list.</source>
         <translation>新列表中已连接且已同步的投票者：%1 个，需要 %2 个。leader 拒绝这份列表。</translation>
+    </message>
+    <message>
+        <source>The connection of session %1 keeps this login until it ends. No password is checked now: the ACLs decide what it opens.</source>
+        <translation>会话 %1 的连接在关闭之前一直带着这个登录身份。此刻不校验密码：能访问什么由 ACL 决定。</translation>
     </message>
 </context>
 <context>
@@ -15590,6 +15590,10 @@
     <message>
         <source>frozen; packets waiting: %1, calls for later: %2</source>
         <translation>已冻结；等待的数据包：%1 个，待发的调用：%2 个</translation>
+    </message>
+    <message>
+        <source>has no vote yet</source>
+        <translation>还没有投票权</translation>
     </message>
 </context>
 <context>
@@ -19500,12 +19504,16 @@ S%1 多一次写入</translation>
         <translation>也允许其他计算机</translation>
     </message>
     <message>
-        <source>You have changed the past. What real clients were told after that moment has not happened in this future; restart a client that is refused for it.</source>
-        <translation>你改变了过去。真实客户端在那一刻之后得到的应答，在这个未来中并未发生；因此被拒绝的客户端需要重启。</translation>
+        <source>Real clients are disconnected. The menu Clients lets them in again.</source>
+        <translation>真实客户端的连接已断开。可在“客户端”菜单中重新允许连接。</translation>
     </message>
     <message>
-        <source>Real clients are disconnected, since another run is shown. The menu Clients lets them in again.</source>
-        <translation>已切换到另一次运行，真实客户端的连接已断开。可在“客户端”菜单中重新允许连接。</translation>
+        <source>The run is in its past: requests wait until it has caught up.</source>
+        <translation>运行已回到过去：请求要等它重新走到当前时刻。</translation>
+    </message>
+    <message>
+        <source>You have changed the past. What real clients were told after that moment has not happened in this future. Restart any client that the servers now refuse.</source>
+        <translation>你改变了过去。真实客户端在那一刻之后得到的应答，在这个未来中并未发生。被服务器拒绝的客户端需要重启。</translation>
     </message>
 </context>
 <context>

@@ -117,7 +117,7 @@ Inspection inspectEvent(EventId id, const Trace& trace) {
 void addVote(Inspection& i, const ServerView& s) {
     if (s.state != ServerState::Looking || !s.votes()) return;
     i.facts.emplace_back(tr("Round"), QString::number(s.round));
-    i.facts.emplace_back(tr("Its vote"), tr("%1, zxid %2, epoch %3").arg(operandText(s.vote.leader.value, OperandType::Server), zxidText(s.vote.zxid)).arg(s.vote.peerEpoch));
+    if (s.vote.leader) i.facts.emplace_back(tr("Its vote"), tr("%1, zxid %2, epoch %3").arg(operandText(s.vote.leader.value, OperandType::Server), zxidText(s.vote.zxid)).arg(s.vote.peerEpoch));
     i.facts.emplace_back(tr("Votes for it"), tr("%1, needed %2").arg(s.tally).arg(s.needed));
     for (const HeardVote& h : s.heard)
         i.facts.emplace_back(tr("Heard %1").arg(actorText(h.from)), tr("%1, zxid %2, round %3").arg(operandText(h.vote.leader.value, OperandType::Server), zxidText(h.vote.zxid)).arg(h.vote.round));

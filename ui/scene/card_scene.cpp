@@ -178,6 +178,7 @@ void drawVote(const Pen& p, const QRectF& row) {
                   .arg(serverWord(c.server.vote.leader), zxidWord(c.server.vote.zxid))
                   .arg(c.server.vote.peerEpoch)
                   .arg(c.server.vote.round);
+    if (!c.server.vote.leader) g.state = StageText::tr("has no vote yet");
     const double s = c.draw.scale();
     const QString label = StageText::tr("my vote"), who = serverWord(c.server.vote.leader);
     const double first = std::min(row.width() * 0.34, textWidth(FontRole::Small, c.draw.pixels(FontRole::Small), label) + 8 * s);
@@ -186,7 +187,7 @@ void drawVote(const Pen& p, const QRectF& row) {
     c.draw.label(g, QRectF(row.left() + first, row.top(), second, row.height()), who,
                  {FontRole::MonoStrong, c.draw.ink(Ink::LookingText), p.ground()});
     c.draw.label(g, QRectF(row.left() + first + second, row.top(), row.width() - first - second, row.height()),
-                 StageText::tr("%1 · epoch %2").arg(zxidWord(c.server.vote.zxid)).arg(c.server.vote.peerEpoch),
+                 !c.server.vote.leader ? g.state : StageText::tr("%1 · epoch %2").arg(zxidWord(c.server.vote.zxid)).arg(c.server.vote.peerEpoch),
                  {FontRole::Mono, c.draw.ink(Ink::Text), p.ground(), Qt::AlignRight | Qt::AlignVCenter});
     p.groups.push_back(std::move(g));
 }

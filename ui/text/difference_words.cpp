@@ -123,7 +123,7 @@ private:
             case Aspect::Committed: return {tr("last commit"), zxid(s.lastCommitted)};
             case Aspect::OnDisk: return {tr("last zxid on disk"), zxid(std::max(s.lastSynced, s.diskSnapshot))};
             case Aspect::LogCell: return {tr("write %1").arg(zxid(m_key.zxid)), cell(s)};
-            case Aspect::Vote: return {tr("vote"), QStringLiteral("%1 · %2 · epoch %3").arg(server(s.vote.leader), zxid(s.vote.zxid)).arg(s.vote.peerEpoch)};
+            case Aspect::Vote: return {tr("vote"), !s.vote.leader ? server(s.vote.leader) : QStringLiteral("%1 · %2 · epoch %3").arg(server(s.vote.leader), zxid(s.vote.zxid)).arg(s.vote.peerEpoch)};
             case Aspect::Round: return {tr("round"), QString::number(s.round)};
             case Aspect::Tally: return {tr("tally"), tr("votes: %1 so far, %2 needed").arg(s.tally).arg(s.needed)};
             case Aspect::Barriers:

@@ -39,6 +39,7 @@ QString addressForOthers() {
 GatewayBar::GatewayBar(const Workbench& bench, QWidget* parent)
     : QWidget(parent), action(new QAction(this)), m_bench(bench), m_title(new QLabel), m_state(new QLabel), m_rewound(new QLabel), m_address(new QLineEdit), m_copy(new QPushButton), m_pings(new QCheckBox), m_others(new QCheckBox) {
     setObjectName(QStringLiteral("gateway"));
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // it never widens the window
     auto* rows = new QVBoxLayout(this);
     auto *top = new QHBoxLayout, *boxes = new QHBoxLayout;
     rows->setContentsMargins(8, 4, 8, 4);
@@ -88,7 +89,7 @@ void GatewayBar::follow() {
     const Progress& progress = m_bench.feed.progress();
     action->setChecked(progress.gateway.has_value());
     setVisible(progress.gateway.has_value());
-    if (std::exchange(m_isLeaving, false) && !progress.gateway) emit closed(tr("Real clients are disconnected, since another run is shown. The menu Clients lets them in again."));
+    if (std::exchange(m_isLeaving, false) && !progress.gateway) emit closed(tr("Real clients are disconnected. The menu Clients lets them in again."));
     if (!progress.gateway) return;
     if (m_isOpening) m_isOpening = false, emit opened(m_title->text() + QLatin1Char(' ') + QString::fromStdString(progress.gateway->connectString));
     m_firstPort = progress.gateway->options.firstPort;
@@ -101,7 +102,8 @@ void GatewayBar::follow() {
     if (isForOthers) address.replace(QLatin1String("0.0.0.0"), addressForOthers());
     if (address != m_address->text()) m_address->setText(address), m_address->home(false);
     QStringList state{tr("Connections: %1.").arg(progress.gateway->connections)};
-    if (progress.gateway->options.answersPings) state += progress.playing ? tr("Client pings are answered, however slow the lab is.") : tr("Paused: requests wait, but pings are answered.");
+    if (progress.gateway->isInPast) state += tr("The run is in its past: requests wait until it has caught up.");
+    else if (progress.gateway->options.answersPings) state += progress.playing ? tr("Client pings are answered, however slow the lab is.") : tr("Paused: requests wait, but pings are answered.");
     else state += tr("While the lab is paused or slow, clients hear nothing and disconnect.");
     if (isForOthers) state += tr("Anybody on your network can read and change all znodes.");
     m_state->setText(state.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。")));
@@ -123,7 +125,7 @@ void GatewayBar::retranslate() {
     action->setText(tr("Let real clients connect"));
     action->setStatusTip(tr("Each server listens on a port of this computer, for zkCli, kazoo, Curator or the C client"));
     m_title->setText(tr("Real clients connect to"));
-    m_rewound->setText(tr("You have changed the past. What real clients were told after that moment has not happened in this future; restart a client that is refused for it."));
+    m_rewound->setText(tr("You have changed the past. What real clients were told after that moment has not happened in this future. Restart any client that the servers now refuse."));
     m_copy->setText(tr("Copy"));
     m_pings->setText(tr("Answer client pings"));
     m_others->setText(tr("Allow other computers"));

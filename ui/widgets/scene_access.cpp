@@ -169,7 +169,7 @@ void tellSceneFocus(QWidget& widget, const HitTarget& target) {
     if (!QAccessible::isActive()) return;
     auto* access = dynamic_cast<SceneAccess*>(QAccessible::queryAccessibleInterface(&widget));
     if (!access) return;
-    // A reader remembers the name and the state that the thing had at its last visit.
+    // A reader remembers the name and the state that the thing had at its last visit. Qt tells only one that listens for changes of properties.
     for (const QAccessible::Event kind : {QAccessible::NameChanged, QAccessible::DescriptionChanged, QAccessible::Focus}) {
         QAccessibleEvent event(access->thing(target), kind);
         QAccessible::updateAccessibility(&event);
