@@ -27,9 +27,9 @@ ServerSet votersFor(const std::vector<HeardFrom>& heard, const Vote& vote, bool 
 }  // namespace
 
 Vote Replica::ownVote(const Step& s) const {
-    // INITID, INITZXID, INITEPOCH: a non-voter's vote loses against every other (§2.4).
-    if (m_observer || !s.config.isVoter(m_self)) return Vote{};
-    return Vote{m_self, m_lastProcessed, currentEpoch(), m_round, ServerState::Looking};
+    // INITID, INITZXID, INITEPOCH: an observer's vote loses against every other (§2.4). Who is on no list lacks only the id (§3.11).
+    if (m_observer) return Vote{};
+    return Vote{s.config.isVoter(m_self) ? m_self : ServerId(), m_lastProcessed, currentEpoch(), m_round, ServerState::Looking};
 }
 
 void Replica::enterLooking(Step& s) {
