@@ -3,6 +3,7 @@
 
 #include "app/zab_options.h"
 #include "app/zab_signals.h"
+#include "engine/base/phrases.h"
 #include "engine/zab/rules.h"
 #include "ui/text/engine_text.h"
 
@@ -77,7 +78,8 @@ private:
         if (!m_serving.leader() && plain.section(QLatin1Char(' '), 1, 1) == QLatin1String("leader")) return refuse(typed, tr("No server leads at the moment."));
         const bool restarts = plain.startsWith(QLatin1String("restart "));
         const auto parsed = parseTyped(line.mid(restarts ? 2 : 0).toStdString(), m_serving.world().scenario());
-        if (const auto* error = std::get_if<ScriptError>(&parsed)) return refuse(typed, engineSentence(error->message));
+        if (const auto* error = std::get_if<ScriptError>(&parsed))
+            return refuse(typed, std::ranges::count(error->message.parts, Phrase(say::aCommandSuchAs)) > 0 ? tr("That is no command. Type help for examples.") : engineSentence(error->message));
         const bool isForAll = QStringList{"crash all", "start all", "freeze all", "thaw all"}.contains(plain);
         std::vector<Command> commands;
         for (const Statement& statement : std::get<std::vector<Statement>>(parsed)) {

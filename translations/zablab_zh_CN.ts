@@ -14364,10 +14364,6 @@
         <translation>%1 提议把投票者从 %3 个改为 %2 个。在它提交之前，两个列表都要各自过半。</translation>
     </message>
     <message>
-        <source>The list of version %1 is in force here: %2 voters, and %3 are a quorum.</source>
-        <translation>版本为 %1 的列表在此生效：%2 个投票者，%3 个即为过半。</translation>
-    </message>
-    <message>
         <source>The list of version %1 gives this server another leader or another role: it closes its connection.</source>
         <translation>版本为 %1 的列表让本服务器换了 leader 或角色：它关闭连接。</translation>
     </message>
@@ -14428,8 +14424,12 @@
         <translation>新列表中已连接且已同步的投票者：%1 个，需要 %2 个。leader 拒绝这份列表。</translation>
     </message>
     <message>
-        <source>The connection of session %1 keeps this login until it ends. No password is checked now: the ACLs decide what it opens.</source>
-        <translation>会话 %1 的连接在关闭之前一直带着这个登录身份。此刻不校验密码：能访问什么由 ACL 决定。</translation>
+        <source>The connection of session %1 keeps this login until it ends. No password is checked now: ACLs decide what this login may do.</source>
+        <translation>会话 %1 的连接在关闭之前一直带着这个登录身份。此刻不校验密码：能做什么由 ACL 决定。</translation>
+    </message>
+    <message>
+        <source>The list of version %1 is in force here. Voters: %2, quorum: %3.</source>
+        <translation>版本为 %1 的列表在此生效：%2 个投票者，%3 个即为过半。</translation>
     </message>
 </context>
 <context>
@@ -17662,6 +17662,10 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>Standard input takes commands only, and time is real; run, pass and expect belong in a script.</source>
         <translation>标准输入只接受命令，时间是真实的；run、pass 和 expect 请写在脚本里。</translation>
     </message>
+    <message>
+        <source>That is no command. Type help for examples.</source>
+        <translation>没有这个命令。输入 help 可查看示例。</translation>
+    </message>
 </context>
 <context>
     <name>zab::Announcer</name>
@@ -19504,16 +19508,16 @@ S%1 多一次写入</translation>
         <translation>也允许其他计算机</translation>
     </message>
     <message>
-        <source>Real clients are disconnected. The menu Clients lets them in again.</source>
+        <source>You have changed the past. What real clients were told after that moment has not happened in this future. Restart any client that the servers now refuse.</source>
+        <translation>你改变了过去。真实客户端在那一刻之后得到的应答，在这个未来中并未发生。被服务器拒绝的客户端需要重启。</translation>
+    </message>
+    <message>
+        <source>Real clients are disconnected. To reopen: Clients, Let real clients connect.</source>
         <translation>真实客户端的连接已断开。可在“客户端”菜单中重新允许连接。</translation>
     </message>
     <message>
-        <source>The run is in its past: requests wait until it has caught up.</source>
-        <translation>运行已回到过去：请求要等它重新走到当前时刻。</translation>
-    </message>
-    <message>
-        <source>You have changed the past. What real clients were told after that moment has not happened in this future. Restart any client that the servers now refuse.</source>
-        <translation>你改变了过去。真实客户端在那一刻之后得到的应答，在这个未来中并未发生。被服务器拒绝的客户端需要重启。</translation>
+        <source>You have stepped back: requests wait until the run has caught up.</source>
+        <translation>你已后退：请求要等运行重新走到当前时刻。</translation>
     </message>
 </context>
 <context>

@@ -245,7 +245,7 @@ void HistoryChecker::State::watchSet(const Event& e) {
         c.persistent |= std::uint32_t{1} << e.actor.value;
         return;
     }
-    const Watch w{e.actor, e.text, op == OpCode::GetChildren};
+    const Watch w{e.actor, e.text, isGetChildren(op)};
     if (std::find(c.watches.begin(), c.watches.end(), w) == c.watches.end()) c.watches.push_back(w);
 }
 

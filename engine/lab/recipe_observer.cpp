@@ -13,7 +13,7 @@ bool belongsTo(std::string_view path, std::string_view top) {
     return path == top || (path.size() > top.size() && path.starts_with(top) && path[top.size()] == '/');
 }
 
-bool isRead(OpCode op) { return op == OpCode::GetData || op == OpCode::Exists || op == OpCode::GetChildren; }
+bool isRead(OpCode op) { return op == OpCode::GetData || op == OpCode::Exists || isGetChildren(op); }
 
 /// A turn by its number over the whole run; nullptr where it is forgotten.
 RecipeObserver::Turn* turnAt(RecipeObserver::Tally& t, std::int64_t number) {

@@ -163,7 +163,7 @@ private:
         std::vector<WatchEventType> types;
         for (const WatchEventType type : {NodeCreated, NodeDeleted, NodeDataChanged, NodeChildrenChanged})
             if (came(type)) addUpTo(types, 1, type);
-        for (const WatchEventType type : {op == OpCode::GetChildren ? NodeChildrenChanged : NodeDataChanged, NodeDeleted, op == OpCode::Exists ? NodeCreated : NodeDeleted})
+        for (const WatchEventType type : {isGetChildren(op) ? NodeChildrenChanged : NodeDataChanged, NodeDeleted, op == OpCode::Exists ? NodeCreated : NodeDeleted})
             if (!came(type)) addUpTo(types, Option::kMost - 1, type);
         std::ranges::sort(types);
         std::vector<Choice> choices;

@@ -20,8 +20,8 @@ bool hasRecord(const TxnLog& log, Zxid zxid) {
 
 std::string textOfReply(const Client& c) {
     const Reply& r = c.lastReply();
-    if (c.answered() == OpCode::Create || c.answered() == OpCode::CreateContainer || c.answered() == OpCode::Sync) return r.path;
-    if (c.answered() != OpCode::GetChildren) return r.data;
+    if (isCreate(c.answered()) || c.answered() == OpCode::Sync) return r.path;
+    if (!isGetChildren(c.answered())) return r.data;
     std::string text;
     for (const std::string& child : r.children) text += (text.empty() ? "" : " ") + child;
     return text;

@@ -34,7 +34,7 @@ void tellAnswer(AnswerLines& lines, const AnswerView& a) {
     } else if (a.op == OpCode::GetData) {
         lines.push_back({StageText::tr("read %1", "has read").arg(holdingWord(a.path, a.value.empty() ? R"("")" : a.value)), FontRole::Strong, Ink::OnClient});
     } else {
-        lines.push_back({call + QStringLiteral(": ") + (a.op == OpCode::GetChildren ? QString::fromStdString("[" + a.value + "]") : outcome)});
+        lines.push_back({call + QStringLiteral(": ") + (isGetChildren(a.op) ? QString::fromStdString("[" + a.value + "]") : outcome)});
     }
 }
 

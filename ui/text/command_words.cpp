@@ -185,8 +185,8 @@ struct Deed {
     QString operator()(const ConnectClient& c) const { return CommandText::tr("%1 connects").arg(names(c.client, c.last)); }
     QString operator()(const ClientCall& c) const {
         const OpCode op = c.request.op();
-        if (op == OpCode::Create || op == OpCode::SetData || op == OpCode::Delete) return CommandText::tr("%1 writes").arg(actorText(c.client));
-        return op == OpCode::GetData || op == OpCode::Exists || op == OpCode::GetChildren ? CommandText::tr("%1 reads").arg(actorText(c.client)) : QString();
+        if (isCreate(op) || op == OpCode::SetData || op == OpCode::Delete || op == OpCode::Multi) return CommandText::tr("%1 writes").arg(actorText(c.client));
+        return op == OpCode::GetData || op == OpCode::Exists || isGetChildren(op) || op == OpCode::MultiRead ? CommandText::tr("%1 reads").arg(actorText(c.client)) : QString();
     }
     QString operator()(const RealSend& c) const { return CommandText::tr("%1 sends %2").arg(actorText(c.client), operandText(static_cast<std::int64_t>(c.request.op()), OperandType::Op)); }
     QString operator()(const RealOpen& c) const { return CommandText::tr("%1 connects").arg(actorText(c.client)); }

@@ -89,7 +89,7 @@ void GatewayBar::follow() {
     const Progress& progress = m_bench.feed.progress();
     action->setChecked(progress.gateway.has_value());
     setVisible(progress.gateway.has_value());
-    if (std::exchange(m_isLeaving, false) && !progress.gateway) emit closed(tr("Real clients are disconnected. The menu Clients lets them in again."));
+    if (std::exchange(m_isLeaving, false) && !progress.gateway) emit closed(tr("Real clients are disconnected. To reopen: Clients, Let real clients connect."));
     if (!progress.gateway) return;
     if (m_isOpening) m_isOpening = false, emit opened(m_title->text() + QLatin1Char(' ') + QString::fromStdString(progress.gateway->connectString));
     m_firstPort = progress.gateway->options.firstPort;
@@ -102,7 +102,7 @@ void GatewayBar::follow() {
     if (isForOthers) address.replace(QLatin1String("0.0.0.0"), addressForOthers());
     if (address != m_address->text()) m_address->setText(address), m_address->home(false);
     QStringList state{tr("Connections: %1.").arg(progress.gateway->connections)};
-    if (progress.gateway->isInPast) state += tr("The run is in its past: requests wait until it has caught up.");
+    if (progress.gateway->isInPast) state += tr("You have stepped back: requests wait until the run has caught up.");
     else if (progress.gateway->options.answersPings) state += progress.playing ? tr("Client pings are answered, however slow the lab is.") : tr("Paused: requests wait, but pings are answered.");
     else state += tr("While the lab is paused or slow, clients hear nothing and disconnect.");
     if (isForOthers) state += tr("Anybody on your network can read and change all znodes.");
