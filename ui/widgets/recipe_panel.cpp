@@ -65,6 +65,7 @@ RecipePanel::RecipePanel(const Workbench& bench, QWidget* parent)
     build();
     retranslate();
     applyTheme();
+    setMinimumWidth(kButtonsFit / 2);   // else, back from the projector, all its buttons would widen the window before it hides them
     m_soon->setSingleShot(true);
     m_soon->setInterval(kPictureMs);
     connect(m_soon, &QTimer::timeout, this, &RecipePanel::update);
