@@ -15,6 +15,8 @@ namespace {
 
 /// Sockets, input and signals get their turn whatever the lab has to do: a load of its own never ends.
 constexpr std::chrono::milliseconds kLongestTurn{20};
+/// So long after a command the record says how far the run has come: that of a killed process goes on behind its last request.
+constexpr std::chrono::milliseconds kRecordLag{50};
 
 bool beginsByStarting(const Script& script) {
     for (const Statement& statement : script.statements)
@@ -29,6 +31,8 @@ Serving::Serving(ServingOptions options)
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &Serving::pump);
+    m_recordTimer.setSingleShot(true);
+    connect(&m_recordTimer, &QTimer::timeout, this, &Serving::recordMoment);
     // Behind all sockets that have something now: their writes share an fsync.
     connect(&m_gateway, &Gateway::arrived, this, [this] {
         if (!std::exchange(m_isPumpDue, true)) QMetaObject::invokeMethod(this, &Serving::pump, Qt::QueuedConnection);
@@ -190,7 +194,13 @@ void Serving::keepFiles() {
     for (const LoggedCommand& c : m_lab->takeCommands())
         if (m_record.isOpen()) lines.append(script::momentText(c.time, c.step, c.mark)).append(" ").append(formatCommand(c.command)).append("\n");
     if (!lines.empty()) fail(record(lines));
+    if (!lines.empty() && !m_recordTimer.isActive()) m_recordTimer.start(kRecordLag);
     if (m_dataDir && m_failure.empty()) fail(m_dataDir->keep(world()));
+}
+
+void Serving::recordMoment() {
+    pump();
+    if (m_record.isOpen()) fail(record(script::momentText(world().now(), m_lab->step(), markOf(world())) + " run 0s\n"));
 }
 
 int Serving::uncheckedLine() const {
@@ -205,10 +215,8 @@ int Serving::uncheckedLine() const {
 }
 
 Phrase Serving::finish() {
-    pump();
+    recordMoment();
     m_timer.stop();
-    const std::string last = script::momentText(world().now(), m_lab->step(), markOf(world())) + " run 0s\n";  // how far the run has come
-    if (m_record.isOpen()) fail(record(last));
     return m_failure;
 }
 

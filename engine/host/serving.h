@@ -61,6 +61,7 @@ private:
     bool isServing() const;
     Phrase beginRecord(const Scenario& scenario);
     Phrase record(const std::string& lines);
+    void recordMoment();
     void keepFiles();
     void fail(Phrase why);
     SimTime wallTime() const { return usec(m_clock.nsecsElapsed() / 1000) + m_ahead; }
@@ -74,7 +75,7 @@ private:
     QLockFile m_recordLock;
     QElapsedTimer m_clock;
     SimTime m_ahead;  ///< the waits that were skipped
-    QTimer m_timer;
+    QTimer m_timer, m_recordTimer;
     SimTime m_timerDue;  ///< on the real clock
     Phrase m_failure;
     bool m_hasServed = false, m_waitsForLeader = false, m_isPumpDue = false;

@@ -132,6 +132,14 @@ class Program(Case):
         self.assertIn("last/min/max: 59/48/5086", word(client.address, "srvr"))
         self.assertIn(f"logdir_size: {sum(one.stat().st_size for one in (folder / f'S{leader}/version-2').iterdir())}\n", word(client.address, "dirs"))
 
+    def test_the_record_of_a_killed_process_has_its_last_write(self):
+        record = self.folder() / "record.lab"
+        ensemble = Serving("--record", record)
+        self.keep(Raw(ensemble.addresses[0])).create("/last")
+        until(lambda: record.read_text().endswith(" run 0s\n"))
+        ensemble.kill()
+        self.assertEqual(zab("run", "-", "--quiet", typed=record.read_text() + "expect znode /last\n").returncode, 0)
+
     def test_a_record_is_written_by_one_at_a_time(self):
         record = self.folder() / "record.lab"
         with Serving("--record", record):
