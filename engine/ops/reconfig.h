@@ -31,9 +31,10 @@ struct Reconfig {
     std::int64_t fromVersion = -1;                         ///< expected; -1: any
     /// No client of ZooKeeper can say that: in place of lines stand "4" and "5:observer", with the addresses that the lab gives its servers.
     bool byNumbers = false;
+    bool isIncremental = true;  ///< `members` is null; an empty one is a list without voters
     bool operator==(const Reconfig&) const = default;
 
-    static void fields(auto& r, auto& io) { io(orEmpty(r.joining), orEmpty(r.leaving), orEmpty(r.members), r.fromVersion); }
+    static void fields(auto& r, auto& io) { io(orEmpty(r.joining), orEmpty(r.leaving), nullable(r.members, r.isIncremental), r.fromVersion); }
     static std::vector<std::string_view> items(std::string_view text) {
         std::vector<std::string_view> all;
         for (const std::string_view line : splitAt('\n', text))
@@ -42,8 +43,8 @@ struct Reconfig {
         return all;
     }
     bool join(Membership& list, std::string_view item, const EnsembleConfig& config) const {
-        if (!members.empty() && (item.starts_with("version=") || item.starts_with('#'))) return true;              // a whole list is a file of properties
-        if (!byNumbers) return (!members.empty() || item.find(';') != std::string_view::npos) && list.read(item);  // a joiner needs its client port
+        if (!isIncremental && (item.starts_with("version=") || item.starts_with('#'))) return true;              // a whole list is a file of properties
+        if (!byNumbers) return (!isIncremental || item.find(';') != std::string_view::npos) && list.read(item);  // a joiner needs its client port
         const ServerId id{static_cast<std::int32_t>(wholeNumber(item.substr(0, item.find(':'))).value_or(0))};
         list.members.try_emplace(id.value, Membership::usualLine(config, id, false)).first->second.observer = item.ends_with(":observer");
         return true;
@@ -61,13 +62,13 @@ struct Reconfig {
     /// Nothing: BADARGUMENTS. A voter has to be one of the lab's servers, and there is no reconfig of groups.
     std::optional<Membership> changed(const Membership& present, const EnsembleConfig& config) const {
         Membership list = present;
-        if (!members.empty()) list.members.clear();
-        for (const std::string_view id : items(members.empty() ? leaving : std::string_view())) {
+        if (!isIncremental) list.members.clear();
+        for (const std::string_view id : items(isIncremental ? leaving : std::string_view())) {
             const std::optional<std::int64_t> number = wholeNumber(id.substr(std::min(id.size(), id.find_first_not_of(' '))));
             if (!number) return std::nullopt;
             list.members.erase(*number);
         }
-        for (const std::string_view item : items(members.empty() ? joining : members))
+        for (const std::string_view item : items(isIncremental ? joining : members))
             if (list.members.size() > 255 || !join(list, item, config)) return std::nullopt;
         const std::int64_t voters = std::ranges::count_if(list.members, [](const auto& m) { return !m.second.observer; });
         const bool hasGroups = std::ranges::any_of(config.members, [](const MemberConfig& m) { return m.group != 0; });

@@ -20,6 +20,22 @@ namespace {
 
 const std::string kNoText;
 
+// A record that lacked what its route needs would compile, and answer UNIMPLEMENTED.
+template <class R>
+constexpr bool servesRoute(Route route) {
+    if (route == Route::Write) return requires(const R& r, Preparing& p) {
+            r.prepare(p);
+        };
+    return route == Route::AtOnce || requires(const R& r, Answering& a) { r.answer(a); };
+}
+template <class T>
+constexpr bool kApplies = requires(const T& t, Applying& a) { t.apply(a); };
+#define ZAB_OP(id, code, name, route, reply, Record, Txn)                                                                         \
+    static_assert(OpCode::id == OpCode::CreateSession || servesRoute<ops::Record>(Route::route), name ": prepare() or answer()"); \
+    static_assert(Route::route != Route::Write || kApplies<ops::Txn>, name ": apply()");
+#include "engine/wire/ops_list.h"
+#undef ZAB_OP
+
 /// Gives `use` the record of that request, with nothing in it but its op code.
 template <class Use>
 Request withRequestRecord(OpCode op, Use use) {

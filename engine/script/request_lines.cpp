@@ -124,7 +124,7 @@ std::string takeMembers(LineReader& line) {
 
 Request parseReconfig(LineReader& line) {
     ops::Reconfig r{.byNumbers = true};
-    if (line.acceptWord("members")) r.members = takeMembers(line);
+    if (line.acceptWord("members")) r.members = takeMembers(line), r.isIncremental = false;
     if (r.members.empty() && line.acceptWord("add")) r.joining = takeMembers(line);
     if (r.members.empty() && line.acceptWord("remove"))
         for (const ServerId id : line.servers()) r.leaving.append(r.leaving.empty() ? "" : ",").append(std::to_string(id.value));

@@ -88,6 +88,12 @@ class Program(Case):
         for line, answer in (f"2889:3889;{port + 7}", "BadArguments"), (f"7001:7002;{port}", "BadArguments"), (f"2889:3889:OBSERVER;{port}", "Ok"):
             self.assertEqual(client.call("reconfig", Writer().string(f"server.2=127.0.0.1:{line}").string(None).string(None).long(-1).bytes())[0], answer)
 
+    def test_an_empty_list_of_members_is_not_none(self):
+        client = self.keep(Raw(self.keep(Serving("reconfigEnabled=true", SUPER)).addresses[0]))
+        client.call("auth", Writer().int(0).string("digest").buffer(b"super:test").bytes())
+        for members, answer in ("", "BadArguments"), (None, "Ok"):
+            self.assertEqual(client.call("reconfig", Writer().string("").string("2").string(members).long(-1).bytes())[0], answer)
+
     def test_no_setting_is_dropped_without_a_word(self):
         script = self.folder() / "zoo.lab"
         script.write_text("tickTime=2000\ninitLimit=7\nmaxClientCnxns=2\n4lw.commands.whitelist=ruok, conf\n")
