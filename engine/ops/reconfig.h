@@ -64,7 +64,7 @@ struct Reconfig {
         Membership list = present;
         if (!isIncremental) list.members.clear();
         for (const std::string_view id : items(isIncremental ? leaving : std::string_view())) {
-            const std::optional<std::int64_t> number = wholeNumber(id.substr(std::min(id.size(), id.find_first_not_of(' '))));
+            const std::optional<std::int64_t> number = wholeNumber(id.substr(0, id.find_last_not_of(' ') + 1).substr(id.find_first_not_of(' ')));
             if (!number) return std::nullopt;
             list.members.erase(*number);
         }

@@ -90,7 +90,8 @@ ServerId Replica::activateAsLeader(Step& s, ServerSet acks) {
         if (further.count() == 0) break;
         candidates = further;
     }
-    candidates.forEach([this](ServerId id) { m_designated = id; });
+    m_designated = {};
+    candidates.forEach([this](ServerId id) { m_designated = m_designated ? m_designated : id; });  // the first of a HashSet: the lowest
     l.mayCommit = false;
     s.out.decided(RuleId::LeaderHandsOver, {m_designated.value}, m_designated);
     return m_designated;
