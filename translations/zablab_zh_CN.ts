@@ -19492,10 +19492,6 @@ S%1 多一次写入</translation>
         <translation>已暂停：客户端的请求在等待，心跳由网关代为应答。</translation>
     </message>
     <message>
-        <source>While the lab is paused or slow, clients hear nothing and disconnect.</source>
-        <translation>实验室暂停或很慢时，客户端收不到应答，会放弃所连的服务器。</translation>
-    </message>
-    <message>
         <source>Anybody on your network can read and change all znodes.</source>
         <translation>同一网络中的任何人都能读取和修改所有 znode。</translation>
     </message>
@@ -19518,6 +19514,10 @@ S%1 多一次写入</translation>
     <message>
         <source>You have stepped back: requests wait until the run has caught up.</source>
         <translation>你已后退：请求要等运行重新走到当前时刻。</translation>
+    </message>
+    <message>
+        <source>In a pause clients disconnect; a step lets their sessions expire.</source>
+        <translation>暂停时客户端会断开连接；前进一步会让它们的会话过期。</translation>
     </message>
 </context>
 <context>

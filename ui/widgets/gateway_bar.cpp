@@ -104,7 +104,7 @@ void GatewayBar::follow() {
     QStringList state{tr("Connections: %1.").arg(progress.gateway->connections)};
     if (progress.gateway->isInPast) state += tr("You have stepped back: requests wait until the run has caught up.");
     else if (progress.gateway->options.answersPings) state += progress.playing ? tr("Client pings are answered, however slow the lab is.") : tr("Paused: requests wait, but pings are answered.");
-    else state += tr("While the lab is paused or slow, clients hear nothing and disconnect.");
+    else state += tr("In a pause clients disconnect; a step lets their sessions expire.");
     if (isForOthers) state += tr("Anybody on your network can read and change all znodes.");
     m_state->setText(state.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。")));
     // Beside the boxes, large letters would make it a tower.
