@@ -156,7 +156,7 @@ std::optional<Zxid> digestMismatchIn(const Durable& disk) {
 QString misplacedCopyIn(const QDir& top) {
     if (top.exists(QStringLiteral("voters")) || top.exists(QStringLiteral("version-2")) || top.exists(QStringLiteral("S1"))) return {};
     for (const QString& name : top.entryList(QDir::Dirs | QDir::NoDotAndDotDot))
-        if (const QString copy = top.filePath(name + QLatin1String("/version-2")); !(name.startsWith(QLatin1Char('S')) && name.mid(1).toInt() > 0) && QFile::exists(copy)) return copy;
+        if (QString copy = top.filePath(name + QLatin1String("/version-2")); !(name.startsWith(QLatin1Char('S')) && name.mid(1).toInt() > 0) && QFile::exists(copy)) return copy;
     return {};
 }
 
