@@ -467,3 +467,8 @@ ZAB_PHRASE(folderHasOtherVoters, 3, QT_TRANSLATE_NOOP("Engine", "%1 was made for
 ZAB_PHRASE(reconfigsNeedSuperUser, 0, QT_TRANSLATE_NOOP("Engine", "for reconfigs the script needs 'set reconfigEnabled yes', 'set superDigest', and a client that has sent 'auth'"))
 // --- Questions about any moment (engine/lesson/quiz*) ----------------------------------------------------------------
 #include "engine/base/quiz_phrases_list.h"
+
+// --- Serving real clients --------------------------------------------------------------------------------------------
+#include "engine/base/storage_phrases_list.h"
+#include "engine/base/config_phrases_list.h"
+#include "engine/base/client_phrases_list.h"

@@ -82,8 +82,14 @@ struct KeepJournal { std::function<void(const std::string&)> write; };
 /// Real clients may connect to the shown run, which goes no faster than the clock on the wall then. Nothing closes it; Refused if a port is taken.
 struct SetGateway { std::optional<GatewayOptions> options; };
 
-using EngineRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
-                                   Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
-                                   GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway>;
+using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
+                                Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
+                                GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway>;
+
+struct EngineRequest : AnyRequest {
+    using AnyRequest::AnyRequest;
+    EngineRequest();
+    ZAB_DECLARE_OUT_OF_LINE(EngineRequest);
+};
 
 }  // namespace zab

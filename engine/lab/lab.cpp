@@ -300,4 +300,6 @@ ClusterView Lab::view() const {
     return v;
 }
 
+ZAB_DEFINE_OUT_OF_LINE(Lab);
+
 }  // namespace zab

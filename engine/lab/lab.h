@@ -7,6 +7,7 @@
 #include "engine/check/service_observer.h"
 #include "engine/lab/cluster_view.h"
 #include "engine/lab/recipe_observer.h"
+#include "engine/lab/step.h"
 #include "engine/trace/trace.h"
 #include "engine/world/command.h"
 #include "engine/world/world.h"
@@ -19,35 +20,15 @@
 
 namespace zab {
 
-enum class StepSize : std::uint8_t { Event, Packet, VoteRound, Phase, Commit, Milestone };
-
 /// Does a step of that size end with one of the events from `first` on, before `end`? Commands end every step; pings and timers none.
 bool endsStep(StepSize size, const Trace& trace, EventId first, EventId end);
-
-/// One line of the document. Steps count everything that was carried out, inputs and commands alike; `step` is its place.
-struct LoggedCommand {
-    std::int64_t step = 0;
-    Command command;
-    SimTime time;       ///< the virtual time at which it was given
-    std::string line;   ///< its text in the trace
-    std::uint32_t mark = 0;   ///< markOf the world that it found; 0: not known
-};
-
-/// A place in a run that another run has as well: a time, and how many steps were made at that very time. Texts are not counted.
-struct Instant {
-    static constexpr std::int64_t kAll = INT64_MAX;
-    SimTime time;
-    std::int64_t steps = 0;
-    /// Nothing that is due later comes before it.
-    SimTime lastDue() const { return steps > 0 ? time : time - usec(1); }
-    auto operator<=>(const Instant&) const = default;
-};
 
 /// A value: a copy has the same past and goes on by itself. It costs about what a copy of the world costs, however long the run is.
 class Lab {
 public:
     /// keepTrace = false: only the newest events are kept, and there is no way back (hunts, benchmarks).
     explicit Lab(Scenario scenario, bool keepTrace = true);
+    ZAB_DECLARE_OUT_OF_LINE(Lab);
     /// From now on older events than the newest `events` are forgotten, and computed again where seek() and stepBack() come to them.
     void keepNewest(EventId events = kKeptEvents);
     static constexpr EventId kKeptEvents = 2'000'000;   ///< 180 MB

@@ -5,11 +5,7 @@ namespace zab {
 
 Expect::Expect() = default;
 Expect::Expect(Condition one) { all.push_back(std::move(one)); }
-Expect::Expect(const Expect& other) = default;
-Expect::Expect(Expect&& other) noexcept = default;
-Expect& Expect::operator=(const Expect& other) = default;
-Expect& Expect::operator=(Expect&& other) noexcept = default;
-Expect::~Expect() = default;
+ZAB_DEFINE_OUT_OF_LINE(Expect);
 bool Expect::operator==(const Expect& other) const = default;
 
 bool isHappening(const Condition& c) {

@@ -2,7 +2,10 @@
 // What can be said of a run: the words behind `expect`, `run until` and `option … holds`, as values.
 #pragma once
 
-#include "engine/lab/lab.h"
+#include "engine/base/out_of_line.h"
+#include "engine/check/safety.h"
+#include "engine/lab/cluster_view.h"
+#include "engine/zab/rules.h"
 
 #include <optional>
 #include <string>
@@ -208,11 +211,7 @@ using Condition = std::variant<that::Leads, that::NobodyLeads, that::InState, th
 struct Expect {
     Expect();
     explicit Expect(Condition one);
-    Expect(const Expect& other);
-    Expect(Expect&& other) noexcept;
-    Expect& operator=(const Expect& other);
-    Expect& operator=(Expect&& other) noexcept;
-    ~Expect();
+    ZAB_DECLARE_OUT_OF_LINE(Expect);
     bool operator==(const Expect& other) const;
 
     static constexpr std::size_t kMost = 16;

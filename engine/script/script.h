@@ -2,7 +2,7 @@
 // The .lab command language: one parser for lessons, scenarios, tests, the console and the command line.
 #pragma once
 
-#include "engine/lab/lab.h"
+#include "engine/lab/step.h"
 #include "engine/script/comparison.h"
 #include "engine/script/cue.h"
 #include "engine/world/command.h"
@@ -15,6 +15,8 @@
 #include <vector>
 
 namespace zab {
+
+class Lab;
 
 /// Where and why a script is wrong: "five.lab:12:7: expected a server (S1 to S5), found 'S9'".
 struct ScriptError {
@@ -46,8 +48,16 @@ struct RunUntil {
     bool operator==(const RunUntil&) const = default;
 };
 
+using AnyStatement = std::variant<Command, RunUntil, StepBy, Expect, Cue>;
+struct StatementBody : AnyStatement {
+    using AnyStatement::AnyStatement;
+    StatementBody();
+    ZAB_DECLARE_OUT_OF_LINE(StatementBody);
+    friend bool operator==(const StatementBody& a, const StatementBody& b);
+};
+
 struct Statement {
-    using What = std::variant<Command, RunUntil, StepBy, Expect, Cue>;
+    using What = StatementBody;
     int line = 0;
     std::string source;              ///< what it says, in the plain form of every word; parseLine reads it again
     What what;
@@ -57,6 +67,9 @@ struct Statement {
 };
 
 struct Script {
+    Script();
+    ZAB_DECLARE_OUT_OF_LINE(Script);
+
     std::string file;
     int version = 0;                 ///< the form in which a lab has saved it; 0: a person wrote it
     std::string title;

@@ -4,11 +4,7 @@
 namespace zab {
 
 Command::Command() = default;
-Command::Command(const Command& other) = default;
-Command::Command(Command&& other) noexcept = default;
-Command& Command::operator=(const Command& other) = default;
-Command& Command::operator=(Command&& other) noexcept = default;
-Command::~Command() = default;
+ZAB_DEFINE_OUT_OF_LINE(Command);
 
 bool operator==(const Command& a, const Command& b) { return static_cast<const AnyCommand&>(a) == static_cast<const AnyCommand&>(b); }
 

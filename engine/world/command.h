@@ -2,6 +2,7 @@
 // Everything that a person, a script or a random run can do to a world. A run is version + scenario + these.
 #pragma once
 
+#include "engine/base/out_of_line.h"
 #include "engine/base/types.h"
 #include "engine/client/client.h"
 #include "engine/client/recipes/recipe_options.h"
@@ -116,15 +117,20 @@ using AnyCommand = std::variant<StartServers, CrashServer, FreezeServer, ForceTi
 struct Command : AnyCommand {
     using AnyCommand::AnyCommand;
     Command();
-    Command(const Command& other);
-    Command(Command&& other) noexcept;
-    Command& operator=(const Command& other);
-    Command& operator=(Command&& other) noexcept;
-    ~Command();
+    ZAB_DECLARE_OUT_OF_LINE(Command);
     /// Nobody in the lab has done it: it is an input, and no deed.
     bool isOfRealClient() const { return std::holds_alternative<RealSend>(*this) || std::holds_alternative<RealOpen>(*this) || std::holds_alternative<RealHangUp>(*this); }
     friend bool operator==(const Command& a, const Command& b);
     friend bool operator<(const Command& a, const Command& b) = delete;   // std::variant pretends to have an order where its types have none
+};
+
+/// One line of the document. Steps count everything that was carried out, inputs and commands alike; `step` is its place.
+struct LoggedCommand {
+    std::int64_t step = 0;
+    Command command;
+    SimTime time;       ///< the virtual time at which it was given
+    std::string line;   ///< its text in the trace
+    std::uint32_t mark = 0;   ///< markOf the world that it found; 0: not known
 };
 
 }  // namespace zab

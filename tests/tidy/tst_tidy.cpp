@@ -13,7 +13,7 @@ struct SourceFile {
     QStringList lines() const { return text.split('\n'); }
     QString folder() const { return path.section('/', 0, -2); }
     bool isCpp() const { return path.endsWith(".h") || path.endsWith(".cpp"); }
-    bool isPureEngine() const { return path.startsWith("engine/") && !path.startsWith("engine/host/"); }
+    bool isPureEngine() const { return path.startsWith("engine/") && !path.startsWith("engine/host/") && !path.startsWith("engine/files/"); }
 };
 
 using Problems = QStringList;
@@ -50,7 +50,7 @@ Problems linesMatching(const SourceFile& file, const QStringList& lines, const Q
 const QHash<QString, int>& levels() {
     static const QHash<QString, int> table{
         {"engine/base", 0},
-        {"engine/wire", 1},
+        {"engine/wire", 1},   {"engine/files", 1},
         {"engine/tree", 2},   {"engine/zab", 2},
         {"engine/ops", 3},
         {"engine/trace", 4},  {"engine/server", 4},

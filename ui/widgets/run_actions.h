@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/host/pacing.h"
-#include "engine/lab/lab.h"
+#include "engine/lab/step.h"
 #include "ui/widgets/workbench.h"
 
 #include <QAction>

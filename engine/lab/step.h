@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Steps and positions in a run, for code that names them without needing the whole Lab.
+#pragma once
+
+#include "engine/base/types.h"
+
+#include <cstdint>
+
+namespace zab {
+
+enum class StepSize : std::uint8_t { Event, Packet, VoteRound, Phase, Commit, Milestone };
+
+/// A position that another run has as well: a time, and how many steps were made at that time. Captions do not count.
+struct Instant {
+    static constexpr std::int64_t kAll = INT64_MAX;
+    SimTime time;
+    std::int64_t steps = 0;
+    /// No input that is due later comes before this instant.
+    SimTime lastDue() const { return steps > 0 ? time : time - usec(1); }
+    auto operator<=>(const Instant&) const = default;
+};
+
+}  // namespace zab
