@@ -12,7 +12,6 @@ set(ZAB_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them, e.g. ad
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 40)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 
@@ -36,6 +35,7 @@ if(MSVC)
     add_compile_options($<$<BOOL:${ZAB_WERROR}>:/WX>)
 else()
     add_compile_options(-Wall -Wextra $<$<BOOL:${ZAB_WERROR}>:-Werror>)
+    add_compile_options("-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")  # an internal error names its file from the root
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
         # False alarms of GCC 12 when it optimises std::string and std::variant; the sanitizers look for the real ones.
         add_compile_options(-Wno-restrict -Wno-maybe-uninitialized)
@@ -80,8 +80,8 @@ set(CMAKE_AUTOUIC OFF)       # windows are written in C++
 # AUTOMOC lets moc read all that a header includes: 23 s instead of 1 for the window, and nothing comes of it.
 set(CMAKE_AUTOMOC OFF)
 
-# zab_moc(target source...): makes <name>.moc of each source, to be included.
-function(zab_moc target)
+# zab_moc(target group source...): makes <name>.moc of each source, to be included.
+function(zab_moc target group)
     set(made)
     foreach(source IN LISTS ARGN)
         get_filename_component(name "${source}" NAME_WE)
@@ -89,73 +89,88 @@ function(zab_moc target)
         add_custom_command(OUTPUT "${output}" COMMAND Qt6::moc -o "${output}" "${source}" DEPENDS "${source}" VERBATIM)
         list(APPEND made "${output}")
     endforeach()
-    add_custom_target(${target}_moc DEPENDS ${made})  # as a part of the target it would wait for all that the target links
-    add_dependencies(${target} ${target}_moc)
+    add_custom_target(${group}_moc DEPENDS ${made})  # as a part of the target it would wait for all that the target links
+    add_dependencies(${target} ${group}_moc)
     target_include_directories(${target} PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/moc")
 endfunction()
 
 # --- libraries: one per side of an include border ---------------------------------------------------------------------
 
-# One source more for the target: what moc makes of its headers.
-function(zab_moc_headers target)
-    set(headers)
-    set(includes)
-    foreach(header IN LISTS ARGN)
+# zab_batch(target name [COLD] GLOB pattern...): adds these sources to the target; a new file needs no edit here.
+# With ZAB_UNITY they are one compiler call. Each call has a high fixed cost, so batches are large, and they follow
+# the folders, so that a new file changes only its own batch. COLD code is in no frame and no inner loop: -O1 compiles
+# it in a third less time.
+function(zab_batch target name)
+    cmake_parse_arguments(arg "COLD" "" "GLOB" ${ARGN})
+    list(TRANSFORM arg_GLOB APPEND ".cpp" OUTPUT_VARIABLE sourcePatterns)
+    list(TRANSFORM arg_GLOB APPEND ".h" OUTPUT_VARIABLE headerPatterns)
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" ${sourcePatterns})
+    file(GLOB_RECURSE headers CONFIGURE_DEPENDS ${headerPatterns})
+    set(mocs)
+    foreach(header IN LISTS headers)
         file(STRINGS "${header}" marks REGEX "^ *Q_(OBJECT|GADGET|NAMESPACE)" LIMIT_COUNT 1)
         if(marks)
-            get_filename_component(name "${header}" NAME_WE)
-            list(APPEND headers "${header}")
-            string(APPEND includes "#include \"${name}.moc\"\n")
+            list(APPEND mocs "${header}")
         endif()
     endforeach()
-    if(headers)
-        set(unit "${CMAKE_CURRENT_BINARY_DIR}/moc/${target}.cpp")
-        file(CONFIGURE OUTPUT "${unit}" CONTENT "${includes}")
-        target_sources(${target} PRIVATE "${unit}")
-        zab_moc(${target} ${headers})
-        set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})  # a header may get its first Q_OBJECT
+    set(included)
+    if(mocs)
+        zab_moc(${target} ${name} ${mocs})
+        set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${headers})  # a header may get its first Q_OBJECT
+        list(TRANSFORM mocs REPLACE "^.*/(.*)\\.h$" "\\1.moc" OUTPUT_VARIABLE included)
+    endif()
+    if(ZAB_UNITY)
+        list(PREPEND included ${sources})
+        set(sources)
+    endif()
+    if(included)
+        list(TRANSFORM included REPLACE "^(.+)$" "#include \"\\1\"\n")
+        list(JOIN included "" included)
+        file(CONFIGURE OUTPUT "batches/${name}.cpp" CONTENT "${included}")
+        list(APPEND sources "${PROJECT_BINARY_DIR}/batches/${name}.cpp")
+    endif()
+    target_sources(${target} PRIVATE ${sources} ${headers})
+    if(arg_COLD)
+        set_property(SOURCE ${sources} PROPERTY COMPILE_OPTIONS $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU,Clang>>:-O1>)
     endif()
 endfunction()
 
-# zab_library(name FOLDERS dir... LINK lib...): all sources below the folders. A new file needs no edit here.
-# A library whose folders hold no source yet is header-only.
 function(zab_library name)
-    cmake_parse_arguments(arg "" "" "FOLDERS;LINK" ${ARGN})
-    set(sources)
-    foreach(folder IN LISTS arg_FOLDERS)
-        file(GLOB_RECURSE found CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/${folder}/*.cpp" "${PROJECT_SOURCE_DIR}/${folder}/*.h")
-        list(APPEND sources ${found})
-    endforeach()
-    set(units ${sources})
-    list(FILTER units INCLUDE REGEX "\\.cpp$")
-    if(units)
-        add_library(${name} STATIC ${sources})
-        target_link_libraries(${name} PUBLIC ${arg_LINK})
-        target_include_directories(${name} PUBLIC "${PROJECT_SOURCE_DIR}")
-        set_target_properties(${name} PROPERTIES UNITY_BUILD ${ZAB_UNITY})
-        zab_moc_headers(${name} ${sources})
-    else()
-        add_library(${name} INTERFACE)
-        target_link_libraries(${name} INTERFACE ${arg_LINK})
-        target_include_directories(${name} INTERFACE "${PROJECT_SOURCE_DIR}")
-    endif()
+    add_library(${name} STATIC)
+    target_link_libraries(${name} PUBLIC ${ARGN})
 endfunction()
+
+# The ids of the rules without their sentences: nearly every source needs the ids, and the sentences change often.
+file(READ engine/zab/rules_list.h rules)
+string(REGEX MATCHALL "\nZAB_RULE\\([A-Za-z0-9]+," rules "${rules}")
+list(TRANSFORM rules REPLACE "\nZAB_RULE\\(" "")
+list(JOIN rules "\n" rules)
+file(CONFIGURE OUTPUT generated/engine/zab/rule_ids.h CONTENT "${rules}\n")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS engine/zab/rules_list.h)
+include_directories("${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 
 # The engine: no Qt. Naming the folders keeps engine/host, which is Qt, out.
-set(engineFolders engine/base engine/wire engine/tree engine/zab engine/ops engine/server engine/client engine/eureka engine/lookup engine/world engine/trace engine/check
-    engine/script engine/lab engine/hunt engine/caption engine/compare engine/lesson engine/document)
-zab_library(zab_engine FOLDERS ${engineFolders} LINK Threads::Threads ZLIB::ZLIB PkgConfig::NETTLE)
+zab_library(zab_engine Threads::Threads ZLIB::ZLIB PkgConfig::NETTLE)
+zab_batch(zab_engine server GLOB engine/base/* engine/wire/* engine/tree/* engine/zab/* engine/ops/* engine/server/* engine/trace/*)
+zab_batch(zab_engine world GLOB engine/client/* engine/eureka/* engine/lookup/* engine/world/*)
+zab_batch(zab_engine lab GLOB engine/check/* engine/lab/* engine/hunt/*)
+zab_batch(zab_engine script COLD GLOB engine/script/* engine/caption/*)
+zab_batch(zab_engine lesson COLD GLOB engine/compare/* engine/lesson/* engine/document/*)
 
 if(NOT ZAB_PURE_ENGINE)
-    zab_library(zab_host FOLDERS engine/host LINK zab_engine Qt6::Core Qt6::Network)
-    zab_library(zab_ui_core FOLDERS ui/bridge ui/lens ui/models ui/paint ui/scene ui/text ui/theme LINK zab_host zab_resources Qt6::Gui Qt6::Svg)
-    zab_library(zab_export FOLDERS ui/export LINK zab_ui_core GIF::GIF)
-    zab_library(zab_ui FOLDERS ui/phones ui/widgets LINK zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6
-        PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
-    # These mostly call Qt, and what costs time in a frame stands below them: a third less to compile.
-    foreach(library IN ITEMS zab_export zab_ui)
-        target_compile_options(${library} PRIVATE $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU,Clang>>:-O1>)
-    endforeach()
+    zab_library(zab_host zab_engine Qt6::Core Qt6::Network)
+    zab_batch(zab_host host GLOB engine/files/* engine/host/*)
+
+    zab_library(zab_ui_core zab_host zab_resources Qt6::Gui Qt6::Svg)
+    zab_batch(zab_ui_core models COLD GLOB ui/bridge/* ui/lens/* ui/models/* ui/text/*)
+    zab_batch(zab_ui_core scene GLOB ui/paint/* ui/scene/* ui/theme/*)
+
+    zab_library(zab_export zab_ui_core GIF::GIF)
+    zab_batch(zab_export export COLD GLOB ui/export/*)
+
+    zab_library(zab_ui zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
+    zab_batch(zab_ui widgets_a_to_o COLD GLOB ui/phones/* ui/widgets/[a-o]*)
+    zab_batch(zab_ui widgets_p_to_z COLD GLOB ui/widgets/[p-z]*)
 endif()
 
 # --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------
@@ -193,18 +208,12 @@ endif()
 add_compile_definitions(ZAB_VERSION="${PROJECT_VERSION}")
 
 if(NOT ZAB_PURE_ENGINE)
-    file(GLOB zablabSources CONFIGURE_DEPENDS app/zablab*.cpp app/zablab*.h)
-    file(GLOB zabSources CONFIGURE_DEPENDS app/zab_*.cpp app/zab_*.h)
-    if(zablabSources)
-        qt_add_executable(zablab ${zablabSources})
-        target_link_libraries(zablab PRIVATE zab_ui)
-    endif()
-    if(zabSources)
-        qt_add_executable(zab ${zabSources})
-        target_link_libraries(zab PRIVATE zab_export)
-        add_dependencies(zablab zab)  # it exports by way of zab
-    endif()
-    set_target_properties(zablab zab PROPERTIES UNITY_BUILD ${ZAB_UNITY})
+    qt_add_executable(zablab)
+    target_link_libraries(zablab PRIVATE zab_ui)
+    zab_batch(zablab zablab COLD GLOB app/zablab*)
+    qt_add_executable(zab)
+    target_link_libraries(zab PRIVATE zab_export)
+    zab_batch(zab zab COLD GLOB app/zab_*)
     include(app/package/install.cmake)
 endif()
 

@@ -30,7 +30,6 @@ endif()
 # What a program of tests needs; the arguments of zab_tests say which.
 function(zab_equip program)
     target_link_libraries(${program} PRIVATE ${arg_LINK} Qt6::Test)
-    target_include_directories(${program} PRIVATE "${PROJECT_SOURCE_DIR}")
     if(arg_SHARED)
         target_link_libraries(${program} PRIVATE Qt6::Widgets)  # for the functions that QtTest has for them, used or not
     endif()
@@ -39,7 +38,7 @@ function(zab_equip program)
         # ccache would read the whole header, 350 MB, for every test, which takes as long as what it saves.
         set_target_properties(${program} PROPERTIES CXX_COMPILER_LAUNCHER "")
     endif()
-    zab_moc(${program} ${ARGN})
+    zab_moc(${program} ${program} ${ARGN})
     # Where the data of the tests and the programs under test stand.
     target_compile_definitions(${program} PRIVATE ZAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}" ZAB_BINARY_DIR="${PROJECT_BINARY_DIR}"
         ZAB_CMAKE="${CMAKE_COMMAND}" ZAB_LUPDATE="${lupdate}")

@@ -12,9 +12,7 @@ namespace zab {
 
 enum class RuleId : std::uint16_t {
     None,
-#define ZAB_RULE(id, ...) id,
-#include "engine/zab/rules_list.h"
-#undef ZAB_RULE
+#include "engine/zab/rule_ids.h"  // CMake writes the ids of rules_list.h there, so that rewording a rule compiles little
     Count_
 };
 
