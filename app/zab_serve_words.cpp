@@ -94,7 +94,7 @@ private:
     }
     /// A run reads over these lines, but a real client would notice them.
     void takeFromZooCfg() {
-        const auto& lines = m_options.script.readOver;
+        const auto& lines = m_options.script.serveSettings;
         for (const QString& name : {QStringLiteral("maxClientCnxns"), QStringLiteral("4lw.commands.whitelist")})
             if (const auto line = lines.find(name.toLower().toStdString()); line != lines.end() && !m_given.contains(name)) take(name, fromStd(line->second), m_script);
         for (const auto& [name, off] : {std::pair{"skipACL", "no"}, {"maxCnxns", "0"}, {"client.portUnification", "false"}, {"secureClientPort", ""}, {"requireClientAuthScheme", ""}})

@@ -18,6 +18,7 @@ enum class PhraseId : std::uint16_t;
 /// A phrase and what stands at its places %1, %2 ...: other phrases, or texts that are the same in every language.
 struct Phrase {
     PhraseId id{};               ///< 0: `text` as it stands
+    bool hasRanks = false;       ///< `text` names servers by rank, until MyIds::in() gives them their ids
     std::string text;            ///< a name, a number, a path, a word of the .lab language
     std::vector<Phrase> parts;
 
@@ -29,11 +30,11 @@ struct Phrase {
     Phrase(std::integral auto number) : text(std::to_string(number)) {}
     /// What has a name of its own: servers, clients, zxids.
     template <class T> requires requires(const T& t) { { toString(t) } -> std::same_as<std::string>; }
-    Phrase(const T& named) : text(toString(named)) {}
+    Phrase(const T& named) : hasRanks(true), text(toString(named)) {}
 
     /// Nothing is said: all is well.
     bool empty() const { return id == PhraseId{} && text.empty(); }
-    bool operator==(const Phrase&) const = default;
+    bool operator==(const Phrase& other) const { return id == other.id && text == other.text && parts == other.parts; }
 };
 
 std::string english(const Phrase& phrase);

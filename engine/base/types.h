@@ -8,7 +8,7 @@
 
 namespace zab {
 
-/// A member of the ensemble ("myid"); 1..kMaxServers, 0 means none.
+/// A member of the ensemble by the rank of its "myid" (my_ids.h); 1..kMaxServers, 0 means none.
 struct ServerId {
     std::int32_t value = 0;
     constexpr auto operator<=>(const ServerId&) const = default;
@@ -81,7 +81,7 @@ constexpr EventId kNoEvent = -1;
 
 /// "2.8": epoch and counter in decimal; "-1" for the untrusted empty database (§1.2), "none" for the smallest value.
 std::string toString(Zxid z);
-/// "S3", "C1", or "lab".
+/// "S3", "C1", or "lab". A server is named by its rank: what a person reads comes from MyIds.
 std::string toString(ActorId a);
 
 constexpr int kMaxServers = 15;

@@ -182,7 +182,7 @@ public:
         for (const ClientId client : s.shown.clients) shown += " " + name(client);
         if (!shown.empty()) line("show" + shown);
         if (s.explore) line("explore" + budgetsText(*s.explore));
-        return m_out;
+        return s.ensemble.myIds.inLines(m_out);
     }
 
 private:
@@ -190,15 +190,16 @@ private:
 
     void ensemble(const EnsembleConfig& c) {
         const EnsembleConfig usual;
-        std::string observers, spares, weights;
+        std::string all, observers, spares, weights;
         std::map<int, std::string> groups;
         for (const MemberConfig& m : c.members) {
+            all += " " + name(m.id);
             if (m.observer) observers += " " + name(m.id);
             if (!m.listed) spares += " " + name(m.id);
             if (m.weight != 1) weights += " " + name(m.id) + "=" + std::to_string(m.weight);
             if (m.group != 0) groups[m.group] += " " + name(m.id);
         }
-        line("servers " + std::to_string(c.members.size()));
+        line("servers" + (c.myIds.areRanks() ? " " + std::to_string(c.members.size()) : all));
         if (!observers.empty()) line("observers" + observers);
         if (!spares.empty()) line("spare" + spares);
         for (const auto& [group, members] : groups) line("group " + std::to_string(group) + members);
@@ -303,7 +304,7 @@ std::string formatStatements(const std::vector<Statement>& statements) {
     return out;
 }
 
-std::string formatCommand(const Command& command) { return std::visit(Formatter{}, command); }
+std::string formatCommand(const Command& command, const MyIds& myIds) { return myIds.inLines(std::visit(Formatter{}, command)); }
 
 std::string withoutDefaults(const std::string& script) {
     const std::string usual = "\n" + formatScript(Scenario(), {}, {});
@@ -329,7 +330,7 @@ std::string formatScript(const Scenario& scenario, const std::vector<LoggedComma
     for (const LoggedCommand& c : commands) {
         keptUpTo(c.step);
         const bool marks = c.step != marked;   // where several come at once, the first has it
-        out += script::momentText(c.time, c.step, marks ? c.mark : 0) + " " + formatCommand(c.command) + "\n";
+        out += script::momentText(c.time, c.step, marks ? c.mark : 0) + " " + formatCommand(c.command, scenario.ensemble.myIds) + "\n";
         marked = c.step + 1;
     }
     keptUpTo(INT64_MAX);

@@ -144,7 +144,7 @@ Script parseBranch(const script::BranchLines& branch, std::set<std::string> name
         throw ParseFailure{f.column, isShared ? say::inBranch(f.message, nameOf(Token{Token::Kind::Word, branch.name})) : f.message, line};
     }
     script.title = setup.title;
-    script.readOver = setup.readOver;
+    script.serveSettings = setup.readOver;
     script.version = versionOf(setup, script.statements);
     // The first releases had the holes of 3.8's recovery where nothing else was said.
     if (script.version == 1 && !setup.curedRecovery) script.scenario.ensemble.variants.setCuredRecovery(false);
@@ -163,7 +163,7 @@ Phrase ScriptError::phrase() const {
 
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file) { return parseScript(bytes, file, {}); }
 
-std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual) {
+std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual, const FileReader&) {
     std::string held;
     const std::string_view whole = script::asUtf8(bytes, held);
     try {

@@ -8,6 +8,7 @@
 #include "engine/world/command.h"
 #include "engine/world/scenario.h"
 
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -80,14 +81,19 @@ struct Script {
     bool lenient = false;            ///< made from another run: a statement that makes no sense here is left out
     std::vector<Phrase> notes;       ///< of a lenient one: what could not be taken over as it was
     std::vector<BranchComparison> comparisons;   ///< of its end with those of other branches
-    std::map<std::string, std::string> readOver{};   ///< the lines of a zoo.cfg that mean nothing to a run: by their key in lower case
+    std::vector<ScriptError> warnings;   ///< what a person should know although the file plays; the first branch has those of all
+    std::map<std::string, std::string> serveSettings;   ///< the settings of a zoo.cfg that only zab serve acts on, by their key
+    bool isStandaloneByDefault = false;  ///< a zoo.cfg that lists no servers
+    std::string portableText;            ///< to be saved instead of the file's text, which needs another file or its own name; else empty
     static constexpr std::size_t kMostBranches = 8;
 };
 
 /// Parses a whole script from the bytes of a file, in whatever form people save and type it (spelling.h). O(length).
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file);
-/// The same where `usual` holds for whatever the script does not say, its servers included.
-std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual);
+/// The content of a file that a script names, or nothing. The engine reads no files itself.
+using FileReader = std::function<std::optional<std::string>(const std::string& path)>;
+/// The same where `usual` holds for whatever the script does not say, its servers included. `readFile` hands in a dynamicConfigFile.
+std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual, const FileReader& readFile = {});
 /// The script itself, then its others.
 std::vector<Script> branchesOf(Script script);
 /// What a person types while a scenario runs: one line, with a statement for each of the servers that it names. Set-up lines are an error there.
@@ -109,8 +115,8 @@ inline bool isRemark(const Statement& statement) { return std::holds_alternative
 std::string formatStatements(const std::vector<Statement>& statements);
 /// A path as a person has typed it into a field, read as on a line: without blanks around it, and with plain signs where it has others.
 std::string typedPath(std::string_view typed);
-/// The canonical .lab line of a command: parseLine(formatCommand(c)) == c.
-std::string formatCommand(const Command& command);
+/// The canonical .lab line of a command: parseLine(formatCommand(c)) == c. A line for a run needs the ids of that run's ensemble.
+std::string formatCommand(const Command& command, const MyIds& myIds = {});
 /// A line of a saved run that is no command of its log: an expectation, a command that was left out, what is still to come.
 struct KeptLine {
     static constexpr std::int64_t kLast = INT64_MAX;

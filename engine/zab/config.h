@@ -2,7 +2,7 @@
 // What a server reads in its zoo.cfg. As a rule all have the same; during a rolling change they have not. Protocol reference §1.5, §2.5.
 #pragma once
 
-#include "engine/base/types.h"
+#include "engine/base/my_ids.h"
 #include "engine/zab/variants.h"
 
 #include <algorithm>
@@ -22,7 +22,8 @@ struct MemberConfig {
 };
 
 struct EnsembleConfig {
-    std::vector<MemberConfig> members;  ///< ids 1..n in order
+    std::vector<MemberConfig> members;  ///< ranks 1..n in order
+    MyIds myIds;                        ///< the ids by which zoo.cfg, clients and people know them
     SimTime tickTime = msec(2000);
     int initLimit = 10;                 ///< ticks
     int syncLimit = 5;                  ///< ticks

@@ -50,8 +50,9 @@ std::string Membership::text() const {
 
 EnsembleConfig Membership::in(EnsembleConfig config) const {
     for (MemberConfig& m : config.members) {
-        m.listed = members.contains(m.id.value);
-        m.observer = m.listed && !isVoter(m.id.value);
+        const std::int64_t id = config.myIds.of(m.id);
+        m.listed = members.contains(id);
+        m.observer = m.listed && !isVoter(id);
     }
     return config;
 }
@@ -74,7 +75,7 @@ MemberLine Membership::usualLine(const EnsembleConfig& config, ServerId server, 
 Membership Membership::of(const EnsembleConfig& config) {
     Membership list;
     for (const MemberConfig& m : config.members)
-        if (m.listed) list.members[m.id.value] = usualLine(config, m.id, m.observer);
+        if (m.listed) list.members[config.myIds.of(m.id)] = usualLine(config, m.id, m.observer);
     return list;
 }
 
