@@ -4,6 +4,7 @@
 #include "engine/base/check.h"
 #include "engine/zab/rules.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 
@@ -93,6 +94,16 @@ const std::array<DefectInfo, static_cast<std::size_t>(Defect::Count_)>& defects(
 
 constexpr Release kNewestRead{3, 9, 5};   // nobody knows what a later one has
 
+struct ServedRelease {
+    Release release;
+    std::string_view date;   ///< shown behind "built on": that of the build for 3.8.0, else that of the tagged commit
+};
+constexpr ServedRelease kServedReleases[] = {
+    {{3, 8, 0}, "2022-02-25 08:49"}, {{3, 8, 1}, "2023-01-25 16:29"}, {{3, 8, 2}, "2023-07-05 19:20"},
+    {{3, 8, 3}, "2023-10-05 10:31"}, {{3, 8, 4}, "2024-02-12 22:09"}, {{3, 8, 5}, "2025-09-03 21:31"},
+    {{3, 8, 6}, "2026-01-28 20:21"},
+};
+
 constexpr EnumSet<Defect> kRecoveryHoles = [] {
     EnumSet<Defect> holes;
     for (const Defect d : {Defect::Zk1549, Defect::Zk2846, Defect::Zk5094, Defect::AckOutlivesTrunc}) holes.add(d);
@@ -127,6 +138,23 @@ std::optional<Release> releaseByName(std::string_view name) {
 
 std::string toString(Release r) { return std::to_string(r.major) + "." + std::to_string(r.minor) + "." + std::to_string(r.patch); }
 
+std::optional<Release> servedReleaseByName(std::string_view name) {
+    const std::optional<Release> release = releaseByName(name);
+    return release && std::ranges::count(kServedReleases, *release, &ServedRelease::release) > 0 ? release : std::nullopt;
+}
+
+std::string servedReleaseNames() {
+    std::string names;
+    for (const ServedRelease& one : kServedReleases) names.append(names.empty() ? "" : ", ").append(toString(one.release));
+    return names;
+}
+
+std::string versionText(std::optional<Release> served) {
+    const auto* found = std::ranges::find(kServedReleases, served.value_or(kServedReleases[0].release), &ServedRelease::release);
+    ZAB_CHECK(found != std::end(kServedReleases));
+    return toString(found->release).append("-zablab, built on ").append(found->date).append(" UTC");
+}
+
 const DefectInfo& defectInfo(Defect defect) {
     ZAB_CHECK(defect < Defect::Count_);
     return defects()[static_cast<std::size_t>(defect)];
@@ -160,6 +188,11 @@ EnumSet<Defect> defectsOf(Release release) {
     for (std::size_t i = 0; i < defects().size(); ++i)
         if (hasDefect(release, static_cast<Defect>(i))) all.add(static_cast<Defect>(i));
     return all;
+}
+
+void Variants::playRelease(Release r) {
+    release = answersAsIn = r;
+    defects = defectsOf(r);
 }
 
 void Variants::setCuredRecovery(bool cured) {

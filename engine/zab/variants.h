@@ -69,6 +69,12 @@ struct Release {
 std::optional<Release> releaseByName(std::string_view name);
 std::string toString(Release r);
 
+/// A release whose replies to clients ZabLab can give (`zab serve --as-in`).
+std::optional<Release> servedReleaseByName(std::string_view name);
+std::string servedReleaseNames();   ///< "3.8.0, 3.8.1, ..."
+/// As srvr, stat, envi and mntr show it. Clients and tools choose their requests by this number.
+std::string versionText(std::optional<Release> served);
+
 struct DefectInfo {
     std::string_view name;      ///< as `as in` takes it: its issue such as ZOOKEEPER-2845, or a name of ours
     std::string_view title;     ///< what it was, English, translated with context "Defect"
@@ -89,9 +95,16 @@ struct Variants {
     EnumSet<Seal> broken;
     EnumSet<Defect> defects;
     std::optional<Release> release;   ///< "as in 3.4.11": what the defects are called after
+    /// `set answersAsIn`: servers reply to clients as this release does, also where that is no defect. It is separate from `as in`,
+    /// so that saved runs with that line keep their meaning.
+    std::optional<Release> answersAsIn = std::nullopt;
     bool operator==(const Variants&) const = default;
     bool holds(Seal s) const { return !broken.has(s); }
     bool has(Defect d) const { return defects.has(d); }
+
+    bool answersAsBefore(Release r) const { return answersAsIn && *answersAsIn < r; }
+    /// Both the defects and the replies of a served release.
+    void playRelease(Release r);
 
     /// `set curedRecovery`: all holes where TRUNC, SNAP and the log on disk meet are mended, or all are there, whatever the release.
     void setCuredRecovery(bool cured);
