@@ -15,6 +15,8 @@
 
 namespace zab {
 
+class JuteStream;
+
 constexpr std::string_view kConfigPath = "/zookeeper/config";
 
 /// What the watch table has to be told about an applied transaction (§7.1).
@@ -69,6 +71,9 @@ public:
     std::string toSnapshot(Zxid last) const;
     /// Nothing where the bytes are no whole snapshot. O(n log n).
     static std::optional<DataTree> fromSnapshot(std::string_view bytes);
+    /// The same two piece by piece, so that the file is never in memory as a whole.
+    void writeSnapshot(Zxid last, const std::function<void(std::string_view)>& sink) const;
+    static std::optional<DataTree> readSnapshot(JuteStream& in);
     std::int64_t approximateBytes() const;  ///< of that file, if no ACL but that of /zookeeper/config stands in it. O(1)
 
 private:

@@ -3,6 +3,7 @@
 #include "engine/tree/data_tree.h"
 #include "engine/wire/checksums.h"
 #include "engine/wire/file_records.h"
+#include "engine/wire/jute_stream.h"
 
 #include <map>
 
@@ -30,42 +31,79 @@ void storedZnode(auto& io, auto& node, auto& aclKey) {
     ZnodeHead::fields(node, io);
 }
 
-}  // namespace
-
-std::string DataTree::toSnapshot(Zxid last) const {
-    std::vector<StoredAcl> acls;
-    std::map<std::string, std::int64_t> keys;
-    std::string znodes;
-    JuteWriter out(znodes);
-    walk("/", [&](const std::string& path, const Znode& node) {
-        std::int64_t key = kOpenAclKey;
-        if (!node.acl.isOpen()) key = keys.try_emplace(juteOf(node.acl), std::ssize(keys) + 1).first->second;
-        if (key > std::ssize(acls)) acls.push_back({key, node.acl});
-        out(path == "/" ? std::string_view() : path);
-        storedZnode(out, node, key);
-    });
-    std::vector<StoredSession> stored;
-    for (const auto& [id, timeoutMs] : sessions()) stored.push_back({id, timeoutMs});
-    std::string file = juteOf(kSnapshotHeader, stored, acls) + znodes + juteOf(kEndOfZnodes);
-    file += juteOf(SnapshotSeal{adler32Of(file)}, last, TxnDigest{.tree = m_digest});
-    return file += juteOf(SnapshotSeal{adler32Of(file)});
+bool readSeal(JuteStream& in) {
+    const std::int64_t checksum = in.checksum();
+    SnapshotSeal seal;
+    return in.read([&](JuteReader& reader) { reader(seal); }) && seal.checksum == checksum;
 }
 
-std::optional<DataTree> DataTree::fromSnapshot(std::string_view bytes) {
-    JuteReader in(bytes);
+/// DataTree.ZxidDigest. Snapshots before ZooKeeper 3.6 end without it.
+bool skipZxidDigest(JuteStream& in) {
+    return in.read([](JuteReader& reader) {
+        Zxid last;
+        TxnDigest digest;
+        std::string inHex;
+        reader(last, digest.version);
+        digest.version < TxnDigest().version ? reader(orEmpty(inHex)) : reader(digest.tree);
+    });
+}
+
+}  // namespace
+
+void DataTree::writeSnapshot(Zxid last, const std::function<void(std::string_view)>& sink) const {
+    constexpr std::size_t kPiece = std::size_t{1} << 20;
+    std::vector<StoredAcl> acls;
+    std::map<std::string, std::int64_t> keys;
+    const auto keyOf = [&](const Acl& acl) {
+        if (acl.isOpen()) return kOpenAclKey;
+        const auto [known, isNew] = keys.try_emplace(juteOf(acl), std::ssize(keys) + 1);
+        if (isNew) acls.push_back({known->second, acl});
+        return known->second;
+    };
+    m_nodes.forEach([&](const PathKey&, const Entry& node) { keyOf(node.acl); });
+    std::vector<StoredSession> stored;
+    for (const auto& [id, timeoutMs] : sessions()) stored.push_back({id, timeoutMs});
+
+    std::string piece;
+    JuteWriter out(piece);
+    std::uint32_t checksum = adler32Of({});
+    const auto pass = [&] {
+        checksum = adler32Of(piece, checksum);
+        sink(piece);
+        piece.clear();
+    };
+    out(kSnapshotHeader, stored, acls);
+    walk("/", [&](const std::string& path, const Znode& node) {
+        const std::int64_t key = keyOf(node.acl);
+        out(path == "/" ? std::string_view() : path);
+        storedZnode(out, node, key);
+        if (piece.size() >= kPiece) pass();
+    });
+    out(kEndOfZnodes);
+    out(SnapshotSeal{adler32Of(piece, checksum)}, last, TxnDigest{.tree = m_digest});
+    out(SnapshotSeal{adler32Of(piece, checksum)});
+    pass();
+}
+
+std::optional<DataTree> DataTree::readSnapshot(JuteStream& in) {
     FileHeader header;
     std::vector<StoredSession> stored;
     std::vector<StoredAcl> list;
-    in(header, stored, list);
+    if (!in.read([&](JuteReader& reader) { reader(header, stored, list); })) return std::nullopt;
+    if (header.magic != kSnapshotHeader.magic) return std::nullopt;
     std::map<std::int64_t, Acl> acls;
     for (const StoredAcl& one : list) acls[one.key] = one.acl;
     DataTree tree;
     for (const StoredSession& session : stored) tree.openSession(session.id, session.timeoutMs);
-    std::string path;
-    for (in(path); in.isGood() && path != kEndOfZnodes; in(path)) {
+    for (std::string path;;) {
         Znode node;
         std::int64_t key = kOpenAclKey;
-        storedZnode(in, node, key);
+        const auto parseZnode = [&](JuteReader& reader) {
+            reader(path);
+            if (path != kEndOfZnodes) storedZnode(reader, node, key);
+        };
+        if (!in.read(parseZnode)) return std::nullopt;
+        if (path == kEndOfZnodes) break;
         node.acl = acls[key];  // a fuzzy one may name a list that it lacks; the log brings the znode again
         const PathRef ref(path.empty() ? std::string_view("/") : path);
         if (const Znode* own = tree.find(ref)) {
@@ -78,11 +116,22 @@ std::optional<DataTree> DataTree::fromSnapshot(std::string_view bytes) {
         }
         tree.addNode(ref, std::move(node));
     }
-    const std::int64_t checksum = adler32Of(bytes.substr(0, bytes.size() - in.rest().size()));
-    SnapshotSeal seal;
-    in(seal);
-    if (!in.isGood() || header.magic != kSnapshotHeader.magic || seal.checksum != checksum) return std::nullopt;
+    if (!readSeal(in) || (skipZxidDigest(in) && !readSeal(in))) return std::nullopt;
     return tree;
+}
+
+std::string DataTree::toSnapshot(Zxid last) const {
+    std::string file;
+    writeSnapshot(last, [&file](std::string_view piece) { file.append(piece); });
+    return file;
+}
+
+std::optional<DataTree> DataTree::fromSnapshot(std::string_view bytes) {
+    JuteStream in([&bytes](std::string& buffer, std::size_t count) {
+        buffer.append(bytes.substr(0, count));
+        bytes.remove_prefix(std::min(count, bytes.size()));
+    });
+    return readSnapshot(in);
 }
 
 std::int64_t DataTree::approximateBytes() const {
