@@ -89,29 +89,39 @@ endif()
 
 # A reader takes whatever bytes there are. libFuzzer looks for those that it does not take (preset fuzz); the corpus that has
 # come of it, with so many changes of each file, is played in every run of the tests.
+add_executable(corpus fuzz/read_lab.cpp fuzz/read_wire.cpp fuzz/read_requests.cpp fuzz/corpus_main.cpp)
+target_link_libraries(corpus PRIVATE zab_engine)
+set_target_properties(corpus PROPERTIES UNITY_BUILD ${ZAB_UNITY})
 function(zab_fuzz reader test corpus changes)
-    add_executable(${test} fuzz/read_${reader}.cpp fuzz/corpus_main.cpp)
-    target_link_libraries(${test} PRIVATE zab_engine)
-    add_test(NAME ${test} COMMAND ${test} "${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${corpus}" ${changes})
+    add_custom_target(${test} DEPENDS corpus)
+    add_test(NAME ${test} COMMAND corpus ${reader} "${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${corpus}" ${changes})
     if(ZAB_SANITIZE MATCHES "fuzzer-no-link")
-        add_executable(fuzz_${reader} fuzz/read_${reader}.cpp)
-        target_link_libraries(fuzz_${reader} PRIVATE zab_engine -fsanitize=fuzzer)
+        string(TOLOWER ${reader} name)
+        file(CONFIGURE OUTPUT fuzz_${name}.cpp @ONLY CONTENT [[
+#include "tests/fuzz/readers.h"
+extern "C" int LLVMFuzzerTestOneInput(const char* data, size_t size) { return zab::fuzz::read@reader@({data, size}), 0; }
+]])
+        add_executable(fuzz_${name} fuzz/read_${name}.cpp "${CMAKE_CURRENT_BINARY_DIR}/fuzz_${name}.cpp")
+        target_link_libraries(fuzz_${name} PRIVATE zab_engine -fsanitize=fuzzer)
     endif()
 endfunction()
-zab_fuzz(lab tst_corpus corpus 300)
-zab_fuzz(wire tst_wire_corpus wire_corpus 100)  # what a client sends, and ZooKeeper's files
-zab_fuzz(requests tst_requests_corpus wire_corpus 10)  # with a real ensemble behind the decoder
+zab_fuzz(Lab tst_corpus corpus 300)
+zab_fuzz(Wire tst_wire_corpus wire_corpus 100)  # what a client sends, and ZooKeeper's files
+zab_fuzz(Requests tst_requests_corpus wire_corpus 10)  # with a real ensemble behind the decoder
 
-# Every tests/clients/tst_<name>.py speaks to `zab serve` from outside. The system's Python has the system's kazoo.
+# Every tests/<folder>/tst_<name>.py uses `zab` from outside. The system's Python has the system's kazoo.
 find_program(ZAB_PYTHON python3 HINTS /usr/bin)
 if(ZAB_PYTHON AND UNIX AND NOT ZAB_PURE_ENGINE)
-    file(GLOB client_tests CONFIGURE_DEPENDS clients/tst_*.py)
+    file(GLOB client_tests CONFIGURE_DEPENDS */tst_*.py)
     foreach(script IN LISTS client_tests)
         get_filename_component(name "${script}" NAME_WE)
         add_custom_target(${name} DEPENDS zab)
         add_test(NAME ${name} COMMAND "${ZAB_PYTHON}" -B "${script}")
         set_tests_properties(${name} PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77 ENVIRONMENT "ZAB=$<TARGET_FILE:zab>;LC_ALL=C.UTF-8")
     endforeach()
+    # Files that earlier releases wrote, and every form of their command line.
+    add_custom_target(tst_format_3 DEPENDS zab zablab)
+    add_test(NAME tst_format_3 COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/compat/format-3/check.py" $<TARGET_FILE:zab>)
     # Its scripts count on the clock: a session of 400 ms does not outlive a busy machine.
     set_tests_properties(tst_transcripts PROPERTIES RUN_SERIAL ON)
 endif()

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Plays the corpus without libFuzzer, so that every compiler can: each file as it is, and with seeded changes.
-//   tst_corpus FOLDER [CHANGES OF EACH FILE]
+//   corpus Lab|Wire|Requests FOLDER [CHANGES OF EACH FILE]
 #include "engine/base/prng.h"
+#include "tests/fuzz/readers.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -12,11 +13,7 @@
 #include <string>
 #include <vector>
 
-extern "C" int LLVMFuzzerTestOneInput(const unsigned char* data, std::size_t size);
-
 namespace {
-
-void play(const std::string& text) { LLVMFuzzerTestOneInput(reinterpret_cast<const unsigned char*>(text.data()), text.size()); }
 
 /// A few bytes changed, taken out, doubled, or brought in from another file.
 std::string changed(std::string text, const std::string& other, zab::Prng& random) {
@@ -36,8 +33,11 @@ std::string changed(std::string text, const std::string& other, zab::Prng& rando
 }  // namespace
 
 int main(int argc, char** argv) {
+    if (argc < 3) return std::fputs("which reader, and which folder?\n", stderr), 2;
+    const std::string_view reader = argv[1];
+    const auto play = reader == "Lab" ? zab::fuzz::readLab : reader == "Wire" ? zab::fuzz::readWire : zab::fuzz::readRequests;
     std::vector<std::filesystem::path> files;
-    for (const auto& entry : std::filesystem::directory_iterator(argc > 1 ? argv[1] : ".")) files.push_back(entry.path());
+    for (const auto& entry : std::filesystem::directory_iterator(argv[2])) files.push_back(entry.path());
     std::sort(files.begin(), files.end());
     std::vector<std::string> texts;
     for (const auto& path : files) {
@@ -45,7 +45,7 @@ int main(int argc, char** argv) {
         texts.emplace_back(std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
     }
     if (texts.empty()) return std::fputs("there is no corpus\n", stderr), 1;
-    const int changes = argc > 2 ? std::atoi(argv[2]) : 0;
+    const int changes = argc > 3 ? std::atoi(argv[3]) : 0;
     for (std::size_t i = 0; i < texts.size(); ++i) {
         std::printf("%s\n", files[i].string().c_str());   // the last one is the one that breaks
         std::fflush(stdout);

@@ -6,6 +6,7 @@
 #include "engine/document/document.h"
 #include "engine/document/moment.h"
 #include "engine/script/script.h"
+#include "tests/fuzz/readers.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -13,14 +14,9 @@
 #include <tuple>
 
 using namespace zab;
+using namespace zab::fuzz;
 
 namespace {
-
-void demand(bool holds, const char* what, const std::string& shown) {
-    if (holds) return;
-    std::fprintf(stderr, "%s:\n%s\n", what, shown.c_str());
-    std::abort();
-}
 
 void checkError(const ScriptError& error) {
     const std::string sentence = english(error.message);
@@ -79,10 +75,9 @@ void checkDocument(std::string_view bytes) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const unsigned char* data, std::size_t size) {
-    const auto parsed = parseScript({reinterpret_cast<const char*>(data), size}, "fuzz.lab");
+void zab::fuzz::readLab(std::string_view bytes) {
+    const auto parsed = parseScript(bytes, "fuzz.lab");
     if (const auto* error = std::get_if<ScriptError>(&parsed)) checkError(*error);
     else checkBranches(branchesOf(std::get<Script>(parsed)));
-    checkDocument({reinterpret_cast<const char*>(data), size});
-    return 0;
+    checkDocument(bytes);
 }

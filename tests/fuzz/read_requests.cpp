@@ -56,7 +56,6 @@ void play(const std::vector<Command>& commands) {
 
 }  // namespace
 
-extern "C" int LLVMFuzzerTestOneInput(const unsigned char* data, std::size_t size) {
-    if (const std::vector<Command> commands = commandsOf({reinterpret_cast<const char*>(data), size}); !commands.empty()) play(commands);
-    return 0;
+void zab::fuzz::readRequests(std::string_view bytes) {
+    if (const std::vector<Command> commands = commandsOf(bytes); !commands.empty()) play(commands);
 }

@@ -9,8 +9,7 @@
 using namespace zab;
 using namespace zab::fuzz;
 
-extern "C" int LLVMFuzzerTestOneInput(const unsigned char* data, std::size_t size) {
-    const std::string_view bytes(reinterpret_cast<const char*>(data), size);
+void zab::fuzz::readWire(std::string_view bytes) {
     readHandshake(bytes);
     DataTree::fromSnapshot(bytes);
     if (const TxnRef txn = txnOfLogEntry(bytes)) demand(txnOfLogEntry(logEntryOf(*txn)) != nullptr, "an entry of a log cannot be read again", "");
@@ -19,5 +18,4 @@ extern "C" int LLVMFuzzerTestOneInput(const unsigned char* data, std::size_t siz
         JuteReader in(written);
         demand(Request::read(request.op(), in) == request, "a request is read again as another one", std::string(opName(request.op())));
     }
-    return 0;
 }

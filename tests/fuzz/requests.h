@@ -3,17 +3,9 @@
 #pragma once
 
 #include "engine/ops/request.h"
-
-#include <cstdio>
-#include <cstdlib>
+#include "tests/fuzz/readers.h"
 
 namespace zab::fuzz {
-
-inline void demand(bool holds, const char* what, const std::string& shown) {
-    if (holds) return;
-    std::fprintf(stderr, "%s:\n%s\n", what, shown.c_str());
-    std::abort();
-}
 
 /// Frames without an xid, each behind one byte of length.
 inline std::vector<Request> requestsOf(std::string_view bytes) {
