@@ -63,10 +63,17 @@ private:
 
 /// A call on its way. A write among them takes effect behind everything that was answered when it was made.
 struct Call {
-    std::int32_t xid = 0;
+    std::int32_t xid = 0;        ///< only a label: a real client may use any, in any order and more than once
+    OpCode op = OpCode::None;
+    std::int64_t place = 0;      ///< in its client's order of sending, from 1
     std::int64_t answered = 0;   ///< the newest write that anybody had an answer to
-    void addTo(StateDigest& d) const { d.add(xid, answered); }
+    void addTo(StateDigest& d) const { d.add(xid, op, place, answered); }
 };
+
+/// The trace has both the call and the reply of all but these, which are the client library's own.
+bool isCallOfProgram(std::int32_t xid, OpCode op) {
+    return xid != kPingXid && op != OpCode::Auth && op != OpCode::SetWatches && op != OpCode::SetWatches2;
+}
 
 /// A one-shot watch at a server, by the text of its path in the trace.
 struct Watch {
@@ -82,15 +89,15 @@ struct Seen {
     std::int64_t session = 0;
     std::int64_t newest = 0;             ///< zxid of any answer in the session
     std::int64_t lastWrite = 0;          ///< zxid of its last write
-    std::int32_t lastAnswered = 0;       ///< xid
+    std::int64_t sent = 0;               ///< calls so far
+    std::int64_t lastAnswered = 0;       ///< Call::place
     std::vector<Call> calls;
-    bool closing = false;                ///< it has called closeSession, perhaps before it was told its session
     ActorId server;                      ///< to which it is connected
     std::vector<std::int64_t> notices;   ///< sent by that server, not here yet: zxid of the change
     std::vector<Watch> watches;          ///< also of a connection that it has left and the server still keeps
     std::uint32_t persistent = 0;        ///< bit per server where it has watches that stay: which of them fires the event does not say
     void addTo(StateDigest& d) const {
-        d.add(session, newest, lastWrite, lastAnswered, calls, closing, server, notices, watches);
+        d.add(session, newest, lastWrite, sent, lastAnswered, calls, server, notices, watches);
         d.byServer(kMaxServers, [&](ServerId s) { d.add((persistent >> s.value & 1) != 0); });
     }
 };
@@ -187,19 +194,18 @@ void HistoryChecker::State::connected(const Event& e) {
     c.server = e.peer;
     c.notices.clear();
     c.lastAnswered = 0;
-    if (c.closing) ends(e.args[0]);
+    if (std::ranges::count(c.calls, OpCode::CloseSession, &Call::op) > 0) ends(e.args[0]);   // called before it was told its session
 }
 
 std::uint32_t HistoryChecker::State::called(const Event& e) {
     const auto xid = static_cast<std::int32_t>(e.args[1]);
-    if (xid <= 0) return 0;
+    const auto op = static_cast<OpCode>(e.args[2]);
+    if (op == OpCode::CloseSession && e.args[0] != 0) ends(e.args[0]);
+    if (!isCallOfProgram(xid, op)) return 0;
     Seen& c = client(e.actor);
-    if (!c.calls.empty() && xid <= c.calls.back().xid) c.calls.clear();   // a new handle begins anew; the old one is gone without a word
-    if (isRealClient(e.actor.client())) c.lastAnswered = std::min(c.lastAnswered, xid - 1);   // it may number its calls as it likes
-    c.calls.push_back({xid, answeredWrite});
-    if (xid == 1) c.closing = false;
-    c.closing |= static_cast<OpCode>(e.args[2]) == OpCode::CloseSession;
-    if (c.closing && e.args[0] != 0) ends(e.args[0]);
+    // A simulated client's new handle counts from 1 again, and the calls of the old one never get a reply.
+    if (!isRealClient(e.actor.client()) && !c.calls.empty() && xid == 1 && xidAfter(c.calls.back().xid) != 1) c.calls.clear();
+    c.calls.push_back({xid, op, ++c.sent, answeredWrite});
     return 0;
 }
 
@@ -208,20 +214,21 @@ std::uint32_t HistoryChecker::State::answered(const Event& e) {
     Seen& c = client(e.actor);
     const auto xid = static_cast<std::int32_t>(e.args[1]);
     const std::int64_t zxid = e.args[4];
+    const auto op = static_cast<OpCode>(e.args[2]);
     Call call;
-    if (const auto at = std::find_if(c.calls.begin(), c.calls.end(), [xid](const Call& k) { return k.xid == xid; }); at != c.calls.end()) {
+    if (const auto at = std::ranges::find_if(c.calls, [xid, op](const Call& k) { return k.xid == xid && k.op == op; }); at != c.calls.end()) {
         call = *at;
         c.calls.erase(at);
     }
     if (zxid <= 0) return 0;   // it failed at the client: nobody knows what has become of it
     if (c.session != e.args[0]) c.session = e.args[0], c.newest = c.lastWrite = 0;
     std::uint32_t found = 0;
-    if (xid <= c.lastAnswered) found |= bit(Property::SessionOrder);
+    if (call.place != 0 && call.place < c.lastAnswered) found |= bit(Property::SessionOrder);
     if (zxid < c.newest) found |= bit(Property::SessionMonotonicReads);
     if (!c.notices.empty() && c.notices.front() <= zxid) found |= bit(Property::WatchBeforeRead);
-    c.lastAnswered = xid;
+    c.lastAnswered = std::max(c.lastAnswered, call.place);
     c.newest = std::max(c.newest, zxid);
-    if (!isWrite(static_cast<OpCode>(e.args[2]))) return found;
+    if (!isWrite(op) || static_cast<ErrorCode>(e.args[3]) == ErrorCode::NotReadOnly) return found;   // no transaction
     if (zxid <= c.lastWrite) found |= bit(Property::SessionOrder);
     if (zxid <= call.answered) found |= bit(Property::LinearizableWrites);
     const auto* proposal = proposals.find(zxid);

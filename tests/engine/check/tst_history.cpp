@@ -196,6 +196,33 @@ private slots:
             QCOMPARE(s.violates(Property::SessionOrder), broken);
         }
     }
+    void theOrderIsThatOfSendingWhateverTheXids() {
+        const int real = kMostOwnClients + 1;
+        const std::vector<std::vector<int>> numberings{{0, 1, 2}, {3, 2, 1}, {1, 3, 2}, {7, 8, 7}, {INT32_MAX, INT32_MIN, INT32_MIN + 1}, {-5, -4, -3}};
+        for (const std::vector<int>& xids : numberings) {
+            for (const bool broken : {false, true}) {
+                Stream s;
+                s.connected(real, 1, real);
+                for (const int xid : xids) s.call(real, xid, OpCode::GetData);
+                s.reply(real, xids[broken ? 1 : 0], OpCode::GetData, z(1));
+                s.reply(real, xids[broken ? 0 : 1], OpCode::GetData, z(1));
+                s.reply(real, xids[2], OpCode::GetData, z(1));
+                QVERIFY2(s.violates(Property::SessionOrder) == broken, qPrintable(QStringLiteral("xids from %1, broken %2").arg(xids[0]).arg(broken)));
+            }
+        }
+    }
+    void aRealClientClosesItsSessionWithAnyXid() {
+        const int real = kMostOwnClients + 1;
+        Stream s;
+        s.connected(real, 1, real);
+        s.call(real, 0, OpCode::CloseSession);
+        s.event(EventKind::SessionClosed, ServerId{1}, {}, {real});
+        s.reply(real, 0, OpCode::CloseSession, z(1));
+        s.connected(real, 1, 77);   // the next program with this number has closed nothing
+        QVERIFY(s.isGood());
+        s.event(EventKind::SessionClosed, ServerId{1}, {}, {77});
+        QVERIFY(s.violates(Property::SessionsEndByCommit));
+    }
     void readsNeverGoBackInASession() {
         for (const bool broken : {false, true}) {
             Stream s;
