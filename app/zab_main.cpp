@@ -5,6 +5,7 @@
 #include "app/zab_dispatcher.h"
 #include "app/zab_explore.h"
 #include "app/zab_export.h"
+#include "app/zab_memory.h"
 #include "app/zab_options.h"
 #include "app/zab_serve.h"
 #include "app/zab_signals.h"
@@ -116,7 +117,7 @@ int guarded(const QStringList& words, Language& texts) {
     try {
         code = dispatch(words, texts);
     } catch (const std::bad_alloc&) {
-        return badInput(QCoreApplication::translate("zab", "There is not enough memory for this run."));
+        endOutOfMemory();
     } catch (const BrokenPromise& e) {
         return badInput(QCoreApplication::translate("zab", "The engine has broken a promise of its own: %1").arg(fromStd(e.what())));
     }
@@ -127,8 +128,8 @@ int guarded(const QStringList& words, Language& texts) {
 
 /// A picture needs fonts, and so Qt Gui, but no display. All else does without the time that fonts take to load.
 std::unique_ptr<QCoreApplication> applicationFor(int& argc, char** argv) {
-    if (argc > 1 && qstrcmp(argv[1], "serve") == 0) dispatchByEpoll();
-    if (argc < 2 || (qstrcmp(argv[1], "worksheet") != 0 && qstrcmp(argv[1], "export") != 0)) return std::make_unique<QCoreApplication>(argc, argv);
+    if (argc > 1 && qstrcmp(argv[1], "serve") == 0) dispatchByEpoll(), endAtFailedAllocation();
+    if (argc < 2 || (qstrcmp(argv[1], "worksheet") != 0 && qstrcmp(argv[1], "export") != 0)) return std::make_unique<MemoryGuarded<QCoreApplication>>(argc, argv);
 #ifdef Q_OS_LINUX   // elsewhere there is always a display, and only its own platform knows the fonts
     qputenv("QT_QPA_PLATFORM", "offscreen");
     qunsetenv("QT_QPA_PLATFORMTHEME");
@@ -136,7 +137,7 @@ std::unique_ptr<QCoreApplication> applicationFor(int& argc, char** argv) {
         if (!text.contains(QLatin1String("XDG_RUNTIME_DIR"))) QTextStream(stderr) << text << '\n';
     });
 #endif
-    return std::make_unique<QGuiApplication>(argc, argv);
+    return std::make_unique<MemoryGuarded<QGuiApplication>>(argc, argv);
 }
 
 }  // namespace
@@ -171,10 +172,12 @@ QStringList inWords(const QStringList& arguments) {
 
 int main(int argc, char** argv) {
     zab::letWritesFail();
+    zab::watchMemory();
     const std::unique_ptr<QCoreApplication> app = zab::applicationFor(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("zab"));
     QCoreApplication::setApplicationVersion(QStringLiteral(ZAB_VERSION));
     zab::Language texts;
     texts.use(zab::Language::ofSystem());
+    zab::translateMemorySentence();
     return zab::guarded(zab::inWords(QCoreApplication::arguments().mid(1)), texts);
 }
