@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// check, a part of a multi (§5.4). Alone it is refused: 3.8.0 logs it, and cannot read its log again (ZOOKEEPER-2623).
+// check, a part of a multi (§5.4). Alone it is refused, except as in a release before 3.8.5 (ZOOKEEPER-2623).
 #pragma once
 
 #include "engine/ops/stages.h"

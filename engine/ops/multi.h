@@ -2,6 +2,7 @@
 // multi, which is one transaction or none, and multiRead (§5.4, §8.4).
 #pragma once
 
+#include "engine/ops/create.h"
 #include "engine/ops/stages.h"
 #include "engine/wire/client_protocol.h"
 
@@ -64,16 +65,36 @@ struct Multi {
             else in.fail();
         }
     }
+    /// ZooKeeper takes the kind of a create in a multi from its flags. The op code counts only since 3.8.2
+    /// (ZOOKEEPER-4026), so create2 gets no Stat before. Nothing: its record does not fit its flags.
+    static std::optional<Request> asReadByRelease(const Request& part, const Variants& variants) {
+        const auto* asked = part.as<Create>();
+        if (!asked) return part;
+        const bool keepsOp = asked->op != OpCode::CreateTtl && !variants.answersAsBefore({3, 8, 2});
+        const bool isKnown = asked->mode >= CreateMode::Persistent && asked->mode <= CreateMode::SequentialTtl;
+        if ((hasTtl(asked->mode) && asked->op != OpCode::CreateTtl) || (keepsOp && !isKnown)) return std::nullopt;
+        Create read = *asked;
+        if (!keepsOp || read.mode == CreateMode::Container) read.op = createOp(read.mode);
+        return read;
+    }
     TxnBody prepare(Preparing& p) const {
+        const Variants& variants = p.config.variants;
+        const auto isUnreadable = [&](const Request& part) { return !asReadByRelease(part, variants); };
+        // Since 3.8.2 such a part is found while the multi is read, and before that when its turn comes.
+        if (variants.answersAsIn >= Release{3, 8, 2} && std::ranges::any_of(parts, isUnreadable))
+            return ErrorCode::MarshallingError;
         MultiTxn txn;
         p.prep.allOrNothing([&] {
             bool isGood = true;
             for (const Request& part : parts) {
-                txn.parts.push_back(isGood ? part.prepare(p) : ErrorCode::RuntimeInconsistency);
+                const auto read = isGood && variants.answersAsIn ? asReadByRelease(part, variants) : part;
+                if (!read) return false;
+                txn.parts.push_back(isGood ? read->prepare(p) : ErrorCode::RuntimeInconsistency);
                 isGood = txn.parts.back().op() != OpCode::Error;
             }
             return isGood;
         });
+        if (txn.parts.size() < parts.size()) return ErrorCode::MarshallingError;
         return txn;
     }
     /// Each part fails by itself, and none leaves a watch.

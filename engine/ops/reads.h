@@ -2,6 +2,7 @@
 // What a server answers from its own tree (§5.5). A read takes almost any path: one that is malformed is merely not there.
 #pragma once
 
+#include "engine/ops/child_order.h"
 #include "engine/ops/stages.h"
 
 namespace zab::ops {
@@ -64,6 +65,7 @@ struct GetChildren {
     Reply answer(Answering& a) const {
         return readZnode(a, path, AclEntry::kRead, [&](Reply& reply, std::string_view found, const Znode&) {
             reply.children = a.tree.children(found);
+            if (a.config.variants.answersAsIn) putInHashOrder(reply.children, a.tree, found);
             if (op == OpCode::GetChildren) reply.stat = {};
             if (watch) a.leaveWatch(WatchKind::Child, path, OpCode::GetChildren);
         });

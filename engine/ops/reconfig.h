@@ -46,13 +46,13 @@ struct Reconfig {
         if (!isIncremental && (item.starts_with("version=") || item.starts_with('#'))) return true;              // a whole list is a file of properties
         if (!byNumbers) return (!isIncremental || item.find(';') != std::string_view::npos) && list.read(item);  // a joiner needs its client port
         const ServerId id{static_cast<std::int32_t>(wholeNumber(item.substr(0, item.find(':'))).value_or(0))};
-        list.members.try_emplace(id.value, Membership::usualLine(config, id, false)).first->second.observer = item.ends_with(":observer");
+        list.members.try_emplace(config.myIds.of(id), Membership::usualLine(config, id, false)).first->second.observer = item.ends_with(":observer");
         return true;
     }
     /// The lab's servers stay on their ports: a list that named others would send clients to where nobody listens.
     static bool movesPort(const Membership& present, const Membership& next, const EnsembleConfig& config) {
         return std::ranges::any_of(config.members, [&](const MemberConfig& m) {
-            const auto was = present.members.find(m.id.value), is = next.members.find(m.id.value);
+            const auto was = present.members.find(config.myIds.of(m.id)), is = next.members.find(config.myIds.of(m.id));
             if (is == next.members.end()) return false;
             const MemberLine& line = is->second;
             if (config.clientPort != 0 && !line.forClients.empty() && !line.forClients.ends_with(":" + std::to_string(config.clientPort + m.id.value - 1))) return true;
@@ -66,7 +66,7 @@ struct Reconfig {
         for (const std::string_view id : items(isIncremental ? leaving : std::string_view())) {
             const std::optional<std::int64_t> number = wholeNumber(id.substr(0, id.find_last_not_of(' ') + 1).substr(id.find_first_not_of(' ')));
             if (!number) return std::nullopt;
-            list.members.erase(*number);
+            list.members.erase(byNumbers ? config.myIds.of(ServerId{static_cast<std::int32_t>(*number)}) : *number);
         }
         for (const std::string_view item : items(isIncremental ? joining : members))
             if (list.members.size() > 255 || !join(list, item, config)) return std::nullopt;

@@ -47,11 +47,21 @@ struct RemoveWatches {
 struct SetWatches {
     OpCode op = OpCode::SetWatches;
     WatchLists lists = {};
+    int firstNull = -1;  ///< the place of the first list that is null instead of empty; -1: none is
     bool operator==(const SetWatches&) const = default;
 
+    static auto inOrder(auto& l) { return std::array{&l.data, &l.exist, &l.child, &l.persistent, &l.recursive}; }
     static void fields(auto& r, auto& io) {
-        io(r.lists.relative, r.lists.data, r.lists.exist, r.lists.child);
-        if (r.op == OpCode::SetWatches2) io(r.lists.persistent, r.lists.recursive);
+        io(r.lists.relative);
+        for (int i = 0; i < (r.op == OpCode::SetWatches2 ? 5 : 3); ++i) {
+            auto& list = *inOrder(r.lists)[static_cast<std::size_t>(i)];
+            if constexpr (std::remove_reference_t<decltype(io)>::kReads) {
+                if (r.firstNull < 0 && io.rest().starts_with(juteOf(-1))) r.firstNull = i;
+                io(list);
+            } else {
+                i == r.firstNull ? io(-1) : io(list);
+            }
+        }
     }
     /// Each with the kind of its list, and the call that has left it.
     void forEachOneShot(const auto& visit) const {
@@ -63,7 +73,15 @@ struct SetWatches {
         for (const std::string& path : lists.persistent) visit(path, WatchMode::Persistent);
         for (const std::string& path : lists.recursive) visit(path, WatchMode::PersistentRecursive);
     }
+    /// ZooKeeper fails at a list that is null, and keeps the watches of those before it.
     Reply answer(Answering& a) const {
+        if (firstNull < 0 || !a.config.variants.answersAsIn) return setAgain(a);
+        SetWatches before = *this;
+        for (auto i = static_cast<std::size_t>(firstNull); i < 5; ++i) inOrder(before.lists)[i]->clear();
+        before.setAgain(a);
+        return ErrorCode::MarshallingError;
+    }
+    Reply setAgain(Answering& a) const {
         std::int64_t fired = 0, set = std::ssize(lists.persistent) + std::ssize(lists.recursive);  // these never fire here
         forEachOneShot([&](const std::string& path, WatchKind kind, OpCode) { ++(missedEvent(a.tree, kind, path, lists.relative) ? fired : set); });
         a.decided(RuleId::WatchesSetAgain, {lists.relative.value, fired, set});

@@ -57,9 +57,11 @@ void Server::Step::answerAtOnce(Connection& c, const ClientCallBody& body) {
 }
 
 void Server::Step::refuseWrite(Connection& c, const ClientCallBody& body) {
-    const bool endsLocalSession = body.request.op() == OpCode::CloseSession && !m_s.m_tree.sessionTimeout(c.session);
+    const bool endsLocalSession = body.request.op() == OpCode::CloseSession && !hasOnlyGlobalSessions() && !m_s.m_tree.sessionTimeout(c.session);
     if (!endsLocalSession) m_out.decided(RuleId::ReadOnlyRefuses, {static_cast<std::int64_t>(body.request.op())}, c.client);
-    reply(c, body, endsLocalSession ? ErrorCode::Ok : ErrorCode::NotReadOnly);
+    Reply r(endsLocalSession ? ErrorCode::Ok : ErrorCode::NotReadOnly);
+    if (m_config.variants.answersAsIn) r.zxid = m_applied;
+    reply(c, body, std::move(r));
     if (endsLocalSession) close(c.client, true);
 }
 
@@ -81,9 +83,11 @@ void Server::Step::fire(Connection& c, WatchEventType type, const std::string& p
 
 void Server::Step::fireWatches(const TreeChanges& changes) {
     if (changes.empty() || m_s.m_watches.empty()) return;
+    // The ACL is checked since 3.8.4 (ZOOKEEPER-4799), and by Debian's 3.8.0, which is the one that ZabLab is compared with.
+    const bool checksAcl = !m_config.variants.answersAsBefore({3, 8, 4}) || m_config.variants.answersAsBefore({3, 8, 1});
     for (const WatchTable::Fired& f : m_s.m_watches.trigger(changes)) {
         Connection* c = bySession(f.session);
-        if (c && !allows(f.acl, AclEntry::kRead, *c->ids)) m_out.decided(RuleId::WatchNotPermitted, {f.session.value}, c->client);
+        if (c && checksAcl && !allows(f.acl, AclEntry::kRead, *c->ids)) m_out.decided(RuleId::WatchNotPermitted, {f.session.value}, c->client);
         else if (c) fire(*c, f.type, f.path, f.stays ? RuleId::PersistentWatchTriggered : RuleId::WatchTriggered);
     }
 }

@@ -22,8 +22,8 @@ void Server::Step::call(Connection& c, std::shared_ptr<const ClientCallBody> bod
     }
     m_out.noteText(EventKind::RequestReceived, body->request.path(), {c.session.value, body->xid, static_cast<std::int64_t>(op)}, c.client);
     if (body->xid > 0) pauseIfTooMuch(c);
-    if (opInfo(op).route == Route::AtOnce || op == OpCode::CreateSession) return answerAtOnce(c, *body);
-    if (m_s.isReadOnly() && isForwarded(op)) return refuseWrite(c, *body);
+    if (routeOf(op) == Route::AtOnce || op == OpCode::CreateSession) return answerAtOnce(c, *body);
+    if (m_s.isReadOnly() && goesToLeader(op)) return refuseWrite(c, *body);
     process(c, std::move(body));
 }
 
@@ -100,7 +100,8 @@ Server::Waiting Server::Step::takeFinished(SessionId session, std::int32_t xid) 
 void Server::Step::completed(SessionId session, std::int32_t xid, std::optional<Reply> r) {
     const Waiting own = takeFinished(session, xid);
     if (!own.call) return;
-    if (Connection* c = askedBy(own)) reply(*c, *own.call, r ? std::move(*r) : answerOf(*c, own.call->request));
+    const bool isLost = r && r->error == ErrorCode::Ok && own.call->request.op() == OpCode::Check;   // ZooKeeper fails to write its empty Stat
+    if (Connection* c = isLost ? nullptr : askedBy(own)) reply(*c, *own.call, r ? std::move(*r) : answerOf(*c, own.call->request));
     release(session);
 }
 

@@ -31,7 +31,7 @@ void Server::Step::prepareDone() {
 void Server::Step::prepared(Submitted s) {
     const OpCode op = s.request.call->request.op();
     if (op == OpCode::Sync && s.owner != self()) m_s.m_replica.answerSync(s.owner, Forwarded{MessageType::Sync, std::make_shared<ForwardedCall>(s.request.session, s.request.call, s.ids)}, m_out);
-    else if (isForwarded(op) && op != OpCode::Sync) propose(std::move(s.request), s.owner, s.ids);
+    else if (goesToLeader(op) && op != OpCode::Sync) propose(std::move(s.request), s.owner, s.ids);
     else if (Connection* c = askedBy(s.request)) read(*c, std::move(s.request.call));
 }
 

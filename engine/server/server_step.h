@@ -52,6 +52,7 @@ private:
     void connect(ClientId client, ConnectionId connection, const ConnectRequest& request);
     void newSession(Connection& c);
     void reopen(Connection& c, const std::string& password);
+    bool hasOnlyGlobalSessions() const { return m_s.isReadOnly() && m_config.variants.answersAsIn; }   ///< and so can open and renew none
     bool hasMoved(SessionId session) const;
     void close(ClientId client, bool tell);
     void closeSilent();
@@ -76,7 +77,10 @@ private:
     void completed(SessionId session, std::int32_t xid, std::optional<Reply> r);   ///< without a reply: a sync
     void release(SessionId session);
     Connection* askedBy(const Waiting& request);
-    bool needsCommit(OpCode op) const { return isForwarded(op) && !(op == OpCode::Sync && leading()); }
+    /// Before 3.8.5 a check outside a multi is a write (ZOOKEEPER-2623).
+    Route routeOf(OpCode op) const { return op == OpCode::Check && m_config.variants.answersAsBefore({3, 8, 5}) ? Route::Write : opInfo(op).route; }
+    bool goesToLeader(OpCode op) const { return routeOf(op) >= Route::Leader; }
+    bool needsCommit(OpCode op) const { return goesToLeader(op) && !(op == OpCode::Sync && leading()); }
     SessionId queueOf(SessionId session) const { return m_config.standalone() ? SessionId{} : session; }
     bool tooMuch(const Connection& c) const;
     void pauseIfTooMuch(Connection& c);

@@ -66,17 +66,23 @@ void Server::Step::connect(ClientId client, ConnectionId connection, const Conne
 void Server::Step::newSession(Connection& c) {
     c.session = SessionId{m_s.m_nextSession++};
     m_s.m_bySession[c.session] = c.client;
-    if (m_s.isReadOnly()) sessionConfirmed(c, true);   // a local one (§6.11)
+    if (hasOnlyGlobalSessions()) refuseWrite(c, ClientCallBody(0, ops::CreateSession{}));   // a reply header in place of a ConnectResponse
+    else if (m_s.isReadOnly()) sessionConfirmed(c, true);   // a local one (§6.11)
     else submit(c, std::make_shared<ClientCallBody>(0, ops::CreateSession{.timeoutMs = c.timeoutMs}));
 }
 
 void Server::Step::reopen(Connection& c, const std::string& password) {
+    if (hasOnlyGlobalSessions() && m_s.m_tree.sessionTimeout(c.session)) {   // ReadOnlyZooKeeperServer.validateSession (ZOOKEEPER-3863)
+        m_out.decided(RuleId::ClientServerNotServing, {self().value}, c.client);
+        return close(c.client, true);
+    }
     if (Connection* old = bySession(c.session); old && old->client != c.client) close(old->client, true);
     if (password != passwordOf(c.session)) {
         m_out.decided(RuleId::SessionWrongPassword, {c.session.value}, c.client);
         return refuseSession(c);
     }
     m_s.m_bySession[c.session] = c.client;
+    if (hasOnlyGlobalSessions()) return sessionConfirmed(c, true);   // LearnerSessionTracker.touchSession knows no expired session
     if (m_s.isReadOnly()) return sessionConfirmed(c, m_s.m_tree.sessionTimeout(c.session) || (c.session.value >= m_s.m_firstLocalSession && c.session.value < m_s.m_nextSession));
     if (!leading()) {
         m_s.m_replica.sendToLeader(
