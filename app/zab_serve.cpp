@@ -66,7 +66,7 @@ private:
         static const QRegularExpression fault(QStringLiteral(R"(^(?:%1)\s)").arg(faults), kAnyCase), leader(QStringLiteral(R"(\bleader\b)"), kAnyCase),
             bare(QLatin1String("^((?:") + faults + QLatin1String(R"()(?:\s|S\d+|[|,-])+?)(?<![S\d])(\d+)(?![\w%.]| *[mu]?s\b))"), kAnyCase);
         if (QString plain = line.normalized(QString::NormalizationForm_KC); fault.match(plain).hasMatch())  // perhaps typed on a Chinese keyboard
-            line = m_serving.leader() ? plain.replace(leader, fromStd(toString(m_serving.leader()))) : plain;
+            line = m_serving.leader() ? plain.replace(leader, fromStd(m_serving.world().config().myIds.name(m_serving.leader()))) : plain;
         while (line.size() < 200 && bare.match(line).hasMatch()) line.replace(bare, QStringLiteral("\\1S\\2"));
         return line.toLower() == QLatin1String("heal") ? QStringLiteral("heal all") : line;
     }
@@ -109,7 +109,7 @@ private:
         const QScopedValueRollback<std::optional<QString>> answering(m_trouble, QString());
         for (const Command& command : commands) {
             if (const Phrase why = m_serving.execute(command); !why.empty()) return engineSentence(why);
-            if (const ServerId server = refusingOne(command)) return tr("S%1 refuses to start from its files: %2.").arg(server.value).arg(fromStd(std::string(ruleInfo(m_serving.world().host(server).refusal).id)));
+            if (const ServerId server = refusingOne(command)) return tr("S%1 refuses to start from its files: %2.").arg(m_serving.world().config().myIds.of(server)).arg(fromStd(std::string(ruleInfo(m_serving.world().host(server).refusal).id)));
         }
         return *m_trouble;
     }

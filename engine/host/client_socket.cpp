@@ -3,145 +3,147 @@
 
 #include "engine/server/protocol.h"
 
-#include <QHostAddress>
-#include <QTcpSocket>
-
 #include <algorithm>
-
-#ifdef Q_OS_LINUX
-#include <sys/socket.h>
-#endif
 
 namespace zab {
 namespace {
 
-constexpr std::size_t kLengthBytes = sizeof(std::int32_t), kSocketChunk = std::size_t{64} * 1024;
+constexpr std::size_t kLengthBytes = sizeof(std::int32_t), kMostSearchedForPings = std::size_t{1} << 20;
 
-/// How many bytes the kernel has taken. Qt's way, through a buffer, a notifier and a signal, is for the rest.
-qint64 sendAtOnce([[maybe_unused]] const QTcpSocket& socket, [[maybe_unused]] std::string_view bytes) {
-#ifdef Q_OS_LINUX
-    if (socket.bytesToWrite() == 0) return std::max<qint64>(0, ::send(static_cast<int>(socket.socketDescriptor()), bytes.data(), bytes.size(), MSG_NOSIGNAL));
-#endif
-    return 0;
+std::int32_t lengthAt(std::string_view bytes) {
+    std::int32_t length = 0;
+    JuteReader in(bytes);
+    in(length);
+    return length;
 }
 
 }  // namespace
 
-ClientSocket::ClientSocket(QTcpSocket& socket, ServerId at, std::int64_t nowMs) : server(at), m_socket(socket) {
-    socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
-    socket.setReadBufferSize(kSocketChunk);  // what is not taken stays with the kernel, and so with the client
-    facts.address = QStringLiteral("%1:%2").arg(socket.peerAddress().toString()).arg(socket.peerPort()).toStdString();
-    facts.establishedMs = nowMs;
+ClientSocket::ClientSocket(qintptr descriptor, ServerId at, std::int64_t nowMs) : server(at), stream(descriptor) {
+    facts.address = stream.peerAddress();
+    facts.establishedMs = facts.usedMs = nowMs;
 }
-
-ClientSocket::~ClientSocket() {
-    m_socket.disconnect();
-    m_socket.abort();
-    m_socket.deleteLater();
-}
-
-bool ClientSocket::fill(std::size_t bytes) {
-    if (m_in.size() - m_taken >= bytes) return true;
-    m_in.erase(0, std::exchange(m_taken, 0));
-    if (m_in.empty() && m_in.capacity() > kSocketChunk) m_in.shrink_to_fit();
-    const std::size_t had = m_in.size();
-    const qint64 more = m_socket.isOpen() ? m_socket.bytesAvailable() : 0;
-    m_in.resize(had + static_cast<std::size_t>(more));
-    if (more > 0) m_socket.read(&m_in[had], more);
-    return m_in.size() >= bytes;
-}
-
-std::string_view ClientSocket::head() { return fill(kLengthBytes) ? std::string_view(m_in).substr(m_taken, kLengthBytes) : std::string_view(); }
 
 std::optional<std::string_view> ClientSocket::peekFrame(std::int32_t longest) {
-    if (m_isBroken || m_closes || !fill(kLengthBytes)) return std::nullopt;
-    std::int32_t length = 0;
-    JuteReader in(head());
-    in(length);
-    m_isBroken = length < 0 || length > longest;
+    if (m_closes || !stream.has(kLengthBytes)) return std::nullopt;
+    const std::int32_t length = lengthAt(stream.input());
+    if (length < 0 || length > longest) close();
     m_frame = kLengthBytes + static_cast<std::size_t>(length);
-    if (m_isBroken || !fill(m_frame)) return std::nullopt;
-    return std::string_view(m_in).substr(m_taken + kLengthBytes, m_frame - kLengthBytes);
+    if (m_closes || !stream.has(m_frame)) return std::nullopt;
+    return stream.input().substr(kLengthBytes, m_frame - kLengthBytes);
 }
 
-void ClientSocket::dropFrame() { m_taken += m_frame, ++facts.traffic.received; }
+void ClientSocket::dropFrame() {
+    if (!m_closes) stream.consume(m_frame);
+    ++facts.traffic.received;
+}
 
-void ClientSocket::answerWaitingPings(PortFacts& port) {
+void ClientSocket::answerWaitingPings(PortFacts& port, std::int64_t nowMs) {
     static const std::string ping = juteOf(juteOf(kPingXid, OpCode::Ping));
-    fill(16 * kSocketChunk);
-    for (std::size_t at = m_taken; at + ping.size() <= m_in.size();) {
-        if (m_in.compare(at, ping.size(), ping) == 0) {
-            m_in.erase(at, ping.size());
-            answerPing(port);
+    stream.has(kMostSearchedForPings);
+    for (std::size_t at = 0; at + ping.size() <= stream.input().size();) {
+        if (stream.input().substr(at).starts_with(ping)) {
+            stream.erase(at, ping.size());
+            answerPing(port, nowMs);
             continue;
         }
-        std::int32_t length = 0;
-        JuteReader in(std::string_view(m_in).substr(at));
-        in(length);
+        const std::int32_t length = lengthAt(stream.input().substr(at));
         if (length < 0) return;
         at += kLengthBytes + static_cast<std::size_t>(length);
     }
 }
 
-bool ClientSocket::hasEnded() const { return m_isBroken || m_socket.state() != QAbstractSocket::ConnectedState; }
+void ClientSocket::noteHandshake(const std::optional<bool>& readOnly, bool isNewSession, std::int64_t nowMs) {
+    m_saidReadOnly = readOnly;
+    m_isNewSession = isNewSession;
+    m_awaitsGreeting = true;
+    facts.isRead = false;
+    facts.usedMs = nowMs;
+}
 
 void ClientSocket::noteRequest(std::int32_t xid, std::int64_t nowMs) {
-    m_asked.emplace_back(xid, nowMs);
+    m_asked.emplace_back(xid, facts.usedMs = nowMs);
     ++facts.queued;
 }
 
-void ClientSocket::answerPing(PortFacts& port) {
-    Reply pong;
-    pong.zxid = std::max(facts.lastZxid, Zxid());
-    writeReply(m_out, kPingXid, OpCode::Ping, pong);
-    facts.lastOp = OpCode::Ping;
-    ++facts.traffic.sent, ++port.traffic.sent;
+void ClientSocket::noteReply(OpCode op, std::int64_t askedMs, PortFacts& port, std::int64_t nowMs) {
+    facts.lastOp = op;
+    facts.repliedMs = nowMs;
+    for (Traffic* traffic : {&facts.traffic, &port.stats.traffic}) traffic->addLatency(nowMs - askedMs);
 }
 
-void ClientSocket::answer(const Message& message, PortFacts& port, std::int64_t nowMs) {
+void ClientSocket::answerPing(PortFacts& port, std::int64_t nowMs) {
+    Reply pong;
+    pong.zxid = m_toldZxid;
+    writeReply(stream.output(), kPingXid, OpCode::Ping, pong);
+    port.stats.responses.add(static_cast<std::int64_t>(juteSize(kPingXid, pong.zxid, pong.error)));
+    noteReply(OpCode::Ping, facts.usedMs = nowMs, port, nowMs);
+    ++facts.traffic.sent, ++port.stats.traffic.sent;
+}
+
+void ClientSocket::answer(const Message& message, PortFacts& port, Zxid applied, std::int64_t nowMs) {
     const auto* packet = std::get_if<ClientPacket>(&message);
-    m_closes = m_closes || !packet;
-    if (m_closes) return;
+    if (!packet || m_closes) return close();
     if (packet->type == MessageType::ClientPing) {
+        facts.lastZxid = applied;
         if (pingsAnswered > 0) --pingsAnswered;
-        else --facts.queued, answerPing(port);
+        else --facts.queued, answerPing(port, nowMs);
         return;
     }
-    ++facts.traffic.sent, ++port.traffic.sent;
-    if (packet->type == MessageType::ClientWatchEvent) {
-        const auto& event = static_cast<const WatcherEventBody&>(*packet->body);
-        return writeNotification(m_out, event.type, event.path);
-    }
-    facts.repliedMs = nowMs;
+    ++facts.traffic.sent, ++port.stats.traffic.sent;
+    m_awaitsGreeting = false;
     if (packet->type == MessageType::ClientConnected) {
         const auto& connected = static_cast<const ConnectResponse&>(*packet->body);
-        facts.session = connected.session, facts.timeoutMs = connected.timeoutMs, facts.lastOp = OpCode::CreateSession;
-        return writeConnected(m_out, connected.timeoutMs, connected.session, saidReadOnly ? std::optional(connected.readOnly) : std::nullopt);
+        facts.session = connected.session, facts.timeoutMs = connected.timeoutMs, facts.isRead = true;
+        if (m_isNewSession) facts.lastZxid = applied, noteReply(OpCode::CreateSession, facts.usedMs, port, nowMs);
+        const auto readOnly = m_saidReadOnly ? std::optional(connected.readOnly) : std::nullopt;
+        writeConnected(stream.output(), connected.timeoutMs, connected.session, readOnly);
+    } else {
+        const std::size_t before = stream.output().size();
+        const bool isEvent = packet->type == MessageType::ClientWatchEvent;
+        const auto* event = isEvent ? static_cast<const WatcherEventBody*>(packet->body.get()) : nullptr;
+        if (event) writeNotification(stream.output(), event->type, event->path);
+        else answerRequest(*packet, port, nowMs);
+        port.stats.responses.add(static_cast<std::int64_t>(stream.output().size() - before - kLengthBytes));
     }
-    const auto& body = static_cast<const ClientReplyBody&>(*packet->body);
-    writeReply(m_out, body.xid, body.op, body.reply);
-    facts.lastOp = body.op;
-    if (body.xid >= 0) facts.lastXid = body.xid;
-    if (body.reply.zxid.value > 0) facts.lastZxid = body.reply.zxid;
+    facts.usedMs = nowMs;
+}
+
+void ClientSocket::answerRequest(const ClientPacket& packet, PortFacts& port, std::int64_t nowMs) {
+    const auto& body = static_cast<const ClientReplyBody&>(*packet.body);
+    writeReply(stream.output(), body.xid, body.op, body.reply);
+    m_toldZxid = std::max(m_toldZxid, body.reply.zxid);
     const auto asked = std::ranges::find_if(m_asked, [&body](const auto& one) { return one.first == body.xid; });
     if (asked == m_asked.end()) return;
-    for (Traffic* traffic : {&facts.traffic, &port.traffic}) traffic->addLatency(nowMs - asked->second);
+    if (body.reply.zxid.value > 0) {  // a reply without a zxid has not passed FinalRequestProcessor, which counts
+        noteReply(body.op, asked->second, port, nowMs);
+        facts.lastZxid = body.reply.zxid;
+        if (body.xid >= 0) facts.lastXid = body.xid;
+    }
     m_asked.erase(asked);
     --facts.queued;
 }
 
-bool ClientSocket::flush() {
-    if (const qint64 sent = m_out.empty() || hasEnded() ? std::ssize(m_out) : sendAtOnce(m_socket, m_out); sent < std::ssize(m_out)) {
-        m_socket.write(m_out.data() + sent, std::ssize(m_out) - sent);
-        m_socket.flush();
-    }
-    m_out.clear();
-    if (m_out.capacity() > kSocketChunk) m_out.shrink_to_fit();
-    return !m_closes || (!hasEnded() && m_socket.bytesToWrite() > 0);
+void ClientSocket::close(std::string_view last) {
+    stream.output().append(last);
+    stream.discardInput();
+    m_closes = true;
+    facts.isRead = false;
 }
 
-std::int64_t ClientSocket::unsentBytes() const { return std::ssize(m_out) + m_socket.bytesToWrite(); }
+bool ClientSocket::flush() {
+    stream.send();
+    const bool awaitsReply = !stream.isReset() && (m_awaitsGreeting || facts.queued > 0);
+    if (stream.hasInputEnded() && !isReady && !awaitsReply) close();
+    return !m_closes || stream.unsentBytes() > 0;
+}
 
-std::int64_t ClientSocket::heldBytes() const { return unsentBytes() + std::ssize(m_in); }
+std::int64_t ClientSocket::stalledMs(std::int64_t nowMs) {
+    if (!isEnding()) return 0;
+    // The kernel reports room only when much of its buffer is free, which a slow reader takes long for.
+    if (stream.unsentBytes() > 0) stream.send(), stream.changed();
+    if (std::exchange(m_progressBytes, stream.totalSent()) != stream.totalSent()) m_progressMs = nowMs;
+    return nowMs - m_progressMs;
+}
 
 }  // namespace zab

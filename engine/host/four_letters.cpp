@@ -2,7 +2,6 @@
 #include "engine/host/four_letters.h"
 
 #include "engine/base/split.h"
-#include "engine/wire/file_records.h"
 #include "engine/world/world.h"
 
 #include <QDateTime>
@@ -19,8 +18,9 @@
 namespace zab {
 namespace {
 
-// Clients and tools choose what they ask by this number.
-constexpr std::string_view kZooKeeperVersion = "3.8.0-zablab, built on 2022-02-25 08:49 UTC";
+constexpr std::size_t kWordBytes = 4;
+constexpr std::string_view kTelnetClose = "\xff\xf4\xff\xfd";  // what telnet sends for Ctrl+C
+constexpr std::string_view kNotServing = "This ZooKeeper instance is not currently serving requests";
 
 class FourLetters {
 public:
@@ -34,19 +34,51 @@ public:
     };
     static const Word* find(std::string_view name) {
         using F = FourLetters;
-        static constexpr Word kWords[] = {{"ruok", &F::ruok, false}, {"envi", &F::envi, false}, {"isro", &F::isro, false}, {"srvr", &F::srvr}, {"stat", &F::stat}, {"mntr", &F::mntr}, {"conf", &F::conf}, {"cons", &F::cons}, {"dump", &F::dump}, {"wchs", &F::wchs}, {"wchc", &F::wchc}, {"wchp", &F::wchp}, {"crst", &F::crst}, {"srst", &F::srst}, {"dirs", &F::dirs}};
+        static constexpr Word kWords[] = {
+            {"conf", &F::conf},
+            {"cons", &F::cons},
+            {"crst", &F::crst},
+            {"dirs", &F::dirs},
+            {"dump", &F::dump},
+            {"envi", &F::envi, false},
+            {"gtmk", &F::gtmk, false},
+            {"hash", &F::hash, false},
+            {"isro", &F::isro, false},
+            {"mntr", &F::mntr},
+            {"ruok", &F::ruok, false},
+            {"srst", &F::srst},
+            {"srvr", &F::srvr},
+            {"stat", &F::stat},
+            {"stmk", &F::stmk, false},
+            {"wchc", &F::wchc},
+            {"wchp", &F::wchp},
+            {"wchs", &F::wchs},
+            {kTelnetClose, nullptr, false},
+        };
         const Word* found = std::ranges::find(kWords, name, &Word::name);
         return found == std::end(kWords) ? nullptr : found;
     }
-    std::string answer(const Word& word) {
-        if (word.needsService && !m_server.serves()) return "This ZooKeeper instance is not currently serving requests\n";
-        (this->*word.answer)();
-        return m_out.str();
+    std::string answer(const Word& word, std::string_view argument) {
+        if (word.needsService && !m_server.serves()) return std::string(kNotServing) + '\n';
+        m_argument = argument;
+        if (word.answer) (this->*word.answer)();
+        return std::move(m_out).str();
     }
 
 private:
     static std::string hex(std::int64_t value) { return "0x" + hexText(value); }
-    static std::string average(const Traffic& t) { return QString::number(t.replies == 0 ? 0.0 : static_cast<double>(t.sumMs) / static_cast<double>(t.replies), 'f', 4).toStdString(); }
+    /// As Java prints a double that is rounded to four places: 23.0, 9.5, 0.3333.
+    static std::string average(const Traffic& t) {
+        const double ms = t.replies == 0 ? 0.0 : static_cast<double>(t.sumMs) / static_cast<double>(t.replies);
+        std::string text = QString::number(ms, 'f', 4).toStdString();
+        text.resize(std::max(text.find_last_not_of('0'), text.find('.') + 1) + 1);
+        return text;
+    }
+    static std::string date(std::int64_t ms) {
+        return QDateTime::fromMSecsSinceEpoch(ms).toUTC().toString(QStringLiteral("ddd MMM dd HH:mm:ss t yyyy")).toStdString();
+    }
+    std::string version() const { return versionText(m_config.variants.answersAsIn); }
+    bool isInQuorum() const { return !m_config.standalone() && !m_server.isReadOnly(); }
     const Leading* leading() const { return m_config.standalone() ? nullptr : std::get_if<Leading>(&m_server.replica().role()); }
     std::string_view mode() const {
         if (m_server.isReadOnly()) return "read-only";
@@ -55,7 +87,17 @@ private:
         return m_server.replica().isObserver() ? "observer" : "follower";
     }
     std::size_t znodes() const { return m_server.tree().size() + 1; }  // ZooKeeper keeps the root under two names
-    std::string folder() const { return m_options.dataDir.empty() ? std::string() : m_options.dataDir + "/" + toString(m_port.server) + "/version-2"; }
+    std::string folder() const { return m_options.dataDir.empty() ? std::string() : m_options.dataDir + "/" + m_config.myIds.name(m_port.server) + "/version-2"; }
+    /// Without real files a server has two simulated folders, which a script can fill and wipe separately.
+    std::string folderName(std::string_view simulated) const {
+        if (!folder().empty()) return QDir(QString::fromStdString(folder())).absolutePath().toStdString();
+        return "memory:" + m_config.myIds.name(m_port.server).append("/").append(simulated);
+    }
+    /// Of dataDir and dataLogDir. Before 3.8.4 each is shown under the other's name (ZOOKEEPER-4730).
+    std::pair<std::int64_t, std::int64_t> shownSizes() const {
+        if (m_config.variants.answersAsBefore({3, 8, 4})) return {logBytes(), snapshotBytes()};
+        return {snapshotBytes(), logBytes()};
+    }
     std::int64_t folderBytes() const {
         std::int64_t bytes = 0;
         for (const QFileInfo& file : QDir(QString::fromStdString(folder())).entryInfoList(QDir::Files)) bytes += file.size();
@@ -97,25 +139,26 @@ private:
     void connections(bool inFull) {
         for (const SocketFacts* s : m_sockets) {
             const Traffic& t = s->traffic;
-            m_out << " /" << s->address << "[" << (s->session ? 1 : 0) << "](queued=" << s->queued << ",recved=" << t.received << ",sent=" << t.sent;
+            m_out << " /" << s->address << "[" << (s->isRead ? 1 : 0) << "](queued=" << s->queued << ",recved=" << t.received << ",sent=" << t.sent;
             if (inFull && s->session) {
-                m_out << ",sid=" << hex(s->session.value) << ",lop=" << shortName(s->lastOp) << ",est=" << s->establishedMs << ",to=" << s->timeoutMs;
+                m_out << ",sid=" << hex(s->session.value) << ",lop=" << (s->lastOp ? shortName(*s->lastOp) : "null") << ",est=" << s->establishedMs << ",to=" << s->timeoutMs;
                 if (s->lastXid >= 0) m_out << ",lcxid=" << hex(s->lastXid);
-                m_out << ",lzxid=" << hex(s->lastZxid.value) << ",lresp=" << s->repliedMs << ",llat=" << t.lastMs << ",minlat=" << t.leastMs << ",avglat=" << t.sumMs / std::max<std::int64_t>(t.replies, 1) << ",maxlat=" << t.mostMs;
+                const std::int64_t leastMs = s->wasReset ? t.leastMs : 0;  // ZooKeeper's minimum begins at 0 until crst
+                m_out << ",lzxid=" << hex(s->lastZxid.value) << ",lresp=" << s->repliedMs << ",llat=" << t.lastMs << ",minlat=" << leastMs << ",avglat=" << t.sumMs / std::max<std::int64_t>(t.replies, 1) << ",maxlat=" << t.mostMs;
             }
             m_out << ")\n";
         }
         m_out << '\n';
     }
     void status(bool withClients) {
-        const Traffic& t = m_port.traffic;
-        m_out << "Zookeeper version: " << kZooKeeperVersion << '\n';
+        const Traffic& t = m_port.stats.traffic;
+        m_out << "Zookeeper version: " << version() << '\n';
         if (m_server.isReadOnly()) m_out << "READ-ONLY mode; serving only read-only clients\n";
         if (withClients) m_out << "Clients:\n", connections(false);
         m_out << "Latency min/avg/max: " << t.leastMs << '/' << average(t) << '/' << t.mostMs << "\nReceived: " << t.received << "\nSent: " << t.sent << "\nConnections: " << m_sockets.size();
         m_out << "\nOutstanding: " << m_server.inProcess() << "\nZxid: " << hex(m_server.applied().value) << "\nMode: " << mode() << "\nNode count: " << znodes() << '\n';
         if (!leading()) return;
-        const auto [last, least, most] = m_port.proposalBytes;
+        const auto [last, least, most] = m_port.stats.proposals;
         m_out << "Proposal sizes last/min/max: " << last << '/' << least << '/' << most << '\n';
     }
 
@@ -124,32 +167,60 @@ private:
     void srvr() { status(false); }
     void stat() { status(true); }
     void cons() { connections(true); }
-    void dirs() { m_out << "datadir_size: " << snapshotBytes() << "\nlogdir_size: " << logBytes() << '\n'; }
+    void dirs() {
+        const auto [data, log] = shownSizes();
+        m_out << "datadir_size: " << data << "\nlogdir_size: " << log << '\n';
+    }
+    void gtmk() { m_out << m_port.traceMask; }
+    /// The mask must arrive together with the word. If not, ZooKeeper closes without a reply.
+    void stmk() {
+        JuteReader in(m_argument);
+        std::int64_t mask = 0;
+        in(mask);
+        if (in.isGood()) m_out << (m_port.traceMask = mask);
+    }
+    void hash() {
+        if (!m_server.serves()) return void(m_out << kNotServing);  // the only word without a newline behind it
+        for (const auto& [zxid, digest] : m_port.digests)
+            m_out << hexText(zxid.value) << ": " << static_cast<std::int64_t>(digest) << '\n';
+    }
     void srst() {
-        m_port.traffic = {};
-        m_port.proposalBytes = PortFacts().proposalBytes;
+        m_port.stats = {};
         m_out << "Server stats reset.\n";
     }
     void crst() {
-        for (SocketFacts* s : m_sockets) s->traffic = {}, s->lastOp = OpCode::None, s->lastXid = -1, s->lastZxid = {-1}, s->repliedMs = 0;
+        for (SocketFacts* s : m_sockets) {
+            s->traffic = {}, s->lastOp = OpCode::None, s->lastXid = -1, s->lastZxid = {-1}, s->repliedMs = 0;
+            s->wasReset = true;
+        }
         m_out << "Connection stats reset.\n";
     }
     /// There is no JVM, and who runs the lab is no business of whoever reaches its port.
     void envi() {
-        m_out << "Environment:\nzookeeper.version=" << kZooKeeperVersion << "\nhost.name=localhost\n";
+        m_out << "Environment:\nzookeeper.version=" << version() << "\nhost.name=localhost\n";
         for (const char* key : {"java.version", "java.vendor", "java.home", "java.class.path", "java.library.path", "java.io.tmpdir", "java.compiler"}) m_out << key << "=<NA>\n";
         m_out << "os.name=" << QSysInfo::kernelType().toStdString() << "\nos.arch=" << QSysInfo::currentCpuArchitecture().toStdString() << '\n';
         for (const char* key : {"os.version", "user.name", "user.home", "user.dir", "os.memory.free", "os.memory.max", "os.memory.total"}) m_out << key << "=<NA>\n";
     }
     void conf() {
-        const int self = m_port.server.value;
-        m_out << "clientPort=" << m_port.port << "\nsecureClientPort=-1\ndataDir=" << folder() << "\ndataDirSize=" << snapshotBytes() << "\ndataLogDir=" << folder() << "\ndataLogSize=" << logBytes();
+        const std::int64_t self = m_config.standalone() ? 0 : m_config.myIds.of(m_port.server);
+        const auto [dataBytes, dataLogBytes] = shownSizes();
+        m_out << "clientPort=" << m_port.port << "\nsecureClientPort=-1\ndataDir=" << folderName("dataDir");
+        m_out << "\ndataDirSize=" << dataBytes << "\ndataLogDir=" << folderName("dataLogDir") << "\ndataLogSize=" << dataLogBytes;
         m_out << "\ntickTime=" << m_config.tickTime.us / 1000 << "\nmaxClientCnxns=" << m_options.maxClientCnxns << "\nminSessionTimeout=" << m_config.minSession().us / 1000;
         m_out << "\nmaxSessionTimeout=" << m_config.maxSession().us / 1000 << "\nclientPortListenBacklog=-1\nserverId=" << self << '\n';
         if (m_config.standalone()) return;
-        m_out << "initLimit=" << m_config.initLimit << "\nsyncLimit=" << m_config.syncLimit << "\nelectionAlg=3\nelectionPort=" << 3887 + self << "\nquorumPort=" << 2887 + self;
-        m_out << "\npeerType=" << m_server.replica().isObserver() << "\nmembership: \n"
-              << m_server.tree().find(kConfigPath)->data;
+        const Membership list = membership();
+        const MemberLine line = list.members.contains(self) ? list.members.at(self) : Membership::usualLine(m_config, m_port.server, false);
+        m_out << "initLimit=" << m_config.initLimit << "\nsyncLimit=" << m_config.syncLimit << "\nelectionAlg=3";
+        m_out << "\nelectionPort=" << line.electionPort << "\nquorumPort=" << line.quorumPort;
+        m_out << "\npeerType=" << m_server.replica().isObserver() << '\n';
+        if (isInQuorum()) m_out << "membership: \n"
+                                << m_server.tree().find(kConfigPath)->data;
+    }
+    Membership membership() const {
+        const MembershipRef& active = m_server.replica().disk().activeList;
+        return active ? *active : Membership::of(m_config);
     }
     void wchs() { m_out << watchesBySession().size() << " connections watching " << m_server.watches().dataWatches().size() << " paths\nTotal watches:" << count(m_server.watches().dataWatches()) << '\n'; }
     void wchc() {
@@ -172,7 +243,7 @@ private:
         for (const auto& [session, at] : expiries) buckets[at].push_back(session);
         m_out << "Session Sets (" << buckets.size() << ")/(" << expiries.size() << "):\n";
         for (const auto& [at, sessions] : buckets) {
-            m_out << sessions.size() << " expire at " << QDateTime::fromMSecsSinceEpoch(m_config.clockStartMs + at.us / 1000).toUTC().toString(QStringLiteral("ddd MMM dd HH:mm:ss t yyyy")).toStdString() << ":\n";
+            m_out << sessions.size() << " expire at " << date(m_config.clockStartMs + at.us / 1000) << ":\n";
             for (const SessionId session : sessions) m_out << '\t' << hex(session.value) << '\n';
         }
     }
@@ -192,16 +263,35 @@ private:
             m_out << hex(session.value) << ":\n";
             for (const std::string& path : paths) m_out << '\t' << path << '\n';
         }
-        m_out << "Connections dump:\nConnections Sets (1)/(" << m_sockets.size() << "):\n";
-        for (const SocketFacts* s : m_sockets) m_out << "\tip: /" << s->address << " sessionId: " << hex(s->session.value) << '\n';
+        connectionExpiries();
+    }
+    /// When each is closed if it stays silent: after its session's timeout, in steps of 10 s.
+    void connectionExpiries() {
+        constexpr std::int64_t kStepMs = 10'000;
+        std::map<std::int64_t, std::vector<const SocketFacts*>> buckets;
+        for (const SocketFacts* s : m_sockets)
+            buckets[((s->usedMs + (s->session ? s->timeoutMs : kStepMs)) / kStepMs + 1) * kStepMs].push_back(s);
+        m_out << "Connections dump:\nConnections Sets (" << buckets.size() << ")/(" << m_sockets.size() << "):\n";
+        for (const auto& [ms, sockets] : buckets) {
+            m_out << sockets.size() << " expire at " << date(ms) << ":\n";
+            for (const SocketFacts* s : sockets)
+                m_out << "\tip: /" << s->address << " sessionId: " << hex(s->session.value) << '\n';
+        }
     }
     void figure(const char* key, const auto& value) { m_out << "zk_" << key << '\t' << value << '\n'; }
+    void sizeFigures(const std::string& of, const Sizes& sizes) {
+        for (const auto& [key, bytes] : {std::pair{"last_", sizes.last}, {"min_", sizes.least}, {"max_", sizes.most}})
+            figure((key + of + "_size").c_str(), bytes);
+    }
+    /// Without a chosen release, mntr also has keys that older tools ask for and that 3.8 does not have.
+    bool hasExtraFigures() const { return !m_config.variants.answersAsIn; }
     void mntr() {
-        const Traffic& t = m_port.traffic;
+        const Traffic& t = m_port.stats.traffic;
         const DataTree& tree = m_server.tree();
-        figure("version", kZooKeeperVersion);
+        figure("version", version());
         figure("server_state", mode());
-        if (!m_config.standalone()) figure("peer_state", (QString::fromUtf8(stateName(m_server.replica().state()).data()) + " - " + QString::fromUtf8(phaseName(m_server.replica().phase()).data())).toLower().toStdString());
+        if (isInQuorum()) figure("peer_state", (QString::fromUtf8(stateName(m_server.replica().state()).data()) + " - " + QString::fromUtf8(phaseName(m_server.replica().phase()).data())).toLower().toStdString());
+        if (isInQuorum() && m_server.replica().isObserver()) figure("observer_master_id", m_config.myIds.of(m_server.replica().leader()));
         figure("avg_latency", average(t));
         figure("max_latency", t.mostMs);
         figure("min_latency", t.leastMs);
@@ -215,7 +305,13 @@ private:
         figure("ephemerals_count", tree.ephemeralCount());
         figure("approximate_data_size", tree.contentBytes());
         figure("global_sessions", tree.sessions().size());
-        figure("digest", tree.digest());
+        figure("local_sessions", hasExtraFigures() ? localSessions() : 0);
+        sizeFigures("client_response", m_port.stats.responses);
+        figure("connection_request_count", m_port.stats.connectRequests);
+        figure("connection_revalidate_count", m_port.stats.revalidations);
+        figure("connection_rejected", m_port.stats.rejectedConnections);
+        if (isInQuorum()) figure("quorum_size", std::ranges::count_if(membership().members, [](const auto& m) { return !m.second.observer; }));
+        if (hasExtraFigures()) figure("digest", tree.digest()), figure("fsync_threshold_exceed_count", m_port.stats.slowFsyncs);
 #ifdef Q_OS_UNIX
         rlimit files{};
         getrlimit(RLIMIT_NOFILE, &files);
@@ -224,17 +320,24 @@ private:
 #endif
         if (const Leading* l = leading()) leaderFigures(*l);
     }
+    /// Those that a read-only server has opened by itself.
+    std::int64_t localSessions() const {
+        const auto isLocal = [this](const SocketFacts* s) { return s->session && !m_server.tree().sessionTimeout(s->session); };
+        return m_server.isReadOnly() ? std::ranges::count_if(m_sockets, isLocal) : 0;
+    }
     void leaderFigures(const Leading& l) {
         const auto synced = [&l](bool observers) { return std::ranges::count_if(l.learners, [observers](const Learner& one) { return one.forwarding && one.observer == observers; }); };
-        const auto [last, least, most] = m_port.proposalBytes;
+        const auto isNonVoting = [this, list = membership()](const Learner& one) {
+            return one.forwarding && !one.observer && !list.isVoter(m_config.myIds.of(one.id));
+        };
         figure("learners", l.learners.size());
+        if (hasExtraFigures()) figure("followers", l.learners.size());  // its name before 3.6
         figure("synced_followers", synced(false));
+        figure("synced_non_voting_followers", std::ranges::count_if(l.learners, isNonVoting));
         figure("synced_observers", synced(true));
         figure("pending_syncs", l.parkedSyncs.size());
         figure("leader_uptime", (m_world.now() - l.since).us / 1000);
-        figure("last_proposal_size", last);
-        figure("min_proposal_size", least);
-        figure("max_proposal_size", most);
+        sizeFigures("proposal", m_port.stats.proposals);
     }
 
     const World& m_world;
@@ -243,36 +346,23 @@ private:
     const GatewayOptions& m_options;
     PortFacts& m_port;
     const std::vector<SocketFacts*>& m_sockets;
+    std::string_view m_argument;
     std::ostringstream m_out;
 };
 
 }  // namespace
 
-void Traffic::addLatency(std::int64_t ms) {
-    leastMs = ++replies == 1 ? ms : std::min(leastMs, ms);
-    mostMs = std::max(mostMs, ms);
-    sumMs += lastMs = ms;
-}
+bool beginsWithWord(std::string_view input) { return FourLetters::find(input.substr(0, kWordBytes)) != nullptr; }
 
-void PortFacts::noteProposals(const Replica& replica) {
-    if (replica.state() != ServerState::Leading) proposalBytes = PortFacts().proposalBytes;
-    if (replica.state() != ServerState::Leading || replica.lastCommitted() == newestProposal) return;
-    const CommittedLog& log = replica.committedLog();
-    std::size_t first = log.size();
-    while (first > 0 && log[first - 1]->zxid > newestProposal && log[first - 1]->zxid.epoch() == replica.lastCommitted().epoch()) --first;
-    for (std::size_t i = first; i < log.size(); ++i) {
-        const auto bytes = log[i]->payload->sizeBytes() - static_cast<std::int64_t>(juteSize(LogRecord()));
-        proposalBytes = {bytes, proposalBytes[1] < 0 ? bytes : std::min(proposalBytes[1], bytes), std::max(proposalBytes[2], bytes)};
-    }
-    newestProposal = replica.lastCommitted();
-}
-
-bool isFourLetterWord(std::string_view word) { return FourLetters::find(word) != nullptr; }
-
-std::string answerFourLetters(std::string_view word, const World& world, const GatewayOptions& options, PortFacts& port, const std::vector<SocketFacts*>& sockets) {
-    const bool isAlwaysOn = word == "srvr" || (word == "isro" && world.config().readOnlyMode);
-    if (!isAlwaysOn && std::ranges::none_of(options.words, [word](const std::string& listed) { return listed == word || listed == "*"; })) return std::string(word) + " is not executed because it is not in the whitelist.\n";
-    return FourLetters(world, options, port, sockets).answer(*FourLetters::find(word));
+std::string answerFourLetters(std::string_view input, const World& world, const GatewayOptions& options,
+                              PortFacts& port, const std::vector<SocketFacts*>& sockets) {
+    const FourLetters::Word& word = *FourLetters::find(input.substr(0, kWordBytes));
+    const std::string_view name = word.name == kTelnetClose ? "telnet close" : word.name;
+    const bool isAlwaysOn = name == "srvr" || (name == "isro" && world.config().readOnlyMode);
+    const auto allows = [name](const std::string& listed) { return listed == name || listed == "*"; };
+    if (!isAlwaysOn && std::ranges::none_of(options.words, allows))
+        return std::string(name) + " is not executed because it is not in the whitelist.\n";
+    return FourLetters(world, options, port, sockets).answer(word, input.substr(kWordBytes));
 }
 
 }  // namespace zab

@@ -2,12 +2,12 @@
 #include "engine/host/gateway.h"
 
 #include "engine/base/phrases.h"
+#include "engine/host/four_letters.h"
 #include "engine/world/world.h"
 
 #include <QDateTime>
 #include <QRandomGenerator>
 #include <QTcpServer>
-#include <QTcpSocket>
 #include <QTimer>
 
 #include <algorithm>
@@ -19,12 +19,24 @@ namespace {
 constexpr std::int64_t kMostQueued = 256, kMostUnsent = std::int64_t{1} << 20, kFewBytes = kMostUnsent / 16;
 constexpr std::int64_t kMostHeldForAll = std::int64_t{256} << 20;  // beyond it the largest holder is cut off
 constexpr int kFramesToSettle = 16, kFramesInTurn = 256;
-constexpr std::int64_t kHandshakeMs = 10'000;  // zookeeper.nio.sessionlessCnxnTimeout
+constexpr std::int64_t kHandshakeMs = 10'000;     // zookeeper.nio.sessionlessCnxnTimeout
+constexpr std::int64_t kLongestStallMs = 20'000;  // ZooKeeper closes such a connection after 10 to 20 s
 constexpr int kSweepMs = 250, kListenBacklog = 4096;
 
 std::size_t realIndexOf(ClientId client) { return static_cast<std::size_t>(client.value - kMostOwnClients - 1); }
-bool isBurden(const ClientSocket& socket) { return !socket.client || socket.closes() || socket.heldBytes() > kFewBytes; }
+bool isBurden(const ClientSocket& socket) { return !socket.client || socket.isEnding() || socket.heldBytes() > kFewBytes; }
 std::string hostOfSocket(const ClientSocket& socket) { return socket.facts.address.substr(0, socket.facts.address.rfind(':')); }
+
+/// Hands out descriptors instead of QTcpSockets.
+class Listener final : public QTcpServer {
+public:
+    Listener(QObject* parent, std::function<void(qintptr)> accept) : QTcpServer(parent), m_accept(std::move(accept)) {}
+
+private:
+    void incomingConnection(qintptr descriptor) override { m_accept(descriptor); }
+
+    std::function<void(qintptr)> m_accept;
+};
 
 }  // namespace
 
@@ -41,10 +53,8 @@ Phrase Gateway::open(int servers) {
     for (int i = 0; i < servers; ++i) {
         Port& port = m_ports[static_cast<std::size_t>(i)];
         port.server = {i + 1};
-        port.listener = new QTcpServer(this);
+        port.listener = new Listener(this, [this, &port](qintptr descriptor) { accept(port, descriptor); });
         port.listener->setListenBacklogSize(kListenBacklog);
-        port.listener->setMaxPendingConnections(kListenBacklog);
-        connect(port.listener, &QTcpServer::newConnection, this, [this, &port] { accept(port); });
     }
     for (int tries = m_options.firstPort == 0 ? 100 : 1;;) {
         const int first = m_options.firstPort != 0 ? m_options.firstPort : QRandomGenerator::global()->bounded(10000, 30000);  // below those that a system gives to clients
@@ -65,21 +75,35 @@ GatewayState Gateway::state() const {
     return state;
 }
 
-void Gateway::accept(Port& port) {
-    while (QTcpSocket* tcp = port.listener->nextPendingConnection()) {
-        auto made = std::make_unique<ClientSocket>(*tcp, port.server, QDateTime::currentMSecsSinceEpoch());
-        int& fromThere = port.fromAddress[hostOfSocket(*made)];
-        if (m_options.maxClientCnxns > 0 && fromThere >= m_options.maxClientCnxns) continue;  // closed without a word, as by ZooKeeper
-        ++fromThere;
-        ClientSocket* socket = made.get();
-        m_sockets.emplace(socket, std::move(made));
-        m_burdens.insert(socket);
-        connect(tcp, &QTcpSocket::readyRead, this, [this, socket] { wake(*socket); });
-        connect(tcp, &QTcpSocket::disconnected, this, [this, socket] { wake(*socket); });
-        connect(tcp, &QTcpSocket::bytesWritten, this, [this, socket] {
-            if (!socket->isDirty && (socket->isReady || socket->closes())) wake(*socket);
-        });
+void Gateway::accept(Port& port, qintptr descriptor) {
+    auto made = std::make_unique<ClientSocket>(descriptor, port.server, QDateTime::currentMSecsSinceEpoch());
+    int& fromThere = port.fromAddress[hostOfSocket(*made)];
+    if (m_options.maxClientCnxns > 0 && fromThere >= m_options.maxClientCnxns) {
+        ++port.stats.rejectedConnections;  // closed without a word, as by ZooKeeper
+        return;
     }
+    ++fromThere;
+    ClientSocket* socket = made.get();
+    m_sockets.emplace(socket, std::move(made));
+    m_burdens.insert(socket);
+    socket->stream.changed = [this, socket] { wake(*socket); };
+}
+
+ClientSocket* Gateway::socketOf(ClientId client) const {
+    return isRealClient(client) && realIndexOf(client) < m_ofClient.size() ? m_ofClient[realIndexOf(client)] : nullptr;
+}
+
+Phrase Gateway::refusal(const Command& command) const {
+    ClientId client;
+    if (const auto* open = std::get_if<RealOpen>(&command)) client = open->client;
+    if (const auto* send = std::get_if<RealSend>(&command)) client = send->client;
+    return socketOf(client) ? say::isRealClient(client) : Phrase();
+}
+
+// The ports look often, because a server's committedLog holds only its newest transactions.
+void Gateway::settle() {
+    m_run.settle();
+    for (Port& port : m_ports) port.observe(m_run.world().host(port.server), m_run.world().now());
 }
 
 void Gateway::wake(ClientSocket& socket) {
@@ -103,28 +127,31 @@ void Gateway::feed(bool mayExecute) {
             if (isLinked(client, connection)) m_run.execute(RealHangUp{client});
     for (ClientSocket* socket : std::exchange(m_ready, {})) {
         socket->isReady = !read(*socket, mayExecute);
-        if (socket->isBroken() || (socket->hasEnded() && !socket->isReady)) socket->answerAndClose({});
         if (socket->isReady) m_ready.push_back(socket);
         touch(*socket);
-        m_run.settle();
+        settle();
     }
 }
 
 bool Gateway::read(ClientSocket& socket, bool mayExecute) {
-    if (!socket.client && !socket.closes() && isFourLetterWord(socket.head())) {
-        if (m_run.world().host(socket.server).life == Life::Frozen) return socket.hasEnded();
+    if (!socket.client && beginsWithWord(socket.stream.input())) {
+        if (m_run.world().host(socket.server).life == Life::Frozen) return socket.stream.isReset();
         tellWord(socket);
     }
     for (int frames = 1; const auto frame = socket.peekFrame(m_run.world().configOf(socket.server).maxBuffer); ++frames) {
         if (!answersPing(socket, *frame, mayExecute)) {
-            if (!mayExecute && m_options.answersPings && socket.facts.session && socket.unsentBytes() <= kMostUnsent) socket.answerWaitingPings(portOf(socket.server));
-            if (!mayExecute || socket.facts.queued >= kMostQueued || socket.unsentBytes() > kMostUnsent) return socket.hasEnded();
+            if (!mayExecute && m_options.answersPings && socket.facts.session && socket.unsentBytes() <= kMostUnsent)
+                socket.answerWaitingPings(portOf(socket.server), QDateTime::currentMSecsSinceEpoch());
+            if (!mayExecute || socket.facts.queued >= kMostQueued || socket.unsentBytes() > kMostUnsent) {
+                if (socket.stream.isReset()) socket.close();
+                return socket.closes();
+            }
             if (socket.client) request(socket, *frame);
             else greet(socket, *frame);
         }
         socket.dropFrame();
-        ++portOf(socket.server).traffic.received;
-        if (frames % kFramesToSettle == 0) m_run.settle();
+        ++portOf(socket.server).stats.traffic.received;
+        if (frames % kFramesToSettle == 0) settle();
         if (frames < kFramesInTurn) continue;
         emit arrived();  // the others first
         return false;
@@ -137,8 +164,11 @@ void Gateway::tellWord(ClientSocket& socket) {
     for (const auto& [key, one] : m_sockets)
         if (one->server == socket.server) all.push_back(&one->facts);
     Port& port = portOf(socket.server);
-    ++socket.facts.traffic.received, ++port.traffic.received;
-    socket.answerAndClose(answerFourLetters(socket.head(), m_run.world(), m_options, port, all));
+    port.observe(m_run.world().host(port.server), m_run.world().now());
+    ++socket.facts.traffic.received, ++port.stats.traffic.received;
+    socket.facts.isRead = false;
+    socket.close(answerFourLetters(socket.stream.input(), m_run.world(), m_options, port, all));
+    ++port.stats.traffic.sent;
 }
 
 // A session keeps its number, so that it stays one figure on the stage.
@@ -151,10 +181,12 @@ ClientId Gateway::numberFor(SessionId session) const {
     for (int i = 0; i < m_options.mostClients && (session || !unused); ++i) {
         const ClientId id{kMostOwnClients + 1 + i};
         if (id.value > std::ssize(world.clients())) return unused ? unused : id;
-        if (realIndexOf(id) < m_ofClient.size() && m_ofClient[realIndexOf(id)]) continue;
+        const ClientSocket* socket = socketOf(id);
+        if (socket && !socket->isEnding()) continue;
         const ClientHost& host = *world.clients()[static_cast<std::size_t>(id.value - 1)];
         const SessionId its = host.client.session();
         if (session && its == session) return id;
+        if (socket) continue;
         if (host.cutUp != 0 || host.cutDown != 0 || host.at) continue;  // a fault is for the one that it was meant for
         if (!unused && !(its && lives(its))) unused = id;
         deserted = id;
@@ -165,11 +197,19 @@ ClientId Gateway::numberFor(SessionId session) const {
 void Gateway::greet(ClientSocket& socket, std::string_view frame) {
     const std::optional<Handshake> h = readHandshake(frame);
     const ClientId client = h ? numberFor(h->session) : ClientId();
-    if (!h || !client) return socket.breakOff();
+    if (!h || !client) return socket.close();
+    if (ClientSocket* old = socketOf(client)) {  // its client has left it, with replies still due
+        old->client = {};
+        old->close();
+        touch(*old);
+    }
+    ServerStats& stats = portOf(socket.server).stats;
+    ++stats.connectRequests;
+    stats.revalidations += h->session ? 1 : 0;
     m_run.execute(RealOpen{client, socket.server, socket.facts.address, h->timeoutMs, h->session, h->lastZxidSeen, h->session && h->password != passwordOf(h->session), h->readOnly.value_or(false)});
     socket.client = client;
     socket.connection = m_run.world().clients()[static_cast<std::size_t>(client.value - 1)]->client.connection();
-    socket.saidReadOnly = h->readOnly;
+    socket.noteHandshake(h->readOnly, !h->session, QDateTime::currentMSecsSinceEpoch());
     socket.lastInLab = m_run.world().now();
     m_ofClient.resize(std::max(m_ofClient.size(), realIndexOf(client) + 1));
     m_ofClient[realIndexOf(client)] = &socket;
@@ -180,7 +220,7 @@ void Gateway::request(ClientSocket& socket, std::string_view frame) {
     std::int32_t xid = 0;
     OpCode op{};
     in(xid, op);
-    if (!in.isGood()) return socket.breakOff();
+    if (!in.isGood()) return socket.close();
     if (!isLinked(socket.client, socket.connection)) return;  // its end is on the way
     if (xid == kPingXid && op == OpCode::Ping) ++socket.facts.queued;
     else socket.noteRequest(xid, QDateTime::currentMSecsSinceEpoch());
@@ -197,7 +237,7 @@ bool Gateway::answersPing(ClientSocket& socket, std::string_view frame, bool may
         if (world.now() - host.client.lastHeard() > host.client.readTimeout() && socket.pingsAnswered > 0) return false;
         pingIfDue(socket, m_run.execute);
     }
-    socket.answerPing(portOf(socket.server));
+    socket.answerPing(portOf(socket.server), QDateTime::currentMSecsSinceEpoch());
     return true;
 }
 
@@ -211,21 +251,22 @@ void Gateway::pingIfDue(ClientSocket& socket, const std::function<void(const Com
 
 void Gateway::keepAlive(const std::function<void(const Command&)>& execute) {
     for (const auto& [key, socket] : m_sockets)
-        if (m_options.answersPings && socket->facts.session && isLinked(socket->client, socket->connection)) pingIfDue(*socket, execute);
+        if (m_options.answersPings && socket->facts.session && !socket->isEnding() && isLinked(socket->client, socket->connection))
+            pingIfDue(*socket, execute);
 }
 
 bool Gateway::isAnybodyGreeting() const {
     return std::ranges::any_of(m_sockets, [this](const auto& one) {
         const Host& host = m_run.world().host(one.second->server);
-        return !one.second->facts.session && isLinked(one.second->client, one.second->connection) && host.life == Life::Up && host.server.serves();
+        return one.second->awaitsGreeting() && isLinked(one.second->client, one.second->connection) && host.life == Life::Up && host.server.serves();
     });
 }
 
 void Gateway::deliver(const PendingInput& packet) {
-    const std::size_t index = realIndexOf(packet.to.client());
-    ClientSocket* socket = index < m_ofClient.size() ? m_ofClient[index] : nullptr;
+    ClientSocket* socket = socketOf(packet.to.client());
     if (!socket || socket->connection != packet.connection) return;
-    socket->answer(packet.message, portOf(socket->server), QDateTime::currentMSecsSinceEpoch());
+    const Zxid applied = m_run.world().host(socket->server).server.applied();
+    socket->answer(packet.message, portOf(socket->server), applied, QDateTime::currentMSecsSinceEpoch());
     touch(*socket);
 }
 
@@ -246,16 +287,14 @@ void Gateway::flush(bool isPresent) {
 
 void Gateway::follow(Port& port) {
     const Host& host = m_run.world().host(port.server);
-    port.noteProposals(host.server.replica());
     const bool runs = host.life == Life::Up || host.life == Life::Frozen;
     if (std::exchange(port.process, host.process) != host.process || (!runs && port.listener->isListening())) {
         port.listener->close();
+        port.forgetProcess();
         for (auto at = m_sockets.begin(); at != m_sockets.end();)
             if (ClientSocket& socket = *(at++)->second; socket.server == port.server) remove(socket);
     }
-    if (!runs || port.listener->isListening()) return;
-    port.since = m_run.world().now();
-    port.traffic = {};
+    if (!runs || port.listener->isListening()) return port.observe(host, m_run.world().now());
     const bool wasLost = std::exchange(port.isLost, !listen(port));
     if (port.isLost && !wasLost) emit portLost(port.port);
 }
@@ -285,7 +324,8 @@ void Gateway::sweep() {
     const std::size_t before = m_gone.size();
     for (auto at = m_burdens.begin(); at != m_burdens.end();) {
         ClientSocket& socket = **at++;
-        const bool isOverdue = socket.closes() ? nowMs - std::max(socket.facts.repliedMs, socket.facts.establishedMs) > kHandshakeMs : !socket.client && nowMs - socket.facts.establishedMs > kHandshakeMs;
+        const bool isOverdue = socket.isEnding() ? socket.stalledMs(nowMs) > kLongestStallMs
+                                                 : !socket.client && nowMs - socket.facts.establishedMs > kHandshakeMs;
         if (isOverdue) remove(socket);
         else if (!isBurden(socket)) m_burdens.erase(&socket);
         else if (const std::int64_t bytes = socket.heldBytes(); bytes > kFewBytes) holders.emplace_back(bytes, &socket), held += bytes;

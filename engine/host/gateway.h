@@ -4,6 +4,7 @@
 
 #include "engine/base/phrase.h"
 #include "engine/host/client_socket.h"
+#include "engine/host/gateway_options.h"
 #include "engine/world/command.h"
 
 #include <QObject>
@@ -37,6 +38,9 @@ public:
     GatewayState state() const;
     void setAnswersPings(bool answers) { m_options.answersPings = answers; }
 
+    /// Why a person may not give this command: it would speak for a client that is connected. Empty if they may.
+    Phrase refusal(const Command& command) const;
+
     /// What has arrived. `mayExecute` false: the run stands in its past, so all waits but pings that the gateway answers.
     void feed(bool mayExecute = true);
     void deliver(const PendingInput& packet);
@@ -67,7 +71,8 @@ private:
     Port& portOf(ServerId server) { return m_ports[static_cast<std::size_t>(server.value - 1)]; }
     bool listen(Port& port);
     void follow(Port& port);
-    void accept(Port& port);
+    void accept(Port& port, qintptr descriptor);
+    void settle();
     void wake(ClientSocket& socket);
     void touch(ClientSocket& socket);
     /// False: there is more, which has to wait.
@@ -77,6 +82,7 @@ private:
     bool answersPing(ClientSocket& socket, std::string_view frame, bool mayExecute);
     void pingIfDue(ClientSocket& socket, const std::function<void(const Command&)>& execute);  ///< in the client's place
     void tellWord(ClientSocket& socket);
+    ClientSocket* socketOf(ClientId client) const;
     ClientId numberFor(SessionId session) const;
     bool isLinked(ClientId client, ConnectionId connection) const;
     void remove(ClientSocket& socket);
@@ -88,7 +94,7 @@ private:
     std::vector<Port> m_ports;
     std::map<const ClientSocket*, std::unique_ptr<ClientSocket>> m_sockets;
     std::vector<ClientSocket*> m_ofClient;  ///< by number, from the first real one
-    std::set<ClientSocket*> m_burdens;      ///< what sweep() looks at: not greeted yet, closing, or holding much
+    std::set<ClientSocket*> m_burdens;      ///< what sweep() looks at: not greeted yet, ending, or holding much
     std::vector<ClientSocket*> m_ready, m_dirty;
     std::vector<std::pair<ClientId, ConnectionId>> m_gone;  ///< the lab has not heard of it yet
 };

@@ -144,6 +144,13 @@ Phrase ClientCommands::operator()(const RealSend& c) {
 
 Phrase ClientCommands::operator()(const RealHangUp& c) {
     if (auto why = noSocket(c.client); !why.empty()) return why;
+    if (m_w.m_tap.call) {  // if somebody else has hung up for it, its socket is still open
+        PendingInput end;
+        end.to = c.client;
+        end.connection = host(c.client).client.connection();
+        end.message = Disconnect{};
+        m_w.m_tap.call(end);
+    }
     return onClient(c.client, [&](Client& client) { client.hangUp(m_w.m_now, m_w.m_effects); });
 }
 
