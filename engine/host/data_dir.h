@@ -3,49 +3,59 @@
 #pragma once
 
 #include "engine/base/phrase.h"
+#include "engine/files/files.h"
+#include "engine/zab/config.h"
 #include "engine/zab/txn_log.h"
-
-#include <QLockFile>
-#include <QThreadPool>
 
 #include <map>
 #include <memory>
-#include <variant>
 
 namespace zab {
 
+class DataDirWriter;
 class World;
 
-/// It mirrors what the servers of a world have fsynced. Whoever tells a client of a write only behind keep() loses none when the process is killed.
+/// Mirrors what the servers of a world have fsynced. A write that is acknowledged only after keep() survives a kill and
+/// a power loss. Each function that returns a Phrase returns an empty one, or the reason why the run must end.
 class DataDir {
 public:
-    /// `forceSync` false: written, but never fsynced.
-    DataDir(const QString& path, bool forceSync);
+    struct Options {
+        bool forceSync = true;             ///< false: appends to a log are not fsynced
+        bool trustsEmptySnapshot = false;  ///< snapshot.trust.empty: logs without a snapshot are the whole history
+    };
+    using ServerFiles = std::map<int, std::shared_ptr<const Durable>>;
+
+    DataDir(std::string path, Options options);
     ~DataDir();
 
-    /// Makes the folders, and reads what they hold. A server without files begins with those of DIR/version-2 or DIR, a real server's, which are never
-    /// changed. Empty, or why not: a folder is for the voters that it was made for, since quorums of others need not have its writes. O(bytes).
-    Phrase open(const EnsembleConfig& config, std::map<int, std::shared_ptr<const Durable>>& files);
-    /// What open() has found wrong, and ZooKeeper would start with all the same.
+    /// Creates and locks the folders, and reads each server's files. A server without data starts from a real server's
+    /// files in DIR/version-2 or DIR, which are never changed. Refuses other voters than those of the first start,
+    /// because their quorums need not have the folder's writes.
+    Phrase open(const EnsembleConfig& config, ServerFiles& files);
+    /// Damage that open() has found, and that ZooKeeper starts with too.
     const std::vector<Phrase>& warnings() const { return m_warnings; }
-    /// An epoch or a list of one server has to be on disk before what others do upon it: keep() is due at once. O(servers).
+    /// The folder that open() has read for this server.
+    const std::string& sourceOf(ServerId server) const { return m_sources[static_cast<std::size_t>(server.value - 1)]; }
+
+    /// A server has a new epoch or membership. Others will act on it, so keep() is due at once. O(servers).
     bool hasNewPromise(const World& world) const;
-    /// Writes what is new, with one fsync for each log, side by side. Empty, or why not. O(what is new).
+    /// Writes what is new. The logs are fsynced in parallel. O(what is new).
     Phrase keep(const World& world);
+    Phrase close();
 
 private:
-    class Folder;
-    void holdToVoters(const EnsembleConfig& config) const;
+    const std::string& nameOf(ServerId s) const { return m_serverNames[static_cast<std::size_t>(s.value - 1)]; }
+    void lockFolder();
+    void checkVoters(const EnsembleConfig& config) const;
+    void recoverServers(const EnsembleConfig& config, ServerFiles& files);
+    void syncLogs();
 
-    QString m_path;
-    bool m_forceSync;
-    QLockFile m_lock;
-    std::vector<std::unique_ptr<Folder>> m_folders;
+    std::string m_path;
+    Options m_options;
+    std::vector<std::string> m_serverNames, m_sources;
+    files::FileLock m_lock;
+    std::vector<std::unique_ptr<DataDirWriter>> m_writers;
     std::vector<Phrase> m_warnings;
-    QThreadPool m_syncers;
 };
-
-/// A folder version-2 as a server finds it; a torn end of a log is left out. Else why it cannot be read.
-std::variant<Durable, Phrase> readServerFiles(const QString& folder);
 
 }  // namespace zab

@@ -4,11 +4,14 @@
 #include "engine/base/phrases.h"
 #include "engine/lab/mark.h"
 #include "engine/script/words.h"
+#include "engine/zab/rules.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
 
 #include <algorithm>
+#include <new>
+#include <tuple>
 
 namespace zab {
 namespace {
@@ -27,7 +30,7 @@ bool beginsByStarting(const Script& script) {
 }  // namespace
 
 Serving::Serving(ServingOptions options)
-    : m_options(std::move(options)), m_gateway(m_options.gateway, {[this]() -> const World& { return world(); }, [this](const Command& c) { m_lab->execute(c); }, [this] { settle(); }}), m_record(m_options.record), m_recordLock(m_options.record + QLatin1String(".lock")) {
+    : m_options(std::move(options)), m_gateway(m_options.gateway, {[this]() -> const World& { return world(); }, [this](const Command& c) { m_lab->execute(c); }, [this] { settle(); }}) {
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &Serving::pump);
@@ -47,7 +50,8 @@ Phrase Serving::start() {
     const int servers = scenario.ensemble.serverCount();
     if (Phrase why = m_gateway.open(servers); !why.empty()) return why;
     if (m_options.gateway.address == GatewayOptions().address) scenario.ensemble.clientPort = m_gateway.state().options.firstPort;
-    if (!m_options.gateway.dataDir.empty()) m_dataDir = std::make_unique<DataDir>(QString::fromStdString(m_options.gateway.dataDir), m_options.forceSync);
+    const DataDir::Options storing{m_options.forceSync, m_options.trustsEmptySnapshot};
+    if (!m_options.gateway.dataDir.empty()) m_dataDir = std::make_unique<DataDir>(m_options.gateway.dataDir, storing);
     if (Phrase why = m_dataDir ? m_dataDir->open(scenario.ensemble, scenario.files) : Phrase(); !why.empty()) return why;
     if (!m_options.record.isEmpty() && !scenario.files.empty()) return say::recordNeedsEmptyFolder(m_options.gateway.dataDir);
     if (scenario.ensemble.clockStartMs == 0) scenario.ensemble.clockStartMs = QDateTime::currentMSecsSinceEpoch() - scenario.ensemble.finalizeWait.us / 1000;  // the first election is skipped
@@ -61,34 +65,98 @@ Phrase Serving::start() {
     StartServers all;
     for (int i = 1; i <= servers; ++i) all.servers.push_back({i});
     if (m_waitsForLeader) m_lab->execute(all);
+    checkRefusals();
     m_timer.start(0);
-    return {};
+    return m_failure;
+}
+
+Phrase Serving::refusalOf(ServerId server) const {
+    const Host& host = world().host(server);
+    const Durable& disk = host.server.replica().disk();
+    Phrase why = ruleInfo(host.refusal).id;
+    if (host.refusal == RuleId::StartCurrentEpochBehind)
+        why = say::currentEpochIsBehind(disk.currentEpoch.value_or(0), disk.last().epoch());
+    if (host.refusal == RuleId::StartAcceptedEpochBehind)
+        why = say::acceptedEpochIsBehind(disk.acceptedEpoch.value_or(0), disk.currentEpoch.value_or(0));
+    if (!m_dataDir) return say::serverRefusesToStart(server, why);
+    return say::serverRefusesFolder(server, m_dataDir->sourceOf(server), why);
+}
+
+// Until the first leader serves, nothing else would tell of a server that refuses its files. A script that starts the
+// servers itself may expect a refusal, and may repair the files.
+void Serving::checkRefusals() {
+    if (m_hasServed || !(m_waitsForLeader || (m_dataDir && !m_player))) return;
+    const EnsembleConfig& config = world().config();
+    ServerSet willing;
+    std::vector<ServerId> newRefusers;
+    for (const MemberConfig& m : config.members) {
+        if (world().host(m.id).life != Life::Refused) willing.add(m.id);
+        else if (!m_refusers.has(m.id)) newRefusers.push_back(m.id);
+    }
+    if (newRefusers.empty()) return;
+    bool hasQuorum = false;
+    willing.forEach([&](ServerId server) {
+        const MembershipRef& list = world().host(server).server.replica().disk().activeList;
+        hasQuorum = hasQuorum || isQuorum(list ? list->in(config) : config, willing);
+    });
+    if (!hasQuorum) return fail(refusalOf(newRefusers.front()));
+    for (const ServerId server : newRefusers) {
+        m_refusers.add(server);
+        emit warns(refusalOf(server));
+    }
 }
 
 Phrase Serving::beginRecord(const Scenario& scenario) {
-    const QByteArray mark = "# Recorded by zab serve.\n";
-    m_recordLock.setStaleLockTime(0);
-    if (!m_recordLock.tryLock() && m_recordLock.error() == QLockFile::LockFailedError) return say::recordIsInUse(m_options.record.toStdString());
-    if (QFile old(m_options.record); old.size() > 0 && old.open(QIODevice::ReadOnly) && old.read(mark.size()) != mark) return say::isNoRecord(m_options.record.toStdString());
-    if (!m_record.open(QIODevice::WriteOnly | QIODevice::Unbuffered)) return say::cannotUseFile(m_options.record.toStdString(), m_record.errorString().toStdString());
-    return record(mark.toStdString() + formatScript(scenario, {}, m_options.script.title));
+    const std::string mark = "# Recorded by zab serve.\n", path = m_options.record.toStdString();
+    std::error_code error = m_record.open(path);
+    // On a file system without locks the record is written all the same.
+    if (!error && files::isLockTaken(m_record.lock())) return say::recordIsInUse(path);
+    if (!error && m_record.size() > 0) {
+        files::InputFile old;
+        std::string first;
+        error = old.open(path);
+        if (!error) error = old.read(first, mark.size());
+        if (!error && first != mark) return say::isNoRecord(path);
+    }
+    if (!error) error = m_record.truncate(0);
+    if (error) return say::cannotUseFile(path, error.message());
+    return record(mark + formatScript(scenario, {}, m_options.script.title));
 }
 
-// Half a line would make the whole record unreadable.
+// A record with a hole would replay another run, so it ends at the first failure.
 Phrase Serving::record(const std::string& lines) {
-    const qint64 before = m_record.pos();
-    if (m_record.write(lines.data(), std::ssize(lines)) == std::ssize(lines)) return {};
-    const QString why = m_record.error() != QFileDevice::NoError ? m_record.errorString() : qt_error_string();
-    m_record.resize(before);
-    m_record.close();
-    return say::cannotUseFile(m_options.record.toStdString(), why.toStdString());
+    const std::error_code error = m_record.append(lines);
+    if (!error) return {};
+    std::ignore = m_record.close();
+    return say::cannotUseFile(m_options.record.toStdString(), error.message());
+}
+
+void Serving::recordCommands(const std::vector<std::string>& lines) {
+    std::string fitting;
+    bool isFull = false;
+    for (const std::string& line : lines) {
+        const std::int64_t bytes = m_record.size() + std::ssize(fitting) + std::ssize(line);
+        isFull = bytes > m_options.mostRecordBytes || ++m_recordedCommands > m_options.mostRecordCommands;
+        if (isFull) break;
+        fitting += line;
+    }
+    fail(record(fitting));
+    if (!isFull || !m_failure.empty()) return;
+    endRecord();
+    emit warns(say::recordIsFull);
+}
+
+void Serving::endRecord() {
+    if (const std::error_code error = m_record.close())
+        fail(say::cannotUseFile(m_options.record.toStdString(), error.message()));
 }
 
 Phrase Serving::execute(const Command& command) {
     pump();
-    Phrase why = m_lab->execute(command, formatCommand(command));
+    if (!m_failure.empty()) return m_failure;
+    Phrase why = m_lab->execute(command, formatCommand(command, world().config().myIds));
     pump();
-    return why;
+    return why.empty() ? m_failure : why;
 }
 
 Phrase Serving::wouldRefuse(const std::vector<Command>& commands) const {
@@ -111,6 +179,9 @@ void Serving::pump() {
         catchUp();
         m_gateway.feed();
         settle();
+        checkRefusals();
+    } catch (const std::bad_alloc&) {
+        throw;  // the program reports this, and it is no bug of the engine
     } catch (const std::exception& broken) {
         fail(say::brokenPromiseEnds(broken.what()));
     }
@@ -190,17 +261,20 @@ bool Serving::step(SimTime limit) {
 }
 
 void Serving::keepFiles() {
-    std::string lines;
-    for (const LoggedCommand& c : m_lab->takeCommands())
-        if (m_record.isOpen()) lines.append(script::momentText(c.time, c.step, c.mark)).append(" ").append(formatCommand(c.command)).append("\n");
-    if (!lines.empty()) fail(record(lines));
+    std::vector<std::string> lines;
+    for (const LoggedCommand& c : m_lab->takeCommands()) {
+        if (!m_record.isOpen()) break;
+        lines.push_back(script::momentText(c.time, c.step, c.mark));
+        lines.back().append(" ").append(formatCommand(c.command, world().config().myIds)).append("\n");
+    }
+    if (!lines.empty()) recordCommands(lines);
     if (!lines.empty() && !m_recordTimer.isActive()) m_recordTimer.start(kRecordLag);
     if (m_dataDir && m_failure.empty()) fail(m_dataDir->keep(world()));
 }
 
 void Serving::recordMoment() {
     pump();
-    if (m_record.isOpen()) fail(record(script::momentText(world().now(), m_lab->step(), markOf(world())) + " run 0s\n"));
+    if (m_record.isOpen()) recordCommands({script::momentText(world().now(), m_lab->step(), markOf(world())) + " run 0s\n"});
 }
 
 int Serving::uncheckedLine() const {
@@ -217,6 +291,8 @@ int Serving::uncheckedLine() const {
 Phrase Serving::finish() {
     recordMoment();
     m_timer.stop();
+    endRecord();
+    if (m_dataDir && m_failure.empty()) fail(m_dataDir->close());
     return m_failure;
 }
 

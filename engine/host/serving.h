@@ -2,12 +2,13 @@
 // An ensemble for real clients, without a window: the lab's clock follows that on the wall.
 #pragma once
 
+#include "engine/document/document.h"
 #include "engine/host/data_dir.h"
 #include "engine/host/gateway.h"
 #include "engine/script/script_player.h"
+#include "engine/zab/quorum.h"
 
 #include <QElapsedTimer>
-#include <QFile>
 #include <QTimer>
 
 namespace zab {
@@ -17,7 +18,10 @@ struct ServingOptions {
     GatewayOptions gateway;
     bool skipsWaits = false;  ///< packets, disks and the wait at the end of an election take no time on the wall
     bool forceSync = true;
-    QString record;  ///< the file that gets all commands; empty: none
+    bool trustsEmptySnapshot = false;  ///< snapshot.trust.empty
+    QString record;                    ///< the file that gets all commands; empty: none
+    /// The record ends before it has more than ZabLab can open again.
+    std::int64_t mostRecordBytes = Document::kMostBytes, mostRecordCommands = 2'000'000;
 };
 
 /// Its memory does not grow with the run: behind the end of the script it keeps no trace, and no command.
@@ -59,9 +63,13 @@ private:
     bool playsScript() const { return m_player && !m_waitsForLeader; }
     bool skipsNext();
     bool isServing() const;
+    Phrase refusalOf(ServerId server) const;
+    void checkRefusals();
     Phrase beginRecord(const Scenario& scenario);
     Phrase record(const std::string& lines);
+    void recordCommands(const std::vector<std::string>& lines);
     void recordMoment();
+    void endRecord();
     void keepFiles();
     void fail(Phrase why);
     SimTime wallTime() const { return usec(m_clock.nsecsElapsed() / 1000) + m_ahead; }
@@ -71,13 +79,14 @@ private:
     std::unique_ptr<ScriptPlayer> m_player;  ///< until its end
     std::unique_ptr<DataDir> m_dataDir;
     Gateway m_gateway;
-    QFile m_record;
-    QLockFile m_recordLock;
+    files::AppendFile m_record;
+    std::int64_t m_recordedCommands = 0;
     QElapsedTimer m_clock;
     SimTime m_ahead;  ///< the waits that were skipped
     QTimer m_timer, m_recordTimer;
     SimTime m_timerDue;  ///< on the real clock
     Phrase m_failure;
+    ServerSet m_refusers;  ///< the servers whose refusal has been reported
     bool m_hasServed = false, m_waitsForLeader = false, m_isPumpDue = false;
 };
 
