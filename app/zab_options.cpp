@@ -2,9 +2,9 @@
 #include "app/zab_options.h"
 
 #include "app/bench_figures.h"
+#include "engine/files/files.h"
 
 #include <QCoreApplication>
-#include <QFile>
 
 #include <ctime>
 
@@ -43,10 +43,9 @@ double processorSeconds() { return static_cast<double>(std::clock()) / CLOCKS_PE
 QString fromStd(std::string_view text) { return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size())); }
 
 bool writeRun(const QString& name, const std::string& text, QString& problem) {
-    QFile file(name);
-    const auto size = static_cast<qint64>(text.size());
-    if (file.open(QIODevice::WriteOnly | QIODevice::Truncate) && file.write(text.data(), size) == size && file.flush()) return true;
-    problem = QCoreApplication::translate("zab", "The run cannot be written to '%1': %2.").arg(name, file.errorString());
+    const std::error_code error = files::writeFile(name.toStdString(), text, {.mayOverwriteInPlace = true});
+    if (!error) return true;
+    problem = QCoreApplication::translate("zab", "The run cannot be written to '%1': %2.").arg(name, fromStd(error.message()));
     return false;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/zablab_headless.h"
 
+#include "engine/files/files.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/narration.h"
@@ -9,8 +10,10 @@
 #include "ui/widgets/main_window.h"
 #include "ui/widgets/stage_view.h"
 
+#include <QBuffer>
 #include <QCoreApplication>
 #include <QDir>
+#include <QImageWriter>
 #include <QPixmap>
 #include <QTimer>
 
@@ -25,6 +28,22 @@ constexpr int kImportanceTold = 60;     ///< what is told in the terminal; the e
 void print(FILE* where, const QString& line) {
     std::fputs((line + QLatin1Char('\n')).toUtf8().constData(), where);
     std::fflush(where);
+}
+
+/// In the format that the name's ending gives. Prints the reason if it fails.
+bool saveScreenshot(MainWindow& window, const QString& file) {
+    QBuffer encoded;
+    QImageWriter writer(&encoded, QFileInfo(file).suffix().toLower().toLatin1());
+    QString why;
+    if (!writer.write(window.grab().toImage())) {
+        why = writer.errorString();
+    } else {
+        const std::error_code error = files::writeFile(file.toStdString(), encoded.data().toStdString(), {.mayOverwriteInPlace = true});
+        if (!error) return true;
+        why = QString::fromLocal8Bit(error.message().c_str());
+    }
+    print(stderr, QCoreApplication::translate("Headless", "'%1' cannot be written: %2.").arg(QDir::toNativeSeparators(file), why));
+    return false;
 }
 
 void prepare(MainWindow& window, const PictureOptions& options) {
@@ -72,10 +91,7 @@ private:
 
     void beatShown() {
         const QString file = m_folder.filePath(QStringLiteral("%1.png").arg(++m_pictures, 2, 10, QLatin1Char('0')));
-        if (!m_window.grab().save(file)) {
-            print(stderr, QCoreApplication::translate("Headless", "%1 cannot be written.").arg(QDir::toNativeSeparators(file)));
-            m_failed = true;
-        }
+        if (!saveScreenshot(m_window, file)) m_failed = true;
         if (m_ended || m_failed) {
             print(stdout, QCoreApplication::translate("Headless", "\n%1 pictures of the window are in %2").arg(m_pictures).arg(QDir::toNativeSeparators(m_folder.absolutePath())));
             return QCoreApplication::exit(m_failed ? 1 : 0);
@@ -124,8 +140,9 @@ void goTo(MainWindow& window, const PictureOptions& options) {
 
 int playHeadless(MainWindow& window, const QString& folder, const PictureOptions& options) {
     const QDir dir(folder);
-    if (!dir.mkpath(QStringLiteral("."))) {
-        print(stderr, QCoreApplication::translate("Headless", "The folder %1 cannot be made.").arg(QDir::toNativeSeparators(folder)));
+    if (const std::error_code error = files::makeFolder(dir.path().toStdString())) {
+        const QString why = QString::fromLocal8Bit(error.message().c_str());
+        print(stderr, QCoreApplication::translate("Headless", "The folder '%1' cannot be made: %2.").arg(QDir::toNativeSeparators(folder), why));
         return 2;
     }
     prepare(window, options);
@@ -142,11 +159,10 @@ int takePicture(MainWindow& window, const QString& file, const PictureOptions& o
     bool saved = false;
     QObject::connect(&window.feed(), &TraceFeed::batchArrived, &settle, [&settle] { settle.start(2 * kSettleMs); });
     QObject::connect(&settle, &QTimer::timeout, &settle, [&] {
-        saved = window.grab().save(file);
+        saved = saveScreenshot(window, file);
         QCoreApplication::exit(0);
     });
     QCoreApplication::exec();
-    if (!saved) print(stderr, QCoreApplication::translate("Headless", "%1 cannot be written.").arg(QDir::toNativeSeparators(file)));
     return saved ? 0 : 2;
 }
 

@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/journal.h"
 
+#include "engine/files/files.h"
+
 #include <QDir>
-#include <QLockFile>
 #include <QMutex>
 #include <QUuid>
 
 #include <algorithm>
 #include <atomic>
-#include <filesystem>
 #include <map>
 #include <set>
+#include <tuple>
 
 namespace zab {
 namespace {
 
-constexpr const char *kRunEnding = ".lab", *kDraftEnding = ".draft", *kNewEnding = ".new";
+constexpr const char *kRunEnding = ".lab", *kDraftEnding = ".draft";
 
-std::shared_ptr<QLockFile> lockOfJournal(const QString& stem) {
-    auto lock = std::make_shared<QLockFile>(stem + QLatin1String(".lock"));
-    lock->setStaleLockTime(0);  // it is stale when its program is gone, however old it is
-    return lock->tryLock(0) ? lock : nullptr;
+std::shared_ptr<files::FileLock> lockOfJournal(const QString& stem) {
+    auto lock = std::make_shared<files::FileLock>();
+    return lock->acquire(stem.toStdString() + ".lock") ? nullptr : lock;
 }
 
 QByteArray readJournalFile(const QString& stem, const char* ending) {
@@ -28,8 +28,11 @@ QByteArray readJournalFile(const QString& stem, const char* ending) {
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
+// A journal that cannot be removed is offered once more, which loses nothing.
 void removeJournal(const QString& stem) {
-    for (const char* ending : {kRunEnding, kDraftEnding, kNewEnding}) QFile::remove(stem + QLatin1String(ending));
+    for (const char* ending : {kRunEnding, kDraftEnding}) std::ignore = files::removeFile(stem.toStdString() + ending);
+    const QFileInfo place(stem);
+    std::ignore = files::removeTemporaryFiles(place.path().toStdString(), place.fileName().toStdString());
 }
 
 void addDraft(Document& document, const std::string& text, const std::string& name) {
@@ -49,7 +52,7 @@ void addDraft(Document& document, const std::string& text, const std::string& na
 
 struct Journal::Files {
     QString stem;
-    std::shared_ptr<QLockFile> lock;  ///< null: nothing is written
+    std::shared_ptr<files::FileLock> lock;  ///< null: nothing is written
     QMutex mutex;
     std::map<std::string_view, std::string> written;
     int writers = 0;
@@ -60,22 +63,16 @@ struct Journal::Files {
     void write(const char* ending, const std::string& text, int writer = 0) {
         const QMutexLocker guard(&mutex);
         if (!lock || (writer != 0 && writer != writers) || (written[ending] == text && !failed.contains(ending))) return;
-        QFile file(stem + QLatin1String(kNewEnding));
-        const auto size = static_cast<qint64>(text.size());
-        const bool isWritten = file.open(QIODevice::WriteOnly | QIODevice::Unbuffered) && file.write(text.data(), size) == size;
-        file.close();
-        std::error_code failure;  // QFile::rename does not replace a file
-        if (isWritten) std::filesystem::rename(file.filesystemFileName(), QFileInfo(stem + QLatin1String(ending)).filesystemFilePath(), failure);
-        if (isWritten && !failure) written[ending] = text, failed.erase(ending);
+        const std::error_code error = files::writeFile(stem.toStdString() + ending, text, {.syncs = false});
+        if (!error) written[ending] = text, failed.erase(ending);
         else failed.insert(ending);
         isWhole = failed.empty();
     }
 };
 
 Journal::Journal(const QString& folder) : m_files(std::make_shared<Files>()), m_folder(folder) {
-    QDir().mkpath(folder);
     m_files->stem = QDir(folder).filePath(QUuid::createUuid().toString(QUuid::Id128));
-    m_files->lock = lockOfJournal(m_files->stem);
+    if (!files::makeFolder(QDir(folder).path().toStdString())) m_files->lock = lockOfJournal(m_files->stem);
 }
 
 Journal::~Journal() {
@@ -102,7 +99,7 @@ std::vector<Journal::Orphan> Journal::orphans(const std::string& draftName) cons
     std::vector<Orphan> found;
     for (const QFileInfo& info : QDir(m_folder).entryInfoList({QStringLiteral("*.lab")}, QDir::Files, QDir::Time)) {
         const QString stem = info.dir().filePath(info.completeBaseName());
-        std::shared_ptr<QLockFile> lock = stem == m_files->stem ? nullptr : lockOfJournal(stem);
+        std::shared_ptr<files::FileLock> lock = stem == m_files->stem ? nullptr : lockOfJournal(stem);
         if (!lock) continue;
         const QByteArray text = readJournalFile(stem, kRunEnding), head = text.left(text.indexOf('\n') + 1);
         const QByteArrayList file = head.mid(2).chopped(head.size() > 2 ? 1 : 0).split(' ');

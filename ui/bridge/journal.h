@@ -9,9 +9,11 @@
 
 #include <functional>
 
-class QLockFile;
-
 namespace zab {
+
+namespace files {
+class FileLock;
+}
 
 /// Each program has files of its own there, and a lock that says that it still runs. The whole document is written anew and renamed: so there is
 /// always a whole one. It is not synced: that would stall the engine, and is needless against the end of a program.
@@ -23,7 +25,7 @@ public:
         QString path;       ///< of the file that it belongs to; may be empty
         QDateTime knownAt;  ///< see Documents::knownAt
         QString stem;
-        std::shared_ptr<QLockFile> lock;
+        std::shared_ptr<files::FileLock> lock;
 
         QDateTime writtenAt() const;
         void discard() const;

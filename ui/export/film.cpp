@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/export/film.h"
 
+#include "engine/files/files.h"
 #include "ui/paint/stage_painter.h"
 #include "ui/theme/few_colors.h"
 
+#include <QBuffer>
 #include <QProcess>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -146,15 +148,20 @@ Made Film::webm(const Pulse& pulse) const {
     if (program.isEmpty()) return ExportText::tr("A WebM film needs the program ffmpeg, which is not installed. A GIF needs nothing.");
     // Each picture is a file, and a list says how long it stays: a sentence of five seconds is then encoded once, not sixty times.
     const QTemporaryDir folder;
+    const auto store = [&folder](const QByteArray& file, const QByteArray& bytes) {
+        const std::string path = folder.filePath(QString::fromLatin1(file)).toStdString();
+        return folder.isValid() && !files::writeFile(path, bytes.toStdString(), {.syncs = false});
+    };
     QByteArray list = "ffconcat version 1.0\n", name;
     int count = 0;
     const bool isPlayed = play([&](double part) { return pulse(part / 2); }, [&](const QImage& picture, int milliseconds) {
         name = QByteArray::number(++count) + ".png";
         list += "file " + name + "\nduration " + QByteArray::number(milliseconds / 1000.0) + '\n';
-        return folder.isValid() && picture.save(folder.filePath(QString::fromLatin1(name)), "PNG", 85); });
-    QFile listFile(folder.filePath(QStringLiteral("list"))), made(folder.filePath(QStringLiteral("film.webm")));
+        QBuffer png;
+        return picture.save(&png, "PNG", 85) && store(name, png.data()); });
+    QFile made(folder.filePath(QStringLiteral("film.webm")));
     list += "file " + name + '\n';  // else the last one would not stay
-    if (!isPlayed || !listFile.open(QIODevice::WriteOnly) || listFile.write(list) != list.size() || !listFile.flush()) return ExportText::tr("There is no room for the pictures of the film in the folder for temporary files.");
+    if (!isPlayed || !store("list", list)) return ExportText::tr("There is no room for the pictures of the film in the folder for temporary files.");
     QProcess ffmpeg;
     ffmpeg.setWorkingDirectory(folder.path());
     ffmpeg.start(program, QProcess::splitCommand(u"-nostdin -v error -progress pipe:1 -f concat -i list -vsync vfr -c:v libvpx-vp9 -pix_fmt yuv420p -crf 32 -b:v 0 -g 60 -deadline good -cpu-used 5 -bitexact film.webm"));
