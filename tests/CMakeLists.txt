@@ -122,6 +122,14 @@ if(ZAB_PYTHON AND UNIX AND NOT ZAB_PURE_ENGINE)
     # Files that earlier releases wrote, and every form of their command line.
     add_custom_target(tst_format_3 DEPENDS zab zablab)
     add_test(NAME tst_format_3 COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/compat/format-3/check.py" $<TARGET_FILE:zab>)
+    # Makes the system calls of a test's own zab process fail. It is loaded before a sanitizer's runtime.
+    if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+        add_library(failing_disk MODULE clients/failing_disk.cpp)
+        target_compile_options(failing_disk PRIVATE -fno-sanitize=all)
+        target_link_options(failing_disk PRIVATE -fno-sanitize=all)
+        target_link_libraries(failing_disk PRIVATE ${CMAKE_DL_LIBS})
+        add_dependencies(tst_data_dir_faults failing_disk)
+    endif()
     # Its scripts count on the clock: a session of 400 ms does not outlive a busy machine.
     set_tests_properties(tst_transcripts PROPERTIES RUN_SERIAL ON)
 endif()
