@@ -154,6 +154,7 @@ void Serving::endRecord() {
 Phrase Serving::execute(const Command& command) {
     pump();
     if (!m_failure.empty()) return m_failure;
+    if (Phrase why = m_gateway.refusal(command); !why.empty()) return why;
     Phrase why = m_lab->execute(command, formatCommand(command, world().config().myIds));
     pump();
     return why.empty() ? m_failure : why;
