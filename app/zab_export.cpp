@@ -13,6 +13,7 @@
 #include "ui/text/engine_text.h"
 #include "ui/text/language.h"
 #include "ui/text/own_translations.h"
+#include "ui/text/server_names.h"
 #include "ui/text/whole_file.h"
 
 #include <QBuffer>
@@ -73,6 +74,7 @@ private:
             m_reel = std::make_unique<Reel>(OpenDocument{1, std::move(*document)}, std::move(branches));
             if (which) m_reel->show(m_reel->now().progress.branches.at(*which).id);
         }
+        useMyIds(m_reel->now().progress.branch.script->scenario.ensemble.myIds);
         if (!view.empty()) m_look.view = parseView(view, m_reel->now().progress.branch.script->scenario.ensemble.serverCount());
         return true;
     }

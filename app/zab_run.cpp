@@ -6,10 +6,12 @@
 #include "engine/lesson/options.h"
 #include "engine/lesson/question.h"
 #include "engine/script/played_branches.h"
+#include "engine/trace/json.h"
 #include "ui/text/difference_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/text/milestone_words.h"
+#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -90,7 +92,7 @@ public:
         const bool narrates = !m_options.quiet && !toStdout();
         const auto tellOne = [&](const Event& e) {
             if (narrates) narrateTo(m_out, e, m_lab.trace(), m_examiner.below(e.id));
-            if (m_options.traceFile) lines += toJson(e, m_lab.trace()) + "\n";
+            if (m_options.traceFile) lines += toJson(e, m_lab.trace(), m_lab.scenario().ensemble.myIds) + "\n";
             return false;
         };
         if (narrates || m_options.traceFile) m_lab.anyEvent(m_told, tellOne);
@@ -163,6 +165,7 @@ int playAndTell(PlayedRun& run, const RunOptions& options, const QString& name) 
     auto& [lab, player] = run;
     const QString place = name.isEmpty() ? options.file : QStringLiteral("%1 (%2)").arg(options.file, name);
     lab.keepNewest();
+    useMyIds(lab.scenario().ensemble.myIds);
     Examiner examiner;
     Teller teller(options, lab, examiner);
     const std::size_t settled = lastStepBack(player.script());

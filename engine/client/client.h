@@ -45,7 +45,7 @@ public:
 
     Client();
     /// `timeout`: what its sessions ask for unless connect() says otherwise. `seed`: of the scenario. `defects`: of its release.
-    Client(ClientId id, int servers, SimTime timeout, std::uint64_t seed = 1, EnumSet<Defect> defects = {});
+    Client(ClientId id, int servers, SimTime timeout, std::uint64_t seed = 1, EnumSet<Defect> defects = {}, MyIds myIds = {});
 
     /// A new session, or the present one moves; server 0 = the next in its list, timeout 0 = the usual one, of a session its own.
     void connect(SimTime now, ServerId server, SimTime timeout, Effects& out);
@@ -170,6 +170,7 @@ private:
 
     ClientId m_id;
     int m_servers = 0;
+    MyIds m_myIds;                 ///< by which /zookeeper/config lists them
     State m_state = State::Idle;
     Prng m_random;
     HostProvider m_hosts;

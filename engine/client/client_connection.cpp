@@ -165,7 +165,7 @@ void Client::takeList(SimTime now, const std::string& text, Effects& out) {
     std::vector<ServerId> hosts = m_hosts.list();
     for (ServerId id{1}; id.value <= m_servers; ++id.value)
         if (std::ranges::count(hosts, id) == 0) hosts.push_back(id);
-    std::erase_if(hosts, [&list](ServerId id) { return !list.members.contains(id.value); });
+    std::erase_if(hosts, [&](ServerId id) { return !list.members.contains(m_myIds.of(id)); });
     if (hosts.empty() || hosts == m_hosts.list()) return;
     out.decided(RuleId::ClientTakesList, {std::ssize(hosts)}, m_server);
     m_hosts.replace(std::move(hosts), m_server);

@@ -49,7 +49,7 @@ void ClientWatches::addTo(StateDigest& d) const {
 }
 
 void Client::addTo(StateDigest& d) const {
-    const auto& [id, servers, state, random, hosts, primed, server, next, connection, session, usual, wanted, negotiated, lastZxid, lastHeard, lastSend,
+    const auto& [id, servers, myIds, state, random, hosts, primed, server, next, connection, session, usual, wanted, negotiated, lastZxid, lastHeard, lastSend,
                  due, wakeAt, callbackAt, cleanups, nextXid, lastXid, writtenXid, outgoing, pending, closing, auth, defects, watches, events, oldEvents, recipes, recipeTimer, stopped, lacksPassword, pingOutstanding, retryDelay, suspended, load, done,
                  lastCall, lastReply, lastRead, answered, lastSession, tracksList, canBeReadOnly, isReadOnly, hasSeenWriter, address] = *this;
     ZAB_CHECK(recipes.empty() || d.isBrief());
@@ -66,7 +66,7 @@ void Client::addTo(StateDigest& d) const {
     d.add(outstanding, bytes, total, sent, done, lastSession, tracksList, canBeReadOnly, isReadOnly, hasSeenWriter, lacksPassword, std::string_view(address));
     (void)pingOutstanding;   // only with recipes
     (void)lastHeard, (void)lastSend, (void)due, (void)wakeAt, (void)callbackAt, (void)recipeTimer, (void)retryDelay, (void)suspended;   // time
-    (void)defects;   // the same in all states
+    (void)defects, (void)myIds;   // the same in all states
     (void)lastCall, (void)lastReply, (void)lastRead, (void)answered;                                 // for those who look on
 }
 

@@ -45,15 +45,16 @@ ServerId playerOf(ServerId part, const Cast& cast) {
     return players == cast.end() || players->second.empty() ? ServerId() : players->second.front();
 }
 
-/// "S3", "S1-S3", "C1-S3"; any other word stays. A server that is gone becomes S0, which no line takes.
-std::string recastWord(const std::string& word, const Cast& cast) {
+/// "S3", "S1-S3", "C1-S3"; any other word stays. The new servers are named by rank; one that is gone becomes "S?", which no line takes.
+std::string recastWord(const std::string& word, const Cast& cast, const MyIds& oldIds) {
     if (!word.starts_with('S') && !word.starts_with('C')) return word;
-    if (const std::size_t dash = word.find('-'); dash != std::string::npos) return recastWord(word.substr(0, dash), cast) + "-" + recastWord(word.substr(dash + 1), cast);
-    const auto id = word.starts_with('S') ? script::parseNumber(word.substr(1)) : std::nullopt;
-    return id ? "S" + std::to_string(playerOf(ServerId{static_cast<std::int32_t>(*id)}, cast).value) : word;
+    if (const std::size_t dash = script::dashOfLink(word); dash != std::string::npos) return recastWord(word.substr(0, dash), cast, oldIds) + "-" + recastWord(word.substr(dash + 1), cast, oldIds);
+    if (!MyIds::idIn(word)) return word;
+    const ServerId player = playerOf(oldIds.named(word), cast);
+    return player ? toString(player) : "S?";
 }
 
-std::string recastLine(const Statement& statement, const Cast& cast) {
+std::string recastLine(const Statement& statement, const Cast& cast, const MyIds& oldIds) {
     const auto* command = std::get_if<Command>(&statement.what);
     if (const auto* c = std::get_if<StartServers>(command)) return formatCommand(StartServers{playersOf(c->servers, cast)});
     if (const auto* c = std::get_if<Demand>(command)) return formatCommand(Demand{playersOf(c->servers, cast), c->within});
@@ -66,15 +67,15 @@ std::string recastLine(const Statement& statement, const Cast& cast) {
     }
     std::string line;
     std::string_view source = statement.source;
-    for (const script::Token& token : script::takeLine(source)) line += (token.kind == script::Token::Kind::String ? script::quoted(token.text) : recastWord(token.text, cast)) + " ";
+    for (const script::Token& token : script::takeLine(source)) line += (token.kind == script::Token::Kind::String ? script::quoted(token.text) : recastWord(token.text, cast, oldIds)) + " ";
     return line;
 }
 
 /// Nothing if it is a command about a server that is gone.
-std::optional<Statement> recastStatement(const Statement& old, const Cast& cast, const Scenario& scenario) {
+std::optional<Statement> recastStatement(const Statement& old, const Cast& cast, const MyIds& oldIds, const Scenario& scenario) {
     const auto* run = std::get_if<RunUntil>(&old.what);
     if (run && run->goal.empty()) return old;
-    auto parsed = parseLine(recastLine(old, cast), scenario);
+    auto parsed = parseLine(scenario.ensemble.myIds.inLines(recastLine(old, cast, oldIds)), scenario);
     auto* statement = std::get_if<Statement>(&parsed);
     if (!statement) return run ? std::optional(waitFor(run->time)) : std::nullopt;
     if (run) std::get<RunUntil>(statement->what).time = run->time;
@@ -90,7 +91,7 @@ std::optional<Statement> recastStatement(const Statement& old, const Cast& cast,
 }
 
 /// Where all servers have just crashed together, as in "crash all", the further ones crash as well.
-void completeBlackout(std::vector<Statement>& statements, const Cast& cast) {
+void completeBlackout(std::vector<Statement>& statements, const Cast& cast, const MyIds& myIds) {
     const auto crashOf = [](const Statement& s) { return std::get_if<CrashServer>(std::get_if<Command>(&s.what)); };
     const auto crashes = std::find_if_not(statements.rbegin(), statements.rend(), crashOf) - statements.rbegin();
     if (crashes != std::ssize(cast) || crashes < 2) return;
@@ -98,7 +99,7 @@ void completeBlackout(std::vector<Statement>& statements, const Cast& cast) {
     for (const auto& [part, players] : cast)
         for (std::size_t i = 1; i < players.size(); ++i) {
             crash.server = players[i];
-            statements.push_back({0, formatCommand(crash), Command(crash)});
+            statements.push_back({0, formatCommand(crash, myIds), Command(crash)});
         }
 }
 
@@ -120,17 +121,19 @@ Phrase recast(Script& script, std::int64_t voters, ServerId firstLeader) {
     if (namesVoters(script)) return say::votersAreNamed;
 
     const Cast cast = castOf(scenario.ensemble, static_cast<int>(voters), firstLeader);
+    const MyIds oldIds = scenario.ensemble.myIds;
+    scenario.ensemble.myIds = oldIds.resized(static_cast<int>(voters + observers));
     scenario.ensemble.members.clear();
     for (int i = 1; i <= voters + observers; ++i) scenario.ensemble.members.push_back({ServerId{i}, i > voters, 1, 0, true});
     for (const auto& [part, disk] : std::exchange(scenario.disks, {}))
         for (const ServerId player : cast.at(part)) scenario.disks[player.value] = disk;
-    if (const ServerId player = playerOf(firstLeader, cast); player && player != firstLeader) script.notes.push_back(say::takesPartOf(player, firstLeader));
+    if (const ServerId player = playerOf(firstLeader, cast); player && player != firstLeader) script.notes.push_back(say::takesPartOf(scenario.ensemble.myIds.name(player), oldIds.name(firstLeader)));
 
     bool isSaid = false;
     for (const Statement& old : std::exchange(script.statements, {})) {
-        if (auto statement = recastStatement(old, cast, scenario)) {
+        if (auto statement = recastStatement(old, cast, oldIds, scenario)) {
             script.statements.push_back(std::move(*statement));
-            completeBlackout(script.statements, cast);
+            completeBlackout(script.statements, cast, scenario.ensemble.myIds);
         } else if (!std::exchange(isSaid, true)) {
             script.notes.push_back(say::leftOutWithServer("'" + old.source + "'"));
         }

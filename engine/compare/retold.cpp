@@ -50,7 +50,7 @@ private:
     void addCommand(const LoggedCommand& logged) {
         moveTo(logged.step, logged.time);
         addWait();
-        Statement statement{0, formatCommand(logged.command), logged.command};
+        Statement statement{0, formatCommand(logged.command, m_lab.scenario().ensemble.myIds), logged.command};
         if (const std::uint64_t* number = script::packetNumberOf(std::get<Command>(statement.what)))
             if (const PendingInput* in = m_lab.world().pending().find([number](const PendingInput& p) { return p.sequence == *number; })) statement.packet = nameOf(*in);
         m_statements.push_back(std::move(statement));

@@ -144,10 +144,11 @@ void LabHost::attach() {
 }
 
 void LabHost::carryOutRequest(const Execute& r) {
-    Phrase problem = m_branches.execute(r.command);
+    Phrase problem = m_gateway ? m_gateway->refusal(r.command) : Phrase();
+    if (problem.empty()) problem = m_branches.execute(r.command);
     attach();
     m_readUntilUs = 0;
-    if (problem.empty()) notice(Notice::Kind::Done, formatCommand(r.command));
+    if (problem.empty()) notice(Notice::Kind::Done, formatCommand(r.command, m_branches.shown().lab.scenario().ensemble.myIds));
     else notice(Notice::Kind::Refused, std::move(problem));
 }
 

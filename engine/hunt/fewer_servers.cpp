@@ -43,6 +43,7 @@ std::optional<Scenario> withoutServer(const Scenario& scenario, ServerId gone) {
     members.erase(members.begin() + gone.value - 1);
     for (int i = gone.value; i <= static_cast<int>(members.size()); ++i) members[static_cast<std::size_t>(i - 1)].id = ServerId{i};
     if (std::all_of(members.begin(), members.end(), [](const MemberConfig& m) { return m.observer; })) return std::nullopt;
+    smaller.ensemble.myIds = scenario.ensemble.myIds.without(gone);
     smaller.disks.clear();
     for (const auto& [server, image] : scenario.disks)
         if (server != gone.value) smaller.disks.emplace(server - (server > gone.value ? 1 : 0), image);

@@ -244,7 +244,7 @@ private:
         std::string out = formatScript(m_scenario, {}, m_title);
         Lab lab(m_scenario, false);
         for (const Command& c : m_list) {
-            out += formatCommand(inFull(lab.world(), c)) + "\n";
+            out += formatCommand(inFull(lab.world(), c), lab.scenario().ensemble.myIds) + "\n";
             lab.execute(c);
         }
         return out + "expect violation " + std::string(propertyInfo(m_property).id) + "\n";

@@ -60,7 +60,7 @@ std::optional<Finding> Stage::finding(const std::vector<Move>& moves, Property p
     int writes = 0;
     for (const Move& move : moves) {
         const Command command = commandOf(lab.world(), move, writes);
-        const std::string line = formatCommand(command);
+        const std::string line = formatCommand(command, written.ensemble.myIds);
         writes += move.kind == MoveKind::Write;
         do {
             if (!lab.execute(command, line).empty()) return std::nullopt;

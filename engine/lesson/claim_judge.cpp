@@ -43,7 +43,7 @@ Phrase claimedLargestId(ServerId s, const ClusterView& view) {
 
 }  // namespace
 
-ClaimJudge::ClaimJudge(const Scenario& scenario) : m_servers(scenario.ensemble.serverCount()), m_counters{{0, 0}} {
+ClaimJudge::ClaimJudge(const Scenario& scenario) : m_servers(scenario.ensemble.serverCount()), m_myIds(scenario.ensemble.myIds), m_counters{{0, 0}} {
     const auto add = [this](const std::vector<Zxid>& zxids) {
         for (const Zxid zxid : zxids) m_onDisks.insert(zxid), m_counters.emplace(zxid.epoch(), 0);
     };
@@ -93,7 +93,7 @@ void ClaimJudge::read(const Event& e) {
 }
 
 bool ClaimJudge::knows(const Mention& named) const {
-    if (named.kind == Mention::Kind::Server) return named.value >= 1 && named.value <= m_servers;
+    if (named.kind == Mention::Kind::Server) return m_myIds.find(named.value) && m_myIds.find(named.value).value <= m_servers;
     if (named.kind == Mention::Kind::Client) return m_clients.contains(ClientId{static_cast<std::int32_t>(named.value)});
     if (named.kind == Mention::Kind::Epoch) return m_counters.contains(named.value);
     const Zxid zxid{named.value};

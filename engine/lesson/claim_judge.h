@@ -51,6 +51,7 @@ private:
     void refute(Claim::Due upTo);
 
     int m_servers;
+    MyIds m_myIds;
     std::set<ClientId> m_clients;
     std::set<Zxid> m_onDisks;                  ///< before the run
     std::map<Epoch, std::int64_t> m_counters;  ///< of every epoch that there was: the largest that was proposed

@@ -32,6 +32,7 @@ struct Word {
     std::string text;  ///< in small letters, unless it is a path
     std::size_t at = 0, end = 0;
     std::int64_t value = 0;
+    ServerId server{};
     Mood mood = Mood::Plain;
     bool negated = false, states = false;  ///< its clause has a "not"; an "is" or a "has"
     bool nearRelease = false;              ///< its sentence names a release of ZooKeeper
@@ -58,12 +59,14 @@ std::optional<std::int64_t> numberOf(std::string_view digits) {
     return std::stoll(std::string(digits));
 }
 
-void classify(Word& word) {
+void classify(Word& word, const MyIds& myIds) {
     std::string_view text = word.text;
-    const std::optional<std::int64_t> id = text.size() <= 5 ? numberOf(text.substr(1)) : std::nullopt;
+    std::optional<std::int64_t> id = text.size() <= 5 ? numberOf(text.substr(1)) : std::nullopt;
+    if (myIds.named(text)) id = MyIds::idIn(text);
     if (id && (text[0] == 'S' || text[0] == 'C')) {
         word.kind = text[0] == 'S' ? Word::Kind::Server : Word::Kind::Client;
         word.value = *id;
+        word.server = myIds.find(*id);
     } else if (const auto number = numberOf(text)) {
         word.kind = Word::Kind::Number;
         word.value = *number;
@@ -75,7 +78,7 @@ void classify(Word& word) {
 }
 
 /// A sign is a word, and so is each character outside ASCII. A dot between letters or digits belongs to them.
-Words wordsOf(std::string_view text) {
+Words wordsOf(std::string_view text, const MyIds& myIds = {}) {
     const auto inWord = [&](std::size_t i) { return i < text.size() && (isLetter(text[i]) || isDigit(text[i])); };
     Words words;
     for (std::size_t at = 0, end = 1; at < text.size(); at = end++) {
@@ -86,7 +89,7 @@ Words wordsOf(std::string_view text) {
             while (inWord(end) || (inWord(end + 1) && joins.find(text[end]) != std::string_view::npos)) ++end;
         while (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80U) ++end;
         words.push_back({path ? Word::Kind::Path : Word::Kind::Other, std::string(text.substr(at, end - at)), at, end});
-        if (!path) classify(words.back());
+        if (!path) classify(words.back(), myIds);
     }
     for (std::size_t i = 1; i < words.size(); ++i)
         if (words[i - 1].kind == Word::Kind::Zxid && isOneOf(words[i].text, "s|ms|µ|second|seconds|milliseconds|minutes|hours|ticks|times|mb|gb|kb|%|秒|毫|微|倍|个|分|小"))
@@ -247,7 +250,8 @@ private:
     bool isKind(std::size_t i, Word::Kind kind) const { return i < m_words.size() && m_words[i].kind == kind; }
     ActorId actorAt(std::size_t i) const {
         const auto id = static_cast<std::int32_t>(m_words[i].value);
-        return isKind(i, Word::Kind::Server) ? ActorId(ServerId{id}) : ActorId(ClientId{id});
+        if (!isKind(i, Word::Kind::Server)) return ClientId{id};
+        return m_words[i].server ? m_words[i].server : ServerId{kMaxServers + 1};  // in no ensemble
     }
 
     bool take(std::string_view part) {
@@ -349,10 +353,10 @@ std::vector<Mention> mentionsMissing(std::string_view text, std::string_view oth
     return missing;
 }
 
-std::vector<Claim> claimsIn(std::string_view text) {
+std::vector<Claim> claimsIn(std::string_view text, const MyIds& myIds) {
     using prose::Mood;
     constexpr std::size_t kMostWords = 1000;  // moods cost the square of a sentence's length, and no class reads more
-    prose::Words words = prose::wordsOf(text);
+    prose::Words words = prose::wordsOf(text, myIds);
     words.resize(std::min(words.size(), kMostWords));
     prose::findMoods(words);
     std::vector<Claim> all;

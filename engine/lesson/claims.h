@@ -3,6 +3,7 @@
 // a belief or a question claims nothing, for a false alarm would teach an author to ignore the true ones.
 #pragma once
 
+#include "engine/base/my_ids.h"
 #include "engine/base/types.h"
 
 #include <string>
@@ -19,7 +20,7 @@ struct Mention {
         Zxid,
         Epoch,
     } kind = Kind::Server;
-    std::int64_t value = 0;       ///< of a zxid: Zxid::value
+    std::int64_t value = 0;       ///< of a zxid: Zxid::value; of a server: its myid
     std::size_t at = 0, end = 0;  ///< bytes of the text; of an epoch those of its number
     /// "S3", "C1", "2.8", "epoch 2".
     std::string name() const;
@@ -86,6 +87,6 @@ struct Claim {
 };
 
 /// Of an English text that is said to a class. O(length).
-std::vector<Claim> claimsIn(std::string_view text);
+std::vector<Claim> claimsIn(std::string_view text, const MyIds& myIds = {});
 
 }  // namespace zab

@@ -27,7 +27,7 @@ const quiz::Answer* quizAnswerThatHolds(const std::vector<quiz::Answer>& answers
             otherwise = &answer;
             continue;
         }
-        const auto parsed = parseLine(quiz::lineOf("expect", answer.holds), lab.scenario());
+        const auto parsed = parseLine(lab.scenario().ensemble.myIds.inLines(quiz::lineOf("expect", answer.holds)), lab.scenario());
         const auto* statement = std::get_if<Statement>(&parsed);
         if (!statement) return nullptr;
         if (script::check(std::get<Expect>(statement->what), lab, since).empty() && std::exchange(holds, &answer)) return nullptr;
@@ -49,7 +49,7 @@ std::vector<const quiz::Answer*> quizOptions(const quiz::Draft& draft, const qui
 std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answer& right, quiz::Rehearsal& rehearsal, const Wording& wording) {
     bool fits = true;
     const auto text = [&](const Phrase& phrase, std::size_t longest = QuizAttempt::kLongestSentence) {
-        const std::string words = wording(phrase);
+        const std::string words = wording(rehearsal.config().myIds.in(phrase));
         const auto characters = std::ranges::count_if(words, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; });
         fits = fits && static_cast<std::size_t>(characters) <= longest;
         return script::quoted(words);
@@ -74,7 +74,8 @@ std::vector<Statement> quizStatements(quiz::Draft draft, quiz::Rehearsal& rehear
     const quiz::Answer* right = quizAnswerThatHolds(draft.answers, rehearsal.lab(), since);
     const std::optional<std::string> lines = right && !right->reason.empty() ? quizLines(draft, *right, rehearsal, wording) : std::nullopt;
     if (!lines) return {};
-    auto parsed = parseScript(quiz::lineOf("servers", rehearsal.config().serverCount()) + "\n" + *lines, {});
+    const std::string servers = quiz::namesOf(quiz::serversWhere(rehearsal.world(), [](ServerId) { return true; }));
+    auto parsed = parseScript(rehearsal.config().myIds.inLines(quiz::lineOf("servers", servers) + "\n" + *lines), {});
     auto* script = std::get_if<Script>(&parsed);
     if (!script) return {};
     const auto* because = std::get_if<Expect>(&script->statements.back().what);

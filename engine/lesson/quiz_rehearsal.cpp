@@ -44,7 +44,7 @@ bool Rehearsal::hasStepsLeft() {
 }
 
 void Rehearsal::act(const std::string& line) {
-    const auto parsed = parseTyped(line, m_lab.scenario());
+    const auto parsed = parseTyped(config().myIds.inLines(line), m_lab.scenario());
     const auto* statements = std::get_if<std::vector<Statement>>(&parsed);
     m_failed = m_failed || !statements;
     for (std::size_t i = 0; statements && i < statements->size() && hasStepsLeft(); ++i) {
@@ -62,7 +62,7 @@ void Rehearsal::act(const std::string& line) {
 
 bool Rehearsal::waitFor(const std::string& goal, SimTime within) {
     const std::string line = lineOf("run until", goal, "within", script::timeText(within));
-    const auto parsed = parseLine(line, m_lab.scenario());
+    const auto parsed = parseLine(config().myIds.inLines(line), m_lab.scenario());
     const auto* statement = std::get_if<Statement>(&parsed);
     m_failed = m_failed || !statement;
     if (m_failed) return false;

@@ -104,7 +104,7 @@ Phrase whyQuorum(const World& world, ServerId server);
 /// Why no server reaches a quorum; empty if one does.
 Phrase whyNoQuorum(const World& world);
 
-/// Words of a line, with a blank between: lineOf("crash", server).
+/// Words of a line, with a blank between: lineOf("crash", server). Servers are named by rank until the line is parsed.
 template <class... Words>
 std::string lineOf(const Words&... words) {
     std::string line;

@@ -44,7 +44,7 @@ public:
 private:
     static constexpr std::size_t kMost = 40;
 
-    Choice choice(const Phrase& text, std::string holds) const { return {m_wording(text), std::move(holds)}; }
+    Choice choice(const Phrase& text, std::string holds) const { return {m_wording(m_asked.scenario().ensemble.myIds.in(text)), std::move(holds)}; }
     bool holds(const std::string& words, const Lab& lab) const {
         const auto condition = conditionOf(words, lab.scenario());
         const auto* expect = std::get_if<Expect>(&condition);
@@ -61,7 +61,7 @@ private:
         const std::optional<std::size_t> right = theOneThatHolds(choices, m_revealed);
         if (!right) return;
         const bool changes = isNews || right != theOneThatHolds(choices, m_asked);
-        m_found.push_back({key, m_wording(question), std::move(choices), changes});
+        m_found.push_back({key, m_wording(m_asked.scenario().ensemble.myIds.in(question)), std::move(choices), changes});
     }
     bool anyServerRuns() const {
         return std::ranges::any_of(m_after.servers, [](const ServerView& s) { return s.life == ServerLife::Up || s.life == ServerLife::Frozen; });
@@ -76,7 +76,7 @@ private:
         std::ranges::sort(candidates, {}, &ServerId::value);
         std::vector<Choice> choices;
         choices.reserve(Option::kMost);
-        for (const ServerId server : candidates) choices.push_back(choice(actorWords(server), "leader " + actorWords(server)));
+        for (const ServerId server : candidates) choices.push_back(choice(server, "leader " + m_asked.scenario().ensemble.myIds.name(server)));
         choices.push_back(choice(say::outcomeNobody, "no leader"));
         offer("leader", say::outcomeWhoLeads, std::move(choices));
     }

@@ -144,7 +144,7 @@ private:
             const Tape::Deed& deed = m_tape.deeds[m_deed];
             m_text += waitUntil(m_lab, deed.at, m_givesUp);
             if (givesUp()) return;
-            const std::string line = formatCommand(deed.command);
+            const std::string line = formatCommand(deed.command, m_tape.scenario.ensemble.myIds);
             ZAB_CHECK(m_lab.execute(deed.command, line).empty());
             m_claims.look(m_lab);
             const auto* start = std::get_if<StartServers>(&deed.command);
@@ -167,7 +167,7 @@ private:
         if (asks) m_asked.emplace(i, m_lab);
         if (asks && hasOptions(i)) m_judged.push_back(i);
         m_claims.nextText(m_lab);
-        m_claims.hear(claimsIn(entry.text), i, m_lab);
+        m_claims.hear(claimsIn(entry.text, m_tape.scenario.ensemble.myIds), i, m_lab);
         Entry told = entry;
         if (!holdsNow(told.because)) told.because.clear();  // the answer was moved, and a false expectation would stop the class
         const std::string lines = entryLines(told, asks || m_isPaired[i] ? entry.kind : Say::Kind::Sentence, hasOptions(i));

@@ -23,7 +23,7 @@ std::vector<WaitGoal> goalsBetween(const Lab& from, const Lab& to) {
     constexpr std::size_t kMostGoals = 24;
     const ServerId before = script::leaderOf(from.world()), after = script::leaderOf(to.world());
     std::vector<WaitGoal> goals{{"leader", true}};
-    if (before && after && before != after) goals.push_back({"leader " + toString(ActorId(after)), true});
+    if (before && after && before != after) goals.push_back({"leader " + to.scenario().ensemble.myIds.name(after), true});
     if (!after) goals.push_back({"no leader", true});
     goals.push_back({"quiet", true});
     for (const auto& host : to.world().clients()) {

@@ -171,7 +171,7 @@ std::vector<Try> singleChanges(const Lab& atQuestion) {
         if (atQuestion.scenario().ensemble.variants.holds(static_cast<Seal>(i))) all.push_back({Try::Kind::Setup, "without " + std::string(sealInfo(static_cast<Seal>(i)).id)});
     for (const auto& [before, behind] : {std::pair("crash ", ""), std::pair("cut ", ""), std::pair("fsync ", " 5s")})
         for (int i = 1; i <= atQuestion.world().config().serverCount(); ++i)
-            if (atQuestion.world().host(ServerId{i}).life == Life::Up) all.push_back({Try::Kind::First, std::string(before).append(toString(ServerId{i})).append(behind)});
+            if (atQuestion.world().host(ServerId{i}).life == Life::Up) all.push_back({Try::Kind::First, std::string(before).append(atQuestion.scenario().ensemble.myIds.name(ServerId{i})).append(behind)});
     return all;
 }
 

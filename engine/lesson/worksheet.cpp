@@ -20,7 +20,7 @@ bool isPlainDisk(const DiskImage& disk) { return !disk.currentEpochTmp && disk.s
 /// What the document of this scenario has, and that of a usual one has not.
 std::vector<std::string> unusualSetup(Scenario scenario) {
     Scenario usual;
-    usual.ensemble.members = scenario.ensemble.members;
+    usual.ensemble.members = scenario.ensemble.members, usual.ensemble.myIds = scenario.ensemble.myIds;
     for (MemberConfig& member : usual.ensemble.members) member.weight = 1, member.group = 0;
     usual.ensemble.tickTime = scenario.ensemble.tickTime, usual.ensemble.initLimit = scenario.ensemble.initLimit, usual.ensemble.syncLimit = scenario.ensemble.syncLimit;
     usual.network.latency = scenario.network.latency, usual.network.jitter = scenario.network.jitter;
@@ -192,7 +192,7 @@ private:
             if (id != leader && compareVotes(m_run.lab.world().configOf(leader), voteOf(looker.voter), voteOf(own->second.voter)).firstWins) election.leaderFollows = false;
         }
         election.epochFollows = election.epoch == promised + 1;
-        m_blanks.insert({{Mention::Kind::Server, leader.value}, {Mention::Kind::Epoch, election.epoch}});
+        m_blanks.insert({{Mention::Kind::Server, m_sheet.scenario.ensemble.myIds.of(leader)}, {Mention::Kind::Epoch, election.epoch}});
         m_reigns[leader] = {election.number, Zxid::make(election.epoch, 0)};
         m_writesInRow = 0;
         const int lines = 5 + static_cast<int>(election.voters.size());

@@ -60,7 +60,7 @@ Phrase carryOutFitted(const Statement& statement, Lab& lab) {
         if (!found) return say::noSuchInput(*statement.packet);
         *number = *found;
     }
-    return lab.execute(command, formatCommand(command));
+    return lab.execute(command, formatCommand(command, lab.scenario().ensemble.myIds));
 }
 
 }  // namespace zab::script

@@ -25,7 +25,7 @@ const Say* textOf(const Statement& statement) {
 Phrase carryOut(const Statement& statement, Lab& lab, bool& expectationFailed) {
     expectationFailed = false;
     // The canonical line, not the one in the file: a saved run must leave the same trace.
-    if (const auto* command = std::get_if<Command>(&statement.what)) return lab.execute(*command, formatCommand(*command));
+    if (const auto* command = std::get_if<Command>(&statement.what)) return lab.execute(*command, formatCommand(*command, lab.scenario().ensemble.myIds));
     if (const auto* until = std::get_if<RunUntil>(&statement.what)) {
         script::Until goal(*until, lab);
         Way way = Way::Input;
@@ -96,6 +96,7 @@ Unit ScriptPlayer::fire(SimTime limit) {
 Unit ScriptPlayer::fail(const Phrase& why, bool expectation) {
     const Statement& statement = m_script->statements[beat() - 1];
     m_problem = ScriptError{m_script->file, statement.line, statement.column, expectation ? say::doesNotHold(statement.source, why) : why}.phrase();
+    m_problem = m_script->scenario.ensemble.myIds.in(std::move(m_problem));
     m_isBadInput = !expectation;
     if (expectation) m_saved.disappoints();
     return Unit::Failed;
@@ -200,7 +201,7 @@ void ScriptPlayer::goOnWith(const std::vector<Statement>& statements) {
 
 Phrase ScriptPlayer::execute(const Command& command) {
     const std::int64_t here = m_lab->step();
-    Phrase problem = m_lab->execute(command, formatCommand(command));
+    Phrase problem = m_lab->execute(command, formatCommand(command, m_lab->scenario().ensemble.myIds));
     if (!problem.empty()) return problem;  // what was undone can still be repeated
     m_saved.leave();
     bool runs = m_goal.has_value();

@@ -34,6 +34,9 @@ std::optional<T> byName(std::string_view name, NameOf nameOf, int first = 0, int
     return found;
 }
 
+/// Where the two names of "S1-S2" part; npos for one name. An id may be negative.
+inline std::size_t dashOfLink(std::string_view word) { return word.find('-', 2); }
+
 std::optional<std::int64_t> parseNumber(std::string_view text);   ///< decimal digits, at most 18
 std::optional<std::uint64_t> parseSeed(std::string_view text);    ///< the whole range of 64 bits
 std::optional<SimTime> parseTime(std::string_view text);          ///< "2s", "1.5ms", "500us"; up to kLongestTime

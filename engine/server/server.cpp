@@ -12,8 +12,10 @@ namespace zab {
 Server::Server(const EnsembleConfig& config, ServerId self) : m_replica(config, self) {}
 
 void Server::start(const EnsembleConfig& config, SimTime now, Effects& out) {
-    m_nextSession = static_cast<std::int64_t>((static_cast<std::uint64_t>(config.clockStartMs + now.us / 1000) << 24) >> 8) |
-                    static_cast<std::int64_t>(static_cast<std::uint64_t>(m_replica.self().value) << 56);   // §6.1
+    // Only the lowest byte of an id fits. Real machines differ in their uptime, which keeps id 0 from making session 0, and ids 1 and 257 apart.
+    const std::int64_t uptimeMs = config.myIds.areRanks() ? 0 : std::int64_t{m_replica.self().value} << 32;
+    m_nextSession = static_cast<std::int64_t>((static_cast<std::uint64_t>(config.clockStartMs + uptimeMs + now.us / 1000) << 24) >> 8) |
+                    static_cast<std::int64_t>(static_cast<std::uint64_t>(config.myIds.of(m_replica.self())) << 56);   // §6.1
     Step(*this, config, now, out).toReplica([&](Replica& r) { r.start(config, now, out); });
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One event as one JSON object. The format is documented in resources/LANGUAGE.md.
 #include "engine/base/utf8.h"
-#include "engine/trace/trace.h"
+#include "engine/trace/json.h"
 #include "engine/base/recipe_kind.h"
 #include "engine/wire/codes.h"
 #include "engine/zab/effects.h"
@@ -45,10 +45,10 @@ std::string hex(std::int64_t v) {
     return buffer;
 }
 
-void addOperand(std::string& out, OperandType type, std::int64_t v, const Trace& trace) {
+void addOperand(std::string& out, OperandType type, std::int64_t v, const Trace& trace, const MyIds& myIds) {
     switch (type) {
         case OperandType::Zxid: addString(out, toString(Zxid{v})); return;
-        case OperandType::Server: addString(out, v == 0 ? std::string("none") : toString(ActorId(ServerId{static_cast<std::int32_t>(v)}))); return;
+        case OperandType::Server: addString(out, v == 0 ? std::string("none") : myIds.name(ServerId{static_cast<std::int32_t>(v)})); return;
         case OperandType::Session:
         case OperandType::Hash: addString(out, hex(v)); return;
         case OperandType::ServerState:
@@ -89,7 +89,9 @@ void addField(std::string& out, std::string_view name) {
 
 }  // namespace
 
-std::string toJson(const Event& e, const Trace& trace) {
+std::string toJson(const Event& e, const Trace& trace) { return toJson(e, trace, {}); }
+
+std::string toJson(const Event& e, const Trace& trace, const MyIds& myIds) {
     const EventSchema& schema = eventSchema(e.kind);
     std::string out = "{\"id\":" + std::to_string(e.id);
     if (e.cause != kNoEvent) addField(out, "cause"), out += std::to_string(e.cause);
@@ -98,8 +100,8 @@ std::string toJson(const Event& e, const Trace& trace) {
     addField(out, "kind");
     addString(out, schema.name);
     addField(out, "at");
-    addString(out, toString(e.actor));
-    if (e.peer != ActorId{}) addField(out, "peer"), addString(out, toString(e.peer));
+    addString(out, myIds.name(e.actor));
+    if (e.peer != ActorId{}) addField(out, "peer"), addString(out, myIds.name(e.peer));
     if (e.message != MessageType::None) addField(out, "message"), addString(out, messageName(e.message));
     if (e.rule != RuleId::None) addField(out, "rule"), addString(out, ruleInfo(e.rule).id);
     const std::span<const Operand> operands = e.rule != RuleId::None ? ruleInfo(e.rule).operands : operandsOf(e);
@@ -113,7 +115,7 @@ std::string toJson(const Event& e, const Trace& trace) {
             first = false;
             addString(out, operands[i].name);
             out += ':';
-            addOperand(out, operands[i].type, e.args[i], trace);
+            addOperand(out, operands[i].type, e.args[i], trace, myIds);
         }
         out += '}';
     }

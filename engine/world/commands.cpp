@@ -93,7 +93,7 @@ public:
             const EnsembleConfig& file = files[i] ? *files[i] : m_w.config();
             std::string voters;
             for (const MemberConfig& m : file.members)
-                if (m.votes()) voters += (voters.empty() ? "" : " ") + toString(m.id);
+                if (m.votes()) voters += (voters.empty() ? "" : " ") + file.myIds.name(m.id);
             Host& h = m_w.editHost(c.servers[i]);
             h.zooCfg = std::move(files[i]);
             h.dropsLists = h.dropsLists || !c.voters.empty() || !c.observers.empty();

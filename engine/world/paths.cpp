@@ -108,7 +108,7 @@ void World::breakConnection(const PendingInput& dropped, EventId cause, Trace& t
 void World::makeClients(ClientId last) {
     for (int i = static_cast<int>(m_clients.size()) + 1; i <= last.value; ++i) {
         ClientHost h;
-        h.client = Client(ClientId{i}, config().serverCount(), scenario().clientTimeout, scenario().seed, config().variants.defects);
+        h.client = Client(ClientId{i}, config().serverCount(), scenario().clientTimeout, scenario().seed, config().variants.defects, config().myIds);
         h.client.seedRecipes(scenario().seed * 1000003 + static_cast<std::uint64_t>(i));
         m_clients.emplace_back(std::move(h));
     }

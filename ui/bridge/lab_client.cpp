@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/bridge/lab_client.h"
 
+#include "ui/text/server_names.h"
+
 #include <utility>
 
 namespace zab {
@@ -21,39 +23,44 @@ void LabClient::cancel() {
 
 void LabClient::post(EngineRequest request) { m_engine.post(std::move(request)); }
 
+void LabClient::setScript(Script script) {
+    m_script = std::move(script);
+    useMyIds(m_script.scenario.ensemble.myIds);
+}
+
 void LabClient::openDocument(Document document) {
-    m_script = *document.futures.at(static_cast<std::size_t>(document.shown)).info.script;
+    setScript(*document.futures.at(static_cast<std::size_t>(document.shown)).info.script);
     ask(OpenDocument{++m_run, std::move(document)});
     emit runOpened(m_run);
 }
 
 void LabClient::openMoment(SharedMoment moment, bool alone) {
-    m_script = moment.runs.at(moment.shown).script();
+    setScript(moment.runs.at(moment.shown).script());
     ask(OpenMoment{++m_run, std::move(moment), alone});
     emit runOpened(m_run);
 }
 
 void LabClient::openScript(Script script, std::string text) {
-    m_script = std::move(script);
+    setScript(std::move(script));
     ++m_run;
     ask(OpenScript{m_run, m_script, std::move(text)});
     emit runOpened(m_run);
 }
 
 void LabClient::openBeside(Script script, bool replaces) {
-    m_script = std::move(script);
+    setScript(std::move(script));
     ask(OpenBeside{++m_run, m_script, replaces});
     emit runOpened(m_run);
 }
 
 void LabClient::showBranch(const BranchInfo& branch, bool dropShown) {
-    m_script = *branch.script;
+    setScript(*branch.script);
     ask(ShowBranch{++m_run, branch.id, dropShown});
     emit runOpened(m_run);
 }
 
 void LabClient::swapShown(const BranchInfo& beside) {
-    m_script = *beside.script;
+    setScript(*beside.script);
     ask(SwapShown{++m_run});
     emit runOpened(m_run);
 }

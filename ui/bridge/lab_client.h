@@ -74,6 +74,8 @@ signals:
     void asked();
 
 private:
+    void setScript(Script script);
+
     EngineThread& m_engine;
     Script m_script;
     std::uint64_t m_run = 0;

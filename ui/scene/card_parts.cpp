@@ -4,6 +4,7 @@
 #include "ui/scene/card_scene.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/text_fit.h"
+#include "ui/text/server_names.h"
 
 #include <algorithm>
 #include <numeric>
@@ -42,9 +43,10 @@ void addLamps(std::vector<ShapeGroup>& groups, const ShapeBuilder& draw, const Q
         const QRectF disc(x, top, side, side);
         g.bounds = QRectF(x, row.top(), pitch, row.height());
         draw.ellipse(g, disc.adjusted(0.6, 0.6, -0.6, -0.6), lamp.fill, lamp.stroke, side > 12 ? 1.4 : 1.0);
-        const int pixels = static_cast<int>(side * 0.62);
+        const QString id = QString::number(shownMyIds()->of(lamp.who));
+        const int pixels = static_cast<int>(side * 0.62 * std::min(1.0, 2.2 / static_cast<double>(id.size())));
         if (pixels >= 7)
-            draw.labelAt(g, disc.adjusted(-2, 0, 2, 0), QString::number(lamp.who.value),
+            draw.labelAt(g, disc.adjusted(-2, 0, 2, 0), id,
                          {FontRole::SmallStrong, lamp.text, lamp.fill, Qt::AlignCenter}, pixels);
         const int small = static_cast<int>(std::min(belowHeight * 0.82, pitch * 0.58));
         if (!lamp.below.isEmpty() && small >= 7)

@@ -3,6 +3,7 @@
 
 #include "engine/zab/rules.h"
 #include "ui/text/event_text.h"
+#include "ui/text/server_names.h"
 
 #include <QStringList>
 
@@ -75,7 +76,7 @@ const char* shortName(MessageType type) {
 }  // namespace
 
 QString zxidWord(Zxid zxid) { return Word() << zxid; }
-QString serverWord(ServerId id) { return id ? QString(Word() << "S" << std::int64_t{id.value}) : QStringLiteral("–"); }
+QString serverWord(ServerId id) { return id ? QString(Word() << "S" << shownMyIds()->of(id)) : QStringLiteral("–"); }
 QString clientWord(ClientId id) { return Word() << "C" << std::int64_t{id.value}; }
 
 QString durationWord(SimTime t) {

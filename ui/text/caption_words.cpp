@@ -17,6 +17,7 @@ struct CaptionSentence {
 constexpr CaptionSentence kCaptionSentences[] = {
 #define ZAB_CAPTION(id, ...) {__VA_ARGS__},
 #include "engine/caption/captions_list.h"
+#include "ui/text/server_names.h"
 #undef ZAB_CAPTION
 };
 
@@ -26,7 +27,7 @@ class CaptionName {
 public:
     QString operator()(std::monostate) const { return {}; }
     QString operator()(int number) const { return QString::number(number); }
-    QString operator()(ActorId actor) const { return QString::fromStdString(toString(actor)); }
+    QString operator()(ActorId actor) const { return QString::fromStdString(shownMyIds()->name(actor)); }
     QString operator()(Caption::Voters voters) const { return (voters.areAll ? tr("%1 servers") : tr("%1 voters")).arg(voters.count); }
 
     /// The znode of a recipe has a name longer than a whole caption; both ends of it tell more than the middle.

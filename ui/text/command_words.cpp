@@ -10,6 +10,7 @@
 #include "engine/script/script.h"
 #include "engine/tree/access.h"
 #include "ui/text/event_text.h"
+#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -142,8 +143,13 @@ struct Sentence {
         return filled(c.total > 0 ? CommandText::tr("%1 starts writing: %2 at a time, %3 in all.") : CommandText::tr("%1 starts writing: %2 at a time, endlessly."), words);
     }
     QString operator()(const SetCallbackTime& c) const { return CommandText::tr("Each callback of %1 takes %2 from now on.").arg(actorText(c.client), durationText(c.takes)); }
+    static QStringList namesOfRanks(const std::string& numbers) {
+        QStringList names = QString::fromStdString(numbers).split(QLatin1Char(','));
+        for (QString& name : names) name = actorText(ServerId{name.toInt()});
+        return names;
+    }
     static QString reconfigWords(const QString& who, const ops::Reconfig& r) {
-        const auto servers = [](const std::string& numbers) { return listText((QLatin1Char('S') + QString::fromStdString(numbers).replace(QLatin1String(","), QLatin1String(",S"))).split(QLatin1Char(','))); };
+        const auto servers = [](const std::string& numbers) { return listText(namesOfRanks(numbers)); };
         if (!r.byNumbers || r.joining.empty() == r.leaving.empty() || r.joining.find(':') != std::string::npos) return {};
         return r.leaving.empty() ? CommandText::tr("%1 asks to add %2 to the list of servers.").arg(who, servers(r.joining)) : CommandText::tr("%1 asks to take %2 off the list of servers.").arg(who, servers(r.leaving));
     }
@@ -198,13 +204,11 @@ struct Deed {
     QString operator()(const Other&) const { return {}; }
 };
 
-/// Whatever can be said to any ensemble.
-const Scenario& largest() {
-    static const Scenario scenario = [] {
-        Scenario s;
-        for (int i = 1; i <= kMaxServers; ++i) s.ensemble.members.push_back({ServerId{i}, false, 1, 0});
-        return s;
-    }();
+/// Whatever can be said to any ensemble with the ids of the shown one.
+Scenario largest() {
+    Scenario scenario;
+    for (int i = 1; i <= kMaxServers; ++i) scenario.ensemble.members.push_back({ServerId{i}, false, 1, 0});
+    scenario.ensemble.myIds = *shownMyIds();
     return scenario;
 }
 

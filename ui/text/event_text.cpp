@@ -10,6 +10,7 @@
 #include "ui/text/eureka_words.h"
 #include "ui/text/kind_texts.h"
 #include "ui/text/property_words.h"
+#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -144,7 +145,7 @@ QString timeText(SimTime time) {
 }
 
 QString actorText(ActorId actor) {
-    if (actor.isServer()) return QStringLiteral("S%1").arg(actor.value);
+    if (actor.isServer()) return QString::fromStdString(shownMyIds()->name(actor));
     if (actor.isClient()) return QStringLiteral("C%1").arg(-actor.value);
     return QCoreApplication::translate("Narration", "the lab");
 }
@@ -153,7 +154,7 @@ QString operandText(std::int64_t value, OperandType type) {
     switch (type) {
         case OperandType::Number: return value == INT64_MIN ? QCoreApplication::translate("Narration", "none") : QString::number(value);
         case OperandType::Zxid: return QString::fromStdString(toString(Zxid{value}));
-        case OperandType::Server: return value > 0 ? QStringLiteral("S%1").arg(value) : QCoreApplication::translate("Narration", "nobody");
+        case OperandType::Server: return value > 0 ? actorText(ServerId{static_cast<std::int32_t>(value)}) : QCoreApplication::translate("Narration", "nobody");
         case OperandType::Session: return value ? QStringLiteral("0x%1").arg(static_cast<quint64>(value), 0, 16) : QCoreApplication::translate("Narration", "none");
         case OperandType::Micros: return durationText(SimTime{value});
         case OperandType::ServerState: return value >= 0 && value < 4 ? view(stateName(static_cast<ServerState>(value))) : QString::number(value);

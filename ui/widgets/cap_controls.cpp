@@ -113,7 +113,10 @@ void CapControls::show(const ClusterView& view) {
 
 /// A box for each; of a new ensemble the largest minority is ticked.
 void CapControls::showServers(int count) {
-    if (m_sidesMenu->actions().size() == count) return;
+    if (const QList<QAction*> boxes = m_sidesMenu->actions(); boxes.size() == count) {
+        for (int s = 1; s <= count; ++s) boxes[s - 1]->setText(actorText(ServerId{s}));  // the ids may be others
+        return;
+    }
     m_sidesMenu->clear();
     for (int s = 1; s <= count; ++s) {
         QAction* box = m_sidesMenu->addAction(actorText(ServerId{s}));

@@ -6,6 +6,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/text/server_names.h"
 #include "ui/widgets/appearance.h"
 
 #include <QEvent>
@@ -147,7 +148,7 @@ void ConsolePanel::printHelp() {
     print(tr("Everything a script can do, for example:"), Tone::Answer);
     for (const char* line : {"crash S3", "start S3", "cut S1-S2", "partition S1 S2 | S3 S4 S5", "heal all", "C1 connect S1", "C1 create /app \"data\"",
                              "C1 get /app watch", "run 500ms", "run until leader", "step vote-round", "expect same trees"})
-        print(QStringLiteral("    ") + QString::fromLatin1(line), Tone::Answer);
+        print(QStringLiteral("    ") + QString::fromStdString(shownMyIds()->inLines(line)), Tone::Answer);
 }
 
 void ConsolePanel::print(const QString& text, Tone tone) {
@@ -172,7 +173,7 @@ void ConsolePanel::onNotice(const Notice& notice) {
         case Notice::Kind::BrokenLesson:
         case Notice::Kind::Stopped: print(text, Tone::Problem); break;
         case Notice::Kind::BrokenPromise: print(tr("Error in the lab itself: %1").arg(text), Tone::Problem); break;
-        case Notice::Kind::Outcome: printOutcome(text, QString::fromStdString(english(notice.text))); break;
+        case Notice::Kind::Outcome: printOutcome(text, QString::fromStdString(english(shownMyIds()->in(notice.text)))); break;
         case Notice::Kind::Done:
             if (!m_given.isEmpty()) m_given.removeFirst();
             break;

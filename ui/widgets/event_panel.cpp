@@ -5,6 +5,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/pointing.h"
 #include "ui/text/event_text.h"
+#include "ui/text/server_names.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/elided_label.h"
 #include "ui/widgets/pointer_watch.h"
@@ -212,11 +213,12 @@ void EventPanel::showCount() {
 
 void EventPanel::fillServers() {
     const int servers = static_cast<int>(m_bench.feed.view()->servers.size());
-    if (servers == m_servers) return;
+    if (servers == m_servers && *shownMyIds() == m_myIds) return;
     m_servers = servers;
+    m_myIds = *shownMyIds();
     m_server->clear();
     m_server->addItem(tr("all servers"));
-    for (int s = 1; s <= servers; ++s) m_server->addItem(QStringLiteral("S%1").arg(s));
+    for (int s = 1; s <= servers; ++s) m_server->addItem(actorText(ServerId{s}));
     EventFilter filter = m_bench.lens.filter();
     if (filter.server.value > servers) filter.server = {};
     m_server->setCurrentIndex(filter.server.value);

@@ -2,6 +2,7 @@
 // The event list with its filters. Follows the newest event unless a person has scrolled up.
 #pragma once
 
+#include "engine/base/my_ids.h"
 #include "ui/models/event_list_model.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/workbench.h"
@@ -48,6 +49,7 @@ private:
     QLabel* m_count;
     ElidedLabel* m_older;   ///< says what is listed of a long run's past
     int m_servers = 0;
+    MyIds m_myIds;
     bool m_following = true;
 };
 

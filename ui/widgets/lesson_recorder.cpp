@@ -7,6 +7,7 @@
 #include "ui/text/command_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/text/server_names.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/lesson_recorder_editor.h"
 #include "ui/widgets/room_font.h"
@@ -293,7 +294,7 @@ void LessonRecorder::refreshRows() {
     const Theme& theme = m_bench.appearance.theme();
     if (std::exchange(m_worded, m_draft.tape()) != m_draft.tape()) m_deedWords.clear();
     for (auto i = static_cast<std::size_t>(m_deedWords.size()); m_worded && i < m_worded->deeds.size(); ++i) {
-        const std::string line = formatCommand(m_worded->deeds[i].command);
+        const std::string line = formatCommand(m_worded->deeds[i].command, *shownMyIds());
         const QString sentence = commandSentence(line);
         m_deedWords << (sentence.isEmpty() ? QString::fromStdString(line) : sentence);
     }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/sides_dialog.h"
 
+#include "ui/text/event_text.h"
+#include "ui/text/server_names.h"
+
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QGridLayout>
@@ -27,9 +30,9 @@ SidesDialog::SidesDialog(int servers, QWidget* parent) : QDialog(parent), m_butt
         for (int side = 0; side < kMostSides; ++side) box->addItem(tr("side %1").arg(QChar(QLatin1Char(static_cast<char>('A' + side)))));
         // A majority on one side, the rest on the other: the case that is taught first.
         box->setCurrentIndex(s <= servers / 2 ? 0 : 1);
-        auto* label = new QLabel(QStringLiteral("S%1").arg(s));
+        auto* label = new QLabel(actorText(ServerId{s}));
         label->setBuddy(box);
-        box->setAccessibleName(tr("Side of S%1").arg(s));
+        box->setAccessibleName(tr("Side of S%1").arg(shownMyIds()->of(ServerId{s})));
         grid->addWidget(label, (s - 1) / 3, (s - 1) % 3 * 2);
         grid->addWidget(box, (s - 1) / 3, (s - 1) % 3 * 2 + 1);
         connect(box, &QComboBox::currentIndexChanged, this, &SidesDialog::check);

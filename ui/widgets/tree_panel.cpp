@@ -5,6 +5,7 @@
 #include "ui/lens/lens.h"
 #include "ui/models/pointing.h"
 #include "ui/text/event_text.h"
+#include "ui/text/server_names.h"
 #include "ui/widgets/appearance.h"
 #include "ui/widgets/pointer_watch.h"
 
@@ -156,10 +157,11 @@ void TreePanel::keyPressEvent(QKeyEvent* event) {
 
 void TreePanel::fillServers() {
     const int servers = static_cast<int>(m_bench.feed.view()->servers.size());
-    if (servers == m_servers) return;
+    if (servers == m_servers && *shownMyIds() == m_myIds) return;
     m_servers = servers;
+    m_myIds = *shownMyIds();
     m_server->clear();
-    for (int s = 1; s <= servers; ++s) m_server->addItem(tr("as S%1 sees it").arg(s));
+    for (int s = 1; s <= servers; ++s) m_server->addItem(tr("as S%1 sees it").arg(m_myIds.of(ServerId{s})));
     if (servers && m_bench.lens.treeServer().value > servers) m_bench.lens.setTreeServer(ServerId{1});
     m_server->setCurrentIndex(m_bench.lens.treeServer().value - 1);
 }

@@ -2,6 +2,7 @@
 // The znode tree of one server, and whether the servers agree.
 #pragma once
 
+#include "engine/base/my_ids.h"
 #include "ui/models/znode_tree_model.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/workbench.h"
@@ -51,6 +52,7 @@ private:
     QLabel* m_agreement;
     QTimer* m_soon;     ///< a big tree is not compared sixty times a second
     int m_servers = -1;
+    MyIds m_myIds;
     bool m_first = true;
     EventId m_shownAt = kNoEvent;   ///< so many events there were when the tree was taken; none: the run has gone back since
 };

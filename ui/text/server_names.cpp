@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/text/server_names.h"
+
+#include <mutex>
+#include <utility>
+
+namespace zab {
+namespace {
+
+struct ShownIds {
+    std::mutex mutex;
+    std::shared_ptr<const MyIds> ids = std::make_shared<const MyIds>();
+};
+
+ShownIds& idsOfProcess() {
+    static ShownIds shown;
+    return shown;
+}
+
+std::shared_ptr<const MyIds>& idsOfThread() {
+    thread_local std::shared_ptr<const MyIds> ids;
+    return ids;
+}
+
+}  // namespace
+
+void useMyIds(const MyIds& myIds) {
+    const std::lock_guard lock(idsOfProcess().mutex);
+    idsOfProcess().ids = std::make_shared<const MyIds>(myIds);
+}
+
+std::shared_ptr<const MyIds> shownMyIds() {
+    if (idsOfThread()) return idsOfThread();
+    const std::lock_guard lock(idsOfProcess().mutex);
+    return idsOfProcess().ids;
+}
+
+MyIdsScope::MyIdsScope(const MyIds& myIds)
+    : m_outer(std::exchange(idsOfThread(), std::make_shared<const MyIds>(myIds))) {}
+
+MyIdsScope::~MyIdsScope() { idsOfThread() = std::move(m_outer); }
+
+}  // namespace zab
