@@ -3,8 +3,11 @@
 #include "app/zab_files.h"
 #include "app/zab_options.h"
 #include "app/zab_serve.h"
-#include "engine/script/lexer.h"
+#include "app/zab_warnings.h"
+#include "engine/script/zoo_cfg.h"
 #include "ui/text/engine_text.h"
+#include "ui/text/files_beside.h"
+#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
 #include <QHostAddress>
@@ -13,13 +16,11 @@
 namespace zab {
 namespace {
 
-/// ZooKeeper's names, without "zookeeper." in front, that are lines of a script's set-up as well.
-const QStringList& ensembleSettings() {
-    static const QStringList names = QStringLiteral(
-                                         "tickTime initLimit syncLimit minSessionTimeout maxSessionTimeout jute.maxbuffer extendedTypesEnabled enforceQuota znode.container.checkIntervalMs "
-                                         "znode.container.maxPerMinute DigestAuthenticationProvider.superDigest readonlymode.enabled reconfigEnabled standaloneEnabled snapCount globalOutstandingLimit")
-                                         .split(QLatin1Char(' '));
-    return names;
+QString namesForSetOption() {
+    QStringList names;
+    for (const script::ZooSetting& setting : script::zooSettings())
+        if (setting.isForSetOption()) names << fromStd(std::string(setting.key));
+    return names.join(QLatin1String(", "));
 }
 
 class ServeWords {
@@ -35,6 +36,8 @@ public:
         if (m_problem.isEmpty()) takeFromZooCfg();
         if (m_problem.isEmpty()) letOptionsCount();
         if (m_options.gateway.firstPort + m_options.script.scenario.ensemble.serverCount() - 1 > UINT16_MAX) m_reader.fail(tr("The port of the last server would be above 65535."));
+        if (m_problem.isEmpty()) tellWarnings(m_options.script);
+        useMyIds(m_options.script.scenario.ensemble.myIds);
         return std::move(m_options);
     }
 
@@ -50,7 +53,12 @@ private:
         else if (word == QLatin1String("--script")) m_script = fileName(word);
         else if (word == QLatin1String("--record")) m_options.record = fileName(word);
         else if (word == QLatin1String("--set")) setting(m_reader.value(word));
+        else if (word == QLatin1String("--as-in")) release(m_reader.value(word));
         else m_reader.unknown(word);
+    }
+    void release(const QString& name) {
+        m_release = servedReleaseByName(name.toStdString());
+        if (!m_release) m_reader.fail(tr("--as-in does not know the release '%1'. It knows: %2.").arg(name.left(40), fromStd(servedReleaseNames())));
     }
     QString fileName(const QString& option) {
         QString name = m_reader.value(option);
@@ -69,8 +77,12 @@ private:
         const QString given = text.section(QLatin1Char('='), 0, 0), value = text.section(QLatin1Char('='), 1).trimmed();
         const QString name = given.startsWith(QLatin1String("zookeeper.")) ? given.section(QLatin1Char('.'), 1) : given;
         if (!text.contains(QLatin1Char('='))) return m_reader.fail(tr("--set takes NAME=VALUE, not '%1'.").arg(text.left(40)));
+        const script::ZooSetting* known = script::findZooSetting(name.toStdString());
+        if (!known || !known->isForSetOption() || !known->isSpelled(name.toStdString()))
+            return m_reader.fail(tr("--set does not know '%1'. It knows: %2.").arg(name.left(60), namesForSetOption()));
         m_given.insert(name);
-        take(name, value, QStringLiteral("--set"));
+        if (known->isSetupLine()) m_settings[known] = value.toStdString();
+        else take(name, value, QStringLiteral("--set"));
     }
     void take(const QString& name, const QString& value, const QString& where) {
         bool isGood = true;
@@ -83,23 +95,20 @@ private:
         } else if (name == QLatin1String("forceSync")) {
             m_options.forceSync = value == QLatin1String("yes");
             if (!m_options.forceSync && value != QLatin1String("no")) m_reader.fail(tr("--set forceSync takes yes or no, not '%1'.").arg(value.left(40)));
-        } else if (ensembleSettings().contains(name)) {
-            m_settings[name] = name.endsWith(QLatin1String("superDigest")) ? script::quoted(value.toStdString()) : value.toStdString();
-            if (const qint64 number = value.startsWith(QLatin1String("0x")) ? value.toLongLong(nullptr, 16) : 0) m_settings[name] = std::to_string(number);  // as Java's Integer.getInteger
-            isGood = !value.contains(QLatin1Char('\n'));
-        } else {
-            m_reader.fail(tr("--set does not know '%1'. It knows: %2.").arg(name.left(60), (ensembleSettings() + QStringList{"maxClientCnxns", "4lw.commands.whitelist", "forceSync"}).join(QLatin1String(", "))));
+        } else if (name == QLatin1String("snapshot.trust.empty")) {
+            m_options.trustsEmptySnapshot = value.toLower() == QLatin1String("true");
+            isGood = m_options.trustsEmptySnapshot || value.toLower() == QLatin1String("false");
         }
         if (!isGood) m_reader.fail(tr("%1: '%2' is no value for %3.").arg(where, value.left(40), name));
     }
-    /// A run reads over these lines, but a real client would notice them.
+    /// A run ignores these settings, but a real client or a real disk notices them.
     void takeFromZooCfg() {
-        const auto& lines = m_options.script.serveSettings;
-        for (const QString& name : {QStringLiteral("maxClientCnxns"), QStringLiteral("4lw.commands.whitelist")})
-            if (const auto line = lines.find(name.toLower().toStdString()); line != lines.end() && !m_given.contains(name)) take(name, fromStd(line->second), m_script);
-        for (const auto& [name, off] : {std::pair{"skipACL", "no"}, {"maxCnxns", "0"}, {"client.portUnification", "false"}, {"secureClientPort", ""}, {"requireClientAuthScheme", ""}})
-            if (const auto line = lines.find(QByteArray(name).toLower().toStdString()); line != lines.end() && line->second != off)
-                m_reader.fail(tr("%1: zab serve does not play %2; take that line out.").arg(m_script, QLatin1String(name)));
+        for (const auto& [name, value] : m_options.script.serveSettings)
+            if (!m_given.contains(fromStd(name))) take(fromStd(name), fromStd(value), m_script);
+        std::erase_if(m_options.script.warnings, [this](const ScriptError& warning) {
+            const bool isDone = warning.message.id == say::settingIsJvmOnly.id && m_given.contains(fromStd(warning.message.parts.front().text));
+            return isDone || warning.message.id == say::settingIsForServe.id;
+        });
     }
     /// What is said on the command line counts before a script.
     void letOptionsCount() {
@@ -108,30 +117,39 @@ private:
         const auto voters = std::ranges::count_if(scenario.ensemble.members, [](const MemberConfig& m) { return !m.observer; });
         if ((m_given.contains(QStringLiteral("--servers")) && voters != m_servers) || (m_given.contains(QStringLiteral("--observers")) && observers != m_observers))
             return m_reader.fail(tr("%1 has other servers than the options say; name them in one place.").arg(m_script));
-        if (!m_script.isEmpty() && !m_settings.empty()) scenario = withSettings({}, scenario);
+        applySettings(scenario);
+        if (!m_settings.empty()) checkSettings();
+        if (m_release) scenario.ensemble.variants.playRelease(*m_release);
     }
     /// ZooKeeper 3.8 on a network and disks that take no time. Old files are purged, so that memory stays flat.
     Scenario usualScenario() {
         std::string lines = "servers " + std::to_string(m_servers + m_observers) + "\nlatency 0s jitter 0s\npacket-time 0s\nfsync 0s jitter 0s\nset snapRetainCount 3\nas in 3.8.0 ZOOKEEPER-2590 ZOOKEEPER-4466\n";
         if (m_observers > 0) lines += "observers";
         for (int i = 1; i <= m_observers; ++i) lines.append(" S").append(std::to_string(m_servers + i));
-        return withSettings(std::move(lines), {});
+        Scenario scenario = std::get<Script>(parseScript(lines, {})).scenario;
+        applySettings(scenario);
+        return scenario;
     }
-    Scenario withSettings(std::string lines, const Scenario& base) {
-        for (const auto& [name, value] : m_settings) lines.append("\n").append(name.toStdString()).append(" ").append(value);
-        const auto parsed = parseScript(lines, {}, base);
-        const auto* error = std::get_if<ScriptError>(&parsed);
-        if (!error) return std::get<Script>(parsed).scenario;
-        m_reader.fail(QStringLiteral("--set %1: %2").arg(fromStd(lines).section(QLatin1Char('\n'), error->line - 1, error->line - 1).section(QLatin1Char(' '), 0, 0), engineSentence(error->message)));
-        return {};
+    void applySettings(Scenario& scenario) {
+        for (const auto& [setting, value] : m_settings)
+            if (const Phrase why = script::applySetOption(*setting, value, scenario); !why.empty())
+                m_reader.fail(QStringLiteral("--set %1: %2").arg(fromStd(std::string(setting->key)), engineSentence(why)));
+    }
+    /// The settings must also fit each other.
+    void checkSettings() {
+        const auto parsed = parseScript({}, {}, m_options.script.scenario);
+        if (const auto* error = std::get_if<ScriptError>(&parsed)) m_reader.fail(QStringLiteral("--set: %1").arg(engineSentence(error->message)));
     }
     void readScript(const Scenario& usual) {
         m_options.script.scenario = usual;
         QByteArray content;
         if (m_script.isEmpty() || !m_problem.isEmpty() || !readFile(m_script, content, m_problem)) return;
-        auto parsed = parseScript(content.toStdString(), m_script.toStdString(), usual);
+        auto parsed = parseScript(content.toStdString(), m_script.toStdString(), usual, filesBeside(m_script));
         if (const auto* error = std::get_if<ScriptError>(&parsed)) return m_reader.fail(engineSentence(error->phrase()));
         m_options.script = std::get<Script>(std::move(parsed));
+        const bool hasCounts = m_given.contains(QStringLiteral("--servers")) || m_given.contains(QStringLiteral("--observers"));
+        if (m_options.script.isStandaloneByDefault && hasCounts) m_options.script.scenario.ensemble.members = usual.ensemble.members;
+        if (hasCounts) std::erase_if(m_options.script.warnings, [](const ScriptError& warning) { return warning.message.id == say::optionsDecideServers.id; });
         for (const Statement& statement : m_options.script.statements)
             if (std::holds_alternative<StepBy>(statement.what)) m_reader.fail(QStringLiteral("%1:%2: %3").arg(m_script).arg(statement.line).arg(tr("With real clients time only runs: there is no step.")));
         if (!m_options.script.others.empty()) m_reader.fail(tr("zab serve plays a script without branches."));
@@ -143,7 +161,8 @@ private:
     int m_servers = 3, m_observers = 0;
     QString m_script;
     QSet<QString> m_given;  ///< options, and names of settings
-    std::map<QString, std::string> m_settings;
+    std::map<const script::ZooSetting*, std::string> m_settings;  ///< those that are set-up lines
+    std::optional<Release> m_release;
 };
 
 }  // namespace
@@ -153,13 +172,14 @@ ServingOptions parseServeOptions(const QStringList& words, QString& problem) { r
 QString serveHelp() {
     return QCoreApplication::translate("zab",
                                        "  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]\n"
-                                       "            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT]\n"
+                                       "            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT] [--as-in RELEASE]\n"
                                        "      an ensemble for real ZooKeeper clients; prints 'serving' and the connect string when it is ready\n"
                                        "      --client-port P   S1 listens on P (2181), the others on the next ones; 0: any that are free\n"
                                        "      --speed max       latencies, disks and elections take no time; timeouts do\n"
                                        "      --data-dir DIR    logs and snapshots on disk, in ZooKeeper's formats\n"
                                        "      --set NAME=VALUE  a setting by ZooKeeper's name, such as tickTime=200\n"
                                        "      --record OUT      writes what happened as a .lab file\n"
+                                       "      --as-in RELEASE   replies as that release of ZooKeeper does, bugs included (3.8.0 to 3.8.6)\n"
                                        "      Standard input takes commands: crash 2, crash leader, restart 2, partition 1 | 2 3, heal, quit.\n"
                                        "      More in resources/REAL_CLIENTS.md.\n");
 }

@@ -27,7 +27,8 @@ struct Document {
 };
 
 /// Any .lab file, in whatever form it was saved. An error only if nothing of it can be played, or if a person's script has a mistake. O(length).
-std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const std::string& file);
+/// `readFile` is as for parseScript.
+std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const std::string& file, const FileReader& readFile = {});
 
 /// Reads `text`, not `info.script`.
 std::string formatDocument(const Document& document);

@@ -70,7 +70,7 @@ std::string formatDocument(const Document& document) {
 Document documentOf(Script script, std::string text) {
     Document document;
     document.isScript = true;
-    document.futures.push_back({BranchInfo(), std::move(text)});
+    document.futures.push_back({BranchInfo(), script.portableText.empty() ? std::move(text) : script.portableText});
     document.futures.front().info.script = std::make_shared<const Script>(std::move(script));
     return document;
 }

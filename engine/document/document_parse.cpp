@@ -241,12 +241,12 @@ private:
 
 }  // namespace
 
-std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const std::string& file) {
+std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const std::string& file, const FileReader& readFile) {
     std::string held;
     const std::string_view text = script::asUtf8(bytes, held);
     const std::int64_t version = versionAtTop(text);
     if (version == script::kDocumentVersion) return DocumentReader(file).read(text);
-    auto parsed = parseScript(bytes, file);
+    auto parsed = parseScript(bytes, file, {}, readFile);
     if (auto* script = std::get_if<Script>(&parsed)) return documentOf(std::move(*script), std::string(text));
     std::string whole(text);
     std::optional<ScriptError> damage;

@@ -247,6 +247,7 @@ private:
         if (!broken.empty()) line("without" + broken);
         if (!defects.empty()) line("as in " + toString(*v.release) + defects);
         if (v.hasRecoveryOfItsOwn()) line("set curedRecovery no");
+        if (v.answersAsIn) line("set answersAsIn " + toString(*v.answersAsIn));
     }
 
     void services(const Scenario& s) {

@@ -8,9 +8,9 @@ namespace {
 
 /// S2 or C1; nothing if it is neither, or not there.
 std::optional<ActorId> actor(std::string_view text, const Scenario& scenario) {
+    if (const ServerId server = scenario.ensemble.myIds.named(text); scenario.ensemble.has(server)) return ActorId(server);
     const auto n = text.empty() ? std::nullopt : parseNumber(text.substr(1));
     if (!n || *n < 1) return std::nullopt;
-    if (text[0] == 'S' && *n <= scenario.ensemble.serverCount()) return ActorId(ServerId{static_cast<std::int32_t>(*n)});
     if (text[0] == 'C' && *n <= kMostClients) return ActorId(ClientId{static_cast<std::int32_t>(*n)});
     return std::nullopt;
 }
@@ -18,7 +18,7 @@ std::optional<ActorId> actor(std::string_view text, const Scenario& scenario) {
 void parsePacket(LineReader& line, InputName& name) {
     if (parseZxid(line.peek().text)) name.zxid = line.zxid();
     const std::string_view text = line.peek().text;
-    const std::size_t dash = std::min(text.find('-'), text.size());
+    const std::size_t dash = std::min(dashOfLink(text), text.size());
     const auto from = actor(text.substr(0, dash), line.scenario());
     const auto to = dash < text.size() ? actor(text.substr(dash + 1), line.scenario()) : std::nullopt;
     if (line.peek().kind != Token::Kind::Word || !from || !to || *from == *to) line.failExpected(say::fromWhomToWhom);

@@ -24,7 +24,7 @@ struct Token {
     bool isKey = false;   ///< the first of its line, with '=' behind it, as in zoo.cfg
 };
 
-/// It begins a line that only a zoo.cfg has (zoo_cfg.cpp).
+/// It begins a line that only a zoo.cfg has (zoo_lines.cpp).
 bool isOfZooCfg(const Token& first);
 /// The tokens of the first line of `text`, closed by one of kind End; the line is taken off. Words have their plain form (spelling.h),
 /// what stands in quotes stays as it is. Throws ParseFailure. O(length).

@@ -12,8 +12,9 @@ namespace zab::script {
 namespace {
 
 bool lettersThenDigits(const Token& t, char letter) {
-    return t.kind == Token::Kind::Word && t.text.size() > 1 && t.text[0] == letter &&
-           t.text.find_first_not_of("0123456789", 1) == std::string::npos;
+    const std::size_t digits = t.text.starts_with("S-") ? 2 : 1;
+    return t.kind == Token::Kind::Word && t.text.size() > digits && t.text[0] == letter &&
+           t.text.find_first_not_of("0123456789", digits) == std::string::npos;
 }
 
 /// The known rule that looks most like `name`, for an error.
@@ -201,7 +202,7 @@ std::vector<LineReader> LineReader::oneForEach() const {
         const Token all = named.m_tokens[first];
         named.m_tokens.erase(named.m_tokens.begin() + static_cast<std::ptrdiff_t>(first));
         for (int i = m_scenario->ensemble.serverCount(); i > 0; --i)
-            named.m_tokens.insert(named.m_tokens.begin() + static_cast<std::ptrdiff_t>(first), {Token::Kind::Word, toString(ServerId{i}), all.column});
+            named.m_tokens.insert(named.m_tokens.begin() + static_cast<std::ptrdiff_t>(first), {Token::Kind::Word, m_scenario->ensemble.myIds.name(ServerId{i}), all.column});
         return named.oneForEach();
     }
     const char letter = isClient(first - m_at) ? 'C' : 'S';
@@ -224,14 +225,17 @@ bool LineReader::isClient(std::size_t ahead) const { return lettersThenDigits(pe
 Phrase LineReader::serverRange() const {
     const int n = m_scenario->ensemble.serverCount();
     if (n == 0) return say::afterServersLine;
-    return n == 1 ? Phrase("S1") : say::fromTo("S1", ServerId{n});
+    const MyIds& ids = m_scenario->ensemble.myIds;
+    if (ids.areRanks() && n > 1) return say::fromTo("S1", ids.name(ServerId{n}));
+    std::string names;
+    for (int i = 1; i <= n; ++i) names.append(i > 1 ? ", " : "").append(ids.name(ServerId{i}));
+    return names;
 }
 
 ServerId LineReader::serverFrom(std::string_view text, const Token& token) const {
-    const auto v = text.size() > 1 && text[0] == 'S' ? parseNumber(text.substr(1)) : std::nullopt;
-    if (!v || *v < 1 || *v > m_scenario->ensemble.serverCount())
-        fail(token, say::expectedFound(say::aServer(serverRange()), nameOf(token)));
-    return ServerId{static_cast<std::int32_t>(*v)};
+    const ServerId server = m_scenario->ensemble.myIds.named(text);
+    if (!m_scenario->ensemble.has(server)) fail(token, say::expectedFound(say::aServer(serverRange()), nameOf(token)));
+    return server;
 }
 
 ServerId LineReader::server() {
@@ -268,7 +272,7 @@ void LineReader::link(ServerId& a, ServerId& b) {
 void LineReader::line(ActorId& a, ActorId& b) {
     const Token& t = peek();
     const std::string_view text = t.kind == Token::Kind::Word ? std::string_view(t.text) : std::string_view();
-    const std::size_t dash = text.find('-');
+    const std::size_t dash = dashOfLink(text);
     const auto end = [&](std::string_view name) -> ActorId {
         if (!name.starts_with('C')) return serverFrom(name, t);
         const auto v = parseNumber(name.substr(1));

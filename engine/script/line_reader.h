@@ -69,7 +69,7 @@ public:
     RuleId rule();
 
     const Scenario& scenario() const { return *m_scenario; }
-    Phrase serverRange() const;   ///< "S1 to S5"
+    Phrase serverRange() const;   ///< "S1 to S5", "S0, S2, S7"
 
 private:
     template <class Read>
@@ -85,14 +85,11 @@ struct Setup {
     std::string title;
     int version = 0;                     ///< as in Script
     std::optional<bool> curedRecovery;   ///< `set curedRecovery`; without it `as in` decides alone
-    std::map<std::string, std::string> readOver;   ///< as in Script
-    std::set<int> listed;                ///< the servers that have a line "server.N=" of a zoo.cfg
+    std::vector<ParseFailure> warnings;  ///< with their lines
     std::map<std::string, int, std::less<>> lines;   ///< where each word of the set-up began a line last
 };
 /// A set-up line; true if it was one. `scenario` and `setup` are what it changes.
 bool parseSetup(LineReader& line, Scenario& scenario, Setup& setup);
-/// A line that only a zoo.cfg has; true if it was one. What would make ZooKeeper behave otherwise than the lab is refused.
-bool parseZooCfgLine(LineReader& line, Scenario& scenario, Setup& setup);
 /// "disk S1 …", after the word disk.
 void parseDisk(LineReader& line, Scenario& scenario);
 /// The last set-up line is read: what counts only now, and what must hold of a scenario as a whole; throws ParseFailure.
@@ -127,5 +124,7 @@ that::LookedUp parseLookedUp(LineReader& line, ClientId client);
 constexpr std::int64_t kMostLoadBytes = 64 * 1024 * 1024;
 constexpr std::int64_t kMostEpoch = 2000000000;   ///< on a disk at the beginning
 constexpr std::int64_t kMostDiskTxns = 200000;
+constexpr std::int64_t kMostWeight = 100000000;   ///< of one server: the sum of all fits an int
+constexpr std::int64_t kNoMyId = -1;              ///< ZooKeeper's mark for a missing myid file
 
 }  // namespace zab::script

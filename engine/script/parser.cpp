@@ -15,7 +15,7 @@ using script::LineReader;
 using script::ParseFailure;
 using script::Token;
 
-constexpr std::size_t kMostStatements = 1000000;
+constexpr std::size_t kMostStatements = 1000000;   // of a file that a person wrote; a record may have more
 
 /// "at 4.2s [after 17 [mark 5f0c1a2b]] …": the run goes there before the statement.
 RunUntil parseAt(LineReader& line) {
@@ -105,8 +105,18 @@ void checkComparisonsAreLast(const Script& script) {
         if (s.line > first.line && !textOf(s) && !isRemark(s)) throw ParseFailure{first.column, say::comparisonEndsBranch, first.line};
 }
 
+std::vector<const script::ZooLine*> propertiesOf(const script::BranchLines& branch) {
+    std::vector<const script::ZooLine*> properties;
+    for (const script::SourceLine& line : branch.lines)
+        if (line.property) properties.push_back(line.property);
+    return properties;
+}
+
+/// For Setup::lines: "server." for all of them.
+std::string stemOf(const std::string& word) { return word.substr(0, std::min(word.find('.'), word.size()) + 1); }
+
 /// Throws ParseFailure with its line.
-Script parseBranch(const script::BranchLines& branch, std::set<std::string> names, const std::string& file, const Scenario& usual) {
+Script parseBranch(const script::BranchLines& branch, bool isWholeZooCfg, std::set<std::string> names, const std::string& file, const Scenario& usual) {
     Script script;
     script.scenario = usual;
     script.file = file;
@@ -115,40 +125,65 @@ Script parseBranch(const script::BranchLines& branch, std::set<std::string> name
     script::Setup setup;
     int number = 0;
     std::set<std::string> seen;
+    const std::vector<const script::ZooLine*> properties = propertiesOf(branch);
     try {
+        script::ZooCfg zooCfg(properties, isWholeZooCfg, script, setup);
+        const bool waitsForServersLine = !properties.empty() && std::ranges::any_of(branch.lines, script::isServersLine);
+        if (!waitsForServersLine) zooCfg.applyServers(false);
         for (script::SourceLine source : branch.lines) {
             number = source.number;
+            if (const script::ZooLine* property = source.property) {
+                if (!script.statements.empty()) throw ParseFailure{1, say::setupBeforeCommands};
+                const bool isNew = !zooCfg.apply(*property) || isWholeZooCfg || !property->setting || seen.insert(script::lowered(property->key)).second;
+                if (!isNew) throw ParseFailure{property->keyColumn, say::lineStandsAlready(property->name())};
+                setup.lines[stemOf(property->key)] = number;
+                continue;
+            }
             LineReader line(script::takeLine(source.text), script.scenario);
             const Once once(line);
-            if (line.isWord("servers") && !usual.ensemble.members.empty() && !setup.lines.contains("servers")) script.scenario.ensemble.members.clear();
+            const bool isServers = line.isWord("servers");
+            if (isServers && !usual.ensemble.members.empty() && !setup.lines.contains("servers")) script.scenario.ensemble.members.clear();
             const std::string word = line.peek(line.isWord("set") ? 1 : 0).text;
             if (parseSetup(line, script.scenario, setup)) {
                 line.expectEnd();
                 once.check(seen);
-                setup.lines[word.substr(0, std::min(word.find('.'), word.size()) + 1)] = number;   // "server." for all of them
+                setup.lines[stemOf(word)] = number;
                 if (!script.statements.empty()) throw ParseFailure{1, say::setupBeforeCommands};
+                if (isServers && waitsForServersLine) zooCfg.applyServers(true);
                 continue;
             }
             if (script.statements.empty()) beginCommands(line, script.scenario, setup);
-            if ((script.statements.size() + script.comparisons.size()) * (names.size() + 1) >= kMostStatements) throw ParseFailure{1, say::mostCommands};
+            if (setup.version == 0 && (script.statements.size() + script.comparisons.size()) * (names.size() + 1) >= kMostStatements) throw ParseFailure{1, say::mostCommands};
             if (script::isComparison(line)) script.comparisons.emplace_back(script::parseComparison(line, names)).line = number;
             else parseOne(line, number, script.statements);
         }
         number = branch.end;
         if (script.statements.empty()) script::finishSetup(script.scenario, setup);
+        zooCfg.checkWhole();
         checkComparisonsAreLast(script);
         if (versionOf(setup, script.statements) == 0) script::checkQuestions(script.statements);   // a saved run may have left its lesson anywhere
     } catch (const ParseFailure& f) {
         const int line = f.line > 0 ? f.line : number;
         const bool isShared = !branch.name.empty() && line < branch.end;
-        throw ParseFailure{f.column, isShared ? say::inBranch(f.message, nameOf(Token{Token::Kind::Word, branch.name})) : f.message, line};
+        const Phrase message = script.scenario.ensemble.myIds.in(f.message);
+        throw ParseFailure{f.column, isShared ? say::inBranch(message, nameOf(Token{Token::Kind::Word, branch.name})) : message, line};
     }
     script.title = setup.title;
-    script.serveSettings = setup.readOver;
+    for (ParseFailure& f : setup.warnings) script.warnings.push_back({file, f.line, f.column, std::move(f.message)});
     script.version = versionOf(setup, script.statements);
     // The first releases had the holes of 3.8's recovery where nothing else was said.
     if (script.version == 1 && !setup.curedRecovery) script.scenario.ensemble.variants.setCuredRecovery(false);
     return script;
+}
+
+/// Those of all branches in the first, by line, and each once.
+void gatherWarnings(Script& first) {
+    std::vector<ScriptError>& all = first.warnings;
+    for (Script& other : first.others)
+        for (ScriptError& warning : std::exchange(other.warnings, {})) all.push_back(std::move(warning));
+    std::ranges::stable_sort(all, {}, &ScriptError::line);
+    std::set<std::string> told;
+    std::erase_if(all, [&told](const ScriptError& warning) { return !told.insert(warning.text()).second; });
 }
 
 }  // namespace
@@ -163,18 +198,23 @@ Phrase ScriptError::phrase() const {
 
 std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file) { return parseScript(bytes, file, {}); }
 
-std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual, const FileReader&) {
+std::variant<Script, ScriptError> parseScript(std::string_view bytes, const std::string& file, const Scenario& usual, const FileReader& readFile) {
     std::string held;
     const std::string_view whole = script::asUtf8(bytes, held);
     try {
-        const std::vector<script::BranchLines> branches = script::splitBranches(whole);
+        const script::FileLines lines(whole, file, readFile);
+        const std::vector<script::BranchLines>& branches = lines.branches();
         std::set<std::string> names;
         for (const script::BranchLines& branch : branches) names.insert(branch.name);
-        Script first = parseBranch(branches.front(), names, file, usual);
-        for (std::size_t i = 1; i < branches.size(); ++i) first.others.push_back(parseBranch(branches[i], names, file, usual));
+        Script first = parseBranch(branches.front(), lines.isWholeZooCfg(), names, file, usual);
+        for (std::size_t i = 1; i < branches.size(); ++i) first.others.push_back(parseBranch(branches[i], false, names, file, usual));
+        for (const ParseFailure& f : lines.warnings()) first.warnings.push_back({file, f.line, f.column, f.message});
+        gatherWarnings(first);
+        first.portableText = lines.portableText(first);
         return first;
     } catch (const ParseFailure& f) {
-        return encodingProblem(whole, file).value_or(ScriptError{file, f.line, f.column, f.message});
+        // A zoo.cfg may be in any encoding that keeps ASCII.
+        return (script::isWholeZooCfg(whole, file) ? std::nullopt : encodingProblem(whole, file)).value_or(ScriptError{file, f.line, f.column, f.message});
     }
 }
 
@@ -199,7 +239,7 @@ std::variant<std::vector<Statement>, ScriptError> parseTyped(std::string_view te
         if (std::holds_alternative<Cue>(statements.front().what)) throw ParseFailure{1, say::worksInFile(nameOf(first))};
         return statements;
     } catch (const ParseFailure& f) {
-        return ScriptError{{}, 0, f.column, f.message};
+        return ScriptError{{}, 0, f.column, scenario.ensemble.myIds.in(f.message)};
     }
 }
 

@@ -9,10 +9,20 @@
 namespace zab::script {
 namespace {
 
+/// "servers 3", or with their ids: "servers S0 S2 S1001".
 void parseServers(LineReader& line, Scenario& s) {
     const Token where = line.peek();
-    const auto n = line.number(say::howManyServers, 1, kMaxServers);
+    std::vector<std::int64_t> ids;
+    for (; line.isServer(); line.take()) {
+        const std::int64_t id = MyIds::idIn(line.peek().text).value_or(kNoMyId);
+        if (id == kNoMyId) line.failExpected(say::aServerId);
+        if (std::ranges::count(ids, id) > 0) line.fail(line.peek(), say::standsHereTwice(nameOf(line.peek())));
+        if (std::ssize(ids) == kMaxServers) line.fail(line.peek(), say::tooManyServers(kMaxServers));
+        ids.push_back(id);
+    }
+    const std::int64_t n = ids.empty() ? line.number(say::howManyServers, 1, kMaxServers) : std::ssize(ids);
     if (!s.ensemble.members.empty()) line.fail(where, say::lineStandsAlready("'servers'"));
+    s.ensemble.myIds = MyIds(std::move(ids));
     for (int i = 1; i <= n; ++i) s.ensemble.members.push_back({ServerId{i}, false, 1, 0});
 }
 
@@ -21,14 +31,14 @@ MemberConfig& member(Scenario& s, ServerId id) { return s.ensemble.members[stati
 void parseWeights(LineReader& line, Scenario& s) {
     do {
         const Token t = line.peek();
-        const std::string_view text = t.kind == Token::Kind::Word && t.text.starts_with('S') ? std::string_view(t.text).substr(1) : std::string_view();
+        const std::string_view text = t.kind == Token::Kind::Word ? std::string_view(t.text) : std::string_view();
         const std::size_t equals = std::min(text.find('='), text.size());
-        const std::int64_t id = parseNumber(text.substr(0, equals)).value_or(0);
+        const ServerId id = s.ensemble.myIds.named(text.substr(0, equals));
         const std::int64_t weight = equals < text.size() ? parseNumber(text.substr(equals + 1)).value_or(-1) : -1;
-        if (id < 1 || id > s.ensemble.serverCount() || weight < 0 || weight > 1000)
-            line.failExpected(say::aServerAndWeight(line.serverRange()));
+        if (!s.ensemble.has(id) || weight < 0 || weight > kMostWeight)
+            line.failExpected(say::aServerWithWeight(line.serverRange(), kMostWeight));
         line.take();
-        member(s, ServerId{static_cast<std::int32_t>(id)}).weight = static_cast<int>(weight);
+        member(s, id).weight = static_cast<int>(weight);
     } while (!line.atEnd());
 }
 
@@ -40,6 +50,13 @@ void parseGroup(LineReader& line, Scenario& s) {
         if (m.group != 0) line.fail(where, say::isInGroupAlready(id));
         m.group = static_cast<int>(group);
     }
+}
+
+Release parseServedRelease(LineReader& line) {
+    const std::optional<Release> release = servedReleaseByName(line.peek().text);
+    if (!release) line.failExpected(say::aServedRelease(servedReleaseNames()));
+    line.take();
+    return *release;
 }
 
 constexpr std::int64_t kMostBytesOfLogFile = 1000000000000;
@@ -75,6 +92,7 @@ bool parseSetting(LineReader& line, Scenario& s, Setup& setup) {
     else if (is("reconfigEnabled")) c.reconfigEnabled = line.yesNo();
     else if (is("enforceQuota")) c.enforceQuota = line.yesNo();
     else if (is("readonlymode.enabled")) c.readOnlyMode = line.yesNo();
+    else if (is("answersAsIn")) c.variants.answersAsIn = parseServedRelease(line);
     else if (is("curedRecovery")) setup.curedRecovery = line.yesNo();
     else return parseEurekaSetting(line, s);
     return true;
@@ -165,7 +183,6 @@ bool parseTiming(LineReader& line, Scenario& s) {
 }  // namespace
 
 bool parseSetup(LineReader& line, Scenario& s, Setup& setup) {
-    if (parseZooCfgLine(line, s, setup)) return true;
     const bool fsyncOfAll = line.isWord("fsync") && !line.isServer(1) && !line.isWord("all", 1);
     const std::string_view next = line.peek(1).text;
     const bool onePacket = line.isWord("duplicate") && !next.empty() && (next[0] < '0' || next[0] > '9');   // a name, no percentage
@@ -200,12 +217,7 @@ void finishSetup(Scenario& s, const Setup& setup) {
         throw ParseFailure{1, std::move(why), last};
     };
     if (members.empty()) fail(say::serversMissing);
-    if (std::any_of(members.begin(), members.end(), [&](const MemberConfig& m) { return !setup.listed.empty() && !setup.listed.contains(m.id.value); })) {
-        int missing = 1;
-        while (setup.listed.contains(missing)) ++missing;
-        fail(say::serverLineMissing(missing), {"server."});
-    }
-    if (std::all_of(members.begin(), members.end(), [](const MemberConfig& m) { return !m.votes(); })) fail(say::oneMustVote, {"observers", "spare", "servers"});
+    if (std::all_of(members.begin(), members.end(), [](const MemberConfig& m) { return !m.votes(); })) fail(say::oneMustVote, {"observers", "spare", "servers", "server."});
     if (!s.ensemble.reconfigEnabled && std::any_of(members.begin(), members.end(), [](const MemberConfig& m) { return !m.listed; })) fail(say::needsReconfigEnabled, {"spare"});
     const bool groups = std::any_of(members.begin(), members.end(), [](const MemberConfig& m) { return m.group != 0; });
     std::int64_t weight = 0;

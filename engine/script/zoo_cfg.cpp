@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lines of a pasted zoo.cfg that are no setting of the lab: they give the ensemble that ZooKeeper would run, or a refusal.
-#include "engine/script/line_reader.h"
-#include "engine/script/spelling.h"
+// The settings of a zoo.cfg. Its list of servers is read in zoo_members.cpp.
+#include "engine/script/zoo_cfg.h"
+
 #include "engine/script/words.h"
 
 #include <algorithm>
@@ -9,112 +9,154 @@
 namespace zab::script {
 namespace {
 
-/// How the keys begin that are about machines, ports, security and monitoring: nothing here has any. For peerType the list of servers counts.
-constexpr std::string_view kOfMachines[] = {
-    "datadir", "datalogdir", "clientport", "secureclientport", "client.", "maxclientcnxns", "maxcnxns", "quorumlistenonallips", "peertype",
-    "dynamicconfigfile", "autopurge.", "admin.", "metricsprovider.", "4lw.", "ssl", "portunification", "authprovider.",
-    "quorum.auth.", "quorum.cnxn.", "kerberos.", "jaasloginrenew", "requireclientauthscheme", "skipacl", "audit.", "servercnxnfactory",
-    "electionportbindretry", "fsync.warningthresholdms", "jvm.pause.", "multiaddress.", "snapshot.compression."};
+using Use = ZooSetting::Use;
 
-/// Keys of which the lab plays ZooKeeper's default and nothing else.
-constexpr std::pair<std::string_view, std::string_view> kAsByDefault[] = {
-    {"electionAlg", "3"},
-    {"forceSync", "yes"},
-    {"leaderServes", "yes"},
-    {"syncEnabled", "true"},
-    {"tcpKeepAlive", "false"},
-    {"cnxTimeout", "5000"},
-    {"localSessionsEnabled", "false"},
-    {"localSessionsUpgradingEnabled", "false"},
-    {"snapshot.trust.empty", "false"},
-};
-
-/// As Java splits, and without the backslashes that it writes into such a file.
-std::vector<std::string> javaSplit(char sign, std::string_view text) {
-    std::vector<std::string> parts(1);
-    for (const char c : text) {
-        if (c == sign) parts.emplace_back();
-        else if (c != ' ' && c != '\\') parts.back() += c;
-    }
-    while (parts.size() > 1 && parts.back().empty()) parts.pop_back();
-    return parts;
+/// The key that a line without effect was probably meant to have; empty if there is none.
+std::string_view intendedKey(const ZooLine& line) {
+    if (line.setting) return line.setting->byDefault;
+    constexpr std::string_view kJvmPrefix = "zookeeper.";
+    const std::string_view key = std::string_view(line.key).substr(line.key.starts_with(kJvmPrefix) ? kJvmPrefix.size() : 0);
+    const ZooSetting* meant = findZooSetting(key);
+    return meant && !meant->key.ends_with('*') && meant->use != Use::JvmOnly ? meant->key : std::string_view();
 }
 
-/// The colons of "[::1]" part nothing.
-std::vector<std::string> partsOfAddress(std::string_view address) { return javaSplit(':', address.substr(address.find(']') + 1)); }
-
-bool isPort(std::string_view text) { return parseNumber(text).value_or(65536) < 65536; }
-
-/// Of "zk4:2888:3888:observer|[::1]:2888:3888;2181", as QuorumPeer.QuorumServer reads it; nothing where that refuses it.
-std::optional<bool> namesObserver(const std::string& value) {
-    const std::vector<std::string> halves = javaSplit(';', value), forClients = partsOfAddress(halves.back());
-    if (halves.size() > 2 || (halves.size() == 2 && (forClients.size() > 2 || !isPort(forClients.back())))) return std::nullopt;
-    std::string role;
-    for (const std::string& address : javaSplit('|', halves.front())) {
-        const std::vector<std::string> parts = partsOfAddress(address);
-        if (parts.size() < 3 || parts.size() > 4 || !isPort(parts[1]) || !isPort(parts[2]) || parts[1] == parts[2]) return std::nullopt;
-        if (parts.size() == 3) continue;
-        if ((parts[3] != "observer" && parts[3] != "participant") || (!role.empty() && role != parts[3])) return std::nullopt;
-        role = parts[3];
-    }
-    return role == "observer";
+/// A key and its value as the set-up line that the .lab language has for them, so that limits stand in one place.
+void applyAsSetupLine(std::vector<Token> tokens, Scenario& scenario, Setup& setup) {
+    LineReader line(std::move(tokens), scenario);
+    parseSetup(line, scenario, setup);
+    line.expectEnd();
 }
 
-bool isOfMembers(std::string_view key) { return key.starts_with("server.") || key.starts_with("group.") || key.starts_with("weight."); }
-
-/// "server.4=host:2888:3888:observer;2181", "group.1=1:2:3" and "weight.4=2", in any order.
-void parseMembers(const LineReader& whole, Scenario& s, Setup& setup) {
-    const std::string key = lowered(whole.peek().text), value = lowered(whole.peek(1).text);
-    const auto within = [&](std::string_view text, int least, int most, const Phrase& what) {
-        const std::int64_t n = parseNumber(text).value_or(-1);
-        if (n < least || n > most) whole.failExpected(what);
-        return static_cast<int>(n);
-    };
-    const auto server = [&](std::string_view text) -> MemberConfig& {
-        const int id = within(text, 1, kMaxServers, say::aServer(say::fromTo("server.1", "server." + std::to_string(kMaxServers))));
-        for (int i = s.ensemble.serverCount() + 1; i <= id; ++i) s.ensemble.members.push_back({ServerId{i}, false, 1, 0});
-        return s.ensemble.members[static_cast<std::size_t>(id - 1)];
-    };
-    const std::string number = key.substr(key.find('.') + 1);
-    if (key.starts_with("server.")) {
-        MemberConfig& m = server(number);
-        const std::optional<bool> observer = namesObserver(value);
-        if (!observer) whole.fail(whole.peek(1), say::badServerLine);
-        setup.listed.insert(m.id.value);
-        m.observer = m.observer || *observer;
-    } else if (key.starts_with("weight.")) {
-        server(number).weight = within(value, 0, 1000, say::fromTo(key + "=0", key + "=1000"));
-    } else {
-        const int group = within(number, 1, kMaxServers, say::fromTo("group.1", "group." + std::to_string(kMaxServers)));
-        for (const std::string& id : javaSplit(':', value)) {
-            MemberConfig& m = server(id);
-            if (m.group != 0) whole.fail(whole.peek(), say::isInGroupAlready(m.id));
-            m.group = group;
-        }
-    }
+std::vector<Token> setupTokens(const ZooSetting& setting, std::string value, int column) {
+    const Token::Kind kind = setting.type == ZooSetting::Type::Text ? Token::Kind::String : Token::Kind::Word;
+    return {{Token::Kind::Word, std::string(setting.key), 1}, {kind, std::move(value), column}, {Token::Kind::End, {}, column}};
 }
 
 }  // namespace
 
-bool isOfZooCfg(const Token& first) {
-    if (first.kind != Token::Kind::Word) return false;
-    const std::string key = lowered(first.text);
-    if (key == "version") return first.isKey;  // of the list of servers; without '=' that of a saved run
-    return isOfMembers(key) || std::any_of(std::begin(kOfMachines), std::end(kOfMachines), [&](std::string_view name) { return key.starts_with(name); });
+ZooCfg::ZooCfg(const std::vector<const ZooLine*>& lines, bool isWhole, Script& script, Setup& setup)
+    : m_isWhole(isWhole), m_script(script), m_setup(setup) {
+    const auto keyOf = [isWhole](const ZooLine* line) { return isWhole ? line->key : lowered(line->key); };
+    for (const ZooLine* line : lines) m_last[keyOf(line)] = line;
+    for (const ZooLine* line : lines) {
+        const ZooLine* last = m_last.at(keyOf(line));
+        if (last == line && line->setting) m_firstOfRow.emplace(line->setting->key, line);
+        if (last == line) m_lines.push_back(line);
+        else if (javaTrimmed(last->value) != javaTrimmed(line->value))
+            warn(*line, line->keyColumn, say::settingIsRepeated(line->name(), last->dynamicLine > 0 ? last->dynamicLine : last->line));
+        if (line->hasBadEscape) warn(*line, line->keyColumn, say::zooKeeperWouldRefuse(say::badUnicodeEscape));
+        if (line->isCut) warn(*line, line->keyColumn, say::backslashJoinsLines);
+    }
+    m_isOfMachine = isWhole || find("dataDir") || find("clientPort") || find("secureClientPort");
 }
 
-bool parseZooCfgLine(LineReader& line, Scenario& scenario, Setup& setup) {
-    const Token first = line.peek();
-    for (const auto& [key, value] : kAsByDefault) {
-        if (!line.acceptWord(key)) continue;
-        if (!line.acceptWord(value)) line.fail(first, say::playsOnlyDefault(key, value));
+const ZooLine* ZooCfg::find(std::string_view row) const {
+    const auto found = m_firstOfRow.find(row);
+    return found == m_firstOfRow.end() ? nullptr : found->second;
+}
+
+void ZooCfg::warn(const ZooLine& line, int column, Phrase what) { m_setup.warnings.push_back(line.remark(column, std::move(what))); }
+
+void ZooCfg::applyServers(bool afterServersLine) {
+    EnsembleConfig& ensemble = m_script.scenario.ensemble;
+    if (find("server.*")) {
+        applyServerLines(afterServersLine);
+    } else if (m_isOfMachine && !afterServersLine && (m_isWhole || (ensemble.members.empty() && !find("group.*")))) {
+        ensemble.members = {{ServerId{1}}};
+        m_script.isStandaloneByDefault = true;
+    } else if (m_isOfMachine && !afterServersLine) {
+        warn(*m_lines.front(), 1, say::optionsDecideServers);
+    }
+    if (m_isWhole || m_script.isStandaloneByDefault)
+        ensemble.tickTime = msec(parseNumber(findZooSetting("tickTime")->byDefault).value_or(0));
+    applyGroups();
+    for (const ZooLine* line : m_lines)
+        if (line->is("weight.*")) applyWeight(*line);
+}
+
+bool ZooCfg::apply(const ZooLine& line) {
+    if (m_last.at(m_isWhole ? line.key : lowered(line.key)) != &line) return false;
+    const ZooSetting* setting = line.setting;
+    if (!setting || (m_isWhole && setting->use == Use::LabOnly)) {
+        const std::string_view meant = intendedKey(line);
+        warn(line, line.keyColumn, meant.empty() ? say::settingUnknown(line.name()) : say::settingMisspelled(line.name(), meant));
         return true;
     }
-    if (!isOfZooCfg(first)) return false;
-    if (isOfMembers(lowered(first.text))) parseMembers(line, scenario, setup);
-    else setup.readOver[lowered(first.text)] = line.peek(1).text;
-    while (!line.atEnd()) line.take();
+    if (setting->use == Use::JvmOnly && m_isOfMachine)
+        warn(line, line.keyColumn, m_isWhole ? say::settingIsJvmOnly(setting->key) : say::settingCountsOnlyHere(setting->key));
+    if (setting->use == Use::JvmOnly && m_isWhole) return true;
+
+    const std::optional<std::string> plain = setting->plainValue(javaTrimmed(line.value));
+    if (!plain && (line.hasEquals || m_isOfMachine) && setting->use != Use::LabOnly && !setting->isList()) warnOfValue(line);
+    if (setting->isSetupLine()) {
+        applySetting(line);
+    } else if (setting->use == Use::Serve || setting->use == Use::NotSimulated) {
+        const std::string value = plain ? *plain : setting->isLoose() ? std::string(setting->fallback())
+                                                                      : line.labValue();
+        const bool differs = !sameWord(value, setting->byDefault);
+        if (setting->use == Use::Serve) m_script.serveSettings[std::string(setting->key)] = value;
+        if (setting->use == Use::Serve && differs && !setting->byDefault.empty()) warn(line, line.keyColumn, say::settingIsForServe(setting->key));
+        if (setting->use == Use::NotSimulated && differs) warn(line, line.keyColumn, say::settingNotSimulated(setting->key));
+    }
     return true;
+}
+
+void ZooCfg::warnOfValue(const ZooLine& line) {
+    const ZooSetting& setting = *line.setting;
+    const Phrase value = nameOf({Token::Kind::Word, std::string(javaTrimmed(line.value))});
+    Phrase what;
+    if (setting.type == ZooSetting::Type::Text) what = say::settingKeepsText(line.name());
+    else if (setting.isLoose()) what = say::settingFallsBack(value, setting.key, setting.fallback());
+    else if (line.value.find('#') != std::string::npos) what = say::zooKeeperWouldRefuse(say::commentIsInValue);
+    else what = say::zooKeeperWouldRefuse(say::valueIsInvalid(value, setting.key));
+    warn(line, line.valueColumn, std::move(what));
+}
+
+void ZooCfg::applySetting(const ZooLine& line) {
+    const ZooSetting& setting = *line.setting;
+    std::optional<std::string> value = setting.plainValue(javaTrimmed(line.value));
+    if (!value && m_isWhole && setting.isLoose()) value = setting.fallback();
+    if (!value && m_isWhole && setting.type == ZooSetting::Type::Text) value = javaTrimmed(line.value);
+    if (value == "0" && m_isWhole && (line.is("initLimit") || line.is("syncLimit"))) return;  // ZooKeeper's "not set"
+    try {
+        // A value that ZooKeeper refuses may still be clear: "2s", "yes", or one with a comment.
+        std::string_view source = line.source;
+        applyAsSetupLine(value ? setupTokens(setting, *value, line.valueColumn) : takeLine(source), m_script.scenario, m_setup);
+    } catch (const ParseFailure& f) {
+        if (!value || !setting.isLoose() || !m_isOfMachine) throw line.remark(f.column, f.message);
+        warn(line, f.column, say::valueNotSimulated(f.message));
+    }
+}
+
+void ZooCfg::checkWhole() {
+    const EnsembleConfig& ensemble = m_script.scenario.ensemble;
+    const auto refuses = [this](const ZooLine* line, Phrase why) { warn(*line, 1, say::zooKeeperWouldRefuse(std::move(why))); };
+    const ZooLine* servers = find("server.*");
+    if (servers && ensemble.standaloneEnabled && ensemble.voterCount() == 1 && ensemble.serverCount() > 1) refuses(servers, say::observersNeedVoters);
+    if (servers && ensemble.extendedTypes && ensemble.myIds.of(ensemble.members.back().id) > 254) refuses(servers, say::idTooLargeForTtl);
+    if (const ZooLine* dynamic = find("dynamicConfigFile"); dynamic && !m_script.isStandaloneByDefault && (!servers || servers->dynamicLine == 0))
+        refuses(dynamic, say::serversInTwoPlaces);
+    if (!m_isWhole) return;
+    if (!find("dataDir")) refuses(m_lines.front(), say::settingIsMissing("dataDir"));
+    if (!servers && !ensemble.standaloneEnabled) refuses(find("standaloneEnabled"), say::settingIsMissing("server.1"));
+    for (const std::string_view key : {"initLimit", "syncLimit"}) {
+        const ZooLine* limit = find(key);
+        if (servers && !ensemble.standalone() && (!limit || javaLong(javaTrimmed(limit->value)) == 0)) refuses(m_lines.front(), say::settingIsMissing(key));
+    }
+}
+
+Phrase applySetOption(const ZooSetting& setting, std::string_view value, Scenario& scenario) {
+    std::optional<std::string> plain = setting.plainValue(value);
+    if (setting.type == ZooSetting::Type::Text) plain = value;
+    try {
+        Setup setup;
+        const std::string line = std::string(setting.key) + " " + std::string(value);
+        std::string_view rest = line;
+        applyAsSetupLine(plain ? setupTokens(setting, *plain, 1) : takeLine(rest), scenario, setup);
+        return rest.empty() || plain ? Phrase() : say::oneLineOnly;
+    } catch (const ParseFailure& f) {
+        return f.message;
+    }
 }
 
 }  // namespace zab::script

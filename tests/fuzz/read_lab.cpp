@@ -40,7 +40,7 @@ void checkScript(const Script& script) {
         demand(was.what == is.what, "a statement changes when it is written down", was.source + "\n" + is.source);
         const auto* command = std::get_if<Command>(&was.what);
         if (!command) continue;
-        const auto line = parseLine(formatCommand(*command), script.scenario);
+        const auto line = parseLine(formatCommand(*command, script.scenario.ensemble.myIds), script.scenario);
         const auto* read = std::get_if<Statement>(&line);
         demand(read && read->what == was.what, "a command is written as another one", was.source + "\n" + formatCommand(*command));
     }
@@ -73,6 +73,24 @@ void checkDocument(std::string_view bytes) {
     demand(read && !read->damage && read->futures.size() == document->futures.size(), "a document that was saved is not whole", text);
 }
 
+/// The same bytes as a whole zoo.cfg, and as the dynamicConfigFile of one.
+void checkZooCfg(std::string_view bytes) {
+    const FileReader readFile = [bytes](const std::string&) { return std::string(bytes); };
+    for (const std::string_view text : {bytes, std::string_view("dataDir=/data\ndynamicConfigFile=list\n")}) {
+        const auto parsed = parseScript(text, "zoo.cfg", {}, readFile);
+        if (const auto* error = std::get_if<ScriptError>(&parsed)) {
+            checkError(*error);
+            continue;
+        }
+        const Script& script = std::get<Script>(parsed);
+        for (const ScriptError& warning : script.warnings) checkError(warning);
+        if (script.portableText.empty()) continue;
+        const auto again = parseScript(script.portableText, "saved.lab");
+        const auto* saved = std::get_if<Script>(&again);
+        demand(saved && isSameScript(*saved, script), "a zoo.cfg changes when it is saved", script.portableText);
+    }
+}
+
 }  // namespace
 
 void zab::fuzz::readLab(std::string_view bytes) {
@@ -80,4 +98,5 @@ void zab::fuzz::readLab(std::string_view bytes) {
     if (const auto* error = std::get_if<ScriptError>(&parsed)) checkError(*error);
     else checkBranches(branchesOf(std::get<Script>(parsed)));
     checkDocument(bytes);
+    checkZooCfg(bytes);
 }

@@ -36,7 +36,7 @@ DocumentActions::DocumentActions(const Workbench& bench, Documents& documents, Q
 void DocumentActions::openByDialog() {
     auto* dialog = new QFileDialog(&m_window, tr("Open a document, a lesson or a script"), QFileInfo(m_documents.recentFiles().value(0)).path());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setNameFilters({tr("ZabLab files (*.lab)"), tr("All files (*)")});
+    dialog->setNameFilters({tr("ZabLab files (*.lab)"), tr("ZooKeeper configuration (*.cfg *.properties)"), tr("All files (*)")});
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) { m_documents.open(path); });
     dialog->open();

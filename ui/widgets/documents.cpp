@@ -6,6 +6,7 @@
 #include "ui/bridge/moment_text.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"
+#include "ui/text/files_beside.h"
 #include "ui/text/own_translations.h"
 #include "ui/text/whole_file.h"
 
@@ -93,6 +94,14 @@ void Documents::sortExhibits() {
 
 bool Documents::openReadyLesson() { return !m_lessons.empty() && open(m_lessons.front().path); }
 
+QString Documents::warningLines(const Script& script) {
+    constexpr std::size_t kMostShown = 4;   // the bar must leave room for the servers
+    QStringList lines;
+    for (std::size_t i = 0; i < std::min(script.warnings.size(), kMostShown); ++i) lines << placedSentence(script.warnings[i].phrase());
+    if (script.warnings.size() > kMostShown) lines << tr("More warnings: %1. zab check lists them all.").arg(script.warnings.size() - kMostShown);
+    return lines.join(QLatin1Char('\n'));
+}
+
 bool Documents::open(const QString& path) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
@@ -104,7 +113,7 @@ bool Documents::open(const QString& path) {
         return false;
     }
     const QFileInfo info(path);
-    auto parsed = parseDocument(file.readAll().toStdString(), info.fileName().toStdString());
+    auto parsed = parseDocument(file.readAll().toStdString(), info.fileName().toStdString(), filesBeside(path));
     if (const auto* error = std::get_if<ScriptError>(&parsed)) {
         emit failed(placedSentence(error->phrase()));
         return false;
@@ -118,6 +127,7 @@ bool Documents::open(const QString& path) {
         if (replaces) replaceBy(document, document.isScript || document.damage ? QString() : whole);
         else open(*lesson.info.script, lesson.text);
         if (replaces && std::exchange(m_knownAt, readAt) != readAt) emit stateChanged();   // an editor may have saved while the guard asked
+        if (!lesson.info.script->warnings.empty()) emit warned(warningLines(*lesson.info.script));
         if (document.damage) emit failed(tr("The file is damaged. What could be read is open, and the file stays as it is. %1").arg(placedSentence(document.damage->phrase())));
     };
     return replaces ? guarded(deed) : (deed(), true);

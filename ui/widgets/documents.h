@@ -84,8 +84,11 @@ signals:
     /// What was opened just now was looked at like this, see ViewState.
     void viewWanted(const std::string& view);
     void failed(const QString& sentence);
+    /// The file has opened, and this should be known about it; one line for each warning.
+    void warned(const QString& lines);
 
 private:
+    static QString warningLines(const Script& script);
     static std::vector<Lesson> scriptsIn(const QString& folder);
     /// `deed` loses what is not saved.
     bool guarded(const std::function<void()>& deed);

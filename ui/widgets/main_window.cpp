@@ -232,11 +232,12 @@ void MainWindow::connectParts() {
     connect(&m_feed, &TraceFeed::viewChanged, this, &MainWindow::showFirstRecipe);
     connect(m_documents, &Documents::opened, m_stage, &StageView::closeClients);   // those of another run
     connect(m_documents, &Documents::opened, m_stage, [this] { m_stage->setFocus(); });   // whatever list was clicked before: the keys step
-    connect(m_documents, &Documents::failed, this, [this](const QString& sentence) {
-        m_messages->clear();   // one file at a time
-        m_messages->say(sentence);
-        m_announcer->say(sentence);
-    });
+    for (const auto signal : {&Documents::failed, &Documents::warned})
+        connect(m_documents, signal, this, [this](const QString& sentence) {
+            m_messages->clear();   // one file at a time
+            m_messages->say(sentence);
+            m_announcer->say(sentence);
+        });
     connect(m_documents, &Documents::saved, this, [this](const QString& path) { statusBar()->showMessage(tr("Saved as %1").arg(QDir::toNativeSeparators(path)), 6000); });
 }
 

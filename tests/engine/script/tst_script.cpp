@@ -280,12 +280,8 @@ private slots:
         row("servers 3\nstart all\nseed 4", "3:1: set-up lines must come before the first command");
         row("servers 1\nobservers S1\nstart S1", "2:1: at least one server must vote");
         row("servers 3\nset maxSessionTimeout 1s\nseed 4\nstart S1", "2:1: minSessionTimeout must not be above maxSessionTimeout");
-        row("server.1=a:1:2\nserver.2=b:1:2\nserver.4=d:1:2\nstart all", "3:1: there is no server.3: the lab needs ids from 1 without a gap, so number the servers anew in the same order");
         for (const char* bad : {"server.1=a:2888", "server.1=a:2888:3888:observr", "server.1=a:2888:3888;2181:observer", "server.1=a:2888:2888"})
             row(bad, "1:10: ZooKeeper refuses this: a server is host:port:port, with :observer or :participant after it if wanted");
-        row("servers 3\nforceSync=no", "2:1: the lab plays only forceSync=yes: put # before this line to run with that");
-        row("observerMasterPort=2191\nservers 3", "1:1: the lab has no setting 'observerMasterPort': put # before this line to run without it");
-        row("server.1=zk1:2888:3888\nserver.16=zk2:2888:3888", "2:1: expected a server (server.1 to server.15), found 'server.16'");
         row("servers 3\nweights S1=2\nstart S1", "2:1: weights count in groups only, and there is no 'group' line for S1");
         row("servers 3\ngroup 1 S1 S2\nstart S1", "2:1: S3 is in no group: with groups, every voter needs one");
         row("servers 3\ntitle \"abc", "2:7: this string has no closing quote");
