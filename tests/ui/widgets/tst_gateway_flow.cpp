@@ -113,6 +113,15 @@ private slots:
         QTRY_VERIFY(m_window->findChild<ElidedLabel*>(QStringLiteral("problem"))->text().contains("disconnected"));
     }
 
+    void theConsoleHangsUpForItButSendsNothing() {
+        m_window->client().execute(RealSend{ClientId{kMostOwnClients + 1}, 7, createRequest("/real")});
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        const QByteArray reply = frame();
+        QVERIFY(reply.startsWith(juteOf(1)) && reply.endsWith("/real"));
+        m_window->console().enter(QStringLiteral("C201 hangs up"));
+        QTRY_COMPARE(m_socket.state(), QAbstractSocket::UnconnectedState);
+    }
+
     void aCrashClosesItsSocket() {
         m_window->client().execute(CrashServer{{1}});
         QTRY_COMPARE(m_socket.state(), QAbstractSocket::UnconnectedState);
