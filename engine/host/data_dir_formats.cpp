@@ -15,7 +15,7 @@
 namespace zab {
 namespace {
 
-constexpr std::size_t kReadChunk = std::size_t{1} << 16;
+constexpr std::size_t kFileChunk = std::size_t{1} << 16;
 
 JuteStream::Source fileSource(const std::string& path) {
     const auto file = std::make_shared<files::InputFile>();
@@ -52,7 +52,7 @@ public:
 private:
     void readInput() {
         m_input.clear();
-        m_compressed(m_input, kReadChunk);
+        m_compressed(m_input, kFileChunk);
         m_stream.next_in = reinterpret_cast<Bytef*>(m_input.data());
         m_stream.avail_in = static_cast<uInt>(m_input.size());
     }
@@ -146,8 +146,8 @@ private:
     }
 
     bool restIsZeros() {
-        const std::string zeros(kReadChunk, '\0');
-        for (std::string_view chunk = m_in.peek(kReadChunk); !chunk.empty(); chunk = m_in.peek(kReadChunk)) {
+        const std::string zeros(kFileChunk, '\0');
+        for (std::string_view chunk = m_in.peek(kFileChunk); !chunk.empty(); chunk = m_in.peek(kFileChunk)) {
             if (!zeros.starts_with(chunk)) return false;
             m_in.skip(chunk.size());
         }
@@ -207,7 +207,7 @@ bool isEmptyFile(const std::string& path) { return firstBytesOf(path, 1).empty()
 
 std::optional<std::string> readSmallFile(const std::string& path) {
     if (!fileExists(path)) return std::nullopt;
-    return firstBytesOf(path, kReadChunk);
+    return firstBytesOf(path, kFileChunk);
 }
 
 }  // namespace zab
