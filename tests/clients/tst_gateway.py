@@ -100,10 +100,10 @@ class Program(Case):
         address = self.keep(Serving("--script", script, "tickTime=100")).addresses[0]
         self.assertLessEqual({"tickTime=100", "maxSessionTimeout=2000", "initLimit=7", "maxClientCnxns=2"}, set(word(address, "conf").split()))
         self.assertIn("whitelist", word(address, "mntr"))
-        for lines, words in ("skipACL=yes", []), ("servers 5", ["--servers", 3]), ("maxClientCnxns=many", []):
+        for lines, words, code in ("skipACL=yes", [], 0), ("servers 5", ["--servers", 3], 2), ("maxClientCnxns=many", [], 2):
             script.write_text(lines)
             done = zab("serve", "--client-port", 0, "--script", script, *words, typed="quit\n")
-            self.assertEqual((done.returncode, done.stderr.count("\n"), script.name in done.stderr), (2, 1, True), lines)
+            self.assertEqual((done.returncode, done.stderr.count("\n"), script.name in done.stderr), (code, 1, True), lines)
 
     def test_a_test_names_the_leader_and_brings_back_whoever_is_down(self):
         ensemble = self.keep(Serving())
