@@ -3,6 +3,7 @@
 
 #include "app/zab_files.h"
 #include "app/zab_signals.h"
+#include "engine/files/files.h"
 #include "engine/script/played_branches.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/export/film.h"
@@ -151,7 +152,11 @@ private:
     }
 
     int writeSite() {
-        if (m_words.out == QLatin1String("-") || !QDir().mkpath(m_words.out)) return badInput(QCoreApplication::translate("zab", "The folder '%1' cannot be made.").arg(m_words.out));
+        if (m_words.out == QLatin1String("-")) return badInput(QCoreApplication::translate("zab", "The folder '%1' cannot be made.").arg(m_words.out));
+        if (const std::error_code error = files::makeFolder(m_words.out.toStdString())) {
+            const QString sentence = QCoreApplication::translate("zab", "The folder '%1' cannot be made: %2.");
+            return badInput(sentence.arg(m_words.out, fromStd(error.message())));
+        }
         const std::map<QString, QByteArray> pages = lectureSite(m_language, m_texts, pulse());
         m_texts.use(Language::ofSystem());
         endIfInterrupted();

@@ -3,6 +3,7 @@
 #include "app/zab_files.h"
 #include "app/zab_signals.h"
 #include "engine/compare/difference.h"
+#include "engine/files/files.h"
 #include "engine/lesson/options.h"
 #include "engine/lesson/question.h"
 #include "engine/script/played_branches.h"
@@ -14,7 +15,6 @@
 #include "ui/text/server_names.h"
 
 #include <QCoreApplication>
-#include <QFile>
 #include <QFileInfo>
 #include <QTextStream>
 
@@ -79,12 +79,13 @@ private:
 class Teller {
 public:
     Teller(const RunOptions& options, const Lab& lab, const Examiner& examiner)
-        : m_options(options), m_lab(lab), m_examiner(examiner), m_out(stdout), m_file(options.traceFile.value_or(QString())) {}
+        : m_options(options), m_lab(lab), m_examiner(examiner), m_out(stdout) {}
 
     bool toStdout() const { return m_options.traceFile == QStringLiteral("-"); }
     bool open() {
-        constexpr QIODevice::OpenMode mode = QIODevice::WriteOnly | QIODevice::Unbuffered;
-        return !m_options.traceFile || (toStdout() ? m_file.open(stdout, mode) : m_file.open(mode | QIODevice::Truncate));
+        if (!m_options.traceFile) return true;
+        m_error = toStdout() ? m_file.openStandardOutput() : m_file.create(m_options.traceFile->toStdString());
+        return !m_error;
     }
     /// What has happened since it last did. False if the trace could not be written.
     bool tell() {
@@ -98,12 +99,17 @@ public:
         if (narrates || m_options.traceFile) m_lab.anyEvent(m_told, tellOne);
         m_told = m_lab.trace().size();
         m_out.flush();
-        return lines.empty() || (m_file.write(lines.data(), static_cast<qint64>(lines.size())) == static_cast<qint64>(lines.size()) && m_file.flush());
+        if (!lines.empty()) m_error = m_file.append(lines);
+        return !m_error;
+    }
+    bool close() {
+        m_error = m_file.close();
+        return !m_error;
     }
     /// The same, as soon as it is worth it.
     bool goOn() { return m_lab.trace().size() - m_told < 1000 || tell(); }
     QString problem() const {
-        return QCoreApplication::translate("zab", "The trace cannot be written to '%1': %2.").arg(*m_options.traceFile, m_file.errorString());
+        return QCoreApplication::translate("zab", "The trace cannot be written to '%1': %2.").arg(*m_options.traceFile, fromStd(m_error.message()));
     }
     QTextStream& out() { return m_out; }
 
@@ -112,7 +118,8 @@ private:
     const Lab& m_lab;
     const Examiner& m_examiner;
     QTextStream m_out;
-    QFile m_file;
+    files::AppendFile m_file;
+    std::error_code m_error;
     EventId m_told = 0;
 };
 
@@ -179,7 +186,7 @@ int playAndTell(PlayedRun& run, const RunOptions& options, const QString& name) 
         if (player.beat() >= settled) written = teller.goOn();
     }
     tellNotes(player, place);
-    if (!written || !teller.tell()) return badInput(teller.problem());
+    if (!written || !teller.tell() || !teller.close()) return badInput(teller.problem());
     endIfInterrupted();
 
     QTextStream& out = teller.out();
