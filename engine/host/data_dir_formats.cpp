@@ -130,8 +130,8 @@ private:
         return known;
     }
 
-    /// An interrupted write leaves bytes out, but changes none. So if the checksum holds up to some end mark, the length
-    /// is damaged. If it holds for the stated length and the next byte was written, the end mark is damaged.
+    /// An interrupted write leaves bytes out, but changes none. So if the checksum holds up to some end mark, the
+    /// length is damaged. If it holds for the stated length and the next byte was written, the end mark is damaged.
     bool isCompleteRecord(const LogRecordHead& head) {
         if (head.checksum == 0) return false;
         const std::string_view bytes = m_in.peek(LogRecordHead::kSize + static_cast<std::size_t>(m_longest) + 1);

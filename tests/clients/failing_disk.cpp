@@ -2,9 +2,9 @@
 // A library for LD_PRELOAD that lists a process's system calls on the files of one folder, and makes one of them fail.
 // tst_data_dir_faults.py loads it into the `zab` processes that it starts, and sets:
 //   FAILING_DISK_FOLDER  the folder, without symbolic links; calls on other files are left alone
-//   FAILING_DISK_LIST    gets a line "number, call, path, detail" for each finished call, and for each write to a socket
+//   FAILING_DISK_LIST    gets a line "number, call, path, detail" for each finished call and each write to a socket
 //   FAILING_DISK_CALL    the number of the call that fails, from 1
-//   FAILING_DISK_FAULT   ENOSPC, EIO, kill, short (a write takes half of its bytes), or short+ENOSPC (the next one fails)
+//   FAILING_DISK_FAULT   ENOSPC, EIO, kill, short (a write takes half its bytes), short+ENOSPC (the next one fails)
 #include <dirent.h>
 #include <dlfcn.h>
 #include <fcntl.h>

@@ -106,10 +106,10 @@ def standalone(run):
 
 
 def may_fail_silently(call):
-    """These lose nothing: a lock file stays, a record has no lock, or a look at the name of an export fails."""
+    """These lose nothing: a lock file stays, a record has no lock, or a look at the name of an output fails."""
     if "zab.lock" in call.path:
         return call.detail in ("unlink", "close")
-    return (os.path.basename(call.path), call.detail) in (("record.lab", "flock"), ("out.mmd", "stat"))
+    return os.path.basename(call.path) in ("record.lab", "out") and call.detail in ("flock", "stat")
 
 
 def cases_of(calls, sample):
@@ -117,9 +117,11 @@ def cases_of(calls, sample):
     if os.environ.get("ZAB_FAULT"):
         return [(int(os.environ["ZAB_FAULT"].split()[0]), os.environ["ZAB_FAULT"].split()[1])]
     short = {"write": ["short+ENOSPC", "short"], "read": ["short"]}
-    cases = [(call, fault) for call in calls if call.number for fault in ["ENOSPC", "EIO", "kill", *short.get(call.name, [])]]
+    cases = [(call, fault) for call in calls if call.number
+             for fault in ["ENOSPC", "EIO", "kill", *short.get(call.name, [])]]
     if not ALL:
-        kinds = {(call.name, fault.startswith("short") and fault): (call, fault) for call, fault in cases if fault != "kill"}
+        kinds = {(call.name, fault.startswith("short") and fault): (call, fault)
+                 for call, fault in cases if fault != "kill"}
         step = len(cases) // sample | 1
         cases = [*kinds.values(), *cases[::step + 2 if step % 3 == 0 else step]]
     return sorted({(call.number, fault) for call, fault in cases})
@@ -149,10 +151,11 @@ class FailingDisk(Case):
 
     def check_ending(self, run):
         fault = next((call for call in run.calls if call.name == "fault"), None)
-        is_short_of_nothing = run.fault.startswith("short") and not any(call.detail == "failed" for call in run.calls if call.name == "write")
+        has_failed_write = any((call.name, call.detail) == ("write", "failed") for call in run.calls)
+        is_only_short = run.fault.startswith("short") and not has_failed_write
         if fault and run.fault == "kill":
             self.assertEqual(run.code, -signal.SIGKILL)
-        elif not fault or is_short_of_nothing or (may_fail_silently(fault) and run.code == 0):
+        elif not fault or is_only_short or (may_fail_silently(fault) and run.code == 0):
             self.assertEqual((run.code, run.said), (0, ""))
         else:
             self.assertEqual(run.code, 2, run.said)
@@ -173,7 +176,8 @@ class FailingDisk(Case):
 
     def written(self, count):
         folder = self.folder()
-        with Serving("--data-dir", folder / "a/data", "--servers", 1, "snapCount=6") as server, Raw(server.addresses[0]) as client:
+        words = "--data-dir", folder / "a/data", "--servers", 1, "snapCount=6"
+        with Serving(*words) as server, Raw(server.addresses[0]) as client:
             for i in range(count):
                 client.create(f"/old-{i}")
         return folder, {f"old-{i}" for i in range(count)}
@@ -204,20 +208,35 @@ class FailingDisk(Case):
 
     def test_an_export_replaces_a_file_or_leaves_it(self):
         template, lesson = self.folder(), ROOT / "resources/scenarios/single-server.lab"
-        (template / "out.mmd").write_text("old")
+        (template / "out").write_text("old")
         contents = []
 
         def play(run):
-            run.start("export", lesson, "--mermaid", run.folder / "out.mmd")
+            run.start("export", lesson, "--mermaid", run.folder / "out")
             run.process.wait(60)
             return run.end()
 
         def check(run):
-            contents.append((run.folder / "out.mmd").read_text())
+            contents.append((run.folder / "out").read_text())
             self.assertIn(contents[-1], contents[:1] + (["old"] if run.code else []))
-            self.assertTrue(run.fault == "kill" or os.listdir(run.folder) == ["out.mmd"])
+            self.assertTrue(run.fault == "kill" or os.listdir(run.folder) == ["out"])
 
         self.each_call_fails(play, check, template, sample=4)
+
+    def test_a_trace(self):
+        def play(run):
+            run.start("run", ROOT / "resources/scenarios/single-server.lab", "--quiet", "--trace", run.folder / "out")
+            run.process.wait(60)
+            return run.end()
+
+        sizes = set()
+
+        def check(run):
+            if run.code == 0:
+                sizes.add((run.folder / "out").stat().st_size)
+            self.assertEqual(len(sizes), 1)
+
+        self.each_call_fails(play, check, sample=4)
 
     def check_order(self, calls, servers):
         """Plays the calls on a disk that keeps only what was fsynced. Returns the znodes that replies have named."""
@@ -260,8 +279,9 @@ class FailingDisk(Case):
             calls = standalone(run).calls
             self.assertEqual(self.check_order(calls, 1), run.acknowledged)
             first_reply = next(i for i, call in enumerate(calls) if call.name == "send")
-            synced = {os.path.relpath(call.path, run.folder) for call in calls[:first_reply] if call.name.endswith("sync")}
-            self.assertLessEqual({"a", "a/data", "a/data/S1", "a/data/S1/version-2", "a/data/S1/version-2/log.1"}, synced)
+            synced = {os.path.relpath(call.path, run.folder) for call in calls[:first_reply] if "sync" in call.name}
+            log = pathlib.PurePath("a/data/S1/version-2/log.1")
+            self.assertLessEqual({str(path) for path in (log, *log.parents)} - {"."}, synced)
 
 
 main()

@@ -5,6 +5,7 @@ With ZAB_ALL=1, Debian's ZooKeeper gets each folder too.
 """
 import collections
 import gzip
+import pathlib
 import shutil
 import struct
 import subprocess
@@ -27,8 +28,12 @@ def damage(function):
     DAMAGES.append(function)
 
 
+def zxid_of(path):
+    return int(path.name.split(".")[1], 16)
+
+
 def files(folder, kind):
-    return sorted(folder.glob(kind + ".*"), key=lambda path: int(path.name.split(".")[1], 16))
+    return sorted(folder.glob(kind + ".*"), key=zxid_of)
 
 
 def records(log):
@@ -80,7 +85,8 @@ def strip_digests(folder):
     for log in files(folder, "log"):
         data = log.read_bytes()
         entries = [data[record.at + 12:record.at + record.length] for record in records(log)]
-        log.write_bytes(data[:16] + b"".join(struct.pack(">qi", zlib.adler32(one), len(one)) + one + b"B" for one in entries))
+        framed = [struct.pack(">qi", zlib.adler32(entry), len(entry)) + entry + b"B" for entry in entries]
+        log.write_bytes(data[:16] + b"".join(framed))
 
 
 @damage
@@ -262,7 +268,7 @@ def newest_snapshot_fails_its_second_checksum(folder):
     snapshot = files(folder, "snapshot")[-1]
     flip(snapshot, -15)
     remove(files(folder, "log"))
-    return Starts(before(int(files(folder, "snapshot")[-2].suffix[1:], 16) + 1), snapshot.name)
+    return Starts(before(zxid_of(files(folder, "snapshot")[-2]) + 1), snapshot.name)
 
 
 @damage
@@ -415,7 +421,7 @@ class Recovery(Case):
         for life in range(4):
             with Serving("--data-dir", folder.parents[1], "--servers", 1) as server, Raw(server.addresses[0]) as client:
                 client.create(f"/n{1000 + life}")
-            snapshots, logs = ([int(path.name.split(".")[1], 16) for path in files(folder, kind)] for kind in ("snapshot", "log"))
+            snapshots, logs = (list(map(zxid_of, files(folder, kind))) for kind in ("snapshot", "log"))
             self.assertEqual(len(snapshots), 3)
             self.assertEqual([log <= snapshots[0] for log in logs[:2]], [True, False], (snapshots, logs))
 
@@ -448,11 +454,26 @@ class Start(Case):
                 client.create("/a")
             (folder / "S2/version-2" / name).write_text("0")
             with Serving("--data-dir", folder) as ensemble:
-                self.assertRegex(ensemble.process.communicate("quit\n")[1], f"^zab: S2 refuses .*S2/version-2.*{reason}.*\n$")
+                said = ensemble.process.communicate("quit\n")[1]
+            self.assertRegex(said, f"^zab: S2 refuses .*S2/version-2.*{reason}.*\n$")
             (folder / "S1/version-2" / name).write_text("0")
             done = self.start(folder)
             self.assertEqual((done.returncode, done.stdout, done.stderr.count("\n")), (2, "", 1))
             self.assertIn(reason, done.stderr)
+
+    @unittest.skipUnless(pathlib.Path("/proc/self/status").exists(), "needs Linux's /proc")
+    def test_starting_takes_no_more_memory_than_serving(self):
+        def peak(ensemble):
+            status = pathlib.Path(f"/proc/{ensemble.process.pid}/status").read_text()
+            return int(status.split("VmHWM:")[1].split()[0])
+
+        words = "--data-dir", self.folder(), "snapCount=100", "forceSync=no"
+        with Serving(*words) as ensemble, Raw(ensemble.addresses[0]) as client:
+            for i in range(400):
+                client.create(f"/{i}", bytes(50000))
+            serving = peak(ensemble)
+        with Serving(*words) as ensemble:
+            self.assertLessEqual(peak(ensemble), serving)
 
     def test_a_kill_while_a_slow_disk_enters_an_epoch(self):
         folder = self.folder()

@@ -65,12 +65,14 @@ private slots:
     }
 
     void symbolicLinksStay() {
-        QVERIFY(symlink("second", path("first").c_str()) == 0 && symlink(path("a").c_str(), path("second").c_str()) == 0);
+        QVERIFY(symlink("second", path("first").c_str()) == 0);
+        QVERIFY(symlink(path("a").c_str(), path("second").c_str()) == 0);
         for (const char* content : {"to a file that is missing", "to one that exists"}) {
             QVERIFY(!files::writeFile(path("first"), content));
             QCOMPARE(contentOf(path("a")), content);
         }
-        QVERIFY(QFileInfo(m_folder->filePath("first")).isSymLink() && QFileInfo(m_folder->filePath("second")).isSymLink());
+        QVERIFY(QFileInfo(m_folder->filePath("first")).isSymLink());
+        QVERIFY(QFileInfo(m_folder->filePath("second")).isSymLink());
     }
 
     void permissionsStayAndANewFileObeysTheUmask() {
