@@ -26,14 +26,18 @@ std::string takeBranchName(LineReader& line, const std::vector<BranchLines>& bef
 
 std::vector<SourceLine> withShared(const std::vector<SourceLine>& shared, const std::vector<SourceLine>& own) {
     const auto setsUp = [](const SourceLine& line) { return line.property || isSetupLine(readerOf(line)); };
-    const auto settingIn = [](const SourceLine& line) { return line.property ? lowered(line.property->key) : settingOf(readerOf(line)); };
-    const auto sharedCommands = std::ranges::find_if_not(shared, setsUp), ownCommands = std::ranges::find_if_not(own, setsUp);
+    const auto settingIn = [](const SourceLine& line) {
+        return line.property ? lowered(line.property->key) : settingOf(readerOf(line));
+    };
+    const auto sharedCommands = std::ranges::find_if_not(shared, setsUp),
+               ownCommands = std::ranges::find_if_not(own, setsUp);
     std::set<std::string> replaced;
     for (auto line = own.begin(); line != ownCommands; ++line) replaced.insert(settingIn(*line));
     replaced.erase("");
 
     std::vector<SourceLine> lines;
-    std::copy_if(shared.begin(), sharedCommands, std::back_inserter(lines), [&](const SourceLine& line) { return !replaced.contains(settingIn(line)); });
+    std::copy_if(shared.begin(), sharedCommands, std::back_inserter(lines),
+                 [&](const SourceLine& line) { return !replaced.contains(settingIn(line)); });
     lines.insert(lines.end(), own.begin(), ownCommands);
     std::stable_partition(lines.begin(), lines.end(), isServersLine);  // the others name them
     lines.insert(lines.end(), sharedCommands, shared.end());
@@ -71,7 +75,8 @@ FileLines::FileLines(std::string_view text, std::string_view file, const FileRea
     : m_text(text), m_isWholeZooCfg(script::isWholeZooCfg(text, file)) {
     std::vector<SourceLine> shared;
     if (m_isWholeZooCfg)
-        for (ZooLine& line : readWholeZooCfg(text)) shared.push_back({line.line, line.source, &m_properties.emplace_back(std::move(line))});
+        for (ZooLine& line : readWholeZooCfg(text))
+            shared.push_back({line.line, line.source, &m_properties.emplace_back(std::move(line))});
     const int end = m_isWholeZooCfg ? shared.back().number : splitLabFile(shared);
     addDynamicFile(shared, {}, readFile);
     for (BranchLines& branch : m_branches) {
@@ -96,7 +101,8 @@ int FileLines::splitLabFile(std::vector<SourceLine>& shared) {
         }
         if (std::string_view rest = source.text; !line || mayBePasted(line->peek())) {
             if (std::optional<ZooLine> property; takePastedLine(rest, number, property)) {
-                if (property) lines.push_back({source.number, source.text, &m_properties.emplace_back(std::move(*property))});
+                if (property)
+                    lines.push_back({source.number, source.text, &m_properties.emplace_back(std::move(*property))});
                 text = rest;
                 continue;
             }
@@ -107,7 +113,8 @@ int FileLines::splitLabFile(std::vector<SourceLine>& shared) {
         }
         try {
             if (!line) line = readerOf(source);
-            if (!m_branches.empty() && (line->isWord("title") || line->isWord("version"))) line->fail(line->peek(), say::beforeBranches(nameOf(line->peek())));
+            if (!m_branches.empty() && (line->isWord("title") || line->isWord("version")))
+                line->fail(line->peek(), say::beforeBranches(nameOf(line->peek())));
             if (line->isWord("branch")) m_branches.push_back({takeBranchName(*line, m_branches), {}, number});
             else if (!line->atEnd()) lines.push_back(source);
         } catch (const ParseFailure& f) {
@@ -119,16 +126,20 @@ int FileLines::splitLabFile(std::vector<SourceLine>& shared) {
 }
 
 /// The lines of the file come to stand after the line that names it, unless the servers are listed in place.
-void FileLines::addDynamicFile(std::vector<SourceLine>& lines, const std::vector<SourceLine>& shared, const FileReader& readFile) {
+void FileLines::addDynamicFile(std::vector<SourceLine>& lines, const std::vector<SourceLine>& shared,
+                               const FileReader& readFile) {
     const auto names = [](const SourceLine& line) { return line.property && line.property->is("dynamicConfigFile"); };
-    const auto lists = [](const SourceLine& line) { return isServersLine(line) || (line.property && line.property->is("server.*")); };
+    const auto lists = [](const SourceLine& line) {
+        return isServersLine(line) || (line.property && line.property->is("server.*"));
+    };
     const auto last = std::find_if(lines.rbegin(), lines.rend(), names);
     if (last == lines.rend() || std::ranges::any_of(lines, lists) || std::ranges::any_of(shared, lists)) return;
     const ZooLine& naming = *last->property;
     const std::string path(javaTrimmed(naming.value));
     std::optional<std::string> content = readFile ? readFile(path) : std::nullopt;
     const std::string name = path.substr(path.find_last_of("/\\") + 1);
-    if (!content) throw naming.remark(naming.valueColumn, say::dynamicFileUnreadable(nameOf({Token::Kind::Word, name})));
+    if (!content)
+        throw naming.remark(naming.valueColumn, say::dynamicFileUnreadable(nameOf({Token::Kind::Word, name})));
 
     std::vector<SourceLine> added;
     auto& [length, inlined] = m_inlined[naming.source.data()];

@@ -37,13 +37,15 @@ public:
 
 private:
     int splitLabFile(std::vector<SourceLine>& shared);
-    void addDynamicFile(std::vector<SourceLine>& lines, const std::vector<SourceLine>& shared, const FileReader& readFile);
+    void addDynamicFile(std::vector<SourceLine>& lines, const std::vector<SourceLine>& shared,
+                        const FileReader& readFile);
 
     std::string_view m_text;
     bool m_isWholeZooCfg;
     std::deque<ZooLine> m_properties;
     std::deque<std::string> m_dynamicFiles;
-    std::map<const char*, std::pair<std::size_t, std::string>> m_inlined;  ///< at a dynamicConfigFile line: its length, and the file's lines
+    std::map<const char*, std::pair<std::size_t, std::string>>
+        m_inlined;  ///< at a dynamicConfigFile line: its length, and the file's lines
     std::vector<BranchLines> m_branches;
     std::vector<ParseFailure> m_warnings;
 };

@@ -2,6 +2,7 @@
 // The settings of a zoo.cfg. Its list of servers is read in zoo_members.cpp.
 #include "engine/script/zoo_cfg.h"
 
+#include "engine/base/split.h"
 #include "engine/script/words.h"
 
 #include <algorithm>
@@ -15,7 +16,8 @@ using Use = ZooSetting::Use;
 std::string_view intendedKey(const ZooLine& line) {
     if (line.setting) return line.setting->byDefault;
     constexpr std::string_view kJvmPrefix = "zookeeper.";
-    const std::string_view key = std::string_view(line.key).substr(line.key.starts_with(kJvmPrefix) ? kJvmPrefix.size() : 0);
+    const std::string_view key =
+        std::string_view(line.key).substr(line.key.starts_with(kJvmPrefix) ? kJvmPrefix.size() : 0);
     const ZooSetting* meant = findZooSetting(key);
     return meant && !meant->key.ends_with('*') && meant->use != Use::JvmOnly ? meant->key : std::string_view();
 }
@@ -29,7 +31,9 @@ void applyAsSetupLine(std::vector<Token> tokens, Scenario& scenario, Setup& setu
 
 std::vector<Token> setupTokens(const ZooSetting& setting, std::string value, int column) {
     const Token::Kind kind = setting.type == ZooSetting::Type::Text ? Token::Kind::String : Token::Kind::Word;
-    return {{Token::Kind::Word, std::string(setting.key), 1}, {kind, std::move(value), column}, {Token::Kind::End, {}, column}};
+    return {{Token::Kind::Word, std::string(setting.key), 1},
+            {kind, std::move(value), column},
+            {Token::Kind::End, {}, column}};
 }
 
 }  // namespace
@@ -43,7 +47,8 @@ ZooCfg::ZooCfg(const std::vector<const ZooLine*>& lines, bool isWhole, Script& s
         if (last == line && line->setting) m_firstOfRow.emplace(line->setting->key, line);
         if (last == line) m_lines.push_back(line);
         else if (javaTrimmed(last->value) != javaTrimmed(line->value))
-            warn(*line, line->keyColumn, say::settingIsRepeated(line->name(), last->dynamicLine > 0 ? last->dynamicLine : last->line));
+            warn(*line, line->keyColumn,
+                 say::settingIsRepeated(line->name(), last->dynamicLine > 0 ? last->dynamicLine : last->line));
         if (line->hasBadEscape) warn(*line, line->keyColumn, say::zooKeeperWouldRefuse(say::badUnicodeEscape));
         if (line->isCut) warn(*line, line->keyColumn, say::backslashJoinsLines);
     }
@@ -55,7 +60,9 @@ const ZooLine* ZooCfg::find(std::string_view row) const {
     return found == m_firstOfRow.end() ? nullptr : found->second;
 }
 
-void ZooCfg::warn(const ZooLine& line, int column, Phrase what) { m_setup.warnings.push_back(line.remark(column, std::move(what))); }
+void ZooCfg::warn(const ZooLine& line, int column, Phrase what) {
+    m_setup.warnings.push_back(line.remark(column, std::move(what)));
+}
 
 void ZooCfg::applyServers(bool afterServersLine) {
     EnsembleConfig& ensemble = m_script.scenario.ensemble;
@@ -64,7 +71,7 @@ void ZooCfg::applyServers(bool afterServersLine) {
     } else if (m_isOfMachine && !afterServersLine && (m_isWhole || (ensemble.members.empty() && !find("group.*")))) {
         ensemble.members = {{ServerId{1}}};
         m_script.isStandaloneByDefault = true;
-    } else if (m_isOfMachine && !afterServersLine) {
+    } else if (m_isOfMachine && !afterServersLine && !ensemble.members.empty()) {
         warn(*m_lines.front(), 1, say::optionsDecideServers);
     }
     if (m_isWhole || m_script.isStandaloneByDefault)
@@ -79,24 +86,29 @@ bool ZooCfg::apply(const ZooLine& line) {
     const ZooSetting* setting = line.setting;
     if (!setting || (m_isWhole && setting->use == Use::LabOnly)) {
         const std::string_view meant = intendedKey(line);
-        warn(line, line.keyColumn, meant.empty() ? say::settingUnknown(line.name()) : say::settingMisspelled(line.name(), meant));
+        warn(line, line.keyColumn,
+             meant.empty() ? say::settingUnknown(line.name()) : say::settingMisspelled(line.name(), meant));
         return true;
     }
     if (setting->use == Use::JvmOnly && m_isOfMachine)
-        warn(line, line.keyColumn, m_isWhole ? say::settingIsJvmOnly(setting->key) : say::settingCountsOnlyHere(setting->key));
+        warn(line, line.keyColumn,
+             m_isWhole ? say::settingIsJvmOnly(setting->key) : say::settingCountsOnlyHere(setting->key));
     if (setting->use == Use::JvmOnly && m_isWhole) return true;
 
     const std::optional<std::string> plain = setting->plainValue(javaTrimmed(line.value));
-    if (!plain && (line.hasEquals || m_isOfMachine) && setting->use != Use::LabOnly && !setting->isList()) warnOfValue(line);
+    if (!plain && (line.hasEquals || m_isOfMachine) && setting->use != Use::LabOnly && !setting->isList())
+        warnOfValue(line);
     if (setting->isSetupLine()) {
         applySetting(line);
     } else if (setting->use == Use::Serve || setting->use == Use::NotSimulated) {
-        const std::string value = plain ? *plain : setting->isLoose() ? std::string(setting->fallback())
-                                                                      : line.labValue();
+        const std::string value =
+            plain.value_or(setting->isLoose() ? std::string(setting->fallback()) : line.bareValue());
         const bool differs = !sameWord(value, setting->byDefault);
         if (setting->use == Use::Serve) m_script.serveSettings[std::string(setting->key)] = value;
-        if (setting->use == Use::Serve && differs && !setting->byDefault.empty()) warn(line, line.keyColumn, say::settingIsForServe(setting->key));
-        if (setting->use == Use::NotSimulated && differs) warn(line, line.keyColumn, say::settingNotSimulated(setting->key));
+        if (setting->use == Use::Serve && differs && !setting->byDefault.empty())
+            warn(line, line.keyColumn, say::settingIsForServe(setting->key));
+        if (setting->use == Use::NotSimulated && differs)
+            warn(line, line.keyColumn, say::settingNotSimulated(setting->key));
     }
     return true;
 }
@@ -117,11 +129,13 @@ void ZooCfg::applySetting(const ZooLine& line) {
     std::optional<std::string> value = setting.plainValue(javaTrimmed(line.value));
     if (!value && m_isWhole && setting.isLoose()) value = setting.fallback();
     if (!value && m_isWhole && setting.type == ZooSetting::Type::Text) value = javaTrimmed(line.value);
+    if (!value) value = setting.plainValue(line.bareValue());
     if (value == "0" && m_isWhole && (line.is("initLimit") || line.is("syncLimit"))) return;  // ZooKeeper's "not set"
     try {
-        // A value that ZooKeeper refuses may still be clear: "2s", "yes", or one with a comment.
+        // A value that ZooKeeper refuses may still be clear: "2s", "yes", or text in quotes.
         std::string_view source = line.source;
-        applyAsSetupLine(value ? setupTokens(setting, *value, line.valueColumn) : takeLine(source), m_script.scenario, m_setup);
+        applyAsSetupLine(value ? setupTokens(setting, *value, line.valueColumn) : takeLine(source), m_script.scenario,
+                         m_setup);
     } catch (const ParseFailure& f) {
         if (!value || !setting.isLoose() || !m_isOfMachine) throw line.remark(f.column, f.message);
         warn(line, f.column, say::valueNotSimulated(f.message));
@@ -130,23 +144,32 @@ void ZooCfg::applySetting(const ZooLine& line) {
 
 void ZooCfg::checkWhole() {
     const EnsembleConfig& ensemble = m_script.scenario.ensemble;
-    const auto refuses = [this](const ZooLine* line, Phrase why) { warn(*line, 1, say::zooKeeperWouldRefuse(std::move(why))); };
+    const auto refuses = [this](const ZooLine* line, Phrase why) {
+        warn(*line, 1, say::zooKeeperWouldRefuse(std::move(why)));
+    };
     const ZooLine* servers = find("server.*");
-    if (servers && ensemble.standaloneEnabled && ensemble.voterCount() == 1 && ensemble.serverCount() > 1) refuses(servers, say::observersNeedVoters);
-    if (servers && ensemble.extendedTypes && ensemble.myIds.of(ensemble.members.back().id) > 254) refuses(servers, say::idTooLargeForTtl);
-    if (const ZooLine* dynamic = find("dynamicConfigFile"); dynamic && !m_script.isStandaloneByDefault && (!servers || servers->dynamicLine == 0))
+    if (servers && ensemble.standaloneEnabled && ensemble.voterCount() == 1 && ensemble.serverCount() > 1)
+        refuses(servers, say::observersNeedVoters);
+    if (servers && ensemble.extendedTypes && ensemble.myIds.of(ensemble.members.back().id) > 254)
+        refuses(servers, say::idTooLargeForTtl);
+    if (const ZooLine* dynamic = find("dynamicConfigFile");
+        dynamic && !m_script.isStandaloneByDefault && (!servers || servers->dynamicLine == 0))
         refuses(dynamic, say::serversInTwoPlaces);
     if (!m_isWhole) return;
     if (!find("dataDir")) refuses(m_lines.front(), say::settingIsMissing("dataDir"));
-    if (!servers && !ensemble.standaloneEnabled) refuses(find("standaloneEnabled"), say::settingIsMissing("server.1"));
+    if (const ZooLine* line = find("standaloneEnabled"); line && !servers && !ensemble.standaloneEnabled)
+        refuses(line, say::settingIsMissing("server.1"));
     for (const std::string_view key : {"initLimit", "syncLimit"}) {
         const ZooLine* limit = find(key);
-        if (servers && !ensemble.standalone() && (!limit || javaLong(javaTrimmed(limit->value)) == 0)) refuses(m_lines.front(), say::settingIsMissing(key));
+        if (servers && !ensemble.standalone() && (!limit || javaLong(javaTrimmed(limit->value)) == 0))
+            refuses(m_lines.front(), say::settingIsMissing(key));
     }
 }
 
 Phrase applySetOption(const ZooSetting& setting, std::string_view value, Scenario& scenario) {
     std::optional<std::string> plain = setting.plainValue(value);
+    if (const auto hex = value.starts_with("0x") ? wholeNumber(value.substr(2), 16) : std::nullopt)
+        plain = std::to_string(*hex);
     if (setting.type == ZooSetting::Type::Text) plain = value;
     try {
         Setup setup;

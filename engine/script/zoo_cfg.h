@@ -18,8 +18,8 @@ struct ZooLine : JavaProperty {
     /// By the key of its row in the table, such as "server.*".
     bool is(std::string_view row) const { return setting != nullptr && setting->key == row; }
     Phrase name() const;
-    /// Its value as the .lab language reads it: in plain symbols, without a comment. Throws ParseFailure.
-    std::string labValue() const;
+    /// The value that was meant: without a comment after it, and with ASCII for full-width symbols.
+    std::string bareValue() const;
     /// An error or a warning at this line.
     ParseFailure remark(int column, Phrase what) const;
 };
@@ -33,7 +33,8 @@ bool mayBePasted(const Token& first);
 /// Of a .lab file: takes a property or a '!' comment off `text`, and counts its lines. False for any other line.
 bool takePastedLine(std::string_view& text, int& line, std::optional<ZooLine>& taken);
 /// The servers, groups and weights in the file that `naming` names. Throws ParseFailure with its line.
-std::vector<ZooLine> readDynamicFile(const ZooLine& naming, std::string_view content, std::vector<ParseFailure>& warnings);
+std::vector<ZooLine> readDynamicFile(const ZooLine& naming, std::string_view content,
+                                     std::vector<ParseFailure>& warnings);
 
 /// The zoo.cfg lines of one branch. Every function throws ParseFailure with its line.
 class ZooCfg {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which lines of a file are those of a zoo.cfg.
+#include "engine/base/utf8.h"
 #include "engine/script/branch_lines.h"
+#include "engine/script/spelling.h"
 #include "engine/script/words.h"
 #include "engine/script/zoo_cfg.h"
 
@@ -55,15 +57,19 @@ ZooLine zooLineOf(JavaProperty property) {
 bool isLineOfItsOwn(std::string_view text) {
     int line = 0;
     const std::optional<JavaProperty> next = takeProperty(text, line, [](std::string_view) { return false; });
-    return next && ((next->hasEquals && findZooSetting(next->key)) || beginsLabLine(*next));
+    if (!next) return false;
+    const std::optional<Token> first = firstTokenOf(next->source);
+    return findZooSetting(first ? first->text : next->key) != nullptr || beginsLabLine(*next);
 }
 
 /// A line that only the .lab lexer reads as a setting: with a line number in front, or in full-width symbols.
 ZooLine takeSlideLine(std::string_view& text, int& line) {
     const std::string_view whole = text;
     const std::vector<Token> tokens = takeLine(text);
-    ZooLine taken = zooLineOf({.key = tokens[0].text, .value = {}, .source = whole.substr(0, whole.size() - text.size())});
-    taken.value = taken.labValue();
+    ZooLine taken =
+        zooLineOf({.key = tokens[0].text, .value = {}, .source = whole.substr(0, whole.size() - text.size())});
+    for (std::size_t i = 1; i + 1 < tokens.size(); ++i) taken.value.append(i > 1 ? " " : "").append(tokens[i].text);
+    if (!taken.setting->isSetupLine()) std::erase(taken.value, '\\');  // Java writes "\:"
     taken.line = line++;
     taken.keyColumn = tokens[0].column;
     taken.valueColumn = tokens[1].column;
@@ -74,15 +80,17 @@ ZooLine takeSlideLine(std::string_view& text, int& line) {
 
 Phrase ZooLine::name() const { return nameOf({Token::Kind::Word, key}); }
 
-std::string ZooLine::labValue() const {
-    if (dynamicLine > 0 || source.find('\\') < source.find_first_of("\r\n")) {
-        return std::string(javaTrimmed(std::string_view(value).substr(0, value.find('#'))));  // escapes are Java's
+std::string ZooLine::bareValue() const {
+    std::string bare;
+    for (std::string_view rest = value; !rest.empty();) {
+        const std::size_t length = utf8Length(rest);
+        const char plain = length > 0 ? plainForm(utf8Character(rest, length)) : '\0';
+        if (plain == '#') break;
+        const std::string_view character = rest.substr(0, std::max<std::size_t>(length, 1));
+        if (plain != kUnseen) bare += plain != '\0' ? std::string_view(&plain, 1) : character;
+        rest.remove_prefix(character.size());
     }
-    std::string_view text = source;
-    const std::vector<Token> tokens = takeLine(text);
-    std::string joined;
-    for (std::size_t i = 1; i + 1 < tokens.size(); ++i) joined.append(i > 1 ? " " : "").append(tokens[i].text);
-    return joined;
+    return std::string(javaTrimmed(bare));
 }
 
 ParseFailure ZooLine::remark(int column, Phrase what) const {
@@ -123,7 +131,8 @@ std::vector<ZooLine> readWholeZooCfg(std::string_view text) {
 
 bool mayBePasted(const Token& first) {
     if (first.kind != Token::Kind::Word) return false;
-    return first.isKey || first.text.find_first_of("!\\=") != std::string::npos || findZooSetting(first.text) != nullptr;
+    return first.isKey || first.text.find_first_of("!\\=") != std::string::npos ||
+           findZooSetting(first.text) != nullptr;
 }
 
 bool takePastedLine(std::string_view& text, int& line, std::optional<ZooLine>& taken) {
@@ -155,7 +164,8 @@ bool takePastedLine(std::string_view& text, int& line, std::optional<ZooLine>& t
     return true;
 }
 
-std::vector<ZooLine> readDynamicFile(const ZooLine& naming, std::string_view content, std::vector<ParseFailure>& warnings) {
+std::vector<ZooLine> readDynamicFile(const ZooLine& naming, std::string_view content,
+                                     std::vector<ParseFailure>& warnings) {
     std::vector<ZooLine> lines;
     for (ZooLine& line : readWholeZooCfg(content)) {
         line.dynamicLine = line.line;

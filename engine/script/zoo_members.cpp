@@ -74,12 +74,7 @@ MemberConfig* ZooCfg::memberWithId(std::int64_t id) {
 std::string ZooCfg::memberValue(const ZooLine& line) {
     const auto isPlain = [](char c) { return c > ' ' && c != '#'; };
     if (std::ranges::all_of(line.value, isPlain)) return line.value;
-    std::string value;
-    try {
-        value = line.labValue();
-    } catch (const ParseFailure& f) {
-        throw line.remark(f.column, f.message);
-    }
+    std::string value = line.bareValue();
     std::erase(value, ' ');
     Phrase why = say::valueIsInvalid(nameOf({Token::Kind::Word, line.value}), line.name());
     if (line.value.find('#') != std::string::npos) why = say::commentIsInValue;
@@ -98,7 +93,8 @@ void ZooCfg::applyServerLines(bool afterServersLine) {
         const std::string value = memberValue(*line);
         const std::optional<bool> observer = namesObserver(value);
         if (!observer) throw line->remark(line->valueColumn, say::badServerLine);
-        if (javaSplit('|', javaSplit(';', value).front()).size() > 1) warn(*line, line->valueColumn, say::needsMultiAddress);
+        if (javaSplit('|', javaSplit(';', value).front()).size() > 1)
+            warn(*line, line->valueColumn, say::needsMultiAddress);
         observes[id] = *observer;
         if (std::ssize(observes) > kMaxServers) throw line->remark(line->keyColumn, say::tooManyServers(kMaxServers));
     }
@@ -145,7 +141,8 @@ void ZooCfg::applyWeight(const ZooLine& line) {
     const std::string value = memberValue(line);
     const std::int64_t weight = javaLong(value).value_or(-1);
     if (weight < 0 || weight > kMostWeight) failExpectedIn(line, line.valueColumn, say::fromTo(0, kMostWeight), value);
-    if (!find("group.*") && m_isWhole) warn(line, line.keyColumn, say::zooKeeperWouldRefuse(say::settingIsMissing("group.1")));
+    if (!find("group.*") && m_isWhole)
+        warn(line, line.keyColumn, say::zooKeeperWouldRefuse(say::settingIsMissing("group.1")));
     if (!member || (member->observer && (member->group == 0 || weight == 0))) {
         if (member) member->group = 0;  // without weight an observer does not count in its group
         return warn(line, line.keyColumn, say::weightOfNoVoter(line.name()));

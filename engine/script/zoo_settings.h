@@ -20,7 +20,8 @@ struct ZooSetting {
         Members,       ///< about the list of servers
         LabOnly,       ///< ZabLab's short name for a setting, which ZooKeeper does not know
     };
-    /// QuorumPeerConfig refuses a bad Role, Int or Bool. The Loose ones are system properties, which fall back silently.
+    /// QuorumPeerConfig refuses a bad Role, Int or Bool. The Loose ones are system properties, which fall back
+    /// silently.
     enum class Type : std::uint8_t { Text,
                                      Role,
                                      Int,

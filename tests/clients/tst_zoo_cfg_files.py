@@ -25,6 +25,7 @@ class ZooCfg(Case):
     def test_as_many_servers_as_the_file_says(self):
         self.assertEqual(self.modes("--script", self.file(HEAD)), ["standalone"])
         self.assertEqual(self.modes("--script", self.file(HEAD), "--servers", 2), ["follower", "leader"])
+        self.assertEqual(self.modes("--script", self.file(HEAD), "standaloneEnabled=false"), ["leader"])
         self.assertEqual(self.modes("--script", self.file(HEAD + servers(4))), ["standalone"])
         self.assertEqual(self.modes("--script", self.file(HEAD + servers(4) + "standaloneEnabled false")), ["leader"])
         self.assertEqual(self.modes("--script", self.file(HEAD + servers(1, 2))), ["follower", "leader"])
@@ -53,7 +54,8 @@ class ZooCfg(Case):
             self.assertRaises(OSError, client.create, "/large", bytes(1000))
 
     def test_a_run_shows_the_ids(self):
-        lines = "start all\nrun until leader S1001\nC1 connect S0\nC1 create /a\nrun until quiet\ncut S0-S7\ncrash S1001\nrun 5s\nexpect leader\n"
+        lines = "start all\nrun until leader S1001\nC1 connect S0\nC1 create /a\nrun until quiet\n"
+        lines += "cut S0-S7\ncrash S1001\nrun 5s\nexpect leader\n"
         done = zab("run", self.file(HEAD + servers(1001, 0, 7) + lines, "ids.lab"))
         self.assertEqual(done.returncode, 1, done.stderr)
         self.assertIn("S1001 crashes", done.stdout)
@@ -66,7 +68,8 @@ class ZooCfg(Case):
             self.assertIn("serverId=1001", word(ensemble.addresses[3], "conf").split())
             with connected(ensemble.addresses[1]) as client:
                 client.call("auth", Writer().int(0).string("digest").buffer(b"super:test").bytes())
-                self.assertEqual(client.call("reconfig", Writer().string(None).string("20").string(None).long(-1).bytes())[0], "Ok")
+                leaving = Writer().string(None).string("20").string(None).long(-1).bytes()
+                self.assertEqual(client.call("reconfig", leaving)[0], "Ok")
                 listed = client.read("get", "/zookeeper/config")[1][0].decode()
             self.assertEqual(re.findall(r"server\.(\d+)=", listed), ["0", "7", "1001"])
             ensemble.tell("crash 0")

@@ -7,6 +7,7 @@
 #include "engine/lesson/quiz.h"
 #include "engine/script/played_run.h"
 #include "engine/script/properties.h"
+#include "engine/trace/json.h"
 
 #include <QRegularExpression>
 #include <QTest>
@@ -112,7 +113,11 @@ private slots:
         for (std::uint64_t seed = 1; seed <= 300; ++seed) {
             PropertySpeller speller(seed);
             std::string text = speller.line("tickTime", "overridden");
-            for (const auto& [key, value] : {std::pair{"dataDir", "C:\\zk"}, {"server.5", "[::1]:1:2;[::]:3"}, {"tickTime", "500"}, {"server.0", "a:1:2:participant"}, {"server.9", "b:1:2:OBSERVER"}})
+            for (const auto& [key, value] : {std::pair{"dataDir", "C:\\zk"},
+                                             {"server.5", "[::1]:1:2;[::]:3"},
+                                             {"tickTime", "500"},
+                                             {"server.0", "a:1:2:participant"},
+                                             {"server.9", "b:1:2:OBSERVER"}})
                 text += speller.line(key, value);
             QVERIFY2(cfgMeaning(text) == "servers S0 S5 S9; observers S9; tick 500ms", text.c_str());
         }
@@ -121,12 +126,15 @@ private slots:
     void theServersAreThoseOfTheFile() {
         const std::string head = kCfgHead;
         QCOMPARE(cfgMeaning("clientPort=2181\n# \xd6\xd0\n"), "servers 1; tick 3s");
+        QCOMPARE(cfgMeaning("clientPort=2181\ntickTime=500 # \xd6\xd0\n"), "servers 1; tick 500ms");
         QCOMPARE(cfgMeaning(head + "server.1=a:1:2\nserver.2=b:1:2|c:1:2\n"), "servers 2");
         QCOMPARE(cfgMeaning(head + "dynamicConfigFile=/conf/list"), "servers S0 S7 S1001");
-        QCOMPARE(cfgMeaning(head + "server.9223372036854775806=a:1:2\nserver.-5=b:1:2"), "servers S-5 S9223372036854775806");
+        QCOMPARE(cfgMeaning(head + "server.9223372036854775806=a:1:2\nserver.-5=b:1:2"),
+                 "servers S-5 S9223372036854775806");
         QCOMPARE(cfgMeaning(head + kCfgServers + "group.0=0:7\ngroup.99=1001\nweight.7=5000"),
                  "servers S0 S7 S1001; group 1 S0 S7; group 2 S1001; weights S7=5000");
-        QVERIFY(cfgMeaning(head + "dynamicConfigFile=/conf/gone").startsWith("zoo.cfg:5:19: the dynamicConfigFile 'gone'"));
+        QVERIFY(
+            cfgMeaning(head + "dynamicConfigFile=/conf/gone").startsWith("zoo.cfg:5:19: the dynamicConfigFile 'gone'"));
         QVERIFY(cfgMeaning(head + kCfgServers + "group.1=0:7:8").endsWith("there is no line server.8"));
         QVERIFY(cfgMeaning(head + kCfgServers + "group.1=0:7").contains("S1001 is in no group"));
         QVERIFY(cfgMeaning(head + "server.-1=a:1:2").contains("expected a server id"));
@@ -159,14 +167,16 @@ private slots:
         QFETCH(QString, part);
         const std::string text = kCfgHead + std::string(kCfgServers) + line.toStdString();
         const QString told = cfgWarnings(text);
-        QVERIFY2(part.isEmpty() ? told.isEmpty() : told.startsWith("zoo.cfg:8:") && told.contains(part), qPrintable(told));
+        QVERIFY2(part.isEmpty() ? told.isEmpty() : told.startsWith("zoo.cfg:8:") && told.contains(part),
+                 qPrintable(told));
         if (!line.contains("group")) QCOMPARE(cfgMeaning(text), "servers S0 S7 S1001");
     }
 
     void linesInALabFileKeepTheirFreedom() {
         const auto meaning = [](const std::string& text) { return cfgMeaning(text + "\nstart all", "a.lab"); };
-        QCOMPARE(meaning("servers 3\nTICKTIME = 1s # short\njute.maxbuffer=4096"), "servers 3; tick 1s; set jute.maxbuffer 4096");
-        QCOMPARE(meaning("1. server.1\uff1da\uff1a1\uff1a2\n2. server.2=b:1:2 # two"), "servers 2");
+        QCOMPARE(meaning("servers 3\nTICKTIME = 1s # short\njute.maxbuffer=4096"),
+                 "servers 3; tick 1s; set jute.maxbuffer 4096");
+        QCOMPARE(meaning("1. server.1\uff1da\uff1a1\uff1a2\n2. server.2=b\\:1:2 # two"), "servers 2");
         QCOMPARE(meaning("dataDir=C:\\zk\\\nserver.1=a:1:2\nserver.2=b:\\\n  1:2"), "servers 2");
         QCOMPARE(meaning("! alone\ndataDir=/data"), "servers 1; tick 3s");
         QCOMPARE(meaning("servers=2\nseed=4\nsede=5"), "servers 2; seed 4");
@@ -176,10 +186,12 @@ private slots:
 
     void aSavedDocumentNeedsNoOtherFile() {
         const std::string head = kCfgHead, dynamic = "dynamicConfigFile=/conf/list\n";
-        for (const std::string& text : {std::string("clientPort=1\njute.maxbuffer=4096"), head + dynamic,
-                                        "a=it's\n" + dynamic + "start all\nbranch \"a\"\ntickTime=500\nbranch \"b\"\ncrash S0"}) {
+        for (const std::string& text :
+             {std::string("clientPort=1\njute.maxbuffer=4096"), head + dynamic,
+              "a=it's\n" + dynamic + "start all\nbranch \"a\"\ntickTime=500\nbranch \"b\"\ncrash S0"}) {
             const Script read = std::get<Script>(readCfg(text));
-            const Document saved = std::get<Document>(parseDocument(formatDocument(documentOf(read, text)), "saved.lab"));
+            const Document saved =
+                std::get<Document>(parseDocument(formatDocument(documentOf(read, text)), "saved.lab"));
             QVERIFY2(!saved.damage && isSameScript(*saved.futures.at(0).info.script, read), text.c_str());
         }
     }
@@ -187,9 +199,12 @@ private slots:
     void aRunNamesServersByTheirIds() {
         PlayedRun run = playedWithIds(
             "reconfigEnabled=true\nDigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=\n"
-            "disk S7 accepted 0 current 0\nstart all\nrun until leader S1001\nrun until quiet\nC1 connect S0 tracks-config\n"
-            "C1 create /S0 \"S0\" ephemeral\nrun until C1 reply OK\ncut S0-S7\nheal all\nC1 auth digest \"super:test\"\n"
-            "C1 reconfig remove S0\nrun 10s\nC1 get /S0\nrun until C1 reply OK\nzoo.cfg S7 voters S7 S1001\ncrash all\n");
+            "disk S7 accepted 0 current 0\nstart all\nrun until leader S1001\nrun until quiet\nC1 connect S0 "
+            "tracks-config\n"
+            "C1 create /S0 \"S0\" ephemeral\nrun until C1 reply OK\ncut S0-S7\nheal all\nC1 auth digest "
+            "\"super:test\"\n"
+            "C1 reconfig remove S0\nrun 10s\nC1 get /S0\nrun until C1 reply OK\nzoo.cfg S7 voters S7 S1001\ncrash "
+            "all\n");
         const MyIds& ids = run.lab.scenario().ensemble.myIds;
         for (EventId id = 0; id < run.lab.trace().size(); ++id) {
             const std::string json = toJson(run.lab.trace().at(id), run.lab.trace(), ids);
@@ -200,19 +215,23 @@ private slots:
         PlayedRun again(std::get<Script>(parseScript(saved, "saved.lab")));
         QVERIFY(again.player.play());
         QCOMPARE(again.lab.trace().digest(), run.lab.trace().digest());
-        QCOMPARE(ids.inLines("cut S1-S3\nC1 set /S1-S2 \"S1 \\\" S2\" S2"), std::string("cut S0-S1001\nC1 set /S1-S2 \"S1 \\\" S2\" S7"));
+        QCOMPARE(ids.inLines("cut S1-S3\nC1 set /S1-S2 \"S1 \\\" S2\" S2"),
+                 std::string("cut S0-S1001\nC1 set /S1-S2 \"S1 \\\" S2\" S7"));
     }
 
     void idsWithTheSameLowByteMakeDifferentSessions() {
-        PlayedRun run(std::get<Script>(parseScript("servers S0 S256\nstart all\nrun until quiet\nC1 connect S0\nC2 connect S256\nrun 1s", "a.lab")));
+        PlayedRun run(std::get<Script>(parseScript(
+            "servers S0 S256\nstart all\nrun until quiet\nC1 connect S0\nC2 connect S256\nrun 1s", "a.lab")));
         QVERIFY(run.player.play());
-        const SessionId one = run.lab.world().clients()[0]->client.lastSession(), two = run.lab.world().clients()[1]->client.lastSession();
+        const SessionId one = run.lab.world().clients()[0]->client.lastSession(),
+                        two = run.lab.world().clients()[1]->client.lastSession();
         QVERIFY(one && two && one != two);
         QCOMPARE(two.value >> 56, 0);
     }
 
     void lessonsUseTheIdsToo() {
-        PlayedRun run = playedWithIds("start all\nrun until leader\nC1 connect S0\nrun until quiet\ncrash S7\nstart S7\nrun until quiet");
+        PlayedRun run = playedWithIds(
+            "start all\nrun until leader\nC1 connect S0\nrun until quiet\ncrash S7\nstart S7\nrun until quiet");
         int asked = 0;
         for (int kind = 0; kind < static_cast<int>(QuizKind::Count_); ++kind) {
             const std::string lines = formatStatements(quizOf(run, static_cast<QuizKind>(kind), 1, english).statements);
@@ -229,5 +248,4 @@ private slots:
 };
 
 QTEST_APPLESS_MAIN(TestZooCfg)
-#include "engine/trace/json.h"
 #include "tst_zoo_cfg.moc"
