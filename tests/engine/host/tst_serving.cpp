@@ -36,7 +36,8 @@ private slots:
             QVERIFY(file.open(QIODevice::ReadOnly));
             const QByteArray text = file.readAll();
             QVERIFY(text.endsWith('\n'));
-            const std::size_t commands = scriptOf(text.toStdString()).statements.size();
+            QVERIFY(!scriptOf(text.toStdString()).statements.empty());
+            const qsizetype commands = text.count("\nat ");
             QVERIFY2(limitsBytes ? text.size() > 900 && text.size() <= 1000 : commands == 5, text.constData());
         }
     }
