@@ -1,26 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/zab_files.h"
 
+#include "app/zab_warnings.h"
 #include "ui/text/engine_text.h"
+#include "ui/text/files_beside.h"
+#include "ui/text/lab_file.h"
 #include "ui/text/own_translations.h"
+#include "ui/text/server_names.h"
 
 #include <QCoreApplication>
-#include <QFile>
-#include <QFileInfo>
 
 namespace zab {
 
 bool readFile(const QString& name, QByteArray& content, QString& problem) {
-    QFile file(name);
-    const bool opened = name == QLatin1String("-") ? file.open(stdin, QIODevice::ReadOnly) : file.open(QIODevice::ReadOnly);
-    if (!opened || QFileInfo(name).isDir()) {
-        problem = QCoreApplication::translate("zab", "The file '%1' cannot be read: %2.")
-                      .arg(name, QFileInfo(name).isDir() ? QCoreApplication::translate("zab", "it is a folder") : file.errorString());
-        return false;
-    }
-    content = file.read(Document::kMostBytes + 1);
-    if (content.size() > Document::kMostBytes) problem = QCoreApplication::translate("zab", "The file '%1' is larger than 64 MB.").arg(name);
-    return problem.isEmpty();
+    const std::optional<std::string> bytes = readLabFile(name, problem);
+    if (bytes) content = QByteArray::fromStdString(*bytes);
+    return bytes.has_value();
 }
 
 QString spokenName(const Script& script) { return printable(QCoreApplication::translate("Lesson", script.branch.c_str())); }
@@ -28,14 +23,16 @@ QString spokenName(const Script& script) { return printable(QCoreApplication::tr
 QString damageSentence(const ScriptError& damage) { return QCoreApplication::translate("zab", "The file is damaged, and what could be read is used: %1").arg(engineSentence(damage.phrase())); }
 
 std::optional<Document> readDocument(const QString& file, QString& problem) {
-    QByteArray content;
-    if (!readFile(file, content, problem)) return std::nullopt;
-    auto parsed = parseDocument({content.constData(), static_cast<std::size_t>(content.size())}, file.toStdString());
+    const std::optional<std::string> bytes = readLabFile(file, problem);
+    if (!bytes) return std::nullopt;
+    auto parsed = parseDocument(*bytes, file.toStdString(), filesBeside(file));
     auto* document = std::get_if<Document>(&parsed);
     const std::optional<ScriptError> error = document ? document->damage : std::get<ScriptError>(parsed);
     if (error && (!document || document->isScript)) problem = engineSentence(error->phrase());
     if (!document || !problem.isEmpty()) return std::nullopt;
     useOwnTranslations(scriptOfAll(*document));
+    useMyIds(document->futures.front().info.script->scenario.ensemble.myIds);
+    tellWarnings(*document->futures.front().info.script);
     return std::move(*document);
 }
 
@@ -59,7 +56,9 @@ std::optional<std::size_t> chooseFuture(const Document& document, const std::opt
 std::optional<Script> oneScriptOf(const Document& document, const std::optional<QString>& wanted, QString& problem) {
     const std::optional<std::size_t> which = chooseFuture(document, wanted, problem);
     if (!which) return std::nullopt;
-    return std::move(branchesOf(scriptOfAll(document)).at(*which));
+    Script script = std::move(branchesOf(scriptOfAll(document)).at(*which));
+    useMyIds(script.scenario.ensemble.myIds);
+    return script;
 }
 
 std::optional<Script> readOneScript(const QString& file, const std::optional<QString>& wanted, QString& problem) {

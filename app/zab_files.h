@@ -7,9 +7,8 @@
 
 namespace zab {
 
-/// At most 64 MB.
 bool readFile(const QString& name, QByteArray& content, QString& problem);
-/// "-": standard input. Its lines `translate` are in use from now on. A damaged run of an older version is refused, as it always was.
+/// "-": standard input. Its lines `translate` and its server ids are in use from now on, and its warnings are told. A damaged run of an older version is refused, as it always was.
 std::optional<Document> readDocument(const QString& file, QString& problem);
 
 /// Which of its futures, by its name or its number from 1; of a script, which of its branches. Without `wanted` the shown one,

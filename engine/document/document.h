@@ -18,8 +18,8 @@ struct SavedFuture {
 
 struct Document {
     static constexpr std::size_t kMostFutures = 10'000;
-    static constexpr std::int64_t kMostBytes = std::int64_t{64} << 20;  ///< of its file
-    std::vector<SavedFuture> futures;                                   ///< the lesson first
+    static constexpr std::int64_t kMostBytes = std::int64_t{1} << 30;  ///< of its file
+    std::vector<SavedFuture> futures;                                  ///< the lesson first
     int shown = BranchInfo::kLesson, beside = BranchInfo::kNone;
     std::string view;                   ///< what was looked at, in words that only the window knows
     bool isScript = false;              ///< the file has one script and nothing else: a lesson, or a run of version 1 or 2

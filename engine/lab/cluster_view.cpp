@@ -428,6 +428,7 @@ void sample(ClusterView& v, const Trace& trace) {
 
 ClusterView buildView(const World& world, const Trace& trace, const SafetyChecker& checker) {
     ClusterView v;
+    v.myIds = world.config().myIds;
     v.events = trace.size();
     v.now = world.now();
     const EnsembleConfig newest = world.newestConfig();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/base/event.h"
+#include "engine/base/my_ids.h"
 #include "engine/lab/cap_view.h"
 #include "engine/lab/recipe_view.h"
 #include "engine/tree/data_tree.h"
@@ -241,6 +242,7 @@ struct ClusterView {
     Phase phase = Phase::Election;      ///< of the ensemble: that of its most advanced leader
     Epoch epoch = 0;
     int needed = 0, voters = 0;
+    MyIds myIds;
     std::vector<ServerView> servers;
     std::vector<LinkView> links;
     std::vector<PacketView> packets;

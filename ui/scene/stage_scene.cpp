@@ -12,6 +12,7 @@
 #include "ui/scene/packet_scene.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/text_fit.h"
+#include "ui/text/server_names.h"
 
 #include <algorithm>
 
@@ -155,6 +156,7 @@ StageLayout layoutFitting(const ClusterView& view, Theme& theme, QSizeF size, co
 }
 
 StageScene buildStill(const ClusterView& view, const StageLayout& layout, const Theme& theme, SimTime now, const StageOptions& options) {
+    const MyIdsScope names(view.myIds);
     StageScene scene;
     scene.size = layout.size;
     scene.scale = layout.scale;
@@ -187,6 +189,7 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
 
 void updatePackets(StageScene& scene, const ClusterView& view, const StageLayout& layout, const Theme& theme, SimTime now,
                    const StageOptions& options) {
+    const MyIdsScope names(view.myIds);
     if (!scene.isRoll) addPackets(scene, view, layout, placeClients(view, layout), builder(layout, theme, options), now, options);
 }
 

@@ -7,6 +7,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/files_beside.h"
+#include "ui/text/lab_file.h"
 #include "ui/text/own_translations.h"
 #include "ui/text/whole_file.h"
 
@@ -103,17 +104,14 @@ QString Documents::warningLines(const Script& script) {
 }
 
 bool Documents::open(const QString& path) {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly)) {
-        emit failed(tr("%1 cannot be opened: %2").arg(QDir::toNativeSeparators(path), file.errorString()));
-        return false;
-    }
-    if (file.size() > Document::kMostBytes) {
-        emit failed(tr("%1 is larger than 64 MB.").arg(QDir::toNativeSeparators(path)));
+    QString problem;
+    const std::optional<std::string> bytes = readLabFile(path, problem);
+    if (!bytes) {
+        emit failed(problem);
         return false;
     }
     const QFileInfo info(path);
-    auto parsed = parseDocument(file.readAll().toStdString(), info.fileName().toStdString(), filesBeside(path));
+    auto parsed = parseDocument(*bytes, info.fileName().toStdString(), filesBeside(path));
     if (const auto* error = std::get_if<ScriptError>(&parsed)) {
         emit failed(placedSentence(error->phrase()));
         return false;
@@ -201,7 +199,9 @@ QString Documents::title() const {
 void Documents::save(const QString& path, const std::function<void()>& then) {
     const auto write = [this, path, then, view = m_view ? m_view() : std::string()](Document document) {
         document.view = view;
-        if (const QString why = writeWholeFile(path, QByteArray::fromStdString(formatDocument(document))); !why.isEmpty())
+        const QByteArray text = QByteArray::fromStdString(formatDocument(document));
+        const QString tooLarge = tr("it would be larger than 1 GB, the most that ZabLab opens. Delete a branch and save again.");
+        if (const QString why = text.size() > Document::kMostBytes ? tooLarge : writeWholeFile(path, text); !why.isEmpty())
             return emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), why));
         remember(QFileInfo(path).absoluteFilePath());
         setSaved(QFileInfo(path).absoluteFilePath(), document.futures);
