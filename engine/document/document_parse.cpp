@@ -2,6 +2,7 @@
 // From the bytes of a file to a document, or to as much of one as there is.
 #include "engine/base/phrases.h"
 #include "engine/document/document.h"
+#include "engine/document/torn_line.h"
 #include "engine/script/line_reader.h"
 #include "engine/script/spelling.h"
 #include "engine/script/words.h"
@@ -247,10 +248,16 @@ std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const 
     const std::int64_t version = versionAtTop(text);
     if (version == script::kDocumentVersion) return DocumentReader(file).read(text);
     auto parsed = parseScript(bytes, file, {}, readFile);
-    if (auto* script = std::get_if<Script>(&parsed)) return documentOf(std::move(*script), std::string(text));
-    std::string whole(text);
-    std::optional<ScriptError> damage;
     const bool isSavedRun = version > 0 && version <= script::kRunVersion;
+    const std::string_view torn = isSavedRun ? tornLineOf(text, std::holds_alternative<Script>(parsed)) : std::string_view();
+    const std::string_view lines = text.substr(0, text.size() - torn.size());
+    if (!torn.empty()) parsed = parseScript(lines, file, {}, readFile);
+    if (auto* script = std::get_if<Script>(&parsed)) {
+        if (!torn.empty()) script->warnings.push_back({file, static_cast<int>(std::ranges::count(lines, '\n')) + 1, 1, say::lastLineIsTorn});
+        return documentOf(std::move(*script), std::string(lines));
+    }
+    std::string whole(lines);
+    std::optional<ScriptError> damage;
     const std::shared_ptr<const Script> script = isSavedRun ? scriptUpToDamage(whole, 1, file, damage) : nullptr;
     if (!script || script->statements.empty()) return std::get<ScriptError>(std::move(parsed));
     Document document = documentOf(*script, std::move(whole));
