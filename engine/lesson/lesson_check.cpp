@@ -15,6 +15,10 @@
 namespace zab {
 namespace {
 
+/// ZabLab wrote it. Its captions and `try` lines were written for the lesson, which it may have left at any point, and its commands have fixed
+/// times instead of goals. So only its expectations and answers are checked.
+bool isRecording(const Script& script) { return script.version > 0; }
+
 /// What a person gets to see of a statement.
 std::vector<std::string> shownTextsOf(const Statement& statement) {
     std::vector<std::string> texts;
@@ -28,8 +32,8 @@ std::vector<std::string> shownTextsOf(const Statement& statement) {
 }
 
 /// Options, beliefs, hints and notes speak of what is not so, too: only who they name has to exist. A line `try` may add servers.
-std::vector<Claim> claimsOfStatement(const Statement& statement) {
-    if (const Say* said = textOf(statement)) return claimsIn(said->text);
+std::vector<Claim> claimsOfStatement(const Statement& statement, const MyIds& myIds) {
+    if (const Say* said = textOf(statement)) return claimsIn(said->text, myIds);
     std::vector<Claim> claims;
     if (cueOf<Try>(statement)) return claims;
     for (const std::string& text : shownTextsOf(statement))
@@ -63,7 +67,7 @@ public:
         for (const Script& branch : m_branches) m_result.expectations += static_cast<int>(branch.comparisons.size());
         if (!m_result.isBadInput)
             for (const auto& [why, branch] : failedComparisons(m_runs)) add(INT_MAX, why);
-        if (chineseOf) checkLanguages(chineseOf);
+        if (chineseOf && !isRecording(m_branches.front())) checkLanguages(chineseOf);
         for (LessonCheck::Finding& finding : m_result.findings)
             if (finding.branches.size() == m_branches.size()) finding.branches.clear();
         std::ranges::stable_sort(m_result.findings, {}, &LessonCheck::Finding::line);
@@ -109,7 +113,7 @@ private:
             const Statement& statement = script.statements[at];
             if (questionLinesAt(script, at)) questions.push_back(questionAt(run));
             if (textOf(statement)) judge.nextText(lab);
-            const std::vector<Claim> claims = claimsOfStatement(statement);
+            const std::vector<Claim> claims = isRecording(script) ? std::vector<Claim>() : claimsOfStatement(statement, script.scenario.ensemble.myIds);
             judge.hear(claims, at, lab);
             m_result.claims += static_cast<int>(claims.size());
             m_result.expectations += std::holds_alternative<Expect>(statement.what) ? 1 : 0;
@@ -127,7 +131,7 @@ private:
         const std::optional<QuestionLines> lines = questionLinesAt(script, question.askAt);
         ++m_result.questions;
         if (!lines || !question.problem.empty()) return add(script.statements[question.askAt].line, question.problem, &script);
-        for (std::size_t i = 0; i < lines->choices.size(); ++i) {
+        for (std::size_t i = 0; i < lines->choices.size() && !isRecording(script); ++i) {
             if (lines->choices[i].tries.empty()) continue;
             ++m_result.trials;
             const Statement& first = *lines->choices[i].tries.front();
