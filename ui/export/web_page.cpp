@@ -3,6 +3,7 @@
 
 #include "ui/export/reel.h"
 #include "ui/text/language.h"
+#include "ui/text/markup.h"
 
 #include <QCryptographicHash>
 #include <QFile>

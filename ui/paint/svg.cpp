@@ -2,6 +2,7 @@
 #include "ui/paint/svg.h"
 
 #include "ui/paint/shape_geometry.h"
+#include "ui/text/markup.h"
 #include "ui/theme/icons.h"
 
 #include <QRegularExpression>
@@ -90,11 +91,6 @@ QString asAttributes(const SvgElement& element) {
 QString svgDefaults() { return QStringLiteral(R"( fill="none" stroke-linecap="round" stroke-linejoin="round" xml:space="preserve")") + svgAttribute("font-family", svgFamilies(FontRole::Body)); }
 
 }  // namespace
-
-QString asXmlText(const QString& text) {
-    static const QRegularExpression noXml(QStringLiteral("[\\x{0}-\\x{8}\\x{b}\\x{c}\\x{e}-\\x{1f}\\x{fffe}\\x{ffff}]"));
-    return QString::fromUtf8(text.toUtf8()).replace(noXml, QChar(QChar::ReplacementCharacter)).toHtmlEscaped();  // by way of UTF-8 half a surrogate pair goes
-}
 
 QString SvgElement::written(const QString& look) const {
     const QString head = QLatin1Char('<') + QLatin1String(tag) + geometry + look;

@@ -23,7 +23,4 @@ std::vector<SvgElement> svgElementsOf(const Shape& shape);
 /// A file of its own: the same picture gives the same bytes.
 QByteArray svgOf(const Picture& picture);
 
-/// Any text for XML or HTML, between tags or in double quotes. What XML cannot hold becomes U+FFFD.
-QString asXmlText(const QString& text);
-
 }  // namespace zab

@@ -4,6 +4,7 @@
 #include "ui/text/command_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/text/markup.h"
 #include "ui/text/property_words.h"
 
 #include <QCoreApplication>
@@ -51,7 +52,7 @@ public:
 
     QString html() {
         m_out = filled(QStringLiteral("<!DOCTYPE html>\n<html lang=\"%1\"><head><meta charset=\"utf-8\"><title>%2</title><style>%3</style><style media=\"all\">%4</style></head><body>\n"),
-                       {QLocale().language() == QLocale::Chinese ? QStringLiteral("zh-CN") : QStringLiteral("en"), title().toHtmlEscaped(), kSheetStyle, kBrowserStyle});
+                       {QLocale().language() == QLocale::Chinese ? QStringLiteral("zh-CN") : QStringLiteral("en"), asXmlText(title()), kSheetStyle, kBrowserStyle});
         head();
         setup();
         steps();
@@ -62,7 +63,7 @@ private:
     // Whatever is passed around here is HTML; plain() and said() make it of a text.
     static QString plain(const QString& text) {
         constexpr qsizetype kLongest = 600;  // the data of one znode may have a megabyte
-        return (text.size() > kLongest ? text.left(kLongest) + QChar(0x2026) : text).toHtmlEscaped().replace(QLatin1Char('\n'), QLatin1String("<br>"));
+        return asXmlText(text.size() > kLongest ? text.left(kLongest) + QChar(0x2026) : text).replace(QLatin1Char('\n'), QLatin1String("<br>"));
     }
     static QString said(const std::string& text) { return plain(lessonText(text)); }
     static QString tag(const char* name, const QString& attributes, const QString& content) { return filled(QStringLiteral("<%1 %2>%3</%1>"), {name, attributes, content}); }

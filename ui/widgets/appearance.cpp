@@ -5,6 +5,7 @@
 
 #include <QApplication>
 #include <QEvent>
+#include <QLabel>
 #include <QStyleFactory>
 
 #include <algorithm>
@@ -72,6 +73,9 @@ bool Appearance::eventFilter(QObject* watched, QEvent* event) {
         m_systemDark = systemIsDark();
         apply();
     }
+    // Qt guesses whether a label's text is HTML, and a tooltip is a label. Users' text appears in both, so no label may guess.
+    if (auto* label = event->type() == QEvent::Polish ? qobject_cast<QLabel*>(watched) : nullptr; label && label->textFormat() == Qt::AutoText)
+        label->setTextFormat(Qt::PlainText);
     return QObject::eventFilter(watched, event);
 }
 

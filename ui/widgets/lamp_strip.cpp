@@ -57,7 +57,7 @@ void LampButton::show(const PropertyLamp& lamp) {
     const QString sentence = lampSentence(lamp);
     setAccessibleName(sentence);
     setAccessibleDescription(propertySentence(m_property));
-    setToolTip(QStringLiteral("<p><b>%1</b> (%2)</p><p>%3</p>").arg(sentence.toHtmlEscaped(), propertyGroupWord(propertyGroup(m_property)), propertySentence(m_property).toHtmlEscaped()));
+    setToolTip(QStringLiteral("%1 (%2)\n%3").arg(sentence, propertyGroupWord(propertyGroup(m_property)), propertySentence(m_property)));
     setStatusTip(tr("%1. Click: what it means, and how it came to be").arg(sentence));
     update();
 }

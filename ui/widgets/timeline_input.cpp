@@ -180,7 +180,7 @@ void TimelineView::wheelEvent(QWheelEvent* event) {
 void TimelineView::showTip(const QPoint& point) {
     const ShapeGroup* thing = timelineThingAt(scene(), point);
     QString text = frame().overview.contains(point) ? tr("The whole run. Drag to look elsewhere; a double click goes there.") : QString();
-    if (thing && !thing->state.isEmpty()) text = QStringLiteral("<b>%1</b><br>%2").arg(thing->name.toHtmlEscaped(), thing->state.toHtmlEscaped());
+    if (thing && !thing->state.isEmpty()) text = thing->name + QLatin1Char('\n') + thing->state;
     QToolTip::showText(mapToGlobal(point), text, this);
 }
 

@@ -87,7 +87,7 @@ bool TwinAxis::event(QEvent* event) {
     for (const Event& mark : marksOf(group))
         if (lines.size() <= kMostLines) lines << (lines.size() < kMostLines ? narrate(mark, twinAt(m_bench.feed, group->target.sequence).trace()) : QStringLiteral("…"));
     if (lines.isEmpty()) lines << (group && !group->tip.isEmpty() ? group->tip : tr("Drag to move both futures. Long waits are drawn short"));
-    QToolTip::showText(help->globalPos(), Qt::convertFromPlainText(lines.join(QLatin1Char('\n')), Qt::WhiteSpaceNormal), this);
+    QToolTip::showText(help->globalPos(), lines.join(QLatin1Char('\n')), this);
     return true;
 }
 
