@@ -185,7 +185,7 @@ std::vector<Phrase> Branches::answerQuestions(const std::function<bool()>& gives
 
 std::optional<Asking> Branches::askingOf(int id) const {
     const Branch& branch = m_all.at(id);
-    if (!branch.questions || m_both) return std::nullopt;
+    if (!branch.questions || (m_both && !m_asksWhileComparing)) return std::nullopt;
     const std::int64_t step = branch.run->lab.step();
     for (const auto& [question, canBeTried, sought] : *branch.questions) {
         if (step == question->askedStep) return Asking{question, Asking::Stage::Open, canBeTried};

@@ -51,6 +51,8 @@ public:
     /// Finds the answers of the scripts that were opened or added since; says which questions have none. See questionsAhead.
     std::vector<Phrase> answerQuestions(const std::function<bool()>& givesUp);
     std::optional<Asking> askingOf(int id) const;
+    /// A class cannot vote or try an option while two branches are compared, so askingOf() then reports no question. An export needs them all.
+    void askWhileComparing() { m_asksWhileComparing = true; }
     /// At a reveal of the shown one: looks for a change that makes one more of the wrong options right. False if none was left. Costs a trialOf().
     bool seekTrial();
     /// The lesson first. O(branches).
@@ -128,6 +130,7 @@ private:
     std::optional<LockStep> m_both;
     std::optional<Parting> m_parting;
     std::unique_ptr<PlayedRun> m_lessonAsLeft;  ///< while a comparison moves the lesson
+    bool m_asksWhileComparing = false;
     int m_nextId = BranchInfo::kLesson + 1;
     std::vector<int> m_loaded;  ///< the ids of the futures of the document that was loaded last
 };

@@ -33,6 +33,7 @@ public:
     void handle(const EngineRequest& request, std::uint64_t number);
     /// The requests up to this number end where they are. From any thread, while another one is inside handle().
     void cancelUpTo(std::uint64_t number) { m_cancelled.store(number); }
+    void askWhileComparing() { m_branches.askWhileComparing(); }   ///< see Branches
 
 signals:
     /// The slot was filled while it was empty. At most one of these is on its way at any time.

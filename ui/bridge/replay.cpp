@@ -5,7 +5,7 @@
 
 namespace zab {
 
-Replay::Replay() : m_host(std::make_unique<LabHost>(m_slot)) {}
+Replay::Replay() : m_host(std::make_unique<LabHost>(m_slot)) { m_host->askWhileComparing(); }
 
 Replay::~Replay() = default;
 

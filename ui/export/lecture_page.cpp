@@ -10,7 +10,10 @@
 #include "ui/text/branch_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/text/markup.h"
 #include "ui/text/milestone_words.h"
+
+#include <QLocale>
 
 #include <numeric>
 
@@ -31,12 +34,14 @@ QString webDetails(const QString& summary, const QString& markup, const char* cl
 
 class PageWriter {
 public:
-    /// `mostPictures`: between two texts.
-    PageWriter(const Lecture& lecture, std::size_t mostPictures, const Pulse& pulse) : m_lecture(lecture), m_mostPictures(mostPictures), m_pulse(pulse) {
-        for (const Chapter& chapter : lecture.chapters) m_all += 2 * chapter.stops.size();
+    PageWriter(const Lecture& lecture, const Pulse& pulse) : m_lecture(lecture), m_pulse(pulse) {
+        for (const Chapter& chapter : lecture.chapters)
+            for (const Stop& stop : chapter.stops) m_all += 2 * (1 + stop.pictures.size());
     }
 
-    WebBody body() {
+    /// `mostPictures`: between two texts.
+    WebBody body(std::size_t mostPictures) {
+        m_mostPictures = mostPictures;
         QString slides;
         m_stops = 0;
         for (const Chapter& chapter : m_lecture.chapters) slides += chapterMarkup(chapter);
@@ -59,17 +64,30 @@ private:
         if (!heading.isEmpty()) heading = webElement("h2", heading);
         if (!branch.note.empty()) heading += webElement("p", QString::fromStdString(branch.note), webClass("note"));
         for (const Stop& stop : chapter.stops)
-            if (m_pulse(static_cast<double>(++m_done) / static_cast<double>(m_all))) out += slidesOf(stop);
+            if (m_pulse(static_cast<double>(m_figures.size()) / static_cast<double>(m_all))) out += slidesOf(stop);
         return QStringLiteral("<article>%1\n%2</article>\n").arg(heading, out);
     }
 
-    QString figure(const Batch& still, bool isOnPaper, QStringList& inWords) {
+    struct Figure {
+        QString markup;
+        QStringList inWords;
+    };
+
+    /// Drawing is nearly all of the work, so each still is drawn once in each language, however many versions of the page are tried.
+    const Figure& figureOf(const Batch& still, bool isOnPaper) {
+        const auto [at, isNew] = m_figures.try_emplace({&still, QLocale().language()});
+        if (isNew) at->second = draw(still, isOnPaper);
+        return at->second;
+    }
+
+    Figure draw(const Batch& still, bool isOnPaper) {
         struct Format {
             const char* name;
             QSize size;
             int screenHeight;
         };
         QString out;
+        QStringList inWords;
         for (const Format& format : {Format{"wide", {960, 470}, 580}, Format{"narrow", still.view->cap.eureka ? QSize(440, 520) : QSize(380, 400), 440}}) {
             const auto pictureIn = [&](const Theme& theme) {
                 const Look look{theme, format.size, format.screenHeight};
@@ -85,7 +103,7 @@ private:
                 if (format.size.width() > format.size.height() && !g.state.isEmpty() && std::ranges::count(kTold, g.target.kind) > 0) inWords << ExportText::tr("%1: %2").arg(g.name, g.state);
             }
         }
-        return QStringLiteral("<figure role=\"img\" aria-label=\"%1\">%2</figure>").arg(asXmlText(inWords.value(0)), out);
+        return {QStringLiteral("<figure role=\"img\" aria-label=\"%1\">%2</figure>").arg(asXmlText(inWords.value(0)), out), inWords};
     }
 
     static QString optionsMarkup(const Batch& still, const Question& question, bool isRevealed) {
@@ -133,9 +151,9 @@ private:
             const Batch& still = stop.pictures.at(place);
             const QString before = earlierMarkup(lines(told, place));
             for (told = place + 1; told < std::min(place + kMostSaid, stop.moments.size()) && stop.moments[told].events.back() < still.trace.size();) ++told;  // of the same step
-            QStringList sentences, inWords;
+            QStringList sentences;
             for (const ToldLine& line : lines(place, told)) sentences << line.sentence;
-            out += QStringLiteral("<section class=\"step\">%1<div>%2</div></section>\n").arg(figure(still, false, inWords), webElement("p", sentences.join(QLatin1Char('\n')), webClass("says")) + webElement("p", timeText(still.view->now), webClass("asked")) + askedMarkup(still) + before);
+            out += QStringLiteral("<section class=\"step\">%1<div>%2</div></section>\n").arg(figureOf(still, false).markup, webElement("p", sentences.join(QLatin1Char('\n')), webClass("says")) + webElement("p", timeText(still.view->now), webClass("asked")) + askedMarkup(still) + before);
         }
         std::vector<ToldLine> rest = lines(told, stop.moments.size());
         if (!rest.empty() && rest.back().sentence == sentenceOf(stop.still)) rest.pop_back();
@@ -157,8 +175,8 @@ private:
     QString stopMarkup(const Batch& still, const QString& earlier) {
         const std::optional<Asking>& asking = still.progress.asking;
         const bool isRevealed = asking && asking->stage == Asking::Stage::Revealed, isOpen = asking && asking->stage == Asking::Stage::Open;
-        QStringList inWords;
-        const QString picture = figure(still, true, inWords), says = webElement("p", sentenceOf(still), webClass("says"));
+        const auto& [picture, inWords] = figureOf(still, true);
+        const QString says = webElement("p", sentenceOf(still), webClass("says"));
         QString words = isRevealed ? askedMarkup(still) + verdictsMarkup(*asking->question) + says : says + askedMarkup(still);
         if (!noteOf(still).isEmpty()) words += webElement("p", noteOf(still), webClass("note"));
         if (isOpen || isRevealed) words += optionsMarkup(still, *asking->question, isRevealed);
@@ -171,9 +189,9 @@ private:
     }
 
     const Lecture& m_lecture;
-    std::size_t m_mostPictures;
     const Pulse& m_pulse;
-    std::size_t m_done = 0, m_all = 1;
+    std::map<std::pair<const Batch*, QLocale::Language>, Figure> m_figures;
+    std::size_t m_mostPictures = 0, m_all = 1;
     int m_stops = 0;
 };
 
@@ -212,11 +230,16 @@ WebBody indexBody() {
 }  // namespace
 
 QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse) {
-    for (std::size_t mostPictures = Lecture::kMostPictures;; mostPictures = mostPictures * 2 / 5) {
-        PageWriter writer(lecture, mostPictures, pulse);
-        QByteArray page = webPage([&] { return writer.body(); }, writer.parts, options.language, options.hasIndex, texts);
-        if (page.size() <= kLargestPage || mostPictures == 0) return page;
+    PageWriter writer(lecture, pulse);
+    QByteArray page;
+    // Fewest pictures first: each version reuses the figures of the one before, and the first that is too large ends the work.
+    for (const std::size_t mostPictures : std::array<std::size_t, 5>{0, 2, 6, 16, Lecture::kMostPictures}) {
+        QByteArray fuller = webPage([&] { return writer.body(mostPictures); }, writer.parts, options.language, options.hasIndex, texts);
+        const bool isTooLarge = fuller.size() > kLargestPage;
+        if (!isTooLarge || page.isEmpty()) page = std::move(fuller);
+        if (isTooLarge) break;
     }
+    return page;
 }
 
 std::map<QString, QByteArray> lectureSite(const QString& language, Language& texts, const Pulse& pulse) {
