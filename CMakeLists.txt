@@ -20,7 +20,7 @@ if(NOT multiConfig AND NOT CMAKE_BUILD_TYPE)
     set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo" FORCE)
 endif()
 
-# -O3 takes 7 % longer to compile, and the engine runs no faster for it.
+# Outside the HOT batch below, -O3 takes 7 % longer to compile and gains nothing.
 if(CMAKE_CXX_COMPILER_ID MATCHES "GNU|Clang" AND CMAKE_CXX_FLAGS_RELEASE STREQUAL "-O3 -DNDEBUG")
     set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 endif()
@@ -53,13 +53,14 @@ endif()
 # --- what is needed ---------------------------------------------------------------------------------------------------
 
 find_package(Threads REQUIRED)
-find_package(ZLIB 1.2.9 REQUIRED)
 find_package(PkgConfig REQUIRED)
+pkg_check_modules(DEFLATE REQUIRED IMPORTED_TARGET libdeflate)
 pkg_check_modules(NETTLE REQUIRED IMPORTED_TARGET nettle>=3.4)
 if(ZAB_PURE_ENGINE)
     find_package(Qt6 6.4 REQUIRED COMPONENTS Core Test)
 else()
     find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Svg PrintSupport Test LinguistTools)
+    find_package(ZLIB 1.2.9 REQUIRED)
     find_package(GIF 5.1 REQUIRED)
     pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.74)
     pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
@@ -96,16 +97,19 @@ endfunction()
 
 # --- libraries: one per side of an include border ---------------------------------------------------------------------
 
-# zab_batch(target name [COLD] GLOB pattern...): adds these sources to the target; a new file needs no edit here.
-# With ZAB_UNITY they are one compiler call. Each call has a high fixed cost, so batches are large, and they follow
-# the folders, so that a new file changes only its own batch. COLD code is in no frame and no inner loop: -O1 compiles
-# it in a third less time.
+# zab_batch(target name [HOT | COLD] GLOB pattern...): adds the sources that no earlier batch has; a new file needs no
+# edit here. With ZAB_UNITY they are one compiler call. Each call has a high fixed cost, so batches are large, and they
+# follow the folders, so that a new file changes only its own batch. HOT code is inlined freely. COLD code is in no
+# frame and no inner loop: -O1 compiles it in a third less time.
 function(zab_batch target name)
-    cmake_parse_arguments(arg "COLD" "" "GLOB" ${ARGN})
+    cmake_parse_arguments(arg "HOT;COLD" "" "GLOB" ${ARGN})
     list(TRANSFORM arg_GLOB APPEND ".cpp" OUTPUT_VARIABLE sourcePatterns)
     list(TRANSFORM arg_GLOB APPEND ".h" OUTPUT_VARIABLE headerPatterns)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" ${sourcePatterns})
     file(GLOB_RECURSE headers CONFIGURE_DEPENDS ${headerPatterns})
+    get_property(taken GLOBAL PROPERTY ZAB_BATCHED_SOURCES)
+    list(REMOVE_ITEM sources "" ${taken})
+    set_property(GLOBAL APPEND PROPERTY ZAB_BATCHED_SOURCES ${sources})
     set(mocs)
     foreach(header IN LISTS headers)
         file(STRINGS "${header}" marks REGEX "^ *Q_(OBJECT|GADGET|NAMESPACE)" LIMIT_COUNT 1)
@@ -131,8 +135,11 @@ function(zab_batch target name)
     endif()
     target_sources(${target} PRIVATE ${sources} ${headers})
     if(arg_COLD)
-        set_property(SOURCE ${sources} PROPERTY COMPILE_OPTIONS $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU,Clang>>:-O1>)
+        set(options $<$<CXX_COMPILER_ID:GNU,Clang>:-O1>)
+    elseif(arg_HOT)
+        set(options $<$<CXX_COMPILER_ID:GNU,Clang>:-O3> $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=200>)
     endif()
+    set_property(SOURCE ${sources} PROPERTY COMPILE_OPTIONS "$<$<CONFIG:Release>:${options}>")
 endfunction()
 
 function(zab_library name)
@@ -150,15 +157,23 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS engine/zab/rules_
 include_directories("${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 
 # The engine: no Qt. Naming the folders keeps engine/host, which is Qt, out.
-zab_library(zab_engine Threads::Threads ZLIB::ZLIB PkgConfig::NETTLE)
-zab_batch(zab_engine server GLOB engine/base/* engine/wire/* engine/tree/* engine/zab/* engine/ops/* engine/server/* engine/trace/*)
-zab_batch(zab_engine world GLOB engine/client/* engine/eureka/* engine/lookup/* engine/world/*)
-zab_batch(zab_engine lab GLOB engine/check/* engine/lab/* engine/hunt/*)
+zab_library(zab_engine Threads::Threads PkgConfig::DEFLATE PkgConfig::NETTLE)
+# Every packet and every transaction passes through these files. In one small batch the compiler inlines across them;
+# in a batch of whole folders it spends its inlining budget elsewhere. tests/bench/instructions.py measures the result.
+zab_batch(zab_engine steps HOT GLOB
+    engine/base/event engine/trace/trace engine/wire/records engine/tree/data_tree engine/tree/paths engine/tree/prep
+    engine/zab/broadcast engine/zab/effects engine/zab/message engine/zab/quorum engine/zab/replica engine/zab/txn_log
+    engine/server/answers engine/server/payloads engine/server/pipeline engine/server/processors engine/server/server
+    engine/client/client engine/world/network engine/world/paths engine/world/pending_list engine/world/world engine/lab/lab)
+zab_batch(zab_engine server GLOB engine/base/* engine/wire/* engine/tree/* engine/zab/* engine/ops/* engine/server/* engine/trace/*
+    engine/check/*)
+zab_batch(zab_engine world COLD GLOB engine/client/* engine/eureka/* engine/lookup/* engine/world/*)
+zab_batch(zab_engine lab GLOB engine/lab/* engine/hunt/*)
 zab_batch(zab_engine script COLD GLOB engine/script/* engine/caption/*)
 zab_batch(zab_engine lesson COLD GLOB engine/compare/* engine/lesson/* engine/document/*)
 
 if(NOT ZAB_PURE_ENGINE)
-    zab_library(zab_host zab_engine Qt6::Core Qt6::Network)
+    zab_library(zab_host zab_engine ZLIB::ZLIB Qt6::Core Qt6::Network)
     zab_batch(zab_host host GLOB engine/files/* engine/host/*)
 
     zab_library(zab_ui_core zab_host zab_resources Qt6::Gui Qt6::Svg)

@@ -12,7 +12,7 @@ public:
     using std::logic_error::logic_error;
 };
 
-[[noreturn]] inline void brokenPromise(const char* what, const char* file, int line) {
+[[noreturn, gnu::cold, gnu::noinline]] inline void brokenPromise(const char* what, const char* file, int line) {
     throw BrokenPromise(std::string(what) + " (" + file + ":" + std::to_string(line) + ")");
 }
 

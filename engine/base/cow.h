@@ -19,13 +19,15 @@ public:
     const T* operator->() const { return m_p.get(); }
     /// The value for changing; clones it if another copy still looks at it.
     T& edit() {
-        if (!isSole(m_p)) m_p = std::make_shared<T>(*m_p);
+        if (!isSole(m_p)) clone();
         return *m_p;
     }
     /// The value as an unchanging shared object (for views that outlive this copy).
     std::shared_ptr<const T> share() const { return m_p; }
 
 private:
+    [[gnu::noinline]] void clone() { m_p = std::make_shared<T>(*m_p); }   // so that edit() is small enough to inline
+
     std::shared_ptr<T> m_p;
 };
 

@@ -22,19 +22,9 @@ public:
     const T& front() const { return at(m_begin); }
     const T& back() const { return at(m_end - 1); }
     void push_back(T value) {
-        Spine& spine = editSpine();
-        const std::size_t chunk = (m_end >> kBits) - m_dropped;
-        if (chunk == spine.size()) {
-            spine.push_back(std::make_shared<Chunk>());
-            spine.back()->reserve(kChunk);
-        } else if (!isSole(spine[chunk])) {
-            auto copy = std::make_shared<Chunk>();
-            copy->reserve(kChunk);
-            *copy = *spine[chunk];
-            spine[chunk] = std::move(copy);
-        }
-        Chunk& c = *spine[chunk];
-        c.resize(m_end & (kChunk - 1));   // forget what a truncation left behind
+        const std::size_t chunk = (m_end >> kBits) - m_dropped, place = m_end & (kChunk - 1);
+        const bool isReady = place != 0 && isSole(m_spine) && isSole((*m_spine)[chunk]) && (*m_spine)[chunk]->size() == place;
+        Chunk& c = isReady ? *(*m_spine)[chunk] : prepareChunk(chunk, place);
         c.push_back(std::move(value));
         ++m_end;
     }
@@ -63,6 +53,21 @@ private:
     using Chunk = std::vector<T>;
     using Spine = std::vector<std::shared_ptr<Chunk>>;
     const T& at(std::size_t i) const { return (*(*m_spine)[(i >> kBits) - m_dropped])[i & (kChunk - 1)]; }
+    /// The chunk, made or cloned if need be, with `place` entries.
+    [[gnu::noinline]] Chunk& prepareChunk(std::size_t chunk, std::size_t place) {
+        Spine& spine = editSpine();
+        if (chunk == spine.size()) {
+            spine.push_back(std::make_shared<Chunk>());
+            spine.back()->reserve(kChunk);
+        } else if (!isSole(spine[chunk])) {
+            auto copy = std::make_shared<Chunk>();
+            copy->reserve(kChunk);
+            *copy = *spine[chunk];
+            spine[chunk] = std::move(copy);
+        }
+        spine[chunk]->resize(place);   // forget what a truncation left behind
+        return *spine[chunk];
+    }
     Spine& editSpine() {
         if (!m_spine) m_spine = std::make_shared<Spine>();
         else if (!isSole(m_spine)) m_spine = std::make_shared<Spine>(*m_spine);

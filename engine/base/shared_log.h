@@ -52,11 +52,12 @@ public:
         return low;
     }
 
-    void push_back(T value) {
+    void push_back(T value) { extend() = std::move(value); }
+    /// One entry more, which the caller overwrites before anybody copies this log.
+    T& extend() {
         if ((m_end & (kChunk - 1)) == 0) newChunk();
         else if (!m_writes) ownLastChunk();
-        (*m_last)[m_end & (kChunk - 1)] = std::move(value);
-        ++m_end;
+        return (*m_last)[m_end++ & (kChunk - 1)];
     }
     /// Forgets the entries from number `end` on.
     void truncate(std::size_t end) {
@@ -85,7 +86,7 @@ public:
 private:
     static constexpr std::size_t kChunk = std::size_t{1} << Bits;
 
-    void newChunk() {
+    [[gnu::noinline]] void newChunk() {
         if constexpr (requires(Chunk & c) { c.reuse(); })
             if (m_spare) m_spare->reuse();
         m_chunks.push_back(m_spare ? std::move(m_spare) : std::make_shared<Chunk>());
@@ -93,7 +94,7 @@ private:
         m_last = m_chunks.back().get();
         m_writes = true;
     }
-    void ownLastChunk() {
+    [[gnu::noinline]] void ownLastChunk() {
         const std::shared_ptr<Chunk> shared = std::move(m_chunks.back());
         m_chunks.pop_back();
         newChunk();

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/check/history.h"
 
+#include "engine/base/fifo.h"
 #include "engine/check/safety.h"
 #include "engine/wire/codes.h"
 #include "engine/zab/rules.h"
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 namespace zab {
@@ -80,7 +82,7 @@ struct Watch {
     ActorId server;
     std::int32_t path = -1;
     bool children = false;
-    bool operator==(const Watch&) const = default;
+    auto operator<=>(const Watch&) const = default;
     void addTo(StateDigest& d) const { d.add(server, path, children); }
 };
 
@@ -91,10 +93,10 @@ struct Seen {
     std::int64_t lastWrite = 0;          ///< zxid of its last write
     std::int64_t sent = 0;               ///< calls so far
     std::int64_t lastAnswered = 0;       ///< Call::place
-    std::vector<Call> calls;
+    Fifo<Call> calls;
     ActorId server;                      ///< to which it is connected
-    std::vector<std::int64_t> notices;   ///< sent by that server, not here yet: zxid of the change
-    std::vector<Watch> watches;          ///< also of a connection that it has left and the server still keeps
+    Fifo<std::int64_t> notices;          ///< sent by that server, not here yet: zxid of the change
+    std::set<Watch> watches;             ///< also of a connection that it has left and the server still keeps
     std::uint32_t persistent = 0;        ///< bit per server where it has watches that stay: which of them fires the event does not say
     void addTo(StateDigest& d) const {
         d.add(session, newest, lastWrite, sent, lastAnswered, calls, server, notices, watches);
@@ -241,7 +243,7 @@ std::uint32_t HistoryChecker::State::answered(const Event& e) {
 /// Notices and answers travel on one connection, in the order of sending.
 std::uint32_t HistoryChecker::State::noticed(const Event& e) {
     Seen& c = client(e.actor);
-    if (!c.notices.empty()) c.notices.erase(c.notices.begin());
+    if (!c.notices.empty()) c.notices.pop_front();
     return 0;
 }
 
@@ -252,8 +254,7 @@ void HistoryChecker::State::watchSet(const Event& e) {
         c.persistent |= std::uint32_t{1} << e.actor.value;
         return;
     }
-    const Watch w{e.actor, e.text, isGetChildren(op)};
-    if (std::find(c.watches.begin(), c.watches.end(), w) == c.watches.end()) c.watches.push_back(w);
+    c.watches.insert({e.actor, e.text, isGetChildren(op)});
 }
 
 void HistoryChecker::State::watchesEnd(const Event& e) {
@@ -271,8 +272,8 @@ std::uint32_t HistoryChecker::State::watchFired(const Event& e) {
     if ((c.persistent >> e.actor.value & 1) != 0 || e.rule != RuleId::WatchTriggered) return 0;
     const auto type = static_cast<WatchEventType>(e.args[1]);
     std::size_t used = 0;
-    if (type != WatchEventType::NodeChildrenChanged) used += std::erase(c.watches, Watch{e.actor, e.text, false});
-    if (type == WatchEventType::NodeChildrenChanged || type == WatchEventType::NodeDeleted) used += std::erase(c.watches, Watch{e.actor, e.text, true});
+    if (type != WatchEventType::NodeChildrenChanged) used += c.watches.erase({e.actor, e.text, false});
+    if (type == WatchEventType::NodeChildrenChanged || type == WatchEventType::NodeDeleted) used += c.watches.erase({e.actor, e.text, true});
     return used == 0 ? bit(Property::OneShotWatch) : 0;
 }
 

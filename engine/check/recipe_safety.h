@@ -16,7 +16,7 @@ public:
     enum class Found : std::uint8_t { Nothing, TwoHolders, TokenNotAbove, SmallerTokenAccepted };
 
     /// Kinds that observe() wants to see.
-    static bool concerns(EventKind kind) { return (kind >= EventKind::RecipeAsked && kind <= EventKind::ResourceAnswered) || kind == EventKind::SessionClosed; }
+    static constexpr bool concerns(EventKind kind) { return (kind >= EventKind::RecipeAsked && kind <= EventKind::ResourceAnswered) || kind == EventKind::SessionClosed; }
     Found observe(const Event& e);
 
 private:

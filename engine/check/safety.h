@@ -63,18 +63,10 @@ struct ViolationFound {
 /// since histories are rolling hashes, what was older is checked as soon as a server reaches the remembered part.
 class SafetyChecker {
 public:
-    /// Looks at the next event; new violations are appended to violations(), each property once.
-    void observe(const Event& e) {
-        if (e.time > m_liveness.deadline()) overdue(e);
-        if (HistoryChecker::concerns(e.kind)) clientSees(e);
-        if (RecipeSafety::concerns(e.kind)) return recipe(e);
-        if (e.kind == EventKind::Demanded) return m_liveness.demanded(e);
-        if (concerns(e)) look(e);
-    }
     /// Events that the verdicts about servers depend on.
-    static bool concerns(const Event& e) {
-        if (e.actor.value < 1 || e.actor.value > kMaxServers) return false;
-        switch (e.kind) {
+    static bool concerns(const Event& e) { return e.actor.value >= 1 && e.actor.value <= kMaxServers && concerns(e.kind); }
+    static constexpr bool concerns(EventKind kind) {
+        switch (kind) {
             case EventKind::TxnApplied:
             case EventKind::TxnReplayed:
             case EventKind::ProposalMade:
@@ -94,6 +86,23 @@ public:
             case EventKind::StateChanged: return true;
             default: return false;
         }
+    }
+    /// Looks at the next event; new violations are appended to violations(), each property once.
+    void observe(const Event& e) {
+        if (e.time > m_liveness.deadline()) overdue(e);
+        static constexpr auto kIsObserved = [] {   // most events concern no check, and one look-up says so
+            std::array<bool, static_cast<std::size_t>(EventKind::Count_)> table{};
+            for (std::size_t i = 0; i < table.size(); ++i) {
+                const auto kind = static_cast<EventKind>(i);
+                table[i] = HistoryChecker::concerns(kind) || RecipeSafety::concerns(kind) || kind == EventKind::Demanded || concerns(kind);
+            }
+            return table;
+        }();
+        if (!kIsObserved[static_cast<std::size_t>(e.kind)]) return;
+        if (HistoryChecker::concerns(e.kind)) clientSees(e);
+        if (RecipeSafety::concerns(e.kind)) return recipe(e);
+        if (e.kind == EventKind::Demanded) return m_liveness.demanded(e);
+        if (concerns(e)) look(e);
     }
     const std::vector<ViolationFound>& violations() const { return m_violations; }
     bool isViolated(Property p) const { return (m_reported >> static_cast<unsigned>(p) & 1U) != 0; }

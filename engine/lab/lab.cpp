@@ -81,16 +81,24 @@ void Lab::endStep(EventId first) {
     if (m_step % 1024 == 0) m_logged = longestLog();
     if (m_checks) check(first);
     // Before the clock goes on by itself: so is the state when somebody comes here by steps.
-    if (m_trace.keeps() && m_step % m_checkpointEvery == 0 && m_checkpoints.back()->step < m_step) checkpoint();
+    if (m_trace.keeps() && (m_step & (m_checkpointEvery - 1)) == 0 && isCheckpointDue()) checkpoint();
+}
+
+// A checkpoint copies what the world does not share. It waits for as many steps as it would copy entries, so that all checkpoints together
+// grow no faster than the run, however many requests or watches there are.
+bool Lab::isCheckpointDue() const {
+    const std::int64_t steps = m_step - m_checkpoints.back()->step;
+    return steps > 0 && steps >= m_world.unsharedEntries();
 }
 
 void Lab::check(EventId first) {
-    judge(first, m_trace.size());
     const std::size_t before = m_checker.violations().size();
-    const EventId last = m_trace.size();
-    for (EventId id = std::max(first, m_trace.firstKept()); id < last; ++id) {
-        m_checker.observe(m_trace.at(id));
-        m_recipes.observe(m_trace.at(id), m_trace);
+    const EventId ofStep = m_trace.size();
+    for (EventId id = std::max(first, m_trace.firstKept()); id < m_trace.size(); ++id) {   // a verdict makes the trace longer
+        const Event& e = m_trace.at(id);
+        m_checker.observe(e);
+        m_recipes.observe(e, m_trace);
+        if (id < ofStep && (e.kind >= EventKind::ClientStands || e.kind == EventKind::LinkCut || e.kind == EventKind::LinkHealed)) judge(e);
     }
     for (std::size_t i = before; i < m_checker.violations().size(); ++i) {
         const ViolationFound& v = m_checker.violations()[i];
@@ -104,19 +112,12 @@ void Lab::check(EventId first) {
 }
 
 // What the observer says of an answer stands in the trace behind it, like a violation.
-void Lab::judge(EventId first, EventId last) {
-    for (EventId id = std::max(first, m_trace.firstKept()); id < last; ++id) {
-        const EventKind kind = m_trace.at(id).kind;
-        if (kind < EventKind::ClientStands && kind != EventKind::LinkCut && kind != EventKind::LinkHealed) continue;
-        const Event e = m_trace.at(id);
-        std::optional<Event> judged;
-        m_services.observe(e, e.text < 0 ? std::string_view() : std::string_view(m_trace.text(e.text)), judged);
-        if (!judged) continue;
-        judged->time = m_world.now();
-        judged->cause = id;
-        judged->text = e.text;
-        m_trace.append(*judged);
-    }
+void Lab::judge(Event e) {
+    std::optional<Event> judged;
+    m_services.observe(e, e.text < 0 ? std::string_view() : std::string_view(m_trace.text(e.text)), judged);
+    if (!judged) return;
+    judged->text = e.text;
+    m_trace.append(*judged, m_world.now(), e.id);
 }
 
 std::int64_t Lab::longestLog() const {
@@ -161,7 +162,6 @@ void Lab::forgetUndone(EventId first) {
 
 // After stepping back the commands that were given come again at their place.
 bool Lab::replayCommand(SimTime limit) {
-    if (m_nextCommand >= m_commands->size() || (*m_commands)[m_nextCommand].step != m_step) return false;
     const LoggedCommand c = (*m_commands)[m_nextCommand];
     if (c.time > limit) return false;
     beginStep();
@@ -173,14 +173,13 @@ bool Lab::replayCommand(SimTime limit) {
     return true;
 }
 
-SimTime Lab::nextDue() {
-    if (m_nextCommand < m_commands->size() && (*m_commands)[m_nextCommand].step == m_step) return (*m_commands)[m_nextCommand].time;
-    return m_world.nextDue();
-}
+bool Lab::isCommandNext() const { return m_nextCommand < m_commands->size() && (*m_commands)[m_nextCommand].step == m_step; }
+
+SimTime Lab::nextDue() { return isCommandNext() ? (*m_commands)[m_nextCommand].time : m_world.nextDue(); }
 
 bool Lab::stepInput(SimTime limit) {
-    if (nextDue() == kNever || nextDue() > limit) return false;
-    if (replayCommand(limit)) return true;
+    if (isCommandNext()) return replayCommand(limit);
+    if (const SimTime due = m_world.nextDue(); due == kNever || due > limit) return false;
     beginStep();
     const EventId first = m_trace.size();
     if (m_carrier.call) m_carrier.call(m_world, m_trace);

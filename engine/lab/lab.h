@@ -110,6 +110,7 @@ private:
     using Checkpoints = std::vector<std::shared_ptr<const Checkpoint>>;
 
     void checkpoint();
+    bool isCheckpointDue() const;
     /// The newest one for which `isBefore` is true; it is for the first.
     template <class Before>
     Checkpoints::const_iterator lastCheckpoint(Before isBefore) const;
@@ -117,11 +118,12 @@ private:
     /// Restores that one, unless the way on from here is shorter.
     void setOutFrom(Checkpoints::const_iterator c, bool goesBack);
     void forgetUndone(EventId first);
+    bool isCommandNext() const;
     bool replayCommand(SimTime limit);
     void beginStep();
     void endStep(EventId first);
     void check(EventId first);
-    void judge(EventId first, EventId last);
+    void judge(Event e);
     std::int64_t longestLog() const;
     /// How many events there were before that step, which is kept.
     EventId eventsBefore(std::int64_t step) const { return step == m_step ? m_trace.size() : m_stepEvents[static_cast<std::size_t>(step)]; }
@@ -139,7 +141,7 @@ private:
     Instant m_lastStep;
     std::int64_t m_logged = 0;
     std::size_t m_nextCommand = 0;             ///< commands before this one are carried out
-    std::int64_t m_checkpointEvery = 512;
+    std::int64_t m_checkpointEvery = 512;      ///< a power of two
     std::size_t m_mostSteps;
     EventId m_firstChanged = 0;
     bool m_keepsAll = true;

@@ -19,7 +19,7 @@ struct ReconfigTxn {
 
     static void fields(auto& r, auto& io) { io(r.path, r.data, r.version); }
     Reply apply(Applying& a) const {
-        Reply reply = a.withStat(a.tree.setData(a.stamp, path, data, false, version, a.changes), path);
+        Reply reply = a.withStat(a.tree.setData(a.stamp, path, data, false, version, a.changes));
         reply.data = data;
         return reply;
     }

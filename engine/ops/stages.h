@@ -38,9 +38,11 @@ struct Applying {
     TreeChanges& changes;
 
     /// The error, or else the stat that the znode has now.
-    Reply withStat(ErrorCode error, std::string_view path) const {
-        Reply reply(error);
-        if (error == ErrorCode::Ok) reply.stat = tree.stat(*tree.find(path));
+    Reply withStat(ErrorCode error, std::string_view path) const { return error == ErrorCode::Ok ? withStat(tree.find(path)) : Reply(error); }
+    /// nullptr: the znode is missing.
+    Reply withStat(const Znode* node) const {
+        Reply reply(node ? ErrorCode::Ok : ErrorCode::NoNode);
+        if (node) reply.stat = tree.stat(*node);
         return reply;
     }
 };

@@ -80,7 +80,7 @@ void Server::Step::enter(Waiting request) {
     m_s.m_pending[queueOf(request.session)].push_back(std::move(request));
 }
 
-Server::Waiting Server::Step::leave(std::map<SessionId, std::deque<Waiting>>::iterator queue) {
+Server::Waiting Server::Step::leave(std::map<SessionId, Fifo<Waiting>>::iterator queue) {
     Waiting first = std::move(queue->second.front());
     queue->second.pop_front();
     if (queue->second.empty()) m_s.m_pending.erase(queue);
@@ -97,7 +97,7 @@ Server::Waiting Server::Step::takeFinished(SessionId session, std::int32_t xid) 
 }
 
 // A write (or sync) came back: answered if the connection that asked is still there.
-void Server::Step::completed(SessionId session, std::int32_t xid, std::optional<Reply> r) {
+void Server::Step::completed(SessionId session, std::int32_t xid, Reply* r) {
     const Waiting own = takeFinished(session, xid);
     if (!own.call) return;
     const bool isLost = r && r->error == ErrorCode::Ok && own.call->request.op() == OpCode::Check;   // ZooKeeper fails to write its empty Stat
@@ -136,7 +136,7 @@ void Server::Step::answered(Connection& c) {
     if (c.paused && !tooMuch(c)) c.paused = false;
 }
 
-void Server::Step::readOn() {
+[[gnu::noinline]] void Server::Step::readUnread() {
     while (m_s.m_unread > 0) {
         const auto at = std::find_if(m_s.m_connections.begin(), m_s.m_connections.end(), [](const auto& c) { return !c.second.paused && !c.second.unread.empty(); });
         if (at == m_s.m_connections.end()) return;

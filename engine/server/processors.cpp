@@ -67,7 +67,7 @@ void Server::Step::releaseAll() {
 }
 
 void Server::Step::finish(const Committed& c) {
-    if (const auto* sync = std::get_if<Waiting>(&c)) completed(sync->session, sync->call->xid, std::nullopt);
+    if (const auto* sync = std::get_if<Waiting>(&c)) completed(sync->session, sync->call->xid, nullptr);
     else apply(std::get<output::Apply>(c));
 }
 
@@ -90,6 +90,12 @@ DataTree Server::committedTree() const {
     for (const Committed& c : m_committed)
         if (const auto* commit = std::get_if<output::Apply>(&c)) applyTo(tree, {commit->txn->zxid, commit->txn->session, commit->txn->timeMs}, bodyOf(*commit->txn), nobodyWatches);
     return tree;
+}
+
+std::int64_t Server::unsharedEntries() const {
+    std::int64_t entries = m_unread + std::ssize(m_submitted) + std::ssize(m_committed) + std::ssize(m_replica.syncQueue());
+    for (const auto& [session, requests] : m_pending) entries += std::ssize(requests);
+    return entries + std::ssize(m_watches.dataWatches()) + std::ssize(m_watches.childWatches()) + std::ssize(m_emptyContainers);
 }
 
 Server::Queues Server::queues(std::size_t most) const {

@@ -105,11 +105,18 @@ SessionId Server::sessionOf(ClientId client) const {
 void Server::Step::takeOutput(std::size_t from) {
     std::vector<Effect>& list = m_out.list();
     const auto first = std::find_if(list.begin() + static_cast<std::ptrdiff_t>(from), list.end(), [](const Effect& e) { return std::holds_alternative<Output>(e); });
-    std::vector<Effect> rest(std::make_move_iterator(first), std::make_move_iterator(list.end()));
-    list.erase(first, list.end());
-    for (Effect& effect : rest) {
-        if (const auto* output = std::get_if<Output>(&effect)) std::visit([this](const auto& o) { take(o); }, *output);
-        else list.push_back(std::move(effect));
+    const auto takeAny = [this](const Output& output) { std::visit([this](const auto& o) { take(o); }, output); };
+    if (list.end() - first == 1) {   // the usual case, without a second list
+        const Output output = std::get<Output>(std::move(*first));
+        list.pop_back();
+        takeAny(output);
+    } else if (first != list.end()) {
+        std::vector<Effect> rest(std::make_move_iterator(first), std::make_move_iterator(list.end()));
+        list.erase(first, list.end());
+        for (Effect& effect : rest) {
+            if (const auto* output = std::get_if<Output>(&effect)) takeAny(*output);
+            else list.push_back(std::move(effect));
+        }
     }
     m_applied = m_s.applied();
 }
@@ -123,6 +130,7 @@ void Server::Step::take(const output::Apply& o) {
 void Server::Step::apply(const output::Apply& o) {
     const Txn& txn = *o.txn;
     TreeChanges changes;
+    changes.areWanted = o.serving && !m_s.m_watches.empty();
     Reply reply = applyTo(m_s.m_tree, {txn.zxid, txn.session, txn.timeMs}, bodyOf(txn), changes);
     m_applied = o.lastProcessed;
     const std::uint64_t state = o.serving ? m_s.m_tree.digest() + m_s.m_tree.sessionsDigest() : 0;
@@ -130,10 +138,10 @@ void Server::Step::apply(const output::Apply& o) {
                {txn.zxid.value, static_cast<std::int64_t>(txn.digest), static_cast<std::int64_t>(o.history), o.serving, static_cast<std::int64_t>(state)});
     if (!o.serving) return;
     m_s.m_prep.applied(txn.zxid);
-    tell(txn, std::move(reply), changes);
+    tell(txn, reply, changes);
 }
 
-void Server::Step::tell(const Txn& txn, Reply reply, const TreeChanges& changes) {
+void Server::Step::tell(const Txn& txn, Reply& reply, const TreeChanges& changes) {
     const TxnBody& body = bodyOf(txn);
     fireWatches(changes);   // before any reply that could show the new state (§7.2)
     if (body.op() == OpCode::CreateSession) {
@@ -155,7 +163,7 @@ void Server::Step::tell(const Txn& txn, Reply reply, const TreeChanges& changes)
     }
     planContainerCheck();
     reply.zxid = m_applied;
-    completed(txn.session, txn.xid, std::move(reply));
+    completed(txn.session, txn.xid, &reply);
     if (body.op() == OpCode::CloseSession) closed(txn.session);
 }
 

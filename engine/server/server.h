@@ -2,6 +2,7 @@
 // One ZooKeeper server: Replica + tree + sessions + watches + the request pipeline (chapters 3 to 7).
 #pragma once
 
+#include "engine/base/fifo.h"
 #include "engine/server/payloads.h"
 #include "engine/server/processor.h"
 #include "engine/server/protocol.h"
@@ -52,6 +53,8 @@ public:
     void addTo(StateDigest& d) const;   ///< all that can matter (state_digest.cpp)
     /// Paths of the containers that a check of the leader has found empty and not yet asked to delete.
     std::size_t emptyContainers() const { return m_emptyContainers.size(); }
+    /// See World::unsharedEntries. O(sessions that wait).
+    std::int64_t unsharedEntries() const;
     const Replica& replica() const { return m_replica; }
     Replica& editReplica() { return m_replica; }   ///< before start(): the scenario's disk
     const DataTree& tree() const { return m_tree; }
@@ -112,7 +115,7 @@ private:
     std::map<SessionId, ClientId> m_bySession;
     /// CommitProcessor.pendingRequests: behind a write of a session waits everything else of that session, whatever connection it came by.
     /// A server alone has no such queues; its one thread for the log is a queue for all (session 0).
-    std::map<SessionId, std::deque<Waiting>> m_pending;
+    std::map<SessionId, Fifo<Waiting>> m_pending;
     std::list<Submitted> m_submitted;       ///< lists, for these are nearly always empty, and servers are copied often
     std::list<Committed> m_committed;
     Zxid m_applied;                         ///< while m_committed has something

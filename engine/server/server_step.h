@@ -26,7 +26,10 @@ public:
     void startReadOnly();
     void prepareDone();
     void finalDone();
-    void readOn();   ///< the end of every input: what waited in a socket that is read again
+    /// The end of every input: what waited in a socket that is read again.
+    void readOn() {
+        if (m_s.m_unread > 0) readUnread();
+    }
 
 private:
     class Asker;   // a connection, as the records of engine/ops see it
@@ -42,7 +45,7 @@ private:
     void take(const output::Carried& o);
     void take(const output::Pinged& o);
     void apply(const output::Apply& o);
-    void tell(const Txn& txn, Reply reply, const TreeChanges& changes);   ///< who waits for it, and who watches
+    void tell(const Txn& txn, Reply& reply, const TreeChanges& changes);   ///< who waits for it, and who watches
     void revalidate(ServerId from, const Revalidation& r);
     void showMembers();
 
@@ -72,9 +75,9 @@ private:
     void propose(Waiting request, ServerId owner, const std::shared_ptr<const AuthIds>& ids);
     void proposeOwn(SessionId session, Request request, ServerId owner);   ///< nobody is answered
     void enter(Waiting request);
-    Waiting leave(std::map<SessionId, std::deque<Waiting>>::iterator queue);
+    Waiting leave(std::map<SessionId, Fifo<Waiting>>::iterator queue);
     Waiting takeFinished(SessionId session, std::int32_t xid);             ///< without a call: it came in elsewhere
-    void completed(SessionId session, std::int32_t xid, std::optional<Reply> r);   ///< without a reply: a sync
+    void completed(SessionId session, std::int32_t xid, Reply* r);   ///< takes the reply; without one: a sync
     void release(SessionId session);
     Connection* askedBy(const Waiting& request);
     /// Before 3.8.5 a check outside a multi is a write (ZOOKEEPER-2623).
@@ -85,6 +88,7 @@ private:
     bool tooMuch(const Connection& c) const;
     void pauseIfTooMuch(Connection& c);
     void answered(Connection& c);
+    void readUnread();
 
     // Its first and its last processor (processors.cpp)
     void toPrepare(Submitted s);

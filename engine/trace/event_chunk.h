@@ -16,7 +16,7 @@ public:
     static constexpr int kBits = 12;
     static constexpr std::size_t kSize = std::size_t{1} << kBits;
 
-    EventChunk() = default;
+    EventChunk() {}  // "= default" would make make_shared clear 360 KB that are about to be overwritten
     EventChunk(const EventChunk&) = delete;
     EventChunk& operator=(const EventChunk&) = delete;
     ~EventChunk() { reuse(); }
@@ -37,7 +37,9 @@ private:
     };
     const Index& index() const;
 
-    std::array<Event, kSize> m_events;
+    union {  // left uninitialized: only written events are read
+        std::array<Event, kSize> m_events;
+    };
     mutable std::atomic<const Index*> m_index{nullptr};
 };
 

@@ -15,37 +15,50 @@ constexpr EventId kPlace = EventChunk::kSize - 1;   // of an event in its chunk
 constexpr std::size_t kRecent = 12288;  // what a trace that does not keep its events still holds
 
 // One multiplication per word, independent of each other, and one dependent step per event: append is the hottest call of all.
-std::uint64_t fold(std::uint64_t word, std::uint64_t key) { return (word ^ (word >> 32) ^ key) * (key | 1); }
+constexpr std::uint64_t fold(std::uint64_t word, std::uint64_t key) { return (word ^ (word >> 32) ^ key) * (key | 1); }
 
-std::uint64_t fingerprint(const Event& e, std::uint64_t text) {
+std::uint64_t fingerprint(const Event& e, SimTime time, EventId cause, std::uint64_t text) {
     const auto u = [](auto v) { return static_cast<std::uint64_t>(v); };
     const std::uint64_t kinds = u(e.kind) | (u(e.message) << 8) | (u(e.rule) << 16);
     const std::uint64_t actors = u(static_cast<std::uint32_t>(e.actor.value)) | (u(static_cast<std::uint32_t>(e.peer.value)) << 32);
-    std::uint64_t h = fold(u(e.cause), 0x9e3779b97f4a7c15U) ^ (fold(u(e.time.us), 0xbf58476d1ce4e5b9U) >> 1);
+    std::uint64_t h = fold(u(cause), 0x9e3779b97f4a7c15U) ^ (fold(u(time.us), 0xbf58476d1ce4e5b9U) >> 1);
     h += fold(kinds, 0x94d049bb133111ebU) ^ (fold(actors, 0xd6e8feb86659fd93U) >> 3);
     h ^= fold(u(e.args[0]), 0xa0761d6478bd642fU) + (fold(u(e.args[1]), 0xe7037ed1a0b428dbU) >> 5);
     h += fold(u(e.args[2]), 0x8ebc6af09c88c6e3U) ^ (fold(u(e.args[3]), 0x589965cc75374cc3U) >> 7);
-    h ^= fold(u(e.args[4]), 0x1d8e4e27c47d124fU) + (fold(u(e.args[5]), 0xeb44accab455d165U) >> 9);
-    return h + fold(text, 0x2127599bf4325c37U);
+    const auto rest = [h](std::uint64_t fifth, std::uint64_t sixth, std::uint64_t ofText) {
+        return (h ^ (fold(fifth, 0x1d8e4e27c47d124fU) + (fold(sixth, 0xeb44accab455d165U) >> 9))) + fold(ofText, 0x2127599bf4325c37U);
+    };
+    return (u(e.args[4]) | u(e.args[5]) | text) == 0 ? rest(0, 0, 0) : rest(u(e.args[4]), u(e.args[5]), text);   // usually a constant
 }
 
 }  // namespace
 
 Trace::Trace(bool keep) : m_keep(keep), m_most(keep ? std::numeric_limits<std::size_t>::max() / 2 : kRecent) {}
 
-EventId Trace::append(Event e) {
+[[gnu::noinline]] EventId Trace::append(const Event& e, SimTime time, EventId cause) {
     if (m_isMute) return kNoEvent;
     const EventId id = m_size++;
-    m_digest.add(fingerprint(e, e.text < 0 ? 0 : m_texts[static_cast<std::size_t>(e.text)].digest));
-    e.id = id;
-    if (static_cast<std::size_t>(id) < m_events.end()) {
-        if (at(id) == e) return id;
-        m_events.truncate(static_cast<std::size_t>(id));   // another future
-    }
-    m_events.push_back(e);
-    if (isMoment(e.kind)) addMoment(e);
-    if (m_events.end() - m_events.first() > m_most + m_most / 8) m_events.keepNewest(m_most);
+    m_digest.add(fingerprint(e, time, cause, e.text < 0 ? 0 : m_texts[static_cast<std::size_t>(e.text)].digest));
+    if (static_cast<std::size_t>(id) < m_events.end() && comesAgain(e, id, time, cause)) [[unlikely]] return id;
+    Event& stored = m_events.extend();
+    stored = e;
+    stored.id = id;
+    stored.time = time;
+    stored.cause = cause;
+    if (isMoment(e.kind)) [[unlikely]] addMoment(stored);
+    if ((id & kPlace) == kPlace && m_events.end() - m_events.first() > m_most + m_most / 8) m_events.keepNewest(m_most);
     return id;
+}
+
+// After going back: is this the event that was here before? If not, the run has taken another course, and the old one is dropped.
+[[gnu::noinline]] bool Trace::comesAgain(const Event& event, EventId id, SimTime time, EventId cause) {
+    Event e = event;
+    e.id = id;
+    e.time = time;
+    e.cause = cause;
+    if (at(id) == e) return true;
+    m_events.truncate(static_cast<std::size_t>(id));
+    return false;
 }
 
 std::int32_t Trace::addText(std::string_view text) {
@@ -68,7 +81,7 @@ const std::string& Trace::text(std::int32_t index) const {
     return index < 0 || index >= textCount() ? none : m_texts[static_cast<std::size_t>(index)].text;
 }
 
-void Trace::addMoment(const Event& e) {
+[[gnu::noinline]] void Trace::addMoment(const Event& e) {
     const std::size_t place = momentsBefore(e.id);
     if (place < m_moments.end() && m_moments[place] == e) return;   // it comes again
     m_moments.truncate(place);

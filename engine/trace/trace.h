@@ -20,8 +20,10 @@ public:
     /// keep = false: count and digest, and only the newest events can be read (benchmarks, hunts), see firstKept().
     explicit Trace(bool keep = true);
 
-    /// Sets e.id. O(1). After moveTo() the same events come again, and are only counted.
-    EventId append(Event e);
+    /// Gives the event its id. O(1). After moveTo() the same events come again, and are only counted.
+    EventId append(const Event& e) { return append(e, e.time, e.cause); }
+    /// The same with this time and cause in place of the event's own.
+    EventId append(const Event& e, SimTime time, EventId cause);
     std::int32_t addText(std::string_view text);   ///< index for Event::text; equal texts share one index
     EventId size() const { return m_size; }
     bool keeps() const { return m_keep; }
@@ -62,6 +64,7 @@ public:
 private:
     std::size_t momentsBefore(EventId id) const;
     void addMoment(const Event& e);
+    bool comesAgain(const Event& event, EventId id, SimTime time, EventId cause);
     /// All events of the chunk that begins there are written, for good.
     bool isFull(EventId first) const { return static_cast<std::size_t>(first) + EventChunk::kSize <= m_events.end(); }
 

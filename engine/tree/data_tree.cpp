@@ -18,20 +18,22 @@ std::uint64_t sessionHash(SessionId session, std::int32_t timeoutMs) { return mi
 
 }  // namespace
 
-void ZnodeHead::noteContent(std::string_view path, std::string_view data) {
-    contentCrc = crc32Of(data, crc32Of(path == "/" ? std::string_view() : path));
-    dataLength = static_cast<std::int32_t>(data.size());
+std::uint32_t contentCrcOf(std::string_view path, std::string_view data) { return crc32Of(data, crc32Of(path == "/" ? std::string_view() : path)); }
+
+void ZnodeHead::noteContent(std::uint32_t crc, std::size_t length) {
+    contentCrc = crc;
+    dataLength = static_cast<std::int32_t>(length);
 }
 
 std::uint32_t ZnodeHead::digest(std::string_view path) const {
     if (path.starts_with("/zookeeper/")) return 0;
     char bytes[60], *at = bytes;
     const auto put = [&at](auto number) {
-        for (std::size_t i = sizeof number; i-- > 0;) *at++ = static_cast<char>(asBits(number) >> (8 * i));
+        storeBigEndian(at, number);
+        at += sizeof number;
     };
-    for (const std::int64_t number : {czxid.value, mzxid.value, pzxid.value, ctime, mtime}) put(number);
-    for (const std::int32_t number : {version, cversion, aversion}) put(number);
-    put(ephemeralOwner.value);
+    put(czxid.value), put(mzxid.value), put(pzxid.value), put(ctime), put(mtime);
+    put(version), put(cversion), put(aversion), put(ephemeralOwner.value);
     return crc32Of({bytes, sizeof bytes}, contentCrc);
 }
 
@@ -61,10 +63,10 @@ void DataTree::rehash(Entry& node, std::string_view path) {
     m_digest += node.share;
 }
 
-void DataTree::setContent(Entry& node, std::string_view path, std::string_view data) {
+void DataTree::setContent(Entry& node, std::string_view path, std::string_view data, std::optional<std::uint32_t> crc) {
     m_contentBytes += std::ssize(data) - std::ssize(node.data);
     node.data = data;
-    node.noteContent(path, data);
+    node.noteContent(crc ? *crc : contentCrcOf(path, data), data.size());
     rehash(node, path);
 }
 
@@ -102,8 +104,8 @@ ErrorCode DataTree::create(const std::string& path, Znode node, std::int32_t par
     }
     if (m_nodes.contains(ref)) return ErrorCode::NodeExists;
     ++parent->numChildren;
-    changes.push_back({path, WatchEventType::NodeCreated, node.acl});
-    changes.push_back({std::string(parentRef.path), WatchEventType::NodeChildrenChanged, parent->acl});
+    changes.add(path, WatchEventType::NodeCreated, node.acl);
+    changes.add(parentRef.path, WatchEventType::NodeChildrenChanged, parent->acl);
     const auto bytes = std::ssize(node.data);
     addNode(ref, std::move(node));
     if (isQuotaNode(path, kStats)) recountQuota(path);
@@ -111,18 +113,20 @@ ErrorCode DataTree::create(const std::string& path, Znode node, std::int32_t par
     return ErrorCode::Ok;
 }
 
-ErrorCode DataTree::setData(const Stamp& stamp, std::string_view path, std::string_view data, bool isNull, std::int32_t version, TreeChanges& changes) {
-    Entry* node = m_nodes.edit(PathRef(path));
-    if (!node) return ErrorCode::NoNode;
+const Znode* DataTree::setData(const Stamp& stamp, std::string_view path, std::string_view data, bool isNull, std::int32_t version, TreeChanges& changes,
+                               std::optional<Hashes> known) {
+    const Hashes hashes = known ? *known : Hashes::of(PathRef(path), data);
+    Entry* node = m_nodes.edit(PathRef(path, hashes.rank));
+    if (!node) return nullptr;
     const std::int64_t grown = std::ssize(data) - node->dataLength;
     node->mtime = stamp.timeMs;
     node->mzxid = stamp.zxid;
     node->version = version;
     node->isNull = isNull;
-    setContent(*node, path, data);
-    changes.push_back({std::string(path), WatchEventType::NodeDataChanged, node->acl});
+    setContent(*node, path, data, hashes.contentCrc);
+    changes.add(path, WatchEventType::NodeDataChanged, node->acl);
     countInQuota(path, 0, grown);
-    return ErrorCode::Ok;
+    return node;
 }
 
 ErrorCode DataTree::setAcl(std::string_view path, const Acl& acl, std::int32_t version) {
@@ -147,8 +151,8 @@ ErrorCode DataTree::remove(Zxid zxid, std::string_view path, TreeChanges& change
     const Entry* node = m_nodes.find(ref);
     if (!node) return ErrorCode::NoNode;
     --parent->numChildren;
-    changes.push_back({std::string(path), WatchEventType::NodeDeleted, node->acl});
-    changes.push_back({std::string(parentRef.path), WatchEventType::NodeChildrenChanged, parent->acl});
+    changes.add(path, WatchEventType::NodeDeleted, node->acl);
+    changes.add(parentRef.path, WatchEventType::NodeChildrenChanged, parent->acl);
     const auto forget = [this](const PathRef& gone) {
         const std::int64_t bytes = m_nodes.find(gone)->dataLength;
         removeNode(gone);
@@ -177,6 +181,11 @@ void DataTree::forgetSession(SessionId session) {
 }
 
 const Znode* DataTree::find(std::string_view path) const { return find(PathRef(path)); }
+
+std::uint32_t DataTree::shareOf(const PathRef& ref) const {
+    const Entry* node = m_nodes.find(ref);
+    return node ? node->share : 0;
+}
 
 Stat DataTree::stat(const Znode& n) const {
     Stat s;

@@ -25,7 +25,13 @@ struct TreeChange {
     WatchEventType type;
     Acl acl = {};   ///< only who may read is told
 };
-using TreeChanges = std::vector<TreeChange>;   ///< in firing order
+/// In firing order.
+struct TreeChanges : std::vector<TreeChange> {
+    bool areWanted = true;   ///< false where nobody watches: then none is made
+    void add(std::string_view path, WatchEventType type, const Acl& acl) {
+        if (areWanted) push_back({std::string(path), type, acl});
+    }
+};
 
 /// Copying is O(1): copies share structure. All operations O(log n) in the number of znodes unless said otherwise.
 class DataTree {
@@ -36,7 +42,15 @@ public:
     /// `parentCVersion`: the parent's afterwards; -1, as in old logs: one more.
     ErrorCode create(const std::string& path, Znode node, std::int32_t parentCVersion, TreeChanges& changes);
     ErrorCode remove(Zxid zxid, std::string_view path, TreeChanges& changes);
-    ErrorCode setData(const Stamp& stamp, std::string_view path, std::string_view data, bool isNull, std::int32_t version, TreeChanges& changes);
+    /// What every server computes alike from the path and the data of a write. O(data).
+    struct Hashes {
+        std::uint64_t rank = 0;
+        std::uint32_t contentCrc = 0;
+        static Hashes of(const PathRef& ref, std::string_view data) { return {ref.rank, contentCrcOf(ref.path, data)}; }
+    };
+    /// The znode afterwards; nullptr if it is missing.
+    const Znode* setData(const Stamp& stamp, std::string_view path, std::string_view data, bool isNull, std::int32_t version, TreeChanges& changes,
+                         std::optional<Hashes> known = {});
     ErrorCode setAcl(std::string_view path, const Acl& acl, std::int32_t version);
     void openSession(SessionId session, std::int32_t timeoutMs);
     void forgetSession(SessionId session);   ///< its ephemerals stay
@@ -55,6 +69,7 @@ public:
     std::int64_t contentBytes() const { return m_contentBytes; }               ///< of all paths and data
     /// That of ZooKeeper 3.8 (§9.3): equal trees, equal value. O(1).
     std::uint64_t digest() const { return m_digest; }
+    std::uint32_t shareOf(const PathRef& ref) const;                           ///< one znode's part of it; 0 if that is missing
     std::uint64_t sessionsDigest() const { return m_sessionsDigest; }          ///< the lab's own of the sessions, with their timeouts
 
     /// Would so many more znodes and bytes at `path` pass a hard limit of the nearest quota (§5.7)? O(depth log n), without quotas O(1).
@@ -92,7 +107,7 @@ private:
     /// Its parent is not told of either.
     void addNode(const PathRef& ref, Znode node);
     void removeNode(const PathRef& ref);
-    void setContent(Entry& node, std::string_view path, std::string_view data);
+    void setContent(Entry& node, std::string_view path, std::string_view data, std::optional<std::uint32_t> crc = {});
     void rehash(Entry& node, std::string_view path);
     std::vector<std::string> childPaths(std::string_view path) const;
     // quota.cpp

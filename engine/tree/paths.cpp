@@ -127,7 +127,7 @@ bool isValidPath(std::string_view path) {
     return path.size() == 1 || (path.back() != '/' && problemInside(path).reason == PhraseId::None);
 }
 
-std::uint64_t pathRank(std::string_view path) { return rankOf(parentPath(path), baseName(path)); }
+[[gnu::flatten]] std::uint64_t pathRank(std::string_view path) { return rankOf(parentPath(path), baseName(path)); }
 
 std::uint64_t firstChildRank(std::string_view parent) { return hashBytes(parent) & 0xffffffff00000000U; }
 

@@ -10,9 +10,11 @@ Prep::Future Prep::futureOf(const DataTree& tree, const PathRef& ref) const {
 }
 
 void Prep::change(const DataTree& tree, const PathRef& ref, Zxid zxid, Future future) {
-    const auto share = [&ref](const Future& f) -> std::uint64_t { return f ? f->digest(ref.path) : 0; };
-    m_digest = digest(tree) - share(futureOf(tree, ref)) + share(future);
-    *m_records.tryEmplace(ref).first = {zxid, std::move(future)};
+    const std::uint64_t before = digest(tree);
+    const auto [record, isNew] = m_records.tryEmplace(ref);
+    const std::uint32_t share = future ? future->digest(ref.path) : 0;
+    m_digest = before - (isNew ? tree.shareOf(ref) : record->share) + share;
+    *record = {zxid, std::move(future), share};
     m_queue.push_back({zxid, ref.rank, false});
 }
 

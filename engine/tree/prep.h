@@ -43,6 +43,7 @@ private:
     struct Record {
         Zxid zxid;  ///< of the transaction that made the record
         Future future;
+        std::uint32_t share = 0;  ///< of the digest
     };
     struct SessionMark {
         Zxid zxid;

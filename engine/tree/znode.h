@@ -6,6 +6,9 @@
 
 namespace zab {
 
+/// The checksum with which a znode's digest begins. O(data).
+std::uint32_t contentCrcOf(std::string_view path, std::string_view data);
+
 /// A znode but for its data: all that the leader's checks ask of it. The stat is the persisted one, whose cversion counts creates only.
 struct ZnodeHead {
     Zxid czxid, mzxid, pzxid;
@@ -20,7 +23,8 @@ struct ZnodeHead {
     bool isEphemeral() const { return isSession(ephemeralOwner); }
     std::int64_t ttlMs() const { return ttlOf(ephemeralOwner); }  ///< 0: it has none
     /// O(data).
-    void noteContent(std::string_view path, std::string_view data);
+    void noteContent(std::string_view path, std::string_view data) { noteContent(contentCrcOf(path, data), data.size()); }
+    void noteContent(std::uint32_t crc, std::size_t length);
     /// DigestCalculator; 0 for what stands below /zookeeper. O(1).
     std::uint32_t digest(std::string_view path) const;
     /// StatPersisted

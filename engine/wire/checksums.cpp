@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/wire/checksums.h"
 
+#include <libdeflate.h>
 #include <nettle/base64.h>
 #include <nettle/sha1.h>
-#include <zlib.h>
 
 #include <array>
 
@@ -14,10 +14,10 @@ const std::uint8_t* unsignedBytes(std::string_view bytes) { return reinterpret_c
 
 }  // namespace
 
-// To zlib a null pointer asks for the first value.
-std::uint32_t crc32Of(std::string_view bytes, std::uint32_t before) { return bytes.empty() ? before : static_cast<std::uint32_t>(crc32_z(before, unsignedBytes(bytes), bytes.size())); }
+// To libdeflate a null pointer asks for the first value.
+std::uint32_t crc32Of(std::string_view bytes, std::uint32_t before) { return bytes.empty() ? before : libdeflate_crc32(before, bytes.data(), bytes.size()); }
 
-std::uint32_t adler32Of(std::string_view bytes, std::uint32_t before) { return bytes.empty() ? before : static_cast<std::uint32_t>(adler32_z(before, unsignedBytes(bytes), bytes.size())); }
+std::uint32_t adler32Of(std::string_view bytes, std::uint32_t before) { return bytes.empty() ? before : libdeflate_adler32(before, bytes.data(), bytes.size()); }
 
 std::string sha1InBase64(std::string_view bytes) {
     sha1_ctx state{};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The checksums and the hash that ZooKeeper's formats ask for; zlib and Nettle compute them. All are O(bytes).
+// The checksums and the hash that ZooKeeper's formats ask for; libdeflate and Nettle compute them. All are O(bytes).
 #pragma once
 
 #include <cstdint>

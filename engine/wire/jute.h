@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 #include <vector>
 
 namespace zab {
@@ -28,6 +29,15 @@ struct OrEmpty {
 template <class String>
 OrEmpty<String> orEmpty(String& text) { return {text}; }
 
+/// Written without a loop, so that compilers make one instruction of it.
+template <class T>
+void storeBigEndian(char* to, T number) {
+    [&]<std::size_t... I>(std::index_sequence<I...>) {
+        ((to[I] = static_cast<char>(static_cast<std::uint64_t>(number) >> (8 * (sizeof(T) - 1 - I)))), ...);
+    }
+    (std::make_index_sequence<sizeof(T)>());
+}
+
 class JuteWriter {
 public:
     static constexpr bool kReads = false;
@@ -47,7 +57,7 @@ private:
     void put(const T& v) {
         if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
             char bytes[sizeof v];
-            for (std::size_t i = 0; i < sizeof v; ++i) bytes[i] = static_cast<char>(static_cast<std::uint64_t>(v) >> (8 * (sizeof v - 1 - i)));
+            storeBigEndian(bytes, v);
             raw({bytes, sizeof v});
         } else if constexpr (std::is_convertible_v<const T&, std::string_view>) {
             put(static_cast<std::int32_t>(std::string_view(v).size()));

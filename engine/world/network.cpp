@@ -6,14 +6,9 @@
 
 namespace zab {
 
-void World::send(ActorId from, Send& s, EventId cause, Trace& trace) {
-    PendingInput in;
-    in.kind = InputKind::Packet;
-    in.sequence = m_sequence++;
-    in.from = from;
-    in.to = s.to;
-    in.connection = s.connection;
-    in.message = std::move(s.message);
+// Every packet takes this path, so all of it is inlined here, except what only votes and cut links need.
+[[gnu::flatten]] void World::send(ActorId from, Send& s, EventId cause, Trace& trace) {
+    PendingInput in{.sequence = m_sequence++, .from = from, .to = s.to, .connection = s.connection, .message = std::move(s.message)};
     in.generation = processOf(in);
     if (std::holds_alternative<Notification>(in.message) && queuesVote(in, trace, cause)) return;
     in.cause = log(trace, packetEvent(EventKind::PacketSent, in), cause);
@@ -95,7 +90,7 @@ void World::sendOnConnection(PendingInput&& in, Trace& trace) {
 
 /// Without a connection the vote stays in the queue. Nobody tries again by itself when the line is healed, only whoever sends something or has
 /// waited long enough (QuorumCnxManager.connectAll).
-bool World::queuesVote(const PendingInput& in, Trace& trace, EventId cause) {
+[[gnu::noinline]] bool World::queuesVote(const PendingInput& in, Trace& trace, EventId cause) {
     const ServerId from = in.from.server(), to = in.to.server();
     if (connected(from, to)) return false;
     const Line& last = std::as_const(*this).line(from, to);
@@ -115,7 +110,7 @@ bool World::queuesVote(const PendingInput& in, Trace& trace, EventId cause) {
 }
 
 // The send queue towards a peer holds one vote; a newer one replaces what has not left yet (CircularBlockingQueue).
-void World::sendVote(PendingInput&& in, Trace& trace) {
+[[gnu::noinline]] void World::sendVote(PendingInput&& in, Trace& trace) {
     Line& line = editLine(in.from.server(), in.to.server());
     line.voteLost = line.voteQueued = false;
     if (Line& back = editLine(in.to.server(), in.from.server()); (back.voteLost || back.voteQueued) && !line.cut && !back.cut && host(in.to.server()).life == Life::Up) {
@@ -175,7 +170,7 @@ bool World::votesDelivered(ServerId server) const {
     return false;
 }
 
-void World::hold(std::vector<PendingInput>& held, PendingInput&& in, Trace& trace) {
+[[gnu::noinline]] void World::hold(std::vector<PendingInput>& held, PendingInput&& in, Trace& trace) {
     Event e;
     e.kind = EventKind::Decided;
     e.message = messageType(in.message);
@@ -248,7 +243,7 @@ void World::resendVote(ServerId from, ServerId to, Trace& trace, EventId cause) 
     if (!line.lastVote || line.cut) return;
     const std::uint32_t process = host(to).process;
     if (m_pending.find([&](const PendingInput& in) { return in.sequence == line.lastVoteSequence && in.generation == process; })) return;   // on its way
-    Send s{to, 0, *line.lastVote};
+    Send s{to, 0, Message(*line.lastVote)};
     send(from, s, cause, trace);
 }
 

@@ -15,6 +15,18 @@ EnsembleConfig World::newestConfig() const {
     return newest ? newest->in(config()) : config();
 }
 
+std::int64_t World::unsharedEntries() const {
+    auto entries = static_cast<std::int64_t>(m_pending.capacity());
+    for (const auto& line : m_lines) entries += std::ssize(line->held);
+    for (const auto& host : m_hosts) entries += std::ssize(host->frozen) + host->server.unsharedEntries();
+    for (const auto& host : m_clients) {
+        const Client& client = host->client;
+        entries += std::ssize(host->held) + std::ssize(host->arrived) + std::ssize(host->told);
+        entries += client.outstanding() + client.watches().size() + std::ssize(client.events().waiting());
+    }
+    return entries;
+}
+
 std::uint32_t World::processOf(const PendingInput& in) const {
     if (!in.to.isServer()) return 0;
     return isHttp(in) && !m_eureka.empty() ? eureka(in.to.server())->process : host(in.to.server()).process;
@@ -71,7 +83,7 @@ Line::Channel& World::channel(const PendingInput& in) {
 }
 
 /// The sender closes a connection that has never come to be: its first packet still waits at the cut.
-bool World::neverStood(const PendingInput& close) {
+[[gnu::noinline]] bool World::neverStood(const PendingInput& close) {
     const auto isAmong = [&](const std::vector<PendingInput>& held) {
         return std::any_of(held.begin(), held.end(), [&](const PendingInput& in) { return sameConnection(in, close) && opensConnection(in); });
     };
@@ -79,7 +91,7 @@ bool World::neverStood(const PendingInput& close) {
     return waits(m_lines) || waits(m_clients);
 }
 
-void World::forgetHeld(const PendingInput& its) {
+[[gnu::noinline]] void World::forgetHeld(const PendingInput& its) {
     const auto forget = [&](auto& hosts) {
         for (auto& host : hosts)
             if (std::any_of(host->held.begin(), host->held.end(), [&](const PendingInput& in) { return sameConnection(in, its); }))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/world/pending_list.h"
 
+#include <memory>
 #include <utility>
 
 namespace zab {
@@ -33,16 +34,34 @@ void PendingList::push(PendingInput&& in) {
     } else {
         slot = m_free.back();
         m_free.pop_back();
-        m_slots[slot] = std::move(in);
+        std::destroy_at(&m_slots[slot]);  // assigning a variant costs twice as much
+        std::construct_at(&m_slots[slot], std::move(in));
     }
-    m_heap.push_back({m_slots[slot].due, m_slots[slot].rank, m_slots[slot].sequence, slot});
-    std::push_heap(m_heap.begin(), m_heap.end(), later);
+    m_heap.push_back({m_slots[slot].due, slot});
+    std::push_heap(m_heap.begin(), m_heap.end(), later());
 }
 
+// The same steps as std::pop_heap in libstdc++, but the child is chosen without a branch: which one is earlier cannot be predicted.
 PendingInput PendingList::pop() {
-    std::pop_heap(m_heap.begin(), m_heap.end(), later);
-    const std::uint32_t slot = m_heap.back().slot;
+    const Later isLater = later();
+    const std::uint32_t slot = m_heap.front().slot;
+    const Key last = m_heap.back();
     m_heap.pop_back();
+    if (const std::size_t size = m_heap.size(); size > 0) {
+        Key* const heap = m_heap.data();
+        std::size_t hole = 0;
+        for (std::size_t child = 2; child < size; child = 2 * hole + 2) {
+            child -= static_cast<std::size_t>(isLater(heap[child], heap[child - 1]));
+            heap[hole] = heap[child];
+            hole = child;
+        }
+        if (2 * hole + 2 == size) {  // an only child
+            heap[hole] = heap[size - 1];
+            hole = size - 1;
+        }
+        for (; hole > 0 && isLater(heap[(hole - 1) / 2], last); hole = (hole - 1) / 2) heap[hole] = heap[(hole - 1) / 2];
+        heap[hole] = last;
+    }
     m_free.push_back(slot);
     return std::move(m_slots[slot]);
 }

@@ -13,18 +13,18 @@ enum class InputKind : std::uint8_t { Packet, Timer, FsyncDone, SnapshotDone, Re
 
 struct PendingInput {
     std::uint64_t sequence = 0;        ///< ties are broken by it; names it in commands
-    SimTime due;
+    SimTime due{};
     std::int64_t rank = 0;             ///< among those due at one time: below 0 for what was put first by hand
     InputKind kind = InputKind::Packet;
     TimerKind timer{};                 ///< Timer
     std::uint32_t generation = 0;      ///< Timer, FsyncDone: an older one is void; Packet: which process of the receiver it is for
-    ActorId from, to;
+    ActorId from{}, to{};
     ConnectionId connection = 0;       ///< Packet; 0 on the election port
-    SimTime departs;                   ///< Packet: until then it stands in the sender's queue
-    SimTime leaves;                    ///< Packet: when TCP gets it through; later than `departs` where that has failed before
+    SimTime departs{};                  ///< Packet: until then it stands in the sender's queue
+    SimTime leaves{};                   ///< Packet: when TCP gets it through; later than `departs` where that has failed before
     EventId cause = kNoEvent;          ///< Packet: its PacketSent event
-    Zxid name;                         ///< SnapshotDone; ResourceWrite: the token
-    Message message;                   ///< Packet
+    Zxid name{};                        ///< SnapshotDone; ResourceWrite: the token
+    Message message{};                 ///< Packet
 };
 
 bool isHttp(const PendingInput& in);
@@ -42,6 +42,7 @@ class PendingList {
 public:
     bool empty() const { return m_heap.empty(); }
     std::size_t size() const { return m_heap.size(); }
+    std::size_t capacity() const { return m_slots.size(); }   ///< the most that were pending at once; a copy has as many slots
     const PendingInput& top() const { return m_slots[m_heap.front().slot]; }
     void push(PendingInput&& in);
     PendingInput pop();
@@ -56,9 +57,8 @@ public:
         for (Key& k : m_heap) {
             f(m_slots[k.slot]);
             k.due = m_slots[k.slot].due;
-            k.rank = m_slots[k.slot].rank;
         }
-        std::make_heap(m_heap.begin(), m_heap.end(), later);
+        std::make_heap(m_heap.begin(), m_heap.end(), later());
     }
     /// Takes out what `pred` names and hands it to `taken`, in the order of firing.
     template <class P, class F>
@@ -69,8 +69,8 @@ public:
             out.push_back(k);
             return true;
         });
-        std::make_heap(m_heap.begin(), m_heap.end(), later);
-        std::sort(out.begin(), out.end(), [](const Key& a, const Key& b) { return later(b, a); });
+        std::make_heap(m_heap.begin(), m_heap.end(), later());
+        std::sort(out.begin(), out.end(), [this](const Key& a, const Key& b) { return later()(b, a); });
         for (const Key& k : out) {
             taken(std::move(m_slots[k.slot]));
             m_slots[k.slot] = PendingInput{};
@@ -95,14 +95,18 @@ public:
 private:
     struct Key {
         SimTime due;
-        std::int64_t rank;
-        std::uint64_t sequence;
         std::uint32_t slot;
     };
-    static bool later(const Key& a, const Key& b) {
-        if (a.due != b.due) return a.due > b.due;
-        return a.rank != b.rank ? a.rank > b.rank : a.sequence > b.sequence;
-    }
+    /// The order of the heap. Only a tie looks at the slots.
+    struct Later {
+        const PendingInput* inputs;
+        bool operator()(const Key& a, const Key& b) const {
+            if (a.due == b.due) [[unlikely]] return firesLater(inputs[a.slot], inputs[b.slot]);
+            return a.due > b.due;
+        }
+    };
+    Later later() const { return {m_slots.data()}; }
+
     std::vector<Key> m_heap;
     std::vector<PendingInput> m_slots;
     std::vector<std::uint32_t> m_free;

@@ -41,7 +41,7 @@ Host& World::editHost(ServerId s) { return m_hosts[static_cast<std::size_t>(s.va
 Line& World::editLine(ServerId from, ServerId to) { return m_lines[lineIndex(from, to)].edit(); }
 ClientHost& World::editClient(ClientId c) { return m_clients[static_cast<std::size_t>(c.value - 1)].edit(); }
 
-void World::fireNext(Trace& trace) {
+[[gnu::flatten]] void World::fireNext(Trace& trace) {
     PendingInput in = takeNext();
     deliver(in, trace);
     carry(in.to, trace);
@@ -58,8 +58,12 @@ bool World::isVoid(const PendingInput& in) const {
     return h.timers[static_cast<std::size_t>(in.timer)] != in.generation;
 }
 
-const PendingInput* World::peek() {
+[[gnu::noinline]] void World::dropVoidInputs() {
     while (!m_pending.empty() && isVoid(m_pending.top())) m_pending.pop();
+}
+
+const PendingInput* World::peek() {
+    if (!m_pending.empty() && m_pending.top().kind != InputKind::Packet) dropVoidInputs();
     return m_pending.empty() ? nullptr : &m_pending.top();
 }
 
@@ -81,11 +85,7 @@ PendingInput World::takeNext() {
     return in;
 }
 
-EventId World::log(Trace& trace, Event e, EventId cause) {
-    e.time = m_now;
-    e.cause = cause;
-    return trace.append(e);
-}
+EventId World::log(Trace& trace, const Event& e, EventId cause) { return trace.append(e, m_now, cause); }
 
 namespace {
 
@@ -137,9 +137,24 @@ Event World::packetEvent(EventKind kind, const PendingInput& in) const {
     return e;
 }
 
+// Of a timer or a disk.
+Event World::inputEvent(const PendingInput& in) const {
+    Event e;
+    e.actor = in.to;
+    if (in.kind == InputKind::Timer) {
+        e.kind = EventKind::TimerFired;
+        e.args[0] = static_cast<std::int64_t>(in.timer);
+    } else if (in.kind == InputKind::FsyncDone) {
+        e.kind = EventKind::FsyncDone;
+        e.args[0] = in.name.value;
+        e.args[1] = static_cast<std::int64_t>(host(in.to.server()).server.replica().disk().log.unsynced());
+    }
+    return e;
+}
+
 // --- in: an input reaches its receiver -----------------------------------------------------------------------------------
 
-void World::deliver(PendingInput& in, Trace& trace) {
+[[gnu::noinline]] void World::deliver(PendingInput& in, Trace& trace) {
     const auto noRoom = [this](const PendingInput& done) {   // an fsync that ends in an error is not done
         return done.kind == InputKind::FsyncDone && host(done.to.server()).server.replica().disk().dataLogDirFull;
     };
@@ -164,21 +179,7 @@ void World::deliver(PendingInput& in, Trace& trace) {
         editClient(in.to.client()).arrived.push_back(in);
         return;
     }
-    Event e;
-    switch (in.kind) {
-    case InputKind::Packet: e = packetEvent(EventKind::PacketDelivered, in); break;
-    case InputKind::Timer:
-        e.kind = EventKind::TimerFired;
-        e.args[0] = static_cast<std::int64_t>(in.timer);
-        break;
-    case InputKind::FsyncDone:
-        e.kind = EventKind::FsyncDone;
-        e.args[0] = in.name.value;
-        e.args[1] = static_cast<std::int64_t>(host(in.to.server()).server.replica().disk().log.unsynced());
-        break;
-    default: break;
-    }
-    e.actor = in.to;
+    const Event e = in.kind == InputKind::Packet ? packetEvent(EventKind::PacketDelivered, in) : inputEvent(in);
     const bool silent = in.kind == InputKind::SnapshotDone || in.kind == InputKind::FileWritten || noRoom(in);
     m_input = silent ? in.cause : log(trace, e, in.cause);
     if (const PendingInput* overtaken = overtakes(in)) {
@@ -256,7 +257,7 @@ void World::nobodyThere(const PendingInput& in, Trace& trace) {
 
 // --- out: a step's effects are carried out in order ------------------------------------------------------------------------
 
-void World::carry(ActorId actor, Trace& trace) {
+[[gnu::noinline]] void World::carry(ActorId actor, Trace& trace) {
     EventId cause = m_input;
     std::vector<std::pair<std::int32_t, Reply>> answers;   // of ZooKeeper, that a lookup waits for
     const bool services = actor.isClient() && service(actor.client());
@@ -312,7 +313,7 @@ void World::carry(ActorId actor, Trace& trace) {
     if (m_effects.list().empty()) list.swap(m_effects.list());   // keep the capacity
     m_effects.list().clear();
     if (services) serve(actor.client(), cause, answers, trace);
-    if (actor.isServer() && host(actor.server()).dataDir.isQuick()) finishFiles(actor, trace);
+    if (actor.isServer() && host(actor.server()).server.replica().writesFile() && host(actor.server()).dataDir.isQuick()) finishFiles(actor, trace);
 }
 
 void World::setTimer(ActorId actor, const SetTimer& t) {

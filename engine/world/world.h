@@ -169,6 +169,8 @@ public:
     /// Nothing without Eureka. `service`: nullptr for a client that has nothing to do with services.
     const EurekaHost* eureka(ServerId s) const { return m_eureka.empty() ? nullptr : &*m_eureka[static_cast<std::size_t>(s.value - 1)]; }
     const ServiceHost* service(ClientId c) const;
+    /// About how many queue entries and watches a copy that goes on by itself duplicates. O(servers² + clients + connections).
+    std::int64_t unsharedEntries() const;
     std::uint64_t events() const { return m_inputs; }      ///< inputs carried out
     std::uint64_t digest() const;                          ///< of state that can matter: disks, roles, trees, packets
 
@@ -188,7 +190,9 @@ private:
     std::uint32_t processOf(const PendingInput& in) const;
     SimTime getsThrough(SimTime first, std::int64_t lossPpm);
     Event packetEvent(EventKind kind, const PendingInput& in) const;
-    EventId log(Trace& trace, Event e, EventId cause);
+    void dropVoidInputs();
+    Event inputEvent(const PendingInput& in) const;
+    EventId log(Trace& trace, const Event& e, EventId cause);
     void deliverToServer(PendingInput& in);
     void nobodyThere(const PendingInput& in, Trace& trace);
     void send(ActorId from, Send& s, EventId cause, Trace& trace);

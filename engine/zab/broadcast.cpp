@@ -373,7 +373,7 @@ void Replica::fsyncDone(const EnsembleConfig& config, SimTime now, Effects& out)
         if (!m_fsyncing) flushLog(s);
         return;
     }
-    std::deque<TxnRef> batch = std::move(m_toFlush);
+    std::vector<TxnRef> batch = std::move(m_toFlush);
     m_toFlush.clear();
     // Without the rule nothing says in which order the leader finds what has a quorum.
     if (!s.holds(Seal::CommitInOrder) && std::holds_alternative<Leading>(m_role)) std::reverse(batch.begin(), batch.end());

@@ -65,7 +65,10 @@ struct EnsembleConfig {
     std::int64_t voterCount() const { return std::count_if(members.begin(), members.end(), [](const MemberConfig& m) { return m.votes(); }); }
     /// One voter in the configuration and nobody else is no ensemble (standaloneEnabled), whoever reads it: nobody is elected, no other server
     /// is listened to, and requests take another way (§4).
-    bool standalone() const { return standaloneEnabled && voterCount() == 1 && std::count_if(members.begin(), members.end(), [](const MemberConfig& m) { return m.listed; }) == 1; }
+    bool standalone() const {
+        if (members.size() > 1 && members[0].listed && members[1].listed) return false;   // asked for every packet
+        return standaloneEnabled && voterCount() == 1 && std::count_if(members.begin(), members.end(), [](const MemberConfig& m) { return m.listed; }) == 1;
+    }
     /// Of one server: with more than two voters each has its part of the whole, which is that of one voter less (getGlobalOutstandingLimit).
     std::int64_t outstandingLimit(ServerId s) const {
         const std::int64_t voters = voterCount();

@@ -17,7 +17,12 @@ enum class TimerKind : std::uint8_t { Notification, FinalizeWait, JoinLimit, Con
 std::string_view timerName(TimerKind t);
 
 /// A packet on its way out. A send that must wait for a write is made by the step that hears of the finished write.
-struct Send { ActorId to; ConnectionId connection = 0; Message message; };
+struct Send {
+    Send(ActorId receiver, ConnectionId on, Message&& m) : to(receiver), connection(on), message(std::move(m)) {}
+    ActorId to;
+    ConnectionId connection = 0;
+    Message message;
+};
 /// fsync of everything appended so far; the world answers with FsyncDone.
 struct StartFsync { std::size_t records = 0; Zxid last; };
 /// A fuzzy snapshot begins: `name` now, the content when the world answers with SnapshotDone.
@@ -28,7 +33,14 @@ struct WriteFile {};
 /// `spread`: it fires up to that much later, drawn by the world.
 struct SetTimer { TimerKind kind{}; SimTime at; SimTime spread; };
 /// A fact for the trace. Facts with a rule become the cause of what follows in the same step.
-struct Note { Event event; std::string text; bool fromInput = false; };   ///< fromInput: its cause is the input, not the fact before it
+struct Note {
+    template <class... Text>
+    Note(EventKind kind, ActorId actor, ActorId peer, RuleId rule, const std::array<std::int64_t, 6>& args, bool startsChain, Text... words)
+        : event{kNoEvent, kNoEvent, {}, kind, MessageType::None, rule, actor, peer, -1, args}, text(words...), fromInput(startsChain) {}
+    Event event;
+    std::string text;
+    bool fromInput;   ///< its cause is the input, not the fact before it
+};
 /// The process ends by itself (§3.7) or refuses to start (§1.3).
 struct Exit { bool refused = false; RuleId rule{}; std::array<std::int64_t, 6> operands{}; };
 
@@ -50,14 +62,14 @@ public:
     void hand(Output&& output);
     void exit(bool refused, RuleId rule, std::array<std::int64_t, 6> operands);
     /// A fact of this kind here; `peer` is the other side.
-    void note(EventKind kind, std::array<std::int64_t, 6> args = {}, ActorId peer = {}, RuleId rule = RuleId::None);
+    void note(EventKind kind, const std::array<std::int64_t, 6>& args = {}, ActorId peer = {}, RuleId rule = RuleId::None);
     /// The next fact starts a new chain of causes at the input.
     void fromInput() { m_fromInput = true; }
-    void noteText(EventKind kind, std::string text, std::array<std::int64_t, 6> args = {}, ActorId peer = {});
+    void noteText(EventKind kind, std::string_view text, const std::array<std::int64_t, 6>& args = {}, ActorId peer = {});
     /// The text of the fact noted last.
     void text(std::string t);
-    void decided(RuleId rule, std::array<std::int64_t, 6> operands, ActorId peer = {}) { note(EventKind::Decided, operands, peer, rule); }
-    void ignored(RuleId rule, std::array<std::int64_t, 6> operands, ActorId peer = {}) { note(EventKind::Ignored, operands, peer, rule); }
+    void decided(RuleId rule, const std::array<std::int64_t, 6>& operands, ActorId peer = {}) { note(EventKind::Decided, operands, peer, rule); }
+    void ignored(RuleId rule, const std::array<std::int64_t, 6>& operands, ActorId peer = {}) { note(EventKind::Ignored, operands, peer, rule); }
 
 private:
     ActorId m_self;

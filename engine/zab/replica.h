@@ -318,7 +318,7 @@ private:
     Round m_round = 0;
     Vote m_currentVote;
     std::deque<TxnRef> m_syncQueue;      // SyncRequestProcessor: not yet appended
-    std::deque<TxnRef> m_toFlush;        // appended, fsync running
+    std::vector<TxnRef> m_toFlush;       // appended, fsync running
     bool m_fsyncing = false;
     std::size_t m_ofOldRole = 0;         // ZOOKEEPER-4712: the first so many of these two, which nobody acknowledges
     int m_loggedSinceSnapshot = 0;
