@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Proof of the proof: makes the protocol wrong in one place after the other and demands that something notices.
+# Proof of the proof: makes the protocol, the tree or the data directory wrong in one place after the other and demands that something notices.
 #   tests/mutation/run.sh [--work DIR] [NAME...]     all mutants of mutants.txt, or these
 # Works on a copy of HEAD in DIR (build/mutation). Ends with the survivors; exit code 1 if there are any.
 set -euo pipefail
@@ -17,29 +17,35 @@ quick="tst_vote tst_sync_plan tst_recoveries tst_scenarios tst_museum"
 slow="tst_txn_log tst_role_end tst_paper_replica tst_leader_replica tst_paper tst_running_server tst_containers tst_client tst_client_library tst_cured_recovery tst_variants tst_history
     tst_rules tst_rule_exhibits tst_explore tst_chaos tst_simulation"
 
-mkdir -p "$work/source" "$work/build"
+mkdir -p "$work/source"
 git -C "$top" archive HEAD | tar -x -m -C "$work/source"
-cmake -S "$work/source" -B "$work/build" -G Ninja -DCMAKE_BUILD_TYPE=Release -DZAB_PURE_ENGINE=ON >"$work/configure.log" || { cat "$work/configure.log"; exit 1; }
 
-# Exit code 0: everything passes, nothing noticed.
+# The folder "engine" has the engine alone, optimized for the long tests. "whole" has everything, unoptimized, for a test that a mutant names.
+configure() {
+    local options=(-DCMAKE_BUILD_TYPE=Release -DZAB_PURE_ENGINE=ON)
+    [ "$1" = engine ] || options=(-DCMAKE_BUILD_TYPE=None -DZAB_UNITY=ON)
+    [ -f "$work/$1/build.ninja" ] || cmake -S "$work/source" -B "$work/$1" -G Ninja "${options[@]}"
+}
+
+# check NAME [TEST]. Exit code 0: everything passes, nothing noticed.
 check() {
-    local tests only
-    for tests in "$quick" "$slow"; do
+    local tests only folder=engine stages=("$quick" "$slow")
+    [ -z "${2:-}" ] || folder=whole stages=("$2")
+    for tests in "${stages[@]}"; do
         only="^($(printf '%s\n' $tests | paste -sd '|'))\$"
-        cmake --build "$work/build" --target $tests >"$work/$1.log" 2>&1 || return 2
-        (cd "$work/build" && ctest --stop-on-failure --timeout 300 --no-tests=error --parallel "$(getconf _NPROCESSORS_ONLN)" --tests-regex "$only" >"$work/$1.log" 2>&1) && continue
+        { configure $folder && cmake --build "$work/$folder" --target $tests; } >"$work/$1.log" 2>&1 || return 2
+        (cd "$work/$folder" && ctest --stop-on-failure --timeout 300 --no-tests=error --parallel "$(getconf _NPROCESSORS_ONLN)" --tests-regex "$only" >"$work/$1.log" 2>&1) && continue
         sed -nE 's/^.* - (tst_[a-z_]+) \((Failed|Timeout|SEGFAULT|Subprocess aborted|.*)\)$/\1/p' "$work/$1.log" | head -n 1 >"$work/how"
         return 1
     done
 }
 
-status=0
-check unchanged || status=$?
-if [ $status != 0 ]; then
-    cat "$work/unchanged.log"
-    printf 'The unchanged engine does not pass.\n'
-    exit 2
-fi
+passed=" "
+checkUnchanged() {
+    [[ $passed != *" ${1:-protocol} "* ]] || return 0
+    check unchanged "$1" || { cat "$work/unchanged.log"; printf 'The unchanged engine does not pass.\n'; exit 2; }
+    passed+="${1:-protocol} "
+}
 
 names=("$@")
 [ $# -gt 0 ] || mapfile -t names < <(sed -n 's/^== //p' "$list")
@@ -49,6 +55,8 @@ stale=()
 for name in "${names[@]}"; do
     file=$(awk -v n="== $name" '$0 == n { getline; print; exit }' "$list")
     [ -n "$file" ] || { printf 'There is no mutant "%s".\n' "$name"; exit 2; }
+    test=$(awk -v n="== $name" '/^== / { inside = $0 == n } inside && /^\? / { print $2 }' "$list")
+    checkUnchanged "$test"
     cp -p "$work/source/$file" "$work/original"
     NAME=$name perl -0777 -e '
         local $/; open(F, "<", $ARGV[0]); my $list = <F>; open(F, "<", $ARGV[1]); my $text = <F>; close(F);
@@ -60,7 +68,7 @@ for name in "${names[@]}"; do
         die "the text of this mutant stands there $count times\n" if $count != 1;
         $text =~ s/\Q$old\E/$new/; open(F, ">", $ARGV[1]); print F $text;' "$list" "$work/source/$file" || { printf '%-50s stale\n' "$name"; stale+=("$name"); continue; }
     status=0
-    check "$name" || status=$?
+    check "$name" "$test" || status=$?
     case $status in
         0) printf '%-50s SURVIVES\n' "$name"; survivors+=("$name") ;;
         1) printf '%-50s noticed by %s\n' "$name" "$(cat "$work/how")"; killed=$((killed + 1)); rm -f "$work/$name.log" ;;

@@ -20,7 +20,7 @@ QList<Mutant> mutants() {
     QList<Mutant> all;
     for (const QString& line : read("tests/mutation/mutants.txt").split('\n')) {
         if (line.startsWith("== ")) all.append({line.mid(3), {}, {}, {}});
-        else if (all.isEmpty() || line.isEmpty()) continue;
+        else if (all.isEmpty() || line.isEmpty() || line.startsWith('?')) continue;
         else if (line.startsWith('-')) all.last().before += line.mid(1) + '\n';
         else if (line.startsWith('+')) all.last().after += line.mid(1) + '\n';
         else all.last().file = line;
@@ -46,7 +46,7 @@ private slots:
         QFETCH(QString, file);
         QFETCH(QString, before);
         QFETCH(QString, after);
-        QVERIFY(file.startsWith("engine/zab/") || file.startsWith("engine/server/") || file.startsWith("engine/world/"));
+        QVERIFY(file.startsWith("engine/"));
         QVERIFY(before != after && !before.isEmpty());
         QCOMPARE(read(file).count(before), 1);
     }
