@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`zab` reads all of a file, opens whatever ZabLab wrote, keeps text as text, and needs memory in proportion."""
+import os
+import pathlib
+import re
+import subprocess
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "clients"))
+from serving import ROOT, ZAB, Case, Serving, connected, main
+
+STORED = ROOT / "tests/compat/format-3"
+LEADER = "servers 3\nstart all\nrun until quiet\n"
+CLIENTS = LEADER + "C1 connect S1\nC2 connect S2\nrun until quiet\nC1 create /a\n"
+QUESTION = ('ask "Who leads next?"\noption "S2" holds leader S2\noption "S1" believes "The smallest id wins." holds leader S1\n'
+            'crash S3\nrun until leader\nreveal "S2 leads."\n')
+
+
+class Files(Case):
+    def file(self, content, name="test.lab"):
+        path = self.folder() / name
+        path.write_bytes(content if isinstance(content, bytes) else content.encode())
+        return path
+
+    def zab(self, *words, code=0, typed=None):
+        done = subprocess.run([ZAB, *map(str, words)], input=typed, capture_output=True, encoding="utf-8", timeout=300)
+        self.assertEqual(done.returncode, code, done.stdout[-2000:] + done.stderr[-2000:])
+        return done
+
+
+class StandardInput(Files):
+    def test_a_false_expectation_behind_more_than_a_pipe_holds_is_found(self):
+        done = self.zab("run", "-", "--quiet", code=1, typed=LEADER + "expect leader S3\n" * 20000 + "expect no leader\n")
+        self.assertIn(":20004:", done.stderr)
+
+    def test_a_pipe_that_is_empty_for_a_while_has_not_ended(self):
+        for words in ("run", "-"), ("check", "-", "--one-language"), ("export", "-", "--markdown", "-"):
+            with self.subTest(words[0]), subprocess.Popen([ZAB, *words], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL,
+                                                          stderr=subprocess.DEVNULL, bufsize=0) as zab:
+                zab.stdin.write(LEADER.encode())
+                self.assertRaises(subprocess.TimeoutExpired, zab.wait, 0.5)
+                zab.communicate(b"expect no leader\n")
+                self.assertEqual(zab.returncode, 1)
+
+    def test_a_file_over_the_limit_is_refused_unread(self):
+        path = self.file(LEADER)
+        os.truncate(path, (1 << 30) + 1)
+        self.assertIn("larger than 1 GB", self.zab("run", path, code=2).stderr)
+
+
+class WhatZabLabWrote(Files):
+    def test_a_record_of_more_than_64_megabytes_plays(self):
+        record = self.folder() / "record.lab"
+        with Serving("--record", record) as serving, connected(serving.addresses[0]) as client:
+            client.create("/large")
+            for _ in range(17):
+                client.set("/large", bytes(1_000_000))
+            client.create("/last")
+        self.assertGreater(record.stat().st_size, 64 << 20)
+        with record.open("a") as end:
+            end.write("run 1s\nexpect znode /last\n")
+        self.zab("run", record, "--quiet")
+
+    def test_a_record_plays_up_to_its_last_whole_line_wherever_it_is_cut(self):
+        whole = (STORED / "record-kazoo.lab").read_bytes()
+        start = whole.rindex(b"\n", 0, whole.index("zwei 二".encode())) + 1
+        end = whole.index(b"\n", start)
+        line = whole[:start].count(b"\n") + 1
+        before = self.zab("run", self.file(whole[:start]), "--quiet", "--digest").stdout
+        # After "a", in the time, before the data (a valid command too), inside a character, at the end, and before zeros.
+        cuts = [whole[:at] for at in (start + 1, start + 6, whole.index(b' "zwei', start), end - 2, end)]
+        for cut in [*cuts, cuts[1] + bytes(100)]:
+            with self.subTest(cut[start:start + 80]):
+                done = self.zab("run", self.file(cut), "--quiet", "--digest")
+                self.assertEqual(done.stdout, before)
+                self.assertRegex(done.stderr, rf"^zab: .*test\.lab:{line}:1: warning: .*cut off.*\n$")
+        self.zab("check", self.file(cuts[1]))
+
+    def test_a_line_that_a_person_added_to_a_record_needs_no_line_end(self):
+        whole = (STORED / "record-kazoo.lab").read_bytes()
+        self.assertEqual(self.zab("run", self.file(whole + b"expect leader S2"), "--quiet").stderr, "")
+        self.zab("run", self.file(whole + b"expect no leader"), "--quiet", code=1)
+        self.zab("run", self.file(whole + b"expect no leder"), "--quiet", code=2)
+
+    def test_check_accepts_documents_records_and_findings(self):
+        names = "lecture", "record-kazoo", "record-killed", "chaos-60", "counterexample"
+        self.zab("check", *(STORED / f"{name}.lab" for name in names), STORED / "journal", ROOT / "tests/engine/script/format-1/saved-lesson.lab")
+        self.zab("check", STORED / "compared.lab", "--one-language")
+
+    def test_check_still_finds_a_false_expectation_in_a_record(self):
+        self.zab("check", self.file((STORED / "record-kazoo.lab").read_bytes() + b"expect no leader\n"), code=1)
+
+
+class Exports(Files):
+    def test_every_branch_has_the_options_and_the_answer_of_a_shared_question(self):
+        lesson = self.file(LEADER + QUESTION + 'branch "A"\nrun 1s\nbranch "B"\nrun 2s\n')
+        chapters = self.zab("export", lesson, "--markdown", "-").stdout.split("\n## ")
+        self.assertEqual([chapter.count("1. S2 — **right**") for chapter in chapters], [1, 1])
+        self.assertEqual([chapter.count("\n2. S1\n") for chapter in chapters], [1, 1])
+        page = self.zab("export", lesson, "--html", "-").stdout
+        self.assertEqual(page.count('<li class="right">'), 2 * 2)  # in both languages
+
+    def test_no_page_has_a_users_markup_or_control_characters(self):
+        text = r"<h1>x\x1b[2J\x07\x00\x7f\xc2\x9b"
+        lesson = self.file(f'title "{text}"\n{CLIENTS}say "{text}"\nC1 set /a "{text}"\nrun until quiet\nC1 get /a\nrun until quiet\n'
+                           + QUESTION.replace("Who leads next?", text))
+        sheet = lesson.with_name("sheet.html")
+        self.zab("worksheet", lesson, "--out", sheet, "--key")
+        pages = {"worksheet": sheet.read_text(encoding="utf-8")}
+        for form in "html", "svg", "markdown", "mermaid":
+            pages[form] = self.zab("export", lesson, f"--{form}", "-").stdout
+        for form, page in pages.items():
+            with self.subTest(form):
+                self.assertFalse(re.search(r"(?<!\\)<h1>x", page))
+                self.assertFalse(re.findall(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", page))
+
+
+class Growth(Files):
+    def megabytes(self, lines):
+        zab = subprocess.Popen([ZAB, "run", self.file(CLIENTS + "".join(lines) + "run until quiet\n"), "--quiet"])
+        _, zab.returncode, usage = os.wait4(zab.pid, 0)
+        self.assertEqual(zab.returncode, 0)
+        return usage.ru_maxrss / 1024
+
+    def test_ten_times_the_requests_in_flight_take_at_most_ten_times_the_memory(self):
+        small, large = (self.megabytes(f'C1 set /a "{i}"\n' for i in range(count)) for count in (1500, 15000))
+        self.assertLess(large, 10 * small)
+
+    def test_ten_times_the_watches_take_at_most_ten_times_the_memory(self):
+        def lines(count):
+            return (f"C2 exists /n{i} watch\n" + "run until quiet\n" * (i % 50 == 49) for i in range(count))
+        self.assertLess(self.megabytes(lines(25000)), 10 * self.megabytes(lines(2500)))
+
+
+main()
