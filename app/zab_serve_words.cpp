@@ -160,7 +160,7 @@ private:
     ServingOptions m_options;
     int m_servers = 3, m_observers = 0;
     QString m_script;
-    QSet<QString> m_given;  ///< options, and names of settings
+    QSet<QString> m_given;                                        ///< options, and names of settings
     std::map<const script::ZooSetting*, std::string> m_settings;  ///< those that are set-up lines
     std::optional<Release> m_release;
 };

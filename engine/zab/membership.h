@@ -22,7 +22,7 @@ struct MemberLine {
 
 struct Membership {
     std::map<std::int64_t, MemberLine> members;  ///< by myid
-    Zxid version;  ///< of the transaction that has made it; 0: as in the files of the beginning
+    Zxid version;                                ///< of the transaction that has made it; 0: as in the files of the beginning
 
     bool isVoter(std::int64_t id) const { return members.contains(id) && !members.at(id).observer; }
     /// As it stands in /zookeeper/config.

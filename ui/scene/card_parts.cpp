@@ -4,7 +4,6 @@
 #include "ui/scene/card_scene.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/text_fit.h"
-#include "ui/text/server_names.h"
 
 #include <algorithm>
 #include <numeric>
@@ -43,7 +42,7 @@ void addLamps(std::vector<ShapeGroup>& groups, const ShapeBuilder& draw, const Q
         const QRectF disc(x, top, side, side);
         g.bounds = QRectF(x, row.top(), pitch, row.height());
         draw.ellipse(g, disc.adjusted(0.6, 0.6, -0.6, -0.6), lamp.fill, lamp.stroke, side > 12 ? 1.4 : 1.0);
-        const QString id = QString::number(shownMyIds()->of(lamp.who));
+        const QString id = shortIdWord(lamp.who);
         const int pixels = static_cast<int>(side * 0.62 * std::min(1.0, 2.2 / static_cast<double>(id.size())));
         if (pixels >= 7)
             draw.labelAt(g, disc.adjusted(-2, 0, 2, 0), id,

@@ -7,7 +7,6 @@
 #include "ui/scene/stage_words.h"
 #include "ui/scene/text_fit.h"
 #include "ui/text/event_text.h"
-#include "ui/text/server_names.h"
 
 #include <algorithm>
 
@@ -116,7 +115,7 @@ void drawVoteLamps(const Pen& p, const QRectF& row, double belowHeight) {
         lamp.fill = draw.ink(counts ? Ink::Looking : Ink::Surface);
         lamp.stroke = draw.ink(any ? Ink::Looking : Ink::LineStrong);
         lamp.text = draw.ink(counts ? Ink::OnLooking : any ? Ink::LookingText : Ink::TextSoft);
-        if (any) lamp.below = QStringLiteral("→%1").arg(shownMyIds()->of(heard->vote.leader));
+        if (any) lamp.below = QStringLiteral("→%1").arg(shortIdWord(heard->vote.leader));
         lamp.target = {HitKind::HeardLamp, p.c.server.id, id};
         if (draw.words()) lamp.name = StageText::tr("vote of %1 heard by %2").arg(serverWord(id), serverWord(p.c.server.id));
         if (draw.words()) lamp.state = any ? StageText::tr("for %1 with zxid %2").arg(serverWord(heard->vote.leader), zxidWord(heard->vote.zxid))

@@ -77,6 +77,10 @@ const char* shortName(MessageType type) {
 
 QString zxidWord(Zxid zxid) { return Word() << zxid; }
 QString serverWord(ServerId id) { return id ? QString(Word() << "S" << shownMyIds()->of(id)) : QStringLiteral("–"); }
+QString shortIdWord(ServerId id) {
+    const QString whole = QString::number(shownMyIds()->of(id));
+    return whole.size() <= 3 ? whole : QChar(0x2019) + whole.right(2);
+}
 QString clientWord(ClientId id) { return Word() << "C" << std::int64_t{id.value}; }
 
 QString durationWord(SimTime t) {

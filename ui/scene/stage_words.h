@@ -16,6 +16,7 @@ struct StageText {
 };
 
 QString zxidWord(Zxid zxid);                           ///< "2.8"
+QString shortIdWord(ServerId id);                      ///< for a lamp: "3", "101"; of a longer id its end: "’01"
 QString serverWord(ServerId id);                       ///< "S3"; "-" for none
 QString clientWord(ClientId id);                       ///< "C1"
 QString durationWord(SimTime t);                       ///< "1.2 ms"
