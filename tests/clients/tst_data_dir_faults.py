@@ -109,7 +109,7 @@ def may_fail_silently(call):
     """These lose nothing: a lock file stays, a record has no lock, or a look at the name of an output fails."""
     if "zab.lock" in call.path:
         return call.detail in ("unlink", "close")
-    return os.path.basename(call.path) in ("record.lab", "out") and call.detail in ("flock", "stat")
+    return os.path.basename(call.path) in ("record.lab", "out") and call.detail in ("flock", "stat", "access")
 
 
 def cases_of(calls, sample):

@@ -12,7 +12,7 @@ import subprocess
 import unittest
 import zlib
 
-from serving import ALL, ZAB, ZOOKEEPER, Case, Raw, RealZooKeeper, Serving, connected, main, until, zab
+from serving import ALL, ZAB, ZOOKEEPER, Case, Raw, RealZooKeeper, Serving, connected, main, until, word, zab
 
 LAST = 75  # the znode /nZ is created at zxid Z, and zxid 1 is the session
 EVERYTHING = frozenset(range(2, LAST + 1))
@@ -374,7 +374,7 @@ class Recovery(Case):
     def check(self, top, expected):
         words = ["--data-dir", top, "--servers", 1]
         if isinstance(expected, Refuses):
-            settings = [word for setting in expected.settings for word in ("--set", setting)]
+            settings = [part for setting in expected.settings for part in ("--set", setting)]
             done = zab("serve", "--client-port", 0, *words, *settings, typed="quit\n")
             self.assertEqual((done.returncode, done.stdout, done.stderr.count("\n")), (2, "", 1), done.stderr)
             self.assertIn(expected.name, done.stderr)
@@ -487,7 +487,7 @@ class Start(Case):
             until(lambda: list(folder.glob("S1/version-2/*.2000000*")))
             ensemble.kill()
         with Serving("--data-dir", folder) as ensemble:
-            ensemble.tell("heal")  # raises if S1 has refused to start
+            self.assertIn("Mode:", word(ensemble.addresses[0], "srvr"))
 
     def test_a_lock_file_alone_locks_nothing(self):
         for content in "", "1\nzab\nanother-host\n":
