@@ -16,6 +16,9 @@ namespace zab {
 namespace {
 
 constexpr std::size_t kFileChunk = std::size_t{1} << 16;
+/// A log does not mark its batches. This much data after a hole passes for the rest of a batch that was never fsynced.
+/// More is probably acknowledged writes, which must not be dropped.
+constexpr std::size_t kMostAfterHole = std::size_t{32} << 10;
 
 JuteStream::Source fileSource(const std::string& path) {
     const auto file = std::make_shared<files::InputFile>();
@@ -89,7 +92,9 @@ public:
         const std::size_t end = m_in.position();
         const LogRecordHead head = peekHead();
         if (head.length < 0 || head.length > m_longest || isCompleteRecord(head)) refuse(end);
-        if (!restIsZeros()) content.tornAt = end;
+        const std::size_t endOfData = skipToEndOfData();
+        if (endOfData > end + LogRecordHead::kSize + static_cast<std::size_t>(head.length) + kMostAfterHole) refuse(end);
+        if (endOfData > end) content.tornAt = end;
         return content;
     }
 
@@ -127,7 +132,6 @@ private:
         constexpr std::int32_t kNoParentCVersion = -1;  // a create before ZooKeeper 3.4 ends without that field
         if (known || header.type != OpCode::Create) return known;
         return txnOfLogEntry(std::string(entry) + juteOf(kNoParentCVersion));
-        return known;
     }
 
     /// An interrupted write leaves bytes out, but changes none. So if the checksum holds up to some end mark, the
@@ -145,13 +149,15 @@ private:
         return false;
     }
 
-    bool restIsZeros() {
+    /// The position after the last byte that is not zero; the present one if only zeros follow.
+    std::size_t skipToEndOfData() {
         const std::string zeros(kFileChunk, '\0');
+        std::size_t end = m_in.position();
         for (std::string_view chunk = m_in.peek(kFileChunk); !chunk.empty(); chunk = m_in.peek(kFileChunk)) {
-            if (!zeros.starts_with(chunk)) return false;
+            if (!zeros.starts_with(chunk)) end = m_in.position() + chunk.find_last_not_of('\0') + 1;
             m_in.skip(chunk.size());
         }
-        return true;
+        return end;
     }
 
     std::string m_path;
