@@ -80,7 +80,21 @@ class WhatZabLabWrote(Files):
         whole = (STORED / "record-kazoo.lab").read_bytes()
         self.assertEqual(self.zab("run", self.file(whole + b"expect leader S2"), "--quiet").stderr, "")
         self.zab("run", self.file(whole + b"expect no leader"), "--quiet", code=1)
+        self.zab("run", self.file(whole + b"at 99s expect no leader"), "--quiet", code=1)
+        self.zab("run", self.file("version 2\nservers 3\nstart all\nat 5s crash S9"), "--quiet", code=2)
         self.zab("run", self.file(whole + b"expect no leder"), "--quiet", code=2)
+
+    def test_a_hole_in_the_middle_of_a_log_is_not_taken_for_its_end(self):
+        data = self.folder() / "data"
+        with Serving("--servers", 1, "--data-dir", data) as serving, connected(serving.addresses[0]) as client:
+            for i in range(100):
+                client.create(f"/n{i}", b"x" * 1000)
+        log = next(data.glob("S1/version-2/log.*"))
+        with log.open("r+b") as file:
+            file.seek(8192)
+            file.write(bytes(4096))
+        done = self.zab("serve", "--client-port", 0, "--servers", 1, "--data-dir", data, code=2, typed="quit\n")
+        self.assertIn(log.name, done.stderr)
 
     def test_check_accepts_documents_records_and_findings(self):
         names = "lecture", "record-kazoo", "record-killed", "chaos-60", "counterexample"
