@@ -76,14 +76,11 @@ endfunction()
 if(ZAB_PURE_ENGINE)
     zab_tests(GLOB engine/tst_*.cpp EXCEPT "/tests/engine/host/" LINK zab_engine)
 else()
-    zab_tests(GLOB engine/base/tst_*.cpp engine/tree/tst_*.cpp engine/zab/tst_*.cpp LINK zab_host SHARED protocol_tests)
     zab_tests(GLOB engine/script/tst_*.cpp engine/hunt/tst_*.cpp engine/host/tst_*.cpp LINK zab_host SHARED script_tests)
-    zab_tests(GLOB engine/tst_*.cpp EXCEPT "/tests/engine/(base|tree|zab|script|hunt|host)/" LINK zab_host SHARED world_tests)
-    # What stands below the widgets does not link them.
-    zab_tests(GLOB ui/tst_*.cpp EXCEPT "/tests/ui/(scene|theme|widgets)/" LINK zab_export SHARED model_tests)
-    zab_tests(GLOB ui/scene/tst_*.cpp ui/theme/tst_*.cpp LINK zab_ui SHARED scene_tests)
+    zab_tests(GLOB engine/tst_*.cpp EXCEPT "/tests/engine/(script|hunt|host)/" LINK zab_host SHARED protocol_tests)
+    zab_tests(GLOB ui/tst_*.cpp app/tst_*.cpp mutation/tst_*.cpp translations/tst_*.cpp EXCEPT "/tests/ui/widgets/"
+        LINK zab_ui zab_export RUNS zab zablab SHARED view_tests)
     zab_tests(GLOB ui/widgets/tst_*.cpp LINK zab_ui RUNS zab zablab SHARED window_tests)
-    zab_tests(GLOB app/tst_*.cpp mutation/tst_*.cpp translations/tst_*.cpp LINK zab_ui_core RUNS zab zablab SHARED program_tests)
     zab_tests(GLOB tidy/tst_*.cpp LINK Qt6::Core)
 endif()
 
