@@ -2039,10 +2039,6 @@
         <translation>服务器（%1）</translation>
     </message>
     <message>
-        <source>a server (%1) and its weight (0 to 1000) such as S1=2</source>
-        <translation>服务器（%1）及其权重（0 至 1000），例如 S1=2</translation>
-    </message>
-    <message>
         <source>%1 to %2</source>
         <translation>%1 至 %2</translation>
     </message>
@@ -2921,14 +2917,6 @@
     <message>
         <source>a link is written with a dash: %1</source>
         <translation>链路用短横线书写：%1</translation>
-    </message>
-    <message>
-        <source>there is no server.%1: the lab needs ids from 1 without a gap, so number the servers anew in the same order</source>
-        <translation>缺少 server.%1：本程序要求编号从 1 起连续，请按原有顺序重新编号</translation>
-    </message>
-    <message>
-        <source>the lab plays only %1=%2: put # before this line to run with that</source>
-        <translation>本程序只模拟 %1=%2：在此行前加 # 即按该值运行</translation>
     </message>
     <message>
         <source>the lab has no setting %1: put # before this line to run without it</source>
@@ -4179,10 +4167,6 @@
         <translation>文件夹“%1”中没有可作为起点的完整快照</translation>
     </message>
     <message>
-        <source>the folder &apos;%1&apos; cannot be made</source>
-        <translation>无法创建文件夹“%1”</translation>
-    </message>
-    <message>
         <source>another zab serve uses the folder &apos;%1&apos;</source>
         <translation>另一个 zab serve 正在使用文件夹“%1”</translation>
     </message>
@@ -4237,6 +4221,186 @@
     <message>
         <source>%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start with the original voters, then use reconfig</source>
         <translation>%1 是为投票者 %2 建立的，不是 %3：后者过半时可能丢失其中的写入；请按当初的方式启动，再用 reconfig 修改列表</translation>
+    </message>
+    <message>
+        <source>the last line is cut off, so the run ends before it</source>
+        <translation>最后一行不完整，运行到它之前结束</translation>
+    </message>
+    <message>
+        <source>the folder &apos;%1&apos; cannot be used: %2</source>
+        <translation>无法使用文件夹“%1”：%2</translation>
+    </message>
+    <message>
+        <source>the folder &apos;%1&apos; has logs but no snapshot; if it comes from ZooKeeper 3.4, add --set snapshot.trust.empty=true</source>
+        <translation>文件夹“%1”里有日志但没有快照；如果它来自 ZooKeeper 3.4，请加上 --set snapshot.trust.empty=true</translation>
+    </message>
+    <message>
+        <source>the snapshot &apos;%1&apos; is incomplete or damaged, and is skipped</source>
+        <translation>快照“%1”不完整或已损坏，已跳过</translation>
+    </message>
+    <message>
+        <source>the log &apos;%1&apos; has an incomplete record at byte %2; the rest of the file is ignored</source>
+        <translation>日志“%1”在第 %2 字节处有一条不完整的记录；文件的其余部分已忽略</translation>
+    </message>
+    <message>
+        <source>the logs in &apos;%1&apos; lack the transactions between zxid %2 and zxid %3</source>
+        <translation>“%1”里的日志缺少 zxid %2 与 zxid %3 之间的事务</translation>
+    </message>
+    <message>
+        <source>%1 refuses to start: %2</source>
+        <translation>%1 拒绝启动：%2</translation>
+    </message>
+    <message>
+        <source>%1 refuses to start from &apos;%2&apos;: %3</source>
+        <translation>%1 拒绝从“%2”启动：%3</translation>
+    </message>
+    <message>
+        <source>currentEpoch is %1, but the last zxid has epoch %2</source>
+        <translation>currentEpoch 是 %1，但最后一个 zxid 的 epoch 是 %2</translation>
+    </message>
+    <message>
+        <source>acceptedEpoch is %1, which is less than currentEpoch %2</source>
+        <translation>acceptedEpoch 是 %1，小于 currentEpoch %2</translation>
+    </message>
+    <message>
+        <source>the record is full and ends here: ZabLab opens records of up to 1 GB and 2,000,000 commands. The servers keep running</source>
+        <translation>记录已满，到此结束：ZabLab 最多能打开 1 GB、2,000,000 条命令的记录。服务器继续运行</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>ZabLab does not simulate %1 and runs with its default</source>
+        <translation>ZabLab 不模拟 %1，按默认值运行</translation>
+    </message>
+    <message>
+        <source>ZabLab does not know the setting %1 and ignores it</source>
+        <translation>ZabLab 不认识配置项 %1，已忽略</translation>
+    </message>
+    <message>
+        <source>ZooKeeper ignores %1 in a zoo.cfg: write %2</source>
+        <translation>ZooKeeper 会忽略 zoo.cfg 中的 %1：请写成 %2</translation>
+    </message>
+    <message>
+        <source>%1 has no effect in a zoo.cfg: pass it to zab serve with --set, and to ZooKeeper with -D</source>
+        <translation>%1 写在 zoo.cfg 中不起作用：对 zab serve 请用 --set，对 ZooKeeper 请用 -D</translation>
+    </message>
+    <message>
+        <source>%1 takes effect in this .lab file, but not in a real zoo.cfg</source>
+        <translation>%1 在这个 .lab 文件中生效，但在真实的 zoo.cfg 中不生效</translation>
+    </message>
+    <message>
+        <source>only zab serve acts on %1: a simulated run ignores it</source>
+        <translation>只有 zab serve 使用 %1：模拟运行会忽略它</translation>
+    </message>
+    <message>
+        <source>%1 is set again in line %2, and the last value counts</source>
+        <translation>%1 在第 %2 行再次设置，以最后的值为准</translation>
+    </message>
+    <message>
+        <source>ZooKeeper cannot read the value %1 and uses %2=%3</source>
+        <translation>ZooKeeper 读不懂值 %1，会使用 %2=%3</translation>
+    </message>
+    <message>
+        <source>ZooKeeper takes quotes and comments as part of the value of %1</source>
+        <translation>ZooKeeper 会把引号和注释当作 %1 的值的一部分</translation>
+    </message>
+    <message>
+        <source>ZabLab does not simulate this value and runs with the default: %1</source>
+        <translation>ZabLab 不模拟这个值，按默认值运行：%1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper would join the next line to this one, which ends with a backslash</source>
+        <translation>这一行以反斜杠结尾，ZooKeeper 会把下一行接到它后面</translation>
+    </message>
+    <message>
+        <source>ZooKeeper would refuse this file: %1</source>
+        <translation>ZooKeeper 会拒绝这个文件：%1</translation>
+    </message>
+    <message>
+        <source>a comment after a value is part of the value, so it needs a line of its own</source>
+        <translation>值后面的注释会被当作值的一部分，注释要单独占一行</translation>
+    </message>
+    <message>
+        <source>the space at the end of this line is part of the value</source>
+        <translation>行尾的空格会被当作值的一部分</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid value for %2</source>
+        <translation>%1 不是 %2 的有效值</translation>
+    </message>
+    <message>
+        <source>%1 is missing</source>
+        <translation>缺少 %1</translation>
+    </message>
+    <message>
+        <source>\u needs four hexadecimal digits; write a backslash as \\</source>
+        <translation>\u 后面需要四位十六进制数字；反斜杠要写成 \\</translation>
+    </message>
+    <message>
+        <source>observers need two voters, or standaloneEnabled=false</source>
+        <translation>有 observer 时需要两个投票者，或者设置 standaloneEnabled=false</translation>
+    </message>
+    <message>
+        <source>ZooKeeper takes several addresses only with the Java option -Dzookeeper.multiAddress.enabled=true</source>
+        <translation>只有加上 Java 选项 -Dzookeeper.multiAddress.enabled=true，ZooKeeper 才接受多个地址</translation>
+    </message>
+    <message>
+        <source>it lists servers and also names a dynamicConfigFile, which ZabLab ignores</source>
+        <translation>文件既列出了服务器，又指定了 dynamicConfigFile；ZabLab 忽略后者</translation>
+    </message>
+    <message>
+        <source>%1 does not belong in a dynamicConfigFile</source>
+        <translation>%1 不能写在 dynamicConfigFile 中</translation>
+    </message>
+    <message>
+        <source>extendedTypesEnabled needs server ids up to 254</source>
+        <translation>extendedTypesEnabled 要求 myid 不超过 254</translation>
+    </message>
+    <message>
+        <source>the dynamicConfigFile %1 cannot be read: copy it into the folder of this file</source>
+        <translation>无法读取 dynamicConfigFile %1：请把它复制到本文件所在的文件夹</translation>
+    </message>
+    <message>
+        <source>in line %1 of the dynamicConfigFile: %2</source>
+        <translation>dynamicConfigFile 第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>a server id (a whole number other than -1)</source>
+        <translation>myid（除 -1 以外的整数）</translation>
+    </message>
+    <message>
+        <source>ZabLab simulates at most %1 servers</source>
+        <translation>ZabLab 最多模拟 %1 台服务器</translation>
+    </message>
+    <message>
+        <source>there is no line server.%1</source>
+        <translation>没有 server.%1 这一行</translation>
+    </message>
+    <message>
+        <source>the &apos;servers&apos; line and the server.N lines name different servers</source>
+        <translation>&apos;servers&apos; 行和 server.N 行列出的服务器不一致</translation>
+    </message>
+    <message>
+        <source>%1 names no voter and has no effect</source>
+        <translation>%1 指的不是投票者，不起作用</translation>
+    </message>
+    <message>
+        <source>this .lab file lists no servers, so the options decide: add &apos;servers 1&apos; for a standalone server</source>
+        <translation>这个 .lab 文件没有列出服务器，因此由选项决定：要单机运行，请加上 &apos;servers 1&apos;</translation>
+    </message>
+    <message>
+        <source>the dynamicConfigFile has no server.N line</source>
+        <translation>dynamicConfigFile 中没有 server.N 行</translation>
+    </message>
+    <message>
+        <source>a server (%1) and its weight (0 to %2) such as S1=2</source>
+        <translation>服务器（%1）及其权重（0 到 %2），例如 S1=2</translation>
+    </message>
+    <message>
+        <source>one of the releases %1</source>
+        <translation>以下版本之一：%1</translation>
     </message>
 </context>
 <context>
@@ -5461,18 +5625,18 @@
 <context>
     <name>Headless</name>
     <message>
-        <source>%1 cannot be written.</source>
-        <translation>无法写入 %1。</translation>
-    </message>
-    <message>
         <source>
 %1 pictures of the window are in %2</source>
         <translation>
 窗口图片共 %1 张，位于 %2</translation>
     </message>
     <message>
-        <source>The folder %1 cannot be made.</source>
-        <translation>无法创建文件夹 %1。</translation>
+        <source>&apos;%1&apos; cannot be written: %2.</source>
+        <translation>无法写入“%1”：%2。</translation>
+    </message>
+    <message>
+        <source>The folder &apos;%1&apos; cannot be made: %2.</source>
+        <translation>无法创建文件夹“%1”：%2。</translation>
     </message>
 </context>
 <context>
@@ -16055,10 +16219,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>它是文件夹</translation>
     </message>
     <message>
-        <source>The file &apos;%1&apos; is larger than 64 MB.</source>
-        <translation>文件“%1”超过 64 MB。</translation>
-    </message>
-    <message>
         <source>The trace cannot be written to &apos;%1&apos;: %2.</source>
         <translation>无法把轨迹写入“%1”：%2。</translation>
     </message>
@@ -17627,36 +17787,8 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>%1：“%2”不是 %3 的有效值。</translation>
     </message>
     <message>
-        <source>%1: zab serve does not play %2; take that line out.</source>
-        <translation>%1：zab serve 不支持 %2；请删除该行。</translation>
-    </message>
-    <message>
         <source>%1 has other servers than the options say; name them in one place.</source>
         <translation>%1 中的服务器与选项所指定的不一致；请只在一处指定。</translation>
-    </message>
-    <message>
-        <source>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
-            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT]
-      an ensemble for real ZooKeeper clients; prints &apos;serving&apos; and the connect string when it is ready
-      --client-port P   S1 listens on P (2181), the others on the next ones; 0: any that are free
-      --speed max       latencies, disks and elections take no time; timeouts do
-      --data-dir DIR    logs and snapshots on disk, in ZooKeeper&apos;s formats
-      --set NAME=VALUE  a setting by ZooKeeper&apos;s name, such as tickTime=200
-      --record OUT      writes what happened as a .lab file
-      Standard input takes commands: crash 2, crash leader, restart 2, partition 1 | 2 3, heal, quit.
-      More in resources/REAL_CLIENTS.md.
-</source>
-        <translation>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
-            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT]
-      供真实 ZooKeeper 客户端连接的集群；就绪后输出 serving 和连接串
-      --client-port P   S1 监听端口 P（2181），其余服务器依次使用后面的端口；0：任意空闲端口
-      --speed max       网络延迟、磁盘和选举不占时间；超时照常
-      --data-dir DIR    日志和快照写入磁盘，采用 ZooKeeper 的格式
-      --set NAME=VALUE  按 ZooKeeper 的名称给出设置，例如 tickTime=200
-      --record OUT      把发生的一切写成 .lab 文件
-      标准输入接受命令：crash 2、crash leader、restart 2、partition 1 | 2 3、heal、quit。
-      详见 resources/REAL_CLIENTS.md。
-</translation>
     </message>
     <message>
         <source>Standard input takes commands only, and time is real; run, pass and expect belong in a script.</source>
@@ -17665,6 +17797,44 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>That is no command. Type help for examples.</source>
         <translation>没有这个命令。输入 help 可查看示例。</translation>
+    </message>
+    <message>
+        <source>The folder &apos;%1&apos; cannot be made: %2.</source>
+        <translation>无法创建文件夹“%1”：%2。</translation>
+    </message>
+    <message>
+        <source>--as-in does not know the release &apos;%1&apos;. It knows: %2.</source>
+        <translation>--as-in 不认识版本“%1”。可用的版本：%2。</translation>
+    </message>
+    <message>
+        <source>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
+            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT] [--as-in RELEASE]
+      an ensemble for real ZooKeeper clients; prints &apos;serving&apos; and the connect string when it is ready
+      --client-port P   S1 listens on P (2181), the others on the next ones; 0: any that are free
+      --speed max       latencies, disks and elections take no time; timeouts do
+      --data-dir DIR    logs and snapshots on disk, in ZooKeeper&apos;s formats
+      --set NAME=VALUE  a setting by ZooKeeper&apos;s name, such as tickTime=200
+      --record OUT      writes what happened as a .lab file
+      --as-in RELEASE   replies as that release of ZooKeeper does, bugs included (3.8.0 to 3.8.6)
+      Standard input takes commands: crash 2, crash leader, restart 2, partition 1 | 2 3, heal, quit.
+      More in resources/REAL_CLIENTS.md.
+</source>
+        <translation>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
+            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT] [--as-in RELEASE]
+      供真实 ZooKeeper 客户端连接的集群；就绪后输出 serving 和连接串
+      --client-port P   S1 监听端口 P（2181），其余服务器依次使用后面的端口；0：任意空闲端口
+      --speed max       网络延迟、磁盘和选举不占时间；超时照常
+      --data-dir DIR    日志和快照写入磁盘，采用 ZooKeeper 的格式
+      --set NAME=VALUE  按 ZooKeeper 的名称给出设置，例如 tickTime=200
+      --record OUT      把发生的一切写成 .lab 文件
+      --as-in RELEASE   按该 ZooKeeper 版本的方式应答，包括其缺陷（3.8.0 至 3.8.6）
+      标准输入接受命令：crash 2、crash leader、restart 2、partition 1 | 2 3、heal、quit。
+      详见 resources/REAL_CLIENTS.md。
+</translation>
+    </message>
+    <message>
+        <source>The file &apos;%1&apos; is larger than 1 GB, the most that ZabLab opens.</source>
+        <translation>文件“%1”超过 1 GB，ZabLab 最多只能打开这么大的文件。</translation>
     </message>
 </context>
 <context>
@@ -18466,13 +18636,13 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <source>Replace</source>
         <translation>替换</translation>
     </message>
+    <message>
+        <source>ZooKeeper configuration (*.cfg *.properties)</source>
+        <translation>ZooKeeper 配置文件 (*.cfg *.properties)</translation>
+    </message>
 </context>
 <context>
     <name>zab::Documents</name>
-    <message>
-        <source>%1 cannot be opened: %2</source>
-        <translation>无法打开 %1：%2</translation>
-    </message>
     <message>
         <source>%1 cannot be written: %2</source>
         <translation>无法写入 %1：%2</translation>
@@ -18514,12 +18684,16 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>CAP：ZooKeeper 与 Eureka</translation>
     </message>
     <message>
-        <source>%1 is larger than 64 MB.</source>
-        <translation>%1 超过了 64 MB。</translation>
-    </message>
-    <message>
         <source>The file is damaged. What could be read is open, and the file stays as it is. %1</source>
         <translation>文件已损坏。能读出的部分已打开，原文件保持不变。%1</translation>
+    </message>
+    <message>
+        <source>More warnings: %1. zab check lists them all.</source>
+        <translation>还有 %1 条警告。zab check 会全部列出。</translation>
+    </message>
+    <message>
+        <source>it would be larger than 1 GB, the most that ZabLab opens. Delete a branch and save again.</source>
+        <translation>文件将超过 1 GB，ZabLab 最多只能打开这么大的文件。请删除一个分支后再保存。</translation>
     </message>
 </context>
 <context>
