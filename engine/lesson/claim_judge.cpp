@@ -2,6 +2,7 @@
 #include "engine/lesson/claim_judge.h"
 
 #include "engine/base/phrases.h"
+#include "engine/lab/lab.h"
 #include "engine/script/expectation.h"
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lesson/evidence.h"
 
+#include "engine/lab/lab.h"
 #include "engine/lab/milestone.h"
 #include "engine/script/condition.h"
 #include "engine/script/until.h"

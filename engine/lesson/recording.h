@@ -4,6 +4,7 @@
 
 #include "engine/lesson/wording.h"
 #include "engine/script/script.h"
+#include "engine/trace/trace.h"
 
 #include <functional>
 #include <optional>

@@ -2,6 +2,7 @@
 #include "engine/lesson/recording_outcomes.h"
 
 #include "engine/base/phrases.h"
+#include "engine/lab/lab.h"
 #include "engine/ops/watches.h"
 #include "engine/script/expectation.h"
 #include "engine/script/lexer.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lesson/recording_waits.h"
 
+#include "engine/lab/lab.h"
 #include "engine/script/until.h"
 #include "engine/script/words.h"
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/comparison.h"
 
+#include "engine/lab/lab.h"
 #include "engine/script/branch_lines.h"
 #include "engine/script/until.h"
 #include "engine/script/words.h"

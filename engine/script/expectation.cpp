@@ -2,6 +2,7 @@
 #include "engine/script/expectation.h"
 
 #include "engine/base/phrases.h"
+#include "engine/lab/lab.h"
 #include "engine/script/lexer.h"
 #include "engine/script/until.h"
 #include "engine/script/words.h"

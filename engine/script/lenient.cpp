@@ -2,6 +2,7 @@
 #include "engine/script/lenient.h"
 
 #include "engine/base/phrases.h"
+#include "engine/lab/lab.h"
 #include "engine/script/until.h"
 
 #include <algorithm>

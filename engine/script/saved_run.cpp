@@ -2,6 +2,7 @@
 #include "engine/script/saved_run.h"
 
 #include "engine/base/phrases.h"
+#include "engine/lab/lab.h"
 #include "engine/lab/mark.h"
 #include "engine/script/lenient.h"
 #include "engine/script/words.h"

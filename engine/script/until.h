@@ -2,6 +2,7 @@
 // "run …": the way there, and when it has come.
 #pragma once
 
+#include "engine/lab/lab.h"
 #include "engine/script/script.h"
 
 #include <bitset>

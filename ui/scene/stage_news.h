@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/host/batch.h"
+#include "engine/world/scenario.h"
 #include "ui/lens/lens.h"
 #include "ui/scene/stage_options.h"
 

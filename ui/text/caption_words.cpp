@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/text/caption_words.h"
 
+#include "ui/text/server_names.h"
+
 #include <QCoreApplication>
 #include <QStringList>
 
@@ -17,7 +19,6 @@ struct CaptionSentence {
 constexpr CaptionSentence kCaptionSentences[] = {
 #define ZAB_CAPTION(id, ...) {__VA_ARGS__},
 #include "engine/caption/captions_list.h"
-#include "ui/text/server_names.h"
 #undef ZAB_CAPTION
 };
 

@@ -225,10 +225,12 @@ private slots:
     /// What nobody says any more has left the list.
     void everyPhraseIsSaid() {
         QString sources;
-        for (QDirIterator it(ZAB_SOURCE_DIR "/engine", {"*.cpp", "*.h"}, QDir::Files, QDirIterator::Subdirectories); it.hasNext();) {
-            QFile file(it.next());
-            QVERIFY(file.open(QIODevice::ReadOnly));
-            sources += QString::fromUtf8(file.readAll());
+        for (const char* folder : {ZAB_SOURCE_DIR "/engine", ZAB_SOURCE_DIR "/app"}) {
+            for (QDirIterator it(QString::fromUtf8(folder), {"*.cpp", "*.h"}, QDir::Files, QDirIterator::Subdirectories); it.hasNext();) {
+                QFile file(it.next());
+                QVERIFY(file.open(QIODevice::ReadOnly));
+                sources += QString::fromUtf8(file.readAll());
+            }
         }
         QStringList unsaid;
 #define ZAB_PHRASE(id, places, sentence) \
