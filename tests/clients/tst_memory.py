@@ -38,7 +38,7 @@ class OutOfMemory(Case):
 
     def test_a_command_with_threads(self):
         script = self.folder() / "explore.lab"
-        script.write_text("servers 3\nexplore elections 3 crashes 3 restarts 3 writes 3\nstart all\n")
+        script.write_text("servers 3\nexplore elections 3 crashes 3 restarts 3\nstart all\n")
         for words in ["explore", script, "--jobs", "4"], ["chaos", "--seeds", "1..64", "--jobs", "16", "--out", script.parent]:
             for megabytes in 4, 30:
                 most = self.least + (megabytes << 20)
