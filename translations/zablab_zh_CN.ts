@@ -4215,8 +4215,8 @@
         <translation>另一个 zab serve 正在向“%1”写记录</translation>
     </message>
     <message>
-        <source>digest mismatch in &apos;%1&apos; at zxid %2: a log is missing or cut short, and a server that starts from these files lacks writes</source>
-        <translation>“%1”在 zxid %2 处摘要不一致：有日志缺失或被截断，从这些文件启动的服务器会缺少写入</translation>
+        <source>digest mismatch in &apos;%1&apos; at zxid %2: this server, or the leader that proposed that zxid, lacks writes. Compare the servers before you delete any files</source>
+        <translation>“%1”在 zxid %2 处摘要不一致：这台服务器或提议该 zxid 的 leader 缺少写入。删除任何文件之前，请先比较各台服务器</translation>
     </message>
     <message>
         <source>%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start with the original voters, then use reconfig</source>

@@ -455,7 +455,7 @@ ZAB_PHRASE(noWholeSnapshot, 1, QT_TRANSLATE_NOOP("Engine", "the folder '%1' has 
 ZAB_PHRASE(folderIsInUse, 1, QT_TRANSLATE_NOOP("Engine", "another zab serve uses the folder '%1'"))
 ZAB_PHRASE(recordNeedsEmptyFolder, 1, QT_TRANSLATE_NOOP("Engine", "--record needs an empty --data-dir, but '%1' has files; give another folder, or leave out --record"))
 ZAB_PHRASE(recordIsInUse, 1, QT_TRANSLATE_NOOP("Engine", "another zab serve records to '%1'"))
-ZAB_PHRASE(digestDiffers, 2, QT_TRANSLATE_NOOP("Engine", "digest mismatch in '%1' at zxid %2: a log is missing or cut short, and a server that starts from these files lacks writes"))
+ZAB_PHRASE(digestDiffers, 2, QT_TRANSLATE_NOOP("Engine", "digest mismatch in '%1' at zxid %2: this server, or the leader that proposed that zxid, lacks writes. Compare the servers before you delete any files"))
 ZAB_PHRASE(brokenPromiseEnds, 1, QT_TRANSLATE_NOOP("Engine", "the engine has broken a promise of its own: %1"))
 ZAB_PHRASE(needsReconfigEnabled, 0, QT_TRANSLATE_NOOP("Engine", "a spare server needs 'set reconfigEnabled yes'"))
 ZAB_PHRASE(holdsNoList, 1, QT_TRANSLATE_NOOP("Engine", "%1 holds no list of these servers"))
