@@ -24,7 +24,7 @@ private slots:
         const QLabel* tip = nullptr;
         for (const QWidget* window : QApplication::topLevelWidgets())
             if (window->windowType() == Qt::ToolTip) tip = qobject_cast<const QLabel*>(window);
-        QVERIFY(tip);
+        if (!tip) QFAIL("no tooltip is shown");
         QCOMPARE(tip->text(), typed);
         QCOMPARE(tip->textFormat(), Qt::PlainText);
         QToolTip::hideText();
