@@ -4219,8 +4219,8 @@
         <translation>“%1”在 zxid %2 处摘要不一致：这台服务器或提议该 zxid 的 leader 缺少写入。删除任何文件之前，请先比较各台服务器</translation>
     </message>
     <message>
-        <source>%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start with the original voters, then use reconfig</source>
-        <translation>%1 是为投票者 %2 建立的，不是 %3：后者过半时可能丢失其中的写入；请按当初的方式启动，再用 reconfig 修改列表</translation>
+        <source>%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start with the original voters (see --servers), then use reconfig</source>
+        <translation>%1 是为投票者 %2 建立的，不是 %3：后者过半时可能丢失其中的写入；请按当初的方式启动（见 --servers），再用 reconfig 修改列表</translation>
     </message>
     <message>
         <source>the last line is cut off, so the run ends before it</source>
@@ -4249,6 +4249,10 @@
     <message>
         <source>%1 refuses to start: %2</source>
         <translation>%1 拒绝启动：%2</translation>
+    </message>
+    <message>
+        <source>%1 stays down, because as leader it would lose writes that the other servers have. Move its folder away, and it gets the data from the leader</source>
+        <translation>%1 不会启动，因为它当上 leader 后会丢失其他服务器已有的写入。把它的目录移走，它就会从 leader 获取数据</translation>
     </message>
     <message>
         <source>%1 refuses to start from &apos;%2&apos;: %3</source>

@@ -460,7 +460,7 @@ ZAB_PHRASE(brokenPromiseEnds, 1, QT_TRANSLATE_NOOP("Engine", "the engine has bro
 ZAB_PHRASE(needsReconfigEnabled, 0, QT_TRANSLATE_NOOP("Engine", "a spare server needs 'set reconfigEnabled yes'"))
 ZAB_PHRASE(holdsNoList, 1, QT_TRANSLATE_NOOP("Engine", "%1 holds no list of these servers"))
 ZAB_PHRASE(copyIsMisplaced, 2, QT_TRANSLATE_NOOP("Engine", "%1 would not be read; to start from it, make it %2"))
-ZAB_PHRASE(folderHasOtherVoters, 3, QT_TRANSLATE_NOOP("Engine", "%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start with the original voters, then use reconfig"))
+ZAB_PHRASE(folderHasOtherVoters, 3, QT_TRANSLATE_NOOP("Engine", "%1 was made for the voters %2, not for %3, whose quorums could lose its writes; start with the original voters (see --servers), then use reconfig"))
 ZAB_PHRASE(reconfigsNeedSuperUser, 0, QT_TRANSLATE_NOOP("Engine", "for reconfigs the script needs 'set reconfigEnabled yes', 'set superDigest', and a client that has sent 'auth'"))
 // --- Questions about any moment (engine/lesson/quiz*) ----------------------------------------------------------------
 #include "engine/base/quiz_phrases_list.h"

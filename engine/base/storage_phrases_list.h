@@ -6,6 +6,7 @@ ZAB_PHRASE(snapshotIsSkipped, 1, QT_TRANSLATE_NOOP("Engine", "the snapshot '%1' 
 ZAB_PHRASE(logEndIsIgnored, 2, QT_TRANSLATE_NOOP("Engine", "the log '%1' has an incomplete record at byte %2; the rest of the file is ignored"))
 ZAB_PHRASE(logsHaveGap, 3, QT_TRANSLATE_NOOP("Engine", "the logs in '%1' lack the transactions between zxid %2 and zxid %3"))
 ZAB_PHRASE(serverRefusesToStart, 2, QT_TRANSLATE_NOOP("Engine", "%1 refuses to start: %2"))
+ZAB_PHRASE(serverStaysDown, 1, QT_TRANSLATE_NOOP("Engine", "%1 stays down, because as leader it would lose writes that the other servers have. Move its folder away, and it gets the data from the leader"))
 ZAB_PHRASE(serverRefusesFolder, 3, QT_TRANSLATE_NOOP("Engine", "%1 refuses to start from '%2': %3"))
 ZAB_PHRASE(currentEpochIsBehind, 2, QT_TRANSLATE_NOOP("Engine", "currentEpoch is %1, but the last zxid has epoch %2"))
 ZAB_PHRASE(acceptedEpochIsBehind, 2, QT_TRANSLATE_NOOP("Engine", "acceptedEpoch is %1, which is less than currentEpoch %2"))

@@ -71,9 +71,8 @@ void DataDir::checkVoters(const EnsembleConfig& config) const {
     for (const MemberConfig& m : config.members)
         if (m.votes()) voters.append(voters.empty() ? "" : " ").append(nameOf(m.id));
     const std::string path = m_path + "/voters";
-    const std::optional<std::string> stored = readSmallFile(path);
-    if (!stored) return checkFile(path, files::writeFile(path, voters + "\n"));
-    const QString first = QString::fromStdString(*stored).simplified();
+    const QString first = QString::fromStdString(readSmallFile(path).value_or("")).simplified();
+    if (first.isEmpty()) return checkFile(path, files::writeFile(path, voters + "\n"));
     if (first.toStdString() != voters)
         throw DataDirError{say::folderHasOtherVoters(m_path, first.left(80).toStdString(), voters)};
 }
@@ -88,6 +87,7 @@ void DataDir::recoverServers(const EnsembleConfig& config, ServerFiles& files) {
         DataDirWriter::prepare(folder);
         RecoveredFolder found = reader.recover(folder + "/version-2");
         reader.readMemberships(folder, found.disk);
+        if (found.lacksWrites) m_lackingWrites.add({server});
         Durable disk = found.disk;
         bool isCopy = false;
         if (disk.snapshots.empty()) {

@@ -5,6 +5,7 @@
 #include "engine/base/phrase.h"
 #include "engine/files/files.h"
 #include "engine/zab/config.h"
+#include "engine/zab/quorum.h"
 #include "engine/zab/txn_log.h"
 
 #include <map>
@@ -34,6 +35,8 @@ public:
     Phrase open(const EnsembleConfig& config, ServerFiles& files);
     /// Damage that open() has found, and that ZooKeeper starts with too.
     const std::vector<Phrase>& warnings() const { return m_warnings; }
+    /// The servers whose logs lack transactions. The last zxid hides that, so such a server could win an election.
+    ServerSet serversLackingWrites() const { return m_lackingWrites; }
     /// The folder that open() has read for this server.
     const std::string& sourceOf(ServerId server) const { return m_sources[static_cast<std::size_t>(server.value - 1)]; }
 
@@ -56,6 +59,7 @@ private:
     files::FileLock m_lock;
     std::vector<std::unique_ptr<DataDirWriter>> m_writers;
     std::vector<Phrase> m_warnings;
+    ServerSet m_lackingWrites;
 };
 
 }  // namespace zab

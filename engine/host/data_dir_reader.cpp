@@ -59,11 +59,15 @@ RecoveredFolder DataDirReader::recover(const std::string& folder) {
     readNewestSnapshot(folder, found);
     readLogs(folder, found);
     if (found.disk.snapshots.empty() && !found.disk.log.empty()) {
-        if (!m_trustsEmptySnapshot) throw DataDirError{say::logsWithoutSnapshot(folder)};
+        const bool hadSnapshots = !found.unread.snapshots.empty();
+        if (!m_trustsEmptySnapshot)
+            throw DataDirError{hadSnapshots ? say::noWholeSnapshot(folder) : say::logsWithoutSnapshot(folder)};
         const Snapshot empty{Zxid{}, 0, std::make_shared<TreeContent>(DataTree())};
         found.disk.addSnapshot({Zxid{}, std::make_shared<Snapshot>(empty)});
     }
-    warnOfMissingTxns(folder, found.disk);
+    Phrase missing = findMissingTxns(folder, found.disk);
+    found.lacksWrites = !missing.empty();
+    if (found.lacksWrites) m_warnings.push_back(std::move(missing));
     return found;
 }
 
@@ -121,9 +125,9 @@ void DataDirReader::readLogs(const std::string& folder, RecoveredFolder& found) 
     }
 }
 
-// ZooKeeper starts with a gap in its logs, and so does ZabLab. Logs before 3.6 have no digests, but zxids show the gap.
-void DataDirReader::warnOfMissingTxns(const std::string& folder, const Durable& disk) {
-    if (disk.snapshots.empty()) return;
+// Logs before 3.6 have no digests, but their zxids show a gap.
+Phrase DataDirReader::findMissingTxns(const std::string& folder, const Durable& disk) {
+    if (disk.snapshots.empty()) return {};
     const SnapshotFile& snapshot = disk.snapshots.back();
     DataTree tree = treeOf(*snapshot.content);
     Zxid previous = snapshot.name;
@@ -140,7 +144,7 @@ void DataDirReader::warnOfMissingTxns(const std::string& folder, const Durable& 
         if (const auto& digest = static_cast<const TreePayload&>(*txn.payload).treeDigest)
             mismatch = *digest == tree.digest() ? Phrase() : say::digestDiffers(folder, zxidInHex(txn.zxid));
     }
-    if (!mismatch.empty() || !gap.empty()) m_warnings.push_back(mismatch.empty() ? gap : mismatch);
+    return mismatch.empty() ? gap : mismatch;
 }
 
 void DataDirReader::readMemberships(const std::string& serverFolder, Durable& disk) const {

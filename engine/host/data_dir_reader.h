@@ -36,6 +36,8 @@ struct RecoveredFolder {
     FolderListing unread;
     /// The logs at the end without a complete record.
     std::vector<std::string> emptyLogs;
+    /// The zxids or the digests of the logs show that transactions are missing.
+    bool lacksWrites = false;
 };
 
 /// All functions throw DataDirError.
@@ -56,7 +58,7 @@ private:
     void readEpochs(const std::string& folder, Durable& disk) const;
     void readNewestSnapshot(const std::string& folder, RecoveredFolder& found);
     void readLogs(const std::string& folder, RecoveredFolder& found);
-    void warnOfMissingTxns(const std::string& folder, const Durable& disk);
+    static Phrase findMissingTxns(const std::string& folder, const Durable& disk);
     MembershipRef readMembership(const std::string& path) const;
 
     EnsembleConfig m_config;

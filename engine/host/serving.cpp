@@ -2,6 +2,7 @@
 #include "engine/host/serving.h"
 
 #include "engine/base/phrases.h"
+#include "engine/document/torn_line.h"
 #include "engine/lab/mark.h"
 #include "engine/script/words.h"
 #include "engine/zab/rules.h"
@@ -62,12 +63,39 @@ Phrase Serving::start() {
     m_waitsForLeader = !beginsByStarting(m_options.script);
     m_player = std::make_unique<ScriptPlayer>(std::move(m_options.script), *m_lab);
     m_clock.start();
-    StartServers all;
-    for (int i = 1; i <= servers; ++i) all.servers.push_back({i});
-    if (m_waitsForLeader) m_lab->execute(all);
+    if (m_waitsForLeader) startServers();
     checkRefusals();
     m_timer.start(0);
     return m_failure;
+}
+
+bool Serving::isQuorumOfAny(ServerSet servers) const {
+    const EnsembleConfig& config = world().config();
+    bool hasQuorum = false;
+    servers.forEach([&](ServerId server) {
+        const MembershipRef& list = world().host(server).server.replica().disk().activeList;
+        hasQuorum = hasQuorum || isQuorum(list ? list->in(config) : config, servers);
+    });
+    return hasQuorum;
+}
+
+// Any quorum has every acknowledged write. Without an intact one, damaged servers start too, as in ZooKeeper.
+void Serving::startServers() {
+    const ServerSet damaged = m_dataDir ? m_dataDir->serversLackingWrites() : ServerSet();
+    ServerSet intact;
+    for (const MemberConfig& m : world().config().members)
+        if (!damaged.has(m.id)) intact.add(m.id);
+    const bool canSpareDamaged = isQuorumOfAny(intact);
+    StartServers start;
+    for (const MemberConfig& m : world().config().members) {
+        if (intact.has(m.id) || !canSpareDamaged) {
+            start.servers.push_back(m.id);
+        } else {
+            m_refusers.add(m.id);
+            emit warns(say::serverStaysDown(m.id));
+        }
+    }
+    m_lab->execute(start);
 }
 
 Phrase Serving::refusalOf(ServerId server) const {
@@ -86,20 +114,15 @@ Phrase Serving::refusalOf(ServerId server) const {
 // servers itself may expect a refusal, and may repair the files.
 void Serving::checkRefusals() {
     if (m_hasServed || !(m_waitsForLeader || (m_dataDir && !m_player))) return;
-    const EnsembleConfig& config = world().config();
     ServerSet willing;
     std::vector<ServerId> newRefusers;
-    for (const MemberConfig& m : config.members) {
-        if (world().host(m.id).life != Life::Refused) willing.add(m.id);
-        else if (!m_refusers.has(m.id)) newRefusers.push_back(m.id);
+    for (const MemberConfig& m : world().config().members) {
+        if (m_refusers.has(m.id)) continue;
+        if (world().host(m.id).life == Life::Refused) newRefusers.push_back(m.id);
+        else willing.add(m.id);
     }
     if (newRefusers.empty()) return;
-    bool hasQuorum = false;
-    willing.forEach([&](ServerId server) {
-        const MembershipRef& list = world().host(server).server.replica().disk().activeList;
-        hasQuorum = hasQuorum || isQuorum(list ? list->in(config) : config, willing);
-    });
-    if (!hasQuorum) return fail(refusalOf(newRefusers.front()));
+    if (!isQuorumOfAny(willing)) return fail(refusalOf(newRefusers.front()));
     for (const ServerId server : newRefusers) {
         m_refusers.add(server);
         emit warns(refusalOf(server));
@@ -107,7 +130,7 @@ void Serving::checkRefusals() {
 }
 
 Phrase Serving::beginRecord(const Scenario& scenario) {
-    const std::string mark = "# Recorded by zab serve.\n", path = m_options.record.toStdString();
+    const std::string mark = std::string(kRecordHeading) + "\n", path = m_options.record.toStdString();
     std::error_code error = m_record.open(path);
     // On a file system without locks the record is written all the same.
     if (!error && files::isLockTaken(m_record.lock())) return say::recordIsInUse(path);

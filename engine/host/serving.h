@@ -63,6 +63,9 @@ private:
     bool playsScript() const { return m_player && !m_waitsForLeader; }
     bool skipsNext();
     bool isServing() const;
+    /// By the membership that any of these servers has on its disk.
+    bool isQuorumOfAny(ServerSet servers) const;
+    void startServers();
     Phrase refusalOf(ServerId server) const;
     void checkRefusals();
     Phrase beginRecord(const Scenario& scenario);
@@ -86,7 +89,7 @@ private:
     QTimer m_timer, m_recordTimer;
     SimTime m_timerDue;  ///< on the real clock
     Phrase m_failure;
-    ServerSet m_refusers;  ///< the servers whose refusal has been reported
+    ServerSet m_refusers;  ///< the servers that were reported as staying down
     bool m_hasServed = false, m_waitsForLeader = false, m_isPumpDue = false;
 };
 

@@ -304,7 +304,7 @@ def all_snapshots_fail_their_checksums(folder):
 def all_snapshots_are_cut(folder):
     for snapshot in files(folder, "snapshot"):
         cut(snapshot, 200)
-    return Refuses("snapshot")
+    return Refuses("no whole snapshot")
 
 
 @damage
@@ -460,6 +460,19 @@ class Start(Case):
             done = self.start(folder)
             self.assertEqual((done.returncode, done.stdout, done.stderr.count("\n")), (2, "", 1))
             self.assertIn(reason, done.stderr)
+
+    def test_a_server_with_a_gap_in_its_logs_does_not_lead(self):
+        top = self.folder()
+        (top / "keep.lab").write_text("servers 3\nset snapRetainCount 100\n")
+        words = "--data-dir", top / "data", "--script", top / "keep.lab", "snapCount=20"
+        with Serving(*words) as ensemble, Raw(ensemble.addresses[2]) as client:
+            for zxid in sorted(EVERYTHING):
+                client.create(f"/n{zxid}")
+        leave_gap(top / "data/S3/version-2")  # of equal servers, S3 wins the election
+        with Serving(*words) as ensemble:
+            self.assertEqual(ensemble.leader(), 2)
+            self.assertEqual(znodes_at(ensemble.addresses[0]), EVERYTHING)
+            self.assertIn("S3 stays down", ensemble.process.communicate("quit\n")[1])
 
     @unittest.skipUnless(pathlib.Path("/proc/self/status").exists(), "needs Linux's /proc")
     def test_starting_takes_no_more_memory_than_serving(self):
