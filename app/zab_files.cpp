@@ -12,12 +12,6 @@
 
 namespace zab {
 
-bool readFile(const QString& name, QByteArray& content, QString& problem) {
-    const std::optional<std::string> bytes = readLabFile(name, problem);
-    if (bytes) content = QByteArray::fromStdString(*bytes);
-    return bytes.has_value();
-}
-
 QString spokenName(const Script& script) { return printable(QCoreApplication::translate("Lesson", script.branch.c_str())); }
 
 QString damageSentence(const ScriptError& damage) { return QCoreApplication::translate("zab", "The file is damaged, and what could be read is used: %1").arg(engineSentence(damage.phrase())); }

@@ -7,7 +7,6 @@
 
 namespace zab {
 
-bool readFile(const QString& name, QByteArray& content, QString& problem);
 /// "-": standard input. Its lines `translate` and its server ids are in use from now on, and its warnings are told. A damaged run of an older version is refused, as it always was.
 std::optional<Document> readDocument(const QString& file, QString& problem);
 

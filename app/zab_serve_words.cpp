@@ -7,6 +7,7 @@
 #include "engine/script/zoo_cfg.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/files_beside.h"
+#include "ui/text/lab_file.h"
 #include "ui/text/server_names.h"
 
 #include <QCoreApplication>
@@ -142,9 +143,10 @@ private:
     }
     void readScript(const Scenario& usual) {
         m_options.script.scenario = usual;
-        QByteArray content;
-        if (m_script.isEmpty() || !m_problem.isEmpty() || !readFile(m_script, content, m_problem)) return;
-        auto parsed = parseScript(content.toStdString(), m_script.toStdString(), usual, filesBeside(m_script));
+        if (m_script.isEmpty() || !m_problem.isEmpty()) return;
+        const std::optional<std::string> content = readLabFile(m_script, m_problem);
+        if (!content) return;
+        auto parsed = parseScript(*content, m_script.toStdString(), usual, filesBeside(m_script));
         if (const auto* error = std::get_if<ScriptError>(&parsed)) return m_reader.fail(engineSentence(error->phrase()));
         m_options.script = std::get<Script>(std::move(parsed));
         const bool hasCounts = m_given.contains(QStringLiteral("--servers")) || m_given.contains(QStringLiteral("--observers"));
