@@ -131,6 +131,10 @@ void ZooCfg::applySetting(const ZooLine& line) {
     if (!value && m_isWhole && setting.type == ZooSetting::Type::Text) value = javaTrimmed(line.value);
     if (!value) value = setting.plainValue(line.bareValue());
     if (value == "0" && m_isWhole && (line.is("initLimit") || line.is("syncLimit"))) return;  // ZooKeeper's "not set"
+    // People write Integer.MAX_VALUE for "no limit", which is more than the longest time of a run.
+    if (constexpr std::int64_t kLongestMs = kLongestTime.us / 1000;
+        value && line.is("maxSessionTimeout") && javaLong(*value) > kLongestMs)
+        value = std::to_string(kLongestMs);
     try {
         // A value that ZooKeeper refuses may still be clear: "2s", "yes", or text in quotes.
         std::string_view source = line.source;

@@ -109,6 +109,11 @@ private slots:
         }
     }
 
+    void theLargestSessionTimeoutMeansNoLimit() {
+        const QString meaning = cfgMeaning(std::string(kCfgHead) + "maxSessionTimeout=2147483647\n");
+        QVERIFY2(meaning.contains("maxSessionTimeout 1000000s"), qPrintable(meaning));
+    }
+
     void anySpellingGivesTheSameEnsemble() {
         for (std::uint64_t seed = 1; seed <= 300; ++seed) {
             PropertySpeller speller(seed);
