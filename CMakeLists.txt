@@ -156,7 +156,7 @@ file(CONFIGURE OUTPUT generated/engine/zab/rule_ids.h CONTENT "${rules}\n")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS engine/zab/rules_list.h)
 include_directories("${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 
-# The engine: no Qt. Naming the folders keeps engine/host, which is Qt, out.
+# The engine: no Qt. Naming the folders keeps engine/host and engine/serve, which use Qt, out.
 zab_library(zab_engine Threads::Threads PkgConfig::DEFLATE PkgConfig::NETTLE)
 # Every packet and every transaction passes through these files. In one small batch the compiler inlines across them;
 # in a batch of whole folders it spends its inlining budget elsewhere. tests/bench/instructions.py measures the result.
@@ -170,22 +170,23 @@ zab_batch(zab_engine server GLOB engine/base/* engine/wire/* engine/tree/* engin
 zab_batch(zab_engine world COLD GLOB engine/client/* engine/eureka/* engine/lookup/* engine/world/*)
 zab_batch(zab_engine lab GLOB engine/lab/* engine/hunt/*)
 zab_batch(zab_engine script COLD GLOB engine/script/* engine/caption/*)
-zab_batch(zab_engine lesson COLD GLOB engine/compare/* engine/lesson/* engine/document/*)
+zab_batch(zab_engine lesson COLD GLOB engine/compare/* engine/lesson/* engine/document/* engine/branches/*)
 
 if(NOT ZAB_PURE_ENGINE)
     zab_library(zab_host zab_engine ZLIB::ZLIB Qt6::Core Qt6::Network)
-    zab_batch(zab_host host GLOB engine/files/* engine/host/*)
+    zab_batch(zab_host host GLOB engine/files/* engine/serve/* engine/host/*)
 
     zab_library(zab_ui_core zab_host zab_resources Qt6::Gui Qt6::Svg)
-    zab_batch(zab_ui_core models COLD GLOB ui/bridge/* ui/lens/* ui/models/* ui/text/*)
+    zab_batch(zab_ui_core models COLD GLOB ui/bridge/* ui/course/* ui/lens/* ui/models/* ui/text/*)
     zab_batch(zab_ui_core scene GLOB ui/paint/* ui/scene/* ui/theme/*)
 
     zab_library(zab_export zab_ui_core GIF::GIF)
     zab_batch(zab_export export COLD GLOB ui/export/*)
 
     zab_library(zab_ui zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
-    zab_batch(zab_ui widgets_a_to_o COLD GLOB ui/phones/* ui/widgets/[a-o]*)
-    zab_batch(zab_ui widgets_p_to_z COLD GLOB ui/widgets/[p-z]*)
+    zab_batch(zab_ui panels COLD GLOB ui/phones/* ui/widgets/controls/* ui/widgets/stage/* ui/widgets/inspect/* ui/widgets/timeline/*
+        ui/widgets/recipes/* ui/widgets/hunt/* ui/widgets/authoring/*)
+    zab_batch(zab_ui frame COLD GLOB ui/widgets/*)
 endif()
 
 # --- resources and translations: whoever links zab_resources has them under :/ ----------------------------------------

@@ -2,7 +2,7 @@
 // zab serve: an ensemble for real clients.
 #pragma once
 
-#include "engine/host/serving.h"
+#include "engine/serve/serving.h"
 
 #include <QStringList>
 

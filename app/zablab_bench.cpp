@@ -7,12 +7,12 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
-#include "ui/widgets/appearance.h"
-#include "ui/widgets/main_window.h"
-#include "ui/widgets/stage_controller.h"
-#include "ui/widgets/stage_view.h"
-#include "ui/widgets/timeline_view.h"
-#include "ui/widgets/tree_panel.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/inspect/tree_panel.h"
+#include "ui/widgets/stage/stage_controller.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/timeline/timeline_view.h"
+#include "ui/widgets/window/main_window.h"
 
 #include <QImage>
 #include <QJsonDocument>

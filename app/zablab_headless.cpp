@@ -7,8 +7,8 @@
 #include "ui/models/narration.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
-#include "ui/widgets/main_window.h"
-#include "ui/widgets/stage_view.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/window/main_window.h"
 
 #include <QBuffer>
 #include <QCoreApplication>

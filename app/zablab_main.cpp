@@ -4,13 +4,13 @@
 #include "app/zablab_headless.h"
 #include "app/zablab_options.h"
 #include "ui/bridge/lab_client.h"
-#include "ui/text/language.h"
-#include "ui/widgets/appearance.h"
 #include "ui/bridge/moment_text.h"
-#include "ui/widgets/document_actions.h"
-#include "ui/widgets/documents.h"
-#include "ui/widgets/main_window.h"
-#include "ui/widgets/stage_view.h"
+#include "ui/text/language.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/files/document_actions.h"
+#include "ui/widgets/shell/documents.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/window/main_window.h"
 
 #include <QApplication>
 #include <QDir>

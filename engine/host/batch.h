@@ -2,17 +2,15 @@
 // What crosses from the engine thread to the window, once a frame: values only.
 #pragma once
 
-#include "engine/base/phrase.h"
+#include "engine/branches/asking.h"
+#include "engine/branches/notice.h"
 #include "engine/caption/caption.h"
 #include "engine/compare/alignment.h"
 #include "engine/document/branch_info.h"
-#include "engine/host/gateway_options.h"
 #include "engine/lab/cluster_view.h"
-#include "engine/lesson/question.h"
-#include "engine/script/cue.h"
+#include "engine/serve/gateway_options.h"
 #include "engine/trace/trace.h"
 
-#include <bitset>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -23,24 +21,6 @@
 
 namespace zab {
 
-/// A fact that is no event of the run: what became of a request.
-struct Notice {
-    enum class Kind : std::uint8_t {
-        Done,           ///< a command was carried out; text = its .lab line
-        Refused,        ///< a command could not be carried out; text = why
-        Outcome,        ///< an expectation or a run was carried out; text = what came of it
-        LessonEnded,    ///< the last statement of the script was carried out
-        Stopped,        ///< play stopped by itself; text = why
-        OtherWay,       ///< a saved run goes another way than when it was saved; text = from when on
-        BrokenPromise,  ///< an error in the lab itself: the run is stopped; text = what and where
-        Document,       ///< text = the run as a script
-        Branch,         ///< the newest of Progress::branches was made on request, and waits to be shown
-        BrokenLesson,   ///< text = where and why a question has no answer
-    } kind = Kind::Done;
-    Phrase text;
-    bool operator==(const Notice&) const = default;
-};
-
 struct Differences;
 
 /// Two futures side by side: the shown one, which takes the commands, and one beside it. A is the one with the smaller id.
@@ -50,15 +30,6 @@ struct SideBySide {
     std::optional<Parting> parting;      ///< none: not as far as both have been looked at
     std::optional<EventKind> meeting;    ///< Alignment::Moment: both stand right behind such an event, see LockStep::kMeetings
     bool operator==(const SideBySide&) const = default;
-};
-
-/// The run stands at a question with options, on the way to its reveal, or at that.
-struct Asking {
-    enum class Stage : std::uint8_t { Open, Playing, Revealed };
-    std::shared_ptr<const Question> question;   ///< the same object for as long as its branch lives; never a broken one
-    Stage stage = Stage::Open;
-    std::bitset<Option::kMost> canBeTried{};    ///< the options for which a change is known that makes them right; it is looked for at the reveal
-    bool operator==(const Asking&) const = default;
 };
 
 /// Where play stands in the opened script.

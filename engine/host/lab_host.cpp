@@ -2,9 +2,9 @@
 #include "engine/host/lab_host.h"
 
 #include "engine/base/phrases.h"
-#include "engine/host/gateway.h"
 #include "engine/lab/plot_history.h"
 #include "engine/script/lexer.h"
+#include "engine/serve/gateway.h"
 
 #include <algorithm>
 #include <exception>

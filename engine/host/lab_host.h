@@ -2,9 +2,9 @@
 // Lives in the engine thread and owns the Lab. Requests come as queued calls, batches go out through the slot.
 #pragma once
 
+#include "engine/branches/branches.h"
 #include "engine/caption/captioner.h"
 #include "engine/host/batch.h"
-#include "engine/host/branches.h"
 #include "engine/host/loopback_network.h"
 #include "engine/host/pacing.h"
 #include "engine/host/request.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real clients in the window. They cannot go back in time: while the run stands in its past they wait, and in another future they come anew.
 // Showing another run closes the gateway: a client that comes back by itself would take the lecturer out of the lesson.
-#include "engine/host/gateway.h"
 #include "engine/host/lab_host.h"
+#include "engine/serve/gateway.h"
 
 namespace zab {
 

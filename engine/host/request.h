@@ -6,10 +6,10 @@
 #include "engine/compare/variation.h"
 #include "engine/document/document.h"
 #include "engine/document/moment.h"
-#include "engine/host/gateway_options.h"
 #include "engine/host/pacing.h"
 #include "engine/lesson/wording.h"
 #include "engine/script/script.h"
+#include "engine/serve/gateway_options.h"
 
 #include <cstdint>
 #include <optional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab export as a person calls it: every format, users' text that stays text, and the lecture in a real browser.
 #include "tests/app/zab_process.h"
-#include "tests/ui/widgets/phone_clients.h"
+#include "tests/ui/widgets/classroom/phone_clients.h"
 
 #include <QImageReader>
 #include <QXmlStreamReader>

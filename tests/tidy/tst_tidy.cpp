@@ -13,7 +13,7 @@ struct SourceFile {
     QStringList lines() const { return text.split('\n'); }
     QString folder() const { return path.section('/', 0, -2); }
     bool isCpp() const { return path.endsWith(".h") || path.endsWith(".cpp"); }
-    bool isPureEngine() const { return path.startsWith("engine/") && !path.startsWith("engine/host/") && !path.startsWith("engine/files/"); }
+    bool isPureEngine() const { return path.startsWith("engine/") && !path.startsWith("engine/host/") && !path.startsWith("engine/serve/") && !path.startsWith("engine/files/"); }
 };
 
 using Problems = QStringList;
@@ -64,14 +64,22 @@ const QHash<QString, int>& levels() {
         {"engine/hunt", 12},
         {"engine/compare", 12},
         {"engine/lesson", 13}, {"engine/document", 13},
-        {"engine/host", 14},
-        {"ui/lens", 15},      {"ui/text", 15},      {"ui/theme", 15},
-        {"ui/bridge", 16},
-        {"ui/models", 17},    {"ui/phones", 17},
-        {"ui/scene", 18},
-        {"ui/paint", 19},
-        {"ui/export", 20},    {"ui/widgets", 20},
-        {"app", 21},
+        {"engine/branches", 14}, {"engine/serve", 14},
+        {"engine/host", 15},
+        {"ui/lens", 16},      {"ui/text", 16},      {"ui/theme", 16},
+        {"ui/bridge", 17},
+        {"ui/models", 18},    {"ui/phones", 18},    {"ui/course", 18},
+        {"ui/scene", 19},
+        {"ui/paint", 20},
+        {"ui/export", 21},    {"ui/widgets/controls", 21},
+        {"ui/widgets/shell", 22},
+        {"ui/widgets/stage", 23},     {"ui/widgets/playback", 23},
+        {"ui/widgets/inspect", 24},   {"ui/widgets/timeline", 24}, {"ui/widgets/recipes", 24}, {"ui/widgets/hunt", 24},
+        {"ui/widgets/authoring", 24}, {"ui/widgets/branches", 24}, {"ui/widgets/questions", 24},
+        {"ui/widgets/sandbox", 25},   {"ui/widgets/files", 25},    {"ui/widgets/classroom", 25}, {"ui/widgets/help", 25},
+        {"ui/widgets/home", 26},
+        {"ui/widgets/window", 27},
+        {"app", 28},
     };
     return table;
 }

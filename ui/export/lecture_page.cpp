@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecture as one web page, and all that ships as a site.
 #include "ui/bridge/moment_text.h"
+#include "ui/course/curriculum.h"
+#include "ui/course/faq.h"
 #include "ui/export/key_moment_words.h"
 #include "ui/export/lecture.h"
 #include "ui/export/still_pictures.h"
 #include "ui/export/web_page.h"
-#include "ui/models/curriculum.h"
-#include "ui/models/faq.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The tree of futures, and two of them in lock-step.
-#include "engine/host/branches.h"
+#include "engine/branches/branches.h"
 #include "tests/engine/script_of.h"
 
 #include <QDir>

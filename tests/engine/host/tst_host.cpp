@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The signal-driven way leaves the same trace as the direct one; scripts play, step and go back exactly; batches merge.
+#include "engine/branches/branches.h"
 #include "engine/host/batch.h"
-#include "engine/host/branches.h"
 #include "engine/host/engine_thread.h"
 #include "engine/host/loopback_network.h"
 #include "engine/host/pacing.h"

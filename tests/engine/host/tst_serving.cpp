@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The limits of a record, which are too large to reach from outside. tests/clients has all other tests of zab serve.
 #include "engine/base/phrases.h"
-#include "engine/host/serving.h"
+#include "engine/serve/serving.h"
 #include "tests/engine/script_of.h"
 
 #include <QFile>

@@ -3,7 +3,7 @@
 #include "tests/ui/scene/sample_views.h"
 #include "ui/lens/lens.h"
 #include "ui/scene/stage_scene.h"
-#include "ui/widgets/stage_controller.h"
+#include "ui/widgets/stage/stage_controller.h"
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The stage as a widget: clicks, menus, drags, keys, glides and what screen readers hear.
 #include "tests/ui/scene/sample_views.h"
-#include "ui/widgets/stage_view.h"
+#include "ui/widgets/stage/stage_view.h"
 
 #include <QAccessible>
 #include <QApplication>

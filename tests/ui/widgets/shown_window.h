@@ -2,9 +2,9 @@
 // The real window as the tests of its flows begin with it: shown, of the smallest size that the design is for, nothing in motion.
 #pragma once
 
-#include "ui/widgets/appearance.h"
-#include "ui/widgets/main_window.h"
-#include "ui/widgets/stage_view.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/window/main_window.h"
 
 #include <QtTest>
 

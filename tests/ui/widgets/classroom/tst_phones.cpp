@@ -1,0 +1,389 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The phones of a class, from the switch to the tap. Everything listens on and connects to 127.0.0.1.
+#include "tests/ui/widgets/classroom/phone_clients.h"
+#include "tests/ui/widgets/shown_window.h"
+#include "ui/phones/phone_server.h"
+#include "ui/phones/qr_code.h"
+#include "ui/phones/small_png.h"
+#include "ui/widgets/classroom/phone_cover.h"
+#include "ui/widgets/classroom/phone_dialog.h"
+#include "ui/widgets/classroom/phone_room.h"
+#include "ui/widgets/controls/keyboard.h"
+
+#include <QAction>
+#include <QLabel>
+#include <QListWidget>
+#include <QPainter>
+#include <QPushButton>
+#include <QtTest>
+
+using namespace zab;
+using namespace std::chrono_literals;
+
+#define SOON(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, kPhonePatienceMs)
+
+namespace {
+
+using Counts = std::vector<int>;
+
+PhoneQuestion openQuestion(quint64 id = 7) { return {id, "Who leads?", {"S1", "S2", "S3"}, true, -1, "Its zxid is the newest."}; }
+
+std::unique_ptr<PhoneServer> askingServer(const PhoneLimits& limits = {}) {
+    auto server = PhoneServer::listen(QHostAddress::LocalHost, limits);
+    if (server) server->show({openQuestion(), "A sentence", false, "en"});
+    return server;
+}
+
+/// Never shown, so it is painted only when it is grabbed.
+struct CountedPicture : QWidget {
+    int grabs = 0;
+    QColor color = Qt::red;
+    void paintEvent(QPaintEvent*) override {
+        ++grabs;
+        QPainter(this).fillRect(rect(), color);
+    }
+};
+
+/// A room in a window of its own, which has the keyboard's rules and a clicker's key.
+struct Hall {
+    Appearance look;
+    MainWindow lab{look};
+    CountedPicture picture;
+    QMainWindow window;
+    QWidget stage{&window};
+    Keyboard keyboard{window, stage, look};
+    PhoneRoom room;
+    Counts counts;
+    int steps = 0;
+
+    Hall() : room(lab.bench(), window, picture) {
+        look.setLanguage("en");
+        QObject::connect(window.addAction(QString(), Qt::Key_PageDown), &QAction::triggered, &room, [this] { ++steps; });
+        QObject::connect(&room, &PhoneRoom::voted, &room, [this](quint64, const Counts& now) { counts = now; });
+        window.resize(1366, 768);
+        window.show();
+        stage.setFocus();
+    }
+    PhoneDialog* dialog() const {
+        for (PhoneDialog* one : window.findChildren<PhoneDialog*>())
+            if (one->isVisible()) return one;
+        return nullptr;
+    }
+    PhoneCover* cover() const { return window.findChild<PhoneCover*>(); }
+    bool switchOn() const {
+        room.switchOn->setChecked(true);
+        if (!dialog() || dialog()->findChild<QListWidget*>()->currentItem()->data(Qt::UserRole) != "127.0.0.1") return false;
+        dialog()->findChild<QPushButton*>("phoneStart")->click();
+        return !room.url().isEmpty();
+    }
+};
+
+/// The port that a server would get now.
+int freePort() { return QUrl(askingServer()->url()).port(); }
+
+}  // namespace
+
+class TestPhones : public QObject {
+    Q_OBJECT
+
+private slots:
+    void offMeansNoSocket() {
+        const int port = freePort();
+        Hall hall;
+        hall.room.setQuestion(openQuestion());
+        QVERIFY(!hall.room.switchOn->isChecked() && !hall.room.showCode->isEnabled());
+        hall.room.switchOn->trigger();
+        QCOMPARE(freePort(), port);
+        const auto* list = hall.dialog()->findChild<QListWidget*>();
+        QCOMPARE(list->currentItem()->text(), "This computer only: 127.0.0.1");
+        QVERIFY(list->findItems(": 0.0.0.0", Qt::MatchEndsWith).isEmpty());
+        QTest::keyClick(hall.dialog(), Qt::Key_Escape);
+        QVERIFY(!hall.room.switchOn->isChecked() && !hall.dialog());
+
+        QVERIFY(hall.switchOn());
+        const QString first = hall.room.url();
+        QCOMPARE(QUrl(first).port(), port);
+        SocketPhone phone(first);
+        QVERIFY(phone.state().body.contains("Who leads?"));
+        SOON(hall.room.phones() == 1);
+        hall.room.switchOn->trigger();
+        QCOMPARE(freePort(), port);
+        QVERIFY(hall.room.phones() == 0 && !hall.cover() && !hall.room.showCode->isEnabled());
+        QVERIFY(hall.switchOn());
+        QCOMPARE(phone.state().status, 404);  // another word
+    }
+
+    void aTakenPortIsPassedAndNoPortIsASentence() {
+        std::vector<std::unique_ptr<PhoneServer>> others;
+        while (auto other = askingServer()) others.push_back(std::move(other));
+        QVERIFY(others.size() > 1);
+        Hall hall;
+        QVERIFY(!hall.switchOn());
+        QVERIFY(hall.dialog()->findChild<QLabel*>("phoneSentence")->text().startsWith("No port can be opened on 127.0.0.1"));
+        const int last = QUrl(others.back()->url()).port();
+        others.pop_back();
+        QVERIFY(hall.switchOn());
+        QCOMPARE(QUrl(hall.room.url()).port(), last);
+    }
+
+    void theCodeCoversUntilAKey() {
+        Hall hall;
+        QVERIFY(hall.switchOn());
+        QVERIFY(hall.cover()->isVisible() && hall.cover()->accessibleName().contains(hall.room.url()));
+        hall.window.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&hall.window));
+        for (const Qt::Key key : {Qt::Key_Q, Qt::Key_Escape, Qt::Key_PageDown, Qt::Key_PageUp, Qt::Key_Period, Qt::Key_F5}) {
+            QTest::keyClick(hall.window.windowHandle(), key);
+            QVERIFY(hall.cover()->isHidden() && hall.stage.hasFocus());
+            QTest::keyClick(hall.window.windowHandle(), Qt::Key_Q);
+            QVERIFY(hall.cover()->isVisible());
+        }
+        QCOMPARE(hall.steps, 0);
+        QTest::mouseClick(hall.cover(), Qt::LeftButton);
+        QTest::keyClick(hall.window.windowHandle(), Qt::Key_PageDown);
+        QCOMPARE(hall.steps, 1);
+    }
+
+    void theCodeIsThatOfTheAddress() {
+        Hall hall;
+        hall.look.setMode(Appearance::Mode::Dark);
+        QVERIFY(hall.switchOn());
+        const QImage sheet = hall.cover()->grab().toImage(), code = qrCodeOf(hall.room.url());
+        hall.look.setMode(Appearance::Mode::System);
+        QVERIFY(code.pixelColor(3, 3) == Qt::white && code.pixelColor(4, 4) == Qt::black);
+        // The first long black bar is the top of the upper left finder: seven modules.
+        QPoint corner;
+        int bar = 0;
+        for (int y = 0; y < sheet.height() && bar == 0; ++y)
+            for (int x = 0, run = 0; x < sheet.width() && bar == 0; ++x) {
+                if (sheet.pixel(x, y) == qRgb(0, 0, 0)) ++run;
+                else if (const int ended = std::exchange(run, 0); ended >= 70) corner = {x - (bar = ended), y};
+            }
+        const int module = bar / 7, side = module * code.width();
+        QVERIFY(side > sheet.height() * 2 / 3);
+        QCOMPARE(sheet.copy(corner.x() - 4 * module, corner.y() - 4 * module, side, side).convertToFormat(code.format()), code.scaled(side, side));
+    }
+
+    void threeHundredVote() {
+        Hall hall;
+        hall.room.setQuestion(openQuestion());
+        QVERIFY(hall.switchOn());
+        std::vector<SocketPhone> phones(300, SocketPhone(hall.room.url()));
+        for (SocketPhone& phone : phones) QCOMPARE(phone.state().status, 200);
+        std::vector<std::unique_ptr<QTcpSocket>> lines(phones.size());
+        for (std::size_t i = 0; i < phones.size(); ++i) lines[i] = phones[i].connection();
+        for (std::size_t i = 0; i < phones.size(); ++i) {  // all at once
+            lines[i]->write(phones[i].voteRequest(i < 170 ? 0 : 1 + int(i >= 270)));
+            lines[i]->flush();
+        }
+        for (const auto& line : lines) QCOMPARE(SocketPhone::replyOn(*line).status, 200);
+        SOON(hall.counts == Counts({170, 100, 30}));
+        QCOMPARE(hall.room.phones(), 300);
+        QVERIFY(hall.cover()->accessibleDescription().endsWith("Phones: 300"));
+        for (std::size_t i = 0; i < 20; ++i) QVERIFY(phones[i].vote(2) == 200 && phones[i].vote(2) == 200);
+        SOON(hall.counts == Counts({150, 100, 50}));
+        QCOMPARE(phones[0].state().json()["mine"], 2);
+
+        hall.room.setQuestion(openQuestion(8));
+        QCOMPARE(phones[0].vote(1), 409);  // meant for the question before
+        QCOMPARE(phones[0].state().json()["mine"], -1);
+        QCOMPARE(phones[0].vote(1), 200);
+        SOON(hall.counts == Counts({0, 1, 0}));
+    }
+
+    void theAnswerStaysUntilTheReveal() {
+        const auto server = askingServer();
+        SocketPhone phone(server->url());
+        const QJsonObject asked = phone.state().json().value("shown")["question"].toObject();
+        QCOMPARE(asked.keys(), QStringList({"open", "options", "round", "text"}));
+        QCOMPARE(phone.vote(0), 200);
+        PhoneQuestion question = openQuestion();
+        question.open = false;
+        server->show({question, {}, false, "en"});
+        QCOMPARE(phone.vote(1), 409);
+        QVERIFY(!phone.state().body.contains("newest"));
+        question.right = 1;
+        question.open = true;  // even so
+        server->show({question, {}, false, "en"});
+        QCOMPARE(phone.vote(1), 409);
+        const QJsonValue revealed = phone.state().json().value("shown")["question"];
+        QVERIFY(revealed["right"] == 1 && revealed["why"] == question.why);
+        QCOMPARE(server->tally().counts, Counts({1, 0, 0}));
+    }
+
+    void refusals() {
+        const auto server = askingServer();
+        SocketPhone phone(server->url()), forger(server->url());
+        phone.state();
+        forger.state();
+        forger.ticket[0] = forger.ticket[0] == '1' ? '2' : '1';
+        const QByteArray host = QUrl(server->url()).authority().toLatin1(), huge(40'000, 'a');
+        const QList<std::pair<int, QByteArray>> cases{
+            {404, phone.request("GET", "/")},
+            {404, phone.request("GET", "/oooooo/page.js")},
+            {404, phone.request("GET", "page.html")},
+            {404, phone.request("GET", "../ZOOKEEPER.md")},
+            {404, phone.request("GET", "%2e%2e/lessons/04-zxid.lab")},
+            {405, phone.request("PUT", "")},
+            {405, phone.request("OPTIONS", "vote")},
+            {405, phone.request("POST", "state")},
+            {405, phone.voteRequest(0).replace("POST", "GET")},
+            {403, phone.voteRequest(0).replace(host, "elsewhere.invalid")},
+            {403, phone.voteRequest(0, "Origin: http://elsewhere.invalid\r\n")},
+            {403, phone.voteRequest(0, "Origin: null\r\n")},
+            {403, forger.voteRequest(0)},
+            {403, phone.request("GET", "state")},
+            {400, phone.voteRequest(3)},
+            {400, phone.voteRequest(-1)},
+            {400, phone.voteRequest(0).replace("option=0", "option=")},
+            {413, phone.voteRequest(0, "Content-Length: 1000000000\r\n")},
+            {413, phone.voteRequest(0, "Transfer-Encoding: chunked\r\n")},
+            {431, phone.voteRequest(0, "Padding: " + huge + "\r\n")},
+            {414, phone.request("GET", huge)},
+        };
+        for (const auto& [status, request] : cases) {
+            const HttpReply reply = phone.ask(request);
+            const bool reset = request.size() > huge.size() && reply.status == 0;  // closing on unread bytes may take the reply along
+            QVERIFY2(reply.status == status || reset, QByteArray::number(reply.status).append(' ').append(request.left(200)));
+            QVERIFY(reply.body.size() < 400);
+        }
+        QCOMPARE(server->tally().counts, Counts({0, 0, 0}));
+        QCOMPARE(phone.ask(phone.voteRequest(0, "Origin: http://" + host + "\r\nContent-Length: 0\r\n")).status, 200);
+        const HttpReply page = phone.get("");
+        QVERIFY(page.head.contains("Content-Security-Policy: default-src 'none'") && !page.head.contains("Cookie"));
+        QCOMPARE(phone.get(QUrl(server->url()).path().toLatin1().chopped(1)).status, 303);
+    }
+
+    void aRequestThatTricklesIsEnded() {
+        const auto server = askingServer({.request = 300ms});
+        const SocketPhone phone(server->url());
+        const auto silent = phone.connection(), slow = phone.send(phone.request("GET", "").chopped(2) + "Slow: ");
+        for (int bytes = 0; slow->state() == QAbstractSocket::ConnectedState; ++bytes) {
+            QVERIFY(bytes < 2000);  // far below the limit for size
+            slow->write("a");
+            QTest::qWait(20);
+        }
+        SOON(silent->state() == QAbstractSocket::UnconnectedState);
+    }
+
+    void idleConnectionsLockNobodyOut() {
+        const auto server = askingServer({.connections = 20, .request = 1h});
+        SocketPhone phone(server->url());
+        std::vector<std::unique_ptr<QTcpSocket>> idle(200);
+        for (std::size_t i = 0; i < idle.size(); ++i) idle[i] = i % 2 ? phone.connection() : phone.send("GET /");
+        QCOMPARE(phone.state().status, 200);
+        QCOMPARE(phone.vote(1), 200);
+        SOON(std::count_if(idle.begin(), idle.end(), [](const auto& line) { return line->state() == QAbstractSocket::ConnectedState; }) <= 20);
+    }
+
+    void pagesAreBoundedAndFallSilent() {
+        PhoneSite site("host");
+        site.show({openQuestion(), {}, false, "en"});
+        const QByteArray root = QUrl(site.url()).path().toLatin1(), ticket = root + "ticket", vote = root + "vote";
+        const PhoneSite::Time start;
+        unsigned status = 0;
+        for (std::size_t i = 0; i <= PhoneSite::kMostPages; ++i) {
+            const QByteArray own = site.answer({"POST", ticket, "host", {}, false, {}, {}, {}, {}}, start).body;
+            status = site.answer({"POST", vote, "host", {}, false, own, {}, "1", "2"}, start).status;
+        }
+        QCOMPARE(status, 429U);
+        QCOMPARE(site.tally(start + PhoneSite::kSilence).phones, int(PhoneSite::kMostPages));
+        site.showPicture(QByteArray(2000, 'p'));
+        QVERIFY(site.picturePause() == 2s);  // 10 MB for all
+        const PhoneTally later = site.tally(start + PhoneSite::kSilence + 1s);
+        QCOMPARE(later.phones, 0);
+        QVERIFY(site.picturePause() == 1s);
+        QCOMPARE(later.counts, Counts({0, 0, int(PhoneSite::kMostPages)}));
+    }
+
+    void thePictureIsGrabbedOnlyForSomebody() {
+        Hall hall;
+        QVERIFY(hall.switchOn());
+        emit hall.lab.feed().batchArrived();
+        QTest::qWait(50);
+        QCOMPARE(hall.picture.grabs, 0);
+        SocketPhone phone(hall.room.url());
+        const auto shows = [&](const QColor& color) { return phone.state().json()["picture"] != 0 && QImage::fromData(phone.get("picture").body).pixelColor(0, 0) == color; };
+        SOON(shows(Qt::red));
+        QTest::qWait(1200);
+        QCOMPARE(hall.picture.grabs, 1);
+        hall.picture.color = QColor(11, 98, 164);
+        for (int i = 0; i < 100; ++i) emit hall.lab.feed().batchArrived();
+        SOON(shows(hall.picture.color));
+        QCOMPARE(hall.picture.grabs, 2);
+
+        hall.room.setSentence("A sentence");
+        hall.room.setQuestion(openQuestion());
+        hall.room.setBlank(true);
+        const HttpReply blank = phone.state();
+        QVERIFY(!blank.body.contains("A sentence") && !blank.body.contains("Who leads?") && blank.json()["picture"] == 0);
+        QCOMPARE(phone.get("picture").status, 404);
+        hall.room.setBlank(false);
+        QVERIFY(shows(hall.picture.color) && phone.state().body.contains("A sentence"));
+    }
+
+    void aLargePictureShrinksAndKeepsItsSurfaces() {
+        QImage picture(2560, 1000, QImage::Format_RGB32);
+        picture.fill(qRgb(243, 245, 248));
+        for (int y = 0; y < 100; ++y)
+            for (int x = 0; x < picture.width(); ++x) picture.setPixel(x, y, qRgb(x / 10, 2 * y, x % 256));
+        const QImage small = QImage::fromData(smallPng(picture));
+        QCOMPARE(small.size(), QSize(1280, 500));
+        QCOMPARE(small.pixel(600, 400), qRgb(243, 245, 248));
+    }
+
+    void inABrowser() {
+        const QString chromium = QStandardPaths::findExecutable("chromium");
+        if (chromium.isEmpty()) QSKIP("chromium is not on PATH");
+        Hall hall;
+        PhoneQuestion question = openQuestion();
+        const QString markup = "<img src=x onerror=\"document.title='run'\"><i>&amp;</i> %1 " + QString(60, 'w');
+        question.text = "Q " + markup;
+        question.options[0] = question.why = markup;
+        hall.room.setQuestion(question);
+        hall.room.setSentence("S " + markup);
+        QVERIFY(hall.switchOn());
+        BrowserPhone phone(chromium);
+        QVERIFY(phone.runs());
+        phone.call("Page.navigate", {{"url", hall.room.url()}});
+        SOON(phone.valueOf("document.getElementById('picture').naturalWidth").toInt() == hall.picture.width());
+        QCOMPARE(phone.text("#question"), question.text);
+        QCOMPARE(phone.text("#sentence"), "S " + markup);
+        QCOMPARE(phone.text("#options span span"), markup);
+        QCOMPARE(phone.valueOf("document.documentElement.scrollWidth"), 360);
+        QCOMPARE(phone.valueOf("[...document.querySelectorAll('button')].every(b => b.offsetHeight >= 44)"), true);
+
+        tapAndReload(hall, phone);
+        if (QTest::currentTestFailed()) return;
+
+        question.open = false;
+        question.right = 1;
+        hall.room.setQuestion(question);
+        hall.look.setLanguage("zh_CN");
+        SOON(phone.text("#status") == QString::fromUtf8("正确答案是选项 2。"));
+        QCOMPARE(phone.text(".right b"), "2");
+        QCOMPARE(phone.text("#why"), markup);
+        QCOMPARE(phone.valueOf("document.documentElement.lang + document.title + document.querySelectorAll('img, i').length"), "zh-CNZabLab1");
+        QCOMPARE(phone.text("#trouble"), "");
+        hall.room.switchOn->setChecked(false);
+        SOON(phone.text("#trouble") == QString::fromUtf8("连接已断开，正在重试…"));
+        hall.look.setLanguage("en");
+    }
+
+private:
+    static void tapAndReload(const Hall& hall, BrowserPhone& phone) {
+        phone.tap("#options button:nth-child(2)");
+        SOON(hall.counts == Counts({0, 1, 0}));
+        phone.tap("#options button:nth-child(3)");
+        SOON(hall.counts == Counts({0, 0, 1}));
+        phone.valueOf("window.old = true; location.reload()");
+        SOON(phone.valueOf("!window.old && document.querySelector('[aria-pressed=true] b').textContent") == "3");
+        QCOMPARE(hall.room.phones(), 1);
+        QCOMPARE(phone.valueOf("document.cookie"), "");
+    }
+};
+
+#undef SOON
+
+QTEST_MAIN(TestPhones)
+#include "tst_phones.moc"

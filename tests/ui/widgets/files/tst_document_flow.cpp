@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A lecture through the real window: saved, killed, recovered, opened elsewhere, copied as a moment, exported.
+#include "tests/app/zab_process.h"
+#include "tests/ui/widgets/questions/question_window.h"
+#include "ui/bridge/journal.h"
+#include "ui/lens/view_state.h"
+#include "ui/widgets/controls/message_bar.h"
+#include "ui/widgets/controls/notice_bar.h"
+#include "ui/widgets/files/document_actions.h"
+#include "ui/widgets/files/export_action.h"
+
+#include <QClipboard>
+#include <QFileDialog>
+#include <QInputDialog>
+#include <QMessageBox>
+#include <QPainter>
+#include <QPushButton>
+#include <QSvgRenderer>
+
+#include <sys/resource.h>
+#include <csignal>
+
+using namespace zab;
+
+class TestDocumentFlow : public QuestionWindow {
+    Q_OBJECT
+
+    /// Votes, a note, and a future in which S1 has crashed.
+    void giveALecture() {
+        toTheQuestion();
+        for (const Qt::Key key : {Qt::Key_1, Qt::Key_2, Qt::Key_2}) press(key);
+        press(Qt::Key_M, Qt::ShiftModifier);
+        auto* note = m_window->findChild<QInputDialog*>();
+        note->setTextValue("<b>ask</b> the last row");
+        note->accept();
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        m_window->client().execute(CrashServer{ServerId{1}});
+        rest();
+    }
+    void answer(QMessageBox::StandardButton button) {
+        auto* box = m_window->findChild<QMessageBox*>();
+        QVERIFY(box && box->isVisible());
+        box->button(button)->click();
+        QTRY_VERIFY(!m_window->findChild<QMessageBox*>());
+        rest();
+    }
+    void anotherWindow() {
+        dropWindow();
+        makeWindow();
+    }
+    const Progress& progress() const { return m_window->feed().progress(); }
+    bool hasStar() const { return m_window->windowTitle().startsWith('*'); }
+    void expectTheLecture() {
+        QCOMPARE(progress().branches.size(), 2U);
+        QCOMPARE(progress().branch.deeds.at(0).line, "crash S1");
+        QCOMPARE(progress().branches[0].bookmarks.at(0).note, "<b>ask</b> the last row");
+        QCOMPARE(progress().branches[0].votes.begin()->second, (std::vector{1, 2, 0}));
+    }
+
+private slots:
+    void init() { makeWindow(); }
+    void cleanup() { dropWindow(); }
+
+    void aLectureIsSavedAndOpensElsewhere() {
+        const QTemporaryDir folder;
+        toTheQuestion();
+        QVERIFY(!hasStar());
+        giveALecture();
+        m_window->lens().select(Selection::ofServer(ServerId{2}));
+        QVERIFY(hasStar());
+        const std::uint64_t digest = m_window->feed().trace().digest();
+        m_window->files().save->trigger();
+        emit m_window->findChild<QFileDialog*>()->fileSelected(folder.filePath("monday.lab"));
+        QTRY_VERIFY(m_window->windowTitle().startsWith("monday.lab"));
+        QCOMPARE(tests::callZab({"run", folder.filePath("monday.lab")}).code, 0);
+
+        anotherWindow();
+        QVERIFY(m_window->documents().open(folder.filePath("monday.lab")));
+        rest();
+        expectTheLecture();
+        QCOMPARE(m_window->feed().trace().digest(), digest);
+        QVERIFY(m_window->lens().selection().server == ServerId{2} && !hasStar());
+        press(Qt::Key_L);
+        QCOMPARE(poll().total(), 3);
+        QVERIFY(!hasStar());
+        press(Qt::Key_3);
+        QVERIFY(hasStar());
+    }
+
+    void nothingIsLostWithoutAQuestion() {
+        giveALecture();
+        QVERIFY(!m_window->close());
+        answer(QMessageBox::Cancel);
+        QVERIFY(m_window->isVisible());
+        m_window->documents().openReadyLesson();
+        rest();
+        QVERIFY(std::ranges::any_of(progress().branches, [](const BranchInfo& b) { return !b.votes.empty(); }));
+        m_window->files().startAnew->trigger();
+        answer(QMessageBox::Discard);
+        QVERIFY(progress().branches.size() == 1 && !hasStar());
+    }
+
+    void homeLosesNoVote() {
+        toTheQuestion();
+        press(Qt::Key_1);
+        press(Qt::Key_Home);
+        QVERIFY(progress().branch.votes.empty() && hasStar());
+        QCOMPARE(progress().branches.at(1).votes.begin()->second, (std::vector{1, 0, 0}));
+    }
+
+    void aFileThatCannotBeWrittenKeepsTheStar() {
+        giveALecture();
+        const QTemporaryDir folder;
+        m_window->documents().save(folder.filePath("no/such.lab"));
+        QTRY_VERIFY(m_window->messages().text().contains("cannot be written"));
+        QVERIFY(hasStar());
+    }
+
+    void aNameWithADotGetsItsEndingAndAnEditorsChangeIsNotWrittenOver() {
+        const QTemporaryDir folder;
+        toTheQuestion();
+        m_window->files().save->trigger();
+        emit m_window->findChild<QFileDialog*>()->fileSelected(folder.filePath("week 3.2"));
+        QTRY_COMPARE(m_window->documents().path(), folder.filePath("week 3.2.lab"));
+        QFile file(m_window->documents().path());
+        QVERIFY(file.open(QIODevice::Append) && file.write("# mine\n") > 0 && file.flush() && file.setFileTime(QDateTime::currentDateTime().addSecs(5), QFile::FileModificationTime));
+        m_window->files().save->trigger();
+        answer(QMessageBox::Cancel);
+        QVERIFY(tests::contentOf(file.fileName()).endsWith("# mine\n"));
+        m_window->files().save->trigger();
+        answer(QMessageBox::Yes);
+        QTRY_VERIFY(tests::contentOf(file.fileName()).endsWith("end\n"));
+    }
+
+    void whatIsSavedOnTheWayToOpeningTheSameFileIsInIt() {
+        const QTemporaryDir folder;
+        toTheQuestion();
+        m_window->documents().save(folder.filePath("same.lab"));
+        QTRY_VERIFY(!m_window->documents().path().isEmpty());
+        QTest::qWait(20);  // a file's clock is coarse
+        press(Qt::Key_M);
+        QTRY_VERIFY(hasStar());
+        m_window->documents().open(folder.filePath("same.lab"));
+        const QSignalSpy opened(&m_window->documents(), &Documents::opened);
+        answer(QMessageBox::Save);
+        QTRY_COMPARE(opened.size(), 1);
+        rest();
+        QCOMPARE(progress().branch.bookmarks.size(), 1U);
+    }
+
+    void aDamagedFileOpensUpToTheDamageAndIsNotWrittenOver() {
+        giveALecture();
+        const QTemporaryDir folder;
+        QByteArray text;
+        m_window->documents().fetchText([&](const QByteArray& all) { text = all; });
+        QTRY_VERIFY(!text.isEmpty());
+        anotherWindow();
+        QVERIFY(m_window->documents().open(tests::fileWith(folder, text.left(text.lastIndexOf("crash S1") + 3))));
+        rest();
+        QVERIFY2(m_window->messages().text().contains("damaged"), qPrintable(m_window->messages().text()));
+        QCOMPARE(progress().branches[0].bookmarks.size(), 1U);
+        QVERIFY(m_window->documents().path().isEmpty());
+    }
+
+    /// ZAB_ALL=1: 50 times.
+    void afterAKillTheNextStartOffersAllButTheLastSecond() {
+        for (int kill = 0; kill < (qEnvironmentVariableIsSet("ZAB_ALL") ? 50 : 2); ++kill) {
+            const QTemporaryDir folder;
+            QProcess victim;
+            QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+            environment.insert("ZAB_JOURNAL", folder.path());
+            victim.setProcessEnvironment(environment);
+            victim.start(ZAB_BINARY_DIR "/tests/tst_document_flow", {"isKilledAtWork"});
+            QVERIFY(QTest::qWaitFor([&] { return victim.peek(victim.bytesAvailable()).contains("deed"); }, 60'000));
+            QTest::qWait(kill * 137 % 900);
+            const QByteArray seen = victim.readAll();
+            victim.kill();
+            victim.waitForFinished();
+            anotherWindow();
+            m_window->files().keepJournal(folder.path());
+            click("recovery1");
+            QVERIFY(hasStar());
+            QCOMPARE(progress().branches[0].votes.begin()->second, (std::vector{1, 2, 0}));
+            QVERIFY(progress().branch.deeds.back().line.starts_with("C1 create /n"));
+            QVERIFY2(std::stoi(progress().branch.deeds.back().line.substr(12)) >= seen.count("deed"), progress().branch.deeds.back().line.c_str());
+            QTRY_COMPARE(QDir(folder.path()).entryList({"*.lab"}).size(), 1);
+            anotherWindow();
+            QCOMPARE(QDir(folder.path()).entryList({"*.lab"}), QStringList());
+        }
+    }
+
+    void isKilledAtWork() {
+        if (!qEnvironmentVariableIsSet("ZAB_JOURNAL")) QSKIP("this is the victim of the test before");
+        m_window->files().keepJournal(qEnvironmentVariable("ZAB_JOURNAL"));
+        giveALecture();
+        for (int deed = 1; deed < 3000; ++deed) {
+            m_window->client().execute(std::get<Command>(std::get<Statement>(parseLine("C1 create /n" + std::to_string(deed), progress().branch.script->scenario)).what));
+            m_window->client().ask(Play{});
+            QTRY_VERIFY(!m_window->feed().waits());
+            std::puts("deed"), std::fflush(stdout);
+        }
+    }
+
+    void aRunningProgramsJournalIsOfferedToNobody() {
+        const QTemporaryDir folder;
+        m_window->files().keepJournal(folder.path());
+        giveALecture();
+        QCOMPARE(QDir(folder.path()).entryList({"*.lab"}).size(), 1);
+        QVERIFY(Journal(folder.path()).orphans("").empty());
+    }
+
+    void aMomentGoesToAnotherWindow() {
+        m_window->documents().open(":/lessons/15-two-threads.lab");
+        for (int i = 0; i < 3; ++i) press(Qt::Key_PageDown);
+        m_window->client().execute(CrashServer{ServerId{2}});
+        m_window->lens().select(Selection::ofServer(ServerId{3}));
+        m_window->stage().closeClients();
+        press(Qt::Key_Right);
+        press(Qt::Key_C, Qt::ControlModifier);
+        QTRY_VERIFY(QGuiApplication::clipboard()->text().startsWith("zab1:"));
+        const ViewState looked = m_window->viewState();
+        const QString sentence = headline();
+        const std::uint64_t digest = m_window->feed().trace().digest();
+        anotherWindow();
+        press(Qt::Key_V, Qt::ControlModifier);
+        QCOMPARE(m_window->feed().trace().digest(), digest);
+        QCOMPARE(headline(), sentence);
+        QCOMPARE(formatView(m_window->viewState()), formatView(looked));
+    }
+
+    void aMomentOfTheOpenLessonLeavesItsVotesWhereTheyAre() {
+        m_window->documents().open(":/lessons/09-no-answer.lab");
+        press(Qt::Key_Space);
+        press(Qt::Key_1);
+        press(Qt::Key_C, Qt::ControlModifier);
+        press(Qt::Key_Space);
+        press(Qt::Key_V, Qt::ControlModifier);
+        QVERIFY(headline().endsWith('?') && poll().total() == 1 && progress().branches.size() == 1);
+    }
+
+    void theStageOnASlideLooksAsOnTheScreen() {
+        const QTemporaryDir folder;
+        giveALecture();
+        QTRY_VERIFY(!tile(1).isVisible());
+        QTest::qWait(100);  // the stage takes the room of the options
+        const QImage screen = m_window->stage().grab().toImage().convertToFormat(QImage::Format_RGB32);
+        m_window->exports().start({ExportDialog::Choice::Kind::Stage, "svg", "svg", {}}, folder.filePath("stage.svg"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->exports().bar->text().startsWith("Exported"), 60'000);
+        QImage slide(screen.size(), QImage::Format_RGB32);
+        QPainter painter(&slide);
+        const QString svg = QString(tests::contentOf(folder.filePath("stage.svg"))).replace(QRegularExpression("(font-family=.)'([^']*)'[-', \\w]*"), "\\1\\2");  // Qt knows no lists of fonts
+        QSvgRenderer(svg.toUtf8()).render(&painter);
+        painter.end();
+        int inked = 0, other = 0;
+        const auto fromAfar = [](const QImage& image) { return image.scaled(image.size() / 6, Qt::IgnoreAspectRatio, Qt::SmoothTransformation); };  // letters are hinted on a screen
+        const QImage seen = fromAfar(screen), shown = fromAfar(slide);
+        for (int y = 0; y < seen.height(); ++y)
+            for (int x = 0; x < seen.width(); ++x) inked += qGray(seen.pixel(x, y))<220, other += std::abs(qGray(seen.pixel(x, y)) - qGray(shown.pixel(x, y)))> 50;
+        QVERIFY2(other < inked / 10, qPrintable(QStringLiteral("%1 of %2").arg(other).arg(inked)));
+    }
+
+    void onAFullDiskARecoveredJournalStays() {
+        const QTemporaryDir folder;
+        const QString old = tests::fileWith(folder, "# \nversion 3\nfuture 1\n bookmark 0s after 0 \"mine\"\nservers 3\nend\n", "old.lab");
+        toTheQuestion();
+        m_window->files().keepJournal(folder.path());
+        rest();
+        rlimit usual{};
+        getrlimit(RLIMIT_FSIZE, &usual);
+        const rlimit full{20, usual.rlim_max};
+        std::signal(SIGXFSZ, SIG_IGN);
+        setrlimit(RLIMIT_FSIZE, &full);
+        click("recovery1");
+        bool isThrough = false;
+        QTest::qWait(50);
+        m_window->documents().fetchText([&](const QByteArray&) { isThrough = true; });
+        const bool warns = QTest::qWaitFor([&] { return isThrough && m_window->files().recovery->text().contains("cannot be written"); }, 30'000);
+        setrlimit(RLIMIT_FSIZE, &usual);
+        QVERIFY(warns && QFile::exists(old));
+        QCOMPARE(progress().branch.bookmarks.at(0).note, "mine");
+    }
+
+    void aMarkStandsWhereTheKeysHaveLed() {
+        m_window->documents().open(tests::scriptOf(kLesson));
+        rest();
+        for (const Qt::Key key : {Qt::Key_Right, Qt::Key_Right, Qt::Key_M}) QTest::keyClick(m_window.get(), key);
+        rest();
+        QTRY_COMPARE(progress().branch.bookmarks.size(), 1U);
+        QVERIFY(view().step > 0 && progress().branch.bookmarks.front().at.step == view().step);
+    }
+
+    void anExportThatIsCancelledLeavesNothing() {
+        const QTemporaryDir folder;
+        toTheQuestion();
+        m_window->exports().start({ExportDialog::Choice::Kind::Site, "html", "html", {}}, folder.filePath("site"));
+        QTRY_VERIFY_WITH_TIMEOUT(QFileInfo::exists(folder.filePath("site")), 60'000);
+        click("export1");
+        QTRY_VERIFY_WITH_TIMEOUT(m_window->exports().action->isEnabled(), 60'000);
+        QVERIFY(QDir(folder.filePath("site")).isEmpty() && m_window->exports().bar->isHidden());
+    }
+};
+
+QTEST_MAIN(TestDocumentFlow)
+#include "tst_document_flow.moc"

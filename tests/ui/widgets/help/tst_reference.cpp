@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The page on ZooKeeper opens at the section that was asked for, its links lead on and back, and what is looked for is found.
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/help/reference_window.h"
+#include "ui/widgets/inspect/inspector_panel.h"
+#include "ui/widgets/window/main_window.h"
+
+#include <QFile>
+#include <QLabel>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <QScreen>
+#include <QScrollBar>
+#include <QTextBrowser>
+#include <QtTest>
+
+using namespace zab;
+
+class TestReference : public QObject {
+    Q_OBJECT
+
+private slots:
+    void opensAtASection_data() {
+        QTest::addColumn<QString>("section");
+        for (const char* section : {"1", "2.4", "3.4", "3.10", "14.8"}) QTest::newRow(section) << QString(section);
+    }
+    void opensAtASection() {
+        QFETCH(QString, section);
+        ReferenceWindow window(m_look);
+        window.open(section);   // at once, and again when it is seen already
+        QCOMPARE(window.section(), section);
+        window.open("2");
+        QCOMPARE(window.section(), QString("2"));
+        window.open(section);
+        QCOMPARE(window.section(), section);
+    }
+
+    void aLinkLeadsOnAndBack() {
+        ReferenceWindow window(m_look);
+        window.open("3.3");
+        emit window.findChild<QTextBrowser*>()->anchorClicked(QUrl("section:12"));
+        QCOMPARE(window.section(), QString("12"));
+        QVERIFY(QTest::qWaitForWindowActive(&window));   // a shortcut is of the active window
+        QTest::keyClick(&window, Qt::Key_Left, Qt::AltModifier);
+        QTRY_COMPARE(window.section(), QString("3.3"));
+    }
+
+    void findGoesRound() {
+        ReferenceWindow window(m_look);
+        window.open("14.8");
+        auto* field = window.findChild<QLineEdit*>();
+        field->setText("acceptedepoch");   // stands in chapter 15, and then in the first ones
+        int last = -1;
+        bool round = false;
+        for (int i = 0; i < 12 && !round; ++i) {
+            QTest::keyClick(field, Qt::Key_Return);
+            const QTextCursor found = window.page().textCursor();
+            QCOMPARE(found.selectedText().toLower(), field->text());
+            round = found.position() < last;
+            last = found.position();
+        }
+        QVERIFY(round);
+    }
+
+    void itFitsItsScreen() {
+        const MainWindow styled(m_look);
+        ReferenceWindow window(m_look);
+        const QSize room = window.screen()->availableSize();
+        QVERIFY(window.width() < room.width() && window.height() < room.height());
+        window.resize(860, 700);
+        for (const char* language : {"en", "zh_CN"}) {
+            m_look.setLanguage(language);
+            window.open("1");
+            QTest::qWait(50);
+            QVERIFY(!window.page().horizontalScrollBar()->isVisible());
+        }
+        m_look.setLanguage("en");
+    }
+
+    void aHitStandsInTheUpperThird() {
+        ReferenceWindow window(m_look);
+        window.open("1");
+        auto* field = window.findChild<QLineEdit*>();
+        for (const char* word : {"herd", "fencing", "QuorumMaj", "Curator"}) {
+            field->setText(word);
+            QTest::keyClick(field, Qt::Key_Return);
+            QVERIFY(window.page().textCursor().hasSelection());
+            const int top = window.page().cursorRect().top();
+            QVERIFY2(top >= 0 && top <= window.page().viewport()->height() / 3, qPrintable(QString("%1 at %2").arg(word).arg(top)));
+        }
+    }
+
+    void nothingFoundIsSaid() {
+        ReferenceWindow window(m_look);
+        window.open("2");
+        auto* field = window.findChild<QLineEdit*>();
+        auto* nothing = window.findChild<QLabel*>("problem");
+        field->setText("leader");
+        QTest::keyClick(field, Qt::Key_Return);
+        QVERIFY(window.page().textCursor().hasSelection() && nothing->isHidden());
+        const int scrolled = window.page().verticalScrollBar()->value();
+        field->setText("no such word");
+        QTest::keyClick(field, Qt::Key_Return);
+        QCOMPARE(window.page().verticalScrollBar()->value(), scrolled);
+        QVERIFY(!window.page().textCursor().hasSelection() && nothing->isVisible());
+        QTest::keyClick(field, Qt::Key_Backspace);
+        QVERIFY(nothing->isHidden());
+    }
+
+    void aSectionIsFoundByItsNumber() {
+        ReferenceWindow window(m_look);
+        auto* field = window.findChild<QLineEdit*>();
+        for (const char* number : {"3.4", "\u00a710.1", "12"}) {
+            window.open("1");
+            field->setText(QString::fromUtf8(number));
+            QTest::keyClick(field, Qt::Key_Return);
+            QCOMPARE(window.section(), QString::fromUtf8(number).remove(QChar(0xa7)));
+        }
+        QTest::keyClick(field, Qt::Key_Return);   // and then wherever else it stands
+        QCOMPARE(window.page().textCursor().selectedText(), QString("12"));
+    }
+
+    /// "1. … 2. …" in one line is one item.
+    void listsAreLists() {
+        for (const char* page : {":/ZOOKEEPER.md", ":/ZOOKEEPER_zh_CN.md"}) {
+            QFile file(page);
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            const auto runOn = QRegularExpression("^1\\. .*[.\\x{3002}] ?2\\. .*$", QRegularExpression::MultilineOption).match(QString::fromUtf8(file.readAll()));
+            QVERIFY2(!runOn.hasMatch(), qPrintable(runOn.captured()));
+        }
+    }
+
+    void everySectionIsALink() {
+        ReferenceWindow window(m_look);
+        const QString html = window.page().toHtml();
+        QVERIFY(html.contains("section:15"));
+        QVERIFY(!window.page().toPlainText().contains("](section"));
+    }
+
+    /// As a click on the section beside a rule's source does.
+    void theInspectorOpensIt() {
+        MainWindow window(m_look);
+        QVERIFY(!window.findChild<ReferenceWindow*>());
+        for (const char* section : {"3.4", "2.4"}) {
+            emit window.inspector().findChild<QTextBrowser*>()->anchorClicked(QUrl(QString("section:%1").arg(section)));
+            const auto pages = window.findChildren<ReferenceWindow*>();
+            QCOMPARE(pages.size(), 1);
+            QVERIFY(pages.front()->isVisible());
+            QCOMPARE(pages.front()->section(), QString(section));
+        }
+    }
+
+private:
+    Appearance m_look;
+};
+
+QTEST_MAIN(TestReference)
+#include "tst_reference.moc"

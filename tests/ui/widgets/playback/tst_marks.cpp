@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What differs between two futures is yellow, on the stages and in the panels; what is pointed at elsewhere lights up.
+#include "engine/compare/difference.h"
+#include "tests/engine/script_of.h"
+#include "tests/ui/widgets/recipes/recipe_window.h"
+#include "ui/lens/lens.h"
+#include "ui/models/compared_model.h"
+#include "ui/scene/stage_scene.h"
+#include "ui/widgets/recipes/cap_panel.h"
+#include "ui/widgets/recipes/recipe_futures.h"
+
+#include <QTabWidget>
+#include <QTableView>
+
+using namespace zab;
+
+namespace {
+
+const std::string kWritten = "start all\nrun 1s\nC1 connect S1\nC1 create /a\nrun 1s\n";
+
+std::array<StageScene, 2> stages(const std::string& a, const std::string& b) {
+    zab::tests::OwnPlayer one(zab::tests::scriptOf(a)), other(zab::tests::scriptOf(b));
+    one.play();
+    other.play();
+    StageOptions options;
+    options.differences = std::make_shared<Differences>(differencesOf(one.own, other.own));
+    options.decisions = {{ServerId{1}, 1, "S1", "decides", {}}};
+    const auto stage = [&](const Lab& lab) { return buildStage(lab.view(), Theme::light(), {800, 520}, lab.world().now(), options); };
+    return {stage(one.own), stage(other.own)};
+}
+
+bool isYellow(const Shape& shape) { return shape.fill == Theme::light().color(Ink::Highlight); }
+const ShapeGroup& card(const StageScene& scene, int id) { return *scene.find({HitKind::Server, ServerId{id}}); }
+
+QStringList markedFields(const ShapeGroup& g) {
+    QStringList texts;
+    for (std::size_t i = 1; i < g.shapes.size(); ++i)
+        if (g.shapes[i].kind == ShapeKind::Label && isYellow(g.shapes[i - 1])) texts << g.shapes[i].text;
+    return texts;
+}
+
+}  // namespace
+
+class TestMarks : public RecipeWindow {
+    Q_OBJECT
+
+    void compareWith(int branch) {
+        m_window->client().ask(Compare{branch});
+        settle();
+    }
+
+private slots:
+    void init() { m_look = std::make_unique<Appearance>(); }
+    void cleanup() { m_window.reset(); }
+
+    void whatIsEqualIsNotMarked() {
+        for (const StageScene& scene : stages("servers 3\n" + kWritten, "servers 3\n" + kWritten)) {
+            QVERIFY(scene.bubbles.empty());
+            for (const ShapeGroup& g : scene.still) QVERIFY(std::ranges::none_of(g.shapes, isYellow));
+        }
+    }
+
+    void aStateIsRingedAndAFieldMarked() {
+        const auto both = stages("servers 3\n" + kWritten + "run 1s\n", "servers 3\n" + kWritten + "crash S3\nrun 1s\n");
+        for (const StageScene& scene : both) {
+            QVERIFY(!isYellow(card(scene, 1).shapes.front()));
+            QVERIFY(isYellow(card(scene, 3).shapes.front()));
+            QVERIFY(card(scene, 1).state.contains("epoch differs: A 1, B 2"));
+            QVERIFY(!markedFields(card(scene, 1)).contains("BROADCAST"));
+        }
+        QVERIFY(markedFields(card(both[0], 1)).contains("follows S3"));
+        QVERIFY(markedFields(card(both[1], 1)).contains("epoch 2"));
+    }
+
+    void serversKeepTheirPlacesBesideALargerEnsemble() {
+        const auto both = stages("servers 3\n" + kWritten, "servers 5\n" + kWritten);
+        for (int id = 1; id <= 3; ++id) QCOMPARE(card(both[0], id).bounds, card(both[1], id).bounds);
+        QVERIFY(!both[0].find({HitKind::Server, ServerId{4}}));
+    }
+
+    void theRecipePanelShowsBoth() {
+        makeWindow();
+        m_window->client().openScript(zab::tests::scriptOf("servers 3\n" + kWritten + "C2 connect S2\nC1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nsay \"Held.\"\nrun 9s\n"));
+        m_window->client().nextBeat();
+        run("C1 close");
+        m_window->client().runAtOnce(std::get<Statement>(parseLine("run 1s", m_window->client().scenario())));
+        compareWith(BranchInfo::kLesson);
+        QTRY_VERIFY(panel().findChild<RecipeFutures*>());
+        auto* futures = panel().findChild<RecipeFutures*>();
+        for (const RecipeCanvas* picture : futures->findChildren<RecipeCanvas*>())
+            QVERIFY(std::ranges::any_of(picture->scene().still, [](const ShapeGroup& g) { return g.target.client == ClientId{2} && g.state.contains("differs"); }));
+        panel().showPage(RecipePanel::Table);
+        const QAbstractItemModel& table = *futures->findChild<QTableView*>()->model();
+        const int last = table.rowCount() - 1;
+        QCOMPARE(table.headerData(last, Qt::Vertical).toString(), "B");
+        QCOMPARE(table.index(last, RecipePartModel::State).data().toString(), "holds");
+        QVERIFY(table.index(last, RecipePartModel::State).data(ComparedModel::DiffersRole).toBool());
+        QVERIFY(!table.index(last, RecipePartModel::Token).data(ComparedModel::DiffersRole).toBool());
+        compareWith(BranchInfo::kNone);
+        QTRY_VERIFY(!futures->isVisible());
+    }
+
+    void theCapPanelShowsBoth() {
+        makeWindow();
+        open("cap-partition.lab", 3);
+        QVERIFY(m_window->showPanel(QStringLiteral("cap")));
+        run("crash S1");
+        run("run 60s");
+        compareWith(BranchInfo::kLesson);
+        const auto* table = qobject_cast<QTableView*>(m_window->findChild<CapPanel*>()->findChild<QTabWidget*>()->widget(1));
+        QTRY_COMPARE(table->model()->index(1, 0).data().toString(), "down");
+        QVERIFY(table->model()->index(0, 0).data(ComparedModel::DiffersRole).toBool());
+        compareWith(BranchInfo::kNone);
+        QTRY_COMPARE(table->model()->index(0, 0).data().toString(), "down");
+    }
+
+    void pointingGoesBothWays() {
+        makeWindow();
+        m_window->client().openScript(zab::tests::scriptOf("servers 3\nstart all\nrun 1ms\n"));
+        m_window->client().playScript();
+        settle();
+        StageView& stage = m_window->stage();
+        QVERIFY(!stage.scene().packets.empty());
+        const ShapeGroup packet = stage.scene().packets.back();
+        m_window->lens().pointAt(Selection::ofEvent(packet.target.event));
+        QCOMPARE(stage.scene().find(packet.target)->shapes.size(), packet.shapes.size() + 1);
+        const QPointF at = card(stage.scene(), 2).bounds.topLeft() + QPointF(20, 8);
+        QMouseEvent move(QEvent::MouseMove, at, at, Qt::NoButton, {}, {});
+        QCoreApplication::sendEvent(&stage, &move);
+        QVERIFY(m_window->lens().pointed() == Selection::ofServer(ServerId{2}));
+    }
+};
+
+QTEST_MAIN(TestMarks)
+#include "tst_marks.moc"

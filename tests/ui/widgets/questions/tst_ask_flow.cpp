@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One key makes the lab ask about the present moment, in the language of the window; another one goes back.
+#include "engine/lesson/quiz.h"
+#include "tests/engine/script/quiz_states.h"
+#include "tests/ui/widgets/shown_window.h"
+#include "ui/text/engine_text.h"
+#include "ui/widgets/questions/ask_action.h"
+#include "ui/widgets/shell/documents.h"
+
+#include <QAction>
+
+using namespace zab;
+
+class TestAskFlow : public QObject {
+    Q_OBJECT
+
+private slots:
+    void cleanup() {
+        m_window.reset();
+        m_look.setProjector(false);
+        m_look.setLanguage("en");
+    }
+
+    void aAsksAndLGoesBack() {
+        open("");
+        const std::int64_t step = m_window->feed().view()->step;
+        press(Qt::Key_A);
+        QTRY_VERIFY(progress().asking && progress().asking->stage == Asking::Stage::Open);
+        QCOMPARE(progress().asking->question->text, "Next the leader S3 crashes. Which server will lead?");
+        press(Qt::Key_L);
+        QTRY_COMPARE(progress().branch.id, BranchInfo::kLesson);
+        QVERIFY(!progress().asking && m_window->feed().view()->step == step);
+    }
+
+    void fromAQuestionAboutOnesOwnRunLGoesBackToThat() {
+        open("");
+        m_window->client().execute(CrashServer{ServerId{1}});
+        settle();
+        const int own = progress().branch.id;
+        press(Qt::Key_A);
+        QTRY_VERIFY(progress().asking);
+        for (const int id : {own, BranchInfo::kLesson}) {
+            press(Qt::Key_L);
+            QTRY_COMPARE(progress().branch.id, id);
+        }
+    }
+
+    void onTheProjectorItAsksAgainInChineseAndTheRunAnswers() {
+        open("");
+        m_look.setLanguage("zh_CN");
+        m_window->setProjector(true);
+        press(Qt::Key_Question);
+        QTRY_VERIFY(progress().asking);
+        const std::string first = progress().asking->question->text;
+        QVERIFY(QString::fromStdString(first).contains("崩溃"));
+        press(Qt::Key_A);
+        QTRY_VERIFY(progress().asking && progress().asking->question->text != first);
+        QCOMPARE(progress().branches.size(), 2U);  // the question that was skipped has left no trace
+        m_window->client().nextBeat();
+        QTRY_VERIFY(progress().asking && progress().asking->stage == Asking::Stage::Revealed);
+    }
+
+    void theCardsShowTheZnodeThatIsAskedAbout() {
+        open("C1 connect S1\nrun until quiet\n");
+        for (int i = 0; i < 18 && !(progress().asking && progress().asking->question->text.find("/new") != std::string::npos); ++i) {
+            const int before = progress().branch.id;
+            press(Qt::Key_A);
+            QTRY_VERIFY(progress().branch.id > before && progress().asking);
+        }
+        QCOMPARE(progress().branch.path, "/new");
+    }
+
+    void whereNothingCanBeAskedTheWindowSaysWhatToDo() {
+        open("freeze all\n");
+        QString said;
+        connect(&m_window->feed(), &TraceFeed::noticed, m_window.get(), [&](const Notice& notice) { said = engineSentence(notice.text); });
+        press(Qt::Key_A);
+        QTRY_VERIFY(said.contains("ask again"));
+        QCOMPARE(progress().branches.size(), 1U);
+        m_window.reset();
+    }
+
+    /// A text that is too long loses its question.
+    void whatIsAskedInEnglishFitsInChinese() {
+        m_look.setLanguage("zh_CN");
+        for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+            const tests::QuizState state(seed);
+            for (int kind = 0; kind < static_cast<int>(QuizKind::Count_); ++kind) {
+                const QuizAttempt chinese = quizOf(state.run(), static_cast<QuizKind>(kind), seed, inPresentLanguage);
+                if (chinese.outcome == QuizAttempt::Outcome::Unclear) QCOMPARE(quizOf(state.run(), static_cast<QuizKind>(kind), seed, english).outcome, chinese.outcome);
+                if (qEnvironmentVariableIsSet("ZAB_SHOW")) std::printf("%s", formatStatements(chinese.statements).c_str());
+            }
+        }
+    }
+
+private:
+    void open(const std::string& afterElection) {
+        m_window = shownWindow(m_look);
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        m_window->documents().open(tests::scriptOf("servers 3\nstart all\nrun until quiet\n" + afterElection));
+        m_window->client().playScript();
+        settle();
+    }
+    void settle() {
+        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits(); }, 20000));
+    }
+    void press(Qt::Key key) {
+        QTest::keyClick(m_window->windowHandle(), key);
+        settle();
+    }
+    const Progress& progress() const { return m_window->feed().progress(); }
+
+    Appearance m_look;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+QTEST_MAIN(TestAskFlow)
+#include "tst_ask_flow.moc"

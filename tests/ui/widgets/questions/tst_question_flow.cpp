@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A question in class, through the real window: by keys, by hands and by phone; its reveal; the lecturer's own screen.
+#include "tests/ui/widgets/classroom/phone_clients.h"
+#include "tests/ui/widgets/questions/question_window.h"
+#include "ui/course/curriculum.h"
+#include "ui/models/narration.h"
+#include "ui/widgets/classroom/class_copy.h"
+#include "ui/widgets/classroom/phone_room.h"
+#include "ui/widgets/classroom/presenter_screens.h"
+#include "ui/widgets/classroom/presenter_window.h"
+#include "ui/widgets/controls/message_bar.h"
+#include "ui/widgets/inspect/inspector_panel.h"
+#include "ui/widgets/questions/plan_menus.h"
+
+#include <QAccessible>
+#include <QLabel>
+#include <QToolButton>
+
+#include <QLabel>
+
+using namespace zab;
+
+class TestQuestionFlow : public QuestionWindow {
+    Q_OBJECT
+
+private slots:
+    void init() { makeWindow(); }
+    void cleanup() { dropWindow(); }
+
+    void theClassVotesThenSeesThenLearnsWhy() {
+        toTheQuestion();
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_1, Qt::Key_2, Qt::Key_Return, Qt::Key_9, Qt::Key_Return, Qt::Key_Return, Qt::Key_3, Qt::Key_4}) press(key);
+        QVERIFY(poll().votes(0) == 12 && poll().votes(1) == 9 && poll().votes(2) == 1 && poll().total() == 22);
+        QVERIFY(rings().isEmpty() && !tile(4).isVisible());
+        const QRect place = onScreen(tile(2));
+
+        press(Qt::Key_Space);
+        QCOMPARE(headline(), "Equal logs, larger id.");
+        QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; 12 of 22");
+        QCOMPARE(tile(2).accessibleDescription(), "right; 9 of 22");
+        QCOMPARE(onScreen(tile(2)), place);
+        QCOMPARE(rings(), "S2S2");
+        press(Qt::Key_Y);
+        QTRY_COMPARE(m_window->inspector().inspection().event, poll().question()->evidence.event);
+
+        press(Qt::Key_Left);
+        QVERIFY(view().leader == ServerId{3} && poll().isAtQuestion() && poll().total() == 22 && !rings().isEmpty());
+        QCOMPARE(headline(), "Next S3 crashes. Who leads then?");  // the large type is true of the picture
+        QCOMPARE(m_window->narration().sentence(), "Later: Equal logs, larger id.");
+        press(Qt::Key_V);
+        QVERIFY(poll().takesVotes() && poll().total() == 0 && rings().isEmpty() && headline().endsWith('?'));
+    }
+
+    void theNumbersStayBesideAFutureAndGoAtHome() {
+        toTheQuestion();
+        press(Qt::Key_1);
+        m_window->client().execute(CrashServer{ServerId{1}});
+        rest();
+        QVERIFY(!poll().question() && !tile(1).isVisible());
+        press(Qt::Key_L);
+        QCOMPARE(poll().total(), 1);
+        press(Qt::Key_Home);
+        press(Qt::Key_Space);
+        QVERIFY(poll().takesVotes() && poll().total() == 0);
+    }
+
+    void tryItOpensAFutureInWhichTheWrongAnswerIsRight() {
+        toTheQuestion();
+        press(Qt::Key_3);
+        press(Qt::Key_PageDown);
+        QVERIFY(soon([&] { return tile(3).tryIt->isVisible(); }));  // nobody has written a change for it
+        press(Qt::Key_T);
+        QVERIFY2(headline().startsWith("The same again"), qPrintable(headline()));
+        press(Qt::Key_Space);
+        QVERIFY(headline().startsWith("Now “<b>Nobody</b>” is right") && !view().leader);
+        press(Qt::Key_L);
+        QTest::mouseClick(tile(1).tryIt, Qt::LeftButton);
+        rest();
+        QCOMPARE(headline(), "The same again, with a change: S2 is behind.");
+        press(Qt::Key_Space);
+        QCOMPARE(view().leader, ServerId{1});
+        press(Qt::Key_K);
+        QCOMPARE(m_window->feed().progress().branch.name, "Where “The first” is right");
+    }
+
+    void whyTellsTheStoryOfTheAnswer() {
+        QVERIFY(m_window->documents().open(":/lessons/09-no-answer.lab"));
+        m_window->setProjector(true);
+        for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Y}) press(key);
+        const auto* told = m_window->findChild<QLabel*>("story");
+        const QRegularExpression story("^1\\. .*1\\.2.*We crash S3.*S2", QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
+        QTRY_VERIFY2(told->isVisible() && told->text().contains(story), qPrintable(told->text()));
+        press(Qt::Key_Y);
+        QVERIFY(!told->isVisible() && tile(1).isVisible());
+    }
+
+    void tryItIsOfferedOnlyWhereAChangeIsKnown() {
+        m_window->documents().open(tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader S3").toStdString()));
+        for (const Qt::Key key : {Qt::Key_Space, Qt::Key_3, Qt::Key_PageDown}) press(key);
+        QVERIFY(tile(1).tryIt->isVisible() && !tile(2).tryIt->isVisible() && !tile(3).tryIt->isVisible());
+        for (const Qt::Key key : {Qt::Key_T, Qt::Key_L, Qt::Key_T}) press(key);
+        QCOMPARE(headline(), "The same again, with a change: S2 is behind.");
+        QCOMPARE(m_window->feed().progress().branches.size(), 2U);
+    }
+
+    void thePanelsComeBackFromTheProjectorAsWideAsTheyWere() {
+        toTheQuestion();
+        const int wide = m_window->inspector().width();
+        for (const Qt::Key key : {Qt::Key_F5, Qt::Key_Escape}) press(key);
+        m_window->resize(1366, 768);  // as a window manager does, a moment later
+        QTRY_COMPARE(m_window->inspector().width(), wide);
+    }
+
+    void theOptionsMakeWayForTheTimeLineOnALowProjector() {
+        toTheQuestion();
+        press(Qt::Key_F5);
+        for (const bool seen : {false, true}) {
+            press(Qt::Key_M, Qt::AltModifier);
+            QCOMPARE(tile(1).isVisible(), seen);
+        }
+    }
+
+    void optionsNeverStandWithoutWordsAboveThem() {
+        QVERIFY(m_window->documents().openReadyLesson());
+        for (int i = 0; i < 2; ++i) press(Qt::Key_Space);
+        for (std::int64_t step = view().step; step > 0; --step) {
+            m_window->client().seek(step);
+            rest();
+            QVERIFY2(!headline().isEmpty(), qPrintable(QString::number(step)));
+        }
+    }
+
+    void aComparisonTellsNoAnswerThatItHasJumpedTo() {
+        m_window->documents().open(tests::scriptOf(QString(kLesson).replace("run 1s", "run 5s").toStdString()));
+        m_window->client().nextBeat();
+        m_window->client().execute(CrashServer{ServerId{1}});
+        m_window->client().runAtOnce(tests::scriptOf("servers 3\nrun 15001ms").statements.front());
+        rest();
+        press(Qt::Key_D);
+        QVERIFY(m_window->feed().progress().comparison);
+        const TraceFeed& lesson = m_window->feed().beside();
+        const Narration n = narrationOf(lesson.trace());
+        QVERIFY(n.text && !headlineOf(n, lesson).contains("Equal logs"));
+    }
+
+    void handsAreCountedWithTabAndWithWideDigits() {
+        toTheQuestion();
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_9, Qt::Key_Tab, Qt::Key_1, Qt::Key_Tab}) press(key);
+        QTest::sendKeyEvent(QTest::Click, m_window->focusWidget(), Qt::Key_unknown, QString("２"), Qt::NoModifier);
+        QCOMPARE(QList<int>({poll().hands(0), poll().hands(1), poll().hands(2)}), QList<int>({9, 1, 2}));
+    }
+
+    void aBrokenQuestionStandsWithoutOptionsAndTheLecturerIsTold() {
+        m_window->documents().open(tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader").toStdString()));
+        press(Qt::Key_Space);
+        QVERIFY(headline().endsWith('?') && !tile(1).isVisible());
+        QVERIFY2(m_window->messages().text().contains("both hold"), qPrintable(m_window->messages().text()));
+    }
+
+    void phonesVoteAndLearnTheAnswerOnlyAtTheReveal() {
+        PhoneRoom& phones = *m_window->teaching().phones;
+        toTheQuestion();
+        phones.switchOn->trigger();
+        click("phoneStart");
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        press(Qt::Key_Q);
+        SocketPhone a(phones.url()), b(phones.url());
+        for (SocketPhone* phone : {&a, &b}) {
+            const QByteArray state = phone->state().body;
+            QVERIFY(state.contains("The second") && !state.contains("Equal logs") && !state.contains("Small ids"));
+            QVERIFY(phone->vote(1) < 300);
+        }
+        press(Qt::Key_1);
+        QVERIFY(soon([&] { return poll().votes(1) == 2 && poll().total() == 3; }));
+        QCOMPARE(tile(2).accessibleDescription(), "Votes: 0");               // nobody shall follow the phones of the others
+        for (const Qt::Key key : {Qt::Key_Left, Qt::Key_Space}) press(key);  // away, and back to the question
+        b.state();
+        QVERIFY(b.vote(2) < 300 && soon([&] { return poll().votes(2) == 1; }));
+        press(Qt::Key_PageDown);
+        QCOMPARE(tile(2).accessibleDescription(), "right; 1 of 3");
+        QVERIFY(a.state().body.contains("Equal logs") && a.vote(0) >= 400);
+    }
+
+    void theStripTellsTheAnswerWhileAKeyIsHeld() {
+        toTheQuestion();
+        press(Qt::Key_F7);
+        PresenterWindow& own = *m_window->teaching().screens->presenter();
+        QTest::keyPress(m_window->windowHandle(), Qt::Key_I);
+        QVERIFY(wordsIn(own).contains("Equal logs"));
+        QTest::keyRelease(m_window->windowHandle(), Qt::Key_I);
+        QVERIFY(soon([&] { return !wordsIn(own).contains("Equal logs"); }));
+        for (int i = 0; i < 8 && !own.isAncestorOf(QApplication::focusWidget()); ++i) press(Qt::Key_F6);
+        QVERIFY(own.isAncestorOf(QApplication::focusWidget()));
+    }
+
+    void theClassSeesNothingOfTheLecturersScreen() {
+        toTheQuestion();
+        press(Qt::Key_F7);
+        PresenterWindow& own = *m_window->teaching().screens->presenter();
+        QVERIFY(own.isVisible() && own.isFolded() && !wordsIn(own).contains(QRegularExpression("Equal logs|Wait a minute")));  // on one screen the class may see the strip
+        for (const Qt::Key key : {Qt::Key_F5, Qt::Key_F5}) {
+            press(key);
+            QVERIFY(soon([&] { return own.isVisible() && own.mapToGlobal(QPoint()).y() >= tile(1).mapToGlobal(tile(1).rect().bottomLeft()).y(); }));
+        }
+        own.setParent(nullptr);  // as with a second screen
+        own.setFolded(false);
+        own.show();
+        own.resize(1366, 700);
+        const QString secret = wordsIn(own), open = wordsIn(*m_window);
+        QVERIFY(open.contains("The second"));
+        for (const char* words : {"Wait a minute.", "Equal logs, larger id.", "Right answer", " used"}) QVERIFY2(secret.contains(words) && !open.contains(words), words);
+        for (const char* words : {"Small ids win.", "Compare the logs.", "The end."}) QVERIFY2(!open.contains(words), words);
+        QCOMPARE(tile(2).accessibleDescription(), tile(1).accessibleDescription());
+
+        own.activateWindow();
+        own.setFocus();
+        QVERIFY(QTest::qWaitForWindowActive(&own));
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_7, Qt::Key_PageDown}) press(key);
+        QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; 7 of 7");
+        const auto middle = [&] {
+            const QImage copy = own.findChild<ClassCopy*>()->picture().toImage();
+            return copy.isNull() ? QColor() : copy.pixelColor(copy.rect().center());
+        };
+        QVERIFY(soon([&] { return middle().isValid() && middle() != Qt::black; }));
+        click("blank", &own);
+        QVERIFY(soon([&] { return middle() == Qt::black; }));
+    }
+
+    void aPlanLeadsThroughItsLessonsByOneClock() {
+        PlanMenus& plans = *m_window->teaching().plans;
+        emit plans.menus[0]->aboutToShow();
+        plans.menus[0]->actions().at(1)->trigger();
+        for (const char* number : {"02", "05", "08", "11", "16", "16"}) {
+            rest();
+            QVERIFY2(m_window->documents().name().startsWith(number) && plans.minutesPlanned() == 45, number);
+            press(Qt::Key_PageDown, Qt::ControlModifier);
+        }
+    }
+
+    void aWholeLessonGoesByPageDownAloneInBothLanguages() {
+        m_window->setProjector(true);
+        for (const CourseLesson& lesson : courseLessons()) {
+            if (lesson.number != 9 && !qEnvironmentVariableIsSet("ZAB_ALL")) continue;
+            for (const char* language : {"en", "zh_CN"}) {
+                m_look.setLanguage(language);
+                QVERIFY(m_window->documents().open(lesson.path));
+                rest();
+                std::set<const Question*> asked, revealed;
+                for (int presses = 0; m_window->feed().progress().beat < m_window->feed().progress().beats; ++presses) {
+                    QVERIFY(presses < 200);
+                    press(Qt::Key_PageDown);
+                    if (!poll().question()) continue;
+                    (poll().isRevealed() ? revealed : asked).insert(poll().question());
+                    QCOMPARE(headline().contains(QRegularExpression("\\p{Han}")), language[0] == 'z');
+                }
+                QVERIFY2(asked.size() == lesson.questions.size() && asked == revealed && !asked.empty(), qPrintable(lesson.path));
+            }
+        }
+    }
+
+private:
+    static bool soon(const std::function<bool()>& holds) { return QTest::qWaitFor(holds, 60000); }
+    static QRect onScreen(const QWidget& widget) {
+        QCoreApplication::sendPostedEvents();
+        return {widget.mapToGlobal(QPoint()), widget.size()};
+    }
+    QString rings() const {
+        QString servers;
+        for (const ShapeGroup& g : m_window->stage().scene().still)
+            if (g.state.contains("decided the question")) servers += QStringLiteral("S%1").arg(g.target.server.value);
+        return servers;
+    }
+    static void addWords(QAccessibleInterface& thing, QStringList& words) {
+        for (const QAccessible::Text kind : {QAccessible::Name, QAccessible::Description, QAccessible::Value}) words << thing.text(kind);
+        for (int i = 0; i < std::min(thing.childCount(), 500); ++i)
+            if (QAccessibleInterface* child = thing.child(i)) addWords(*child, words);
+    }
+    /// Of hidden widgets too.
+    static QString wordsIn(QWidget& window) {
+        QStringList words;
+        addWords(*QAccessible::queryAccessibleInterface(&window), words);
+        for (const QWidget* part : window.findChildren<QWidget*>()) words << part->property("text").toString() << part->property("plainText").toString() << part->toolTip() << part->accessibleName();
+        return words.join('\n');
+    }
+};
+
+QTEST_MAIN(TestQuestionFlow)
+#include "tst_question_flow.moc"

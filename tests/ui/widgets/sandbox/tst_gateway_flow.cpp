@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A real client at the window's gateway: it is served at the pace of the lab, and what it has sent is part of the run.
+#include "engine/wire/jute.h"
+#include "tests/ui/widgets/shown_window.h"
+#include "ui/models/timeline.h"
+#include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/inspect/console_panel.h"
+#include "ui/widgets/playback/run_actions.h"
+#include "ui/widgets/sandbox/gateway_bar.h"
+#include "ui/widgets/shell/documents.h"
+
+#include <QLineEdit>
+#include <QTcpSocket>
+#include <QtEndian>
+
+using namespace zab;
+
+class TestGatewayFlow : public QObject {
+    Q_OBJECT
+
+private slots:
+    void init() {
+        m_window = shownWindow(m_look);
+        QVERIFY(m_window && m_window->documents().openReadyLesson());
+        QTRY_VERIFY(!m_window->feed().waits());
+        m_window->runActions().setSpeed(RunActions::kSpeedSteps - 1);
+        m_window->console().enter(QStringLiteral("start all\nrun until quiet"));
+        QTRY_VERIFY(view().leader && !m_window->feed().waits() && !m_window->feed().progress().playing);
+        auto* bar = m_window->findChild<GatewayBar*>();
+        bar->action->trigger();
+        QTRY_VERIFY(bar->isVisible());
+        m_socket.connectToHost(QHostAddress::LocalHost, bar->findChild<QLineEdit*>()->text().section(QLatin1Char(','), 0, 0).section(QLatin1Char(':'), 1).toUShort());
+        send(juteOf(0, Zxid(), 30000, SessionId(), std::string(16, '\0'), false));
+        QCOMPARE(frame().size(), 37);
+    }
+    void cleanup() {
+        m_socket.abort();
+        m_window.reset();
+    }
+
+    void whilePausedOnlyPingsAreAnswered() {
+        m_window->client().ask(Pause{});
+        QTRY_VERIFY(!m_window->feed().progress().playing);
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        send(juteOf(kPingXid, OpCode::Ping));
+        QCOMPARE(qFromBigEndian<std::int32_t>(frame().constData()), kPingXid);
+        QTRY_VERIFY(!view().clients.empty() && view().clients.back().address.starts_with("127.0.0.1:"));
+        QCOMPARE(m_socket.bytesAvailable(), 0);
+        m_window->client().ask(Play{});
+        QVERIFY(frame().endsWith("/real"));
+    }
+
+    void itsPastPlaysAgainAndItIsNotToldTwice() {
+        const std::int64_t before = view().step;
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        QVERIFY(frame().endsWith("/real"));
+        m_window->client().ask(Pause{});
+        QTRY_VERIFY(!m_window->feed().progress().playing);
+        m_window->client().seek(before);
+        QTRY_COMPARE(view().step, before);
+        send(juteOf(2, createRequest("/real").op(), createRequest("/real")));
+        send(juteOf(kPingXid, OpCode::Ping));
+        QCOMPARE(qFromBigEndian<std::int32_t>(frame().constData()), kPingXid);  // although a request waits before it
+        m_window->client().ask(Play{});
+        const QByteArray next = frame();
+        QVERIFY(next.size() == 16 && next.startsWith(juteOf(2)) && next.endsWith(juteOf(ErrorCode::NodeExists)));
+    }
+
+    void aFaultInItsPastIsSaidAndThePortsStay() {
+        const std::int64_t before = view().step;
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        QVERIFY(frame().endsWith("/real"));
+        m_window->client().ask(Pause{});
+        QTRY_VERIFY(!m_window->feed().progress().playing);
+        m_window->client().seek(before);
+        QTRY_COMPARE(view().step, before);
+        const GatewayState first = m_window->feed().progress().gateway.value();
+        QVERIFY(!first.hasLeftTheirFuture);
+        m_window->client().execute(CrashServer{{2}});
+        QTRY_VERIFY(m_window->feed().progress().gateway.value().hasLeftTheirFuture);
+        auto* bar = m_window->findChild<GatewayBar*>();
+        bar->action->trigger();
+        QTRY_VERIFY(!bar->isVisible());
+        bar->action->trigger();
+        QTRY_VERIFY(bar->isVisible());
+        QCOMPARE(m_window->feed().progress().gateway.value().connectString, first.connectString);
+    }
+
+    void noStepExpiresItsSession() {
+        const SimTime before = view().now;
+        for (int steps = 0; steps < 10 && view().now < before + sec(60); ++steps) {
+            m_window->client().ask(StepForwardBy{StepSize::Milestone});
+            QTRY_VERIFY(!m_window->feed().waits());
+        }
+        QVERIFY(view().now >= before + sec(60));
+        m_window->client().ask(Play{});
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        QVERIFY(frame().endsWith("/real"));
+    }
+
+    void itHasTheLaneBehindTheLabsOwn() {
+        const ClientId real{kMostOwnClients + 1};
+        QTRY_VERIFY(!view().clients.empty() && view().clients.back().id == real);
+        Timeline line;
+        line.follow(m_window->feed().trace(), view(), view().now);
+        QCOMPARE(line.lanes(), std::ssize(view().servers) + std::ssize(view().clients));
+        QVERIFY(line.actorOf(line.lanes() - 1) == ActorId(real) && line.laneOf(real) == line.lanes() - 1);
+    }
+
+    void goingBackToTheLessonClosesTheGateway() {
+        QVERIFY(m_window->documents().openReadyLesson());
+        QTRY_VERIFY(!m_window->findChild<GatewayBar*>()->isVisible() && m_socket.state() == QAbstractSocket::UnconnectedState);
+        QTRY_VERIFY(m_window->findChild<ElidedLabel*>(QStringLiteral("problem"))->text().contains("disconnected"));
+    }
+
+    void theConsoleHangsUpForItButSendsNothing() {
+        m_window->client().execute(RealSend{ClientId{kMostOwnClients + 1}, 7, createRequest("/real")});
+        send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
+        const QByteArray reply = frame();
+        QVERIFY(reply.startsWith(juteOf(1)) && reply.endsWith("/real"));
+        m_window->console().enter(QStringLiteral("C201 hangs up"));
+        QTRY_COMPARE(m_socket.state(), QAbstractSocket::UnconnectedState);
+    }
+
+    void aCrashClosesItsSocket() {
+        m_window->client().execute(CrashServer{{1}});
+        QTRY_COMPARE(m_socket.state(), QAbstractSocket::UnconnectedState);
+    }
+
+private:
+    const ClusterView& view() const { return *m_window->feed().view(); }
+    void send(const std::string& body) { m_socket.write(QByteArray::fromStdString(juteOf(body))); }
+    /// Four zeros if none comes.
+    QByteArray frame() {
+        const auto isWhole = [this] { return m_socket.bytesAvailable() > 4 && m_socket.bytesAvailable() >= 4 + qFromBigEndian<std::int32_t>(m_socket.peek(4).constData()); };
+        if (!QTest::qWaitFor(isWhole, 30000)) return {4, '\0'};
+        return m_socket.read(qFromBigEndian<std::int32_t>(m_socket.read(4).constData()));
+    }
+
+    Appearance m_look;
+    std::unique_ptr<MainWindow> m_window;
+    QTcpSocket m_socket;
+};
+
+QTEST_MAIN(TestGatewayFlow)
+#include "tst_gateway_flow.moc"

@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// An ensemble of one's own through the real window: building it, calls and their answers, the console's order, the search.
+#include "engine/script/played_run.h"
+#include "tests/ui/widgets/shown_window.h"
+#include "ui/widgets/help/search_dialog.h"
+#include "ui/widgets/inspect/console_panel.h"
+#include "ui/widgets/inspect/tree_panel.h"
+#include "ui/widgets/playback/narration_strip.h"
+#include "ui/widgets/playback/run_actions.h"
+#include "ui/widgets/sandbox/answer_bar.h"
+#include "ui/widgets/sandbox/call_dialog.h"
+#include "ui/widgets/sandbox/ensemble_panel.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QMenu>
+#include <QPushButton>
+
+using namespace zab;
+
+class TestOwnFlow : public QObject {
+    Q_OBJECT
+
+private slots:
+    void init() {
+        m_window = shownWindow(m_look);
+        QVERIFY(m_window && m_window->documents().openReadyLesson());
+        activate();
+    }
+    void cleanup() {
+        m_window.reset();
+        m_look.setProjector(false);
+        m_look.setLanguage("en");
+    }
+
+    void everyPlanComesToServeItsClients() {
+        for (const int voters : {1, 2, 3, 6}) {
+            for (int disks = 0; disks < EnsemblePlan::kKindsOfDisks; ++disks) {
+                const EnsemblePlan plan = EnsemblePlan{voters, 2, 4, static_cast<EnsemblePlan::Disks>(disks), 2}.bounded();
+                PlayedRun run(plan.script());
+                QVERIFY(run.player.play() && run.lab.checker().violations().empty());
+                const ClusterView built = run.lab.view();
+                QCOMPARE(std::count_if(built.clients.begin(), built.clients.end(), [](const ClientView& c) { return c.connected; }), 4);
+                if (voters > 1 && plan.disks == EnsemblePlan::Disks::OneAhead) QCOMPARE(built.leader, ServerId{2});
+            }
+        }
+    }
+
+    void eachChoiceIsOnTheStageAndEscGoesBack() {
+        m_window->setProjector(true);
+        activate();
+        press(Qt::Key_Right);
+        const std::uint64_t lesson = m_window->feed().trace().digest();
+        press(Qt::Key_N, Qt::ControlModifier);
+        for (const Qt::Key key : {Qt::Key_4, Qt::Key_O, Qt::Key_C, Qt::Key_D, Qt::Key_D}) press(key);
+        QVERIFY(view().voters == 4 && view().servers.size() == 5 && view().clients.size() == 3);
+        QCOMPARE(view().leader, ServerId{3});
+        click("disks3");
+        QCOMPARE(view().leader, ServerId{4});
+        QVERIFY(m_window->stage().mapTo(m_window.get(), m_window->stage().rect().topRight()).x() < part<EnsemblePanel>()->x());
+        press(Qt::Key_Escape);
+        QVERIFY(m_look.projector() && part<EnsemblePanel>()->isHidden());
+        QCOMPARE(m_window->feed().trace().digest(), lesson);
+        QCOMPARE(m_window->feed().progress().branches.size(), 1U);
+    }
+
+    void spaceStartsAPausedOneAndTheLessonWaits() {
+        m_window->runActions().setSpeed(RunActions::kSpeedSteps);
+        press(Qt::Key_N, Qt::ControlModifier);
+        for (const Qt::Key key : {Qt::Key_3, Qt::Key_P, Qt::Key_Return}) press(key);
+        QCOMPARE(view().servers[0].life, ServerLife::Down);
+        QVERIFY(m_window->narration().headline().contains("Space starts"));
+        press(Qt::Key_Space);
+        QCOMPARE(view().leader, ServerId{3});
+        press(Qt::Key_L);
+        QCOMPARE(view().servers.size(), 5U);
+    }
+
+    void twoClientsWantOneLockByMouse() {
+        buildThree();
+        choose(ClientId{1}, "Ask for the lock");
+        choose(ClientId{2}, "Ask for the lock");
+        QCOMPARE(answer(), "The lock /lock was granted to: C1. Waiting: C2.");
+        choose(ClientId{1}, "Release the lock");
+        QCOMPARE(answer(), "The lock /lock was granted to: C2. Waiting: nobody.");
+    }
+
+    void aWriteConnectsAClientAndOffersToCreate() {
+        buildThree();
+        choose(ServerId{3}, "Write through S3");
+        confirm("/x/y");
+        QCOMPARE(answer(), "S3 told C3 that /x/y does not exist (NONODE).");
+        press(Qt::Key_Return, Qt::ControlModifier);
+        QCOMPARE(answer(), "C3 created /x/y with “value 1” through S3.");
+        m_window->client().execute(CutLink{ServerId{1}, {}});
+        choose(ClientId{2}, "Write");
+        confirm();
+        QCOMPARE(answer(), "C2 wrote “value 2” to /x/y through S2.");
+        choose(ServerId{1}, "Read at S1");
+        confirm();
+        QCOMPARE(answer(), "C1 read /x/y at S1: “value 1”.");
+        choose(ClientId{1}, "Write");
+        confirm();
+        QCOMPARE(answer(), "C1 has no answer yet to setData /x/y.");
+        click("offer");
+        QVERIFY2(answer().contains("cannot know"), qPrintable(answer()));
+        choose(ServerId{2}, "Connect a client");
+        QCOMPARE(answer(), "C4 is connected to S2.");
+    }
+
+    void anAnswerBelongsToItsMoment() {
+        buildThree();
+        const ClusterView before = view();
+        press(Qt::Key_R);
+        part<CallDialog>()->findChildren<QCheckBox*>().last()->click();
+        confirm("/zookeeper");
+        QCOMPARE(view().now, before.now);
+        click("offer");
+        QCOMPARE(answer(), "C1 read /zookeeper at S1: no data.");
+        m_window->client().seek(before.step + 1);
+        QTRY_VERIFY(answer().contains("no answer yet"));
+        m_window->client().seek(before.step);
+        QTRY_COMPARE(answer(), "");
+    }
+
+    void aZnodeHasItsMenu() {
+        buildThree();
+        atZnode("/t-1-1", "Create a child");
+        confirm();
+        atZnode("/t-1-1", "Delete");
+        QVERIFY(answer().contains("children first"));
+        atZnode("/t-1-1/a", "Watch");
+        atZnode("/t-1-1/a", "Delete");
+        QCOMPARE(answer(), "C1 deleted /t-1-1/a through S1. The watch of C1 fired: NodeDeleted.");
+    }
+
+    void aTypedRunEndsBeforeTheNextLine() {
+        buildThree();
+        const SimTime before = view().now;
+        ConsolePanel& console = m_window->console();
+        console.enter("run 15s\nrun 1s");
+        console.enter("crash S3");
+        QTRY_COMPARE(view().servers[2].life, ServerLife::Down);
+        QCOMPARE(view().now, before + sec(16));
+        console.enter("run until leader S3 within 1s\nstart S3");
+        QTRY_COMPARE(console.input()->text(), "start S3");
+        console.enter("run 3000s\nstart S3");
+        m_window->client().cancel();
+        rest();
+        QCOMPARE(console.input()->text(), "start S3");
+        QCOMPARE(view().servers[2].life, ServerLife::Down);
+    }
+
+    void theSearchFindsEachKindInBothLanguages() {
+        for (const bool english : {true, false}) {
+            m_look.setLanguage(english ? "en" : "zh_CN");
+            buildThree();
+            find(english ? "服务器　Ｓ２" : "server s2");
+            QCOMPARE(m_window->lens().selection(), Selection::ofServer({2}));
+            find(english ? "操作 崩溃" : "action crash");
+            QCOMPARE(view().servers[1].life, ServerLife::Down);
+            find(english ? "冻结 S1" : "freeze S1");
+            QCOMPARE(view().servers[0].life, ServerLife::Frozen);
+            find("t-1-4");
+            QCOMPARE(m_window->lens().selection().path, "/t-1-4");
+            find(english ? "提交 2.1 S3" : "commits 2.1 S3", true);
+            QCOMPARE(m_window->lens().selection().kind, Selection::Kind::Event);
+            QCOMPARE(view().servers[1].life, ServerLife::Up);  // back at that moment
+            find(english ? "场景 锁" : "scenario lock");
+            QVERIFY(m_window->documents().name().contains("lock"));
+            find(english ? "展品 2845" : "exhibit 2845");
+            QVERIFY(m_window->documents().name().contains("2845"));
+            find(english ? "课程 3." : "lesson 3.");
+            QVERIFY(m_window->documents().name().startsWith("03"));
+            find(english ? "lesson脑裂" : "课程split brain");
+            QVERIFY(m_window->documents().name().startsWith("10"));
+        }
+    }
+
+    void aLongRunIsSearchedInSlices() {
+        Trace trace;
+        trace.keepNewest(50000);
+        Event e;
+        e.actor = ServerId{1};
+        e.kind = EventKind::ServerCrashed;
+        trace.append(e);
+        e.kind = EventKind::Committed;
+        for (e.args[0] = 0; e.args[0] < 100000; ++e.args[0]) trace.append(e);
+        QVERIFY(!trace.has(0));
+        RunSearch search(SearchWords("崩溃", "en"), trace, m_window->feed().view(), m_window->lens());
+        QVERIFY(search.goOn(QDeadlineTimer(0)).empty() && !search.isDone());
+        const auto hits = search.goOn(QDeadlineTimer::Forever);
+        QCOMPARE(hits.size(), 1U);
+        QCOMPARE(hits[0].what.event, 0);
+    }
+
+private:
+    template <class T>
+    T* part() const { return m_window->findChild<T*>(); }
+    const ClusterView& view() const { return *m_window->feed().view(); }
+    QString answer() const { return part<AnswerBar>()->isVisible() ? part<AnswerBar>()->text() : QString(); }
+    void rest() {
+        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits() && !m_window->feed().progress().playing; }, 30000));
+        QTest::qWait(20);  // the lens tells once a frame
+    }
+    /// No window manager does it after a dialog.
+    void activate() {
+        rest();
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitFor([this] { return QApplication::activeWindow() == m_window.get(); }));
+    }
+    void press(Qt::Key key, Qt::KeyboardModifiers with = {}) {
+        QTest::keyClick(m_window->focusWidget(), key, with);
+        rest();
+    }
+    void click(const char* name) {
+        auto* button = m_window->findChild<QAbstractButton*>(name);
+        QVERIFY2(button && button->isVisible(), name);
+        QTest::mouseClick(button, Qt::LeftButton);
+        rest();
+    }
+    void buildThree() {
+        choose({}, qUtf8Printable(part<EnsemblePanel>()->action->text()));
+        click("servers3");
+        click("use");
+        activate();
+    }
+    void clickEntry(const char* text) {
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        QVERIFY(menu);
+        for (QAction* action : menu->actions()) {
+            if (!action->text().startsWith(text)) continue;
+            QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());
+            return rest();
+        }
+        QFAIL(text);
+    }
+    void choose(ActorId actor, const char* text) {
+        QPoint at;
+        for (const ShapeGroup& g : m_window->stage().scene().still) {
+            if (g.target.kind == HitKind::Client && g.target.client == actor.client()) at = g.bounds.center().toPoint();
+            if (g.target.kind == HitKind::Server && g.target.server == actor.server()) at = g.bounds.topLeft().toPoint() + QPoint(20, 14);
+        }
+        QContextMenuEvent event(QContextMenuEvent::Mouse, at, m_window->stage().mapToGlobal(at));
+        QApplication::sendEvent(&m_window->stage(), &event);
+        clickEntry(text);
+    }
+    void atZnode(const char* path, const char* text) {
+        QTRY_VERIFY(part<TreePanel>()->model().indexOf(path).isValid());
+        auto* tree = part<TreePanel>()->findChild<QTreeView*>();
+        tree->setFocus();
+        tree->setCurrentIndex(part<TreePanel>()->model().indexOf(path));
+        press(Qt::Key_Return);
+        clickEntry(text);
+    }
+    void confirm(const char* path = nullptr) {
+        auto* dialog = part<CallDialog>();
+        QVERIFY(dialog);
+        if (path) dialog->findChild<QLineEdit*>()->setText(path);
+        QTest::mouseClick(dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok), Qt::LeftButton);
+        activate();
+    }
+    /// Takes the first result, or the last.
+    void find(const char* words, bool last = false) {
+        press(Qt::Key_F, Qt::ControlModifier);
+        auto* dialog = part<SearchDialog>();
+        QVERIFY(dialog);
+        auto* input = dialog->findChild<QLineEdit*>();
+        input->setText(words);
+        QTRY_VERIFY(!dialog->isSearching());
+        const int rows = dialog->findChild<QTreeWidget*>()->topLevelItemCount();
+        QVERIFY2(rows > 0, words);
+        for (int i = 0; last && i < rows; ++i) QTest::keyClick(input, Qt::Key_Down);
+        QTest::keyClick(input, Qt::Key_Return);
+        activate();
+    }
+
+    Appearance m_look;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+QTEST_MAIN(TestOwnFlow)
+#include "tst_own_flow.moc"

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What is seen is the answer: the letters that the real window paints, on a desk and on a projector.
+#include "engine/script/script.h"
+#include "tests/ui/widgets/shown_window.h"
+#include "ui/text/recipe_words.h"
+#include "ui/widgets/recipes/cap_panel.h"
+#include "ui/widgets/recipes/recipe_canvas.h"
+#include "ui/widgets/shell/documents.h"
+
+#include <QHeaderView>
+#include <QTableView>
+
+using namespace zab;
+
+namespace {
+
+const std::string kServing = "start all\nrun until leader S3\nrun until quiet\nC1 connect S3\nC2 connect S1\nrun until quiet\n";
+
+/// A line for each server and client, with all that is written at it; all else is in the line that begins with "-".
+QString writtenIn(const StageScene& scene) {
+    QMap<QString, QString> lines;
+    for (const auto* groups : {&scene.still, &scene.packets})
+        for (const ShapeGroup& g : *groups) {
+            const QString who = g.target.client ? QString("C%1").arg(g.target.client.value) : g.target.server ? QString("S%1").arg(g.target.server.value)
+                                                                                                              : "-";
+            for (const Shape& shape : g.shapes)
+                if (shape.kind == ShapeKind::Label) lines[who] = lines.value(who, who) + "|" + shape.text;
+        }
+    return lines.values().join('\n');
+}
+
+QStringList smallerThan(double pixels, const StageScene& scene) {
+    QStringList texts;
+    for (const auto* groups : {&scene.still, &scene.packets, &scene.bubbles})
+        for (const ShapeGroup& g : *groups) {
+            const bool numbered = g.target.kind == HitKind::LogCell || g.target.kind == HitKind::AckLamp || g.target.kind == HitKind::HeardLamp;
+            if (numbered && g.shapes.back().kind != ShapeKind::Label) texts << g.name;
+            for (const Shape& shape : g.shapes)
+                if (shape.kind == ShapeKind::Label && shape.fontPixels < pixels) texts << shape.text;
+        }
+    return texts;
+}
+
+/// By lesson and question: what a class needs for its prediction, as patterns for writtenIn().
+const QMap<QString, QList<QStringList>> kNeeded{
+    {"01-first-election", {{"^S1.*(nothing logged|no writes)"}, {"^S5.*LEADING"}, {"^S5.*1/3.1.2.3.4.5./app = hello"}}},
+    {"01-largest-id", {{"^S1.*→ S1.*1/2"}, {"^S2.*LEADING", "^S3.*DOWN"}}},
+    {"02-newest-history", {{"^S1.*– 2.2", "^S2.*– 1.9", "^S3.*– 2.1"}, {"^S2.*snapshot 2.2"}}},
+    {"03-round-and-epoch", {{"^S2.*round 2.*1.2", "^S3.*– 1.5"}}},
+    {"04-zxid", {{"^S1.*1.5", "^S2.*LEADING.*[|.]5"}}},
+    {"05-majority-of-disks", {{"^S1.*disk 2 s", "^S3(?!.*✓)"}, {"^S3.*disk 2 s"}}},
+    {"06-one-queue-each", {{"^S1.*no /a", "^S2.*no /a", "^S3.*no /a"}}},
+    {"07-fourth-server", {{"^S4(?!.*✓)"}}},
+    {"08-committed-survives", {{"^S1.*/paid.*in log", "^S2.*no /paid$"}}},
+    {"09-no-answer", {{"^S1.*no /pizza.in log", "^S3.*1/2", "^-.*A(CK)? 1.2.*A(CK)? 1.2"}, {"^S2.*/pizza = one", "^C1.*CONNECTIONLOSS"}, {"^S2.*no /cola.in log"}}},
+    {"10-two-crowns", {{"^S3.*LEADING.epoch 1", "^S2.*LEADING.epoch 2"}, {"^S3.*/tea[^/]*in log", "^S2.*no /tea./milk"}}},
+    {"11-old-reads", {{"^S1.*/price = 10", "^S3.*/price = 20", "^-.*COMMIT 1.5"}, {"^C2.*read /price = 10"}}},
+    {"12-never-back", {{"^C2.*has seen 1.5", "^S1.*1.4"}, {"^C3.*has seen 1.4"}}},
+    {"13-sessions", {{"^S3.*/here.*owner C1"}, {"^C1.*silent for"}}},
+    {"14-watch-once", {{"^S2.*watch C2", "^C2.*read /price = 10.*default watcher"}, {"^S2.*/price = 20(?!.*watch)", "^C2.*read /price = 10"}}},
+    {"15-two-threads", {{"^C1.*▶ /a"}, {"^C1.*pending.0.*waiting.1./b.*▶ /a"}}},
+    {"16-lock-chain", {{"^C1.*holds", "^C4.*waits for C3"}}},
+    {"17-sleeping-holder", {{"^C1.*holds"}, {"^C1.*believes.*token 1.6", "newest token 1.7"}}},
+    {"18-consistent-or-available", {{"^C2.*ZooKeeper: .*Eureka: shop"}, {"^C2.*no answer.*shop1:80 shop3:80"}}},
+};
+
+}  // namespace
+
+class TestSeenFlow : public QObject {
+    Q_OBJECT
+
+private slots:
+    void initTestCase() {
+        m_window = shownWindow(m_look);
+        QVERIFY(m_window);
+    }
+    void cleanupTestCase() { m_window.reset(); }
+
+    void aStaleReadIsSeenAtClientAndServers() {
+        play("show /price\n" + kServing);
+        QVERIFY(sees("^S1.*no /price"));
+        type({"C1 create /price \"10\"", "run 1s", "link S1-S3 latency 400ms", "C1 set /price \"20\"", "run 30ms", "C2 get /price", "run 20ms"});
+        QVERIFY(sees("^S1.*/price = 10") && sees("^S3.*/price = 20") && sees("^C2.*read /price = 10"));
+        type({"C2 create /price", "run 3s"});
+        QVERIFY(sees("^S1.*/price = 20") && sees("^C2.*read /price = 10.*NODEEXISTS"));
+    }
+
+    void theStageFollowsWhatAPersonAsksFor() {
+        play("show C2\n" + kServing + "C1 create /a \"1\"\nC1 create /b \"2\"\nrun 1s\n");
+        QVERIFY(sees("^C2.*EventThread") && !written().contains("/b = 2"));
+        type({"C2 get /a", "run 1s"});
+        QVERIFY(sees("^S2.*/a = 1") && sees("^C2.*read /a = 1"));
+        m_window->lens().select(Selection::ofZnode(ServerId{1}, "/b"));
+        QVERIFY(sees("^S2.*/b = 2"));
+        play(kServing);
+        QVERIFY(!written().contains("/b") && !written().contains("EventThread"));
+    }
+
+    void theLampsOfAQuorumStayAndASlowDiskIsNotAmongThem() {
+        play(kServing + "fsync S1 2s\nC1 create /a\nrun 5s\n");
+        QVERIFY(sees("^S1.*disk 2 s") && sees("^S3.*1\\.3.2/2 ✓"));
+        QCOMPARE(named(HitKind::AckLamp, "counted"), QStringList({"ACK from S2 for 1.3", "ACK from S3 for 1.3"}));
+        QCOMPARE(named(HitKind::Barrier, ""), QStringList());
+        type({"fsync S1 5ms"});
+        QVERIFY(!written().contains("disk 2 s") && !written().contains("disk 5 ms"));
+    }
+
+    void snapMakesOnlyTheLostCellVoid() {
+        play("as in 3.8.6 ZOOKEEPER-2846\n" + kServing + "cut S3\nC1 create /lost\nrun 50ms\ncrash S3\nrun until leader S2\nrun 5s\nC3 connect S2\nrun 1s\nheal all\n");
+        QCOMPARE(named(HitKind::LogCell, "void"), QStringList());
+        const QStringList lost{"transaction 1.3 in the log of S3"};
+        type({"start S3", "run until S3 FOLLOWING", "run 1s"});
+        QCOMPARE(named(HitKind::LogCell, "void"), lost);
+        type({"crash S3"});
+        QCOMPARE(named(HitKind::LogCell, "void"), lost);
+    }
+
+    void whatWasNeverCommittedDoesNotLookApplied() {
+        play(kServing + "cut S3\nC1 create /lost\nrun until S3 LOOKING\n");
+        QVERIFY(named(HitKind::LogCell, "").contains("transaction 1.3 in the log of S3"));
+        QCOMPARE(m_window->feed().view()->servers[2].log.back().look, LogLook::Fsynced);
+    }
+
+    void aFaultEndsOlderBubblesAndLamps() {
+        play(kServing + "C1 create /a\nrun until commit\n");
+        QVERIFY(!m_window->stage().scene().bubbles.empty());
+        type({"cut S3"});
+        QVERIFY(m_window->stage().scene().bubbles.empty() && !written().contains("✓"));
+        type({"run until S1 S2 LOOKING"});
+        while (m_window->feed().view()->leader != ServerId{2}) {  // two of three need not join anybody
+            QVERIFY(!written().contains("cut off from S3"));
+            type({"step event"});
+        }
+    }
+
+    void aCrashedHolderIsNotNobody() {
+        play(kServing + "C1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nC1 crash\n");
+        QCOMPARE(recipeSummary(m_window->feed().view()->recipes.front()), "C1 is gone, but its znode is still first, 1 waiting");
+    }
+
+    void aServerThatCannotJoinSaysWhy() {
+        play(kServing + "crash S1\ncut S1-S3\nstart S1\nrun 1s\n");
+        QVERIFY(sees("^S1.*cut off from S3"));
+        type({"heal all", "run 10s"});
+        QVERIFY(!written().contains("cut off"));
+    }
+
+    void theBarExplainsACrownWithoutALeader() {
+        play("start all\nrun until S3 LEADING\n");
+        QVERIFY(sees("^-.*S3 is elected, waits") && !written().contains("no leader"));
+    }
+
+    void theStageHonoursTheSizeOfText() {
+        play(kServing);
+        QVERIFY(!smallerThan(17, m_window->stage().scene()).isEmpty());
+        m_window->stage().setTheme(Theme::light().withTextScale(1.5));
+        QCOMPARE(smallerThan(17, m_window->stage().scene()), QStringList());
+        QVERIFY(sees("^S1.*FOLLOWING.*1\\.2"));
+        m_window->stage().setTheme(Theme::light().withTextScale(4));  // no room for that: smaller letters, not empty cards
+        QVERIFY(sees("^S1.*FOLLOWING.*1\\.2"));
+    }
+
+    void theLastRowReadsEveryLesson_data() {
+        QTest::addColumn<QString>("lesson");
+        QTest::addColumn<QSize>("screen");
+        for (const QSize screen : {QSize(1366, 768), QSize(1920, 1080)})
+            for (const QString& lesson : QDir(":/lessons").entryList()) QTest::addRow("%s %d", qPrintable(lesson), screen.height()) << lesson << screen;
+    }
+    void theLastRowReadsEveryLesson() {
+        QFETCH(QString, lesson);
+        QFETCH(QSize, screen);
+        m_window->setProjector(true);
+        m_window->showNormal();
+        m_window->resize(screen);
+        QVERIFY(m_window->documents().open(":/lessons/" + lesson));
+        rest();
+        QList<QStringList> needed = kNeeded.value(lesson.chopped(4));
+        for (int beat = 0; beat < m_window->feed().progress().beats; ++beat) {
+            m_window->client().nextBeat();
+            rest();
+            QCOMPARE(m_window->size(), screen);
+            QCOMPARE(unreadable(screen.height() / 40.0).join('|'), QString());
+            if (m_window->feed().progress().asks && !needed.isEmpty())
+                for (const QString& pattern : needed.takeFirst()) QVERIFY(sees(pattern));
+        }
+        QVERIFY(needed.isEmpty());
+    }
+
+private:
+    void rest() {
+        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits() && !m_window->feed().progress().playing; }, 30000));
+        QCoreApplication::sendPostedEvents();
+    }
+    void play(const std::string& lines) {
+        m_window->documents().open(std::get<Script>(parseScript("servers 3\n" + lines, "seen.lab")));
+        m_window->client().playScript();
+        rest();
+    }
+    void type(std::initializer_list<const char*> lines) {
+        for (const char* line : lines) {
+            const auto statement = std::get<Statement>(parseLine(line, m_window->client().scenario()));
+            if (const auto* command = std::get_if<Command>(&statement.what)) m_window->client().execute(*command);
+            else m_window->client().runAtOnce(statement);
+            rest();
+        }
+    }
+    QString written() const {
+        const auto* recipe = m_window->findChild<RecipeCanvas*>();
+        return writtenIn(m_window->stage().scene()) + (recipe->isVisible() ? '\n' + writtenIn(recipe->scene()) : QString());
+    }
+    bool sees(const QString& pattern) const {
+        const QRegularExpression wanted(pattern, QRegularExpression::MultilineOption);
+        const bool seen = QTest::qWaitFor([&] { return written().contains(wanted); }, 2000);  // panels follow a moment later
+        if (!seen) qWarning().noquote() << pattern << "is not in\n"
+                                        << written();
+        return seen;
+    }
+    QStringList named(HitKind kind, const char* state) const {
+        QStringList names;
+        for (const ShapeGroup& g : m_window->stage().scene().still)
+            if (g.target.kind == kind && g.state.startsWith(state)) names << g.name;
+        return names;
+    }
+    QStringList unreadable(double pixels) const {
+        QStringList texts = smallerThan(pixels, m_window->stage().scene());
+        if (const auto* recipe = m_window->findChild<RecipeCanvas*>(); recipe->isVisible()) texts << smallerThan(pixels, recipe->scene());
+        if (const auto* recipe = m_window->findChild<RecipeCanvas*>(); recipe->isVisible())
+            for (const ShapeGroup& g : recipe->scene().still)
+                if (g.bounds.bottom() > recipe->viewport()->height()) texts << "out of sight: " + g.name;
+        for (const QTableView* table : m_window->findChild<CapPanel*>()->findChildren<QTableView*>())
+            if (table->isVisible() && std::min(table->font().pixelSize(), table->horizontalHeader()->font().pixelSize()) < pixels) texts << table->accessibleName();
+        return texts;
+    }
+
+    Appearance m_look;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+QTEST_MAIN(TestSeenFlow)
+#include "tst_seen_flow.moc"

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/course/faq.h"
+
+#include "ui/text/search_words.h"
+
+#include <QCoreApplication>
+#include <QFile>
+#include <QRegularExpression>
+
+#include <map>
+
+#include <algorithm>
+#include <array>
+
+namespace zab {
+namespace {
+
+constexpr std::array<const char*, static_cast<std::size_t>(FaqTopic::Count_)> kFaqTopics{
+    QT_TRANSLATE_NOOP("Faq", "Elections"),
+    QT_TRANSLATE_NOOP("Faq", "Writes and zxids"),
+    QT_TRANSLATE_NOOP("Faq", "Crash and recovery"),
+    QT_TRANSLATE_NOOP("Faq", "Reads and consistency"),
+    QT_TRANSLATE_NOOP("Faq", "Sessions and ephemeral znodes"),
+    QT_TRANSLATE_NOOP("Faq", "Watches"),
+    QT_TRANSLATE_NOOP("Faq", "Locks and recipes"),
+    QT_TRANSLATE_NOOP("Faq", "Running an ensemble"),
+    QT_TRANSLATE_NOOP("Faq", "CAP and service discovery"),
+};
+
+/// From 1; 0 if there is no such question, or no text between it and the next one.
+int faqAnswerAmong(const std::vector<Say::Kind>& texts, int question) {
+    int asked = 0, first = 0;
+    for (int at = 1; at <= std::ssize(texts); ++at) {
+        const Say::Kind kind = texts[static_cast<std::size_t>(at - 1)];
+        if (kind == Say::Kind::Question) ++asked;
+        if (kind == Say::Kind::Question || asked != question) continue;
+        if (kind == Say::Kind::Reveal) return at;
+        if (first == 0) first = at;
+    }
+    return first;
+}
+
+}  // namespace
+
+QString faqWords(const char* text) { return QCoreApplication::translate("Faq", text); }
+
+QString faqTopicTitle(FaqTopic topic) { return faqWords(kFaqTopics.at(static_cast<std::size_t>(topic))); }
+
+QString faqVerdictWord(UsualAnswer verdict) {
+    switch (verdict) {
+        case UsualAnswer::Wrong: return QCoreApplication::translate("Faq", "wrong");
+        case UsualAnswer::HalfTrue: return QCoreApplication::translate("Faq", "half true");
+        case UsualAnswer::SomeSay: return QCoreApplication::translate("Faq", "sometimes wrong");
+        case UsualAnswer::Unremarkable: break;
+    }
+    return {};
+}
+
+QString faqVerdictHeading(UsualAnswer verdict) {
+    switch (verdict) {
+        case UsualAnswer::Wrong: return QCoreApplication::translate("Faq", "The usual answer is wrong");
+        case UsualAnswer::HalfTrue: return QCoreApplication::translate("Faq", "The usual answer is half true");
+        case UsualAnswer::SomeSay: return QCoreApplication::translate("Faq", "Some give a wrong answer");
+        case UsualAnswer::Unremarkable: break;
+    }
+    return {};
+}
+
+QString faqFurtherWords(const FaqEntry& entry) {
+    return QStringList{QString::fromUtf8(entry.keywords), faqWords(entry.answer), faqWords(entry.usual), faqTopicTitle(entry.topic), faqVerdictWord(entry.verdict)}.join(QLatin1Char('\n'));
+}
+
+namespace {
+
+/// For a whole question in other words: the entries that have at least half of its longer words, or of its pairs of Chinese characters; the best first.
+std::vector<const FaqEntry*> faqNearest(const QString& typed) {
+    constexpr std::size_t kMost = 5;
+    static const QRegularExpression piece(QStringLiteral(R"((?|([a-z]{4,})|(?=(\p{Han}{2}))))"));
+    QStringList pieces;
+    for (auto all = piece.globalMatch(typed.normalized(QString::NormalizationForm_KC).toCaseFolded()); all.hasNext();) pieces << all.next().captured(1);
+    std::multimap<std::ptrdiff_t, const FaqEntry*, std::greater<>> ranked;
+    for (const FaqEntry& entry : faqEntries()) {
+        const QString text = (faqWords(entry.question) + QLatin1Char('\n') + QString::fromUtf8(entry.keywords)).toCaseFolded();
+        const std::ptrdiff_t hits = std::ranges::count_if(pieces, [&](const QString& p) { return text.contains(p); });
+        if (hits > 0 && 2 * hits >= pieces.size()) ranked.emplace(hits, &entry);
+    }
+    std::vector<const FaqEntry*> found;
+    for (const auto& each : ranked)
+        if (found.size() < kMost) found.push_back(each.second);
+    return found;
+}
+
+}  // namespace
+
+std::vector<const FaqEntry*> findFaq(const QString& typed, const QString& language) {
+    static const QRegularExpression marks(QStringLiteral("[?,:;!？，：；！。、\"“”]"));  // people type questions
+    const SearchWords words(QString(typed).replace(marks, QStringLiteral(" ")), language);
+    std::vector<const FaqEntry*> found, byKeyword, byAnswer;
+    for (const FaqEntry& entry : faqEntries()) {
+        const QString question = faqWords(entry.question);
+        const auto foundWith = [&](const QString& more) { return words.areIn(question + QLatin1Char('\n') + more); };
+        if (words.areIn(question)) found.push_back(&entry);
+        else if (foundWith(QString::fromUtf8(entry.keywords))) byKeyword.push_back(&entry);
+        else if (foundWith(faqFurtherWords(entry))) byAnswer.push_back(&entry);
+    }
+    found.insert(found.end(), byKeyword.begin(), byKeyword.end());
+    found.insert(found.end(), byAnswer.begin(), byAnswer.end());
+    return found.empty() ? faqNearest(typed) : found;
+}
+
+std::optional<FaqPlace> faqPlaceIn(const Script& script, FaqMoment moment) {
+    std::vector<Say::Kind> texts;
+    for (const Statement& statement : script.statements)
+        if (const Say* text = textOf(statement)) texts.push_back(text->kind);
+    FaqPlace place{moment.number, 0};
+    if (moment.kind == FaqMoment::Kind::LastText) place.answer = static_cast<int>(texts.size());
+    if (moment.kind == FaqMoment::Kind::Answer) place.answer = faqAnswerAmong(texts, moment.number);
+    if (place.answer < 1 || place.answer > std::ssize(texts)) return {};
+    for (int at = 1; at < place.answer; ++at)
+        if (texts[static_cast<std::size_t>(at - 1)] == Say::Kind::Question) place.question = at;
+    return place;
+}
+
+std::optional<Script> faqScript(const FaqEntry& entry) {
+    QFile file(entry.path());
+    if (!file.open(QIODevice::ReadOnly)) return {};
+    auto parsed = parseScript(file.readAll().toStdString(), entry.path().section(QLatin1Char('/'), -1).toStdString());
+    if (auto* script = std::get_if<Script>(&parsed)) return std::move(*script);
+    return {};
+}
+
+}  // namespace zab

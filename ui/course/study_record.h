@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How somebody who studies alone has answered. It is kept in the settings of this computer, and nowhere else.
+#pragma once
+
+#include "ui/course/curriculum.h"
+
+#include <QDate>
+
+namespace zab {
+
+class StudyRecord {
+public:
+    enum class Result : std::uint8_t {
+        NotAsked,
+        Wrong,
+        Right,
+    };
+    struct Item {
+        const CourseLesson* lesson = nullptr;
+        const CourseLesson::Asked* question = nullptr;
+    };
+    /// A wrong answer comes back after so many other answers, or on another day.
+    static constexpr int kAnswersBetween = 3;
+
+    /// The first choice counts. A question is known by its English text: a new wording is a new question.
+    static void note(const std::string& question, bool right, QDate today);
+    static Result resultOf(const std::string& question);
+    static int count(const CourseLesson& lesson, Result result);
+    /// What was answered wrongly, in the order of the course; with a date only what is due by then.
+    static std::vector<Item> wrong(QDate dueBy = {});
+    /// The first one with a question that was never asked; nullptr if there is none.
+    static const CourseLesson* nextLesson();
+    static bool isEmpty();
+    static void erase();
+};
+
+}  // namespace zab

@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/authoring/lesson_recorder_draft.h"
+
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/models/ensemble_plan.h"
+#include "ui/text/engine_text.h"
+#include "ui/text/whole_file.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/shell/documents.h"
+
+#include <QDir>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+/// No file has this name, so a script that has it is the draft on trial, or a future of that.
+constexpr const char* kDraftOnTrial = "draft/lesson.lab";
+
+/// Futures share the script of the run that they have left.
+bool isOfOneScript(const BranchInfo& a, const BranchInfo& b) {
+    if (!a.script || !b.script || a.script == b.script) return a.script && b.script;
+    return a.script->file == b.script->file && a.script->scenario == b.script->scenario && std::ranges::equal(a.script->statements, b.script->statements, {}, &Statement::source, &Statement::source);
+}
+
+std::vector<recording::Entry> entriesOfItems(const std::vector<LessonDraft::Item>& items) {
+    std::vector<recording::Entry> entries;
+    entries.reserve(items.size());
+    for (const LessonDraft::Item& item : items) entries.push_back(item.entry);
+    return entries;
+}
+
+/// The texts that ship with the lab are taken over as their reader has seen them.
+recording::Entry inReadersLanguage(recording::Entry entry) {
+    const auto translate = [](std::string& text) {
+        if (!text.empty() && text.find('\0') == std::string::npos) text = lessonText(text).toStdString();
+    };
+    for (std::string* text : {&entry.text, &entry.hint, &entry.note}) translate(*text);
+    for (recording::Choice& choice : entry.choices) translate(choice.text), translate(choice.belief);
+    return entry;
+}
+
+/// Options that nobody has reworded follow the run: a moved answer may have another leader. Their beliefs go with them.
+void refillOptions(LessonDraft::Item& item) {
+    const auto now = std::ranges::find(item.verdict.outcomes, item.about.key, &recording::Outcome::key);
+    const auto isSame = [](const recording::Choice& a, const recording::Choice& b) { return a.text == b.text && a.holds == b.holds; };
+    if (now == item.verdict.outcomes.end() || !std::ranges::equal(item.entry.choices, item.about.choices, isSame)) return;
+    std::vector<recording::Choice> choices = now->choices;
+    for (const recording::Choice& old : item.entry.choices) {
+        const auto same = std::ranges::find(choices, old.holds, &recording::Choice::holds);
+        if (same != choices.end()) same->belief = old.belief;
+        else if (!old.belief.empty()) return;
+    }
+    if (item.entry.text == item.about.question) item.entry.text = now->question;
+    item.entry.choices = std::move(choices);
+    item.about = *now;
+}
+
+void fillOptions(LessonDraft::Item& item, recording::Outcome outcome) {
+    if (!outcome.key.empty() && (item.entry.text.empty() || item.entry.text == item.about.question)) item.entry.text = outcome.question;
+    item.entry.choices = outcome.choices;
+    item.about = std::move(outcome);
+    item.awaitsOptions = false;
+}
+
+}  // namespace
+
+LessonDraft::LessonDraft(const Workbench& bench, Documents& documents, QObject* parent) : QObject(parent), m_bench(bench), m_documents(documents) {
+    constexpr int kTypingPauseMs = 120;
+    m_pool.setMaxThreadCount(1);
+    m_pause.setSingleShot(true);
+    m_pause.setInterval(kTypingPauseMs);
+    connect(&m_pause, &QTimer::timeout, this, &LessonDraft::review);
+    connect(&bench.feed, &TraceFeed::batchArrived, this, &LessonDraft::onBatch);
+    connect(&bench.feed, &TraceFeed::noticed, this, &LessonDraft::onNotice);
+    connect(&bench.appearance, &Appearance::languageChanged, this, &LessonDraft::review);
+}
+
+LessonDraft::~LessonDraft() {
+    ++m_readTurn, ++m_reviewTurn;
+    m_pool.waitForDone();
+}
+
+void LessonDraft::inBackground(std::atomic<int>& turn, std::function<std::function<void()>(const recording::GivesUp&)> work) {
+    const recording::GivesUp isStale = [&turn, mine = ++turn] { return turn != mine; };
+    m_pool.start([this, isStale, work = std::move(work)] {
+        std::function<void()> then;
+        try {
+            then = work(isStale);
+        } catch (const std::exception& e) {
+            then = [this, what = std::string(e.what())] { takeTape(Phrase(what)); };
+        }
+        const auto unlessStale = [isStale, then] {
+            if (!isStale()) then();
+        };
+        QMetaObject::invokeMethod(this, unlessStale, Qt::QueuedConnection);
+    });
+}
+
+// --- following the run ------------------------------------------------------------------------------------------------
+
+void LessonDraft::setFollowing(bool on) {
+    m_follows = on;
+    if (on) onBatch();
+}
+
+void LessonDraft::startAnew() {
+    ++m_readTurn, ++m_reviewTurn;
+    m_items.clear(), m_undone.clear(), m_title.clear(), m_document.clear(), m_tape.reset();
+    m_home = {};
+    m_edits = m_savedEdits = 0;
+    m_reads = m_reviews = false;
+    onBatch();
+    emit changed();
+}
+
+LessonDraft::Shown LessonDraft::shown() const {
+    const BranchInfo& branch = m_bench.feed.progress().branch;
+    if (m_home.script && branch.script && branch.script->file == kDraftOnTrial && m_home.script->file != kDraftOnTrial) return Shown::Trial;
+    return m_edits == 0 || isOfOneScript(branch, m_home) ? Shown::ItsRun : Shown::AnotherRun;
+}
+
+recording::Moment LessonDraft::present() const {
+    const TraceFeed& feed = m_bench.feed;
+    const std::shared_ptr<const Script>& script = feed.progress().branch.script;
+    return script ? recording::momentOf(script->scenario, feed.trace(), feed.view()->step, feed.view()->now) : recording::Moment();
+}
+
+bool LessonDraft::isBehindTheRun() const {
+    BranchInfo branch = m_bench.feed.progress().branch;
+    if (m_bench.feed.progress().playing) branch.end = m_home.end;  // else it would be read anew in every frame
+    return m_follows && branch.script && branch != m_home && shown() == Shown::ItsRun;
+}
+
+bool LessonDraft::isSettled() const { return m_tape && !m_fetches && !m_reads && !m_reviews && !isBehindTheRun(); }
+
+void LessonDraft::onBatch() {
+    if (m_bench.feed.waits()) return;
+    if (const auto wanted = std::exchange(m_goingTo, std::nullopt); wanted && m_bench.feed.view()->now < wanted->time) m_bench.client.ask(SeekToTime{wanted->time});
+    if (m_fetches || !isBehindTheRun()) return finishWishes();
+    m_home = m_bench.feed.progress().branch;
+    m_fetches = true;
+    const QSignalBlocker nobodyHasAsked(m_bench.client);  // a request of a person closes panels and clears messages
+    m_bench.client.requestDocument();
+}
+
+void LessonDraft::onNotice(const Notice& notice) {
+    if (notice.kind != Notice::Kind::Document || !std::exchange(m_fetches, false) || notice.text.text == m_document) return;
+    m_document = notice.text.text;
+    m_reads = true;
+    inBackground(m_readTurn, [this, document = m_document](const recording::GivesUp& givesUp) {
+        return [this, read = recording::tapeOf(document, givesUp)] { takeTape(read); };
+    });
+}
+
+void LessonDraft::takeTape(std::variant<recording::Tape, Phrase> read) {
+    m_reads = false;
+    if (const auto* why = std::get_if<Phrase>(&read)) {
+        ++m_reviewTurn;
+        m_reviews = m_wantsTrial = false;  // the lesson stays that of the run as it was read last, and can be saved
+        emit changed();
+        emit failed(placedSentence(*why));
+        if (!m_saveTo.isEmpty() && !m_text.empty()) write(m_saveTo);
+        m_saveTo.clear();
+        return;
+    }
+    m_tape = std::make_shared<const recording::Tape>(std::move(std::get<recording::Tape>(read)));
+    if (m_edits == 0) {
+        static const Script ownEnsemble = EnsemblePlan().script();  // its texts tell the lecturer what to do
+        const bool isOwn = m_tape->title == ownEnsemble.title || (m_home.script && m_home.script->title == ownEnsemble.title);
+        m_title = isOwn ? std::string() : lessonText(m_tape->title).toStdString();
+        m_items.clear();
+        for (std::size_t i = 0; !isOwn && i < m_tape->texts.size(); ++i) m_items.push_back({++m_lastId, inReadersLanguage(m_tape->texts[i])});
+    }
+    review();
+    emit changed();
+}
+
+void LessonDraft::review() {
+    m_pause.stop();
+    m_reviews = m_tape != nullptr;
+    if (!m_tape) return;
+    inBackground(m_reviewTurn, [this, tape = m_tape, title = m_title, entries = entriesOfItems(m_items)](const recording::GivesUp& givesUp) {
+        return [this, lesson = recording::lessonOf(*tape, title, entries, inPresentLanguage, givesUp)] { takeLesson(lesson); };
+    });
+}
+
+void LessonDraft::takeLesson(recording::Lesson lesson) {
+    const std::vector<recording::Entry> reviewed = entriesOfItems(m_items);
+    for (std::size_t i = 0; i < m_items.size(); ++i) {
+        Item& item = m_items[i];
+        item.verdict = std::move(lesson.verdicts[i]);
+        if (item.awaitsOptions && !item.verdict.outcomes.empty()) {
+            const bool isHers = !item.entry.text.empty() && item.entry.text != item.about.question;
+            fillOptions(item, item.verdict.outcomes.front());
+            const auto next = std::find_if(reviewed.begin() + static_cast<std::ptrdiff_t>(i) + 1, reviewed.end(), [](const recording::Entry& e) { return e.kind != Say::Kind::Sentence; });
+            item.awaitsOptions = !isHers && next == reviewed.end();  // it may be asked before anything is done
+        }
+        refillOptions(item);
+        if (item.entry.choices != reviewed[i].choices) item.verdict.right.reset();  // it was one of other options
+    }
+    m_text = std::move(lesson.text);
+    m_reviews = false;
+    if (entriesOfItems(m_items) != reviewed) review();
+    emit changed();
+    finishWishes();
+}
+
+// --- editing ----------------------------------------------------------------------------------------------------------
+
+const LessonDraft::Item* LessonDraft::find(int id) const {
+    const auto item = std::ranges::find(m_items, id, &Item::id);
+    return item == m_items.end() ? nullptr : &*item;
+}
+
+void LessonDraft::edited() {
+    ++m_edits, ++m_reviewTurn;
+    m_reviews = true;
+    m_pause.start();
+    emit changed();
+}
+
+void LessonDraft::insert(Item item) {
+    const auto place = static_cast<std::ptrdiff_t>(recording::placeFor(entriesOfItems(m_items), item.entry));
+    m_items.insert(m_items.begin() + place, std::move(item));
+    edited();
+    review();
+}
+
+void LessonDraft::setTitle(std::string title) {
+    m_title = std::move(title);
+    edited();
+}
+
+int LessonDraft::add(Say::Kind kind, std::string text) {
+    insert({++m_lastId, {kind, present(), std::move(text)}, {}, {}, kind == Say::Kind::Question});
+    return m_lastId;
+}
+
+void LessonDraft::change(int id, recording::Entry entry) {
+    Item* item = itemOf(id);
+    if (!item) return;
+    entry.kind = item->entry.kind, entry.at = item->entry.at;
+    if (entry == item->entry) return;
+    if (!entry.choices.empty() || !item->entry.choices.empty()) item->awaitsOptions = false;
+    if (entry.choices.size() != item->entry.choices.size()) item->verdict.right.reset();
+    if (entry.choices.size() < item->entry.choices.size()) m_undone.push_back(*item);
+    item->entry = std::move(entry);
+    edited();
+}
+
+void LessonDraft::askAbout(int id, const std::string& key) {
+    Item* item = itemOf(id);
+    if (!item) return;
+    if (item->entry.choices != item->about.choices) m_undone.push_back(*item);
+    const auto outcome = std::ranges::find(item->verdict.outcomes, key, &recording::Outcome::key);
+    fillOptions(*item, outcome == item->verdict.outcomes.end() ? recording::Outcome() : *outcome);
+    item->verdict.right.reset();
+    edited();
+}
+
+void LessonDraft::moveHere(int id) {
+    if (!find(id)) return;
+    Item item = *find(id);
+    std::erase_if(m_items, [id](const Item& other) { return other.id == id; });
+    item.entry.at = present();
+    insert(std::move(item));
+}
+
+void LessonDraft::remove(int id) {
+    if (!find(id)) return;
+    m_undone.push_back(*find(id));
+    std::erase_if(m_items, [id](const Item& item) { return item.id == id; });
+    edited();
+}
+
+int LessonDraft::undo() {
+    if (m_undone.empty()) return 0;
+    Item old = std::move(m_undone.back());
+    m_undone.pop_back();
+    const int id = old.id;
+    if (Item* item = itemOf(id)) {
+        if (item->entry.text == item->about.question) item->entry.text = old.entry.text;
+        item->entry.choices = std::move(old.entry.choices);
+        item->about = std::move(old.about);
+        item->verdict.right.reset();
+        edited();
+    } else {
+        insert(std::move(old));
+    }
+    return id;
+}
+
+// --- the stage and the file -------------------------------------------------------------------------------------------
+
+void LessonDraft::comeBack() {
+    if (shown() == Shown::ItsRun) return;
+    for (const BranchInfo& branch : m_bench.feed.progress().branches)
+        if (branch.id == m_home.id && isOfOneScript(branch, m_home)) return m_documents.show(branch, shown() == Shown::Trial);
+    auto parsed = parseScript(m_document, m_home.script->file);  // the lab has let it go since
+    if (auto* script = std::get_if<Script>(&parsed)) {
+        m_home.script = std::make_shared<const Script>(*script);
+        m_documents.openBeside(std::move(*script), shown() == Shown::Trial);
+        m_bench.client.playScript();
+    }
+}
+
+void LessonDraft::goTo(const recording::Moment& moment) {
+    if (!m_tape || !m_tape->passes(moment)) return;
+    comeBack();
+    m_bench.client.seek(m_tape->stepOf(moment));
+    // The clock follows, but stays before what is done at that very time.
+    m_goingTo = moment;
+    if (std::ranges::any_of(m_tape->deeds, [&](const auto& deed) { return deed.at.steps == moment.steps && deed.at.time <= moment.time; })) m_goingTo->time = moment.time - usec(1);
+}
+
+void LessonDraft::tryOut() {
+    m_wantsTrial = true;
+    finishWishes();
+}
+
+void LessonDraft::save(const QString& path) {
+    m_saveTo = path;
+    finishWishes();
+}
+
+void LessonDraft::finishWishes() {
+    if ((m_saveTo.isEmpty() && !m_wantsTrial) || !isSettled()) return;
+    if (!m_saveTo.isEmpty()) write(std::exchange(m_saveTo, QString()));
+    if (!std::exchange(m_wantsTrial, false)) return;
+    m_documents.openBeside(std::get<Script>(parseScript(m_text, kDraftOnTrial)), shown() == Shown::Trial);
+    if (!m_items.empty()) m_bench.client.nextBeat();
+}
+
+void LessonDraft::write(const QString& path) {
+    if (const QString why = writeWholeFile(path, QByteArray::fromStdString(m_text)); !why.isEmpty()) {
+        emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), why));
+        return;
+    }
+    m_savedEdits = m_edits;
+    emit changed();
+    emit saved(path);
+}
+
+}  // namespace zab

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The lesson that is being recorded: its texts, the run that it follows, and what that run says of them. Runs are played on a thread of its own.
+#pragma once
+
+#include "engine/host/batch.h"
+#include "engine/lesson/recording.h"
+#include "ui/widgets/shell/workbench.h"
+
+#include <QObject>
+#include <QThreadPool>
+#include <QTimer>
+
+#include <atomic>
+
+namespace zab {
+
+class Documents;
+
+class LessonDraft : public QObject {
+    Q_OBJECT
+
+public:
+    struct Item {
+        int id = 0;  ///< from 1, never used again
+        recording::Entry entry;
+        recording::Verdict verdict{};  ///< the newest that is known
+        recording::Outcome about{};    ///< of a question: what its options were filled in from, as they were then
+        bool awaitsOptions = false;    ///< a new question takes the first outcome, until it is touched or answered
+    };
+    /// What the stage shows.
+    enum class Shown : std::uint8_t {
+        ItsRun,
+        Trial,
+        AnotherRun,
+    };
+
+    LessonDraft(const Workbench& bench, Documents& documents, QObject* parent = nullptr);
+    ~LessonDraft() override;
+
+    /// While it follows, the shown future of its run is the one that the lesson plays. Until somebody writes, any shown run is, with its texts.
+    void setFollowing(bool on);
+    /// Forgets all, and takes the shown run.
+    void startAnew();
+
+    /// Null until the run has been read.
+    const std::shared_ptr<const recording::Tape>& tape() const { return m_tape; }
+    /// In the order of the run.
+    const std::vector<Item>& items() const { return m_items; }
+    const Item* find(int id) const;
+    const std::string& title() const { return m_title; }
+    /// As a file, when it was judged last.
+    const std::string& text() const { return m_text; }
+    Shown shown() const;
+    /// Of the stage. O(commands and key moments).
+    recording::Moment present() const;
+    /// The verdicts are those of the texts and the run as they are now.
+    bool isSettled() const;
+    bool hasUnsavedWork() const { return m_edits != m_savedEdits; }
+    bool canUndo() const { return !m_undone.empty(); }
+
+    void setTitle(std::string title);
+    /// At the present moment; gives its id.
+    int add(Say::Kind kind, std::string text);
+    // An id that is not there changes nothing.
+    /// Kind and moment stay.
+    void change(int id, recording::Entry entry);
+    /// Fills in the options of one of its outcomes; none with another key.
+    void askAbout(int id, const std::string& key);
+    void moveHere(int id);
+    void remove(int id);
+    /// Brings back the newest text that was removed, or options that were replaced; gives its id.
+    int undo();
+
+    /// The stage goes there, in the lesson's own run.
+    void goTo(const recording::Moment& moment);
+    void comeBack();
+    // Both as soon as it isSettled().
+    void tryOut();
+    void save(const QString& path);
+
+signals:
+    /// Anything above but present().
+    void changed();
+    void saved(const QString& path);
+    void failed(const QString& sentence);
+
+private:
+    Item* itemOf(int id) { return const_cast<Item*>(find(id)); }
+    void insert(Item item);
+    void edited();
+    bool isBehindTheRun() const;
+    void onBatch();
+    void onNotice(const Notice& notice);
+    void takeTape(std::variant<recording::Tape, Phrase> read);
+    void review();
+    void takeLesson(recording::Lesson lesson);
+    void finishWishes();
+    void write(const QString& path);
+    /// `work` runs in the other thread, and gives what is then done in this one, unless `turn` has moved on.
+    void inBackground(std::atomic<int>& turn, std::function<std::function<void()>(const recording::GivesUp&)> work);
+
+    Workbench m_bench;
+    Documents& m_documents;
+    std::string m_title, m_document, m_text;
+    std::vector<Item> m_items, m_undone;
+    std::shared_ptr<const recording::Tape> m_tape;
+    BranchInfo m_home;  ///< as it was when its document was asked for
+    std::optional<recording::Moment> m_goingTo;
+    QString m_saveTo;
+    int m_lastId = 0, m_edits = 0, m_savedEdits = 0;
+    bool m_follows = false, m_fetches = false, m_reads = false, m_reviews = false, m_wantsTrial = false;
+    QTimer m_pause;  ///< in the typing
+    std::atomic<int> m_readTurn = 0, m_reviewTurn = 0;
+    QThreadPool m_pool;
+};
+
+}  // namespace zab

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The fields of one text of a recorded lesson. Every key goes to the draft at once: there is nothing to confirm, and nothing to lose.
+#pragma once
+
+#include "ui/widgets/authoring/lesson_recorder_draft.h"
+
+#include <QWidget>
+
+#include <array>
+
+class QCheckBox;
+class QComboBox;
+class QLabel;
+class QLineEdit;
+class QPlainTextEdit;
+class QPushButton;
+class QVBoxLayout;
+
+namespace zab {
+
+class LessonEntryEditor : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit LessonEntryEditor(LessonDraft& draft, QWidget* parent = nullptr);
+
+    /// Of an item of the draft; with any other id it is empty.
+    void setItem(int id);
+    /// What is typed next replaces the text.
+    void beginTyping();
+
+protected:
+    void changeEvent(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    struct OptionRow {
+        QWidget* whole = nullptr;
+        QLabel* mark = nullptr;
+        QLineEdit *text = nullptr, *belief = nullptr, *holds = nullptr;
+        QPushButton* remove = nullptr;
+    };
+    void makeRow(std::size_t i, QVBoxLayout& column);
+    void edit(const std::function<void(recording::Entry&)>& how);
+    void addOption();
+    void refresh();
+    void refreshAbout(const LessonDraft::Item& item);
+    void retranslate();
+
+    LessonDraft& m_draft;
+    int m_id = 0;
+    QPlainTextEdit* m_text;
+    QWidget* m_question;
+    QLabel* m_aboutLabel;
+    QComboBox* m_about;
+    std::array<OptionRow, Option::kMost> m_rows;
+    QPushButton* m_add;
+    QCheckBox* m_expert;
+    QLineEdit *m_hint, *m_note;
+    std::string m_shownText;  ///< the field does not give every text back as it has got it
+};
+
+}  // namespace zab

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/authoring/worksheet_action.h"
+
+#include "engine/base/check.h"
+#include "engine/base/phrases.h"
+#include "engine/host/batch.h"
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/text/engine_text.h"
+#include "ui/text/event_text.h"
+#include "ui/text/worksheet_file.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/save_dialog.h"
+
+#include <QAction>
+#include <QDir>
+#include <QFileDialog>
+#include <QThread>
+
+namespace zab {
+namespace {
+
+Worksheet worksheetOfDocument(const std::string& document, const std::string& file) {
+    Worksheet none;
+    none.isBadInput = true;
+    try {
+        const auto parsed = parseScript(document, file);
+        if (const auto* script = std::get_if<Script>(&parsed)) return worksheetOf(*script, [] { return QThread::currentThread()->isInterruptionRequested(); });
+        none.problem = std::get<ScriptError>(parsed).message;
+    } catch (const BrokenPromise& e) {
+        none.problem = e.what();
+    }
+    return none;
+}
+
+}  // namespace
+
+WorksheetAction::WorksheetAction(const Workbench& bench, QWidget& window) : QObject(&window), action(new QAction(this)), m_bench(bench), m_window(window) {
+    retranslate();
+    connect(&m_bench.appearance, &Appearance::languageChanged, this, &WorksheetAction::retranslate);
+    connect(action, &QAction::triggered, this, &WorksheetAction::choose);
+    connect(&m_bench.feed, &TraceFeed::noticed, this, &WorksheetAction::onNotice);
+}
+
+WorksheetAction::~WorksheetAction() {
+    if (!m_thread) return;
+    m_thread->requestInterruption();
+    m_thread->wait();
+}
+
+void WorksheetAction::retranslate() {
+    action->setText(tr("Make a worksheet…"));
+    action->setStatusTip(tr("Writes this run as a page for students to fill in, and its key"));
+}
+
+QString WorksheetAction::keyPathOf(const QString& path) { return QString(path).insert(path.lastIndexOf(QLatin1Char('.')), QLatin1String("-key")); }
+
+void WorksheetAction::choose() {
+    auto* dialog = new QFileDialog(&m_window, tr("Save the worksheet, and its key beside it"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setOption(QFileDialog::DontConfirmOverwrite);  // writeTo() asks once for both files
+    const QStringList filters{tr("PDF (*.pdf)"), tr("Web page (*.html)")};
+    dialog->setNameFilters(filters);
+    dialog->selectFile(QFileInfo(QString::fromStdString(m_bench.client.script().file)).completeBaseName());
+    connect(dialog, &QFileDialog::fileSelected, this, [this, dialog, filters](const QString& path) {
+        writeTo(isWorksheetName(path) ? path : path + QLatin1String(dialog->selectedNameFilter() == filters.last() ? ".html" : ".pdf"));
+    });
+    dialog->open();
+}
+
+void WorksheetAction::writeTo(const QString& path) {
+    if (!isWorksheetName(path)) return emit failed(tr("The name of a worksheet ends in .pdf or .html."));
+    askToReplace(m_window, {path, keyPathOf(path)}, [this, path] { begin(path); });
+}
+
+void WorksheetAction::begin(const QString& path) {
+    if (!m_path.isEmpty()) return emit failed(tr("Another worksheet is still being made."));
+    m_path = path;
+    m_file = m_bench.client.script().file;
+    action->setEnabled(false);
+    m_bench.client.requestDocument();
+}
+
+void WorksheetAction::onNotice(const Notice& notice) {
+    if (notice.kind != Notice::Kind::Document || m_path.isEmpty() || m_thread) return;
+    const auto sheet = std::make_shared<Worksheet>();
+    m_thread.reset(QThread::create([sheet, document = notice.text.text, file = m_file] { *sheet = worksheetOfDocument(document, file); }));
+    connect(m_thread.get(), &QThread::finished, this, [this, sheet] { finish(*sheet); });
+    m_thread->start();
+}
+
+/// Laying out a few pages takes a moment only, and here the language cannot change between the two.
+void WorksheetAction::finish(const Worksheet& sheet) {
+    m_thread->wait();
+    m_thread.reset();
+    action->setEnabled(true);
+    const QString path = std::exchange(m_path, QString()), keyPath = keyPathOf(path);
+    // The lines of the document are not those of the file, so no place is told.
+    const QString flaw = engineSentence(sheet.problem.id == say::at.id ? sheet.problem.parts.back() : sheet.problem);
+    if (sheet.isBadInput) return emit failed(tr("No worksheet can be made of this run: %1").arg(flaw));
+    for (const auto& [side, file] : {std::pair(SheetSide::Blanks, path), std::pair(SheetSide::Key, keyPath)})
+        if (const QString reason = writeWorksheet(sheet, side, file); !reason.isEmpty()) return emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(file), reason));
+    const QString done = tr("The worksheet is in %1, its key in %2.").arg(QDir::toNativeSeparators(path), QFileInfo(keyPath).fileName());
+    emit written(flaw.isEmpty() ? done : tr("%1 Check the key: %2").arg(done, flaw));
+}
+
+}  // namespace zab

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// "Make a worksheet": the shown run becomes a page for students and its key, side by side in one folder.
+#pragma once
+
+#include "ui/widgets/shell/workbench.h"
+
+#include <QObject>
+#include <QString>
+
+#include <memory>
+
+class QAction;
+class QThread;
+class QWidget;
+
+namespace zab {
+
+struct Notice;
+struct Worksheet;
+
+class WorksheetAction : public QObject {
+    Q_OBJECT
+
+public:
+    /// A child of the window, over which it opens its dialogs. Its texts follow the language.
+    WorksheetAction(const Workbench& bench, QWidget& window);
+    /// Waits until a run that is being played for it has noticed that nobody wants it.
+    ~WorksheetAction() override;
+
+    /// What the action does when the file is chosen: `path` ends in .pdf or .html, and the key gets keyPathOf(path). Asks first if either is there.
+    /// Returns at once: the run is played in a thread of its own, and the action is disabled until one of the signals comes.
+    void writeTo(const QString& path);
+    /// "a/b.pdf": "a/b-key.pdf".
+    static QString keyPathOf(const QString& path);
+
+    QAction* action;
+
+signals:
+    void written(const QString& sentence);
+    void failed(const QString& sentence);
+
+private:
+    void retranslate();
+    void choose();
+    void begin(const QString& path);
+    void onNotice(const Notice& notice);
+    void finish(const Worksheet& sheet);
+
+    Workbench m_bench;
+    QWidget& m_window;
+    QString m_path;  ///< empty unless one is being made
+    std::string m_file;
+    std::unique_ptr<QThread> m_thread;
+};
+
+}  // namespace zab

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/classroom/phone_room.h"
+
+#include "ui/bridge/trace_feed.h"
+#include "ui/phones/phone_server.h"
+#include "ui/widgets/classroom/phone_cover.h"
+#include "ui/widgets/classroom/phone_dialog.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/room_font.h"
+
+#include <QAction>
+#include <QEvent>
+
+#include <algorithm>
+#include <utility>
+
+namespace zab {
+
+PhoneRoom::PhoneRoom(const Workbench& bench, QWidget& window, QWidget& picture)
+    : QObject(&window), switchOn(new QAction(this)), showCode(new QAction(this)), m_appearance(bench.appearance), m_window(window), m_picture(&picture) {
+    switchOn->setCheckable(true);
+    showCode->setShortcut(Qt::Key_Q);
+    showCode->setAutoRepeat(false);
+    showCode->setEnabled(false);
+    window.addAction(showCode);  // the projector has no menu bar
+    connect(switchOn, &QAction::toggled, this, [this](bool on) { on ? askForAddress() : stop(); });
+    connect(showCode, &QAction::triggered, this, [this] {
+        if (m_cover) m_cover->setCovering(m_cover->isHidden());
+    });
+    m_grabTimer.setSingleShot(true);
+    connect(&m_grabTimer, &QTimer::timeout, this, &PhoneRoom::grab);
+    connect(&bench.feed, &TraceFeed::batchArrived, this, &PhoneRoom::pictureChanged);
+    connect(&bench.appearance, &Appearance::themeChanged, this, &PhoneRoom::pictureChanged);
+    connect(&bench.appearance, &Appearance::languageChanged, this, &PhoneRoom::retranslate);
+    picture.installEventFilter(this);
+    retranslate();
+}
+
+PhoneRoom::~PhoneRoom() {
+    delete m_dialog;
+    delete m_cover;
+}
+
+void PhoneRoom::retranslate() {
+    switchOn->setText(tr("Let phones join…"));
+    switchOn->setStatusTip(tr("The phones of the class show the stage and vote. You choose the network first."));
+    showCode->setText(tr("Show the QR code"));
+    m_content.language = m_appearance.language();
+    publish();
+    pictureChanged();
+}
+
+void PhoneRoom::askForAddress() {
+    m_dialog = new PhoneDialog(&m_window);
+    m_dialog->setAttribute(Qt::WA_DeleteOnClose);
+    setRoomFont(*m_dialog, m_appearance.theme(), m_window);
+    connect(m_dialog, &PhoneDialog::chosen, this, &PhoneRoom::start);
+    connect(m_dialog, &QDialog::rejected, this, [this] { switchOn->setChecked(false); });
+    m_dialog->open();
+}
+
+void PhoneRoom::start(const QHostAddress& address) {
+    m_server = PhoneServer::listen(address);
+    if (!m_server) return m_dialog->sayFailed();
+    std::exchange(m_dialog, nullptr)->accept();
+    connect(m_server.get(), &PhoneServer::tallyChanged, this, &PhoneRoom::tellTally, Qt::QueuedConnection);
+    publish();
+    m_stale = true;
+    m_cover = new PhoneCover(m_window, m_server->url(), address.isLoopback());
+    m_cover->setCovering(true);
+    showCode->setEnabled(true);
+}
+
+void PhoneRoom::stop() {
+    if (m_dialog) std::exchange(m_dialog, nullptr)->reject();
+    if (m_cover) m_cover->setCovering(false);
+    delete m_cover;
+    m_server.reset();
+    showCode->setEnabled(false);
+    if (std::exchange(m_told, {}).phones > 0) emit phonesChanged();
+}
+
+QString PhoneRoom::url() const { return m_server ? m_server->url() : QString(); }
+
+void PhoneRoom::setQuestion(const PhoneQuestion& question) {
+    if (question == m_content.question) return;
+    if (question.id != m_content.question.id) m_told.counts.clear();
+    m_content.question = question;
+    publish();
+}
+
+void PhoneRoom::setSentence(const QString& sentence) {
+    if (std::exchange(m_content.sentence, sentence) != sentence) publish();
+}
+
+void PhoneRoom::setBlank(bool blank) {
+    if (std::exchange(m_content.blank, blank) == blank) return;
+    publish();
+    grabSoon();
+}
+
+void PhoneRoom::publish() {
+    if (m_server) m_server->show(m_content);
+}
+
+void PhoneRoom::tellTally() {
+    if (!m_server) return;
+    const PhoneTally now = m_server->tally();  // asked for here, so that it is never that of an earlier question
+    PhoneTally before = std::exchange(m_told, now);
+    before.counts.resize(now.counts.size());
+    if (now.phones != before.phones) {
+        m_cover->setPhones(now.phones);
+        grabSoon();
+        emit phonesChanged();
+    }
+    if (now.counts != before.counts) emit voted(now.question, now.counts);
+}
+
+bool PhoneRoom::eventFilter(QObject* watched, QEvent* event) {
+    // Painting tells of what no batch does: a selection, a card that is dragged, the end of an animation.
+    if (event->type() == QEvent::Resize || event->type() == QEvent::Paint) pictureChanged();
+    return QObject::eventFilter(watched, event);
+}
+
+void PhoneRoom::pictureChanged() {
+    if (!std::exchange(m_stale, true)) grabSoon();
+}
+
+bool PhoneRoom::wantsPicture() const { return m_stale && m_server && m_picture && phones() > 0 && !m_content.blank; }
+
+void PhoneRoom::grabSoon() {
+    if (!wantsPicture() || m_grabTimer.isActive()) return;
+    m_grabTimer.start(m_sinceGrab.isValid() ? int(std::max<qint64>(0, m_server->picturePause().count() - m_sinceGrab.elapsed())) : 0);
+}
+
+void PhoneRoom::grab() {
+    if (!wantsPicture()) return;
+    m_server->showPicture(m_picture->grab().toImage());
+    m_stale = false;  // only now: grabbing paints, too
+    m_sinceGrab.start();
+}
+
+}  // namespace zab

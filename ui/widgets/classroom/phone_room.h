@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The phones of a class: they show the stage and the sentence, and vote. No socket exists until the lecturer has chosen an address.
+#pragma once
+
+#include "ui/phones/phone_question.h"
+#include "ui/phones/phone_site.h"
+#include "ui/widgets/shell/workbench.h"
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QPointer>
+#include <QTimer>
+
+#include <memory>
+#include <vector>
+
+class QAction;
+class QHostAddress;
+class QWidget;
+
+namespace zab {
+
+class PhoneCover;
+class PhoneDialog;
+class PhoneServer;
+
+class PhoneRoom : public QObject {
+    Q_OBJECT
+
+public:
+    /// A child of `window`, which the code covers. `picture`: the stage; grabbed for the phones.
+    PhoneRoom(const Workbench& bench, QWidget& window, QWidget& picture);
+    ~PhoneRoom() override;
+
+    QAction* switchOn;  ///< checkable; checking it asks for the address. Off and on again: another address, and no votes
+    QAction* showCode;  ///< key Q, enabled only while on
+
+    // These may be called while off, and with what is set already, which costs a comparison.
+    void setQuestion(const PhoneQuestion& question);
+    /// The large text below the stage, as plain text.
+    void setSentence(const QString& sentence);
+    /// Phones show nothing.
+    void setBlank(bool blank);
+
+    /// Pages that are open now: those that were heard of within PhoneSite::kSilence.
+    int phones() const { return m_told.phones; }
+    /// What the code leads to; empty while off.
+    QString url() const;
+
+signals:
+    /// All votes so far, one count for each option. At most ten times a second, so the last ones may come just after the question was closed.
+    void voted(quint64 id, std::vector<int> counts);
+    void phonesChanged();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void askForAddress();
+    void start(const QHostAddress& address);
+    void stop();
+    void retranslate();
+    void publish();
+    void tellTally();
+    void pictureChanged();
+    bool wantsPicture() const;
+    void grabSoon();
+    void grab();
+
+    const Appearance& m_appearance;
+    QWidget& m_window;
+    QPointer<QWidget> m_picture;
+    QPointer<PhoneCover> m_cover;
+    QPointer<PhoneDialog> m_dialog;
+    std::unique_ptr<PhoneServer> m_server;
+    PhoneContent m_content;
+    PhoneTally m_told;
+    QTimer m_grabTimer;
+    QElapsedTimer m_sinceGrab;
+    bool m_stale = true;  ///< the phones do not have the present picture
+};
+
+}  // namespace zab

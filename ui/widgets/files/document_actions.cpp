@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/files/document_actions.h"
+
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/text/branch_words.h"
+#include "ui/text/event_text.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/notice_bar.h"
+#include "ui/widgets/controls/save_dialog.h"
+#include "ui/widgets/shell/documents.h"
+
+#include <QAbstractButton>
+#include <QAction>
+#include <QFileDialog>
+#include <QMessageBox>
+#include <QTimer>
+
+namespace zab {
+
+DocumentActions::DocumentActions(const Workbench& bench, Documents& documents, QWidget& window)
+    : QObject(&window), startAnew(new QAction(this)), open(new QAction(this)), save(new QAction(this)), saveAs(new QAction(this)), recovery(new NoticeBar(bench.appearance, QStringLiteral("recovery"))), m_bench(bench), m_documents(documents), m_window(window) {
+    open->setShortcut(QKeySequence::Open);
+    save->setShortcut(QKeySequence::Save);
+    saveAs->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S));
+    window.addActions({open, save, saveAs});
+    connect(startAnew, &QAction::triggered, &documents, &Documents::startAnew);
+    connect(open, &QAction::triggered, this, &DocumentActions::openByDialog);
+    connect(save, &QAction::triggered, this, [this] { saveThen(false, {}); });
+    connect(saveAs, &QAction::triggered, this, [this] { saveThen(true, {}); });
+    connect(&bench.appearance, &Appearance::languageChanged, this, &DocumentActions::retranslate);
+    documents.setGuard([this](const std::function<void()>& then) { askToSave(then); });
+    retranslate();
+}
+
+void DocumentActions::openByDialog() {
+    auto* dialog = new QFileDialog(&m_window, tr("Open a document, a lesson or a script"), QFileInfo(m_documents.recentFiles().value(0)).path());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setNameFilters({tr("ZabLab files (*.lab)"), tr("ZooKeeper configuration (*.cfg *.properties)"), tr("All files (*)")});
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) { m_documents.open(path); });
+    dialog->open();
+}
+
+void DocumentActions::saveThen(bool asksForName, const std::function<void()>& then) {
+    const QString path = m_documents.path();
+    if (!asksForName && !path.isEmpty()) return m_documents.hasChangedOnDisk() ? askToWriteOver(then) : m_documents.save(path, then);
+    const QString name = tr("lecture-%1").arg(QDate::currentDate().toString(Qt::ISODate)) + QLatin1String(".lab");
+    const QString proposal = path.isEmpty() ? QDir(QFileInfo(m_documents.recentFiles().value(0)).path()).absoluteFilePath(name) : path;
+    askWhereToSave(m_window, tr("Save the lesson with its futures, notes and votes"), proposal, QStringLiteral("lab"), [this, then](const QString& chosen) { m_documents.save(chosen, then); });
+}
+
+void DocumentActions::askToWriteOver(const std::function<void()>& then) {
+    const QString question = tr("Another program has changed %1. If you replace the file, those changes are lost.").arg(QFileInfo(m_documents.path()).fileName());
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Save | QMessageBox::Yes | QMessageBox::Cancel, &m_window);
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->button(QMessageBox::Save)->setText(tr("Save as…"));
+    box->button(QMessageBox::Yes)->setText(tr("Replace"));
+    box->setDefaultButton(QMessageBox::Save);
+    const auto answered = [this, then](int answer) {
+        if (answer == QMessageBox::Save) saveThen(true, then);
+        if (answer == QMessageBox::Yes) m_documents.save(m_documents.path(), then);
+    };
+    connect(box, &QDialog::finished, this, answered, Qt::QueuedConnection);
+    box->open();
+}
+
+void DocumentActions::askToSave(const std::function<void()>& then) {
+    const QString name = QFileInfo(m_documents.path()).fileName();
+    const QString question = name.isEmpty() ? tr("Save your futures, notes and votes? They are in no file yet.") : tr("Save the changes to %1?").arg(name);
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->button(QMessageBox::Discard)->setText(tr("Do&n't save"));
+    const auto answered = [this, then](int answer) {
+        if (answer == QMessageBox::Discard) then();
+        if (answer == QMessageBox::Save) saveThen(false, then);
+    };
+    connect(box, &QDialog::finished, this, answered, Qt::QueuedConnection);
+    box->open();
+}
+
+void DocumentActions::keepJournal(const QString& folder) {
+    m_journal = std::make_unique<Journal>(folder);
+    m_bench.client.post(KeepJournal{m_journal->writerFor(m_documents.path(), m_documents.knownAt())});
+    connect(&m_documents, &Documents::stateChanged, this, [this, file = std::pair(m_documents.path(), m_documents.knownAt())]() mutable {
+        const std::pair now(m_documents.path(), m_documents.knownAt());
+        if (std::exchange(file, now) == now) return;
+        QTimer::singleShot(0, this, [this, write = m_journal->writerFor(now.first, now.second)] { m_bench.client.post(KeepJournal{write}); });  // behind the request that opens it
+    });
+    m_orphans = m_journal->orphans(tr("Your lesson in the making").toStdString());
+    offerOrphan();
+    connect(&m_bench.feed, &TraceFeed::batchArrived, this, [this, folder] { watchJournal(folder); });
+    watchJournal(folder);
+}
+
+void DocumentActions::watchJournal(const QString& folder) {
+    const bool fails = !m_journal->works() && m_orphans.empty();  // an offer is not pushed aside
+    if (!std::exchange(m_journalFails, fails) && fails)
+        recovery->say(tr("The folder %1 cannot be written. If ZabLab ends unexpectedly, what you have not saved is lost.").arg(QDir::toNativeSeparators(folder)), {{tr("Close"), [this] { recovery->hide(); }}});
+}
+
+void DocumentActions::noteDraft(const std::string& lesson) {
+    if (m_journal) m_journal->setDraft(lesson);
+}
+
+void DocumentActions::offerOrphan() {
+    if (m_orphans.empty()) return recovery->hide();
+    const Journal::Orphan& orphan = m_orphans.front();
+    const QString name = orphan.path.isEmpty() ? branchName(orphan.document.futures.front().info) : QFileInfo(orphan.path).fileName();
+    const QString when = QLocale().toString(orphan.writtenAt(), QStringLiteral("yyyy-MM-dd HH:mm"));
+    const auto discard = [this] {
+        m_orphans.front().discard();
+        m_orphans.erase(m_orphans.begin());
+        offerOrphan();
+    };
+    const auto bringBack = [this] { m_documents.isModified() ? askToSave([this] { recover(); }) : recover(); };
+    recovery->say(filled(tr("ZabLab ended unexpectedly (%1). It has kept “%2” as you left it."), {when, name.left(100)}), {{tr("Recover"), bringBack}, {tr("Discard"), discard}});
+    QTimer::singleShot(0, recovery, [this] { recovery->takeFocus(); });  // the window is shown by then
+    emit said(recovery->text());
+}
+
+void DocumentActions::recover() {
+    if (m_orphans.empty()) return;
+    Journal::Orphan orphan = std::move(m_orphans.front());
+    m_orphans.erase(m_orphans.begin());
+    m_documents.recover(std::exchange(orphan.document, {}), orphan.path, orphan.knownAt);
+    const auto discard = [this, orphan](const QByteArray&) {
+        if (m_journal->works()) orphan.discard();
+    };
+    QTimer::singleShot(0, this, [this, discard] { m_documents.fetchText(discard); });  // by then this program's journal has it, if there is room
+    offerOrphan();
+}
+
+void DocumentActions::retranslate() {
+    startAnew->setText(tr("New document"));
+    startAnew->setStatusTip(tr("Closes the lesson and all futures, and begins with the introduction"));
+    open->setText(tr("Open…"));
+    open->setStatusTip(tr("Opens a .lab file: a document where it was left, a lesson or a script at its beginning"));
+    save->setText(tr("Save"));
+    save->setStatusTip(tr("Saves the lesson with all futures, marks, notes and votes as one .lab file"));
+    saveAs->setText(tr("Save as…"));
+    if (!m_orphans.empty()) offerOrphan();
+}
+
+}  // namespace zab

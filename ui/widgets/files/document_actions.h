@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// New, open, save and save as; the question before changes are lost; and the journal, with the offer of what it has kept.
+#pragma once
+
+#include "ui/bridge/journal.h"
+#include "ui/widgets/shell/workbench.h"
+
+#include <QObject>
+
+class QAction;
+
+namespace zab {
+
+class Documents;
+class NoticeBar;
+
+class DocumentActions : public QObject {
+    Q_OBJECT
+
+public:
+    /// Its keys count in `window` from the start.
+    DocumentActions(const Workbench& bench, Documents& documents, QWidget& window);
+
+    QAction *startAnew, *open, *save, *saveAs;
+    NoticeBar* recovery;  ///< for above the stage
+
+    /// Calls `then` when the changes are saved or given up.
+    void askToSave(const std::function<void()>& then);
+
+    /// From now on. Offers what a program has left there. The program asks for it; most tests do not.
+    void keepJournal(const QString& folder);
+    /// The lesson in the making; empty if there is none that is not saved.
+    void noteDraft(const std::string& lesson);
+
+signals:
+    /// For a screen reader.
+    void said(const QString& words);
+
+private:
+    void openByDialog();
+    void saveThen(bool asksForName, const std::function<void()>& then);
+    void askToWriteOver(const std::function<void()>& then);
+    void watchJournal(const QString& folder);
+    void offerOrphan();
+    void recover();
+    void retranslate();
+
+    Workbench m_bench;
+    Documents& m_documents;
+    QWidget& m_window;
+    std::unique_ptr<Journal> m_journal;
+    std::vector<Journal::Orphan> m_orphans;
+    bool m_journalFails = false;
+};
+
+}  // namespace zab

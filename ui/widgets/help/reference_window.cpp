@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/help/reference_window.h"
+
+#include "ui/widgets/controls/appearance.h"
+
+#include <QAbstractTextDocumentLayout>
+#include <QComboBox>
+#include <QFile>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QScreen>
+#include <QScrollBar>
+#include <QShortcut>
+#include <QTextBlock>
+#include <QTextBrowser>
+#include <QTextList>
+#include <QTextTable>
+#include <QUrl>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace zab {
+namespace {
+
+/// The page in that language, with every §3.4 as a link.
+QString pageText(const QString& language) {
+    QFile file(QStringLiteral(":/ZOOKEEPER_%1.md").arg(language));
+    if (!file.exists()) file.setFileName(QStringLiteral(":/ZOOKEEPER.md"));
+    if (!file.open(QIODevice::ReadOnly)) return {};
+    static const QRegularExpression cited(QStringLiteral("§(\\d+(\\.\\d+)?)"));
+    return QString::fromUtf8(file.readAll()).replace(cited, QStringLiteral("[§\\1](section:\\1)"));
+}
+
+/// "3.4 DIFF, TRUNC or SNAP" -> "3.4", "3. Zab" -> "3"
+QString sectionOf(const QString& heading) {
+    static const QRegularExpression number(QStringLiteral("^(\\d+(\\.\\d+)?)\\.? "));
+    return number.match(heading).captured(1);
+}
+
+}  // namespace
+
+ReferenceWindow::ReferenceWindow(Appearance& appearance, QWidget* parent)
+    : QWidget(parent, Qt::Window), m_appearance(appearance), m_contents(new QComboBox), m_back(new QPushButton), m_find(new QLineEdit), m_nothing(new QLabel), m_page(new QTextBrowser) {
+    auto* bar = new QHBoxLayout;
+    m_contents->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    m_contents->setMaxVisibleItems(30);
+    bar->addWidget(m_back);
+    bar->addWidget(m_contents, 2);
+    bar->addWidget(m_find, 1);
+    bar->addWidget(m_nothing);
+    m_nothing->setObjectName(QStringLiteral("problem"));
+    m_nothing->hide();
+    auto* column = new QVBoxLayout(this);
+    column->addLayout(bar);
+    column->addWidget(m_page, 1);
+    m_page->setOpenLinks(false);
+    m_page->document()->setDocumentMargin(16);
+    const QSize room = (parent ? parent->screen() : screen())->availableSize() - QSize(20, 60);   // for the frame and the title
+    resize(QSize(860, 900).boundedTo(room));
+    connect(m_page, &QTextBrowser::anchorClicked, this, &ReferenceWindow::follow);
+    connect(m_page->verticalScrollBar(), &QScrollBar::valueChanged, this, &ReferenceWindow::showWhere);
+    connect(m_contents, &QComboBox::activated, this, [this](int row) { goTo(m_contents->itemData(row).toString()); });
+    connect(m_back, &QPushButton::clicked, this, &ReferenceWindow::back);
+    connect(m_find, &QLineEdit::returnPressed, this, [this] { find(false); });
+    connect(m_find, &QLineEdit::textEdited, m_nothing, &QLabel::hide);
+    connect(&m_appearance, &Appearance::themeChanged, this, &ReferenceWindow::load);
+    // The widths of a table's columns are rounded, and the page may be a pixel too wide: nothing to scroll for.
+    connect(m_page->horizontalScrollBar(), &QScrollBar::rangeChanged, this, [this](int, int end) { m_page->setHorizontalScrollBarPolicy(end < 4 ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded); });
+    addKeys();
+    load();
+}
+
+void ReferenceWindow::addKeys() {
+    const auto key = [this](const QKeySequence& keys, auto act) { connect(new QShortcut(keys, this), &QShortcut::activated, this, act); };
+    key(QKeySequence::Find, [this] {
+        m_find->setFocus();
+        m_find->selectAll();
+    });
+    key(QKeySequence(Qt::SHIFT | Qt::Key_Return), [this] { find(true); });
+    key(QKeySequence(Qt::ALT | Qt::Key_Left), [this] { back(); });
+    for (const int plus : {Qt::Key_Plus, Qt::Key_Equal}) key(QKeySequence(Qt::CTRL | Qt::Key(plus)), [this] { m_page->zoomIn(); });
+    key(QKeySequence(Qt::CTRL | Qt::Key_Minus), [this] { m_page->zoomOut(); });
+}
+
+void ReferenceWindow::load() {
+    const QString where = m_headings.empty() ? QString() : section();
+    setWindowTitle(tr("How ZooKeeper works"));
+    m_back->setText(tr("Back"));
+    m_back->setToolTip(tr("To where the last link was followed (Alt+Left)"));
+    m_find->setPlaceholderText(tr("Find (Ctrl+F)"));
+    m_find->setAccessibleName(tr("Find"));
+    m_nothing->setText(tr("Nothing found"));
+    m_contents->setAccessibleName(tr("Contents"));
+    m_page->setAccessibleName(tr("How ZooKeeper works"));
+    m_page->document()->setMarkdown(pageText(m_appearance.language()), QTextDocument::MarkdownDialectGitHub);
+    m_headings.clear();
+    m_contents->clear();
+    for (QTextBlock b = m_page->document()->begin(); b.isValid(); b = b.next()) {
+        if (b.blockFormat().headingLevel() == 0) continue;
+        m_headings.push_back({sectionOf(b.text()), b.position()});
+        m_contents->addItem((b.blockFormat().headingLevel() > 2 ? QStringLiteral("    ") : QString()) + b.text(), m_headings.back().section);
+    }
+    dress();
+    m_way.clear();
+    m_back->setEnabled(false);
+    goTo(where);
+}
+
+/// Markdown knows no colours and no room: tables get lines, lines and paragraphs their distance, links the accent of the theme.
+void ReferenceWindow::dress() {
+    const Theme& theme = m_appearance.theme();
+    QTextDocument& document = *m_page->document();
+    QTextBlockFormat airy;
+    airy.setLineHeight(125, QTextBlockFormat::ProportionalHeight);
+    QTextCursor all(&document);
+    all.select(QTextCursor::Document);
+    all.mergeBlockFormat(airy);
+    QTextCharFormat link;
+    link.setForeground(theme.color(Ink::Accent));
+    link.setFontUnderline(false);
+    for (QTextBlock b = document.begin(); b.isValid(); b = b.next()) {
+        if (QTextCursor cursor(b); !cursor.currentTable()) {
+            const int level = b.blockFormat().headingLevel();
+            QTextBlockFormat apart;
+            if (level > 1) apart.setTopMargin(level == 2 ? 28 : 18);
+            apart.setBottomMargin(b.textList() && b.next().textList() ? 4 : 9);
+            cursor.mergeBlockFormat(apart);
+        }
+        for (auto it = b.begin(); !it.atEnd(); ++it) {
+            const QTextFragment part = it.fragment();
+            if (!part.charFormat().isAnchor()) continue;
+            QTextCursor cursor(&document);
+            cursor.setPosition(part.position());
+            cursor.setPosition(part.position() + part.length(), QTextCursor::KeepAnchor);
+            cursor.mergeCharFormat(link);
+        }
+    }
+    for (QTextFrame* frame : document.rootFrame()->childFrames()) {
+        auto* table = qobject_cast<QTextTable*>(frame);
+        if (!table) continue;
+        QTextTableFormat format = table->format();
+        format.setBorderBrush(theme.color(Ink::Border));
+        format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
+        format.setBorder(1);
+        format.setBorderCollapse(true);
+        format.setCellPadding(5);
+        format.setCellSpacing(0);
+        format.setTopMargin(6);
+        format.setBottomMargin(10);
+        format.setRightMargin(2);   // for the lines
+        table->setFormat(format);
+    }
+}
+
+void ReferenceWindow::open(const QString& section) {
+    m_wanted = section;
+    show();
+    raise();
+    activateWindow();
+    if (!section.isEmpty()) goTo(section);
+}
+
+int ReferenceWindow::top(int position) const {
+    const QTextDocument& document = *m_page->document();
+    return static_cast<int>(document.documentLayout()->blockBoundingRect(document.findBlock(position)).top());
+}
+
+void ReferenceWindow::goTo(const QString& section) {
+    const auto it = std::find_if(m_headings.begin(), m_headings.end(), [&](const Heading& h) { return h.section == section; });
+    if (it == m_headings.end()) return;
+    m_page->document()->documentLayout()->documentSize();   // all of it is laid out now
+    m_page->verticalScrollBar()->setValue(top(it->position));
+    QTextCursor cursor(m_page->document());   // find goes on from here
+    cursor.setPosition(it->position);
+    const int scrolled = m_page->verticalScrollBar()->value();
+    m_page->setTextCursor(cursor);
+    m_page->verticalScrollBar()->setValue(scrolled);
+    showWhere();
+}
+
+QString ReferenceWindow::section() const {
+    const int scrolled = m_page->verticalScrollBar()->value();
+    QString last;
+    for (const Heading& h : m_headings) {
+        if (top(h.position) > scrolled + 4) break;
+        last = h.section;
+    }
+    return last;
+}
+
+void ReferenceWindow::showWhere() {
+    const int row = m_contents->findData(section());
+    if (row >= 0) m_contents->setCurrentIndex(row);
+}
+
+void ReferenceWindow::follow(const QUrl& link) {
+    if (link.scheme() != QLatin1String("section")) return;
+    m_way.push_back(m_page->verticalScrollBar()->value());
+    m_back->setEnabled(true);
+    goTo(link.path());
+}
+
+void ReferenceWindow::back() {
+    if (m_way.empty()) return;
+    m_page->verticalScrollBar()->setValue(m_way.back());
+    m_way.pop_back();
+    m_back->setEnabled(!m_way.empty());
+}
+
+/// "3.4" and "§3.4" are the section first, and then wherever else that is written. At the end it goes on from the beginning.
+void ReferenceWindow::find(bool backwards) {
+    const QString text = m_find->text().trimmed();
+    m_nothing->hide();
+    if (text.isEmpty()) return;
+    const bool again = std::exchange(m_sought, text) == text;
+    if (!again && findSection()) return;
+    const auto flags = backwards ? QTextDocument::FindBackward : QTextDocument::FindFlags();
+    QTextCursor before = m_page->textCursor();
+    const int scrolled = m_page->verticalScrollBar()->value();
+    if (!m_page->find(text, flags)) {
+        m_page->moveCursor(backwards ? QTextCursor::End : QTextCursor::Start);
+        if (!m_page->find(text, flags)) {
+            before.clearSelection();
+            m_page->setTextCursor(before);
+            m_page->verticalScrollBar()->setValue(scrolled);
+            m_nothing->show();
+            return;
+        }
+    }
+    showHit();
+}
+
+bool ReferenceWindow::findSection() {
+    static const QRegularExpression number(QStringLiteral("^§?\\s*(\\d+(\\.\\d+)?)$"));
+    const QString section = number.match(m_sought).captured(1);
+    if (section.isEmpty() || m_contents->findData(section) < 0) return false;
+    follow(QUrl(QStringLiteral("section:") + section));
+    return true;
+}
+
+/// In the upper third, so that what comes after it is seen as well.
+void ReferenceWindow::showHit() {
+    const int top = m_page->cursorRect().top(), height = m_page->viewport()->height();
+    if (top > height / 3) m_page->verticalScrollBar()->setValue(m_page->verticalScrollBar()->value() + top - height / 4);
+}
+
+void ReferenceWindow::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) load();
+    QWidget::changeEvent(event);
+}
+
+void ReferenceWindow::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    // The width is known only now, and with it where a section stands.
+    if (m_wanted.isEmpty()) showWhere();
+    else goTo(m_wanted);
+    m_wanted.clear();
+}
+
+void ReferenceWindow::keyPressEvent(QKeyEvent* event) {
+    if (event->key() == Qt::Key_Escape) close();
+    else QWidget::keyPressEvent(event);
+}
+
+}  // namespace zab

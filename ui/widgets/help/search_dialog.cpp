@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/help/search_dialog.h"
+
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/text/event_text.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/help/faq_page.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/window/main_window.h"
+
+#include <QFileInfo>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QMenuBar>
+#include <QPointer>
+#include <QRegularExpression>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace zab {
+
+SearchDialog::SearchDialog(MainWindow& window)
+    : QDialog(&window), m_bench(window.bench()), m_documents(window.documents()), m_stage(window.stage()), m_input(new QLineEdit), m_list(new QTreeWidget), m_state(new QLabel) {
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Search"));
+    build();
+    setRoomFont(*this, m_bench.appearance.theme(), window, QStringLiteral("QTreeView::item { padding: 2px 8px; }"));
+    resize(window.size() * (m_bench.appearance.projector() ? 0.88 : 0.7));
+    addActors();
+    addScripts(tr("Lesson"), m_documents.lessons());
+    addScripts(tr("Scenario"), m_documents.scenarios());
+    addScripts(tr("Exhibit"), m_documents.rules());
+    addScripts(tr("Exhibit"), m_documents.museum());
+    if (auto* page = window.findChild<FaqPage*>())
+        for (const FaqEntry& asked : faqEntries()) m_entries.push_back({tr("Question"), faqWords(asked.question), {}, faqFurtherWords(asked), [page, entry = &asked] { page->open(entry); }});
+    addMenu(window.menuBar()->actions(), {});
+    search();
+}
+
+void SearchDialog::build() {
+    m_input->setPlaceholderText(tr("A lesson, scenario, exhibit, action, server, znode or event, in English or Chinese"));
+    m_input->setAccessibleName(windowTitle());
+    m_input->setMaxLength(200);
+    m_input->installEventFilter(this);
+    m_list->setAccessibleName(tr("Search results"));
+    m_list->setColumnCount(3);
+    m_list->setHeaderHidden(true);
+    m_list->setRootIsDecorated(false);
+    m_list->setUniformRowHeights(true);
+    m_list->header()->setStretchLastSection(false);
+    m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_list->header()->setSectionResizeMode(1, QHeaderView::Stretch);
+    m_state->setObjectName(QStringLiteral("soft"));
+    auto* column = new QVBoxLayout(this);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_input, m_list, m_state}) column->addWidget(part);
+    connect(m_input, &QLineEdit::textChanged, this, &SearchDialog::search);
+    connect(m_input, &QLineEdit::returnPressed, this, [this] { take(m_list->currentItem()); });
+    connect(m_list, &QTreeWidget::itemClicked, this, &SearchDialog::take);
+    connect(m_list, &QTreeWidget::itemActivated, this, &SearchDialog::take);
+    connect(&m_slices, &QTimer::timeout, this, &SearchDialog::searchRun);
+}
+
+void SearchDialog::addActors() {
+    const auto add = [this](const QString& kind, ActorId actor, const QString& state, const Selection& what) {
+        m_entries.push_back({kind, actorText(actor) + QLatin1Char(' ') + state, {}, {}, [this, what] { goTo(what); }});
+    };
+    const QString roles[] = {QStringLiteral("LOOKING"), tr("follower (FOLLOWING)"), tr("leader (LEADING)"), tr("observer (OBSERVING)")};
+    for (const ServerView& s : m_bench.feed.view()->servers) {
+        const QString halted = s.life == ServerLife::Frozen ? tr("frozen") : tr("not running");
+        add(tr("Server"), s.id, s.life == ServerLife::Up ? roles[static_cast<int>(s.state)] : halted, Selection::ofServer(s.id));
+    }
+    for (const ClientView& c : m_bench.feed.view()->clients) add(tr("Client"), c.id, QString::fromStdString(c.state), Selection::ofClient(c.id));
+}
+
+/// The entries that name their server: "Crash S3". Only on demand: drawing the icons of fifteen menus takes long.
+void SearchDialog::addServerMenus() {
+    const QString typed = m_input->text().normalized(QString::NormalizationForm_KC);
+    for (const ServerView& s : m_bench.feed.view()->servers) {
+        if (!typed.contains(actorText(s.id), Qt::CaseInsensitive) || !m_named.insert(s.id.value).second) continue;
+        HitTarget target;
+        target.kind = HitKind::Server;
+        target.server = s.id;
+        QMenu* menu = m_stage.menuFor(target);
+        if (!menu) return;
+        connect(this, &QObject::destroyed, menu, &QObject::deleteLater);
+        const auto known = std::ssize(m_entries);
+        for (QAction* action : menu->actions())
+            if (action->text().contains(actorText(s.id))) addMenu({action}, {});
+        // Before the menu bar, which lists futures by what was done in them: "freeze S1" means the deed.
+        const auto firstAction = std::ranges::find(m_entries, tr("Action"), &Entry::kind);
+        std::rotate(firstAction, m_entries.begin() + known, m_entries.end());
+    }
+}
+
+void SearchDialog::addScripts(const QString& kind, const std::vector<Documents::Lesson>& scripts) {
+    const auto translated = [](const QString& text) { return QCoreApplication::translate("Lesson", text.toUtf8().constData()); };
+    for (const Documents::Lesson& script : scripts) {
+        m_titles << translated(script.title);
+        QStringList more{QFileInfo(script.path).completeBaseName()};
+        if (script.topic < Documents::topics()) more << Documents::topicTitle(script.topic);
+        for (const QString& text : script.texts) more << translated(text);
+        const auto number = &scripts == &m_documents.lessons() ? &script - scripts.data() : 0;  // the introduction has none
+        const QString title = number > 0 ? tr("%1. %2").arg(number).arg(m_titles.last()) : m_titles.last();
+        m_entries.push_back({kind, title, {}, more.join(QLatin1Char('\n')), [this, path = script.path] { m_documents.open(path); }});
+    }
+}
+
+void SearchDialog::addMenu(const QList<QAction*>& actions, const QString& path) {
+    static const QRegularExpression mnemonic(QStringLiteral("\\(&\\w\\)|&(?!&)"));
+    for (QAction* action : actions) {
+        const QString text = path + action->text().section(QLatin1Char('\t'), 0, 0).remove(mnemonic);
+        if (action->menu()) emit action->menu()->aboutToShow();  // some are filled only then
+        if (action->menu()) addMenu(action->menu()->actions(), text + QStringLiteral(" › "));
+        if (action->menu() || action->isSeparator() || !action->isVisible()) continue;
+        if (std::any_of(m_titles.cbegin(), m_titles.cend(), [&](const QString& title) { return text.endsWith(title); })) continue;
+        const auto trigger = [alive = QPointer(action)] {
+            if (alive) alive->trigger();
+        };
+        m_entries.push_back({tr("Action"), text, action->shortcut().toString(QKeySequence::NativeText), action->statusTip(), trigger});
+        if (!action->isEnabled()) m_entries.back().take = nullptr;
+    }
+}
+
+void SearchDialog::search() {
+    m_list->clear();
+    m_takes.clear();
+    m_byName = 0;
+    addServerMenus();
+    const SearchWords words(m_input->text(), m_bench.appearance.language());
+    for (const Entry& entry : m_entries) {
+        const QString name = QStringList{entry.kind, entry.text, entry.key}.join(QLatin1Char('\n'));
+        if (words.empty() ? entry.kind == tr("Lesson") : words.areIn(name)) list(entry, true);
+        else if (!words.empty() && words.areIn(name + QLatin1Char('\n') + entry.more)) list(entry, false);
+    }
+    if (words.empty()) m_run.reset();
+    else m_run.emplace(words, m_bench.feed.trace(), m_bench.feed.view(), m_bench.lens);
+    m_slices.start();
+    searchRun();
+}
+
+/// For half a frame: typing and the stage go on between two slices.
+void SearchDialog::searchRun() {
+    constexpr int kSliceMs = 8;
+    for (const RunSearch::Hit& hit : m_run ? m_run->goOn(QDeadlineTimer(kSliceMs, Qt::PreciseTimer)) : std::vector<RunSearch::Hit>()) {
+        const bool isZnode = hit.what.kind == Selection::Kind::Znode;
+        list({isZnode ? tr("Znode") : tr("Event"), hit.text.simplified(), {}, {}, [this, what = hit.what] { goTo(what); }}, isZnode);
+    }
+    for (int row = 0; row < m_list->topLevelItemCount() && !m_list->currentItem(); ++row)
+        if (m_takes[row]) m_list->setCurrentItem(m_list->topLevelItem(row), 1);
+    if (m_run && !m_run->isDone()) return m_state->setText(tr("Searching older events…"));
+    m_slices.stop();
+    if (m_takes.empty()) m_state->setText(tr("Nothing was found. Try other words, or fewer."));
+    else if (m_run && m_run->isCut()) m_state->setText(tr("At most %1 znodes and the newest %1 events are listed. Add a word to find others.").arg(RunSearch::kMost));
+    else m_state->setText(tr("↑ and ↓ choose, Enter opens, Esc closes."));
+}
+
+void SearchDialog::list(const Entry& entry, bool byName) {
+    auto* item = new QTreeWidgetItem(QStringList{entry.kind, entry.text, entry.key});
+    for (const int column : {0, 2}) item->setForeground(column, m_bench.appearance.theme().color(Ink::TextSoft));
+    item->setDisabled(!entry.take);
+    const int row = byName ? m_byName++ : m_list->topLevelItemCount();
+    m_list->insertTopLevelItem(row, item);
+    m_takes.insert(m_takes.begin() + row, entry.take);
+}
+
+void SearchDialog::take(const QTreeWidgetItem* row) {
+    if (!row || row->isDisabled() || isHidden()) return;  // some desktops report a click as an activation as well
+    accept();
+    m_takes[m_list->indexFromItem(row).row()]();
+}
+
+void SearchDialog::goTo(const Selection& what) {
+    if (what.kind == Selection::Kind::Event) m_bench.client.seekToEvent(what.event);
+    if (what.server) m_bench.lens.setTreeServer(what.server);
+    m_bench.lens.select(what);
+    if (!m_bench.appearance.projector()) emit panelWanted(QLatin1String(what.kind == Selection::Kind::Znode ? "tree" : "inspector"));
+}
+
+bool SearchDialog::eventFilter(QObject* watched, QEvent* event) {
+    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
+    if (watched != m_input || (key != Qt::Key_Up && key != Qt::Key_Down && key != Qt::Key_PageUp && key != Qt::Key_PageDown)) return QDialog::eventFilter(watched, event);
+    QCoreApplication::sendEvent(m_list, event);
+    return true;
+}
+
+}  // namespace zab

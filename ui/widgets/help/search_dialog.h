@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One search over lessons, scenarios, exhibits, actions, servers, clients, znodes and events. With nothing typed it lists the lessons.
+#pragma once
+
+#include "ui/models/run_search.h"
+#include "ui/widgets/shell/documents.h"
+
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QTimer>
+#include <QTreeWidget>
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <vector>
+
+namespace zab {
+
+class MainWindow;
+class StageView;
+
+/// Made for one search: it deletes itself.
+class SearchDialog : public QDialog {
+    Q_OBJECT
+
+public:
+    /// The actions are those of the window's menu bar, whether that is shown or not, and of the menu of a server that is named.
+    explicit SearchDialog(MainWindow& window);
+
+    bool isSearching() const { return m_slices.isActive(); }
+
+signals:
+    /// What was chosen is shown in this panel: "tree" or "inspector".
+    void panelWanted(const QString& name);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    struct Entry {
+        QString kind, text, key;
+        QString more;                ///< further words that find it, after all that are found by name
+        std::function<void()> take;  ///< none: it cannot be done now
+    };
+    void build();
+    void addActors();
+    void addServerMenus();
+    void addScripts(const QString& kind, const std::vector<Documents::Lesson>& scripts);
+    void addMenu(const QList<QAction*>& actions, const QString& path);
+    void search();
+    void searchRun();
+    void list(const Entry& entry, bool byName);
+    void goTo(const Selection& what);
+    void take(const QTreeWidgetItem* row);
+
+    Workbench m_bench;
+    Documents& m_documents;
+    StageView& m_stage;
+    std::set<int> m_named;  ///< servers whose menus are among the entries
+    QLineEdit* m_input;
+    QTreeWidget* m_list;
+    QLabel* m_state;
+    std::vector<Entry> m_entries;
+    std::vector<std::function<void()>> m_takes;  ///< of each row
+    QStringList m_titles;                        ///< of the scripts: their entries in the menus are not listed again
+    int m_byName = 0;                            ///< so many of the first rows
+    std::optional<RunSearch> m_run;
+    QTimer m_slices;
+};
+
+}  // namespace zab

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/inspect/console_panel.h"
+
+#include "engine/script/script.h"
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/text/engine_text.h"
+#include "ui/text/event_text.h"
+#include "ui/text/server_names.h"
+#include "ui/widgets/controls/appearance.h"
+
+#include <QEvent>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QRegularExpression>
+#include <QScrollBar>
+
+#include <algorithm>
+#include <utility>
+
+namespace zab {
+namespace {
+
+constexpr int kMostLines = 2000;
+constexpr int kMostAnswersPerBatch = 20;   ///< a client under load answers thousands of times a second
+
+bool isAnswer(const Event& e) {
+    return e.kind == EventKind::ClientReply || e.kind == EventKind::ClientWatchEvent || e.kind == EventKind::ClientSessionExpired ||
+           e.kind == EventKind::ClientRefused || e.kind == EventKind::ClientConnected;
+}
+
+}  // namespace
+
+ConsolePanel::ConsolePanel(const Workbench& bench, QWidget* parent) : Card(parent), m_bench(bench), m_output(new QPlainTextEdit), m_input(new QLineEdit), m_reason(new QLabel) {
+    m_output->setReadOnly(true);
+    m_output->setMaximumBlockCount(kMostLines);
+    m_output->setFrameShape(QFrame::NoFrame);
+    m_output->setMinimumHeight(40);
+    m_output->setFocusPolicy(Qt::ClickFocus);
+    column()->addWidget(m_output, 1);
+    column()->addWidget(m_input);
+    column()->addWidget(m_reason);
+    m_reason->setObjectName(QStringLiteral("problem"));
+    m_reason->setTextFormat(Qt::PlainText);
+    m_reason->setWordWrap(true);
+    m_reason->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_reason->hide();
+    m_input->installEventFilter(this);
+    connect(m_input, &QLineEdit::returnPressed, this, [this] {
+        enter(m_input->text());
+    });
+    // Whoever reads the end goes on reading it when the reason takes room from below.
+    QScrollBar* scrolled = m_output->verticalScrollBar();
+    connect(scrolled, &QScrollBar::rangeChanged, this, [scrolled, last = 0](int, int end) mutable {
+        if (scrolled->value() >= std::exchange(last, end)) scrolled->setValue(end);
+    });
+    connect(&m_bench.feed, &TraceFeed::noticed, this, &ConsolePanel::onNotice);
+    connect(&m_bench.feed, &TraceFeed::eventsAppended, this, &ConsolePanel::onEvents);
+    connect(&m_bench.feed, &TraceFeed::traceCleared, this, [this] {
+        m_asked.clear();
+        const QString divider = tr("— another run —");
+        if (!m_output->document()->isEmpty() && !m_output->toPlainText().endsWith(divider)) print(divider, Tone::Answer);
+    });
+    connect(&m_bench.feed, &TraceFeed::batchArrived, this, &ConsolePanel::onBatch);
+    connect(&m_bench.client, &LabClient::asked, this, [this] {   // a person has stopped the run, or changed it
+        if (m_running) returnWaiting();
+    });
+    retranslate();
+}
+
+QString ConsolePanel::transcript() const { return m_output->toPlainText(); }
+
+QString ConsolePanel::reason() const { return m_reason->isHidden() ? QString() : m_reason->text(); }
+
+void ConsolePanel::enter(const QString& text) {
+    static const QRegularExpression lineEnds(QStringLiteral("[\\n\\r\\v\\f\\x{85}\\x{2028}\\x{2029}]+"));
+    m_input->clear();
+    // It stands once: below the line while that is mended, in the log from then on.
+    if (const QString before = reason(); !before.isEmpty()) print(before, Tone::Problem);
+    m_reason->hide();
+    m_waiting << text.split(lineEnds, Qt::SkipEmptyParts);
+    if (m_running && !m_waiting.isEmpty()) print(tr("Queued until the 'run' command ends: %1").arg(text.simplified()), Tone::Answer);
+    enterWaiting();
+}
+
+void ConsolePanel::enterWaiting() {
+    while (!m_running && !m_waiting.isEmpty()) {
+        const QString line = m_waiting.takeFirst().trimmed();
+        if (enterLine(line)) continue;
+        if (m_input->text() != line) return returnWaiting();
+        m_waiting.prepend(line);
+        m_input->setText(std::exchange(m_waiting, {}).join(QLatin1Char('\n')));
+    }
+}
+
+/// The lines that wait were meant for a moment that has not come.
+void ConsolePanel::returnWaiting() {
+    m_running = false;
+    if (m_waiting.isEmpty()) return;
+    const QStringList lines = std::exchange(m_waiting, {});
+    explain(tr("Skipped, because the previous line did not finish: %1").arg(lines.first()), lines.join(QLatin1Char('\n')));
+}
+
+void ConsolePanel::onBatch() {
+    if (!m_running || m_bench.feed.waits() || m_bench.feed.progress().playing) return;
+    m_running = false;
+    print(tr("The clock is at %1.").arg(timeText(m_bench.feed.view()->now)), Tone::Answer);
+    enterWaiting();
+}
+
+/// The line stands in the input again, unless a person writes the next one already, or has one to mend.
+void ConsolePanel::explain(const QString& why, const QString& line) {
+    if (!m_input->text().isEmpty()) return print(why, Tone::Problem);
+    m_input->setText(line);
+    m_reason->setText(why);
+    m_reason->show();
+}
+
+/// False: it was not understood.
+bool ConsolePanel::enterLine(const QString& line) {
+    if (line.isEmpty()) return true;
+    if (m_history.isEmpty() || m_history.last() != line) m_history << line;
+    m_recalled = static_cast<int>(m_history.size());
+    print(QStringLiteral("> ") + line, Tone::Input);
+    if (line == QLatin1String("help") || line == QLatin1String("?")) {
+        printHelp();
+        return true;
+    }
+    const auto parsed = parseTyped(line.toStdString(), m_bench.client.scenario());
+    if (const auto* error = std::get_if<ScriptError>(&parsed)) {
+        explain(tr("column %1: %2").arg(error->column).arg(engineSentence(error->message)), line);
+        return false;
+    }
+    for (const Statement& statement : std::get<std::vector<Statement>>(parsed)) {
+        const bool expects = std::holds_alternative<Expect>(statement.what);
+        if (expects || std::holds_alternative<StepBy>(statement.what)) m_asked.append({QString::fromStdString(statement.source), expects});
+        if (std::holds_alternative<Command>(statement.what)) m_given << QString::fromStdString(statement.source);
+        m_bench.client.runStatement(statement, Pacing{Pacing::Mode::Events, 1, true});
+        m_running = std::holds_alternative<RunUntil>(statement.what);
+    }
+    emit statementEntered(line);
+    return true;
+}
+
+void ConsolePanel::printHelp() {
+    print(tr("Everything a script can do, for example:"), Tone::Answer);
+    for (const char* line : {"crash S3", "start S3", "cut S1-S2", "partition S1 S2 | S3 S4 S5", "heal all", "C1 connect S1", "C1 create /app \"data\"",
+                             "C1 get /app watch", "run 500ms", "run until leader", "step vote-round", "expect same trees"})
+        print(QStringLiteral("    ") + QString::fromStdString(shownMyIds()->inLines(line)), Tone::Answer);
+}
+
+void ConsolePanel::print(const QString& text, Tone tone) {
+    const Theme& theme = m_bench.appearance.theme();
+    QTextCharFormat format;
+    format.setForeground(theme.color(tone == Tone::Problem ? Ink::DownText : tone == Tone::Input ? Ink::Accent : Ink::Text));
+    QTextCursor cursor(m_output->document());
+    cursor.movePosition(QTextCursor::End);
+    if (!m_output->document()->isEmpty()) cursor.insertBlock();
+    cursor.insertText(text, format);
+    m_output->moveCursor(QTextCursor::End);
+}
+
+void ConsolePanel::onNotice(const Notice& notice) {
+    const QString text = placedSentence(notice.text);
+    switch (notice.kind) {
+        case Notice::Kind::Refused:
+            if (m_given.isEmpty()) print(text, Tone::Problem);
+            else explain(text, m_given.takeFirst());
+            break;
+        case Notice::Kind::OtherWay:
+        case Notice::Kind::BrokenLesson:
+        case Notice::Kind::Stopped: print(text, Tone::Problem); break;
+        case Notice::Kind::BrokenPromise: print(tr("Error in the lab itself: %1").arg(text), Tone::Problem); break;
+        case Notice::Kind::Outcome: printOutcome(text, QString::fromStdString(english(shownMyIds()->in(notice.text)))); break;
+        case Notice::Kind::Done:
+            if (!m_given.isEmpty()) m_given.removeFirst();
+            break;
+        case Notice::Kind::LessonEnded:
+        case Notice::Kind::Branch:
+        case Notice::Kind::Document: break;
+    }
+    if (notice.kind == Notice::Kind::Stopped || notice.kind == Notice::Kind::BrokenPromise) returnWaiting();
+}
+
+void ConsolePanel::printOutcome(const QString& text, const QString& english) {
+    // Outcomes come in the order of the questions. A line that comes back as it was is one that holds, or was done.
+    const Asked asked = m_asked.isEmpty() ? Asked() : m_asked.takeFirst();
+    const bool good = english == asked.source;
+    if (!asked.expects) return good ? void() : print(text, Tone::Answer);
+    if (good) print(tr("It holds."), Tone::Answer);
+    else print(tr("It does not hold: %1").arg(text), Tone::Problem);
+}
+
+void ConsolePanel::onEvents(EventId first, EventId end) {
+    const Trace& trace = m_bench.feed.trace();
+    int printed = 0, left = 0;
+    for (EventId id = first; id < end; ++id) {
+        const Event& e = trace.at(id);
+        if (!isAnswer(e)) continue;
+        if (printed == kMostAnswersPerBatch) {
+            ++left;
+            continue;
+        }
+        ++printed;
+        print(narrate(e, trace), Tone::Answer);
+    }
+    if (left) print(tr("… and %1 more").arg(left), Tone::Answer);
+}
+
+void ConsolePanel::recall(int direction) {
+    if (m_history.isEmpty()) return;
+    const int size = static_cast<int>(m_history.size());
+    if (m_recalled == size) m_typed = m_input->text();
+    m_recalled = std::clamp(m_recalled + direction, 0, size);
+    m_input->setText(m_recalled == size ? m_typed : m_history[m_recalled]);
+}
+
+bool ConsolePanel::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_input && event->type() == QEvent::KeyPress) {
+        const int key = static_cast<QKeyEvent*>(event)->key();
+        if (key == Qt::Key_Up || key == Qt::Key_Down) {
+            recall(key == Qt::Key_Up ? -1 : 1);
+            return true;
+        }
+    }
+    return Card::eventFilter(watched, event);
+}
+
+void ConsolePanel::retranslate() {
+    m_input->setPlaceholderText(tr("A line of the lab's language, for example: crash S3 — \"help\" shows more"));
+    m_input->setAccessibleName(tr("Console input"));
+    m_output->setAccessibleName(tr("Console output"));
+}
+
+void ConsolePanel::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    Card::changeEvent(event);
+}
+
+}  // namespace zab

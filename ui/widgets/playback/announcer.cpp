@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/playback/announcer.h"
+
+#include "ui/bridge/trace_feed.h"
+#include "ui/models/twin_words.h"
+#include "ui/text/event_text.h"
+#include "ui/widgets/playback/narration_strip.h"
+
+#include <QAccessibleWidget>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+constexpr EventId kAnnouncedEvents = 400;  ///< a decision before these is not what a step has come to
+
+QAccessibleInterface* accessOfAnnouncer(const QString&, QObject* object) {
+    auto* announcer = qobject_cast<Announcer*>(object);
+    return announcer ? new QAccessibleWidget(announcer, QAccessible::Notification) : nullptr;
+}
+
+}  // namespace
+
+Announcer::Announcer(const Workbench& bench, const NarrationStrip& narration, QWidget* window) : QWidget(window), m_bench(bench), m_narration(narration) {
+    QAccessible::installFactory(accessOfAnnouncer);
+    setFixedSize(1, 1);
+    setAttribute(Qt::WA_TransparentForMouseEvents);
+    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_heard = 0, m_unexplained.reset(); });
+    connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_heard = std::min(m_heard, size); });
+    connect(&bench.feed, &TraceFeed::batchArrived, this, &Announcer::tellNews);
+}
+
+/// Qt 6.4 has no event for an announcement. On Linux readers speak a notification that appears, on Windows an alert.
+void Announcer::say(const QString& words) {
+    setAccessibleName(words);
+    for (const QAccessible::Event kind : {QAccessible::ObjectShow, QAccessible::Alert}) {
+        QAccessibleEvent event(this, kind);
+        QAccessible::updateAccessibility(&event);
+    }
+}
+
+void Announcer::explain(EventId event) {
+    const Trace& trace = m_bench.feed.trace();
+    m_unexplained = event >= trace.size() ? std::optional(event) : std::nullopt;
+    if (m_unexplained || event < trace.firstKept()) return;
+    const Event& e = trace.at(event);
+    say(e.rule == RuleId::None ? narrate(e, trace) : tr("%1: %2").arg(actorText(e.actor), ruleSentence(e)));
+}
+
+/// Speech is slower than play: while the run moves, only violations and the lesson's texts are told.
+void Announcer::tellNews() {
+    const Trace& trace = m_bench.feed.trace();
+    const Progress& progress = m_bench.feed.progress();
+    if (m_bench.feed.waits() && !progress.playing) return;  // in the middle of a step
+    QStringList news = newViolations();
+    const int text = progress.beat + m_bench.feed.beside().progress().beat;
+    if (!progress.playing || text != m_text) {
+        const QStringList headlines = progress.comparison ? TwinWords::spoken(m_bench.feed) << m_narration.sentence() : QStringList(m_narration.headline());
+        for (const QString& line : headlines)
+            if (!m_headlines.contains(line)) news << line;
+        m_headlines = headlines;
+    }
+    if (!progress.playing && !progress.asks && !progress.comparison && m_heard > 0) news << newDecision();  // nothing gives an answer away, and a run that has just been opened has no news
+    news.removeAll(QString());
+    if (news.isEmpty() && !progress.playing && trace.size() > m_heard) news << m_narration.sentence();  // no key is answered by silence
+    m_heard = trace.size();
+    m_text = text;
+    news.removeDuplicates();
+    if (!news.isEmpty()) say(news.join(QLatin1Char('\n')));
+    if (m_unexplained) explain(*m_unexplained);
+}
+
+QStringList Announcer::newViolations() const {
+    const Trace& trace = m_bench.feed.trace();
+    EventId first = trace.size();  // hardly any frame has one, and then no event is read
+    for (const PropertyView& property : m_bench.feed.view()->properties)
+        if (property.violated >= m_heard) first = std::min(first, property.violated);
+    QStringList told;
+    for (EventId id = std::max(first, trace.firstKept()); id < trace.size(); ++id)
+        if (trace.at(id).kind == EventKind::Violation) told << narrate(trace.at(id), trace);
+    return told;
+}
+
+QString Announcer::newDecision() const {
+    const Trace& trace = m_bench.feed.trace();
+    for (EventId id = trace.size() - 1; id >= std::max({m_heard, trace.firstKept(), trace.size() - kAnnouncedEvents}); --id)
+        if (const Event& e = trace.at(id); e.rule != RuleId::None && !isNoise(e)) return tr("%1: %2").arg(actorText(e.actor), ruleSentence(e));
+    return {};
+}
+
+}  // namespace zab

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/questions/study_map.h"
+
+#include "ui/text/engine_text.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/questions/study_mode.h"
+
+#include <QDialogButtonBox>
+#include <QGridLayout>
+#include <QLabel>
+#include <QPainter>
+#include <QPushButton>
+#include <QScrollArea>
+
+namespace zab {
+namespace {
+
+/// The idea is the answer to the lesson's questions.
+QString wordsOnTile(const CourseLesson& lesson) { return StudyRecord::count(lesson, StudyRecord::Result::NotAsked) > 0 ? lessonText(lesson.title) : courseText(lesson.idea); }
+
+/// A lesson by its idea, with a sign for each of its questions: a tick, a cross, or an empty ring.
+class IdeaTile : public QAbstractButton {
+public:
+    IdeaTile(const Appearance& appearance, const CourseLesson& lesson) : m_appearance(appearance), m_lesson(lesson) {
+        setObjectName(QStringLiteral("idea%1").arg(lesson.number));
+        setAttribute(Qt::WA_Hover);
+        setToolTip(lessonText(lesson.title));
+        const int line = fontMetrics().height(), wide = line * 11;
+        const auto heightOf = [&](const QString& words) { return fontMetrics().boundingRect(QRect(0, 0, wide - line, 10000), Qt::TextWordWrap, words).height(); };
+        setMinimumSize(wide, 2 * line + 2 + std::max(heightOf(courseText(lesson.idea)), heightOf(lessonText(lesson.title))));
+        setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        using enum StudyRecord::Result;
+        const Theme& theme = m_appearance.theme();
+        const int line = fontMetrics().height(), pad = line / 2;
+        const bool known = StudyRecord::count(m_lesson, Right) == std::ssize(m_lesson.questions);
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(known ? QPen(theme.color(Ink::Leading), 2) : QPen(theme.color(underMouse() ? Ink::Text : Ink::LineStrong), 1));
+        painter.setBrush(theme.color(Ink::Surface));
+        painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 8, 8);
+        painter.setPen(theme.color(Ink::Text));
+        painter.drawText(rect().adjusted(pad, pad + line + 2, -pad, 0), Qt::TextWordWrap, wordsOnTile(m_lesson));
+        painter.setPen(theme.color(Ink::TextSoft));
+        painter.drawText(QRect(pad, pad, width(), line), Qt::AlignVCenter, StudyMap::tr("Lesson %1").arg(m_lesson.number));
+        QRectF sign(width() - pad - std::ssize(m_lesson.questions) * (line + 3), pad, line, line);
+        for (const CourseLesson::Asked& question : m_lesson.questions) {
+            const StudyRecord::Result result = StudyRecord::resultOf(question.text);
+            painter.setPen(result == NotAsked ? QPen(theme.color(Ink::LineStrong)) : QPen(Qt::NoPen));
+            painter.setBrush(result == NotAsked ? QBrush() : theme.color(result == Right ? Ink::Leading : Ink::Down));
+            painter.drawEllipse(sign);
+            painter.setPen(theme.color(result == Right ? Ink::OnLeading : Ink::OnDown));
+            if (result != NotAsked) painter.drawText(sign, Qt::AlignCenter, QChar(result == Right ? 0x2713 : 0x2715));
+            sign.translate(line + 3, 0);
+        }
+    }
+
+private:
+    const Appearance& m_appearance;
+    const CourseLesson& m_lesson;
+};
+
+}  // namespace
+
+StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& window) : QDialog(&window), m_study(study), m_sum(new QLabel) {
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("My progress"));
+    auto* scroll = new QScrollArea;
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setWidgetResizable(true);
+    scroll->setWidget(makeMap(appearance));
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    m_again = buttons->addButton(tr("Repeat the questions I got wrong"), QDialogButtonBox::ActionRole);
+    m_erase = buttons->addButton(tr("Delete my progress"), QDialogButtonBox::ResetRole);
+    m_again->setObjectName(QStringLiteral("again"));
+    m_erase->setObjectName(QStringLiteral("erase"));
+    m_erase->setAutoDefault(false);
+    m_sum->setWordWrap(true);
+    auto* column = new QVBoxLayout(this);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_sum, scroll, buttons}) column->addWidget(part, part == scroll ? 1 : 0);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_again, &QPushButton::clicked, this, [this] {
+        accept();
+        if (const auto wrong = StudyRecord::wrong(); !wrong.empty()) m_study.study(*wrong.front().lesson, wrong.front().question);
+    });
+    connect(m_erase, &QPushButton::clicked, this, [this] {
+        StudyRecord::erase();
+        showRecord();
+        emit m_study.changed();
+    });
+    showRecord();
+    resize((QSize(62, 39) * fontMetrics().height()).boundedTo(window.size() * 0.96));
+}
+
+/// A row for each topic.
+QWidget* StudyMap::makeMap(const Appearance& appearance) {
+    auto* map = new QWidget;
+    auto* grid = new QGridLayout(map);
+    grid->setContentsMargins({});
+    std::vector<int> columns(courseTopics().size());
+    for (const CourseLesson& lesson : courseLessons()) {
+        int& column = columns.at(static_cast<std::size_t>(lesson.topic));
+        if (column == 0) grid->addWidget(new QLabel(courseText(courseTopics()[static_cast<std::size_t>(lesson.topic)])), lesson.topic, 0);
+        auto* tile = new IdeaTile(appearance, lesson);
+        grid->addWidget(tile, lesson.topic, ++column);
+        connect(tile, &QAbstractButton::clicked, this, [this, &lesson] {
+            accept();
+            m_study.study(lesson);
+        });
+    }
+    return map;
+}
+
+void StudyMap::showRecord() {
+    using enum StudyRecord::Result;
+    const auto inWords = [](int right, int wrong, int open) { return tr("Right: %1. Wrong: %2. Not asked yet: %3.").arg(right).arg(wrong).arg(open); };
+    int right = 0, wrong = 0, open = 0;
+    for (const CourseLesson& lesson : courseLessons()) {
+        const int r = StudyRecord::count(lesson, Right), w = StudyRecord::count(lesson, Wrong), o = StudyRecord::count(lesson, NotAsked);
+        auto* tile = findChild<QAbstractButton*>(QStringLiteral("idea%1").arg(lesson.number));
+        tile->setAccessibleName(tr("%1. %2").arg(lesson.number).arg(wordsOnTile(lesson)));
+        tile->setAccessibleDescription(inWords(r, w, o));
+        tile->update();
+        right += r, wrong += w, open += o;
+    }
+    m_sum->setText(tr("%1 Your answers are kept on this computer only.").arg(inWords(right, wrong, open)));
+    m_again->setEnabled(wrong > 0);
+    m_erase->setEnabled(!StudyRecord::isEmpty());
+}
+
+}  // namespace zab

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The pages of the recipe panel while two futures are compared: both pictures side by side, or one table of both.
+#pragma once
+
+#include "ui/models/compared_model.h"
+#include "ui/widgets/recipes/recipe_panel.h"
+
+#include <array>
+
+namespace zab {
+
+class RecipeFutures : public QWidget {
+    Q_OBJECT
+
+public:
+    explicit RecipeFutures(const Workbench& bench, QWidget* parent = nullptr);
+
+    void showRecipe(const std::string& path, RecipePanel::Page page, ClientId selected);
+
+signals:
+    void clientChosen(zab::ClientId client);
+
+private:
+    void applyTheme();
+
+    Workbench m_bench;
+    ComparedModel m_model;
+    std::array<QLabel*, 2> m_titles{};
+    std::array<RecipeCanvas*, 2> m_pictures{};
+    QTableView* m_table;
+};
+
+}  // namespace zab

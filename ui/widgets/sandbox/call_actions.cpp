@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/sandbox/call_actions.h"
+
+#include "engine/tree/paths.h"
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/lens/lens.h"
+#include "ui/text/event_text.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/sandbox/answer_bar.h"
+#include "ui/widgets/sandbox/call_dialog.h"
+
+#include <QEvent>
+#include <QShortcut>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+struct CallEntry {
+    OpCode op;
+    const char *icon, *key, *text, *atZnode;
+};
+constexpr CallEntry kCallEntries[] = {
+    {OpCode::Create, "duplicate", "", QT_TRANSLATE_NOOP("zab::CallActions", "Create…"), QT_TRANSLATE_NOOP("zab::CallActions", "Create a child of %1…")},
+    {OpCode::SetData, "disk", "W", QT_TRANSLATE_NOOP("zab::CallActions", "Write…"), QT_TRANSLATE_NOOP("zab::CallActions", "Write to %1…")},
+    {OpCode::GetData, "tree", "R", QT_TRANSLATE_NOOP("zab::CallActions", "Read…"), QT_TRANSLATE_NOOP("zab::CallActions", "Read %1")},
+    {OpCode::Exists, "observer", "", QT_TRANSLATE_NOOP("zab::CallActions", "Watch…"), QT_TRANSLATE_NOOP("zab::CallActions", "Watch %1")},
+    {OpCode::Delete, "drop", "", QT_TRANSLATE_NOOP("zab::CallActions", "Delete…"), QT_TRANSLATE_NOOP("zab::CallActions", "Delete %1")},
+    {OpCode::Sync, "deliver", "", QT_TRANSLATE_NOOP("zab::CallActions", "Sync…"), QT_TRANSLATE_NOOP("zab::CallActions", "Sync %1")},
+};
+
+QString pathInMenu(const std::string& path) { return shortNames(QString::fromStdString(path)).replace(QLatin1Char('&'), QLatin1String("&&")); }
+
+bool takesCalls(const ClusterView& view, ActorId actor) {
+    if (actor.isServer()) return view.servers[actor.value - 1].life == ServerLife::Up || view.servers[actor.value - 1].life == ServerLife::Frozen;
+    const ClientView* client = clientIn(view, actor.client());
+    return client && client->alive && !client->expired;
+}
+
+std::string freeChildOf(const DataTree& tree, std::string_view parent) {
+    constexpr int kLetters = 26;
+    for (int i = 0;; ++i) {
+        std::string path = joinPath(parent, i < kLetters ? std::string(1, static_cast<char>('a' + i)) : std::to_string(i));
+        if (!tree.find(path)) return path;
+    }
+}
+
+}  // namespace
+
+CallActions::CallActions(const Workbench& bench, AnswerBar& answers, QWidget& stage)
+    : QMenu(stage.window()), m_bench(bench), m_answers(answers), m_stage(stage), m_connect(addAction(QString())), m_toAnswer(new QAction(this)) {
+    m_connect->setShortcut(Qt::Key_C);
+    m_connect->setAutoRepeat(false);
+    connect(m_connect, &QAction::triggered, this, [this] { connectTo(selected().isServer() ? selected().server() : m_bench.lens.treeServer()); });
+    for (const CallEntry& entry : kCallEntries) addAction(QString(), QKeySequence(QLatin1String(entry.key)), this, [this, op = entry.op] { ask(selected(), op, op == OpCode::Delete ? "" : m_znode); });
+    stage.addActions(actions());
+    addSeparator();
+    addAction(m_toAnswer);
+    m_toAnswer->setCheckable(true);
+    m_toAnswer->setChecked(true);
+    connect(&bench.lens, &Lens::changed, this, [this] {
+        const Selection& s = m_bench.lens.selection();
+        m_znode = s.kind == Selection::Kind::Znode ? s.path : std::string();
+        if (!m_znode.empty()) m_path = m_znode;
+    });
+    connect(&bench.client, &LabClient::runOpened, this, [this] {
+        const std::vector<std::string>& shown = m_bench.client.scenario().shown.paths;
+        m_path = shown.empty() ? "/a" : shown.front();
+    });
+    retranslate();
+}
+
+void CallActions::fillFor(QMenu* menu, ActorId actor) {
+    if (actor == ActorId()) return;
+    if (actor.isServer()) {
+        fillForServer(menu, actor.server());
+    } else if (!isRealClient(actor.client())) {  // a real one takes orders from its program alone
+        addCalls(menu, actor, m_znode);
+        addLocks(menu, actor.client());
+    }
+    for (QAction* action : menu->actions()) action->setEnabled(takesCalls(*m_bench.feed.view(), actor));
+    menu->addSeparator();
+}
+
+void CallActions::fillForZnode(QMenu* menu, const std::string& path) { addCalls(menu, m_bench.lens.treeServer(), path); }
+
+void CallActions::fillForServer(QMenu* menu, ServerId server) {
+    const auto add = [&](const char* icon, const QString& text, Qt::Key key, const auto& work) {
+        QAction* action = menu->addAction(themedIcon(QLatin1String(icon), m_bench.appearance.theme()), text + QLatin1Char('\t') + QChar(key), this, work);
+        connect(new QShortcut(key, menu), &QShortcut::activated, action, [menu, action] {  // the window's keys rest while a menu is open
+            menu->close();
+            action->trigger();
+        });
+    };
+    add("client", tr("Connect a client here"), Qt::Key_C, [this, server] { connectTo(server); });
+    add("disk", tr("Write through %1…").arg(actorText(server)), Qt::Key_W, [this, server] { ask(server, OpCode::SetData, {}); });
+    add("tree", tr("Read at %1…").arg(actorText(server)), Qt::Key_R, [this, server] { ask(server, OpCode::GetData, {}); });
+}
+
+void CallActions::addCalls(QMenu* menu, ActorId actor, const std::string& znode) {
+    for (const CallEntry& entry : kCallEntries) {
+        const QString text = znode.empty() ? tr(entry.text) : tr(entry.atZnode).arg(pathInMenu(znode));
+        menu->addAction(themedIcon(QLatin1String(entry.icon), m_bench.appearance.theme()), text, this, [this, actor, op = entry.op, znode] { ask(actor, op, znode); });
+    }
+}
+
+/// The locks of the run, each in the manner of those who use it already; a new one if there is none.
+void CallActions::addLocks(QMenu* menu, ClientId client) {
+    const auto add = [&](const QString& text, const Command& command) {
+        menu->addAction(themedIcon(QStringLiteral("key"), m_bench.appearance.theme()), text, this, [this, command] { m_answers.send({command}, m_toAnswer->isChecked()); });
+    };
+    RecipeOptions options;
+    for (const RecipeView& lock : m_bench.feed.view()->recipes) {
+        if (lock.kind != RecipeKind::Lock) continue;
+        options.path = lock.path;
+        options.naive = lock.naive;
+        options.like = lock.parts.empty() ? RecipeLibrary::Curator : lock.parts.back().options.like;
+        const auto takesPart = [client](const RecipePartView& p) { return p.client == client && p.state != RecipeState::Done && p.state != RecipeState::Lost; };
+        if (std::any_of(lock.parts.begin(), lock.parts.end(), takesPart)) add(tr("Release the lock %1").arg(pathInMenu(lock.path)), LeaveRecipe{client, RecipeEnd::Release, lock.path});
+        else add(tr("Ask for the lock %1").arg(pathInMenu(lock.path)), StartRecipe{client, options});
+    }
+    if (!options.path.empty()) return;
+    options.path = "/lock";
+    add(tr("Ask for the lock %1").arg(pathInMenu(options.path)), StartRecipe{client, options});
+}
+
+ActorId CallActions::selected() const {
+    const Selection& s = m_bench.lens.selection();
+    if (s.client) return s.client;
+    return s.server ? s.server : m_bench.lens.treeServer();
+}
+
+ClientId CallActions::newClient() const {
+    ClientId last;
+    for (const ClientView& c : m_bench.feed.view()->clients)
+        if (!isRealClient(c.id)) last = c.id;
+    return {last.value + 1};
+}
+
+ClientId CallActions::clientFor(ActorId actor) const {
+    if (actor.isClient()) return actor.client();
+    for (const ClientView& c : m_bench.feed.view()->clients)
+        if (c.connected && !isRealClient(c.id) && c.server == actor.server() && !c.frozen && c.cutFrom.empty()) return c.id;
+    return newClient();
+}
+
+void CallActions::connectTo(ServerId server) { m_answers.send({ConnectClient{newClient(), server, {}}}, m_toAnswer->isChecked()); }
+
+void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {
+    const ClusterView& view = *m_bench.feed.view();
+    const ClientView* client = clientIn(view, actor.client());
+    const auto server = static_cast<std::size_t>(std::max(1, client ? client->server.value : actor.value));
+    if (server > view.servers.size()) return;
+    const DataTree& tree = view.servers[server - 1].tree;
+    const bool writes = op == OpCode::Create || op == OpCode::SetData;
+    if (!writes && !znode.empty()) return call(actor, Request(op, znode, op == OpCode::Exists));
+    const std::string& there = znode.empty() ? m_path : znode;
+    auto* dialog = new CallDialog(clientFor(actor), op, op == OpCode::Create ? freeChildOf(tree, znode.empty() ? "/" : znode) : there, &m_stage);
+    dialog->offer(writes ? tr("value %1").arg(m_writes + 1).toStdString() : std::string(), tree, *m_toAnswer);
+    setRoomFont(*dialog, m_bench.appearance.theme(), *m_stage.window());
+    connect(dialog, &CallDialog::chosen, this, [this, actor](const ClientCall& chosen) { call(actor, chosen.request); });
+    dialog->open();
+}
+
+void CallActions::call(ActorId actor, const Request& request) {
+    m_path = request.path();
+    if (!request.data().empty()) ++m_writes;
+    const ClientId client = clientFor(actor);
+    std::vector<Command> commands;
+    if (client == newClient()) commands.emplace_back(ConnectClient{client, actor.server(), {}});
+    commands.emplace_back(ClientCall{client, request});
+    m_answers.send(commands, m_toAnswer->isChecked());
+}
+
+void CallActions::retranslate() {
+    setTitle(tr("Clie&nts"));
+    m_connect->setText(tr("Connect a client"));
+    int row = 0;
+    for (const CallEntry& entry : kCallEntries) actions().at(++row)->setText(tr(entry.text));
+    m_toAnswer->setText(tr("Run to the answer at once"));
+    m_toAnswer->setStatusTip(tr("When off, a paused run stays paused: follow the request step by step"));
+}
+
+void CallActions::changeEvent(QEvent* event) {
+    if (event->type() == QEvent::LanguageChange) retranslate();
+    QMenu::changeEvent(event);
+}
+
+}  // namespace zab

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/stage/stage_controller.h"
+
+#include "engine/script/script.h"
+#include "ui/bridge/lab_client.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/lens/lens.h"
+#include "ui/scene/stage_news.h"
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/stage/stage_view.h"
+
+#include <QEvent>
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+namespace zab {
+StageController::StageController(const Workbench& bench, StageView& stage, QObject* parent) : QObject(parent), m_bench(bench), m_stage(stage) {
+    connect(&bench.feed, &TraceFeed::viewChanged, this, &StageController::showView);
+    connect(&bench.appearance, &Appearance::themeChanged, this, &StageController::showTheme);
+    connect(&bench.feed, &TraceFeed::batchArrived, this, &StageController::followCall);
+    connect(&bench.client, &LabClient::runOpened, this, [this] {
+        m_followed.clear();
+        m_called.clear();
+        m_begins = true;
+    });
+    connect(&bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
+        if (!(what & Lens::SelectionChange)) return;
+        if (m_bench.lens.selection().kind == Selection::Kind::Znode) m_followed = m_bench.lens.selection().path;
+        showPaths();
+        if (m_chosen == std::pair(m_stage.selection(), m_bench.lens.selection())) return;
+        // A part of a card that stands for what is selected keeps its frame.
+        if (const Selection& s = m_bench.lens.selection(); s.kind == Selection::Kind::None || selectionOf(m_stage.selection()) != s) m_stage.setSelection(targetOf(s));
+    });
+    connect(&stage, &StageView::commandRequested, this, [this](const Command& c) {
+        if (m_isBeside) emit hinted(tr("This future takes no commands: choose it first"));
+        else m_bench.client.execute(c);
+    });
+    connect(&stage, &StageView::pointedAt, this, [this](const HitTarget& t) {
+        m_points = static_cast<bool>(t);
+        m_bench.lens.pointAt(selectionOf(t));
+        if (other()) other()->m_stage.setPointed(t.kind == HitKind::Packet || t.kind == HitKind::QueueCell ? HitTarget() : t);   // packets have other numbers there
+    });
+    connect(&bench.lens, &Lens::pointedChanged, this, &StageController::showPointed);
+    connect(&stage, &StageView::serversMoved, this, [this] {
+        if (m_other) m_other->m_stage.setMovedServers(m_stage.movedServers());
+    });
+    connect(&stage, &StageView::targetClicked, this, &StageController::onClick);
+    connect(&stage, &StageView::openedClientsChanged, this, &StageController::showStories);
+    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_stories.clear(); });
+    connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_stories.undo(size); });
+    connect(&bench.feed, &TraceFeed::eventsForgotten, this, [this](EventId first) { m_stories.forget(first); });
+    connect(&bench.feed, &TraceFeed::eventsAppended, this, [this](EventId first, EventId end) { m_stories.take(m_bench.feed.trace(), first, end); });
+    connect(&stage, &StageView::inspectRequested, this, [this](const HitTarget& t) {
+        onClick(t);
+        emit inspectorWanted();
+    });
+    connect(&stage, &StageView::recipeRequested, this, [this](const HitTarget& t) {
+        onClick(t);
+        emit recipeWanted();
+    });
+    connect(&stage, &StageView::serverClicked, this, [this](ServerId s) { m_bench.lens.setTreeServer(s); });
+    connect(&stage, &StageView::hinted, this, &StageController::hinted);
+    stage.installEventFilter(this);
+    showTheme();
+}
+
+void StageController::pairWith(StageController& beside) {
+    m_other = &beside;
+    beside.m_other = this;
+    beside.m_isBeside = true;
+    beside.m_stage.setMovedServers(m_stage.movedServers());
+}
+
+StageController* StageController::other() const { return m_bench.feed.differences() ? m_other.data() : nullptr; }
+
+const Scenario& StageController::scenario() const {
+    const auto& script = m_bench.feed.progress().branch.script;
+    return script ? script->scenario : m_bench.client.scenario();
+}
+
+/// A message is its packet while that is on the stage, and else its link; any other event is who it has happened to.
+void StageController::showPointed() {
+    if (m_points) return;
+    Selection thing = m_bench.lens.pointed();
+    if (const Trace& trace = m_bench.feed.trace(); trace.has(thing.event)) {
+        const Event& e = trace.at(thing.event);
+        const std::vector<PacketView>& packets = m_bench.feed.view()->packets;
+        if (const auto p = std::ranges::find(packets, e.id, &PacketView::event); p != packets.end()) thing = Selection::ofPacket(p->sequence, e.id);
+        else if (e.kind == EventKind::PacketSent && e.actor.isServer() && e.peer.isServer()) thing = Selection::ofLink(e.actor.server(), e.peer.server());
+        else thing = e.actor.isClient() ? Selection::ofClient(e.actor.client()) : Selection::ofServer(e.actor.server());
+    }
+    m_stage.setPointed(targetOf(thing));
+}
+
+/// On a projector the window is the screen.
+void StageController::showTheme() { m_stage.setTheme(m_bench.appearance.theme().onScreen(m_stage.window()->height())); }
+
+bool StageController::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize && m_bench.appearance.projector()) showTheme();
+    return QObject::eventFilter(watched, event);
+}
+
+void StageController::followCall() {
+    const std::string& called = m_bench.feed.progress().branch.path;
+    if (called == m_called) return;
+    m_followed = m_called = called;
+    showPaths();
+}
+
+void StageController::follow(std::string path) {
+    m_followed = std::move(path);
+    showPaths();
+}
+
+void StageController::showPaths() {
+    if (m_isBeside) return;   // it has the rows of the shown one
+    std::vector<std::string> paths = stagePaths(scenario(), m_followed);
+    if (other()) other()->m_stage.setPaths(paths);
+    m_stage.setPaths(std::move(paths));
+}
+
+Selection StageController::selectionOf(const HitTarget& t) {
+    switch (t.kind) {
+        case HitKind::None:
+        case HitKind::Stage: return {};
+        case HitKind::Server:
+        case HitKind::Vote:
+        case HitKind::Tally:
+        case HitKind::HeardLamp:
+        case HitKind::ClientPile:
+        case HitKind::Eureka:
+        case HitKind::Barrier: return Selection::ofServer(t.server);
+        case HitKind::Link:
+        case HitKind::Queue: return t.other ? Selection::ofLink(t.server, t.other) : Selection::ofServer(t.server);
+        case HitKind::Packet:
+        case HitKind::QueueCell: return Selection::ofPacket(t.sequence, t.event);
+        case HitKind::LogCell:
+        case HitKind::Proposal:
+        case HitKind::AckLamp: return Selection::ofProposal(t.server, t.zxid);
+        case HitKind::Answer:
+        case HitKind::Client:
+        case HitKind::ClientCard:
+        case HitKind::ClientThread:
+        case HitKind::ClientClose: return Selection::ofClient(t.client);
+        case HitKind::ClientHost:
+            if (t.event < 0) return Selection::ofServer(t.server);   // the client has had nothing to do with it
+            return Selection::ofEvent(t.event);
+        case HitKind::ClientCall:
+        case HitKind::ClientAuth:
+        case HitKind::ClientEvent:
+        case HitKind::ClientCallback:
+        case HitKind::ClientWatch:
+        case HitKind::WatchStep: return t.event >= 0 ? Selection::ofEvent(t.event) : Selection::ofClient(t.client);
+        case HitKind::Decision:
+        case HitKind::RecipeToken: return Selection::ofEvent(t.event);
+        case HitKind::RecipePart:
+        case HitKind::RecipeArrow: return Selection::ofRecipePart(t.client, t.path);
+        case HitKind::Property: return Selection::ofProperty(t.path);
+        case HitKind::Variant: return Selection::ofVariant(t.path);
+        case HitKind::Value:
+        case HitKind::RecipeZnode: return Selection::ofZnode(t.server, t.path);
+        case HitKind::RecipeResource:
+        case HitKind::RecipeTitle: return {};
+    }
+    return {};
+}
+
+void StageController::showVariants() {
+    m_stage.setVariants(stageVariants(scenario()), other() && !stageVariants(other()->scenario()).empty());
+    if (other()) other()->m_stage.setVariants(stageVariants(other()->scenario()), !stageVariants(scenario()).empty());
+}
+
+void StageController::showView() {
+    if (std::exchange(m_begins, false))
+        for (const ClientId client : scenario().shown.clients) m_stage.openClient(client);
+    showPaths();
+    showVariants();
+    const TraceFeed& feed = m_bench.feed;
+    m_stage.setReasons(stageReasons(*feed.view(), feed.trace()));
+    m_stage.setDecisions(stageDecisions(*feed.view(), feed.trace(), feed.progress(), m_stories, m_bench.appearance.projector()));
+    showStories();
+    if (m_isBeside && m_other) m_stage.setPingsVisible(m_other->m_stage.pingsVisible());
+    if (m_bench.lens.pointed() != Selection()) showPointed();
+    m_stage.setView(m_bench.feed.view(), m_bench.feed.differences());
+}
+
+void StageController::onClick(const HitTarget& t) {
+    const EventId request = t.kind == HitKind::ClientCall ? requestOf(t.client, t.sequence) : kNoEvent;
+    if (t.kind == HitKind::ClientClose) m_bench.lens.select({});
+    else m_bench.lens.select(request == kNoEvent ? selectionOf(t) : Selection::ofEvent(request));
+    m_chosen = {t, m_bench.lens.selection()};
+}
+
+EventId StageController::requestOf(ClientId client, std::uint64_t xid) const {
+    constexpr EventId kRequestWindow = 50000;   // a call that waits was made not long ago
+    const Trace& trace = m_bench.feed.trace();
+    for (EventId id = trace.size() - 1; id >= trace.firstKept() && id > trace.size() - kRequestWindow; --id) {
+        const Event& e = trace.at(id);
+        if (e.kind == EventKind::ClientRequest && e.actor == ActorId(client) && static_cast<std::uint32_t>(e.args[1]) == xid) return id;
+    }
+    return kNoEvent;
+}
+
+void StageController::showStories() {
+    std::map<int, ClientStory> stories;
+    for (const ClientId client : m_stage.openedClients()) stories[client.value] = m_stories.of(client, m_bench.feed.trace());
+    m_stage.setStories(std::move(stories));
+}
+
+void StageController::retranslate() { showView(); }
+
+}  // namespace zab

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/stage/stage_frame.h"
+
+#include "engine/script/script.h"
+#include "ui/bridge/trace_feed.h"
+#include "ui/models/narration.h"
+#include "ui/models/twin_words.h"
+#include "ui/text/branch_words.h"
+#include "ui/text/event_text.h"
+#include "ui/widgets/branches/twin_actions.h"
+#include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/stage/stage_view.h"
+
+#include <QAction>
+#include <QStyle>
+#include <QToolButton>
+
+namespace zab {
+namespace {
+
+constexpr int kFrameEdge = 3, kFrameIndent = 10;
+
+void restyleBy(QWidget& widget, const char* property, const QString& value) {
+    if (widget.property(property).toString() == value) return;
+    widget.setProperty(property, value);
+    widget.style()->unpolish(&widget);
+    widget.style()->polish(&widget);
+    widget.update();
+}
+
+int heightInFrame(const QString& text, const QFont& font, int frameWidth) {
+    return QFontMetrics(font).boundingRect(QRect(0, 0, std::max(200, frameWidth - 2 * (kFrameEdge + kFrameIndent + 1)), 10000), Qt::TextWordWrap, text).height() + 4;
+}
+
+}  // namespace
+
+StageFrame::StageFrame(const TraceFeed& feed, TwinActions& actions, bool isShown)
+    : m_feed(feed), m_actions(actions), m_isShown(isShown), m_stage(new StageView), m_head(new QWidget), m_letter(new QLabel), m_name(new ElidedLabel), m_origin(new ElidedLabel), m_words(new QLabel), m_act(new QToolButton), m_only(new QToolButton) {
+    m_head->setObjectName(QStringLiteral("twinHead"));
+    m_name->setObjectName(QStringLiteral("twinName"));
+    m_origin->setObjectName(QStringLiteral("soft"));
+    m_words->setObjectName(QStringLiteral("twinWords"));
+    m_words->setWordWrap(true);
+    m_words->setIndent(0);
+    m_letter->setAlignment(Qt::AlignCenter);
+    for (QLabel* label : {m_name, m_origin, m_words}) label->setTextFormat(Qt::PlainText);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_head, m_origin, m_words}) part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto* row = new QHBoxLayout(m_head);
+    row->setContentsMargins(6, 2, 2, 2);
+    row->addWidget(m_letter, 0, Qt::AlignVCenter);
+    row->addWidget(m_name);
+    row->addWidget(m_origin, 1);
+    for (QToolButton* button : {m_act, m_only}) {
+        button->setProperty("plain", true);
+        row->addWidget(button);
+    }
+    m_act->setEnabled(!isShown);
+    column()->setContentsMargins(kFrameEdge, kFrameEdge, kFrameEdge, kFrameEdge);
+    column()->setSpacing(0);
+    column()->addWidget(m_head);
+    column()->addWidget(m_stage, 1);
+    column()->addWidget(m_words);
+    connect(m_act, &QToolButton::clicked, actions.swap, &QAction::trigger);
+    connect(m_only, &QToolButton::clicked, this, [this] { m_actions.only[twinSideOf(m_feed)]->trigger(); });
+}
+
+QString StageFrame::sentence() const { return m_words->text(); }
+
+QFont StageFrame::wordsFont(const Theme& theme) const {
+    QFont font = theme.font(FontRole::Title);
+    font.setPixelSize(std::max(theme.font(FontRole::Body, 1.1).pixelSize(), window()->height() / (theme.projector() ? 37 : 54)));
+    return font;
+}
+
+int StageFrame::heightForWords(const Theme& theme, int width) const {
+    const QFont font = wordsFont(theme);
+    int height = heightInFrame(QStringLiteral("x\nx"), font, width);
+    if (const BranchInfo& branch = m_feed.progress().branch; branch.tells)
+        for (const Statement& statement : branch.script->statements)
+            if (const Say* text = textOf(statement)) height = std::max(height, heightInFrame(QCoreApplication::translate("Lesson", text->text.c_str()), font, width));
+    return std::min(height, heightInFrame(QStringLiteral("x\nx\nx\nx"), font, width));
+}
+
+void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
+    const Progress& progress = m_feed.progress();
+    const std::size_t side = twinSideOf(m_feed);
+    const QString letter = TwinWords::letter(side);
+    const bool wide = width() > 44 * m_name->fontInfo().pixelSize();
+    m_act->setText(m_isShown ? tr("You act here") : tr("Act here (X)"));
+    m_act->setToolTip(m_actions.swap->toolTip());
+    m_only->setText(wide ? tr("Only %1 (Shift+%1)").arg(letter) : m_actions.only[side]->text());
+    m_only->setToolTip(m_actions.only[side]->toolTip());
+    m_head->setVisible(progress.comparison.has_value());
+    m_words->setVisible(progress.comparison.has_value());
+    restyleBy(*this, "twin", progress.comparison && m_isShown ? letter : QString());
+    if (const QString name = progress.comparison ? TwinWords::of(side, branchName(progress.branch)) : QString(); name != accessibleName()) setAccessibleName(name);
+    if (!progress.comparison) return;
+    setRoomFont(*m_head, theme, *window());
+    restyleBy(*m_letter, "twin", letter);
+    m_letter->setText(letter);
+    m_letter->setFixedSize(QSize(3, 3) * m_name->fontInfo().pixelSize() / 2);
+    m_name->setText(branchName(progress.branch));
+    if (progress.comparison->alignment != Alignment::Time) m_origin->setText(timeText(m_feed.view()->now));
+    else m_origin->setText(wide ? branchOrigin(progress.branch) : QString());
+    showWords(theme, wordsHeight);
+    if (asked && !progress.asks) m_words->clear();
+}
+
+void StageFrame::showWords(const Theme& theme, int height) {
+    const QString text = headlineOf(narrationOf(m_feed.trace()), m_feed);
+    QFont font = wordsFont(theme);
+    const auto overflows = [&] { return heightInFrame(text, font, width()) > height; };
+    while (font.pixelSize() > m_name->fontInfo().pixelSize() && overflows()) font.setPixelSize(font.pixelSize() - 1);
+    restyleBy(*m_words, "asks", m_feed.progress().asks ? QStringLiteral("true") : QString());
+    m_words->setAlignment(Qt::AlignLeft | (overflows() ? Qt::AlignTop : Qt::AlignVCenter));
+    m_words->setFixedHeight(height);
+    m_words->setFont(font);
+    m_words->setText(text);
+}
+
+}  // namespace zab

@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What can be done to a thing on the stage.
+#include "ui/scene/client_places.h"
+#include "ui/scene/stage_words.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/stage/stage_private.h"
+
+#include <QInputDialog>
+#include <QMenu>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+/// What a menu offers, and what is so now, which must be among it to be ticked.
+std::vector<std::int64_t> withPresent(std::vector<std::int64_t> usual, std::int64_t present) {
+    const auto at = std::lower_bound(usual.begin(), usual.end(), present);
+    if (at == usual.end() || *at != present) usual.insert(at, present);
+    return usual;
+}
+
+QString msText(std::int64_t us) { return StageView::tr("%1 ms").arg(static_cast<double>(us) / 1000); }
+
+}  // namespace
+
+QAction* StageView::Private::add(QMenu* menu, const char* icon, const QString& text, const Command& command) {
+    QAction* action = menu->addAction(themedIcon(QString::fromLatin1(icon), theme), text);
+    QObject::connect(action, &QAction::triggered, q, [this, command] { emit q->commandRequested(command); });
+    return action;
+}
+
+/// Without an icon: it would stand in the place of the tick.
+QAction* StageView::Private::addTick(QMenu* menu, const QString& text, const Command& command, bool ticked) {
+    QAction* action = menu->addAction(text);
+    action->setCheckable(true);
+    action->setChecked(ticked);
+    QObject::connect(action, &QAction::triggered, q, [this, command] { emit q->commandRequested(command); });
+    return action;
+}
+
+void StageView::Private::addInspect(QMenu* menu, const HitTarget& target) {
+    if (!menu->isEmpty()) menu->addSeparator();
+    QAction* action = menu->addAction(themedIcon(QStringLiteral("inspect"), theme), StageView::tr("Inspect: what and why"));
+    QObject::connect(action, &QAction::triggered, q, [this, target] { emit q->inspectRequested(target); });
+    if (view->recipes.empty()) return;
+    switch (target.kind) {
+        case HitKind::Server:
+        case HitKind::Link:
+        case HitKind::Vote:
+        case HitKind::Tally:
+        case HitKind::HeardLamp:
+        case HitKind::Barrier:
+        case HitKind::Eureka:
+        case HitKind::Property:
+        case HitKind::Variant:
+        case HitKind::Queue: return;   // of everybody
+        default: break;
+    }
+    QAction* part = menu->addAction(themedIcon(QStringLiteral("client"), theme), StageView::tr("Its part in a recipe"));
+    part->setStatusTip(StageView::tr("Goes to the waiter whose request, transaction or znode this is"));
+    QObject::connect(part, &QAction::triggered, q, [this, target] { emit q->recipeRequested(target); });
+}
+
+/// What can be done to its files; nobody takes them from a process that uses them.
+void StageView::Private::fillFilesMenu(QMenu* menu, const ServerView& s) {
+    const QString id = serverWord(s.id);
+    const bool up = s.life == ServerLife::Up || s.life == ServerLife::Frozen;
+    QMenu* files = menu->addMenu(themedIcon(QStringLiteral("save"), theme), StageView::tr("Disk: its files"));
+    add(files, "save", StageView::tr("Copy the files of %1").arg(id), CopyDisk{s.id})->setStatusTip(StageView::tr("The newest copy is kept, to be restored later"));
+    const QString restore = s.copied ? StageView::tr("Restore the copy of %1, up to %2").arg(id, QString::fromStdString(toString(s.copyLast))) : StageView::tr("Restore a copy");
+    add(files, "reset", restore, RestoreDisk{s.id, s.id})->setEnabled(s.copied && !up);
+    files->addSeparator();
+    add(files, "drop", StageView::tr("Delete all files of %1").arg(id), WipeDisk{s.id})->setEnabled(!up);
+    add(files, "drop", StageView::tr("Delete its dataDir: snapshots and epochs"), WipeDisk{s.id, DiskPart::DataDir})->setEnabled(!up);
+    add(files, "drop", StageView::tr("Delete its dataLogDir: the log"), WipeDisk{s.id, DiskPart::DataLogDir})->setEnabled(!up);
+    files->addSeparator();
+    const bool full = s.dataDirFull || s.dataLogDirFull;
+    add(files, full ? "ok" : "warning", full ? StageView::tr("Make room on the disk of %1").arg(id) : StageView::tr("Fill the disk of %1").arg(id), FillDisk{s.id, DiskPart::All, !full})
+        ->setStatusTip(StageView::tr("On a full disk nothing more can be written: no transaction, no snapshot, no epoch"));
+    if (up) files->menuAction()->setStatusTip(StageView::tr("Crash it first: only then can its files be deleted or replaced"));
+}
+
+/// Who votes, according to the file that this server reads when it starts next.
+void StageView::Private::fillZooCfgMenu(QMenu* menu, const ServerView& s) {
+    QMenu* file = menu->addMenu(themedIcon(QStringLiteral("vote"), theme), StageView::tr("Its zoo.cfg: who votes"));
+    file->menuAction()->setStatusTip(StageView::tr("%1 reads it when it starts next; the others keep theirs").arg(serverWord(s.id)));
+    for (const ServerView& other : view->servers) {
+        ChangeZooCfg change{{s.id}, s.zooCfgVoters, {}, {}, 0, 0};
+        const auto at = std::find(change.voters.begin(), change.voters.end(), other.id);
+        const bool votes = at != change.voters.end();
+        if (votes) change.voters.erase(at);
+        else change.voters.push_back(other.id);
+        addTick(file, serverWord(other.id), change, votes)->setEnabled(!change.voters.empty());
+    }
+}
+
+void StageView::Private::fillServerMenu(QMenu* menu, const ServerView& s) {
+    const QString id = serverWord(s.id);
+    const bool up = s.life == ServerLife::Up || s.life == ServerLife::Frozen;
+    emit q->menuBegun(menu, s.id);
+    if (up) {
+        add(menu, "crash", StageView::tr("Crash %1").arg(id), CrashServer{s.id, false})->setStatusTip(StageView::tr("What was not fsynced is lost"));
+        add(menu, "crash-keep", StageView::tr("Crash %1, keep unsynced data").arg(id), CrashServer{s.id, true})
+            ->setStatusTip(StageView::tr("What was written but not fsynced survives"));
+        if (s.life == ServerLife::Frozen) add(menu, "thaw", StageView::tr("Thaw %1").arg(id), FreezeServer{s.id, false});
+        else add(menu, "freeze", StageView::tr("Freeze %1").arg(id), FreezeServer{s.id, true});
+        add(menu, "timeout", StageView::tr("Force a timeout on %1").arg(id), ForceTimeout{s.id});
+    } else {
+        add(menu, "restart", StageView::tr("Restart %1 from its disk").arg(id), StartServers{{s.id}});
+    }
+    menu->addSeparator();
+    QMenu* disk = menu->addMenu(themedIcon(QStringLiteral("disk"), theme), StageView::tr("Disk: one fsync takes"));
+    for (const std::int64_t us : withPresent({1000, 5000, 20000, 100000, 500000}, s.fsyncLatency.us))
+        addTick(disk, msText(us), SetFsync{s.id, usec(us), {}}, s.fsyncLatency.us == us);
+    QMenu* processors = menu->addMenu(StageView::tr("Slow processor"));
+    for (const auto& [processor, present] : {std::pair(Processor::Prepare, s.pipeline.prepareTime), std::pair(Processor::Final, s.pipeline.finalTime)}) {
+        QMenu* times = processors->addMenu(processor == Processor::Prepare ? StageView::tr("As the leader, checking a write takes") : StageView::tr("Applying a write takes"));
+        for (const std::int64_t us : withPresent({0, 20000, 100000, 500000}, present.us)) addTick(times, msText(us), SetProcessorTime{s.id, processor, usec(us)}, present.us == us);
+    }
+    fillFilesMenu(menu, s);
+    fillZooCfgMenu(menu, s);
+    add(menu, "scissors", StageView::tr("Cut %1 off from all others").arg(id), CutLink{s.id, {}, false});
+    add(menu, "heal", StageView::tr("Heal all links of %1").arg(id), HealLink{s.id, {}});
+    if (options.moved.count(s.id.value)) {
+        menu->addSeparator();
+        QAction* back = menu->addAction(themedIcon(QStringLiteral("layout-reset"), theme), StageView::tr("Back to its own place"));
+        QObject::connect(back, &QAction::triggered, q, [this, id = s.id.value] {
+            options.moved.erase(id);
+            changed();
+            emit q->serversMoved();
+        });
+    }
+}
+
+void StageView::Private::fillLinkMenu(QMenu* menu, const LinkView& l) {
+    const SetLink now{l.a, l.b, l.latency, l.jitter, l.lossPpm, l.duplicatePpm};   // a choice changes one of them
+    const auto withLatency = [now](SimTime latency) {
+        SetLink link = now;
+        link.latency = latency;
+        return link;
+    };
+    const auto withLoss = [now](std::int64_t ppm) {
+        SetLink link = now;
+        link.lossPpm = ppm;
+        return link;
+    };
+    const QString a = serverWord(l.a), b = serverWord(l.b);
+    if (!l.cutAB || !l.cutBA) add(menu, "scissors", StageView::tr("Cut both ways"), CutLink{l.a, l.b, false});
+    if (!l.cutAB) add(menu, "cut-one-way", StageView::tr("Cut only %1 to %2").arg(a, b), CutLink{l.a, l.b, true});
+    if (!l.cutBA) add(menu, "cut-one-way", StageView::tr("Cut only %1 to %2").arg(b, a), CutLink{l.b, l.a, true});
+    if (l.cutAB || l.cutBA) add(menu, "heal", StageView::tr("Heal"), HealLink{l.a, l.b});
+    menu->addSeparator();
+    QMenu* delay = menu->addMenu(themedIcon(QStringLiteral("delay"), theme), StageView::tr("Latency, one way"));
+    for (const std::int64_t us : withPresent({1000, 2000, 10000, 50000, 200000, 1000000}, l.latency.us)) addTick(delay, msText(us), withLatency(usec(us)), l.latency.us == us);
+    delay->addSeparator();
+    QAction* other = delay->addAction(StageView::tr("Other…"));
+    QObject::connect(other, &QAction::triggered, q, [this, l, withLatency] {
+        bool ok = false;
+        const double ms = QInputDialog::getDouble(q, StageView::tr("Latency"), StageView::tr("Milliseconds, one way:"),
+                                                  static_cast<double>(l.latency.us) / 1000, 0, 60000, 3, &ok);
+        if (ok) emit q->commandRequested(withLatency(usec(qRound64(ms * 1000))));
+    });
+    QMenu* loss = menu->addMenu(themedIcon(QStringLiteral("loss"), theme), StageView::tr("Loses"));
+    for (const std::int64_t ppm : withPresent({0, 10000, 100000, 300000, 500000}, l.lossPpm))
+        addTick(loss, StageView::tr("%1 % of the packets").arg(static_cast<double>(ppm) / 10000), withLoss(ppm), l.lossPpm == ppm);
+}
+
+void StageView::Private::fillPacketMenu(QMenu* menu, const PacketView& p) {
+    add(menu, "deliver", StageView::tr("Deliver first"), DeliverNext{p.sequence});
+    add(menu, "drop", StageView::tr("Drop"), DropPacket{p.sequence});
+    add(menu, "duplicate", StageView::tr("Duplicate"), DuplicatePacket{p.sequence});
+    QMenu* delay = menu->addMenu(themedIcon(QStringLiteral("delay"), theme), StageView::tr("Delay by"));
+    for (int ms : {1, 5, 20, 100, 500, 2000}) add(delay, "delay", StageView::tr("%1 ms").arg(ms), DelayPacket{p.sequence, msec(ms)});
+}
+
+void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
+    const auto it = std::find_if(view->clients.begin(), view->clients.end(), [&](const ClientView& c) { return c.id == client; });
+    if (it == view->clients.end()) return;
+    emit q->menuBegun(menu, client);
+    const bool open = layout.openedCard(client) != nullptr;
+    QAction* card = menu->addAction(themedIcon(QStringLiteral("inspect"), theme), open ? StageView::tr("Close its card") : StageView::tr("Open: its threads, queues and watches"));
+    QObject::connect(card, &QAction::triggered, q, [this, client] { toggleClient(client); });
+    QMenu* beside = menu->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Placed beside"));
+    beside->menuAction()->setStatusTip(StageView::tr("A cut between that server and another one cuts the client off from the other one too"));
+    for (const ServerView& s : view->servers) addTick(beside, serverWord(s.id), StandAt{client, s.id}, it->at == s.id);
+    addTick(beside, StageView::tr("nowhere: nothing is cut"), StandAt{client, {}}, !it->at);
+    if (!it->cut) add(menu, "scissors", StageView::tr("Cut its network"), CutLink{client, {}, false})->setStatusTip(StageView::tr("Nobody is told: the client and the servers notice only silence"));
+    if (!it->cutFrom.empty()) add(menu, "heal", StageView::tr("Heal its network"), HealLink{client, {}});
+    if (isRealClient(client)) return;   // the rest is up to its program
+    QMenu* move = menu->addMenu(themedIcon(QStringLiteral("client"), theme), it->connected ? StageView::tr("Move to another server") : StageView::tr("Connect to"));
+    for (const ServerView& s : view->servers) addTick(move, serverWord(s.id), ConnectClient{client, s.id, {}}, it->connected && it->server == s.id);
+    QMenu* callback = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("A callback takes"));
+    for (const std::int64_t us : withPresent({0, 100000, 1000000, 5000000, 30000000}, it->callbackTime.us))
+        addTick(callback, us == 0 ? StageView::tr("no time") : durationWord(usec(us)), SetCallbackTime{client, usec(us)}, it->callbackTime.us == us);
+    if (it->frozen) add(menu, "thaw", StageView::tr("Thaw"), FreezeClient{client, false})->setStatusTip(StageView::tr("It goes on where it was frozen and does not know that time has passed"));
+    else if (it->alive) add(menu, "freeze", StageView::tr("Freeze it, as a long garbage collection does"), FreezeClient{client, true})
+            ->setStatusTip(StageView::tr("Frozen longer than its timeout it loses its session without knowing it"));
+    menu->addSeparator();
+    QMenu* expire = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("Let its session expire"));
+    add(expire, "freeze", StageView::tr("by a pause: freeze it, and let the timeout pass"), FreezeClient{client, true})->setEnabled(it->alive && !it->frozen);
+    add(expire, "scissors", StageView::tr("by its network: cut it off, and let the timeout pass"), CutLink{client, {}, false})->setEnabled(it->alive && !it->cut);
+    add(expire, "crash", StageView::tr("by a crash: the servers wait for the timeout"), CrashClient{client})->setEnabled(it->alive);
+    add(menu, "close", StageView::tr("Close the session"), CloseClient{client})->setStatusTip(StageView::tr("The session ends at once, and its ephemeral znodes with it"));
+    add(menu, "crash", StageView::tr("Crash the client"), CrashClient{client})
+        ->setStatusTip(StageView::tr("Its connection ends; its session lives on at the servers until it expires, and its ephemeral znodes with it"));
+}
+
+void StageView::Private::fillPileMenu(QMenu* menu, ServerId server) {
+    for (const auto& [id, place] : placeClients(*view, layout)) {
+        if (!place.folded || place.home != server) continue;
+        const auto it = std::find_if(view->clients.begin(), view->clients.end(), [id = id](const ClientView& c) { return c.id.value == id; });
+        const QString state = it->state.empty() ? StageView::tr("dead") : QString::fromStdString(it->state);
+        QAction* action = menu->addAction(themedIcon(QStringLiteral("client"), theme), StageView::tr("%1: %2", "a client, its state").arg(clientWord(it->id), state));
+        QObject::connect(action, &QAction::triggered, q, [this, client = it->id] {
+            HitTarget target;
+            target.kind = HitKind::Client;
+            target.client = client;
+            select(target);
+            q->openClient(client);
+            emit q->targetClicked(target);
+            emit q->clientClicked(client);
+        });
+    }
+}
+
+void StageView::Private::fillStageMenu(QMenu* menu) {
+    emit q->menuBegun(menu, {});   // of nobody
+    QAction* partition = menu->addAction(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Partition: draw a line"));
+    QObject::connect(partition, &QAction::triggered, q, [this] { q->setPartitionMode(true); });
+    add(menu, "heal-all", StageView::tr("Heal all links"), HealAll{});
+    menu->addSeparator();
+    QAction* pings = menu->addAction(StageView::tr("Show pings"));
+    pings->setCheckable(true);
+    pings->setChecked(!options.hidePings);
+    QObject::connect(pings, &QAction::toggled, q, &StageView::setPingsVisible);
+    QAction* reset = menu->addAction(themedIcon(QStringLiteral("layout-reset"), theme), StageView::tr("Reset the layout"));
+    reset->setEnabled(!options.moved.empty());
+    QObject::connect(reset, &QAction::triggered, q, &StageView::resetLayout);
+}
+
+QMenu* StageView::menuFor(const HitTarget& target) {
+    if (!d->view) return nullptr;
+    auto* menu = new QMenu(this);
+    setRoomFont(*menu, d->theme, *window());
+    switch (target.kind) {
+        case HitKind::None:
+        case HitKind::Stage: d->fillStageMenu(menu); return menu;
+        case HitKind::ClientPile: d->fillPileMenu(menu, target.server); return menu;
+        case HitKind::Link:
+            if (const LinkView* link = d->link(target.server, target.other)) d->fillLinkMenu(menu, *link);
+            break;
+        case HitKind::Packet:
+        case HitKind::QueueCell:
+            if (const PacketView* packet = d->packet(target.sequence)) d->fillPacketMenu(menu, *packet);
+            break;
+        case HitKind::Client:
+        case HitKind::ClientCard:
+        case HitKind::ClientClose:
+        case HitKind::ClientThread:
+        case HitKind::ClientCall:
+        case HitKind::ClientHost:
+        case HitKind::ClientAuth:
+        case HitKind::ClientEvent:
+        case HitKind::ClientCallback:
+        case HitKind::ClientWatch:
+        case HitKind::WatchStep: d->fillClientMenu(menu, target.client); break;
+        case HitKind::Decision: break;
+        default:
+            if (const ServerView* server = d->server(target.server)) d->fillServerMenu(menu, *server);
+            break;
+    }
+    d->addInspect(menu, target);
+    return menu;
+}
+
+}  // namespace zab

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The stage of the window, and in a comparison a second one. A is left and B is right, whichever is shown.
+#pragma once
+
+#include "ui/lens/lens.h"
+#include "ui/widgets/shell/workbench.h"
+
+#include <QWidget>
+
+#include <array>
+#include <memory>
+#include <vector>
+
+class QHBoxLayout;
+
+namespace zab {
+
+class StageController;
+class StageFrame;
+class TwinActions;
+struct Script;
+
+/// Only the stage of the shown future is ever acted on. A hand on the other one makes that future the shown one: the two stages change
+/// places and pictures, and what the hand has done since is passed on to the stage that is under it now.
+class TwinStages : public QWidget {
+    Q_OBJECT
+
+public:
+    TwinStages(const Workbench& bench, TwinActions& actions);
+    ~TwinStages() override;
+
+    StageFrame& shown() const { return *m_shown; }
+    StageFrame& beside() const { return *m_beside; }
+    StageController& besideController() const { return *m_besideController; }
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void refresh();
+    void measureAnew();
+    void passOn();
+
+    Workbench m_bench;
+    TwinActions& m_actions;
+    Lens m_besideLens;
+    StageFrame *m_shown, *m_beside;
+    QHBoxLayout* m_row;
+    StageController* m_besideController = nullptr;
+    std::vector<std::unique_ptr<QEvent>> m_gesture;           ///< not passed on yet
+    std::array<std::shared_ptr<const Script>, 2> m_measured;  ///< whose texts have room in ...
+    int m_wordsHeight = 0;
+};
+
+}  // namespace zab

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The time line with its chips: what the axis counts, and what is shown.
+#pragma once
+
+#include "ui/widgets/controls/card.h"
+#include "ui/widgets/shell/workbench.h"
+
+class QAbstractButton;
+class QButtonGroup;
+class QScrollBar;
+
+namespace zab {
+
+class ElidedLabel;
+class TimelineView;
+
+class TimelinePanel : public Card {
+    Q_OBJECT
+
+public:
+    explicit TimelinePanel(const Workbench& bench, QWidget* parent = nullptr);
+
+    TimelineView& view() { return *m_view; }
+
+protected:
+    bool event(QEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
+
+private:
+    void retranslate();
+    void showState();
+    /// Lanes come first, and no word is cut: chips that have no room are in a menu.
+    void fitChips();
+    void showHiddenChips(const QWidget& below);
+
+    const Appearance& m_appearance;
+    QWidget* m_row;
+    QAbstractButton *m_more, *m_all;  ///< open that menu: at the end of the row; beside the lanes, where there is no row
+    TimelineView* m_view;
+    QButtonGroup *m_measures, *m_kinds;  ///< by AxisMeasure, by Traffic
+    ElidedLabel* m_summary;
+    QScrollBar* m_lanes;
+};
+
+}  // namespace zab
