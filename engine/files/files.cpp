@@ -249,6 +249,11 @@ FileLock::~FileLock() {
     if (!m_path.empty()) std::ignore = system::remove(m_path);  // a file that stays locks nothing
 }
 
+std::error_code FileLock::acquireFolder(const std::string& folder) {
+    const std::error_code error = m_handle.openForReading(folder);
+    return error ? error : m_handle.lock();
+}
+
 std::error_code FileLock::acquire(const std::string& path) {
     // The previous holder may remove the file between the open and the lock. That file's lock would exclude nobody.
     for (;;) {

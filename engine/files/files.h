@@ -94,6 +94,8 @@ public:
 
     /// Creates the lock file if it is missing; its content means nothing. Does not wait: see isLockTaken().
     [[nodiscard]] std::error_code acquire(const std::string& path);
+    /// Locks a folder itself, which nobody can mistake for a stale file. Some network file systems cannot do this.
+    [[nodiscard]] std::error_code acquireFolder(const std::string& folder);
 
 private:
     system::Handle m_handle;

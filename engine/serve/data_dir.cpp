@@ -60,6 +60,8 @@ Phrase DataDir::open(const EnsembleConfig& config, ServerFiles& files) {
 void DataDir::lockFolder() {
     checkFolder(m_path, files::makeFolder(m_path));
     checkForMisplacedCopy(m_path);
+    // The folder's own lock holds if somebody deletes zab.lock. The file's lock works on every file system.
+    if (files::isLockTaken(m_folderLock.acquireFolder(m_path))) throw DataDirError{say::folderIsInUse(m_path)};
     const std::error_code error = m_lock.acquire(m_path + "/zab.lock");
     if (files::isLockTaken(error)) throw DataDirError{say::folderIsInUse(m_path)};
     checkFolder(m_path, error);

@@ -56,7 +56,7 @@ private:
     std::string m_path;
     Options m_options;
     std::vector<std::string> m_serverNames, m_sources;
-    files::FileLock m_lock;
+    files::FileLock m_folderLock, m_lock;
     std::vector<std::unique_ptr<DataDirWriter>> m_writers;
     std::vector<Phrase> m_warnings;
     ServerSet m_lackingWrites;

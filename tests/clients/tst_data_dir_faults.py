@@ -107,6 +107,8 @@ def standalone(run):
 
 def may_fail_silently(call):
     """These lose nothing: a lock file stays, a record has no lock, or a look at the name of an output fails."""
+    if call.detail == "flock" and os.path.basename(call.path) == "data":  # zab.lock still guards the folder
+        return True
     if "zab.lock" in call.path:
         return call.detail in ("unlink", "close")
     return os.path.basename(call.path) in ("record.lab", "out") and call.detail in ("flock", "stat", "access")

@@ -509,6 +509,12 @@ class Start(Case):
             with Serving("--data-dir", folder):
                 self.assertIn("another zab serve", self.start(folder).stderr)
 
+    def test_removing_the_lock_file_unlocks_nothing(self):
+        folder = self.folder()
+        with Serving("--data-dir", folder):
+            (folder / "zab.lock").unlink()
+            self.assertIn("another zab serve", self.start(folder).stderr)
+
     def test_a_record_is_locked_under_any_name(self):
         folder = self.folder()
         (folder / "link.lab").symlink_to("record.lab")
