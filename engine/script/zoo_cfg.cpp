@@ -101,8 +101,12 @@ bool ZooCfg::apply(const ZooLine& line) {
     if (setting->isSetupLine()) {
         applySetting(line);
     } else if (setting->use == Use::Serve || setting->use == Use::NotSimulated) {
-        const std::string value =
-            plain.value_or(setting->isLoose() ? std::string(setting->fallback()) : line.bareValue());
+        std::string value = plain.value_or(setting->isLoose() ? std::string(setting->fallback()) : line.bareValue());
+        if (line.is("maxClientCnxns") && javaLong(value).value_or(0) < 0) value = "0";  // both mean no limit
+        if (line.is("forceSync") && value != "yes" && value != "no") {
+            warn(line, line.valueColumn, say::settingFallsBack(nameOf({Token::Kind::Word, value}), setting->key, "yes"));
+            value = "yes";
+        }
         const bool differs = !sameWord(value, setting->byDefault);
         if (setting->use == Use::Serve) m_script.serveSettings[std::string(setting->key)] = value;
         if (setting->use == Use::Serve && differs && !setting->byDefault.empty())

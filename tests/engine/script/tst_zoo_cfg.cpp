@@ -109,6 +109,14 @@ private slots:
         }
     }
 
+    void oddValuesForServeMeanWhatTheyMeanToZooKeeper() {
+        const std::string text = std::string(kCfgHead) + "forceSync=false\nmaxClientCnxns=-1\n";
+        const Script script = std::get<Script>(readCfg(text));
+        QCOMPARE(script.serveSettings.at("forceSync"), "yes");
+        QCOMPARE(script.serveSettings.at("maxClientCnxns"), "0");
+        QVERIFY(cfgWarnings(text).contains("forceSync"));
+    }
+
     void theLargestSessionTimeoutMeansNoLimit() {
         const QString meaning = cfgMeaning(std::string(kCfgHead) + "maxSessionTimeout=2147483647\n");
         QVERIFY2(meaning.contains("maxSessionTimeout 1000000s"), qPrintable(meaning));
