@@ -28,6 +28,7 @@ private slots:
     void everyTransactionFiresWhatTheTableSays_data();
     void everyTransactionFiresWhatTheTableSays();
     void aWatchFiresOnce();
+    void aChangeThatTheClientHasSeenIsNotMissed();
     void existsOnAMissingPathWaitsForTheCreation();
     void aDeletionReachesASessionOnce();
     void registeringTwiceIsOneWatch();
@@ -78,6 +79,16 @@ void TestWatches::everyTransactionFiresWhatTheTableSays() {
     QVERIFY(lines(watches.trigger(zk.request(request).changes)) == expected);
     QCOMPARE(watches.childWatches().contains("/p"), onParentChild.isEmpty());
     QVERIFY(watches.dataWatches().contains("/p"));
+}
+
+void TestWatches::aChangeThatTheClientHasSeenIsNotMissed() {
+    Standalone zk;
+    const Zxid before = zk.zxid;
+    zk.request(createRequest("/a"));
+    QVERIFY(missedEvent(zk.tree, WatchKind::Data, "/a", before) == WatchEventType::NodeDataChanged);
+    QVERIFY(missedEvent(zk.tree, WatchKind::Child, "/", before) == WatchEventType::NodeChildrenChanged);
+    QVERIFY(!missedEvent(zk.tree, WatchKind::Data, "/a", zk.zxid));
+    QVERIFY(!missedEvent(zk.tree, WatchKind::Child, "/", zk.zxid));
 }
 
 void TestWatches::aWatchFiresOnce() {
