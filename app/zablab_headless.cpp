@@ -8,6 +8,7 @@
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
 #include "ui/widgets/window/main_window.h"
 
 #include <QBuffer>
@@ -49,12 +50,10 @@ bool saveScreenshot(MainWindow& window, const QString& file) {
 void prepare(MainWindow& window, const PictureOptions& options) {
     qInstallMessageHandler(quietOffscreen);
     window.resize(options.size);
-    window.stage().setAnimated(false);
-    for (const ClientId client : options.opened) window.stage().openClient(client);
-    window.show();
-    window.showPanel(options.panel);
+    window.part<TwinStages>().stage().setAnimated(false);
+    showWindow(window, options);
     if (options.projector) {
-        window.setProjector(true);
+        window.shell().mode.set(&WindowState::hasPointerMoved, false);
         window.showNormal();   // the size asked for, not the one of a screen that is not there
         window.resize(options.size);
     }
@@ -131,6 +130,13 @@ std::optional<std::vector<ClientId>> parseClients(const QString& text) {
         clients.push_back({id});
     }
     return clients;
+}
+
+void showWindow(MainWindow& window, const PictureOptions& options) {
+    for (const ClientId client : options.opened) window.part<TwinStages>().stage().openClient(client);
+    window.show();
+    window.shell().show(options.panel.toStdString());
+    window.shell().mode.set(&WindowState::presents, options.projector);
 }
 
 void goTo(MainWindow& window, const PictureOptions& options) {

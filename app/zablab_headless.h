@@ -31,6 +31,8 @@ std::optional<std::vector<ClientId>> parseClients(const QString& text);
 
 /// The offscreen platform complains about size hints with every window; nobody who reads what is printed can use that.
 void quietOffscreen(QtMsgType type, const QMessageLogContext& context, const QString& text);
+/// Shows the window with the wanted clients, view or panel, and presents if that is wanted.
+void showWindow(MainWindow& window, const PictureOptions& options);
 /// Asks for the wanted place of the run.
 void goTo(MainWindow& window, const PictureOptions& options);
 /// Plays the opened lesson to its end; one picture a beat. The exit code of the program.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The desktop program: composes the window from its parts and opens the ready lesson, paused.
+// The desktop program: composes the window from its parts and opens Home or a file.
 #include "app/zablab_bench.h"
 #include "app/zablab_headless.h"
 #include "app/zablab_options.h"
@@ -8,6 +8,7 @@
 #include "ui/text/language.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/files/document_actions.h"
+#include "ui/widgets/files/share_codes.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/window/main_window.h"
@@ -65,17 +66,15 @@ int openWindow(const Options& options) {
     QString problem;
     QObject::connect(&window.documents(), &Documents::failed, &window, [&problem](const QString& sentence) { problem = sentence; });
     const bool isMoment = hasMoment(options.file) && !QFileInfo::exists(options.file);
-    const bool opened = options.file.isEmpty() ? window.documents().openReadyLesson() : isMoment ? window.openMoment(options.file) : window.documents().open(options.file);
+    const bool opened = options.file.isEmpty() ? window.documents().openReadyLesson() : isMoment ? window.part<ShareCodes>().open(options.file) : window.documents().open(options.file);
     if (!opened) return complain(problem.isEmpty() ? QCoreApplication::translate("Options", "There is no lesson to open.") : problem);
     if (!options.headless.isEmpty()) return playHeadless(window, options.headless, options.pictures);
+    if (options.opensHome()) window.shell().actions.action("home").trigger();
     if (!options.screenshot.isEmpty()) return takePicture(window, options.screenshot, options.pictures);
-    window.restoreLayout();
-    window.files().keepJournal(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + QStringLiteral("/journal"));
-    for (const ClientId client : options.pictures.opened) window.stage().openClient(client);
-    window.show();
+    window.restoreSettings();
+    window.part<DocumentActions>().keepJournal(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + QStringLiteral("/journal"));
+    showWindow(window, options.pictures);
     goTo(window, options.pictures);
-    window.showPanel(options.pictures.panel);
-    if (options.pictures.projector) window.setProjector(true);
     return QApplication::exec();
 }
 

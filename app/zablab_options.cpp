@@ -41,7 +41,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.setApplicationDescription(Text::tr("A whole ZooKeeper ensemble in slow motion."));
     parser.addOption({{QStringLiteral("h"), QStringLiteral("help")}, Text::tr("Show this help and end.")});
     parser.addVersionOption();
-    parser.addPositionalArgument(QStringLiteral("FILE"), Text::tr("A .lab document or script, or a copied moment (zab1:…); without it the ready lesson."), QStringLiteral("[FILE]"));
+    parser.addPositionalArgument(QStringLiteral("FILE"), Text::tr("A .lab document or script, or a share code (zab1:…). Without one, ZabLab opens Home."), QStringLiteral("[FILE]"));
     parser.addOption({QStringLiteral("lang"), Text::tr("Language: en or zh_CN."), QStringLiteral("LANGUAGE")});
     parser.addOption({QStringLiteral("theme"), Text::tr("Theme: light, dark or system."), QStringLiteral("THEME")});
     parser.addOption({QStringLiteral("headless"), Text::tr("Play the lesson without a display: narration here, pictures of the window into DIR."), QStringLiteral("DIR")});
@@ -50,8 +50,8 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOption({QStringLiteral("at"), Text::tr("Open, or picture, after that many steps of the run; 'violation': where the first property is violated."), QStringLiteral("STEP"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("beat"), Text::tr("Picture after that many texts of the lesson."), QStringLiteral("BEAT"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("open"), Text::tr("Open the cards of these clients, such as C1,C2."), QStringLiteral("CLIENTS")});
-    parser.addOption({QStringLiteral("panel"), Text::tr("Bring this panel to the front: timeline, future, event, property, console, plot, recipe or cap."), QStringLiteral("PANEL")});
-    parser.addOption({QStringLiteral("projector"), Text::tr("Start in projector mode.")});
+    parser.addOption({QStringLiteral("panel"), Text::tr("Show this view (overview, tree, recipe, cap) or panel (details, timeline, event, console, plot, property, future)."), QStringLiteral("PANEL")});
+    parser.addOption({QStringLiteral("projector"), Text::tr("Start presenting.")});
     parser.addOption({QStringLiteral("check-display"), Text::tr("Only look whether a window can be opened here: exit code 0 if so, else 2.")});
     parser.addOption({QStringLiteral("bench"), Text::tr("Measure the window in a run of that many events and print JSON, as 'zab bench ui' does."), QStringLiteral("EVENTS")});
 }
@@ -68,8 +68,8 @@ QString problemOf(const QCommandLineParser& parser) {
     if (const QString clients = parser.value(QStringLiteral("open")); !parseClients(clients))
         return Text::tr("--open takes clients such as C1,C2, not '%1'.").arg(clients);
     const QString panel = parser.value(QStringLiteral("panel"));
-    if (!panel.isEmpty() && !QStringLiteral("timeline future event property console plot recipe cap").split(QLatin1Char(' ')).contains(panel))
-        return Text::tr("--panel takes timeline, future, event, property, console, plot, recipe or cap, not '%1'.").arg(panel);
+    if (!panel.isEmpty() && !QStringLiteral("overview tree recipe cap details timeline event console plot property future").split(QLatin1Char(' ')).contains(panel))
+        return Text::tr("--panel takes overview, tree, recipe, cap, details, timeline, event, console, plot, property or future, not '%1'.").arg(panel);
     for (const char* name : {"at", "beat"}) {
         bool number = false;
         const QString value = parser.value(QString::fromLatin1(name));

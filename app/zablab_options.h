@@ -19,6 +19,10 @@ struct Options {
     EventId bench = 0;                ///< events of the run in which the window is measured; 0: it is not
     PictureOptions pictures;
 
+    /// Nothing on the command line is about a run.
+    bool opensHome() const {
+        return file.isEmpty() && pictures.step == 0 && pictures.beat == 0 && !pictures.projector && pictures.opened.empty() && pictures.panel.isEmpty();
+    }
     /// No display is needed.
     bool wantsPictures() const { return bench || !headless.isEmpty() || !screenshot.isEmpty(); }
 };

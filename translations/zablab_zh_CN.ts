@@ -4878,6 +4878,57 @@
     </message>
 </context>
 <context>
+    <name>Explanation</name>
+    <message>
+        <source>Its disk finishes writing in %1.</source>
+        <translation>它的磁盘将在 %1 后写完。</translation>
+    </message>
+    <message>
+        <source>It accepts the result of the election in %1, unless a better vote arrives.</source>
+        <translation>如果没有更好的选票到达，它将在 %1 后接受选举结果。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 arrives in %3.</source>
+        <translation>来自 %2 的 %1 将在 %3 后到达。</translation>
+    </message>
+    <message>
+        <source>Why is %1 frozen?</source>
+        <translation>%1 为什么被冻结？</translation>
+    </message>
+    <message>
+        <source>Why is %1 down?</source>
+        <translation>%1 为什么没有运行？</translation>
+    </message>
+    <message>
+        <source>It does nothing until it is thawed.</source>
+        <translation>解冻之前它什么也不做。</translation>
+    </message>
+    <message>
+        <source>It stays down until it is started.</source>
+        <translation>启动之前它一直不运行。</translation>
+    </message>
+    <message>
+        <source>Why is %1 not committed yet?</source>
+        <translation>%1 为什么还没有提交？</translation>
+    </message>
+    <message>
+        <source>Why is %1 %2?</source>
+        <translation>%1 为什么处于 %2？</translation>
+    </message>
+    <message>
+        <source>Why did this happen?</source>
+        <translation>为什么会这样？</translation>
+    </message>
+    <message>
+        <source>What does this mean?</source>
+        <translation>这是什么意思？</translation>
+    </message>
+    <message>
+        <source>Why is that the answer?</source>
+        <translation>为什么是这个答案？</translation>
+    </message>
+</context>
+<context>
     <name>Export</name>
     <message>
         <source>A strip has at most %1 moments, and this one would have %2.</source>
@@ -10940,6 +10991,10 @@
         <source>reconfig commits a list only when a quorum of it has the data. The list first, the data later: that order loses data.</source>
         <translation>reconfig 只在新列表中过半服务器已有数据时才提交它。先改列表、后给数据：这个顺序会丢数据。</translation>
     </message>
+    <message>
+        <source>Sandbox</source>
+        <translation>沙盒</translation>
+    </message>
 </context>
 <context>
     <name>Milestone</name>
@@ -12306,10 +12361,6 @@
         <translation>图片中窗口的大小，例如 1920x1080。</translation>
     </message>
     <message>
-        <source>Start in projector mode.</source>
-        <translation>以投影模式启动。</translation>
-    </message>
-    <message>
         <source>--lang takes en or zh_CN, not &apos;%1&apos;.</source>
         <translation>--lang 只能是 en 或 zh_CN，不能是“%1”。</translation>
     </message>
@@ -12374,16 +12425,20 @@
         <translation>讲解这么多句之后截图。</translation>
     </message>
     <message>
-        <source>Bring this panel to the front: timeline, future, event, property, console, plot, recipe or cap.</source>
-        <translation>把这个面板放到最前：timeline、future、event、property、console、plot、recipe 或 cap。</translation>
+        <source>A .lab document or script, or a share code (zab1:…). Without one, ZabLab opens Home.</source>
+        <translation>.lab 文档或脚本，或者分享码（zab1:…）。不指定时 ZabLab 打开首页。</translation>
     </message>
     <message>
-        <source>--panel takes timeline, future, event, property, console, plot, recipe or cap, not &apos;%1&apos;.</source>
-        <translation>--panel 只接受 timeline、future、event、property、console、plot、recipe 或 cap，不能是“%1”。</translation>
+        <source>Show this view (overview, tree, recipe, cap) or panel (details, timeline, event, console, plot, property, future).</source>
+        <translation>显示这个视图（overview、tree、recipe、cap）或面板（details、timeline、event、console、plot、property、future）。</translation>
     </message>
     <message>
-        <source>A .lab document or script, or a copied moment (zab1:…); without it the ready lesson.</source>
-        <translation>.lab 文档、脚本，或复制的时刻（zab1:…）；省略时打开现成的课程。</translation>
+        <source>Start presenting.</source>
+        <translation>启动后进入演示模式。</translation>
+    </message>
+    <message>
+        <source>--panel takes overview, tree, recipe, cap, details, timeline, event, console, plot, property or future, not &apos;%1&apos;.</source>
+        <translation>--panel 只能是 overview、tree、recipe、cap、details、timeline、event、console、plot、property 或 future，不能是“%1”。</translation>
     </message>
 </context>
 <context>
@@ -14724,6 +14779,881 @@
     </message>
 </context>
 <context>
+    <name>Shell</name>
+    <message>
+        <source>Make a lesson of this run…</source>
+        <translation>把这次运行做成课程…</translation>
+    </message>
+    <message>
+        <source>Adds captions and questions to this run, and saves it as a lesson</source>
+        <translation>给这次运行加上讲解和问题，并保存为一节课</translation>
+    </message>
+    <message>
+        <source>F8, F9, Shift+F9</source>
+        <translation>F8、F9、Shift+F9</translation>
+    </message>
+    <message>
+        <source>While making a lesson: add a caption, a question or its answer</source>
+        <translation>制作课程时：添加讲解、问题或答案</translation>
+    </message>
+    <message>
+        <source>Make a worksheet…</source>
+        <translation>生成练习题…</translation>
+    </message>
+    <message>
+        <source>Writes this run as a page for students to fill in, and its key</source>
+        <translation>把这次运行写成供学生填写的练习，并附答案</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>Goes back to exactly where you left. This branch stays.</source>
+        <translation>回到你离开时的位置。这个分支会保留。</translation>
+    </message>
+    <message>
+        <source>Back to your last branch</source>
+        <translation>回到上次的分支</translation>
+    </message>
+    <message>
+        <source>Go to a branch</source>
+        <translation>转到分支</translation>
+    </message>
+    <message>
+        <source>Go back to before an action</source>
+        <translation>回到某个操作之前</translation>
+    </message>
+    <message>
+        <source>A pinned branch is never deleted automatically</source>
+        <translation>固定的分支不会被自动删除</translation>
+    </message>
+    <message>
+        <source>Delete this branch</source>
+        <translation>删除这个分支</translation>
+    </message>
+    <message>
+        <source>Shows a branch side by side with the run that it has left</source>
+        <translation>把分支和它的来源并排显示</translation>
+    </message>
+    <message>
+        <source>Compare with the next branch</source>
+        <translation>与下一个分支对比</translation>
+    </message>
+    <message>
+        <source>Compare with</source>
+        <translation>对比的分支</translation>
+    </message>
+    <message>
+        <source>How both branches step</source>
+        <translation>两个分支如何步进</translation>
+    </message>
+    <message>
+        <source>Step by one clock</source>
+        <translation>按同一时钟步进</translation>
+    </message>
+    <message>
+        <source>A step goes to the next event in either branch</source>
+        <translation>每一步走到任一分支中的下一个事件</translation>
+    </message>
+    <message>
+        <source>One step in each</source>
+        <translation>两边各走一步</translation>
+    </message>
+    <message>
+        <source>Each branch takes its own step and has its own clock</source>
+        <translation>每个分支各走一步，各用自己的时钟</translation>
+    </message>
+    <message>
+        <source>Step to matching moments</source>
+        <translation>步进到同类时刻</translation>
+    </message>
+    <message>
+        <source>A step goes to the same kind of moment, such as a new leader or a commit</source>
+        <translation>每一步走到同类的时刻，例如出现新 leader 或一次提交</translation>
+    </message>
+    <message>
+        <source>While comparing</source>
+        <translation>对比时</translation>
+    </message>
+    <message>
+        <source>Next difference</source>
+        <translation>下一处差异</translation>
+    </message>
+    <message>
+        <source>Plays both branches until something new differs</source>
+        <translation>播放两个分支，直到出现新的差异</translation>
+    </message>
+    <message>
+        <source>First difference</source>
+        <translation>第一处差异</translation>
+    </message>
+    <message>
+        <source>Goes to the first event that is not the same in both branches</source>
+        <translation>转到两个分支中第一个不同的事件</translation>
+    </message>
+    <message>
+        <source>Act in the other branch</source>
+        <translation>在另一个分支中操作</translation>
+    </message>
+    <message>
+        <source>Faults, requests and the panels belong to the branch with the frame</source>
+        <translation>故障、请求和面板都属于带边框的分支</translation>
+    </message>
+    <message>
+        <source>Stops comparing. The other branch stays.</source>
+        <translation>结束对比。另一个分支会保留。</translation>
+    </message>
+    <message>
+        <source>Only A</source>
+        <translation>只看 A</translation>
+    </message>
+    <message>
+        <source>Only B</source>
+        <translation>只看 B</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>All differences…</source>
+        <translation>全部差异…</translation>
+    </message>
+    <message>
+        <source>Lists everything that differs between the two branches now</source>
+        <translation>列出两个分支当前的所有差异</translation>
+    </message>
+    <message>
+        <source>Repeat this run</source>
+        <translation>换个条件重新运行</translation>
+    </message>
+    <message>
+        <source>Hold I</source>
+        <translation>按住 I</translation>
+    </message>
+    <message>
+        <source>Show the answer and the notes in the presenter strip</source>
+        <translation>在演讲者栏中显示答案和备注</translation>
+    </message>
+    <message>
+        <source>Let phones join…</source>
+        <translation>允许手机加入…</translation>
+    </message>
+    <message>
+        <source>The phones of the class show the view and vote. You choose the network first.</source>
+        <translation>学生的手机可以显示视图并投票。请先选择网络。</translation>
+    </message>
+    <message>
+        <source>Show the QR code</source>
+        <translation>显示二维码</translation>
+    </message>
+    <message>
+        <source>Presenter view</source>
+        <translation>演讲者视图</translation>
+    </message>
+    <message>
+        <source>Shows notes, the right answer, votes and a clock on your own screen</source>
+        <translation>在你自己的屏幕上显示备注、正确答案、票数和时钟</translation>
+    </message>
+    <message>
+        <source>Swap the two screens</source>
+        <translation>对调两块屏幕</translation>
+    </message>
+    <message>
+        <source>New document</source>
+        <translation>新建文档</translation>
+    </message>
+    <message>
+        <source>Closes the lesson and all branches</source>
+        <translation>关闭课程和所有分支</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>打开…</translation>
+    </message>
+    <message>
+        <source>Open recent</source>
+        <translation>最近打开的</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Saves the lesson with all branches, bookmarks and votes as one .lab file</source>
+        <translation>把课程连同所有分支、书签和票数保存为一个 .lab 文件</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>另存为…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Saves the lecture as a web page, or as images, a video or text</source>
+        <translation>把这堂课保存为网页、图片、视频或文本</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>Copy a share code</source>
+        <translation>复制分享码</translation>
+    </message>
+    <message>
+        <source>Copies a short text that shows this point of the run in any ZabLab</source>
+        <translation>复制一小段文本，用它可以在任何 ZabLab 中打开这个时间点</translation>
+    </message>
+    <message>
+        <source>Paste a share code</source>
+        <translation>粘贴分享码</translation>
+    </message>
+    <message>
+        <source>See how ZooKeeper works, one message at a time.</source>
+        <translation>一条消息一条消息地看懂 ZooKeeper。</translation>
+    </message>
+    <message>
+        <source>Free software under the GNU General Public License, version 3 or later.</source>
+        <translation>自由软件，依据 GNU 通用公共许可证第 3 版或更高版本发布。</translation>
+    </message>
+    <message>
+        <source>Questions people ask</source>
+        <translation>常见问题</translation>
+    </message>
+    <message>
+        <source>Questions from interviews and forums, each answered by a run</source>
+        <translation>来自面试和论坛的问题，每个都用一次运行来回答</translation>
+    </message>
+    <message>
+        <source>Search…</source>
+        <translation>搜索…</translation>
+    </message>
+    <message>
+        <source>Finds lessons, questions, actions, servers, znodes and events</source>
+        <translation>查找课程、问题、操作、服务器、znode 和事件</translation>
+    </message>
+    <message>
+        <source>How ZooKeeper works</source>
+        <translation>ZooKeeper 的工作原理</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
+    </message>
+    <message>
+        <source>What the colors and symbols mean</source>
+        <translation>颜色和符号的含义</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>快捷键</translation>
+    </message>
+    <message>
+        <source>About ZabLab</source>
+        <translation>关于 ZabLab</translation>
+    </message>
+    <message>
+        <source>Home</source>
+        <translation>首页</translation>
+    </message>
+    <message>
+        <source>Open sandbox</source>
+        <translation>打开沙盒</translation>
+    </message>
+    <message>
+        <source>Five running servers to write to, crash and step through</source>
+        <translation>五台正在运行的服务器，可以写入、制造崩溃、单步观察</translation>
+    </message>
+    <message>
+        <source>Look for a violation…</source>
+        <translation>寻找违反性质的运行…</translation>
+    </message>
+    <message>
+        <source>Looks for a violated property in many random runs, or in every run of a small ensemble</source>
+        <translation>在大量随机运行中，或在小集群的所有运行中，查找被违反的性质</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>Explains why the selected thing is the way it is</source>
+        <translation>解释所选对象为什么是现在这样</translation>
+    </message>
+    <message>
+        <source>Tree</source>
+        <translation>节点树</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Console</source>
+        <translation>控制台</translation>
+    </message>
+    <message>
+        <source>Plots</source>
+        <translation>曲线图</translation>
+    </message>
+    <message>
+        <source>Safety properties</source>
+        <translation>安全性质</translation>
+    </message>
+    <message>
+        <source>Enter on a znode</source>
+        <translation>在 znode 上按回车键</translation>
+    </message>
+    <message>
+        <source>Open its menu</source>
+        <translation>打开它的菜单</translation>
+    </message>
+    <message>
+        <source>Bookmarks</source>
+        <translation>书签</translation>
+    </message>
+    <message>
+        <source>Add a note…</source>
+        <translation>添加备注…</translation>
+    </message>
+    <message>
+        <source>Next bookmark</source>
+        <translation>下一个书签</translation>
+    </message>
+    <message>
+        <source>Previous bookmark</source>
+        <translation>上一个书签</translation>
+    </message>
+    <message>
+        <source>Stop a long command</source>
+        <translation>停止耗时的命令</translation>
+    </message>
+    <message>
+        <source>Speed and step size</source>
+        <translation>速度和步长</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Takes one step. At a question, shows what happens.</source>
+        <translation>前进一步。遇到问题时，显示接下来发生什么。</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Goes back one step</source>
+        <translation>后退一步</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>从头开始</translation>
+    </message>
+    <message>
+        <source>Take one step, also at a question</source>
+        <translation>前进一步，遇到问题时也只走一步</translation>
+    </message>
+    <message>
+        <source>Go to the next violation</source>
+        <translation>转到下一次违反</translation>
+    </message>
+    <message>
+        <source>Skips ahead in the script to where a property is violated</source>
+        <translation>在脚本中跳到性质被违反的位置</translation>
+    </message>
+    <message>
+        <source>One event</source>
+        <translation>一个事件</translation>
+    </message>
+    <message>
+        <source>One packet</source>
+        <translation>一个数据包</translation>
+    </message>
+    <message>
+        <source>One changed vote</source>
+        <translation>一次改票</translation>
+    </message>
+    <message>
+        <source>One phase</source>
+        <translation>一个阶段</translation>
+    </message>
+    <message>
+        <source>One commit</source>
+        <translation>一次提交</translation>
+    </message>
+    <message>
+        <source>One caption of the lesson</source>
+        <translation>课程的一条讲解</translation>
+    </message>
+    <message>
+        <source>One key moment</source>
+        <translation>一个关键时刻</translation>
+    </message>
+    <message>
+        <source>Step size</source>
+        <translation>步长</translation>
+    </message>
+    <message>
+        <source>As fast as possible</source>
+        <translation>尽可能快</translation>
+    </message>
+    <message>
+        <source>Faster</source>
+        <translation>加快</translation>
+    </message>
+    <message>
+        <source>Slower</source>
+        <translation>减慢</translation>
+    </message>
+    <message>
+        <source>Keep time to scale</source>
+        <translation>按时间比例播放</translation>
+    </message>
+    <message>
+        <source>Plays a fixed amount of simulated time per second, instead of a fixed number of events</source>
+        <translation>每秒播放固定长度的模拟时间，而不是固定数量的事件</translation>
+    </message>
+    <message>
+        <source>Pause for reading</source>
+        <translation>停顿以便阅读</translation>
+    </message>
+    <message>
+        <source>Play waits at each caption of the lesson</source>
+        <translation>播放到课程的每条讲解时稍作停留</translation>
+    </message>
+    <message>
+        <source>Scenarios and bug demos</source>
+        <translation>场景和缺陷演示</translation>
+    </message>
+    <message>
+        <source>Open demos at the violation</source>
+        <translation>在违反性质处打开演示</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Previous lesson</source>
+        <translation>上一课</translation>
+    </message>
+    <message>
+        <source>My progress…</source>
+        <translation>我的进度…</translation>
+    </message>
+    <message>
+        <source>Shows which questions you got right and wrong</source>
+        <translation>显示哪些问题答对了，哪些答错了</translation>
+    </message>
+    <message>
+        <source>Take the tour</source>
+        <translation>入门课</translation>
+    </message>
+    <message>
+        <source>Enter at a question</source>
+        <translation>遇到问题时按 Enter</translation>
+    </message>
+    <message>
+        <source>Count hands: type a number and press Enter for each option</source>
+        <translation>统计举手：为每个选项输入人数并按 Enter</translation>
+    </message>
+    <message>
+        <source>Lesson plans</source>
+        <translation>授课计划</translation>
+    </message>
+    <message>
+        <source>Ask about this moment</source>
+        <translation>就此刻提问</translation>
+    </message>
+    <message>
+        <source>Lets the class predict what happens next. Press again for another question.</source>
+        <translation>让学生预测接下来会发生什么。再按一次换一个问题。</translation>
+    </message>
+    <message>
+        <source>This question</source>
+        <translation>这个问题</translation>
+    </message>
+    <message>
+        <source>Why is that the answer?</source>
+        <translation>为什么是这个答案？</translation>
+    </message>
+    <message>
+        <source>Try the wrong answer</source>
+        <translation>试试错误答案</translation>
+    </message>
+    <message>
+        <source>Opens a branch in which that answer is right</source>
+        <translation>打开一个分支，在其中这个答案是对的</translation>
+    </message>
+    <message>
+        <source>Vote again</source>
+        <translation>重新投票</translation>
+    </message>
+    <message>
+        <source>Goes back to the question, and forgets its votes and its answer</source>
+        <translation>回到问题，清除票数并隐藏答案</translation>
+    </message>
+    <message>
+        <source>Study alone</source>
+        <translation>自学</translation>
+    </message>
+    <message>
+        <source>Questions wait for your answer and give hints. Questions that you get wrong come back later.</source>
+        <translation>问题会等你作答并给出提示。答错的问题稍后会再次出现。</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>分布式锁</translation>
+    </message>
+    <message>
+        <source>Start a recipe…</source>
+        <translation>启动典型应用…</translation>
+    </message>
+    <message>
+        <source>Starts clients in a recipe: a lock, an election, a barrier, a queue and so on</source>
+        <translation>让客户端参加一个典型应用：锁、选举、屏障、队列等</translation>
+    </message>
+    <message>
+        <source>Show the selection in its recipe</source>
+        <translation>在典型应用中显示所选对象</translation>
+    </message>
+    <message>
+        <source>Goes from a packet, an ACK, a session or a znode to the waiting client that it belongs to</source>
+        <translation>从数据包、ACK、会话或 znode 转到它所属的等待中的客户端</translation>
+    </message>
+    <message>
+        <source>Arrow keys in the Locks view</source>
+        <translation>锁视图中的方向键</translation>
+    </message>
+    <message>
+        <source>Go from waiter to waiter. Ctrl and the mouse wheel zoom.</source>
+        <translation>在等待者之间移动。Ctrl 加滚轮可以缩放。</translation>
+    </message>
+    <message>
+        <source>CAP</source>
+        <translation>CAP</translation>
+    </message>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Crash a server</source>
+        <translation>让服务器崩溃</translation>
+    </message>
+    <message>
+        <source>Writes that were not fsynced are lost</source>
+        <translation>尚未 fsync 的写入会丢失</translation>
+    </message>
+    <message>
+        <source>Crash a server, keep unsynced writes</source>
+        <translation>让服务器崩溃，保留未 fsync 的写入</translation>
+    </message>
+    <message>
+        <source>Restart a server</source>
+        <translation>重启服务器</translation>
+    </message>
+    <message>
+        <source>Starts it again from its disk</source>
+        <translation>用它磁盘上的数据重新启动</translation>
+    </message>
+    <message>
+        <source>Freeze or thaw a server</source>
+        <translation>冻结或解冻服务器</translation>
+    </message>
+    <message>
+        <source>Pauses it, like a long garbage collection</source>
+        <translation>让它暂停，就像一次很长的垃圾回收</translation>
+    </message>
+    <message>
+        <source>Force a timeout</source>
+        <translation>强制超时</translation>
+    </message>
+    <message>
+        <source>The server gives up on its leader and looks for one</source>
+        <translation>服务器放弃当前 leader，重新寻找</translation>
+    </message>
+    <message>
+        <source>Cut or heal a link</source>
+        <translation>切断或恢复链路</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>Then drag a line between the servers</source>
+        <translation>然后在服务器之间拖出一条线</translation>
+    </message>
+    <message>
+        <source>Partition by sides…</source>
+        <translation>按边分区…</translation>
+    </message>
+    <message>
+        <source>Heal all links</source>
+        <translation>恢复所有链路</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Drop the selected packet</source>
+        <translation>丢弃所选数据包</translation>
+    </message>
+    <message>
+        <source>Delay it by 100 ms</source>
+        <translation>让它延迟 100 ms</translation>
+    </message>
+    <message>
+        <source>Duplicate it</source>
+        <translation>让它重复一份</translation>
+    </message>
+    <message>
+        <source>Deliver it first</source>
+        <translation>让它最先送达</translation>
+    </message>
+    <message>
+        <source>Let real clients connect</source>
+        <translation>允许真实客户端连接</translation>
+    </message>
+    <message>
+        <source>Each server listens on a port of this computer, for zkCli, kazoo, Curator or the C client</source>
+        <translation>每台服务器监听本机的一个端口，供 zkCli、kazoo、Curator 或 C 客户端连接</translation>
+    </message>
+    <message>
+        <source>Choose a request</source>
+        <translation>选择请求</translation>
+    </message>
+    <message>
+        <source>New ensemble</source>
+        <translation>新建集群</translation>
+    </message>
+    <message>
+        <source>New ensemble…</source>
+        <translation>新建集群…</translation>
+    </message>
+    <message>
+        <source>Chooses the servers and clients of a new sandbox</source>
+        <translation>选择新沙盒的服务器和客户端</translation>
+    </message>
+    <message>
+        <source>Set up…</source>
+        <translation>设置…</translation>
+    </message>
+    <message>
+        <source>Real clients</source>
+        <translation>真实客户端</translation>
+    </message>
+    <message>
+        <source>New run with rules switched off…</source>
+        <translation>关闭部分规则并新建运行…</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>A client writes a new value</source>
+        <translation>客户端写入一个新值</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>A client reads from its own server</source>
+        <translation>客户端从它连接的服务器读取</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>A client sets a watch. Click Write to make it fire.</source>
+        <translation>客户端设置一个监听。单击“写入”即可触发它。</translation>
+    </message>
+    <message>
+        <source>Add client</source>
+        <translation>添加客户端</translation>
+    </message>
+    <message>
+        <source>Connects one more client</source>
+        <translation>再连接一个客户端</translation>
+    </message>
+    <message>
+        <source>Lock</source>
+        <translation>加锁</translation>
+    </message>
+    <message>
+        <source>One more client asks for the lock</source>
+        <translation>再让一个客户端申请锁</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>释放</translation>
+    </message>
+    <message>
+        <source>The holder releases the lock</source>
+        <translation>持有者释放锁</translation>
+    </message>
+    <message>
+        <source>Play each request</source>
+        <translation>自动播放每个请求</translation>
+    </message>
+    <message>
+        <source>When off, a paused run stays paused, so you can follow the request step by step</source>
+        <translation>关闭后，暂停的运行保持暂停，方便单步跟踪请求</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>视图(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Sim&amp;ulate</source>
+        <translation>模拟(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Lessons</source>
+        <translation>课程(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Tool&amp;s</source>
+        <translation>工具(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Bottom drawer</source>
+        <translation>底部面板</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>总览</translation>
+    </message>
+    <message>
+        <source>Show pings</source>
+        <translation>显示 ping</translation>
+    </message>
+    <message>
+        <source>Detailed cards and decisions</source>
+        <translation>详细卡片和决定</translation>
+    </message>
+    <message>
+        <source>Put the servers back in their places</source>
+        <translation>把服务器放回原位</translation>
+    </message>
+    <message>
+        <source>Tab and arrow keys in the Overview</source>
+        <translation>总览中的 Tab 和方向键</translation>
+    </message>
+    <message>
+        <source>Select one thing after another. Enter opens its menu.</source>
+        <translation>逐个选择对象。Enter 打开它的菜单。</translation>
+    </message>
+    <message>
+        <source>Full screen, with large text for the back row</source>
+        <translation>全屏大字显示，最后一排也能看清</translation>
+    </message>
+    <message>
+        <source>Blank the screen</source>
+        <translation>遮住屏幕</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Opens or closes the drawer with the timeline, the events and the console</source>
+        <translation>打开或关闭包含时间线、事件和控制台的面板</translation>
+    </message>
+    <message>
+        <source>↑, ↓, 0, [, ] in the timeline</source>
+        <translation>时间线中的 ↑、↓、0、[、]</translation>
+    </message>
+    <message>
+        <source>Select a message, show the whole run, or measure. With Ctrl, the arrow keys zoom and pan.</source>
+        <translation>选择消息、显示整个运行或测量。Ctrl 加方向键可以缩放和平移。</translation>
+    </message>
+    <message>
+        <source>Next bar or panel</source>
+        <translation>下一个工具栏或面板</translation>
+    </message>
+    <message>
+        <source>Previous bar or panel</source>
+        <translation>上一个工具栏或面板</translation>
+    </message>
+    <message>
+        <source>Accept what a message offers</source>
+        <translation>接受提示中的建议</translation>
+    </message>
+    <message>
+        <source>Tab, Shift+Tab</source>
+        <translation>Tab、Shift+Tab</translation>
+    </message>
+    <message>
+        <source>Next or previous control. Space or Enter presses a button.</source>
+        <translation>下一个或上一个控件。空格或 Enter 按下按钮。</translation>
+    </message>
+    <message>
+        <source>Esc</source>
+        <translation>Esc</translation>
+    </message>
+    <message>
+        <source>Close the details and clear the selection, or stop presenting</source>
+        <translation>关闭详情并取消选择，或退出演示</translation>
+    </message>
+    <message>
+        <source>Text size</source>
+        <translation>文字大小</translation>
+    </message>
+    <message>
+        <source>Larger text</source>
+        <translation>放大文字</translation>
+    </message>
+    <message>
+        <source>Smaller text</source>
+        <translation>缩小文字</translation>
+    </message>
+    <message>
+        <source>Normal text size</source>
+        <translation>默认文字大小</translation>
+    </message>
+    <message>
+        <source>Theme</source>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>Same as the system</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>Light</source>
+        <translation>浅色</translation>
+    </message>
+    <message>
+        <source>Dark</source>
+        <translation>深色</translation>
+    </message>
+</context>
+<context>
     <name>Stage</name>
     <message>
         <source>Decision of %1</source>
@@ -15763,6 +16693,14 @@
         <source>has no vote yet</source>
         <translation>还没有投票权</translation>
     </message>
+    <message>
+        <source>Crash %1</source>
+        <translation>使 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>重启 %1</translation>
+    </message>
 </context>
 <context>
     <name>TwinWords</name>
@@ -16144,44 +17082,6 @@
 </context>
 <context>
     <name>zab</name>
-    <message>
-        <source>zab plays ZabLab scenarios without a window.
-
-  zab run FILE [--trace OUT] [--digest] [--seed N] [--branch B] [--quiet]
-      plays a .lab file and narrates it (FILE &apos;-&apos;: standard input)
-      --trace OUT   writes one JSON object per event to OUT (&apos;-&apos;: standard output)
-      --digest      prints the digest of the run: same document, same digest
-      --seed N      plays it with another seed
-      --branch B    plays only this branch of the file (its name, or its number from 1)
-      --quiet       no narration
-  zab bench engine [--seconds S]
-      measures the engine and prints JSON
-  zab bench ui [--events N]
-      measures what the window waits for in a run of N events (1000000), without a display
-  zab --help, zab --version
-
-Exit code: 0 every expectation holds, 1 one fails, 2 bad input.
-The language of .lab files is described in resources/LANGUAGE.md.
-</source>
-        <translation>zab 不开窗口播放 ZabLab 场景。
-
-  zab run FILE [--trace OUT] [--digest] [--seed N] [--branch B] [--quiet]
-      播放一个 .lab 文件并讲解（FILE 为“-”：标准输入）
-      --trace OUT   把每个事件写成一个 JSON 对象，存入 OUT（“-”：标准输出）
-      --digest      输出运行的摘要：同样的文档，同样的摘要
-      --seed N      换一个种子播放
-      --branch B    只播放文件中的这个分支（名称，或从 1 开始的编号）
-      --quiet       不输出讲解
-  zab bench engine [--seconds S]
-      测量引擎速度，输出 JSON
-  zab bench ui [--events N]
-      在 N 个事件（1000000）的运行中测量窗口要等多久，不需要显示器，输出 JSON
-  zab --help, zab --version
-
-退出码：0 表示预期全部成立，1 表示有预期不成立，2 表示输入有误。
-.lab 文件的语言见 resources/LANGUAGE.md。
-</translation>
-    </message>
     <message>
         <source>What is to be measured? zab bench engine, or zab bench ui.</source>
         <translation>测量什么？zab bench engine 或 zab bench ui。</translation>
@@ -16587,94 +17487,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>结果：%1</translation>
     </message>
     <message>
-        <source>Space</source>
-        <translation>空格键</translation>
-    </message>
-    <message>
-        <source>play, pause</source>
-        <translation>播放、暂停</translation>
-    </message>
-    <message>
-        <source>one step forward</source>
-        <translation>前进一步</translation>
-    </message>
-    <message>
-        <source>← or Page Up</source>
-        <translation>← 或 Page Up</translation>
-    </message>
-    <message>
-        <source>one step back, exactly</source>
-        <translation>精确后退一步</translation>
-    </message>
-    <message>
-        <source>Home</source>
-        <translation>Home</translation>
-    </message>
-    <message>
-        <source>back to the beginning</source>
-        <translation>回到开头</translation>
-    </message>
-    <message>
-        <source>+ and −</source>
-        <translation>+ 和 −</translation>
-    </message>
-    <message>
-        <source>faster, slower</source>
-        <translation>加快、减慢</translation>
-    </message>
-    <message>
-        <source>F5</source>
-        <translation>F5</translation>
-    </message>
-    <message>
-        <source>projector mode; Esc leaves it</source>
-        <translation>投影模式，按 Esc 退出</translation>
-    </message>
-    <message>
-        <source>B or .</source>
-        <translation>B 或 .</translation>
-    </message>
-    <message>
-        <source>blank the screen</source>
-        <translation>遮住屏幕</translation>
-    </message>
-    <message>
-        <source>Ctrl+O, Ctrl+S</source>
-        <translation>Ctrl+O、Ctrl+S</translation>
-    </message>
-    <message>
-        <source>Ctrl+K, Ctrl+R</source>
-        <translation>Ctrl+K、Ctrl+R</translation>
-    </message>
-    <message>
-        <source>crash, restart the selected server</source>
-        <translation>使选中的服务器崩溃、重启</translation>
-    </message>
-    <message>
-        <source>Ctrl+L, Ctrl+P, Ctrl+H</source>
-        <translation>Ctrl+L、Ctrl+P、Ctrl+H</translation>
-    </message>
-    <message>
-        <source>cut a link, partition, heal all links</source>
-        <translation>切断链路、网络分区、恢复所有链路</translation>
-    </message>
-    <message>
-        <source>Ctrl+D</source>
-        <translation>Ctrl+D</translation>
-    </message>
-    <message>
-        <source>drop the selected packet</source>
-        <translation>丢弃选中的数据包</translation>
-    </message>
-    <message>
-        <source>Tab and arrow keys on the stage</source>
-        <translation>演示区中按 Tab 和方向键</translation>
-    </message>
-    <message>
-        <source>Free software under the GNU General Public License, version 3 or later.</source>
-        <translation>自由软件，依据 GNU 通用公共许可证第 3 版或更高版本发布。</translation>
-    </message>
-    <message>
         <source>rule %1 of the lab, not of ZooKeeper</source>
         <translation>规则 %1，属于实验室，不属于 ZooKeeper</translation>
     </message>
@@ -16689,14 +17501,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>not in the tree of %1</source>
         <translation>不在 %1 的树中</translation>
-    </message>
-    <message>
-        <source>F2</source>
-        <translation>F2</translation>
-    </message>
-    <message>
-        <source>what colours and signs mean</source>
-        <translation>颜色和标记的含义</translation>
     </message>
     <message>
         <source>There is not enough memory for this run.</source>
@@ -16883,14 +17687,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>客户端 %1 及其会话</translation>
     </message>
     <message>
-        <source>Arrow keys in the picture of a recipe</source>
-        <translation>典型应用图中的方向键</translation>
-    </message>
-    <message>
-        <source>go from waiter to waiter</source>
-        <translation>在等待者之间移动</translation>
-    </message>
-    <message>
         <source>%1, with xid -4</source>
         <translation>%1，用 xid -4</translation>
     </message>
@@ -16911,14 +17707,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>在途 %1 → %2：%3</translation>
     </message>
     <message>
-        <source>Ctrl+J</source>
-        <translation>Ctrl+J</translation>
-    </message>
-    <message>
-        <source>from what is selected to its part in a recipe</source>
-        <translation>从选中的事物到它在典型应用中的角色</translation>
-    </message>
-    <message>
         <source>Kind</source>
         <translation>种类</translation>
     </message>
@@ -16927,28 +17715,12 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>容器节点：最后一个子节点消失后，leader 会删除它</translation>
     </message>
     <message>
-        <source>Ctrl+wheel in the picture of a recipe</source>
-        <translation>在典型应用图中按 Ctrl+滚轮</translation>
-    </message>
-    <message>
-        <source>larger or smaller</source>
-        <translation>放大或缩小</translation>
-    </message>
-    <message>
         <source>Leases</source>
         <translation>租约</translation>
     </message>
     <message>
         <source>Replies it waits for</source>
         <translation>等待的应答数</translation>
-    </message>
-    <message>
-        <source>Ctrl+G</source>
-        <translation>Ctrl+G</translation>
-    </message>
-    <message>
-        <source>on to where a property is violated</source>
-        <translation>前进到有性质被违反之处</translation>
     </message>
     <message>
         <source>There is no folder &apos;%1&apos; to write to.</source>
@@ -17055,30 +17827,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>内存是以 M 或 G 为单位的数，例如 512M 或 2G，而不是“%1”。</translation>
     </message>
     <message>
-        <source>look for a violation, in many runs or in all of a small ensemble</source>
-        <translation>在许多次运行或一个小集群的所有运行中寻找违反</translation>
-    </message>
-    <message>
-        <source>  zab chaos [--seeds A..B] [--servers N] [--seconds S] [--jobs J] [--without RULE...] [--as-in RELEASE ZOOKEEPER-N...] [--out DIR]
-      plays random runs in which anything breaks; one that violates a property is written to DIR/chaos-SEED.lab: exit code 1
-      --servers N       how many servers there are (drawn for each run: 3, 4 or 5)
-      --seconds S       virtual seconds of faults in each run (drawn, up to 30); then a quorum is healed and has to come back
-      --operations N    what all clients together ask for in a virtual second (drawn, up to 100)
-      --all             does not end with the first run that violates something
-      --shrink          takes its time to make that run as short as it gets
-      --as-released     with the bugs that the recovery of ZooKeeper 3.8 has
-</source>
-        <translation>  zab chaos [--seeds A..B] [--servers N] [--seconds S] [--jobs J] [--without RULE...] [--as-in RELEASE ZOOKEEPER-N...] [--out DIR]
-      播放什么都可能出故障的随机运行；违反某个性质的运行写入 DIR/chaos-SEED.lab，退出码为 1
-      --servers N       有多少台服务器（每次运行随机取 3、4 或 5）
-      --seconds S       每次运行中有故障的虚拟秒数（随机，最多 30）；然后恢复过半服务器，它们必须重新提供服务
-      --operations N    所有客户端每虚拟秒一共请求多少次（随机，最多 100）
-      --all             遇到第一个违反性质的运行时不停止
-      --shrink          花更多时间把这个运行缩到最短
-      --as-released     保留 ZooKeeper 3.8 恢复过程中的缺陷
-</translation>
-    </message>
-    <message>
         <source>Symmetry is on or off, not &apos;%1&apos;.</source>
         <translation>对称只能是 on 或 off，不能是“%1”。</translation>
     </message>
@@ -17137,14 +17885,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>The engine has broken a promise of its own: %1</source>
         <translation>引擎违背了自己的承诺：%1</translation>
-    </message>
-    <message>
-        <source>F3</source>
-        <translation>F3</translation>
-    </message>
-    <message>
-        <source>how ZooKeeper works</source>
-        <translation>ZooKeeper 的工作原理</translation>
     </message>
     <message>
         <source>%1: %2 commands were left out altogether.</source>
@@ -17207,146 +17947,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>Alt+1 … Alt+7</source>
-        <translation>Alt+1 … Alt+7</translation>
-    </message>
-    <message>
-        <source>step size: event, packet, vote change, phase, commit, lesson text, key moment</source>
-        <translation>步长：事件、数据包、改票、阶段、提交、讲解、关键时刻</translation>
-    </message>
-    <message>
-        <source>L, Shift+L</source>
-        <translation>L、Shift+L</translation>
-    </message>
-    <message>
-        <source>back to the lesson, back to your own run</source>
-        <translation>回到课程、回到自己的运行</translation>
-    </message>
-    <message>
-        <source>Ctrl+0, Ctrl+1 … Ctrl+9</source>
-        <translation>Ctrl+0、Ctrl+1 … Ctrl+9</translation>
-    </message>
-    <message>
-        <source>open the introduction, or the lesson with that number</source>
-        <translation>打开导论，或对应编号的课程</translation>
-    </message>
-    <message>
-        <source>Ctrl+Page Down, Ctrl+Page Up</source>
-        <translation>Ctrl+Page Down、Ctrl+Page Up</translation>
-    </message>
-    <message>
-        <source>next lesson, previous lesson</source>
-        <translation>下一课、上一课</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+P</source>
-        <translation>Ctrl+Shift+P</translation>
-    </message>
-    <message>
-        <source>partition without a mouse</source>
-        <translation>不用鼠标进行网络分区</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+F</source>
-        <translation>Ctrl+Shift+F</translation>
-    </message>
-    <message>
-        <source>Ctrl++ and Ctrl+−</source>
-        <translation>Ctrl++ 和 Ctrl+−</translation>
-    </message>
-    <message>
-        <source>larger text, smaller text</source>
-        <translation>放大文字、缩小文字</translation>
-    </message>
-    <message>
-        <source>Alt+T, Alt+W, Alt+E, Alt+P</source>
-        <translation>Alt+T、Alt+W、Alt+E、Alt+P</translation>
-    </message>
-    <message>
-        <source>go to a panel: znode tree, why did this happen, events, properties</source>
-        <translation>转到面板：znode 树、为什么会这样、事件、性质</translation>
-    </message>
-    <message>
-        <source>Alt+C, Alt+O, Alt+I, Alt+B</source>
-        <translation>Alt+C、Alt+O、Alt+I、Alt+B</translation>
-    </message>
-    <message>
-        <source>go to a panel: console, live plots, recipes, CAP bench</source>
-        <translation>转到面板：控制台、实时曲线、典型应用、CAP 实验台</translation>
-    </message>
-    <message>
-        <source>F6, Shift+F6</source>
-        <translation>F6、Shift+F6</translation>
-    </message>
-    <message>
-        <source>next bar or panel, previous one</source>
-        <translation>下一个、上一个工具栏或面板</translation>
-    </message>
-    <message>
-        <source>Tab, Shift+Tab</source>
-        <translation>Tab、Shift+Tab</translation>
-    </message>
-    <message>
-        <source>next control, previous one; Space or Enter presses a button</source>
-        <translation>下一个、上一个控件；空格键或回车键按下按钮</translation>
-    </message>
-    <message>
-        <source>Esc</source>
-        <translation>Esc</translation>
-    </message>
-    <message>
-        <source>back to the stage, with nothing selected</source>
-        <translation>回到演示区，并取消选择</translation>
-    </message>
-    <message>
-        <source>select one thing after another; Enter opens its menu, or opens a client</source>
-        <translation>逐个选择对象；回车键打开它的菜单，或展开客户端</translation>
-    </message>
-    <message>
-        <source>A whole ZooKeeper ensemble in slow motion: every vote, packet, fsync, ACK and commit can be seen, stepped through, broken and taken back.</source>
-        <translation>用慢动作运行整个 ZooKeeper 集群：每张选票、每个数据包、每次 fsync、确认和提交都看得见，可以逐步查看、制造故障，也可以退回重来。</translation>
-    </message>
-    <message>
-        <source>Ctrl+N</source>
-        <translation>Ctrl+N</translation>
-    </message>
-    <message>
-        <source>a new ensemble of your own</source>
-        <translation>新建自己的集群</translation>
-    </message>
-    <message>
-        <source>Ctrl+F</source>
-        <translation>Ctrl+F</translation>
-    </message>
-    <message>
-        <source>search lessons, scenarios, actions, servers, znodes and events</source>
-        <translation>搜索课程、场景、操作、服务器、znode 和事件</translation>
-    </message>
-    <message>
-        <source>C, W, R</source>
-        <translation>C、W、R</translation>
-    </message>
-    <message>
-        <source>connect a client, write, read at what is selected</source>
-        <translation>在所选对象处连接客户端、写入、读取</translation>
-    </message>
-    <message>
-        <source>Ctrl+Enter</source>
-        <translation>Ctrl+Enter</translation>
-    </message>
-    <message>
-        <source>accept the offer below the stage</source>
-        <translation>接受演示区下方的建议</translation>
-    </message>
-    <message>
-        <source>Enter on a znode</source>
-        <translation>在 znode 上按回车键</translation>
-    </message>
-    <message>
-        <source>open its menu</source>
-        <translation>打开它的菜单</translation>
-    </message>
-    <message>
         <source>At the end: %1 | %2</source>
         <translation>结束时：%1 | %2</translation>
     </message>
@@ -17375,116 +17975,12 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>请用 --branch 选择此文件的一个分支：%1。</translation>
     </message>
     <message>
-        <source>Alt+M</source>
-        <translation>Alt+M</translation>
-    </message>
-    <message>
-        <source>go to the tree of futures</source>
-        <translation>转到分支树</translation>
-    </message>
-    <message>
-        <source>keep this future, or rename it</source>
-        <translation>保留此分支，或为它改名</translation>
-    </message>
-    <message>
-        <source>compare two futures, or end that</source>
-        <translation>对比两个分支，或结束对比</translation>
-    </message>
-    <message>
-        <source>two futures: act in the other one</source>
-        <translation>对比时：改为操作另一个分支</translation>
-    </message>
-    <message>
-        <source>Shift+→, Shift+←</source>
-        <translation>Shift+→、Shift+←</translation>
-    </message>
-    <message>
-        <source>two futures: to the next difference, to where they part</source>
-        <translation>对比时：转到下一个差异、转到分开之处</translation>
-    </message>
-    <message>
-        <source>two futures: all differences</source>
-        <translation>对比时：全部差异</translation>
-    </message>
-    <message>
-        <source>Shift+A, Shift+B</source>
-        <translation>Shift+A、Shift+B</translation>
-    </message>
-    <message>
-        <source>two futures: only A, only B</source>
-        <translation>对比时：只看 A、只看 B</translation>
-    </message>
-    <message>
-        <source>go to the time line. There: ↑ and ↓ walk through its lines, with Ctrl they zoom, 0 shows all, [ and ] measure</source>
-        <translation>转到时间线。在其中：↑ 和 ↓ 逐条查看，加 Ctrl 缩放，0 显示全部，[ 和 ] 测量</translation>
-    </message>
-    <message>
-        <source>Page Down</source>
-        <translation>Page Down</translation>
-    </message>
-    <message>
-        <source>the same; at a question it shows what happens</source>
-        <translation>同上；遇到问题时演示接下来会发生什么</translation>
-    </message>
-    <message>
-        <source>1 … 4, Enter</source>
-        <translation>1 … 4、Enter</translation>
-    </message>
-    <message>
-        <source>at a question: vote, count hands</source>
-        <translation>遇到问题时：投票、清点举手人数</translation>
-    </message>
-    <message>
-        <source>Y, T, V</source>
-        <translation>Y、T、V</translation>
-    </message>
-    <message>
-        <source>after the answer: why, try the wrong answer, vote again</source>
-        <translation>揭晓之后：为什么、试试错误答案、重新投票</translation>
-    </message>
-    <message>
-        <source>ask a question about this moment</source>
-        <translation>就当前时刻出一道题</translation>
-    </message>
-    <message>
-        <source>studying alone: a hint</source>
-        <translation>自学时：提示</translation>
-    </message>
-    <message>
-        <source>the lecturer&apos;s own screen</source>
-        <translation>讲师自己的屏幕</translation>
-    </message>
-    <message>
-        <source>the QR code, while phones are on</source>
-        <translation>二维码（手机投票开启时）</translation>
-    </message>
-    <message>
-        <source>questions people ask</source>
-        <translation>常见问题</translation>
-    </message>
-    <message>
-        <source>two futures: the next one as B</source>
-        <translation>两个分支：把下一个作为 B</translation>
-    </message>
-    <message>
         <source>The folder &apos;%1&apos; has no .lab files.</source>
         <translation>文件夹 &apos;%1&apos; 中没有 .lab 文件。</translation>
     </message>
     <message>
         <source>not checked (--one-language)</source>
         <translation>未检查（--one-language）</translation>
-    </message>
-    <message>
-        <source>  zab check FILE... [--one-language]
-      plays every branch of these lessons (a folder: its .lab files), and tells each expectation, question, line &apos;try&apos;
-      and sentence that does not hold, and each text that is missing or differs in English or Chinese
-      --one-language   for a file of your own: translations are not checked
-</source>
-        <translation>  zab check FILE... [--one-language]
-      运行这些课程的每个分支（文件夹：其中的 .lab 文件），报告不成立的期望、问题、&apos;try&apos; 行和句子，
-      以及缺少英文或中文、或两种语言不一致的文字
-      --one-language   用于自己的文件：不检查翻译
-</translation>
     </message>
     <message>
         <source>Which files? zab check FILE... checks them.</source>
@@ -17511,34 +18007,8 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>--lang 只能是 en 或 zh_CN，不能是“%1”。</translation>
     </message>
     <message>
-        <source>  zab worksheet FILE --out OUT.pdf|OUT.html [--key] [--lang en|zh_CN] [--branch B]
-      writes a page for students: the steps of the run, blanks for votes, zxids and ACKs, and the questions of a lesson
-      --key         the same page with the answers
-      --lang L      its language (that of the system)
-      --branch B    of this branch of the file (its name, or its number from 1)
-</source>
-        <translation>  zab worksheet FILE --out OUT.pdf|OUT.html [--key] [--lang en|zh_CN] [--branch B]
-      生成给学生的练习：运行的各个步骤，选票、zxid 和 ACK 的填空，以及课程中的问题
-      --key         带答案的同一份练习
-      --lang L      练习的语言（默认为系统语言）
-      --branch B    使用文件中的这个分支（名称，或从 1 开始的编号）
-</translation>
-    </message>
-    <message>
         <source>The worksheet cannot be written to &apos;%1&apos;: %2.</source>
         <translation>无法把练习写入 &apos;%1&apos;：%2。</translation>
-    </message>
-    <message>
-        <source>make a lesson of this run</source>
-        <translation>把这次运行做成一节课</translation>
-    </message>
-    <message>
-        <source>F8, F9, Shift+F9</source>
-        <translation>F8、F9、Shift+F9</translation>
-    </message>
-    <message>
-        <source>while making one: a sentence, a question, its answer here</source>
-        <translation>制作时：在此处添加讲解、问题、答案</translation>
     </message>
     <message>
         <source>Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences (of Chinese ones only names and numbers): %5. Texts in both languages: %7. Findings: %6.</source>
@@ -17597,78 +18067,8 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>多个 --at 用于生成演示区的连续画面。片段请写成 --at FROM..TO。</translation>
     </message>
     <message>
-        <source>  zab export FILE [--at MOMENT] --svg|--png|--pdf|--html|--gif|--webm|--mermaid|--shiviz|--markdown OUT
-      writes a picture, the lecture as a web page, a film, the messages or the narration (OUT &apos;-&apos;: standard output)
-      --at MOMENT   start, end, here, text3, mark2, step839, 4.2s, or a moment copied in the window, which needs no FILE
-      --at A..B     a passage; as a picture a strip of its texts and marks. Several --at make a strip, too
-      --timeline    the time line instead of the stage
-      --branch B    of this future (its name, or its number from 1)
-      --size WxH    of the stage (1280x720; in a strip or a film 960x540); --scale 1 to 4 multiplies the pixels of a PNG
-      --theme light|dark, --lang en|zh_CN
-      --projector   large letters, a fortieth of the height that --screen N gives (that of the stage)
-      --progress    prints how far it is, in percent, to standard error
-  zab export --all --html FOLDER
-      writes all lessons and the questions that people ask as a web site
-</source>
-        <translation>  zab export FILE [--at MOMENT] --svg|--png|--pdf|--html|--gif|--webm|--mermaid|--shiviz|--markdown OUT
-      导出图片、整堂课的网页、视频、消息序列或讲解（OUT 为“-”：标准输出）
-      --at MOMENT   start、end、here、text3、mark2、step839、4.2s，或在窗口里复制的时刻（此时不需要 FILE）
-      --at A..B     一个片段；导出图片时是其中各段讲解和标记的连续画面。多个 --at 也会生成连续画面
-      --timeline    画时间线，而不是演示区
-      --branch B    取这个分支（名称，或从 1 开始的编号）
-      --size WxH    演示区的大小（1280x720；连续画面和视频为 960x540）；--scale 1 到 4 成倍增加 PNG 的像素
-      --theme light|dark, --lang en|zh_CN
-      --projector   大字，字高为 --screen N 所给高度的四十分之一（默认是演示区的高度）
-      --progress    把进度的百分比输出到标准错误
-  zab export --all --html FOLDER
-      把全部课程和常见问题导出为一个网站
-</translation>
-    </message>
-    <message>
         <source>The file is damaged, and what could be read is used: %1</source>
         <translation>文件已损坏，只使用了能读出的部分：%1</translation>
-    </message>
-    <message>
-        <source>open a file, save the document</source>
-        <translation>打开文件，保存文档</translation>
-    </message>
-    <message>
-        <source>export a web page, a picture, a film or text</source>
-        <translation>导出网页、图片、视频或文本</translation>
-    </message>
-    <message>
-        <source>Ctrl+C, Ctrl+V</source>
-        <translation>Ctrl+C、Ctrl+V</translation>
-    </message>
-    <message>
-        <source>copy this moment as a short text, show a copied one</source>
-        <translation>把这个时刻复制为一小段文本，显示复制来的时刻</translation>
-    </message>
-    <message>
-        <source>M, Shift+M</source>
-        <translation>M、Shift+M</translation>
-    </message>
-    <message>
-        <source>mark this moment, write a note on it</source>
-        <translation>标记这个时刻，为它写笔记</translation>
-    </message>
-    <message>
-        <source>J, Shift+J</source>
-        <translation>J、Shift+J</translation>
-    </message>
-    <message>
-        <source>next mark, previous mark</source>
-        <translation>下一个标记，上一个标记</translation>
-    </message>
-    <message>
-        <source>held down: the answer and the notes in the lecturer&apos;s strip</source>
-        <translation>按住：在讲师栏中显示答案和备注</translation>
-    </message>
-    <message>
-        <source>      --reconfig        clients also change the list of servers
-</source>
-        <translation>      --reconfig        客户端还会修改服务器列表
-</translation>
     </message>
     <message>
         <source>There may be %1 servers at most, observers included.</source>
@@ -17709,26 +18109,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Anybody who reaches %1 can read and change all znodes: there is no login and no encryption.</source>
         <translation>凡是能访问 %1 的人都可以读取和修改所有 znode：没有登录，也没有加密。</translation>
-    </message>
-    <message>
-        <source>  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
-              [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]
-              [--drops N] [--timeouts N] [--writes N] [--reads N] [--reconfigs N] [--elections N] [--symmetry on|off]
-      lets every input of a small ensemble come in every order, with faults within the budgets of the
-      &apos;explore&apos; line of FILE or of these options, and checks every property of the ensemble and of its clients in every state
-      --out OUT     where the counterexample is written (counterexample.lab); breadth first it is the shortest
-      --symmetry off   counts each state by itself; on (as it is): where nothing can fail and no server be
-                    elected, states that differ by an exchange of followers count once
-</source>
-        <translation>  zab explore FILE [--branch B] [--order breadth|depth] [--jobs N] [--memory 2G] [--depth N] [--states N]
-              [--property NAME] [--out OUT] [--quiet] [--crashes N] [--restarts N] [--cuts N] [--heals N]
-              [--drops N] [--timeouts N] [--writes N] [--reads N] [--reconfigs N] [--elections N] [--symmetry on|off]
-      让小型集群的每个输入以每种次序到来，故障次数不超过 FILE 的“explore”行
-      或这些选项给出的预算，并在每个状态检查集群及其客户端的每条性质
-      --out OUT     反例写到哪里（counterexample.lab）；广度优先时是最短的反例
-      --symmetry off   每个状态各算一个；on（默认）：在不会出故障、也不会选举的地方，
-                    只差 follower 互换的状态算作一个
-</translation>
     </message>
     <message>
         <source>%1, and each write takes %2</source>
@@ -17811,34 +18191,391 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>--as-in 不认识版本“%1”。可用的版本：%2。</translation>
     </message>
     <message>
-        <source>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
-            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT] [--as-in RELEASE]
-      an ensemble for real ZooKeeper clients; prints &apos;serving&apos; and the connect string when it is ready
-      --client-port P   S1 listens on P (2181), the others on the next ones; 0: any that are free
-      --speed max       latencies, disks and elections take no time; timeouts do
-      --data-dir DIR    logs and snapshots on disk, in ZooKeeper&apos;s formats
-      --set NAME=VALUE  a setting by ZooKeeper&apos;s name, such as tickTime=200
-      --record OUT      writes what happened as a .lab file
-      --as-in RELEASE   replies as that release of ZooKeeper does, bugs included (3.8.0 to 3.8.6)
-      Standard input takes commands: crash 2, crash leader, restart 2, partition 1 | 2 3, heal, quit.
-      More in resources/REAL_CLIENTS.md.
-</source>
-        <translation>  zab serve [--servers N] [--observers N] [--client-port P] [--listen ADDRESS] [--speed real|max]
-            [--data-dir DIR] [--set NAME=VALUE]... [--script FILE] [--record OUT] [--as-in RELEASE]
-      供真实 ZooKeeper 客户端连接的集群；就绪后输出 serving 和连接串
-      --client-port P   S1 监听端口 P（2181），其余服务器依次使用后面的端口；0：任意空闲端口
-      --speed max       网络延迟、磁盘和选举不占时间；超时照常
-      --data-dir DIR    日志和快照写入磁盘，采用 ZooKeeper 的格式
-      --set NAME=VALUE  按 ZooKeeper 的名称给出设置，例如 tickTime=200
-      --record OUT      把发生的一切写成 .lab 文件
-      --as-in RELEASE   按该 ZooKeeper 版本的方式应答，包括其缺陷（3.8.0 至 3.8.6）
-      标准输入接受命令：crash 2、crash leader、restart 2、partition 1 | 2 3、heal、quit。
-      详见 resources/REAL_CLIENTS.md。
-</translation>
-    </message>
-    <message>
         <source>The file &apos;%1&apos; is larger than 1 GB, the most that ZabLab opens.</source>
         <translation>文件“%1”超过 1 GB，ZabLab 最多只能打开这么大的文件。</translation>
+    </message>
+    <message>
+        <source>Measures the engine&apos;s speed and prints JSON.</source>
+        <translation>测量引擎速度，输出 JSON。</translation>
+    </message>
+    <message>
+        <source>Seconds for each measurement (default: 1)</source>
+        <translation>每项测量的秒数（默认：1）</translation>
+    </message>
+    <message>
+        <source>Measures UI latency in a long run and prints JSON. Needs no display.</source>
+        <translation>在一次长时间的运行中测量界面延迟，输出 JSON。不需要显示器。</translation>
+    </message>
+    <message>
+        <source>Number of events in the run (default: 1000000)</source>
+        <translation>运行中的事件数（默认：1000000）</translation>
+    </message>
+    <message>
+        <source>Chaos testing: plays random runs with all kinds of faults. A run that
+violates a property is written to DIR/chaos-SEED.lab, and the exit code is 1.</source>
+        <translation>混沌测试：播放带有各种故障的随机运行。违反某个性质的运行
+写入 DIR/chaos-SEED.lab，退出码为 1。</translation>
+    </message>
+    <message>
+        <source>One seed, or a range of seeds (default: 1..1000)</source>
+        <translation>一个种子，或种子的范围（默认：1..1000）</translation>
+    </message>
+    <message>
+        <source>Number of servers (default: 3, 4 or 5, random for each run)</source>
+        <translation>服务器数量（默认：每次运行随机取 3、4 或 5）</translation>
+    </message>
+    <message>
+        <source>Virtual seconds of faults in each run (default: random, up to 30).
+After that, a quorum is healed and must serve again</source>
+        <translation>每次运行中有故障的虚拟秒数（默认：随机，最多 30）。
+然后恢复过半服务器，它们必须重新提供服务</translation>
+    </message>
+    <message>
+        <source>Requests per virtual second from all clients together
+(default: random, up to 100)</source>
+        <translation>所有客户端每虚拟秒的请求总数
+（默认：随机，最多 100）</translation>
+    </message>
+    <message>
+        <source>Let clients change the membership too</source>
+        <translation>让客户端也修改集群成员</translation>
+    </message>
+    <message>
+        <source>Turn off these rules, such as fsync-before-ack</source>
+        <translation>关闭这些规则，例如 fsync-before-ack</translation>
+    </message>
+    <message>
+        <source>Include these bugs of that release (default: all that ZabLab knows)</source>
+        <translation>保留该版本的这些缺陷（默认：ZabLab 已知的全部缺陷）</translation>
+    </message>
+    <message>
+        <source>Include the recovery bugs of ZooKeeper 3.8</source>
+        <translation>保留 ZooKeeper 3.8 恢复过程中的缺陷</translation>
+    </message>
+    <message>
+        <source>Continue after the first run that violates a property</source>
+        <translation>遇到第一个违反性质的运行时不停止</translation>
+    </message>
+    <message>
+        <source>Take more time to make such a run as short as possible</source>
+        <translation>花更多时间把这样的运行缩到最短</translation>
+    </message>
+    <message>
+        <source>Number of threads (default: 1)</source>
+        <translation>线程数（默认：1）</translation>
+    </message>
+    <message>
+        <source>Folder for the .lab files (default: the current folder)</source>
+        <translation>存放 .lab 文件的文件夹（默认：当前文件夹）</translation>
+    </message>
+    <message>
+        <source>Plays every branch of these lessons. A folder means all its .lab files.
+Reports each expectation, question, &apos;try&apos; line and caption that does not hold,
+and each text that is missing or differs in English or Chinese.</source>
+        <translation>运行这些课程的每个分支。文件夹表示其中所有的 .lab 文件。
+报告不成立的预期、问题、“try”行和讲解，
+以及缺少英文或中文、或两种语言不一致的文字。</translation>
+    </message>
+    <message>
+        <source>Do not check translations. Use this for your own files</source>
+        <translation>不检查翻译。适用于你自己的文件</translation>
+    </message>
+    <message>
+        <source>Model checking: tries every order of events in a small ensemble, within the
+budgets. Checks all properties of the ensemble and its clients in every state.</source>
+        <translation>模型检查：在预算之内，尝试小型集群中事件的每种次序，
+并在每个状态检查集群及其客户端的每条性质。</translation>
+    </message>
+    <message>
+        <source>Use this branch of the file (its name, or its number from 1)</source>
+        <translation>使用文件中的这个分支（名称，或从 1 开始的编号）</translation>
+    </message>
+    <message>
+        <source>Search order (default: breadth, which finds the shortest counterexample)</source>
+        <translation>搜索顺序（默认：breadth，即广度优先，找到的反例最短）</translation>
+    </message>
+    <message>
+        <source>Memory limit, such as 512M (default: 2G)</source>
+        <translation>内存上限，例如 512M（默认：2G）</translation>
+    </message>
+    <message>
+        <source>Maximum search depth (default: 1000)</source>
+        <translation>最大搜索深度（默认：1000）</translation>
+    </message>
+    <message>
+        <source>Stop after N distinct states (default: no limit)</source>
+        <translation>搜索 N 个不同的状态后停止（默认：不限）</translation>
+    </message>
+    <message>
+        <source>Check only this property (default: all)</source>
+        <translation>只检查这条性质（默认：全部）</translation>
+    </message>
+    <message>
+        <source>Count states that differ only by swapped followers as one,
+where nothing can fail and no server can be elected (default: on)</source>
+        <translation>在不会出故障、也不会选举的地方，
+把只差 follower 互换的状态算作一个（默认：on）</translation>
+    </message>
+    <message>
+        <source>File for the counterexample (default: counterexample.lab)</source>
+        <translation>存放反例的文件（默认：counterexample.lab）</translation>
+    </message>
+    <message>
+        <source>Print only the result</source>
+        <translation>只输出结果</translation>
+    </message>
+    <message>
+        <source>Budget for crashes</source>
+        <translation>崩溃次数的预算</translation>
+    </message>
+    <message>
+        <source>Budget for restarts</source>
+        <translation>重启次数的预算</translation>
+    </message>
+    <message>
+        <source>Budget for cut links</source>
+        <translation>切断链路次数的预算</translation>
+    </message>
+    <message>
+        <source>Budget for healing all links</source>
+        <translation>恢复全部链路次数的预算</translation>
+    </message>
+    <message>
+        <source>Budget for dropped packets</source>
+        <translation>丢包次数的预算</translation>
+    </message>
+    <message>
+        <source>Budget for timeouts</source>
+        <translation>超时次数的预算</translation>
+    </message>
+    <message>
+        <source>Budget for writes</source>
+        <translation>写操作次数的预算</translation>
+    </message>
+    <message>
+        <source>Budget for reads</source>
+        <translation>读操作次数的预算</translation>
+    </message>
+    <message>
+        <source>Budget for membership changes</source>
+        <translation>集群成员变更次数的预算</translation>
+    </message>
+    <message>
+        <source>Budget for elected leaders</source>
+        <translation>选出 leader 次数的预算</translation>
+    </message>
+    <message>
+        <source>A budget limits one run, and overrides the &apos;explore&apos; line of FILE
+(default without that line: 0, and no limit for --elections).</source>
+        <translation>预算针对一次运行，并且优先于 FILE 的“explore”行
+（没有这一行时默认为 0，--elections 默认不限）。</translation>
+    </message>
+    <message>
+        <source>Exports a run in one of these formats. OUT &apos;-&apos; is standard output.</source>
+        <translation>按下列格式之一导出一次运行。OUT 为“-”时写到标准输出。</translation>
+    </message>
+    <message>
+        <source>An SVG image</source>
+        <translation>SVG 图片</translation>
+    </message>
+    <message>
+        <source>A PNG image</source>
+        <translation>PNG 图片</translation>
+    </message>
+    <message>
+        <source>A PDF image</source>
+        <translation>PDF 图片</translation>
+    </message>
+    <message>
+        <source>The lecture as a web page</source>
+        <translation>整堂课的网页</translation>
+    </message>
+    <message>
+        <source>An animated GIF</source>
+        <translation>GIF 动图</translation>
+    </message>
+    <message>
+        <source>A WebM video (needs ffmpeg)</source>
+        <translation>WebM 视频（需要 ffmpeg）</translation>
+    </message>
+    <message>
+        <source>The messages as a Mermaid sequence diagram</source>
+        <translation>消息的 Mermaid 时序图</translation>
+    </message>
+    <message>
+        <source>The events as a ShiViz log</source>
+        <translation>事件的 ShiViz 日志</translation>
+    </message>
+    <message>
+        <source>The narration as Markdown</source>
+        <translation>Markdown 格式的讲解</translation>
+    </message>
+    <message>
+        <source>A point in the run: start, end, here, text3, mark2, step839, 4.2s,
+or a share code copied in the app, which needs no FILE.
+A..B is a range. As an image, it is a storyboard of its captions
+and bookmarks. Several --at options also make a storyboard</source>
+        <translation>运行中的时间点：start、end、here、text3、mark2、step839、4.2s，
+或在程序里复制的分享码（此时不需要 FILE）。
+A..B 是一个片段，导出图片时是其中各段讲解和书签的分镜图。
+多个 --at 也会生成分镜图</translation>
+    </message>
+    <message>
+        <source>Draw the timeline instead of the cluster view</source>
+        <translation>画时间线，而不是集群视图</translation>
+    </message>
+    <message>
+        <source>Size of the cluster view
+(default: 1280x720, or 960x540 in a storyboard or a video)</source>
+        <translation>集群视图的大小
+（默认：1280x720，分镜图和视频为 960x540）</translation>
+    </message>
+    <message>
+        <source>Multiply a PNG&apos;s width and height by 1 to 4 (default: 1)</source>
+        <translation>把 PNG 的宽和高放大 1 到 4 倍（默认：1）</translation>
+    </message>
+    <message>
+        <source>Color theme (default: light)</source>
+        <translation>配色主题（默认：light）</translation>
+    </message>
+    <message>
+        <source>Output language (default: the system language)</source>
+        <translation>输出的语言（默认：系统语言）</translation>
+    </message>
+    <message>
+        <source>Use large text, 1/40 of the screen height</source>
+        <translation>使用大字，字高为屏幕高度的四十分之一</translation>
+    </message>
+    <message>
+        <source>Screen height for --projector (default: the cluster view&apos;s height)</source>
+        <translation>--projector 所用的屏幕高度（默认：集群视图的高度）</translation>
+    </message>
+    <message>
+        <source>Print the progress in percent to standard error</source>
+        <translation>把进度的百分比输出到标准错误</translation>
+    </message>
+    <message>
+        <source>Write all lessons and the FAQ as a website</source>
+        <translation>把全部课程和常见问题导出为一个网站</translation>
+    </message>
+    <message>
+        <source>zab plays ZabLab scenarios without a window.</source>
+        <translation>zab 不开窗口播放 ZabLab 场景。</translation>
+    </message>
+    <message>
+        <source>Exit code: 0 if every expectation holds, 1 if one fails, 2 for bad input.
+The language of .lab files is described in resources/LANGUAGE.md.</source>
+        <translation>退出码：0 表示预期全部成立，1 表示有预期不成立，2 表示输入有误。
+.lab 文件的语言见 resources/LANGUAGE.md。</translation>
+    </message>
+    <message>
+        <source>Plays a .lab file and narrates it. FILE &apos;-&apos; is standard input.</source>
+        <translation>播放一个 .lab 文件并讲解。FILE 为“-”时读取标准输入。</translation>
+    </message>
+    <message>
+        <source>Write one JSON object per event to OUT (&apos;-&apos;: standard output)</source>
+        <translation>把每个事件写成一个 JSON 对象，存入 OUT（“-”：标准输出）</translation>
+    </message>
+    <message>
+        <source>Print the run&apos;s digest. The same file always gives the same digest</source>
+        <translation>输出运行的摘要。同样的文件总是得到同样的摘要</translation>
+    </message>
+    <message>
+        <source>Use this seed (default: the file&apos;s seed)</source>
+        <translation>使用这个种子（默认：文件中的种子）</translation>
+    </message>
+    <message>
+        <source>Play only this branch of the file (its name, or its number from 1)</source>
+        <translation>只播放文件中的这个分支（名称，或从 1 开始的编号）</translation>
+    </message>
+    <message>
+        <source>Do not narrate</source>
+        <translation>不输出讲解</translation>
+    </message>
+    <message>
+        <source>Runs an ensemble for real ZooKeeper clients.
+Prints &apos;serving&apos; and the connect string when it is ready.</source>
+        <translation>运行一个供真实 ZooKeeper 客户端连接的集群。
+就绪后输出 serving 和连接串。</translation>
+    </message>
+    <message>
+        <source>Number of voting servers (default: 3)</source>
+        <translation>参与投票的服务器数量（默认：3）</translation>
+    </message>
+    <message>
+        <source>Number of observers (default: 0)</source>
+        <translation>observer 的数量（默认：0）</translation>
+    </message>
+    <message>
+        <source>S1 listens on port P, the others on the next ports (default: 2181).
+0 picks any free ports</source>
+        <translation>S1 监听端口 P，其余服务器依次使用后面的端口（默认：2181）。
+0 表示任意空闲端口</translation>
+    </message>
+    <message>
+        <source>An IPv4 address of this machine, or 0.0.0.0 (default: 127.0.0.1)</source>
+        <translation>本机的一个 IPv4 地址，或 0.0.0.0（默认：127.0.0.1）</translation>
+    </message>
+    <message>
+        <source>With max, latencies, disks and elections take no time,
+but timeouts still do (default: real)</source>
+        <translation>取 max 时，网络延迟、磁盘和选举不占时间，
+超时照常（默认：real）</translation>
+    </message>
+    <message>
+        <source>Keep logs and snapshots on disk, in ZooKeeper&apos;s formats</source>
+        <translation>日志和快照写入磁盘，采用 ZooKeeper 的格式</translation>
+    </message>
+    <message>
+        <source>Change a ZooKeeper setting, such as tickTime=200. You can repeat this</source>
+        <translation>修改一项 ZooKeeper 设置，例如 tickTime=200。可以多次使用</translation>
+    </message>
+    <message>
+        <source>Play this .lab file in real time, or read this zoo.cfg</source>
+        <translation>按真实时间播放这个 .lab 文件，或读取这个 zoo.cfg</translation>
+    </message>
+    <message>
+        <source>Record what happens as a .lab file</source>
+        <translation>把发生的一切写成 .lab 文件</translation>
+    </message>
+    <message>
+        <source>Reply as that ZooKeeper release does, bugs included (3.8.0 to 3.8.6)</source>
+        <translation>按该 ZooKeeper 版本的方式应答，包括其缺陷（3.8.0 至 3.8.6）</translation>
+    </message>
+    <message>
+        <source>Standard input takes commands: crash 2, crash leader, restart 2,
+partition 1 | 2 3, heal, quit. See resources/REAL_CLIENTS.md for more.</source>
+        <translation>标准输入接受命令：crash 2、crash leader、restart 2、partition 1 | 2 3、heal、quit。
+详见 resources/REAL_CLIENTS.md。</translation>
+    </message>
+    <message>
+        <source>Writes a worksheet for students: the steps of the run, blanks for votes,
+zxids and ACKs, and the lesson&apos;s questions.</source>
+        <translation>生成给学生的练习：运行的各个步骤，选票、zxid 和 ACK 的填空，
+以及课程中的问题。</translation>
+    </message>
+    <message>
+        <source>The file to write. Its name must end in .pdf or .html</source>
+        <translation>要写入的文件。文件名必须以 .pdf 或 .html 结尾</translation>
+    </message>
+    <message>
+        <source>Write the answer key: the same page with the answers</source>
+        <translation>生成答案：带答案的同一份练习</translation>
+    </message>
+</context>
+<context>
+    <name>zab::Actions</name>
+    <message>
+        <source>More</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>Other keys</source>
+        <translation>其他按键</translation>
     </message>
 </context>
 <context>
@@ -17849,95 +18586,129 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
 </context>
 <context>
-    <name>zab::AnswerBar</name>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Run to the answer (Ctrl+Enter)</source>
-        <translation>运行到收到应答（Ctrl+Enter）</translation>
-    </message>
-    <message>
-        <source>Create it (Ctrl+Enter)</source>
-        <translation>创建它（Ctrl+Enter）</translation>
-    </message>
-    <message>
-        <source>Create it and its parents (Ctrl+Enter)</source>
-        <translation>连同父节点一起创建（Ctrl+Enter）</translation>
-    </message>
-</context>
-<context>
-    <name>zab::AskAction</name>
-    <message>
-        <source>Ask about this moment</source>
-        <translation>就此刻提问</translation>
-    </message>
-    <message>
-        <source>Let the class predict what happens next; again for another question</source>
-        <translation>让全班预测接下来会发生什么；再按一次换一个问题</translation>
-    </message>
-</context>
-<context>
     <name>zab::BookmarkActions</name>
-    <message>
-        <source>The mark is removed.</source>
-        <translation>标记已删除。</translation>
-    </message>
-    <message>
-        <source>This moment is marked. Shift+M adds a note, J goes from mark to mark.</source>
-        <translation>已标记这个时刻。按 Shift+M 写笔记，按 J 在标记之间跳转。</translation>
-    </message>
-    <message>
-        <source>Note on this moment</source>
-        <translation>这个时刻的笔记</translation>
-    </message>
-    <message>
-        <source>Everybody who comes to %1 in this run reads:</source>
-        <translation>运行到 %1 时显示这条笔记：</translation>
-    </message>
-    <message>
-        <source>This run has no marks yet. M sets one.</source>
-        <translation>这次运行还没有标记。按 M 添加一个。</translation>
-    </message>
-    <message>
-        <source>Mark %1 of %2</source>
-        <translation>第 %1 个标记（共 %2 个）</translation>
-    </message>
-    <message>
-        <source>Remove this mark</source>
-        <translation>删除这个标记</translation>
-    </message>
-    <message>
-        <source>Mark this moment</source>
-        <translation>标记这个时刻</translation>
-    </message>
     <message>
         <source>Note: %1</source>
         <translation>笔记：%1</translation>
     </message>
     <message>
-        <source>Marks and notes</source>
-        <translation>标记与笔记</translation>
+        <source>Remove this bookmark</source>
+        <translation>删除这个书签</translation>
     </message>
     <message>
-        <source>Note on this moment…</source>
-        <translation>为这个时刻写笔记…</translation>
+        <source>Add a bookmark</source>
+        <translation>添加书签</translation>
     </message>
     <message>
-        <source>Next mark</source>
-        <translation>下一个标记</translation>
+        <source>Bookmark removed.</source>
+        <translation>书签已删除。</translation>
     </message>
     <message>
-        <source>Previous mark</source>
-        <translation>上一个标记</translation>
+        <source>Bookmark added. Shift+M adds a note, and J goes to the next bookmark.</source>
+        <translation>书签已添加。Shift+M 添加备注，J 转到下一个书签。</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Show this note at %1:</source>
+        <translation>在 %1 显示这条备注：</translation>
+    </message>
+    <message>
+        <source>This run has no bookmarks yet. M adds one.</source>
+        <translation>这次运行还没有书签。按 M 添加。</translation>
+    </message>
+    <message>
+        <source>Bookmark %1 of %2</source>
+        <translation>第 %1 个书签（共 %2 个）</translation>
     </message>
 </context>
 <context>
-    <name>zab::BusyStrip</name>
+    <name>zab::BranchActions</name>
     <message>
-        <source>Working…</source>
-        <translation>正在运行…</translation>
+        <source>Back to lesson</source>
+        <translation>回到课程</translation>
+    </message>
+    <message>
+        <source>Back to your run</source>
+        <translation>回到你的运行</translation>
+    </message>
+    <message>
+        <source>Rename this branch…</source>
+        <translation>重命名这个分支…</translation>
+    </message>
+    <message>
+        <source>Pin this branch</source>
+        <translation>固定这个分支</translation>
+    </message>
+    <message>
+        <source>Stop comparing</source>
+        <translation>结束对比</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>对比</translation>
+    </message>
+    <message>
+        <source>Comparing two branches · %1 is selected</source>
+        <translation>正在比较两个分支 · 已选中 %1</translation>
+    </message>
+    <message>
+        <source>What if: %1</source>
+        <translation>假如：%1</translation>
+    </message>
+    <message>
+        <source>Lesson %1 · %2</source>
+        <translation>第 %1 课 · %2</translation>
+    </message>
+    <message>
+        <source>Branch pinned. K renames it, and Ctrl+S saves all branches in one file.</source>
+        <translation>分支已固定。按 K 重命名，按 Ctrl+S 把所有分支保存到一个文件。</translation>
+    </message>
+    <message>
+        <source>Name and note</source>
+        <translation>名称和备注</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>Delete the pinned branch “%1”?</source>
+        <translation>要删除已固定的分支“%1”吗？</translation>
+    </message>
+    <message>
+        <source>With a rule off</source>
+        <translation>关闭一条规则</translation>
+    </message>
+    <message>
+        <source>With the bugs of a release</source>
+        <translation>带上某个版本的缺陷</translation>
+    </message>
+    <message>
+        <source>With another number of servers</source>
+        <translation>换一个服务器数量</translation>
+    </message>
+    <message>
+        <source>With the fault 2 ms later</source>
+        <translation>故障晚 2 ms 发生</translation>
+    </message>
+    <message>
+        <source>Without fsync-before-ack</source>
+        <translation>关闭 fsync-before-ack</translation>
+    </message>
+    <message>
+        <source>With every rule and fix</source>
+        <translation>启用全部规则和修复</translation>
+    </message>
+    <message>
+        <source>With another seed</source>
+        <translation>换一个随机种子</translation>
     </message>
 </context>
 <context>
@@ -18009,22 +18780,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Ask for the lock %1</source>
         <translation>申请锁 %1</translation>
-    </message>
-    <message>
-        <source>Clie&amp;nts</source>
-        <translation>客户端(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Connect a client</source>
-        <translation>连接一个客户端</translation>
-    </message>
-    <message>
-        <source>Run to the answer at once</source>
-        <translation>直接运行到收到应答</translation>
-    </message>
-    <message>
-        <source>When off, a paused run stays paused: follow the request step by step</source>
-        <translation>不勾选时，运行保持暂停：可以逐步跟踪这个请求</translation>
     </message>
     <message>
         <source>value %1</source>
@@ -18210,6 +18965,13 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Above: A, %1. Below: B, %2</source>
         <translation>上：A，%1。下：B，%2</translation>
+    </message>
+</context>
+<context>
+    <name>zab::CaptionBar</name>
+    <message>
+        <source>Speed and step size</source>
+        <translation>速度和步长</translation>
     </message>
 </context>
 <context>
@@ -18532,18 +19294,74 @@ The language of .lab files is described in resources/LANGUAGE.md.
     </message>
 </context>
 <context>
-    <name>zab::DockTabs</name>
+    <name>zab::DetailsPanel</name>
     <message>
-        <source>A window of its own</source>
-        <translation>独立窗口</translation>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>关闭</translation>
+        <source>Click a server, a message or a znode to see why it is the way it is.</source>
+        <translation>单击服务器、消息或 znode，看看它为什么是现在这样。</translation>
     </message>
     <message>
-        <source>Panels</source>
-        <translation>面板</translation>
+        <source>Open its demo at the violation</source>
+        <translation>在违反性质处打开它的演示</translation>
+    </message>
+    <message>
+        <source>What comes next</source>
+        <translation>接下来</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>All events</source>
+        <translation>所有事件</translation>
+    </message>
+    <message>
+        <source>In ZooKeeper&apos;s source</source>
+        <translation>ZooKeeper 源码中的位置</translation>
+    </message>
+    <message>
+        <source>See also</source>
+        <translation>参见</translation>
+    </message>
+    <message>
+        <source>Go to event %1</source>
+        <translation>转到事件 %1</translation>
+    </message>
+    <message>
+        <source>Go to event %1, at %2</source>
+        <translation>转到事件 %1（%2）</translation>
+    </message>
+    <message>
+        <source>Caused by</source>
+        <translation>起因</translation>
+    </message>
+    <message>
+        <source>Led to</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Rule %1 belongs to the simulator, not to ZooKeeper.</source>
+        <translation>规则 %1 属于模拟器，不属于 ZooKeeper。</translation>
+    </message>
+    <message>
+        <source>Rule %1, in %2: %3</source>
+        <translation>规则 %1，对应 %2：%3</translation>
+    </message>
+    <message>
+        <source>How ZooKeeper works, §%1</source>
+        <translation>ZooKeeper 的工作原理，§%1</translation>
+    </message>
+    <message>
+        <source>Violated: %1</source>
+        <translation>被违反：%1</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
     </message>
 </context>
 <context>
@@ -18569,10 +19387,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>课堂-%1</translation>
     </message>
     <message>
-        <source>Save your futures, notes and votes? They are in no file yet.</source>
-        <translation>要保存你的分支、笔记和投票吗？它们还没有存入任何文件。</translation>
-    </message>
-    <message>
         <source>Save the changes to %1?</source>
         <translation>要保存对 %1 的更改吗？</translation>
     </message>
@@ -18589,10 +19403,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
         <translation>无法写入文件夹 %1。如果 ZabLab 意外退出，未保存的内容会丢失。</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
         <source>ZabLab ended unexpectedly (%1). It has kept “%2” as you left it.</source>
         <translation>ZabLab 上次意外退出（%1）。“%2”有未保存的内容，要恢复吗？</translation>
     </message>
@@ -18603,30 +19413,6 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>Discard</source>
         <translation>放弃</translation>
-    </message>
-    <message>
-        <source>New document</source>
-        <translation>新建文档</translation>
-    </message>
-    <message>
-        <source>Closes the lesson and all futures, and begins with the introduction</source>
-        <translation>关闭课程和所有分支，从入门课开始</translation>
-    </message>
-    <message>
-        <source>Open…</source>
-        <translation>打开…</translation>
-    </message>
-    <message>
-        <source>Opens a .lab file: a document where it was left, a lesson or a script at its beginning</source>
-        <translation>打开 .lab 文件：文档回到上次离开的地方，课程或脚本从头开始</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>保存</translation>
-    </message>
-    <message>
-        <source>Saves the lesson with all futures, marks, notes and votes as one .lab file</source>
-        <translation>把课程连同所有分支、标记、笔记和投票保存为一个 .lab 文件</translation>
     </message>
     <message>
         <source>Save as…</source>
@@ -18643,6 +19429,18 @@ The language of .lab files is described in resources/LANGUAGE.md.
     <message>
         <source>ZooKeeper configuration (*.cfg *.properties)</source>
         <translation>ZooKeeper 配置文件 (*.cfg *.properties)</translation>
+    </message>
+    <message>
+        <source>No recent files</source>
+        <translation>没有最近的文件</translation>
+    </message>
+    <message>
+        <source>Save your runs, notes and votes? They are not in any file yet.</source>
+        <translation>要保存你的运行、备注和票数吗？它们还没有保存到文件。</translation>
+    </message>
+    <message>
+        <source>%1 – ZabLab</source>
+        <translation>%1 – ZabLab</translation>
     </message>
 </context>
 <context>
@@ -18825,18 +19623,6 @@ S%1 多一次写入</translation>
 </context>
 <context>
     <name>zab::EnsemblePanel</name>
-    <message>
-        <source>New ensemble…</source>
-        <translation>新建集群…</translation>
-    </message>
-    <message>
-        <source>New</source>
-        <translation>新建</translation>
-    </message>
-    <message>
-        <source>Builds an ensemble of your own. The lesson waits where it is (Ctrl+N)</source>
-        <translation>搭建你自己的集群。课程停在原处（Ctrl+N）</translation>
-    </message>
     <message>
         <source>New ensemble</source>
         <translation>新建集群</translation>
@@ -19200,18 +19986,6 @@ S%1 多一次写入</translation>
         <source>Not exported: %1</source>
         <translation>未能导出：%1</translation>
     </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>导出…</translation>
-    </message>
-    <message>
-        <source>The lecture as a web page; pictures, a film, the messages or the narration (Ctrl+E)</source>
-        <translation>把整堂课导出为网页，或导出图片、视频、消息序列、讲解（Ctrl+E）</translation>
-    </message>
 </context>
 <context>
     <name>zab::ExportDialog</name>
@@ -19335,10 +20109,6 @@ S%1 多一次写入</translation>
         <translation>常见问题</translation>
     </message>
     <message>
-        <source>Questions from interviews and forums, each answered by a run (F4)</source>
-        <translation>来自面试和论坛的问题，每个都用一次运行来回答（F4）</translation>
-    </message>
-    <message>
         <source>Search in English or Chinese: split brain, herd effect …</source>
         <translation>用中文或英文搜索：脑裂、羊群效应……</translation>
     </message>
@@ -19398,34 +20168,6 @@ S%1 多一次写入</translation>
 <context>
     <name>zab::FaultActions</name>
     <message>
-        <source>Crash</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
-        <source>Crash, keep unsynced</source>
-        <translation>崩溃但保留未落盘数据</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>启动</translation>
-    </message>
-    <message>
-        <source>Force a timeout of</source>
-        <translation>强制超时</translation>
-    </message>
-    <message>
-        <source>Freeze or thaw</source>
-        <translation>冻结或解冻</translation>
-    </message>
-    <message>
-        <source>nothing of the kind at this moment</source>
-        <translation>此刻没有可选的</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
         <source>Links of %1</source>
         <translation>%1 的链路</translation>
     </message>
@@ -19446,127 +20188,20 @@ S%1 多一次写入</translation>
         <translation>切断 %1 – %2</translation>
     </message>
     <message>
-        <source>First click a packet or a queue cell on the stage</source>
-        <translation>请先在演示区单击一个数据包或队列格子</translation>
+        <source>Drag a line between the servers to split the network.</source>
+        <translation>在服务器之间拖出一条线，造成网络分区。</translation>
     </message>
     <message>
-        <source>Drops the selected packet</source>
-        <translation>丢弃选中的数据包</translation>
+        <source>Choose sides instead…</source>
+        <translation>改为选择两侧…</translation>
     </message>
     <message>
-        <source>The selected packet arrives 100 ms later</source>
-        <translation>选中的数据包晚到 100 ms</translation>
+        <source>No server is running.</source>
+        <translation>没有正在运行的服务器。</translation>
     </message>
     <message>
-        <source>A second copy of the selected packet arrives too</source>
-        <translation>选中的数据包再多到达一份</translation>
-    </message>
-    <message>
-        <source>The selected packet arrives before everything else</source>
-        <translation>选中的数据包先于一切到达</translation>
-    </message>
-    <message>
-        <source>a server that you choose</source>
-        <translation>你选择的服务器</translation>
-    </message>
-    <message>
-        <source>Crashes %1; what was not fsynced is lost</source>
-        <translation>使 %1 崩溃；没有 fsync 的内容丢失</translation>
-    </message>
-    <message>
-        <source>Crashes %1; what was written but not fsynced survives</source>
-        <translation>使 %1 崩溃；已写入但没有 fsync 的内容保留</translation>
-    </message>
-    <message>
-        <source>Starts %1 again from its disk</source>
-        <translation>从磁盘重新启动 %1</translation>
-    </message>
-    <message>
-        <source>%1 gives up its leader and looks for one</source>
-        <translation>%1 放弃现在的 leader，重新寻找</translation>
-    </message>
-    <message>
-        <source>Cuts or heals the link %1 – %2</source>
-        <translation>切断或恢复链路 %1 – %2</translation>
-    </message>
-    <message>
-        <source>Cuts or heals a link that you choose</source>
-        <translation>切断或恢复你选择的链路</translation>
-    </message>
-    <message>
-        <source>Then drag a line across the stage: servers on different sides cannot talk</source>
-        <translation>然后在演示区拖出一条线：两边的服务器互不相通</translation>
-    </message>
-    <message>
-        <source>Choose for each server on which side of the partition it is</source>
-        <translation>为每台服务器选择它在分区的哪一边</translation>
-    </message>
-    <message>
-        <source>All links work again</source>
-        <translation>所有链路恢复正常</translation>
-    </message>
-    <message>
-        <source>Crash, keep unsynced writes</source>
-        <translation>崩溃，保留未落盘数据</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Force timeout</source>
-        <translation>强制超时</translation>
-    </message>
-    <message>
-        <source>Cut a link</source>
-        <translation>切断链路</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>网络分区</translation>
-    </message>
-    <message>
-        <source>Partition by sides…</source>
-        <translation>按边分区…</translation>
-    </message>
-    <message>
-        <source>Heal all links</source>
-        <translation>恢复所有链路</translation>
-    </message>
-    <message>
-        <source>Drop packet</source>
-        <translation>丢弃数据包</translation>
-    </message>
-    <message>
-        <source>Delay packet</source>
-        <translation>延迟数据包</translation>
-    </message>
-    <message>
-        <source>Duplicate packet</source>
-        <translation>复制数据包</translation>
-    </message>
-    <message>
-        <source>Freezes %1 like a long garbage collection, or thaws it</source>
-        <translation>像长时间垃圾回收那样冻结 %1，或将它解冻</translation>
-    </message>
-    <message>
-        <source>Deliver packet first</source>
-        <translation>优先送达</translation>
-    </message>
-</context>
-<context>
-    <name>zab::FaultBar</name>
-    <message>
-        <source>Faults</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>Drop · delay</source>
-        <translation>丢弃 · 延迟</translation>
-    </message>
-    <message>
-        <source>What to do with the selected packet</source>
-        <translation>怎样处理选中的数据包</translation>
+        <source>All servers are running.</source>
+        <translation>所有服务器都在运行。</translation>
     </message>
 </context>
 <context>
@@ -19605,23 +20240,14 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::FrameButton</name>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
     <name>zab::FuturesPanel</name>
-    <message>
-        <source>Futures</source>
-        <translation>分支</translation>
-    </message>
-    <message>
-        <source>A click compares. Right-click to open, rename or delete.</source>
-        <translation>单击即可对比。右键可打开、重命名或删除。</translation>
-    </message>
-    <message>
-        <source>Break something in a lesson, then press K.</source>
-        <translation>在课程中制造一个故障，然后按 K。</translation>
-    </message>
-    <message>
-        <source>%1 · kept</source>
-        <translation>%1 · 已保留</translation>
-    </message>
     <message>
         <source>Open alone</source>
         <translation>单独打开</translation>
@@ -19638,28 +20264,36 @@ S%1 多一次写入</translation>
         <source>Delete</source>
         <translation>删除</translation>
     </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>Click a branch to compare it. Right-click to open, rename or delete it.</source>
+        <translation>单击分支可进行比较；右键单击可打开、重命名或删除。</translation>
+    </message>
+    <message>
+        <source>Crash a server in a lesson to start a branch.</source>
+        <translation>在课程中让一台服务器崩溃，即可创建分支。</translation>
+    </message>
+    <message>
+        <source>%1 · pinned</source>
+        <translation>%1 · 已固定</translation>
+    </message>
 </context>
 <context>
-    <name>zab::GatewayBar</name>
+    <name>zab::GatewayPanel</name>
+    <message>
+        <source>Real clients are disconnected. To let them in again, choose Tools, Let real clients connect.</source>
+        <translation>真实客户端已断开。要重新连接，请在“工具”菜单中允许真实客户端连接。</translation>
+    </message>
     <message>
         <source>Connections: %1.</source>
         <translation>连接数：%1。</translation>
     </message>
     <message>
-        <source>Let real clients connect</source>
-        <translation>允许真实客户端连接</translation>
-    </message>
-    <message>
-        <source>Each server listens on a port of this computer, for zkCli, kazoo, Curator or the C client</source>
-        <translation>每台服务器监听本机的一个端口，供 zkCli、kazoo、Curator 或 C 客户端连接</translation>
-    </message>
-    <message>
-        <source>Real clients connect to</source>
-        <translation>真实客户端请连接</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>复制</translation>
+        <source>You have stepped back: requests wait until the run has caught up.</source>
+        <translation>你已后退：请求要等运行重新走到当前时刻。</translation>
     </message>
     <message>
         <source>Client pings are answered, however slow the lab is.</source>
@@ -19670,8 +20304,24 @@ S%1 多一次写入</translation>
         <translation>已暂停：客户端的请求在等待，心跳由网关代为应答。</translation>
     </message>
     <message>
+        <source>In a pause clients disconnect; a step lets their sessions expire.</source>
+        <translation>暂停时客户端会断开连接；前进一步会让它们的会话过期。</translation>
+    </message>
+    <message>
         <source>Anybody on your network can read and change all znodes.</source>
         <translation>同一网络中的任何人都能读取和修改所有 znode。</translation>
+    </message>
+    <message>
+        <source>Real clients connect to</source>
+        <translation>真实客户端请连接</translation>
+    </message>
+    <message>
+        <source>You have changed the past. What real clients were told after that moment has not happened in this future. Restart any client that the servers now refuse.</source>
+        <translation>你改变了过去。真实客户端在那一刻之后得到的应答，在这个未来中并未发生。被服务器拒绝的客户端需要重启。</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
     </message>
     <message>
         <source>Answer client pings</source>
@@ -19681,21 +20331,80 @@ S%1 多一次写入</translation>
         <source>Allow other computers</source>
         <translation>也允许其他计算机</translation>
     </message>
+</context>
+<context>
+    <name>zab::HomePage</name>
     <message>
-        <source>You have changed the past. What real clients were told after that moment has not happened in this future. Restart any client that the servers now refuse.</source>
-        <translation>你改变了过去。真实客户端在那一刻之后得到的应答，在这个未来中并未发生。被服务器拒绝的客户端需要重启。</translation>
+        <source>Search lessons and questions</source>
+        <translation>搜索课程和问题</translation>
     </message>
     <message>
-        <source>Real clients are disconnected. To reopen: Clients, Let real clients connect.</source>
-        <translation>真实客户端的连接已断开。可在“客户端”菜单中重新允许连接。</translation>
+        <source>Back to “%1”</source>
+        <translation>回到“%1”</translation>
     </message>
     <message>
-        <source>You have stepped back: requests wait until the run has caught up.</source>
-        <translation>你已后退：请求要等运行重新走到当前时刻。</translation>
+        <source>Sandbox</source>
+        <translation>沙盒</translation>
     </message>
     <message>
-        <source>In a pause clients disconnect; a step lets their sessions expire.</source>
-        <translation>暂停时客户端会断开连接；前进一步会让它们的会话过期。</translation>
+        <source>Take the tour</source>
+        <translation>入门课</translation>
+    </message>
+    <message>
+        <source>An election, a write and a crash in five minutes</source>
+        <translation>五分钟看完一次选举、一次写入和一次崩溃</translation>
+    </message>
+    <message>
+        <source>Questions people ask</source>
+        <translation>常见问题</translation>
+    </message>
+    <message>
+        <source>Each one answered by a run</source>
+        <translation>每个问题都用一次运行来回答</translation>
+    </message>
+    <message>
+        <source>Open a file</source>
+        <translation>打开文件</translation>
+    </message>
+    <message>
+        <source>A saved lecture, a recording or a zoo.cfg</source>
+        <translation>保存的课堂、录制的运行或 zoo.cfg</translation>
+    </message>
+    <message>
+        <source>Recent files</source>
+        <translation>最近的文件</translation>
+    </message>
+    <message>
+        <source>%1 lessons</source>
+        <translation>%1 节课</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done ✓</source>
+        <translation>已完成 %1/%2 ✓</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>已完成 %1/%2</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Continue with lesson %1</source>
+        <translation>继续第 %1 课</translation>
+    </message>
+    <message>
+        <source>Start with lesson %1</source>
+        <translation>从第 %1 课开始</translation>
+    </message>
+    <message>
+        <source>Go to the earlier one</source>
+        <translation>回到之前的沙盒</translation>
+    </message>
+    <message>
+        <source>This is a new sandbox with the servers from Home.</source>
+        <translation>这是一个新沙盒，使用的是首页上的服务器。</translation>
     </message>
 </context>
 <context>
@@ -19760,94 +20469,9 @@ S%1 多一次写入</translation>
         <source>Rules never used</source>
         <translation>没有起过作用的规则</translation>
     </message>
-</context>
-<context>
-    <name>zab::InspectorPanel</name>
     <message>
-        <source>Click anything on the stage or in a list</source>
-        <translation>请单击演示区或列表中的任何对象</translation>
-    </message>
-    <message>
-        <source>event %1 · %2</source>
-        <translation>事件 %1 · %2</translation>
-    </message>
-    <message>
-        <source>Why did this happen?</source>
-        <translation>为什么会这样？</translation>
-    </message>
-    <message>
-        <source>A server, a packet, a queue cell, a vote, a lamp, a znode, a line of the event list: each answers here what it is, why it came to be and what it led to.</source>
-        <translation>服务器、数据包、队列格子、选票、指示灯、znode、事件列表中的一行：这里都能说明它是什么、为何出现、引出了什么。</translation>
-    </message>
-    <message>
-        <source>Because of</source>
-        <translation>起因</translation>
-    </message>
-    <message>
-        <source>Led to</source>
-        <translation>结果</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
-        <source>Rule %1: a rule of the lab, not of ZooKeeper</source>
-        <translation>规则 %1：实验室自己的规则，不是 ZooKeeper 的</translation>
-    </message>
-    <message>
-        <source>Back to the latest decision (Esc)</source>
-        <translation>回到最新的判定（Esc）</translation>
-    </message>
-    <message>
-        <source>See also</source>
-        <translation>参见</translation>
-    </message>
-    <message>
-        <source>Part of a recipe (Ctrl+J)</source>
-        <translation>属于典型应用（Ctrl+J）</translation>
-    </message>
-    <message>
-        <source>Rule %1, in %2: %3</source>
-        <translation>规则 %1，对应 %2：%3</translation>
-    </message>
-    <message>
-        <source>Go to this moment of the run</source>
-        <translation>转到运行的这一时刻</translation>
-    </message>
-    <message>
-        <source>Open the exhibit of it where the property is violated</source>
-        <translation>打开它的展品，停在性质被违反之处</translation>
-    </message>
-    <message>
-        <source>… the first of these has causes as well</source>
-        <translation>更早的起因……</translation>
-    </message>
-    <message>
-        <source>How ZooKeeper works, §%1</source>
-        <translation>ZooKeeper 的工作原理，§%1</translation>
-    </message>
-    <message>
-        <source>Why is that the answer?</source>
-        <translation>为什么是这个答案？</translation>
-    </message>
-    <message>
-        <source>The deciding event in detail</source>
-        <translation>起决定作用的事件（详情）</translation>
-    </message>
-</context>
-<context>
-    <name>zab::LampButton</name>
-    <message>
-        <source>%1. Click: what it means, and how it came to be</source>
-        <translation>%1。单击：它是什么意思，怎么发生的</translation>
-    </message>
-</context>
-<context>
-    <name>zab::LampStrip</name>
-    <message>
-        <source>Properties</source>
-        <translation>性质</translation>
+        <source>Show the result</source>
+        <translation>查看结果</translation>
     </message>
 </context>
 <context>
@@ -20148,26 +20772,50 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::LessonMenu</name>
+    <name>zab::LessonMenus</name>
     <message>
-        <source>&amp;Lessons</source>
-        <translation>课程(&amp;L)</translation>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>What each rule is good for</source>
+        <translation>每条规则有什么用</translation>
+    </message>
+    <message>
+        <source>Real ZooKeeper bugs</source>
+        <translation>ZooKeeper 的真实缺陷</translation>
+    </message>
+    <message>
+        <source>%1. %2  ✓</source>
+        <translation>%1. %2  ✓</translation>
     </message>
     <message>
         <source>%1. %2</source>
         <translation>%1. %2</translation>
     </message>
     <message>
-        <source>Opens the lesson, paused at its beginning</source>
-        <translation>打开课程，停在开头</translation>
+        <source>That was a question you had missed.</source>
+        <translation>这是你之前答错的问题。</translation>
     </message>
     <message>
-        <source>Next lesson</source>
-        <translation>下一课</translation>
+        <source>Go to lesson %1</source>
+        <translation>转到第 %1 课</translation>
     </message>
     <message>
-        <source>Previous lesson</source>
-        <translation>上一课</translation>
+        <source>That is the end. Click a power button to try a fault of your own.</source>
+        <translation>到这里就结束了。单击电源按钮，自己制造一次故障试试。</translation>
+    </message>
+    <message>
+        <source>Next: lesson %1</source>
+        <translation>下一课：第 %1 课</translation>
+    </message>
+    <message>
+        <source>%1 You got %2 of %3 right.</source>
+        <translation>%1你答对了 %2 题（共 %3 题）。</translation>
+    </message>
+    <message>
+        <source>Repeat a question from lesson %1</source>
+        <translation>重做第 %1 课的一个问题</translation>
     </message>
 </context>
 <context>
@@ -20211,14 +20859,6 @@ S%1 多一次写入</translation>
     <message>
         <source>The run answers: “%1”. With other delays it does the same.</source>
         <translation>运行给出的答案：“%1”。延迟不同时也是如此。</translation>
-    </message>
-    <message>
-        <source>Make a lesson of this run…</source>
-        <translation>把这次运行做成课程…</translation>
-    </message>
-    <message>
-        <source>Adds sentences and questions to this run, and saves it as a lesson (Ctrl+Shift+N)</source>
-        <translation>为这次运行添加讲解和问题，并保存为课程（Ctrl+Shift+N）</translation>
     </message>
     <message>
         <source>Make a lesson</source>
@@ -20324,357 +20964,59 @@ S%1 多一次写入</translation>
         <source>The stage is not showing this lesson&apos;s run.</source>
         <translation>演示区显示的不是这节课程的运行。</translation>
     </message>
-</context>
-<context>
-    <name>zab::MainMenu</name>
-    <message>
-        <source>none yet</source>
-        <translation>还没有</translation>
-    </message>
-    <message>
-        <source>&amp;File</source>
-        <translation>文件(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Open recent</source>
-        <translation>最近打开的</translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <translation>运行(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Step size</source>
-        <translation>步长</translation>
-    </message>
-    <message>
-        <source>F&amp;aults</source>
-        <translation>故障(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>视图(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Theme</source>
-        <translation>主题</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>帮助(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Quit</source>
-        <translation>退出</translation>
-    </message>
-    <message>
-        <source>Projector mode</source>
-        <translation>投影模式</translation>
-    </message>
-    <message>
-        <source>Only the stage, the narration and the step button, in large letters (F5)</source>
-        <translation>只留演示区、讲解和单步按钮，用大字显示（F5）</translation>
-    </message>
-    <message>
-        <source>Blank the screen</source>
-        <translation>遮住屏幕</translation>
-    </message>
-    <message>
-        <source>Covers the window until a key is pressed (B or the full stop)</source>
-        <translation>遮住窗口，直到按下任意键（B 或句点）</translation>
-    </message>
-    <message>
-        <source>Reset the window&apos;s layout</source>
-        <translation>重置窗口布局</translation>
-    </message>
-    <message>
-        <source>Put servers back to their places</source>
-        <translation>服务器归位</translation>
-    </message>
-    <message>
-        <source>Show pings</source>
-        <translation>显示 ping</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>快捷键</translation>
-    </message>
-    <message>
-        <source>About ZabLab</source>
-        <translation>关于 ZabLab</translation>
-    </message>
-    <message>
-        <source>Light</source>
-        <translation>浅色</translation>
-    </message>
-    <message>
-        <source>Dark</source>
-        <translation>深色</translation>
-    </message>
-    <message>
-        <source>Opens the scenario, paused at its beginning</source>
-        <translation>打开场景，停在开头</translation>
-    </message>
-    <message>
-        <source>Legend</source>
-        <translation>图例</translation>
-    </message>
-    <message>
-        <source>What the colours and signs on the stage mean</source>
-        <translation>演示区上的颜色和标记表示什么</translation>
-    </message>
-    <message>
-        <source>Real ZooKeeper bugs</source>
-        <translation>ZooKeeper 的真实缺陷</translation>
-    </message>
-    <message>
-        <source>Opens the exhibit, paused at its beginning or where its property is violated</source>
-        <translation>打开展品，暂停在开头或性质被违反之处</translation>
-    </message>
-    <message>
-        <source>New run with rules switched off…</source>
-        <translation>关闭部分规则并新建运行…</translation>
-    </message>
-    <message>
-        <source>Chooses rules of the protocol that a new run does without</source>
-        <translation>选择新运行不遵守的协议规则</translation>
-    </message>
-    <message>
-        <source>Open where the property is violated</source>
-        <translation>在性质被违反处打开</translation>
-    </message>
-    <message>
-        <source>Ticked: an exhibit is played at once to the decisive event, and paused there</source>
-        <translation>勾选：展品立即运行到决定性事件，并暂停在那里</translation>
-    </message>
-    <message>
-        <source>Look for a violation…</source>
-        <translation>寻找违反性质的运行…</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>How ZooKeeper works</source>
-        <translation>ZooKeeper 的工作原理</translation>
-    </message>
-    <message>
-        <source>The page that rules and lessons cite by section (F3)</source>
-        <translation>规则和课程按章节引用的那一页（F3）</translation>
-    </message>
-    <message>
-        <source>&amp;Scenarios</source>
-        <translation>场景(&amp;S)</translation>
-    </message>
-    <message>
-        <source>What each rule is good for</source>
-        <translation>每条规则有什么用</translation>
-    </message>
-    <message>
-        <source>Text size: %1%</source>
-        <translation>文字大小：%1%</translation>
-    </message>
-    <message>
-        <source>Go to</source>
-        <translation>转到</translation>
-    </message>
-    <message>
-        <source>Show panels</source>
-        <translation>显示面板</translation>
-    </message>
-    <message>
-        <source>Show in its recipe</source>
-        <translation>在典型应用中显示</translation>
-    </message>
-    <message>
-        <source>From a packet, a queue cell, an ACK, a session or a znode to the waiting client that it belongs to</source>
-        <translation>从数据包、队列格子、确认、会话或 znode 到它所属的等待者</translation>
-    </message>
-    <message>
-        <source>Next bar or panel</source>
-        <translation>下一个工具栏或面板</translation>
-    </message>
-    <message>
-        <source>Previous bar or panel</source>
-        <translation>上一个工具栏或面板</translation>
-    </message>
-    <message>
-        <source>Larger text</source>
-        <translation>放大文字</translation>
-    </message>
-    <message>
-        <source>Smaller text</source>
-        <translation>缩小文字</translation>
-    </message>
-    <message>
-        <source>Normal text size</source>
-        <translation>默认文字大小</translation>
-    </message>
-    <message>
-        <source>Start a recipe…</source>
-        <translation>启动典型应用…</translation>
-    </message>
-    <message>
-        <source>Starts clients in a recipe: a lock, an election, a barrier, a queue and so on</source>
-        <translation>让客户端参加一个典型应用：锁、选举、屏障、队列等</translation>
-    </message>
-    <message>
-        <source>Looks for a violated property in many runs, or in every run of a small ensemble (Ctrl+Shift+F)</source>
-        <translation>在许多次运行中，或在一个小集群的所有运行中，寻找违反性质的一次（Ctrl+Shift+F）</translation>
-    </message>
-    <message>
-        <source>Same as the system</source>
-        <translation>跟随系统</translation>
-    </message>
-    <message>
-        <source>Copy this moment</source>
-        <translation>复制这个时刻</translation>
-    </message>
-    <message>
-        <source>Copies a short text that shows this very picture in any ZabLab (Ctrl+C)</source>
-        <translation>复制一小段文本，在任何 ZabLab 里都能显示同样的画面（Ctrl+C）</translation>
-    </message>
-    <message>
-        <source>Paste a moment</source>
-        <translation>粘贴时刻</translation>
-    </message>
-    <message>
-        <source>Shows the moment whose text was copied; your futures stay (Ctrl+V)</source>
-        <translation>显示复制来的时刻；你的分支都会保留（Ctrl+V）</translation>
-    </message>
-</context>
-<context>
-    <name>zab::MainWindow</name>
-    <message>
-        <source>Saved as %1</source>
-        <translation>已存为 %1</translation>
-    </message>
-    <message>
-        <source>Znode tree</source>
-        <translation>znode 树</translation>
-    </message>
-    <message>
-        <source>Why did this happen?</source>
-        <translation>为什么会这样？</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Console</source>
-        <translation>控制台</translation>
-    </message>
-    <message>
-        <source>Live plots</source>
-        <translation>实时曲线</translation>
-    </message>
-    <message>
-        <source>%1 – ZabLab</source>
-        <translation>%1 – ZabLab</translation>
-    </message>
-    <message>
-        <source>The lesson ends here. Play goes on freely; try a fault.</source>
-        <translation>课程到此结束。可以继续播放，也可以试试故障。</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>快捷键</translation>
-    </message>
-    <message>
-        <source>About ZabLab</source>
-        <translation>关于 ZabLab</translation>
-    </message>
-    <message>
-        <source>Recipes</source>
-        <translation>典型应用</translation>
-    </message>
-    <message>
-        <source>CAP bench</source>
-        <translation>CAP 实验台</translation>
-    </message>
-    <message>
-        <source>This takes no part in a recipe.</source>
-        <translation>它不属于任何典型应用。</translation>
-    </message>
-    <message>
-        <source>Properties</source>
-        <translation>性质</translation>
-    </message>
-    <message>
-        <source>Look for a violation (Ctrl+Shift+F): %1</source>
-        <translation>寻找违反性质的运行（Ctrl+Shift+F）：%1</translation>
-    </message>
-    <message>
-        <source>Time line</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
-        <source>Futures</source>
-        <translation>分支</translation>
-    </message>
-    <message>
-        <source>Quit without saving it</source>
-        <translation>不保存，直接退出</translation>
-    </message>
     <message>
         <source>Your lesson is not saved yet. Save it now?</source>
         <translation>你正在制作的课还没有保存到文件。现在保存吗？</translation>
     </message>
     <message>
-        <source>This run is too long to be copied as a text. Save it, and send the file.</source>
-        <translation>这次运行太长，无法复制为文本。请保存后发送文件。</translation>
-    </message>
-    <message>
-        <source>This moment is copied: %1 characters. Ctrl+V shows it in any ZabLab.</source>
-        <translation>已复制这个时刻：%1 个字符。在任何 ZabLab 里按 Ctrl+V 即可显示。</translation>
-    </message>
-    <message>
-        <source>There is no moment in what was copied. A moment begins with “zab1:”; Ctrl+C copies one.</source>
-        <translation>复制的内容里没有时刻。时刻以“zab1:”开头，按 Ctrl+C 可以复制。</translation>
-    </message>
-    <message>
-        <source>The lab has found an error in itself and stopped this run: %1. Please save the document (Ctrl+S); the file reproduces it.</source>
-        <translation>实验室发现自身有错，已停止本次运行：%1。请保存文档（Ctrl+S），该文件可重现这个错误。</translation>
+        <source>Quit without saving it</source>
+        <translation>不保存，直接退出</translation>
     </message>
 </context>
 <context>
-    <name>zab::MessageBar</name>
+    <name>zab::LivePicture</name>
     <message>
-        <source>Close</source>
-        <translation>关闭</translation>
+        <source>Servers running: %1 of 5. A quorum needs 3, so turn some back on.</source>
+        <translation>5 台服务器中有 %1 台在运行。过半需要 3 台，请再启动几台。</translation>
+    </message>
+    <message>
+        <source>%1 has won the election and is synchronizing its followers.</source>
+        <translation>%1 赢得了选举，正在同步它的 follower。</translation>
+    </message>
+    <message>
+        <source>There is no leader, so the servers are electing one.</source>
+        <translation>现在没有 leader，服务器正在选举。</translation>
+    </message>
+    <message>
+        <source>%1 leads, with %2 of 5 servers running. Turn a server back on and watch it rejoin.</source>
+        <translation>%1 是 leader，5 台服务器中有 %2 台在运行。再启动一台，看它如何重新加入。</translation>
+    </message>
+    <message>
+        <source>Five servers are running, and %1 leads. Turn it off and watch the others elect a new leader.</source>
+        <translation>五台服务器正在运行，%1 是 leader。把它关掉，看其他服务器如何选出新 leader。</translation>
     </message>
 </context>
 <context>
-    <name>zab::NarrationStrip</name>
+    <name>zab::OptionRow</name>
     <message>
-        <source>The lesson ends here. Right-click a server to try a fault of your own.</source>
-        <translation>本课到此结束。右键单击一台服务器，自己制造一个故障试试。</translation>
+        <source>Why?</source>
+        <translation>为什么？</translation>
     </message>
     <message>
-        <source>text %1/%2</source>
-        <translation>讲解 %1/%2</translation>
+        <source>Hint</source>
+        <translation>提示</translation>
     </message>
     <message>
-        <source>The question was: %1</source>
-        <translation>刚才的问题：%1</translation>
+        <source>Votes by phone: %1</source>
+        <translation>手机投票：%1</translation>
     </message>
     <message>
-        <source>playing · text %1/%2</source>
-        <translation>播放中 · 讲解 %1/%2</translation>
+        <source>Type the number of hands, then press Enter.</source>
+        <translation>输入举手人数，然后按 Enter。</translation>
     </message>
     <message>
-        <source>Page Down makes one step, Space plays.</source>
-        <translation>按 Page Down 前进一步，按空格键播放。</translation>
-    </message>
-    <message>
-        <source>What do you think? Page Down goes on.</source>
-        <translation>你怎么看？按 Page Down 继续。</translation>
-    </message>
-    <message>
-        <source>Right-click a server to try a fault of your own.</source>
-        <translation>右键单击一台服务器，自己试一个故障。</translation>
+        <source>Misconception: %1</source>
+        <translation>误区：%1</translation>
     </message>
 </context>
 <context>
@@ -20704,18 +21046,6 @@ S%1 多一次写入</translation>
         <translation>举手选“%1”的人数</translation>
     </message>
     <message>
-        <source>Try it</source>
-        <translation>试一试</translation>
-    </message>
-    <message>
-        <source>This is right.</source>
-        <translation>这是正确答案。</translation>
-    </message>
-    <message>
-        <source>hands</source>
-        <translation>人举手</translation>
-    </message>
-    <message>
         <source>your first choice</source>
         <translation>你最初的选择</translation>
     </message>
@@ -20723,20 +21053,16 @@ S%1 多一次写入</translation>
         <source>your second choice</source>
         <translation>你的第二次选择</translation>
     </message>
-    <message>
-        <source>Opens a future in which this answer is right</source>
-        <translation>打开一个分支，其中这个答案是对的</translation>
-    </message>
 </context>
 <context>
-    <name>zab::OwnTools</name>
+    <name>zab::PanelTabs</name>
     <message>
-        <source>Search…</source>
-        <translation>搜索…</translation>
+        <source>Views</source>
+        <translation>视图</translation>
     </message>
     <message>
-        <source>Finds lessons, scenarios, exhibits, actions, servers, znodes and events (Ctrl+F)</source>
-        <translation>查找课程、场景、展品、操作、服务器、znode 和事件（Ctrl+F）</translation>
+        <source>Panels</source>
+        <translation>面板</translation>
     </message>
 </context>
 <context>
@@ -20795,21 +21121,6 @@ S%1 多一次写入</translation>
     <message>
         <source>Anybody who can reach %1 and has the QR code can see the stage, its sentence and the question, unencrypted, and vote.</source>
         <translation>任何能访问 %1 并拿到二维码的人都能看到演示区、讲解和问题（传输不加密），并且可以作答。</translation>
-    </message>
-</context>
-<context>
-    <name>zab::PhoneRoom</name>
-    <message>
-        <source>Let phones join…</source>
-        <translation>允许手机加入…</translation>
-    </message>
-    <message>
-        <source>The phones of the class show the stage and vote. You choose the network first.</source>
-        <translation>学生可以用手机观看演示区并作答。请先选择网络。</translation>
-    </message>
-    <message>
-        <source>Show the QR code</source>
-        <translation>显示二维码</translation>
     </message>
 </context>
 <context>
@@ -20886,14 +21197,6 @@ S%1 多一次写入</translation>
         <translation>%1. %2</translation>
     </message>
     <message>
-        <source>Opens the lesson; Ctrl+Page Down goes to the next one of this plan</source>
-        <translation>打开这一课；Ctrl+Page Down 转到本方案的下一课</translation>
-    </message>
-    <message>
-        <source>Opens the lesson for studying alone</source>
-        <translation>以自学方式打开这一课</translation>
-    </message>
-    <message>
         <source>End this plan</source>
         <translation>结束本方案</translation>
     </message>
@@ -20952,21 +21255,6 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::PresenterScreens</name>
-    <message>
-        <source>Lecturer&apos;s screen</source>
-        <translation>讲师屏幕</translation>
-    </message>
-    <message>
-        <source>A window of your own beside the projector: notes, right answer, votes and clock (F7)</source>
-        <translation>投影之外只给你看的窗口：备注、正确答案、票数和计时（F7）</translation>
-    </message>
-    <message>
-        <source>Swap the two screens</source>
-        <translation>对调两块屏幕</translation>
-    </message>
-</context>
-<context>
     <name>zab::PresenterVotes</name>
     <message>
         <source>Votes: %1 · phones: %2</source>
@@ -20991,10 +21279,6 @@ S%1 多一次写入</translation>
 </context>
 <context>
     <name>zab::PresenterWindow</name>
-    <message>
-        <source>Lecturer&apos;s screen</source>
-        <translation>讲师屏幕</translation>
-    </message>
     <message>
         <source>Text %1 of %2 · %3</source>
         <translation>讲解 %1/%2 · %3</translation>
@@ -21091,6 +21375,25 @@ S%1 多一次写入</translation>
         <source>Hold for the notes (I)</source>
         <translation>按住看备注（I）</translation>
     </message>
+    <message>
+        <source>Presenter view</source>
+        <translation>演讲者视图</translation>
+    </message>
+</context>
+<context>
+    <name>zab::Presenting</name>
+    <message>
+        <source>Stop presenting</source>
+        <translation>退出演示</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>演示</translation>
+    </message>
+    <message>
+        <source>Exit</source>
+        <translation>退出</translation>
+    </message>
 </context>
 <context>
     <name>zab::PropertyModel</name>
@@ -21165,67 +21468,32 @@ S%1 多一次写入</translation>
 <context>
     <name>zab::QuestionActions</name>
     <message>
-        <source>Vote again</source>
-        <translation>重新投票</translation>
+        <source>Choose option %1</source>
+        <translation>选择选项 %1</translation>
     </message>
     <message>
-        <source>Vote again (V)</source>
-        <translation>重新投票（V）</translation>
+        <source>Votes for option %1: %2</source>
+        <translation>选项 %1 的票数：%2</translation>
     </message>
     <message>
-        <source>Goes back to the question, and forgets its votes and its answer</source>
-        <translation>回到问题，清除票数并隐藏答案</translation>
+        <source>Option %1 is wrong.</source>
+        <translation>选项 %1 是错的。</translation>
     </message>
     <message>
-        <source>Why is that the answer?</source>
-        <translation>为什么是这个答案？</translation>
+        <source>Option %1 is a misconception: “%2”</source>
+        <translation>选项 %1 是一个误区：“%2”</translation>
     </message>
     <message>
-        <source>Why? (Y)</source>
-        <translation>为什么？（Y）</translation>
+        <source>Try it</source>
+        <translation>试一试</translation>
     </message>
     <message>
-        <source>Shows the chain of causes behind the answer</source>
-        <translation>显示答案背后的因果链</translation>
+        <source>Click an option to count a vote, or press Enter to type in a show of hands.</source>
+        <translation>单击选项计一票，或按 Enter 输入举手人数。</translation>
     </message>
     <message>
-        <source>Try the wrong answer</source>
-        <translation>试试错误答案</translation>
-    </message>
-    <message>
-        <source>Opens a future in which the wrong answer with the most votes is right</source>
-        <translation>打开一个分支，让得票最多的错误答案在其中成立</translation>
-    </message>
-</context>
-<context>
-    <name>zab::QuestionPanel</name>
-    <message>
-        <source>Myth: %1</source>
-        <translation>误区：%1</translation>
-    </message>
-    <message>
-        <source>What do you think? Click an answer, or press its number.</source>
-        <translation>你怎么看？单击一个答案，或按它的数字键。</translation>
-    </message>
-    <message>
-        <source>Type the number of hands; Enter goes on.</source>
-        <translation>输入举手人数，按 Enter 继续。</translation>
-    </message>
-    <message>
-        <source>1–%1 vote, Enter counts hands, Space shows what happens.</source>
-        <translation>1–%1 投票，Enter 清点举手，空格看结果。</translation>
-    </message>
-    <message>
-        <source>Votes by phone: %1 · %2</source>
-        <translation>手机票数：%1 · %2</translation>
-    </message>
-    <message>
-        <source>Later: %1</source>
-        <translation>之后：%1</translation>
-    </message>
-    <message>
-        <source>%1. %2</source>
-        <translation>%1. %2</translation>
+        <source>I am studying alone</source>
+        <translation>我在自学</translation>
     </message>
 </context>
 <context>
@@ -21325,18 +21593,6 @@ S%1 多一次写入</translation>
 </context>
 <context>
     <name>zab::RecipeCanvas</name>
-    <message>
-        <source>%1: %2. Click to inspect, right click for what can be done</source>
-        <translation>%1：%2。单击查看，右键查看可做的操作</translation>
-    </message>
-    <message>
-        <source>%1: click to see it in the tree</source>
-        <translation>%1：单击在树中查看</translation>
-    </message>
-    <message>
-        <source>%1. Click to see the transaction</source>
-        <translation>%1。单击查看事务</translation>
-    </message>
     <message>
         <source>No client has asked yet.</source>
         <translation>还没有客户端发出请求。</translation>
@@ -21469,6 +21725,10 @@ S%1 多一次写入</translation>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>This is not part of a lock or of any other recipe.</source>
+        <translation>它不属于锁或其他典型应用。</translation>
+    </message>
 </context>
 <context>
     <name>zab::RecipePartModel</name>
@@ -21591,15 +21851,22 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::Requests</name>
+    <message>
+        <source>Create it</source>
+        <translation>创建它</translation>
+    </message>
+    <message>
+        <source>Create it and its parents</source>
+        <translation>创建它和它的父节点</translation>
+    </message>
+    <message>
+        <source>Skip to the reply</source>
+        <translation>跳到应答</translation>
+    </message>
+</context>
+<context>
     <name>zab::RunActions</name>
-    <message>
-        <source>full speed</source>
-        <translation>全速</translation>
-    </message>
-    <message>
-        <source>%1 events/s</source>
-        <translation>%1 事件/秒</translation>
-    </message>
     <message>
         <source>%1×</source>
         <translation>%1×</translation>
@@ -21613,183 +21880,47 @@ S%1 多一次写入</translation>
         <translation>播放</translation>
     </message>
     <message>
-        <source>Pauses the run (space bar)</source>
-        <translation>暂停运行（空格键）</translation>
+        <source>Working…</source>
+        <translation>正在运行…</translation>
     </message>
     <message>
-        <source>Plays the run at the chosen speed (space bar)</source>
-        <translation>按所选速度播放（空格键）</translation>
+        <source>Stop</source>
+        <translation>停止</translation>
     </message>
     <message>
-        <source>event</source>
-        <translation>事件</translation>
+        <source>Show me</source>
+        <translation>看答案</translation>
     </message>
     <message>
-        <source>packet</source>
-        <translation>数据包</translation>
+        <source>Next</source>
+        <translation>下一步</translation>
     </message>
     <message>
-        <source>phase</source>
-        <translation>阶段</translation>
+        <source>Max</source>
+        <translation>最快</translation>
     </message>
     <message>
-        <source>commit</source>
-        <translation>提交</translation>
-    </message>
-    <message>
-        <source>the next thing that is due</source>
-        <translation>下一件到时的事</translation>
-    </message>
-    <message>
-        <source>the next packet that arrives</source>
-        <translation>下一个到达的数据包</translation>
-    </message>
-    <message>
-        <source>the next change of a vote</source>
-        <translation>下一次改投</translation>
-    </message>
-    <message>
-        <source>the next change of a phase or state</source>
-        <translation>下一次阶段或状态改变</translation>
-    </message>
-    <message>
-        <source>the next commit</source>
-        <translation>下一次提交</translation>
-    </message>
-    <message>
-        <source>the next sentence of the lesson</source>
-        <translation>下一句讲解</translation>
-    </message>
-    <message>
-        <source>Back to the beginning</source>
-        <translation>回到开头</translation>
-    </message>
-    <message>
-        <source>Step back</source>
-        <translation>后退一步</translation>
-    </message>
-    <message>
-        <source>Step</source>
-        <translation>前进一步</translation>
-    </message>
-    <message>
-        <source>Faster</source>
-        <translation>加快</translation>
-    </message>
-    <message>
-        <source>Slower</source>
-        <translation>减慢</translation>
-    </message>
-    <message>
-        <source>Pause for reading</source>
-        <translation>停顿以便阅读</translation>
-    </message>
-    <message>
-        <source>Play waits a moment at each sentence of the lesson</source>
-        <translation>播放到每句讲解时停顿片刻</translation>
-    </message>
-    <message>
-        <source>Starts the lesson again from its beginning (Home)</source>
-        <translation>从头重新开始课程（Home）</translation>
-    </message>
-    <message>
-        <source>Goes back one step: %1 (left arrow)</source>
-        <translation>后退一步：%1（左方向键）</translation>
-    </message>
-    <message>
-        <source>Goes to %1 (right arrow)</source>
-        <translation>前进到：%1（右方向键）</translation>
-    </message>
-    <message>
-        <source>Step: %1</source>
-        <translation>步长：%1</translation>
-    </message>
-    <message>
-        <source>Events per second</source>
-        <translation>每秒事件数</translation>
-    </message>
-    <message>
-        <source>Virtual time</source>
-        <translation>虚拟时间</translation>
-    </message>
-    <message>
-        <source>To the next violation</source>
-        <translation>到下一处违反</translation>
-    </message>
-    <message>
-        <source>Plays the script on, at once, to where a property is violated (Ctrl+G)</source>
-        <translation>立即把脚本继续运行到有性质被违反之处（Ctrl+G）</translation>
-    </message>
-    <message>
-        <source>lesson text</source>
-        <translation>讲解</translation>
-    </message>
-    <message>
-        <source>key moment</source>
-        <translation>关键时刻</translation>
-    </message>
-    <message>
-        <source>the next important event</source>
-        <translation>下一个值得讲解的时刻</translation>
-    </message>
-    <message>
-        <source>vote change</source>
-        <translation>改票</translation>
-    </message>
-    <message>
-        <source>Stop here</source>
-        <translation>停在这里</translation>
-    </message>
-    <message>
-        <source>Stops the command that is running, and keeps what has happened so far (Esc)</source>
-        <translation>停止正在执行的命令，保留已发生的一切（Esc）</translation>
-    </message>
-    <message>
-        <source>Go on</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Makes a step; at a question with options it shows what happens (Page Down)</source>
-        <translation>前进一步；遇到带选项的问题时演示结果（Page Down）</translation>
+        <source>%1 s/s</source>
+        <translation>%1 s/s</translation>
     </message>
 </context>
 <context>
-    <name>zab::RunBar</name>
+    <name>zab::Scrubber</name>
     <message>
-        <source>Run</source>
-        <translation>运行</translation>
+        <source>Position in the lesson</source>
+        <translation>课程中的位置</translation>
     </message>
     <message>
-        <source>How far a step goes</source>
-        <translation>一步走多远</translation>
+        <source>Position in the run</source>
+        <translation>运行中的位置</translation>
     </message>
     <message>
-        <source>Speed of play</source>
-        <translation>播放速度</translation>
+        <source>Now: %1</source>
+        <translation>当前：%1</translation>
     </message>
     <message>
-        <source>Speed of play (+ and −)</source>
-        <translation>播放速度（+ 和 −）</translation>
-    </message>
-    <message>
-        <source>Speed</source>
-        <translation>速度</translation>
-    </message>
-    <message>
-        <source>What the speed counts: events or virtual time</source>
-        <translation>速度按什么计算：事件数或虚拟时间</translation>
-    </message>
-    <message>
-        <source>%1 events/s</source>
-        <translation>%1 事件/秒</translation>
-    </message>
-    <message>
-        <source>Virtual time: %1</source>
-        <translation>虚拟时间：%1</translation>
-    </message>
-    <message>
-        <source>Virtual time. Event %1, step %2</source>
-        <translation>虚拟时间。事件 %1，第 %2 步</translation>
+        <source>Step %1 of %2</source>
+        <translation>第 %1 步（共 %2 步）</translation>
     </message>
 </context>
 <context>
@@ -21928,6 +22059,36 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::ShareCodes</name>
+    <message>
+        <source>This run is too long for a share code. Save it, and send the file.</source>
+        <translation>这次运行太长，无法生成分享码。请保存后发送文件。</translation>
+    </message>
+    <message>
+        <source>Share code copied: %1 characters. Ctrl+V opens it in any ZabLab.</source>
+        <translation>分享码已复制，共 %1 个字符。在任何 ZabLab 中按 Ctrl+V 即可打开。</translation>
+    </message>
+    <message>
+        <source>That text has no share code. A share code begins with “zab1:”, and Ctrl+C copies one.</source>
+        <translation>这段文本中没有分享码。分享码以“zab1:”开头，按 Ctrl+C 可以复制一个。</translation>
+    </message>
+</context>
+<context>
+    <name>zab::Shell</name>
+    <message>
+        <source>Saved as %1</source>
+        <translation>已存为 %1</translation>
+    </message>
+    <message>
+        <source>ZabLab stopped this run because of an internal error: %1. Please save the document, because the file reproduces the error.</source>
+        <translation>ZabLab 因内部错误停止了这次运行：%1。请保存文档，用这个文件可以重现该错误。</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+</context>
+<context>
     <name>zab::SidesDialog</name>
     <message>
         <source>Partition</source>
@@ -21947,13 +22108,6 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::StageController</name>
-    <message>
-        <source>This future takes no commands: choose it first</source>
-        <translation>此分支不接受命令：请先选中它</translation>
-    </message>
-</context>
-<context>
     <name>zab::StageFrame</name>
     <message>
         <source>You act here</source>
@@ -21970,42 +22124,6 @@ S%1 多一次写入</translation>
 </context>
 <context>
     <name>zab::StageView</name>
-    <message>
-        <source>Drag a line: the servers on its two sides will not hear each other. Esc: no partition</source>
-        <translation>拖出一条线：两边的服务器将互不相通。按 Esc 取消分区</translation>
-    </message>
-    <message>
-        <source>Drag a line across the stage to cut the ensemble in two</source>
-        <translation>在演示区拖出一条线，把集群切成两半</translation>
-    </message>
-    <message>
-        <source>%1: click to inspect, right click to crash or freeze, drag to move</source>
-        <translation>%1：单击查看，右键崩溃或冻结，拖动移位</translation>
-    </message>
-    <message>
-        <source>%1: click to inspect, right click to cut or slow down</source>
-        <translation>%1：单击查看，右键切断或变慢</translation>
-    </message>
-    <message>
-        <source>%1: click to inspect, right click to drop, delay or deliver</source>
-        <translation>%1：单击查看，右键丢弃、延迟或送达</translation>
-    </message>
-    <message>
-        <source>%1: click to see why</source>
-        <translation>%1：单击查看原因</translation>
-    </message>
-    <message>
-        <source>%1: click to inspect</source>
-        <translation>%1：单击查看</translation>
-    </message>
-    <message>
-        <source>All servers are on one side: nothing will be cut</source>
-        <translation>所有服务器都在同一边：什么也不会切断</translation>
-    </message>
-    <message>
-        <source>Partition: %1 | %2</source>
-        <translation>分区：%1 | %2</translation>
-    </message>
     <message>
         <source>Inspect: what and why</source>
         <translation>查看：是什么，为什么</translation>
@@ -22147,22 +22265,6 @@ S%1 多一次写入</translation>
         <translation>还没有集群：请打开课程或场景</translation>
     </message>
     <message>
-        <source>%1: click to open or close it, right click for what can be done</source>
-        <translation>%1：单击打开或关闭，右键查看可做的操作</translation>
-    </message>
-    <message>
-        <source>%1: click to inspect, right click for what can be done, Esc to close</source>
-        <translation>%1：单击查看，右键查看可做的操作，Esc 关闭</translation>
-    </message>
-    <message>
-        <source>%1 (Esc)</source>
-        <translation>%1（Esc）</translation>
-    </message>
-    <message>
-        <source>%1: click to follow its three steps</source>
-        <translation>%1：单击查看它的三步</translation>
-    </message>
-    <message>
         <source>Close its card</source>
         <translation>关闭它的卡片</translation>
     </message>
@@ -22219,10 +22321,6 @@ S%1 多一次写入</translation>
         <translation>到发出这个请求、事务或拥有这个 znode 的等待者</translation>
     </message>
     <message>
-        <source>%1: click for the list of them</source>
-        <translation>%1：单击列出它们</translation>
-    </message>
-    <message>
         <source>dead</source>
         <translation>已崩溃</translation>
     </message>
@@ -22230,10 +22328,6 @@ S%1 多一次写入</translation>
         <source>%1: %2</source>
         <comment>a client, its state</comment>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1: click to see what it means; the lamp of the property that it guards lights up</source>
-        <translation>%1：单击查看它的含义；它守护的性质的灯会亮起</translation>
     </message>
     <message>
         <source>Disk: its files</source>
@@ -22324,10 +22418,6 @@ S%1 多一次写入</translation>
         <translation>因崩溃：服务器等待会话超时</translation>
     </message>
     <message>
-        <source>%1: click to see how the client&apos;s last attempt there ended</source>
-        <translation>%1：单击查看客户端上次连接它的结果</translation>
-    </message>
-    <message>
         <source>Slow processor</source>
         <translation>让处理器变慢</translation>
     </message>
@@ -22346,53 +22436,6 @@ S%1 多一次写入</translation>
     <message>
         <source>by its network: cut it off, and let the timeout pass</source>
         <translation>通过网络：切断它，等待超时</translation>
-    </message>
-</context>
-<context>
-    <name>zab::StudyBar</name>
-    <message>
-        <source>Once more: a question of lesson %1</source>
-        <translation>再答一次：第 %1 课的一道题</translation>
-    </message>
-    <message>
-        <source>On to lesson %1</source>
-        <translation>去学第 %1 课</translation>
-    </message>
-    <message>
-        <source>My progress</source>
-        <translation>我的进度</translation>
-    </message>
-    <message>
-        <source>New to ZooKeeper? %1 short lessons ask you what will happen, and then show it.</source>
-        <translation>刚接触 ZooKeeper？%1 节短课先请你预测，再演示结果。</translation>
-    </message>
-    <message>
-        <source>Start with lesson 1</source>
-        <translation>从第 1 课开始</translation>
-    </message>
-    <message>
-        <source>No, thanks</source>
-        <translation>不用了</translation>
-    </message>
-    <message>
-        <source>Welcome back.</source>
-        <translation>欢迎回来。</translation>
-    </message>
-    <message>
-        <source>No class in front of you? Questions can wait for your answer, and give hints.</source>
-        <translation>不是在上课？问题可以等你作答，还会给出提示。</translation>
-    </message>
-    <message>
-        <source>%1 You have %2 of %3 right.</source>
-        <translation>%1 共 %3 题，你答对了 %2 题。</translation>
-    </message>
-    <message>
-        <source>Questions that you still have wrong: %1</source>
-        <translation>仍未答对的问题：%1</translation>
-    </message>
-    <message>
-        <source>Back to lesson %1</source>
-        <translation>回到第 %1 课</translation>
     </message>
 </context>
 <context>
@@ -22439,41 +22482,6 @@ S%1 多一次写入</translation>
     <message>
         <source>Choose an answer first. A guess teaches more than watching does.</source>
         <translation>先选一个答案。哪怕是猜，也比光看学得多。</translation>
-    </message>
-    <message>
-        <source>Study alone</source>
-        <translation>自学</translation>
-    </message>
-    <message>
-        <source>Questions wait for your answer and give hints; what you had wrong comes back later</source>
-        <translation>问题会等你作答并给出提示；答错的题稍后会再问</translation>
-    </message>
-    <message>
-        <source>Hint (H)</source>
-        <translation>提示（H）</translation>
-    </message>
-    <message>
-        <source>Go on (Space)</source>
-        <translation>继续（空格）</translation>
-    </message>
-</context>
-<context>
-    <name>zab::TeachingTools</name>
-    <message>
-        <source>Teachin&amp;g</source>
-        <translation>教学(&amp;G)</translation>
-    </message>
-    <message>
-        <source>My progress…</source>
-        <translation>我的进度…</translation>
-    </message>
-    <message>
-        <source>A map of the ideas, with what you had right and wrong</source>
-        <translation>知识点地图，标出你答对和答错的题</translation>
-    </message>
-    <message>
-        <source>Next lesson, plans, studying alone</source>
-        <translation>下一课、计划与自学</translation>
     </message>
 </context>
 <context>
@@ -22757,85 +22765,6 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::TwinActions</name>
-    <message>
-        <source>To the next difference</source>
-        <translation>到下一处差异</translation>
-    </message>
-    <message>
-        <source>Plays both futures on to where something new differs</source>
-        <translation>让两个分支继续运行，直到出现新的差异</translation>
-    </message>
-    <message>
-        <source>To where the futures part</source>
-        <translation>到两个分支分开之处</translation>
-    </message>
-    <message>
-        <source>Goes to the first event that is not the same in both futures</source>
-        <translation>转到两个分支中第一个不同的事件</translation>
-    </message>
-    <message>
-        <source>All differences…</source>
-        <translation>全部差异…</translation>
-    </message>
-    <message>
-        <source>Lists everything that differs between the two futures now</source>
-        <translation>列出两个分支此刻的全部差异</translation>
-    </message>
-    <message>
-        <source>Act in the other future</source>
-        <translation>改为操作另一个分支</translation>
-    </message>
-    <message>
-        <source>Faults, calls and the panels belong to the future with the frame</source>
-        <translation>故障、调用和各面板都针对带边框的分支</translation>
-    </message>
-    <message>
-        <source>Only %1</source>
-        <translation>只看 %1</translation>
-    </message>
-    <message>
-        <source>Ends the comparison. The other future is not lost</source>
-        <translation>结束对比。另一个分支不会丢失</translation>
-    </message>
-    <message>
-        <source>Next difference (Shift+→)</source>
-        <translation>下一处差异（Shift+→）</translation>
-    </message>
-    <message>
-        <source>Where they part (Shift+←)</source>
-        <translation>分开之处（Shift+←）</translation>
-    </message>
-    <message>
-        <source>How both futures step</source>
-        <translation>两个分支如何步进</translation>
-    </message>
-    <message>
-        <source>Step by one clock</source>
-        <translation>按同一时钟步进</translation>
-    </message>
-    <message>
-        <source>A step goes to the next thing in either future</source>
-        <translation>每一步走到任一分支中的下一件事</translation>
-    </message>
-    <message>
-        <source>One step in each</source>
-        <translation>两边各走一步</translation>
-    </message>
-    <message>
-        <source>Each future makes a step of its own, and has its own clock</source>
-        <translation>每个分支各走一步，各用各的时钟</translation>
-    </message>
-    <message>
-        <source>A step goes to the same kind of moment: both have a leader, both have committed</source>
-        <translation>每一步走到同类的时刻：两边都有了 leader，两边都已提交</translation>
-    </message>
-    <message>
-        <source>Step to matching moments</source>
-        <translation>步进到同类时刻</translation>
-    </message>
-</context>
-<context>
     <name>zab::TwinAxis</name>
     <message>
         <source>Time axis of both futures</source>
@@ -22853,170 +22782,16 @@ S%1 多一次写入</translation>
 <context>
     <name>zab::TwinPanel</name>
     <message>
-        <source>All: %1 (Shift+D)</source>
-        <translation>全部 %1 项（Shift+D）</translation>
-    </message>
-    <message>
         <source>Differs now</source>
         <translation>此刻的差异</translation>
     </message>
-</context>
-<context>
-    <name>zab::VariationMenu</name>
     <message>
-        <source>The same fault 2 ms later</source>
-        <translation>同一故障晚 2 ms 发生</translation>
-    </message>
-    <message>
-        <source>The same run without fsync-before-ack</source>
-        <translation>同一次运行，关闭 fsync-before-ack</translation>
-    </message>
-    <message>
-        <source>The same run with every rule and fix</source>
-        <translation>同一次运行，启用全部规则和修复</translation>
-    </message>
-    <message>
-        <source>The same run with another number of servers</source>
-        <translation>同一次运行，改变服务器数量</translation>
-    </message>
-    <message>
-        <source>The same run with another seed</source>
-        <translation>同一次运行，换一个种子</translation>
-    </message>
-    <message>
-        <source>The same run with a rule off</source>
-        <translation>同一次运行，关闭一条规则</translation>
-    </message>
-    <message>
-        <source>The same run with the bugs of a release</source>
-        <translation>同一次运行，带上某个版本的缺陷</translation>
-    </message>
-</context>
-<context>
-    <name>zab::WhatIf</name>
-    <message>
-        <source>Back to the lesson</source>
-        <translation>回到课程</translation>
-    </message>
-    <message>
-        <source>Back to your own run</source>
-        <translation>回到自己的运行</translation>
-    </message>
-    <message>
-        <source>Your own runs</source>
-        <translation>自己的运行</translation>
-    </message>
-    <message>
-        <source>Back to the lesson (L)</source>
-        <translation>回到课程（L）</translation>
-    </message>
-    <message>
-        <source>Goes back to just before this action</source>
-        <translation>回到这个操作之前</translation>
-    </message>
-    <message>
-        <source>Name and note</source>
-        <translation>名称和备注</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>名称</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>备注</translation>
-    </message>
-    <message>
-        <source>Delete the kept future “%1”?</source>
-        <translation>删除已保留的分支“%1”吗？</translation>
-    </message>
-    <message>
-        <source>End the comparison</source>
-        <translation>结束对比</translation>
-    </message>
-    <message>
-        <source>Compare two futures side by side</source>
-        <translation>并排对比两个分支</translation>
-    </message>
-    <message>
-        <source>Kept (K)</source>
-        <translation>已保留（K）</translation>
-    </message>
-    <message>
-        <source>Keep (K)</source>
-        <translation>保留（K）</translation>
-    </message>
-    <message>
-        <source>Lesson (L)</source>
-        <translation>回到课程（L）</translation>
-    </message>
-    <message>
-        <source>F&amp;utures</source>
-        <translation>分支(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Compare (D)</source>
-        <translation>对比（D）</translation>
-    </message>
-    <message>
-        <source>future %1</source>
-        <translation>分支 %1</translation>
-    </message>
-    <message>
-        <source>this future</source>
-        <translation>此分支</translation>
-    </message>
-    <message>
-        <source>Name and note of %1…</source>
-        <translation>名称和备注：%1…</translation>
-    </message>
-    <message>
-        <source>Keep %1</source>
-        <translation>保留%1</translation>
-    </message>
-    <message>
-        <source>Delete %1</source>
-        <translation>删除%1</translation>
-    </message>
-    <message>
-        <source>Goes back to exactly where the lesson was left. Your own run stays (L)</source>
-        <translation>回到离开课程时的位置。你自己的运行仍在（L）</translation>
-    </message>
-    <message>
-        <source>Choose future B</source>
-        <translation>选择分支 B</translation>
-    </message>
-    <message>
-        <source>The next future as B</source>
-        <translation>把下一个分支作为 B</translation>
-    </message>
-    <message>
-        <source>Back to your run</source>
-        <translation>回到你的运行</translation>
-    </message>
-    <message>
-        <source>Back to your run (L)</source>
-        <translation>回到你的运行（L）</translation>
-    </message>
-    <message>
-        <source>Back (L)</source>
-        <translation>返回（L）</translation>
-    </message>
-    <message>
-        <source>A kept future never goes by itself. Ctrl+S saves all futures in one file</source>
-        <translation>保留的分支不会被自动清除。按 Ctrl+S 把所有分支保存到一个文件</translation>
+        <source>List all %1</source>
+        <translation>列出全部 %1 项</translation>
     </message>
 </context>
 <context>
     <name>zab::WorksheetAction</name>
-    <message>
-        <source>Make a worksheet…</source>
-        <translation>生成练习题…</translation>
-    </message>
-    <message>
-        <source>Writes this run as a page for students to fill in, and its key</source>
-        <translation>把这次运行写成供学生填写的练习，并附答案</translation>
-    </message>
     <message>
         <source>Save the worksheet, and its key beside it</source>
         <translation>保存练习，答案存在它旁边</translation>

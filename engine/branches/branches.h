@@ -25,8 +25,6 @@ public:
     PlayedRun& shown() const { return *m_shown; }
     int shownId() const { return m_shownId; }
     PlayedRun& run(int id) const { return *m_all.at(id).run; }
-    /// Whose texts a step by texts goes to: the shown one, unless only the one beside it has any.
-    PlayedRun& teller() const { return m_both && !shown().player.tells() && run(m_besideId).player.tells() ? run(m_besideId) : shown(); }
 
     /// Another lesson in the place of the last one, and the second branch of its file beside it. Kept, saved and short runs of one's own stay, and
     /// so does a lesson that has marks or votes, or is saved. `text`: what the script was read from.

@@ -7,6 +7,7 @@
 #include "engine/host/batch.h"
 #include "engine/host/loopback_network.h"
 #include "engine/host/pacing.h"
+#include "engine/host/playback.h"
 #include "engine/host/request.h"
 
 #include <QElapsedTimer>
@@ -51,6 +52,8 @@ private:
     void carryOutRequest(const StepBackBy& r);
     void carryOutRequest(const NextBeat& r);
     void carryOutRequest(const PreviousBeat& r);
+    void carryOutRequest(const GoOn& r);
+    void carryOutRequest(const SeekToCaption& r);
     void carryOutRequest(const SeekTo& r);
     void carryOutRequest(const SeekToEvent& r);
     void carryOutRequest(const ToViolation& r);
@@ -92,41 +95,20 @@ private:
     /// The shown run is not the one that they know.
     void tapClients();
     void keepClientsAlive();
-    /// Plays on at once while a real client is being let in. False: play has stopped, or waits for the clock.
-    bool hurryGreetings();
     // Questions (lab_host_questions.cpp)
-    void carryOutRequest(const GoOn& r);
     void carryOutRequest(const TryOption& r);
     void carryOutRequest(const BranchOff& r);
-    std::optional<Asking> asking() const { return m_branches.askingOf(m_branches.shownId()); }
-    /// From a reveal; false if the run stands at none.
-    bool backToQuestion();
-    /// Between a question and its reveal play is as quick as it has to be: a class waits for its answer.
-    void hurryToReveal();
     /// For one option at a time, between the requests of a person.
     void seekTrials();
-    /// The shown run has jumped: the one beside it follows.
-    void takeBesideAlong();
-    Unit next(SimTime limit = kNever);
-    void advanceTo(SimTime time);
     void addBeside(Batch& batch);
 
     Lab& lab() const { return m_branches.shown().lab; }
     ScriptPlayer& player() const { return m_branches.shown().player; }
-    void seek(std::int64_t step);
     void begin(std::uint64_t run);
     void attach();
     void slice();
-    void playFor(std::int64_t wallUs);
-    void playVirtualTime();
-    void playEvents();
-    bool isWatched() const;
     /// Asked in the middle of a request that takes long: shows how far it is; true if it shall end here.
     bool interrupted();
-    /// What a unit means for play. False: no more units in this slice.
-    bool goOn(Unit unit);
-    void stopPlaying();
-    void startPlaying();
     void notice(Notice::Kind kind, Phrase text);
     void broken(const std::string& what);
     void handOver();
@@ -136,26 +118,15 @@ private:
     BatchSlot& m_slot;
     QTimer* m_timer;
     QElapsedTimer m_clock;
-    std::int64_t m_lastSliceUs = 0;
-    std::int64_t m_readUntilUs = 0;   ///< play holds until then so that a sentence can be read
-    Pacer m_pacer;
-    Pacing m_pacing;                  ///< the one that is set; a person's run-until may have its own
-    bool m_readingPauses = true;
-    bool m_playing = false;
-    bool m_broken = false;
-    bool m_stopAtGoal = false;        ///< a person's run-until: pause when it is reached
-    bool m_stopAtText = false;        ///< a clicker has started play
-    std::int64_t m_restUs = 0;        ///< at a key moment, while play hurries; 0: it does not
     bool m_whole = false;             ///< the next hand-over is of another run: all its events are new
     bool m_changed = false;           ///< something has happened since the last hand-over
     std::unique_ptr<LoopbackNetwork> m_network;   ///< outlives the lab, which calls it
     Branches m_branches;
+    Playback m_playback;
     std::unique_ptr<Gateway> m_gateway;
     std::int64_t m_toldStep = 0;      ///< real clients have heard what came of the steps before this one
-    SimTime m_wallLimit = kNever;     ///< with real clients: how far play may go in this slice
     bool m_isServingDue = false;
     Captioner m_captioner;
-    Alignment m_alignment = Alignment::Time;
     /// What the window has been told of the future beside the shown one.
     struct Beside {
         int id = BranchInfo::kNone;
@@ -175,7 +146,6 @@ private:
     std::uint64_t m_answered = 0;
     std::uint32_t m_looks = 0;
     std::int64_t m_lastHandOverUs = 0;
-    std::string m_goal;               ///< the person's run-until, as a .lab line
 };
 
 }  // namespace zab

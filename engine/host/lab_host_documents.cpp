@@ -11,7 +11,7 @@ namespace zab {
 void LabHost::carryOutRequest(const OpenDocument& r) {
     m_loads = true;
     m_branches.load(r.document);
-    m_alignment = Alignment::Time;
+    m_playback.setAlignment(Alignment::Time);
     begin(r.run);
     lab().setCarrier({});  // nobody watches: the direct way is the quicker one
     for (Notice& said : m_branches.playSaved(r.document, [this] { return interrupted(); })) notice(said.kind, std::move(said.text));
@@ -23,7 +23,7 @@ void LabHost::carryOutRequest(const OpenMoment& r) {
     m_loads = true;
     if (r.alone) m_branches.load(documentOf(*first.file, first.text));
     else if (m_branches.empty() || !isSameScript(*m_branches.infos().front().script, *first.file)) m_branches.open(*first.file, first.text);
-    m_alignment = Alignment::Time;
+    m_playback.setAlignment(Alignment::Time);
     begin(r.run);
     lab().setCarrier({});
     const bool isSame = m_branches.retell(r.moment, [this] {
@@ -35,9 +35,7 @@ void LabHost::carryOutRequest(const OpenMoment& r) {
 }
 
 void LabHost::carryOutRequest(const SeekToPlace& r) {
-    stopPlaying();
-    goTo(m_branches.shown(), r.place, [this] { return interrupted(); });
-    takeBesideAlong();
+    m_playback.jump([&](PlayedRun& run) { goTo(run, r.place, [this] { return interrupted(); }); });
 }
 
 void LabHost::carryOutRequest(const SetBookmark& r) { m_branches.setBookmark(r.bookmark); }
@@ -72,7 +70,7 @@ void LabHost::writeJournal(bool atOnce) {
     try {
         m_journal(formatDocument(m_branches.document()));
     } catch (const std::exception& e) {  // the last one that could be written stays
-        if (!m_broken) broken(e.what());
+        if (!m_playback.hasFailed()) broken(e.what());
     }
 }
 

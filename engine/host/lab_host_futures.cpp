@@ -12,13 +12,13 @@ void LabHost::carryOutRequest(const KeepBranch& r) { m_branches.keep(r.id, r.nam
 void LabHost::carryOutRequest(const PruneBranch& r) { m_branches.prune(r.id); }
 
 void LabHost::carryOutRequest(const Compare& r) {
-    stopPlaying();
+    m_playback.pause();
     m_branches.compare(r.id);
     attach();
 }
 
 void LabHost::carryOutRequest(const Vary& r) {
-    stopPlaying();
+    m_playback.pause();
     auto script = varied(m_branches.shown(), r.variation);
     if (auto* why = std::get_if<Phrase>(&script)) return notice(Notice::Kind::Refused, std::move(*why));
     m_branches.compareWith(std::get<Script>(std::move(script)), r.variation);
@@ -32,17 +32,17 @@ void LabHost::carryOutRequest(const SwapShown& r) {
 }
 
 void LabHost::carryOutRequest(const Align& r) {
-    m_alignment = r.alignment;
-    if (m_branches.both() && m_alignment == Alignment::Time) m_branches.both()->join();
+    m_playback.setAlignment(r.alignment);
+    if (m_branches.both() && r.alignment == Alignment::Time) m_branches.both()->join();
 }
 
 void LabHost::carryOutRequest(const ToParting&) {
-    stopPlaying();
+    m_playback.pause();
     if (const std::optional<Parting>& parting = m_branches.parting(); parting && m_branches.both()) m_branches.both()->seek({parting->time, parting->steps});
 }
 
 void LabHost::carryOutRequest(const ToDifference&) {
-    stopPlaying();
+    m_playback.pause();
     LockStep* both = m_branches.both();
     if (!both) return;
     both->join();
@@ -55,17 +55,6 @@ void LabHost::carryOutRequest(const ToDifference&) {
     });
     if (!found) notice(Notice::Kind::Stopped, say::noNewDifference);
     else if (!interrupted()) both->seek(*found);
-}
-
-void LabHost::takeBesideAlong() {
-    if (LockStep* both = m_branches.both()) both->follow();
-}
-
-Unit LabHost::next(SimTime limit) { return m_branches.both() ? m_branches.both()->next(limit) : player().next(limit); }
-
-void LabHost::advanceTo(SimTime time) {
-    lab().advanceTo(time);
-    if (m_branches.both()) m_branches.run(m_branches.besideId()).lab.advanceTo(time);
 }
 
 void LabHost::addBeside(Batch& batch) {

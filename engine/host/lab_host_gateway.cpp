@@ -33,7 +33,7 @@ void LabHost::openGateway(GatewayOptions options) {
         QTimer::singleShot(0, this, [this] {
             m_isServingDue = false;
             serveClients();
-            if (!m_playing && m_changed) handOver();
+            if (!m_playback.isPlaying() && m_changed) handOver();
         });
     });
     m_toldStep = 0;
@@ -50,17 +50,8 @@ void LabHost::keepClientsAlive() {
     if (m_gateway && !m_branches.both() && !player().isReplaying() && lab().step() >= m_toldStep) m_gateway->keepAlive([this](const Command& ping) { lab().execute(ping); });
 }
 
-bool LabHost::hurryGreetings() {
-    while (m_gateway && m_gateway->isAnybodyGreeting()) {
-        const Unit unit = next(m_wallLimit);
-        if (unit == Unit::Waiting) return advanceTo(m_wallLimit), false;
-        if (!goOn(unit)) return false;
-    }
-    return true;
-}
-
 void LabHost::serveClients() {
-    if (!m_gateway || m_broken) return;
+    if (!m_gateway || m_playback.hasFailed()) return;
     const bool isInPast = player().isReplaying();
     if (!isInPast && lab().step() < m_toldStep) m_gateway->leaveTheirFuture();
     try {

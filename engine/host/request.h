@@ -51,6 +51,7 @@ struct PlayScript {};                                         ///< all that is l
 /// On to the next text of the lesson, at once. `asStep`: from a question only to the command behind it.
 struct NextBeat { bool asStep = false; };
 struct PreviousBeat {};
+struct SeekToCaption { int number = 0; };                     ///< of the lesson, from 1; 0 is its start
 /// A clicker's one key. At a question with options it plays to the next text, and meanwhile it goes there at once; else it is a step, by texts without a size.
 struct GoOn { std::optional<StepSize> size; };
 /// Of the question at which the run stands: the branch in which that option is right is added, and told by Notice::Kind::Branch; or Refused.
@@ -84,7 +85,7 @@ struct SetGateway { std::optional<GatewayOptions> options; };
 
 using AnyRequest = std::variant<OpenScript, OpenBeside, ShowBranch, StartOver, Execute, RunStatement, StepForwardBy, StepBackBy, PlayScript, NextBeat, PreviousBeat, SeekTo, SeekToEvent, ToViolation,
                                 Play, Pause, Cancel, SetPacing, WriteDocument, KeepBranch, PruneBranch, Compare, Vary, SwapShown, Align, ToParting, ToDifference, SeekToTime, SamplePlots,
-                                GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway>;
+                                GoOn, TryOption, BranchOff, OpenDocument, OpenMoment, SeekToPlace, SetBookmark, MarkHere, DropBookmark, SetVotes, FetchDocument, FetchMoment, KeepJournal, SetGateway, SeekToCaption>;
 
 struct EngineRequest : AnyRequest {
     using AnyRequest::AnyRequest;

@@ -4,6 +4,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QtTest>
 
@@ -56,6 +57,24 @@ private slots:
             QVERIFY(r.err.isEmpty());
         }
         QVERIFY(zab({"--version"}).out.startsWith("zab "));
+    }
+
+    /// The help names a value for exactly those flags that ask for one.
+    void helpAgreesWithParser() {
+        const QRegularExpression usage("^  zab ([a-z]+(?: [a-z]+)?) "), option("^      (--[a-z-]+)( \\S)?");
+        QStringList command;
+        int flags = 0;
+        for (const QString& line : zab({"--help"}).out.split('\n')) {
+            if (const auto match = usage.match(line); match.hasMatch()) command = match.captured(1).split(' ');
+            const auto match = option.match(line);
+            if (!match.hasMatch()) continue;
+            const QString flag = match.captured(1);
+            const Result r = zab(command + QStringList{flag, "--nonsense"});
+            const QString wanted = match.captured(2).isEmpty() ? "'--nonsense' is not known" : flag + " needs a value";
+            QVERIFY2(r.exitCode == 2 && r.err.contains(wanted), qPrintable(line + '\n' + r.err));
+            ++flags;
+        }
+        QVERIFY(flags > 70);
     }
 
     void branchesArePlayedAndCompared() {

@@ -80,6 +80,8 @@ const QHash<QString, int>& levels() {
         {"ui/widgets/home", 26},
         {"ui/widgets/window", 27},
         {"app", 28},
+        {"app/bench", 29},
+        {"app/cli", 30},
     };
     return table;
 }

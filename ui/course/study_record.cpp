@@ -13,6 +13,8 @@ QString studyKeyOf(const std::string& question, const char* field) {
     return studyKey(QStringLiteral("%1/%2").arg(QLatin1String(QCryptographicHash::hash(QByteArray::fromStdString(question), QCryptographicHash::Sha1).left(6).toHex()), QLatin1String(field)));
 }
 
+QString finishedKeyOf(const CourseLesson& lesson) { return studyKey(QStringLiteral("finished/%1").arg(lesson.number)); }
+
 int answersSoFar(const QSettings& settings) { return settings.value(studyKey(QStringLiteral("count"))).toInt(); }
 
 }  // namespace
@@ -49,12 +51,17 @@ std::vector<StudyRecord::Item> StudyRecord::wrong(QDate dueBy) {
     return items;
 }
 
-const CourseLesson* StudyRecord::nextLesson() {
-    const auto found = std::ranges::find_if(courseLessons(), [](const CourseLesson& lesson) { return count(lesson, Result::NotAsked) > 0; });
-    return found == courseLessons().end() ? nullptr : &*found;
+void StudyRecord::noteFinished(const CourseLesson& lesson) { QSettings().setValue(finishedKeyOf(lesson), true); }
+
+bool StudyRecord::isFinished(const CourseLesson& lesson) {
+    return QSettings().value(finishedKeyOf(lesson)).toBool() || count(lesson, Result::NotAsked) == 0;
 }
 
-bool StudyRecord::isEmpty() { return answersSoFar(QSettings()) == 0; }
+bool StudyRecord::isEmpty() {
+    QSettings settings;
+    settings.beginGroup(studyKey({}));
+    return settings.allKeys().isEmpty();
+}
 
 void StudyRecord::erase() { QSettings().remove(studyKey({})); }
 

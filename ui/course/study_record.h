@@ -28,8 +28,9 @@ public:
     static int count(const CourseLesson& lesson, Result result);
     /// What was answered wrongly, in the order of the course; with a date only what is due by then.
     static std::vector<Item> wrong(QDate dueBy = {});
-    /// The first one with a question that was never asked; nullptr if there is none.
-    static const CourseLesson* nextLesson();
+    static void noteFinished(const CourseLesson& lesson);
+    /// It was played to its end, or all of its questions were answered.
+    static bool isFinished(const CourseLesson& lesson);
     static bool isEmpty();
     static void erase();
 };

@@ -34,6 +34,8 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     if (const auto& asking = still.progress.asking; asking && asking->stage == Asking::Stage::Revealed) options.evidence = asking->question->evidence.spots;
     if (!look.view) return options;
     options.hidePings = !look.view->pings;
+    options.compactCards = look.view->compact.value_or(false);
+    if (options.compactCards) options.decisions.clear();
     options.moved = look.view->moved;
     options.selected = targetOf(look.view->selection);
     return options;

@@ -62,6 +62,9 @@ private:
         if (word == "pings") view.pings = true;
         if (word == "open") view.opened.push_back(client());
         if (word == "follows") view.followed = text();
+        if (word == "shows") view.view = text();
+        if (word == "compact" || word == "detailed") view.compact = word == "compact";
+        if (word == "details") view.details = true;
         if (word == "panel") view.panel = text();
         if (word == "axis") view.axis = ViewState::Axis{static_cast<int>(std::clamp<std::int64_t>(number(), 0, 2)), number(), number()};
         if (word != "moved") return;
@@ -93,6 +96,9 @@ std::string formatView(const ViewState& view) {
     for (const ClientId client : view.opened) add("open", 'C' + number(client.value));
     for (const auto& [server, at] : view.moved) words << "moved" << 'S' + number(server) << number(qRound(at.x() * 1000)) << number(qRound(at.y() * 1000));
     if (!view.followed.empty()) add("follows", asOneWord(view.followed));
+    if (!view.view.empty()) add("shows", asOneWord(view.view));
+    if (view.compact) words << (*view.compact ? "compact" : "detailed");
+    if (view.details) words << "details";
     if (!view.panel.empty()) add("panel", asOneWord(view.panel));
     if (view.axis) words << "axis" << number(view.axis->measure) << number(view.axis->from) << number(view.axis->span);
     return words.join(' ').toStdString();

@@ -23,10 +23,13 @@ struct ViewState {
     Selection selection;
     ServerId treeServer{1};
     bool pings = false;
+    std::optional<bool> compact;   ///< small cards and no bubbles; none in files of earlier releases
     std::vector<ClientId> opened;
     std::map<int, QPointF> moved;  ///< as StageOptions has them; written to a thousandth
     std::string followed;          ///< the znode that every server shows
-    std::string panel;             ///< in front below the stage: "timeline"
+    std::string view;              ///< the one that the user has chosen: "tree"; empty: whichever the run needs
+    std::string panel;             ///< in the bottom drawer: "timeline"; empty: the drawer is closed
+    bool details = false;          ///< the details drawer is open
     std::optional<Axis> axis;
 
     bool operator==(const ViewState&) const = default;

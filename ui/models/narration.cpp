@@ -18,6 +18,7 @@ namespace zab {
 namespace {
 
 constexpr EventId kNarrated = 20000;
+constexpr SimTime kNews = msec(100);   ///< a key moment is fresh for this long
 
 // clang-format off
 int importanceOfKind(const Event& e) {
@@ -67,7 +68,6 @@ const Event* newestMilestone(const Trace& trace, EventId first) {
 
 /// By one rule in both futures, whether one is a lesson or not: two sentences are read as a difference.
 QString twinHeadline(const Trace& trace, SimTime now, const std::optional<Caption>& caption) {
-    constexpr SimTime kNews = msec(100);
     const Event* milestone = newestMilestone(trace, std::max(trace.firstKept(), trace.size() - kNarrated));
     if (milestone && (!caption || now - milestone->time <= kNews)) return milestoneSentence(*milestone, trace);
     return caption ? captionText(*caption) : QString();
@@ -89,6 +89,16 @@ Narration narrationOf(const Trace& trace) {
     if (said && said->id + 1 == end) n.text = said;
     n.milestone = newestMilestone(trace, said ? std::max(first, said->id) : first);
     return n;
+}
+
+QString stepCaptionOf(const TraceFeed& feed, bool stepsFinely) {
+    const Trace& trace = feed.trace();
+    const Progress& progress = feed.progress();
+    const Narration n = narrationOf(trace);
+    if (!n.text && stepsFinely && !progress.playing && n.latest) return narrate(*n.latest, trace);
+    const bool isFresh = n.milestone && feed.view()->now - n.milestone->time <= kNews;
+    if (!n.text && isFresh && !progress.branch.tells) return milestoneSentence(*n.milestone, trace);
+    return headlineOf(n, feed);
 }
 
 QString headlineOf(const Narration& n, const TraceFeed& feed) { return headlineOf(n, feed.trace(), feed.view()->now, feed.progress()); }

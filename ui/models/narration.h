@@ -26,6 +26,10 @@ Narration narrationOf(const Trace& trace);
 QString headlineOf(const Narration& n, const TraceFeed& feed);
 QString headlineOf(const Narration& n, const Trace& trace, SimTime now, const Progress& progress);
 
+/// The caption about the step just taken. Outside a lesson, a fresh key moment comes before a caption of the state.
+/// `stepsFinely`: the user steps by less than key moments, so every event is told while the run is paused.
+QString stepCaptionOf(const TraceFeed& feed, bool stepsFinely);
+
 /// How much an event deserves to be told when several happened at once; 0 = never alone.
 int importance(const Event& event);
 

@@ -364,7 +364,8 @@ void drawCompact(const Pen& p, Rows& rows) {
     }
     const QRectF first = rows.next(17, 2);
     const bool hasQueues = drawQueues(p, first.adjusted(first.width() * 0.36, 0, 0, 0), Qt::AlignRight);
-    p.pair(first, {zxidWord(server.lastProcessed), Aspect::Applied}, FontRole::MonoStrong, Ink::Text, {hasQueues ? QString() : epochIn(p, first), Aspect::ServerEpoch}, FontRole::Small, Ink::TextSoft);
+    const QString zxid = zxidWord(server.lastProcessed);
+    p.pair(first, {p.draw().firstFitting(FontRole::MonoStrong, first.width() / 2, {StageText::tr("zxid %1").arg(zxid), zxid}), Aspect::Applied}, FontRole::MonoStrong, Ink::Text, {hasQueues ? QString() : epochIn(p, first), Aspect::ServerEpoch}, FontRole::Small, Ink::TextSoft);
     addLogStrip(p.groups, p.c, rows.next(19, 2));
     if (server.state == ServerState::Leading && (server.phase != Phase::Broadcast || hasLampsInCard(p.c))) return drawLeading(p, rows, 1);
     const QRectF row = rows.next(18);

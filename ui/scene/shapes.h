@@ -56,6 +56,7 @@ enum class HitKind {
     Property, Variant,   ///< a violated property; a rule that is switched off, or a defect
     Value,   ///< what a server holds at a znode
     Answer,  ///< what a client was told
+    Power,   ///< a server's power button
     // An opened client
     ClientCard, ClientClose, ClientThread, ClientCall, ClientHost, ClientAuth, ClientEvent, ClientCallback, ClientWatch, WatchStep,
     // A recipe

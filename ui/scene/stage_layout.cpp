@@ -128,14 +128,14 @@ Plan largest(const ClusterView& view, const QRectF& field, CardLevel level, QSiz
 }
 
 /// Rather fold a card than let its text become too small to read.
-Plan bestPlan(const ClusterView& view, const Theme& theme, const QRectF& field, std::size_t values, bool halved) {
+Plan bestPlan(const ClusterView& view, const Theme& theme, const QRectF& field, std::size_t values, bool halved, bool compact) {
     const double backRow = backRowScale(theme);
     const double least = std::max(backRow * 0.92, view.servers.size() > 6 ? 0.8 : 0.70);
     // What the last row does not need of a projector is room for packets and answers.
     const double most = theme.projector() && backRow > 0 ? backRow * 1.06 : 1.5 * theme.textScale();
     Plan plan;
     for (CardLevel level : {CardLevel::Full, CardLevel::Compact, CardLevel::Mini}) {
-        if (level == CardLevel::Full && theme.projector()) continue;
+        if (level == CardLevel::Full && (theme.projector() || compact)) continue;
         const double wider = backRow > 0 ? 20 : 0;   // small letters are as large as the others then
         const QSizeF nominal = stage_size::card(level, view.cap.eureka) + QSizeF(wider, static_cast<double>(values) * stage_size::kValueRow);
         if (level == CardLevel::Compact && theme.projector() && field.height() < (nominal.height() + 1.2 * stage_size::card(level, view.cap.eureka).height()) * backRow * 0.92) continue;   // above a panel
@@ -255,6 +255,7 @@ double backRowScale(const Theme& theme) { return theme.leastPixels() / theme.fon
 QString layoutKey(const ClusterView& view, const Theme& theme, QSizeF size, const StageOptions& options) {
     QStringList parts{QString::number(size.width()), QString::number(size.height()), QString::number(theme.projector() ? 1 : 0)};
     parts << QString::number(theme.leastPixels()) << QString::number(options.paths.size());
+    if (options.compactCards) parts << QStringLiteral("compact");
     if (view.cap.eureka) parts << QStringLiteral("eureka");
     for (const ServerView& server : view.servers) parts << QString::number(server.id.value);
     for (const auto& [id, place] : options.moved)
@@ -279,7 +280,7 @@ StageLayout layoutStage(const ClusterView& view, const Theme& theme, QSizeF size
     }
     layout.field = QRectF(margin, above, layout.headline.width(), std::max(1.0, size.height() - above - margin));
     if (!options.differences) layoutOpened(layout, theme, options);   // half a stage has no room for them, nor for panels
-    Plan plan = bestPlan(largerOf(view, options), theme, layout.field, options.paths.size(), options.differences != nullptr);
+    Plan plan = bestPlan(largerOf(view, options), theme, layout.field, options.paths.size(), options.differences != nullptr, options.compactCards);
     layout.scale = plan.scale;
     layout.level = plan.level;
     layout.cards = std::move(plan.cards);

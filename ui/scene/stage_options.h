@@ -40,6 +40,8 @@ struct StageVariant {
 struct StageOptions {
     bool words = true;                     ///< names, states and tooltips too: needless where the picture is only painted
     bool hidePings = true;
+    bool compactCards = false;             ///< fewer rows in larger text, also where there is room for all
+    bool powerButtons = false;             ///< for a picture that can be clicked
     std::map<int, QPointF> moved;          ///< dragged servers: centre as a fraction (0..1) of the stage
     std::map<int, QString> reasons;        ///< server id -> why it refused to start or ended, in short
     std::vector<StageDecision> decisions;  ///< newest first; one per server or client is shown

@@ -10,6 +10,7 @@
 #include "ui/scene/evidence_marks.h"
 #include "ui/scene/link_scene.h"
 #include "ui/scene/packet_scene.h"
+#include "ui/scene/power_buttons.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/text_fit.h"
 #include "ui/text/server_names.h"
@@ -176,8 +177,10 @@ StageScene buildStill(const ClusterView& view, const StageLayout& layout, const 
         const CardContext context{view, server, *place, layout, options, draw};
         addCard(scene.still, context);
         const bool leads = isUp(server) && server.state == ServerState::Leading && server.phase == Phase::Broadcast;
-        if (leads && !place->panel.isEmpty()) addProposalPanel(scene.still, context);
+        const bool isIdle = options.compactCards && server.outstanding.empty() && !server.decided;   // no empty panel
+        if (leads && !isIdle && !place->panel.isEmpty()) addProposalPanel(scene.still, context);
     }
+    if (options.powerButtons) addPowerButtons(scene.still, view, layout, draw);
     addAnswers(scene, view, layout, clients, draw, options);
     addOpenedClients(scene.still, view, layout, theme, options);
     addPackets(scene, view, layout, clients, draw, now, options);

@@ -16,12 +16,10 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QDir>
-#include <QDockWidget>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
-#include <QMainWindow>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -71,9 +69,7 @@ bool needsAttention(const LessonDraft::Item& item) { return !item.verdict.proble
 }  // namespace
 
 LessonRecorder::LessonRecorder(const Workbench& bench, Documents& documents, QWidget& window)
-    : QWidget(&window, Qt::Tool), action(new QAction(this)), m_bench(bench), m_window(window), m_draft(bench, documents), m_title(new QLineEdit), m_list(new QListWidget), m_editor(new LessonEntryEditor(m_draft)), m_scroll(new QScrollArea), m_away(recorderLabel("away")), m_verdict(recorderLabel("verdict")), m_status(recorderLabel("status")), m_back(recorderButton("back")), m_move(recorderButton("move")), m_delete(recorderButton("delete")), m_undo(recorderButton("undo")), m_anew(recorderButton("anew")), m_try(recorderButton("try")), m_save(recorderButton("save")) {
-    action->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N));
-    window.addAction(action);
+    : QWidget(&window, Qt::Tool), m_bench(bench), m_window(window), m_draft(bench, documents), m_title(new QLineEdit), m_list(new QListWidget), m_editor(new LessonEntryEditor(m_draft)), m_scroll(new QScrollArea), m_away(recorderLabel("away")), m_verdict(recorderLabel("verdict")), m_status(recorderLabel("status")), m_back(recorderButton("back")), m_move(recorderButton("move")), m_delete(recorderButton("delete")), m_undo(recorderButton("undo")), m_anew(recorderButton("anew")), m_try(recorderButton("try")), m_save(recorderButton("save")) {
     makeParts();
     connectParts();
     applyTheme();
@@ -114,7 +110,6 @@ void LessonRecorder::makeParts() {
 }
 
 void LessonRecorder::connectParts() {
-    connect(action, &QAction::triggered, this, &LessonRecorder::begin);
     connect(&m_draft, &LessonDraft::changed, this, &LessonRecorder::refresh);
     connect(&m_draft, &LessonDraft::failed, this, [this](const QString& sentence) { tell(sentence, true); });
     connect(&m_draft, &LessonDraft::saved, this, [this](const QString& path) {
@@ -182,31 +177,12 @@ void LessonRecorder::placeBeside() {
 void LessonRecorder::makeRoom() {
     const QRect mine = frameGeometry(), its = m_window.geometry();
     const bool liesOnEdge = isVisible() && mine.intersects(its) && mine.right() + mine.width() / 4 > its.right();
-    const int spare = its.width() - m_window.minimumSizeHint().width() + m_window.contentsMargins().right();
-    setRoom(liesOnEdge ? std::clamp(its.right() + 1 - mine.left(), 0, std::max(0, spare)) : 0);
+    const int spare = its.width() / 2;
+    m_window.setContentsMargins(0, 0, liesOnEdge ? std::clamp(its.right() + 1 - mine.left(), 0, std::max(0, spare)) : 0, 0);
 }
 
-/// Panels that have been squeezed do not grow again by themselves.
-void LessonRecorder::setRoom(int pixels) {
-    const int before = m_window.contentsMargins().right();
-    auto* docking = qobject_cast<QMainWindow*>(&m_window);
-    if (pixels == before) return;
-    if (docking && before == 0) {
-        m_panels = docking->findChildren<QDockWidget*>(Qt::FindDirectChildrenOnly);
-        m_panels.removeIf([&](QDockWidget* dock) { return dock->visibleRegion().isEmpty() || !(docking->dockWidgetArea(dock) & (Qt::LeftDockWidgetArea | Qt::RightDockWidgetArea)); });
-        m_panelWidths.clear();
-        for (const QDockWidget* dock : std::as_const(m_panels)) m_panelWidths << dock->width();
-    }
-    m_window.setContentsMargins(0, 0, pixels, 0);
-    if (!docking || pixels > 0) return;
-    docking->layout()->activate();
-    docking->resizeDocks(m_panels, m_panelWidths, Qt::Horizontal);
-    docking->layout()->activate();
-}
-
-bool LessonRecorder::eventFilter(QObject* watched, QEvent* event) {
+bool LessonRecorder::eventFilter(QObject*, QEvent* event) {
     const QEvent::Type type = event->type();
-    if (type == QEvent::Close && watched == &m_window) setRoom(0);  // it remembers its panels for the next start
     if (type == QEvent::Close || type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show || type == QEvent::Hide) QTimer::singleShot(0, this, &LessonRecorder::makeRoom);
     return false;
 }
@@ -396,8 +372,6 @@ void LessonRecorder::retranslate() {
         button->setText(text);
         button->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key.toString(QKeySequence::NativeText)));
     };
-    action->setText(tr("Make a lesson of this run…"));
-    action->setStatusTip(tr("Adds sentences and questions to this run, and saves it as a lesson (Ctrl+Shift+N)"));
     setWindowTitle(tr("Make a lesson") + QStringLiteral("[*]"));
     m_title->setPlaceholderText(tr("Title of the lesson"));
     m_title->setAccessibleName(m_title->placeholderText());

@@ -9,7 +9,6 @@
 
 #include <array>
 
-class QDockWidget;
 class QLabel;
 class QLineEdit;
 class QListWidget;
@@ -25,16 +24,17 @@ class LessonRecorder : public QWidget {
     Q_OBJECT
 
 public:
-    /// It belongs to `window`, where the key of its action counts from the start.
+    /// It belongs to `window`.
     LessonRecorder(const Workbench& bench, Documents& documents, QWidget& window);
 
+    /// Opens the tool window.
+    void begin();
     /// Something was typed that is in no file. Closing the tool window changes nothing about that.
     bool hasUnsavedWork() const { return m_draft.hasUnsavedWork(); }
     /// Comes to the front, and asks for the name of a file.
     void saveByDialog();
     LessonDraft& draft() { return m_draft; }
 
-    QAction* action;
 
 signals:
     /// For a screen reader.
@@ -47,11 +47,9 @@ protected:
 private:
     void makeParts();
     void connectParts();
-    void begin();
     void comeForward();
     void placeBeside();
     void makeRoom();
-    void setRoom(int pixels);
     std::string offeredText() const;
     void addHere(Say::Kind kind);
     void moveHere();
@@ -82,8 +80,6 @@ private:
     QStringList m_deedWords;        ///< of that tape
     QString m_path;                 ///< where it was saved last
     std::int64_t m_hereSteps = -1;  ///< where the stage was when the list last scrolled after it
-    QList<QDockWidget*> m_panels;   ///< at the sides of the window, with their widths before it made room
-    QList<int> m_panelWidths;
     int m_selected = 0;
     bool m_isPlaced = false;
 };

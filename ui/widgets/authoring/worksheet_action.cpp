@@ -11,6 +11,7 @@
 #include "ui/text/worksheet_file.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/save_dialog.h"
+#include "ui/widgets/shell/shell.h"
 
 #include <QAction>
 #include <QDir>
@@ -35,10 +36,9 @@ Worksheet worksheetOfDocument(const std::string& document, const std::string& fi
 
 }  // namespace
 
-WorksheetAction::WorksheetAction(const Workbench& bench, QWidget& window) : QObject(&window), action(new QAction(this)), m_bench(bench), m_window(window) {
-    retranslate();
-    connect(&m_bench.appearance, &Appearance::languageChanged, this, &WorksheetAction::retranslate);
-    connect(action, &QAction::triggered, this, &WorksheetAction::choose);
+WorksheetAction::WorksheetAction(Shell& shell) : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_window(shell.window) {
+    shell.actions.add({.id = "worksheet", .label = QT_TRANSLATE_NOOP("Shell", "Make a worksheet…"), .tip = QT_TRANSLATE_NOOP("Shell", "Writes this run as a page for students to fill in, and its key"),
+                       .menu = {"tools", 21}}, [this] { choose(); });
     connect(&m_bench.feed, &TraceFeed::noticed, this, &WorksheetAction::onNotice);
 }
 
@@ -46,11 +46,6 @@ WorksheetAction::~WorksheetAction() {
     if (!m_thread) return;
     m_thread->requestInterruption();
     m_thread->wait();
-}
-
-void WorksheetAction::retranslate() {
-    action->setText(tr("Make a worksheet…"));
-    action->setStatusTip(tr("Writes this run as a page for students to fill in, and its key"));
 }
 
 QString WorksheetAction::keyPathOf(const QString& path) { return QString(path).insert(path.lastIndexOf(QLatin1Char('.')), QLatin1String("-key")); }
@@ -70,15 +65,15 @@ void WorksheetAction::choose() {
 }
 
 void WorksheetAction::writeTo(const QString& path) {
-    if (!isWorksheetName(path)) return emit failed(tr("The name of a worksheet ends in .pdf or .html."));
+    if (!isWorksheetName(path)) return m_shell.messages.complain("worksheet", tr("The name of a worksheet ends in .pdf or .html."));
     askToReplace(m_window, {path, keyPathOf(path)}, [this, path] { begin(path); });
 }
 
 void WorksheetAction::begin(const QString& path) {
-    if (!m_path.isEmpty()) return emit failed(tr("Another worksheet is still being made."));
+    if (!m_path.isEmpty()) return m_shell.messages.complain("worksheet", tr("Another worksheet is still being made."));
     m_path = path;
     m_file = m_bench.client.script().file;
-    action->setEnabled(false);
+    m_shell.actions.action("worksheet").setEnabled(false);
     m_bench.client.requestDocument();
 }
 
@@ -94,15 +89,15 @@ void WorksheetAction::onNotice(const Notice& notice) {
 void WorksheetAction::finish(const Worksheet& sheet) {
     m_thread->wait();
     m_thread.reset();
-    action->setEnabled(true);
+    m_shell.actions.action("worksheet").setEnabled(true);
     const QString path = std::exchange(m_path, QString()), keyPath = keyPathOf(path);
     // The lines of the document are not those of the file, so no place is told.
     const QString flaw = engineSentence(sheet.problem.id == say::at.id ? sheet.problem.parts.back() : sheet.problem);
-    if (sheet.isBadInput) return emit failed(tr("No worksheet can be made of this run: %1").arg(flaw));
+    if (sheet.isBadInput) return m_shell.messages.complain("worksheet", tr("No worksheet can be made of this run: %1").arg(flaw));
     for (const auto& [side, file] : {std::pair(SheetSide::Blanks, path), std::pair(SheetSide::Key, keyPath)})
-        if (const QString reason = writeWorksheet(sheet, side, file); !reason.isEmpty()) return emit failed(tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(file), reason));
+        if (const QString reason = writeWorksheet(sheet, side, file); !reason.isEmpty()) return m_shell.messages.complain("worksheet", tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(file), reason));
     const QString done = tr("The worksheet is in %1, its key in %2.").arg(QDir::toNativeSeparators(path), QFileInfo(keyPath).fileName());
-    emit written(flaw.isEmpty() ? done : tr("%1 Check the key: %2").arg(done, flaw));
+    m_shell.messages.confirm(flaw.isEmpty() ? done : tr("%1 Check the key: %2").arg(done, flaw));
 }
 
 }  // namespace zab

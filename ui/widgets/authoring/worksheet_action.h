@@ -15,6 +15,7 @@ class QWidget;
 
 namespace zab {
 
+class Shell;
 struct Notice;
 struct Worksheet;
 
@@ -22,30 +23,23 @@ class WorksheetAction : public QObject {
     Q_OBJECT
 
 public:
-    /// A child of the window, over which it opens its dialogs. Its texts follow the language.
-    WorksheetAction(const Workbench& bench, QWidget& window);
+    explicit WorksheetAction(Shell& shell);
     /// Waits until a run that is being played for it has noticed that nobody wants it.
     ~WorksheetAction() override;
 
     /// What the action does when the file is chosen: `path` ends in .pdf or .html, and the key gets keyPathOf(path). Asks first if either is there.
-    /// Returns at once: the run is played in a thread of its own, and the action is disabled until one of the signals comes.
+    /// Returns at once: the run is played in a thread of its own, and the action is disabled until a message says how it went.
     void writeTo(const QString& path);
     /// "a/b.pdf": "a/b-key.pdf".
     static QString keyPathOf(const QString& path);
 
-    QAction* action;
-
-signals:
-    void written(const QString& sentence);
-    void failed(const QString& sentence);
-
 private:
-    void retranslate();
     void choose();
     void begin(const QString& path);
     void onNotice(const Notice& notice);
     void finish(const Worksheet& sheet);
 
+    Shell& m_shell;
     Workbench m_bench;
     QWidget& m_window;
     QString m_path;  ///< empty unless one is being made

@@ -4,7 +4,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/branch_words.h"
-#include "ui/widgets/branches/what_if.h"
+#include "ui/widgets/branches/branch_actions.h"
 #include "ui/widgets/controls/appearance.h"
 
 #include <QCoreApplication>
@@ -71,7 +71,7 @@ private:
 
 }  // namespace
 
-FuturesPanel::FuturesPanel(const Workbench& bench, WhatIf& whatIf) : m_bench(bench), m_whatIf(whatIf), m_tree(new QTreeWidget), m_hint(new QLabel) {
+FuturesPanel::FuturesPanel(const Workbench& bench, BranchActions& actions) : m_bench(bench), m_actions(actions), m_tree(new QTreeWidget), m_hint(new QLabel) {
     m_tree->setHeaderHidden(true);
     m_tree->setIndentation(0);
     m_tree->setItemsExpandable(false);
@@ -86,7 +86,7 @@ FuturesPanel::FuturesPanel(const Workbench& bench, WhatIf& whatIf) : m_bench(ben
     m_hint->setWordWrap(true);
     column()->addWidget(m_tree, 1);
     column()->addWidget(m_hint);
-    connect(m_tree, &QTreeWidget::itemClicked, this, [this] { m_whatIf.showAsB(current()); });
+    connect(m_tree, &QTreeWidget::itemClicked, this, [this] { m_actions.showAsB(current()); });
     connect(m_tree, &QWidget::customContextMenuRequested, this, &FuturesPanel::openMenu);
     connect(&bench.feed, &TraceFeed::progressChanged, this, &FuturesPanel::follow);
     showRows();
@@ -112,8 +112,8 @@ void FuturesPanel::showRows() {
     addFuturesOf(BranchInfo::kNone, *m_tree->invisibleRootItem());
     m_tree->expandAll();
     m_tree->scrollToItem(m_tree->currentItem());
-    m_tree->setAccessibleName(tr("Futures"));
-    m_hint->setText(m_branches.size() > 1 ? tr("A click compares. Right-click to open, rename or delete.") : tr("Break something in a lesson, then press K."));
+    m_tree->setAccessibleName(tr("Branches"));
+    m_hint->setText(m_branches.size() > 1 ? tr("Click a branch to compare it. Right-click to open, rename or delete it.") : tr("Crash a server in a lesson to start a branch."));
 }
 
 void FuturesPanel::addFuturesOf(int parent, QTreeWidgetItem& row) {
@@ -122,7 +122,7 @@ void FuturesPanel::addFuturesOf(int parent, QTreeWidgetItem& row) {
         const bool onStage = branch.id == m_shown || branch.id == m_beside, isB = branch.id == std::max(m_shown, m_beside);
         QString name = branchName(branch);
         if (onStage && m_beside != BranchInfo::kNone) name.prepend(isB ? QLatin1String("B: ") : QLatin1String("A: "));
-        QStringList details{branch.kept ? tr("%1 · kept").arg(branchOrigin(branch)) : branchOrigin(branch)};
+        QStringList details{branch.kept ? tr("%1 · pinned").arg(branchOrigin(branch)) : branchOrigin(branch)};
         if (parent == BranchInfo::kNone && (branch.leftAt != kNoEvent || branch.variation)) details.prepend(QCoreApplication::translate("Lesson", branch.script->title.c_str()));
         details << QString::fromStdString(branch.note);
         details.removeAll(QString());
@@ -144,19 +144,19 @@ void FuturesPanel::openMenu() {
     if (id == BranchInfo::kNone) return;
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->setActiveAction(menu->addAction(tr("Open alone"), this, [this, id] { m_whatIf.showAlone(id); }));
+    menu->setActiveAction(menu->addAction(tr("Open alone"), this, [this, id] { m_actions.showAlone(id); }));
     menu->addAction(tr("Compare with the shown run"), this, [this, id] { m_bench.client.ask(Compare{id}); })->setEnabled(id != m_shown);
-    menu->addAction(tr("Name and note…"), this, [this, id] { m_whatIf.rename(id); })->setEnabled(id != BranchInfo::kLesson);
-    menu->addAction(tr("Delete"), this, [this, id] { m_whatIf.prune(id); })->setEnabled(id != BranchInfo::kLesson);
+    menu->addAction(tr("Name and note…"), this, [this, id] { m_actions.rename(id); })->setEnabled(id != BranchInfo::kLesson);
+    menu->addAction(tr("Delete"), this, [this, id] { m_actions.prune(id); })->setEnabled(id != BranchInfo::kLesson);
     menu->popup(m_tree->viewport()->mapToGlobal(m_tree->visualItemRect(m_tree->currentItem()).topRight()));
 }
 
 bool FuturesPanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) m_tree->doItemsLayout();
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange || event->type() == QEvent::Show) m_tree->doItemsLayout();
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
     if (key == Qt::Key_Return || key == Qt::Key_Enter) openMenu();
-    else if (key == Qt::Key_Delete) m_whatIf.prune(current());
-    else if (event->type() == QEvent::MouseButtonDblClick) m_whatIf.rename(current());  // the first click has made the rows anew
+    else if (key == Qt::Key_Delete) m_actions.prune(current());
+    else if (event->type() == QEvent::MouseButtonDblClick) m_actions.rename(current());  // the first click has made the rows anew
     else return Card::eventFilter(watched, event);
     return true;
 }

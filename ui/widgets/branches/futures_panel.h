@@ -12,13 +12,13 @@ class QTreeWidgetItem;
 
 namespace zab {
 
-class WhatIf;
+class BranchActions;
 
 class FuturesPanel : public Card {
     Q_OBJECT
 
 public:
-    FuturesPanel(const Workbench& bench, WhatIf& whatIf);
+    FuturesPanel(const Workbench& bench, BranchActions& actions);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -32,7 +32,7 @@ private:
     int current() const;
 
     Workbench m_bench;
-    WhatIf& m_whatIf;
+    BranchActions& m_actions;
     QTreeWidget* m_tree;
     QLabel* m_hint;
     std::vector<BranchInfo> m_branches;  ///< as the rows show them

@@ -5,7 +5,8 @@
 #include "ui/lens/lens.h"
 #include "ui/models/twin_words.h"
 #include "ui/text/branch_words.h"
-#include "ui/widgets/branches/twin_actions.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/branches/twin_axis.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
@@ -63,39 +64,31 @@ private:
     StagePainter m_painter;
 };
 
-TwinPanel::TwinPanel(const Workbench& bench, TwinActions& actions, QWidget& centre)
-    : m_bench(bench), m_actions(actions), m_centre(centre), m_row(new Row(bench)), m_axis(new TwinAxis(bench)), m_lower(new QWidget), m_all(new QToolButton), m_alignment(new QToolButton) {
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+TwinPanel::TwinPanel(const Workbench& bench, Actions& actions)
+    : m_bench(bench), m_actions(actions), m_row(new Row(bench)), m_axis(new TwinAxis(bench)), m_all(new FrameButton), m_alignment(new FrameButton) {
     auto* upper = new QHBoxLayout;
     upper->addWidget(m_row, 1);
     upper->addWidget(m_all);
     auto* ways = new QVBoxLayout;
     ways->setSpacing(2);
-    for (QAction* action : {actions.toDifference, actions.toParting}) {
-        auto* button = new QToolButton;
+    for (QAction* action : {&actions.action("compare.next"), &actions.action("compare.first")}) {
+        auto* button = new FrameButton;
         button->setDefaultAction(action);
         ways->addWidget(button);
     }
     ways->addWidget(m_alignment);
-    auto* lower = new QHBoxLayout(m_lower);
+    auto* lower = new QHBoxLayout;
     lower->setContentsMargins({});
     lower->addWidget(m_axis, 1);
     lower->addLayout(ways);
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 4);
+    column->setContentsMargins(10, 8, 10, 4);
     column->setSpacing(3);
     column->addLayout(upper);
-    column->addWidget(m_lower);
-    for (QToolButton* button : findChildren<QToolButton*>()) {
-        button->setProperty("plain", true);
-        button->setToolButtonStyle(Qt::ToolButtonTextOnly);
-        button->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
-    }
-    m_alignment->setMenu(actions.alignments);
-    m_alignment->setPopupMode(QToolButton::InstantPopup);
-    centre.installEventFilter(this);
+    column->addLayout(lower);
+    column->addStretch();
+    m_alignment->setMenu(&actions.menu("compare.alignment"));
     connect(m_all, &QToolButton::clicked, this, &TwinPanel::openList);
-    connect(actions.allDifferences, &QAction::triggered, this, &TwinPanel::openList);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &TwinPanel::refresh);
     connect(&bench.appearance, &Appearance::themeChanged, this, &TwinPanel::refresh);
     connect(&bench.appearance, &Appearance::languageChanged, this, &TwinPanel::refresh);
@@ -103,29 +96,21 @@ TwinPanel::TwinPanel(const Workbench& bench, TwinActions& actions, QWidget& cent
 }
 
 void TwinPanel::refresh() {
-    constexpr int kLettersForAxis = 34;
     const std::optional<SideBySide>& comparison = m_bench.feed.progress().comparison;
-    if (comparison) {
-        for (QWidget* part : std::initializer_list<QWidget*>{this, m_actions.alignments}) setRoomFont(*part, m_bench.appearance.theme(), *window());
-        m_row->refresh();
-        m_lower->setVisible(m_centre.height() >= kLettersForAxis * fontInfo().pixelSize());
-    }
+    if (comparison) m_row->refresh();
     m_axis->refresh();
-    m_all->setText(tr("All: %1 (Shift+D)").arg(m_row->differences().size()));
-    m_all->setToolTip(m_actions.allDifferences->toolTip());
-    const QAction* chosen = m_actions.alignments->actions().at(static_cast<int>(comparison.value_or(SideBySide()).alignment));
-    m_alignment->setText(chosen->text());
-    m_alignment->setToolTip(chosen->toolTip());
+    m_all->setText(tr("List all %1").arg(m_row->differences().size()));
+    m_all->setToolTip(m_actions.action("compare.all").toolTip());
+    m_alignment->setText(m_actions.menu("compare.alignment").title());
     if (m_list && comparison) fillList();
     else if (m_list) m_list->window()->close();
 }
 
-/// It stays open and follows the run.
 void TwinPanel::openList() {
     if (m_list) return m_list->activateWindow();
-    auto* dialog = new QDialog(this);
+    auto* dialog = new QDialog(window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->addActions({m_actions.toDifference, m_actions.toParting});
+    dialog->addActions({&m_actions.action("compare.next"), &m_actions.action("compare.first")});
     m_list = new QTreeWidget;
     m_list->setRootIsDecorated(false);
     m_list->setWordWrap(true);
@@ -154,11 +139,6 @@ void TwinPanel::fillList() {
         ++row;
     }
     while (m_list->topLevelItemCount() > row) delete m_list->takeTopLevelItem(row);
-}
-
-bool TwinPanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize) QTimer::singleShot(0, this, &TwinPanel::refresh);  // not in the middle of a layout
-    return QWidget::eventFilter(watched, event);
 }
 
 }  // namespace zab

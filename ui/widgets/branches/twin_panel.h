@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below two futures: what differs now, their axis, and the ways along it.
+// The panel of a comparison: what differs now, the time axis of both branches, and the ways along it.
 #pragma once
 
 #include "ui/widgets/shell/workbench.h"
@@ -12,31 +12,27 @@ class QTreeWidget;
 
 namespace zab {
 
-class TwinActions;
+class Actions;
 class TwinAxis;
 
 class TwinPanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// `centre` is the room that it shares with the stages: where that is low, the axis gives way.
-    TwinPanel(const Workbench& bench, TwinActions& actions, QWidget& centre);
+    TwinPanel(const Workbench& bench, Actions& actions);
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
+    /// Opens the list of all differences, which stays open and follows the run.
+    void openList();
 
 private:
     class Row;
     void refresh();
-    void openList();
     void fillList();
 
     Workbench m_bench;
-    TwinActions& m_actions;
-    QWidget& m_centre;
+    Actions& m_actions;
     Row* m_row;
     TwinAxis* m_axis;
-    QWidget* m_lower;
     QToolButton *m_all, *m_alignment;
     QPointer<QTreeWidget> m_list;  ///< of all differences, while it is open
 };

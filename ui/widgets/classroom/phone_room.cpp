@@ -7,6 +7,9 @@
 #include "ui/widgets/classroom/phone_dialog.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
 
 #include <QAction>
 #include <QEvent>
@@ -16,23 +19,23 @@
 
 namespace zab {
 
-PhoneRoom::PhoneRoom(const Workbench& bench, QWidget& window, QWidget& picture)
-    : QObject(&window), switchOn(new QAction(this)), showCode(new QAction(this)), m_appearance(bench.appearance), m_window(window), m_picture(&picture) {
-    switchOn->setCheckable(true);
-    showCode->setShortcut(Qt::Key_Q);
-    showCode->setAutoRepeat(false);
-    showCode->setEnabled(false);
-    window.addAction(showCode);  // the projector has no menu bar
-    connect(switchOn, &QAction::toggled, this, [this](bool on) { on ? askForAddress() : stop(); });
-    connect(showCode, &QAction::triggered, this, [this] {
+PhoneRoom::PhoneRoom(Shell& shell) : QObject(&shell), m_appearance(shell.bench.appearance), m_window(shell.window), m_picture(&shell.frame.viewArea()) {
+    const Workbench& bench = shell.bench;
+    m_switch = shell.actions.add({.id = "phones", .label = QT_TRANSLATE_NOOP("Shell", "Let phones join…"), .tip = QT_TRANSLATE_NOOP("Shell", "The phones of the class show the view and vote. You choose the network first."),
+                                  .menu = {"tools", 3}, .isOnViewMenu = true}, {});
+    m_switch->setCheckable(true);
+    connect(m_switch, &QAction::toggled, this, [this](bool on) { on ? askForAddress() : stop(); });
+    m_showCode = shell.actions.add({.id = "phones.code", .label = QT_TRANSLATE_NOOP("Shell", "Show the QR code"), .keys = "Q", .menu = {"tools", 4}}, [this] {
         if (m_cover) m_cover->setCovering(m_cover->isHidden());
     });
+    m_showCode->setEnabled(false);
     m_grabTimer.setSingleShot(true);
     connect(&m_grabTimer, &QTimer::timeout, this, &PhoneRoom::grab);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &PhoneRoom::pictureChanged);
     connect(&bench.appearance, &Appearance::themeChanged, this, &PhoneRoom::pictureChanged);
     connect(&bench.appearance, &Appearance::languageChanged, this, &PhoneRoom::retranslate);
-    picture.installEventFilter(this);
+    connect(&shell.mode, &WindowMode::changed, this, &PhoneRoom::pictureChanged);
+    shell.part<TwinStages>().stage().installEventFilter(this);
     retranslate();
 }
 
@@ -42,9 +45,6 @@ PhoneRoom::~PhoneRoom() {
 }
 
 void PhoneRoom::retranslate() {
-    switchOn->setText(tr("Let phones join…"));
-    switchOn->setStatusTip(tr("The phones of the class show the stage and vote. You choose the network first."));
-    showCode->setText(tr("Show the QR code"));
     m_content.language = m_appearance.language();
     publish();
     pictureChanged();
@@ -55,7 +55,7 @@ void PhoneRoom::askForAddress() {
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
     setRoomFont(*m_dialog, m_appearance.theme(), m_window);
     connect(m_dialog, &PhoneDialog::chosen, this, &PhoneRoom::start);
-    connect(m_dialog, &QDialog::rejected, this, [this] { switchOn->setChecked(false); });
+    connect(m_dialog, &QDialog::rejected, this, [this] { m_switch->setChecked(false); });
     m_dialog->open();
 }
 
@@ -68,7 +68,7 @@ void PhoneRoom::start(const QHostAddress& address) {
     m_stale = true;
     m_cover = new PhoneCover(m_window, m_server->url(), address.isLoopback());
     m_cover->setCovering(true);
-    showCode->setEnabled(true);
+    m_showCode->setEnabled(true);
 }
 
 void PhoneRoom::stop() {
@@ -76,7 +76,7 @@ void PhoneRoom::stop() {
     if (m_cover) m_cover->setCovering(false);
     delete m_cover;
     m_server.reset();
-    showCode->setEnabled(false);
+    m_showCode->setEnabled(false);
     if (std::exchange(m_told, {}).phones > 0) emit phonesChanged();
 }
 

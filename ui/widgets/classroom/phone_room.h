@@ -23,17 +23,15 @@ namespace zab {
 class PhoneCover;
 class PhoneDialog;
 class PhoneServer;
+class Shell;
 
 class PhoneRoom : public QObject {
     Q_OBJECT
 
 public:
-    /// A child of `window`, which the code covers. `picture`: the stage; grabbed for the phones.
-    PhoneRoom(const Workbench& bench, QWidget& window, QWidget& picture);
+    explicit PhoneRoom(Shell& shell);
     ~PhoneRoom() override;
 
-    QAction* switchOn;  ///< checkable; checking it asks for the address. Off and on again: another address, and no votes
-    QAction* showCode;  ///< key Q, enabled only while on
 
     // These may be called while off, and with what is set already, which costs a comparison.
     void setQuestion(const PhoneQuestion& question);
@@ -73,6 +71,7 @@ private:
     QPointer<PhoneCover> m_cover;
     QPointer<PhoneDialog> m_dialog;
     std::unique_ptr<PhoneServer> m_server;
+    QAction *m_switch = nullptr, *m_showCode = nullptr;  ///< switching off and on again gives another address, and no votes
     PhoneContent m_content;
     PhoneTally m_told;
     QTimer m_grabTimer;

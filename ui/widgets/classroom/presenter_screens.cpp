@@ -3,7 +3,7 @@
 
 #include "ui/widgets/classroom/presenter_window.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/window/main_window.h"
+#include "ui/widgets/shell/shell.h"
 
 #include <QGuiApplication>
 #include <QLayout>
@@ -20,19 +20,22 @@ void placeOn(QWidget& window, QScreen& screen, const QRect& place) {
 
 }  // namespace
 
-PresenterScreens::PresenterScreens(MainWindow& window, std::function<std::unique_ptr<PresenterWindow>()> make)
-    : QObject(&window), on(new QAction(this)), swap(new QAction(this)), m_window(window), m_make(std::move(make)) {
-    on->setCheckable(true);
-    on->setShortcut(Qt::Key_F7);
-    on->setAutoRepeat(false);
-    swap->setShortcut(QKeySequence(Qt::SHIFT | Qt::Key_F7));
-    swap->setEnabled(false);
-    window.addActions({on, swap});
-    connect(on, &QAction::toggled, this, &PresenterScreens::setOn);
-    connect(swap, &QAction::triggered, this, [this] { m_swapped = !m_swapped, arrange(); });
+PresenterScreens::PresenterScreens(Shell& shell, std::function<std::unique_ptr<PresenterWindow>()> make)
+    : QObject(&shell), m_shell(shell), m_make(std::move(make)) {
+    shell.actions.add({.id = "presenter", .label = QT_TRANSLATE_NOOP("Shell", "Presenter view"), .tip = QT_TRANSLATE_NOOP("Shell", "Shows notes, the right answer, votes and a clock on your own screen"),
+                       .keys = "F7", .menu = {"tools", 1}, .isChecked = [this] { return isOn(); }},
+                      [this] { setOn(!isOn()); });
+    shell.actions.add({.id = "presenter.swap", .label = QT_TRANSLATE_NOOP("Shell", "Swap the two screens"), .keys = "Shift+F7", .menu = {"tools", 2},
+                       .isEnabled = [&shell] { return shell.mode.state().presenter == WindowState::Presenter::OwnScreen; }},
+                      [this] {
+                          m_swapped = !m_swapped;
+                          arrange();
+                      });
+    connect(&shell, &Shell::savingSettings, this, [this] {
+        if (isOn()) setOn(false);
+        setPresenting(false);
+    });
     for (const auto signal : {&QGuiApplication::screenAdded, &QGuiApplication::screenRemoved}) connect(qGuiApp, signal, this, [this] { QTimer::singleShot(0, this, &PresenterScreens::arrange); });
-    connect(&window.bench().appearance, &Appearance::languageChanged, this, &PresenterScreens::retranslate);
-    retranslate();
 }
 
 PresenterScreens::~PresenterScreens() = default;
@@ -40,61 +43,54 @@ PresenterScreens::~PresenterScreens() = default;
 void PresenterScreens::setOn(bool wanted) {
     if (!m_presenter) {
         m_presenter = m_make();
-        connect(m_presenter.get(), &PresenterWindow::closed, on, [this] { on->setChecked(false); });
+        connect(m_presenter.get(), &PresenterWindow::closed, this, [this] { setOn(false); });
     }
+    m_shell.mode.set(&WindowState::presenter, wanted ? WindowState::Presenter::Strip : WindowState::Presenter::Off);
+    if (wanted) m_shell.mode.set(&WindowState::isHome, false);
     if (wanted) return arrange();
     m_presenter->hide();
-    swap->setEnabled(false);
     bringClassBack();
-    emit stripChanged();
-    m_window.activateWindow();
+    m_shell.window.activateWindow();
 }
 
 void PresenterScreens::sendClassTo(QScreen& projector) {
-    if (m_desk.isEmpty()) m_wasProjector = m_window.bench().appearance.projector();
-    m_window.setProjector(false);
-    if (m_desk.isEmpty()) m_desk = m_window.saveGeometry();
-    placeOn(m_window, projector, projector.availableGeometry());
-    m_window.setProjector(true);
+    if (m_desk.isEmpty()) m_wasPresenting = m_shell.mode.state().presents;
+    setPresenting(false);
+    if (m_desk.isEmpty()) m_desk = m_shell.window.saveGeometry();
+    placeOn(m_shell.window, projector, projector.availableGeometry());
+    setPresenting(true);
 }
 
 void PresenterScreens::bringClassBack() {
     if (m_desk.isEmpty()) return;
-    m_window.setProjector(false);
-    m_window.restoreGeometry(std::exchange(m_desk, {}));
-    m_window.setProjector(m_wasProjector);
+    setPresenting(false);
+    m_shell.window.restoreGeometry(std::exchange(m_desk, {}));
+    setPresenting(m_wasPresenting);
 }
 
-bool PresenterScreens::hasStrip() const { return on->isChecked() && m_presenter && m_presenter->isFolded(); }
+bool PresenterScreens::isOn() const { return m_shell.mode.state().presenter != WindowState::Presenter::Off; }
+
+void PresenterScreens::setPresenting(bool on) { m_shell.mode.set(&WindowState::presents, on); }
 
 void PresenterScreens::arrange() {
-    if (!on->isChecked()) return;
+    if (!isOn()) return;
     const QList<QScreen*> screens = QGuiApplication::screens();  // the primary one first
     const bool two = screens.size() > 1;
-    swap->setEnabled(two);
+    m_shell.mode.set(&WindowState::presenter, two ? WindowState::Presenter::OwnScreen : WindowState::Presenter::Strip);
     m_presenter->setFolded(!two);
     if (!two) {
         bringClassBack();
-        emit stripChanged();
-        m_presenter->setParent(m_window.centralWidget(), Qt::Widget);
-        m_window.centralWidget()->layout()->addWidget(m_presenter.get());
+        m_shell.frame.setPresenterStrip(m_presenter.get());
         m_presenter->show();
-        return m_window.activateWindow();
+        return m_shell.window.activateWindow();
     }
     if (!m_presenter->isWindow()) m_presenter->setParent(nullptr);
-    emit stripChanged();
     QScreen& own = *screens.at(m_swapped ? 1 : 0);
     sendClassTo(*screens.at(m_swapped ? 0 : 1));
     placeOn(*m_presenter, own, own.availableGeometry().marginsRemoved(QMargins(1, 1, 1, 1) * 40));
     m_presenter->showMaximized();
     m_presenter->activateWindow();
     m_presenter->setFocus();
-}
-
-void PresenterScreens::retranslate() {
-    on->setText(tr("Lecturer's screen"));
-    on->setStatusTip(tr("A window of your own beside the projector: notes, right answer, votes and clock (F7)"));
-    swap->setText(tr("Swap the two screens"));
 }
 
 }  // namespace zab

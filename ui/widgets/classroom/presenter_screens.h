@@ -11,7 +11,7 @@ class QScreen;
 
 namespace zab {
 
-class MainWindow;
+class Shell;
 class PresenterWindow;
 
 class PresenterScreens : public QObject {
@@ -19,33 +19,26 @@ class PresenterScreens : public QObject {
 
 public:
     /// `make` is called when the lecturer's window is first wanted.
-    PresenterScreens(MainWindow& window, std::function<std::unique_ptr<PresenterWindow>()> make);
+    PresenterScreens(Shell& shell, std::function<std::unique_ptr<PresenterWindow>()> make);
     ~PresenterScreens() override;
 
-    QAction* on;    ///< checkable, F7
-    QAction* swap;  ///< Shift+F7: the projector is the other screen
 
     /// Null until it was wanted.
     PresenterWindow* presenter() const { return m_presenter.get(); }
-    /// The lecturer's screen is a part of the class's window.
-    bool hasStrip() const;
-
-signals:
-    /// Before the strip takes its room, and after it has left.
-    void stripChanged();
 
 private:
+    bool isOn() const;
     void setOn(bool wanted);
+    void setPresenting(bool on);
     void sendClassTo(QScreen& projector);
     void bringClassBack();
     void arrange();
-    void retranslate();
 
-    MainWindow& m_window;
+    Shell& m_shell;
     std::function<std::unique_ptr<PresenterWindow>()> m_make;
     std::unique_ptr<PresenterWindow> m_presenter;
     QByteArray m_desk;  ///< the geometry of the class's window, while that is on the projector
-    bool m_wasProjector = false, m_swapped = false;
+    bool m_wasPresenting = false, m_swapped = false;
 };
 
 }  // namespace zab

@@ -33,7 +33,7 @@ PresenterVotes::PresenterVotes(Poll& poll, QWidget& window) : m_poll(poll), m_he
     column()->addWidget(m_head);
     column()->addLayout(grid);
     column()->addStretch();
-    new HandCount(poll, window, window, std::move(fields));
+    (new HandCount(poll, window, [&window] { window.setFocus(); }, std::move(fields)))->setParent(this);
 }
 
 void PresenterVotes::refresh(bool tellsRight, int phones) {

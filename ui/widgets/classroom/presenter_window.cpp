@@ -10,7 +10,7 @@
 #include "ui/widgets/classroom/presenter_votes.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/room_font.h"
-#include "ui/widgets/playback/run_actions.h"
+#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/questions/plan_menus.h"
 
 #include <QKeyEvent>
@@ -34,8 +34,8 @@ QToolButton* presenterButton(const char* name, QBoxLayout& row, int stretch = 0)
 
 }  // namespace
 
-PresenterWindow::PresenterWindow(const Workbench& bench, QWidget& classWindow, RunActions& run, QAction& blank, Poll& poll, PlanMenus& plans)
-    : m_bench(bench), m_poll(poll), m_plans(plans), m_grid(new QGridLayout(this)), m_copy(new ClassCopy(classWindow)), m_votes(new PresenterVotes(poll, *this)), m_notes(makePart("notes")), m_answer(makePart("rightAnswer")), m_next(makePart("nextText")), m_head(makeHead()), m_buttons(makeButtons(run, blank)), m_column(new QWidget) {
+PresenterWindow::PresenterWindow(const Workbench& bench, QWidget& classWindow, Actions& actions, Poll& poll, PlanMenus& plans)
+    : m_bench(bench), m_poll(poll), m_plans(plans), m_grid(new QGridLayout(this)), m_copy(new ClassCopy(classWindow)), m_votes(new PresenterVotes(poll, *this)), m_notes(makePart("notes")), m_answer(makePart("rightAnswer")), m_next(makePart("nextText")), m_head(makeHead()), m_buttons(makeButtons(actions)), m_column(new QWidget) {
     setAttribute(Qt::WA_QuitOnClose, false);
     addActions(classWindow.actions());
     auto* column = new QVBoxLayout(m_column);
@@ -46,8 +46,8 @@ PresenterWindow::PresenterWindow(const Workbench& bench, QWidget& classWindow, R
     auto* tick = new QTimer(this);
     tick->start(1000);
     connect(tick, &QTimer::timeout, this, &PresenterWindow::showClocks);
-    connect(&blank, &QAction::toggled, m_copy, &ClassCopy::setBlank);
-    connect(&blank, &QAction::toggled, this, [this](bool on) { m_blank->setProperty("blank", on), refresh(); });
+    connect(&actions.action("blank"), &QAction::toggled, m_copy, &ClassCopy::setBlank);
+    connect(&actions.action("blank"), &QAction::toggled, this, [this](bool on) { m_blank->setProperty("blank", on), refresh(); });
     connect(&bench.feed, &TraceFeed::progressChanged, this, &PresenterWindow::refresh);
     connect(&poll, &Poll::changed, this, &PresenterWindow::refresh);
     setFolded(false);
@@ -112,7 +112,7 @@ bool PresenterWindow::eventFilter(QObject*, QEvent* event) {
     return false;
 }
 
-QWidget* PresenterWindow::makeButtons(RunActions& run, QAction& blank) {
+QWidget* PresenterWindow::makeButtons(Actions& actions) {
     auto* card = new Card;
     auto* row = new QHBoxLayout;
     m_reset = presenterButton("reset", *row, 2);
@@ -120,7 +120,7 @@ QWidget* PresenterWindow::makeButtons(RunActions& run, QAction& blank) {
     m_on = presenterButton("on", *row, 4);
     m_blank = presenterButton("blank", *row, 2);
     m_on->setProperty("plain", false);
-    for (const auto& [button, action] : {std::pair(m_reset, run.reset), std::pair(m_back, run.stepBack), std::pair(m_on, run.goOn), std::pair(m_blank, &blank)}) {
+    for (const auto& [button, action] : {std::pair(m_reset, &actions.action("run.restart")), std::pair(m_back, &actions.action("run.back")), std::pair(m_on, &actions.action("run.next")), std::pair(m_blank, &actions.action("blank"))}) {
         connect(button, &QToolButton::clicked, action, &QAction::trigger);
     }
     card->column()->setContentsMargins(4, 3, 4, 3);
@@ -169,7 +169,7 @@ void PresenterWindow::setPhones(int phones) {
 void PresenterWindow::refresh() {
     const Progress& progress = m_bench.feed.progress();
     const LectureCues cues = lectureCuesAt(progress);
-    setWindowTitle(tr("Lecturer's screen"));
+    setWindowTitle(tr("Presenter view"));
     setAccessibleName(windowTitle());
     m_title->setText(progress.branch.tells ? tr("Text %1 of %2 · %3").arg(progress.beat).arg(progress.beats).arg(branchName(progress.branch)) : branchName(progress.branch));
     QStringList notes = cues.notes;

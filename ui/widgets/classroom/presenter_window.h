@@ -19,14 +19,14 @@ class ClassCopy;
 class PlanMenus;
 class Poll;
 class PresenterVotes;
-class RunActions;
+class Actions;
 
 class PresenterWindow : public QWidget {
     Q_OBJECT
 
 public:
     /// It has all the keys of `classWindow`.
-    PresenterWindow(const Workbench& bench, QWidget& classWindow, RunActions& run, QAction& blank, Poll& poll, PlanMenus& plans);
+    PresenterWindow(const Workbench& bench, QWidget& classWindow, Actions& actions, Poll& poll, PlanMenus& plans);
 
     /// A strip has neither a copy of the class's window nor the votes, which stand right above it, and tells the right answer only while a button or I is down: the class may see that screen too.
     void setFolded(bool folded);
@@ -52,7 +52,7 @@ private:
     };
     static Part makePart(const char* name);
     QWidget* makeHead();
-    QWidget* makeButtons(RunActions& run, QAction& blank);
+    QWidget* makeButtons(Actions& actions);
     void refresh();
     void showAnswer();
     void showClocks();

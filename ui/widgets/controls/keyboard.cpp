@@ -82,50 +82,51 @@ bool pressByEnter(QWidget& control, const QKeyEvent& event) {
 
 }  // namespace
 
-Keyboard::Keyboard(QMainWindow& window, QWidget& stage, const Appearance& appearance) : QObject(&window), m_window(window), m_stage(stage), m_appearance(appearance) {
+Keyboard::Keyboard(QWidget& window, const Appearance& appearance, std::function<void()> focusView)
+    : m_window(window), m_appearance(appearance), m_focusView(std::move(focusView)) {
     for (QWidget* control : window.findChildren<QWidget*>()) adoptControl(*control);
     qApp->installEventFilter(this);
 }
 
-const QWidget* Keyboard::partOf(const QWidget* control) const {
-    while (control && control->parentWidget() != &m_window && control->parentWidget() != m_window.centralWidget()) control = control->parentWidget();
+QWidget* Keyboard::partOf(QWidget* control) {
+    while (control && !control->property("keyboardPart").toBool()) control = control->parentWidget();
     return control;
 }
 
-std::vector<QWidget*> Keyboard::controls(bool forward) const {
+std::vector<QWidget*> Keyboard::controls() const {
     std::vector<QWidget*> seen;
-    QWidget* const start = m_window.focusWidget() ? m_window.focusWidget() : &m_window;
-    QWidget* at = start;
-    do {
-        at = forward ? at->nextInFocusChain() : at->previousInFocusChain();
-        if (!(at->focusPolicy() & Qt::TabFocus) || at->focusProxy() || !at->isEnabled() || !at->isVisible() || at->window() != &m_window) continue;
-        if (const QWidget* part = partOf(at); part && !part->visibleRegion().isEmpty()) seen.push_back(at);
-    } while (at != start);
+    for (QWidget* at = m_window.nextInFocusChain(); at != &m_window; at = at->nextInFocusChain()) {
+        const bool takesTab = (at->focusPolicy() & Qt::TabFocus) && !at->focusProxy() && at->isEnabled();
+        if ((takesTab || at == m_window.focusWidget()) && at->isVisible() && at->window() == &m_window && partOf(at)) seen.push_back(at);
+    }
+    std::ranges::stable_sort(seen, {}, [this](QWidget* control) {
+        const QPoint place = partOf(control)->mapTo(&m_window, QPoint());
+        return std::pair(place.y(), place.x());
+    });
     return seen;
 }
 
 bool Keyboard::toNextControl(bool forward) {
-    // Qt asks, too, when the control with the focus goes. Those below the stage come and go with a question.
+    std::vector<QWidget*> all = controls();
+    // Qt also asks when the control with the focus disappears, as the options of a question do.
     const QWidget* from = m_window.focusWidget();
-    const bool hasGone = from && (!from->isVisible() || !from->isEnabled()) && m_window.centralWidget()->isAncestorOf(from);
-    if (hasGone && m_stage.isVisible()) return m_stage.setFocus(), true;
-    const std::vector<QWidget*> all = controls(forward);
-    if (all.empty()) return false;
-    all.front()->setFocus(forward ? Qt::TabFocusReason : Qt::BacktabFocusReason);
+    if (all.empty() || (from && (!from->isVisible() || !from->isEnabled()))) {
+        m_focusView();
+        return true;
+    }
+    if (!forward) std::ranges::reverse(all);
+    const auto at = std::ranges::find(all, from);
+    QWidget* next = at == all.end() || at + 1 == all.end() ? all.front() : *(at + 1);
+    next->setFocus(forward ? Qt::TabFocusReason : Qt::BacktabFocusReason);
     return true;
 }
 
 void Keyboard::toNextPart(bool forward) {
     std::vector<QWidget*> parts;
-    const std::vector<QWidget*> all = controls(true);
-    for (QWidget* part : m_window.findChildren<QWidget*>(Qt::FindDirectChildrenOnly) + m_window.centralWidget()->findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
-        if (std::any_of(all.begin(), all.end(), [&](const QWidget* control) { return partOf(control) == part; })) parts.push_back(part);
+    for (QWidget* control : controls())
+        if (std::ranges::count(parts, partOf(control)) == 0) parts.push_back(partOf(control));
     if (parts.empty()) return;
-    std::ranges::sort(parts, {}, [this](const QWidget* part) {
-        const QWidget* outer = part->parentWidget() == &m_window ? part : part->parentWidget();
-        return std::tuple(outer->y(), outer->x(), part->y());
-    });
-    const auto at = static_cast<std::size_t>(std::find(parts.begin(), parts.end(), partOf(m_window.focusWidget())) - parts.begin());
+    const auto at = static_cast<std::size_t>(std::ranges::find(parts, partOf(m_window.focusWidget())) - parts.begin());
     enter(parts[(at + (forward ? 1 : parts.size() - 1)) % parts.size()]);
 }
 
@@ -135,8 +136,8 @@ void Keyboard::enter(QWidget* part) {
     inside.removeIf([](const QWidget* w) { return !(w->focusPolicy() & Qt::TabFocus) || !w->isEnabled() || !w->isVisible(); });
     if (inside.isEmpty()) return;
     const auto smaller = [](const QWidget* a, const QWidget* b) { return a->width() * a->height() * 1.1 < b->width() * b->height(); };  // of options the first
-    QWidget* control = part->inherits("QToolBar") ? inside.front() : *std::max_element(inside.begin(), inside.end(), smaller);
-    if (control->window() != QApplication::activeWindow()) control->activateWindow();  // a panel may be a window of its own
+    QWidget* control = *std::max_element(inside.begin(), inside.end(), smaller);
+    if (control->inherits("QAbstractButton") || control->inherits("QTabBar") || control->inherits("QSlider")) control = inside.front();
     control->setFocus(Qt::ShortcutFocusReason);
 }
 
@@ -144,7 +145,7 @@ void Keyboard::onFocusIn(QWidget& control, const QFocusEvent& event) {
     if (m_ring && m_ring->parentWidget() == &control) return;  // back from a menu or another window
     delete m_ring;
     const bool byKey = event.reason() == Qt::TabFocusReason || event.reason() == Qt::BacktabFocusReason || event.reason() == Qt::ShortcutFocusReason;
-    if (&control == &m_stage || !(byKey || control.focusPolicy() == Qt::TabFocus)) return;
+    if (control.inherits("zab::StageView") || !(byKey || control.focusPolicy() == Qt::TabFocus)) return;
     m_ring = new FocusRing(control, m_appearance);
     m_ring->show();
     // The arrows begin at the rows that are seen, not at the first of a million.

@@ -3,9 +3,10 @@
 // which keys a control may keep from the run. No control has to know them.
 #pragma once
 
-#include <QMainWindow>
 #include <QPointer>
+#include <QWidget>
 
+#include <functional>
 #include <vector>
 
 class QFocusEvent;
@@ -18,10 +19,10 @@ class Keyboard : public QObject {
     Q_OBJECT
 
 public:
-    /// `stage` draws its own frame.
-    Keyboard(QMainWindow& window, QWidget& stage, const Appearance& appearance);
+    /// `focusView` gives the keys back to the run. F6 stops at each widget that has the property "keyboardPart".
+    Keyboard(QWidget& window, const Appearance& appearance, std::function<void()> focusView);
 
-    /// Tab: to the next control that is seen. Qt's own walk also enters the panels that lie behind a tab.
+    /// Tab: to the next control that is seen. Qt's own order is that of creation, not that of the frame.
     bool toNextControl(bool forward);
     /// F6: to the next bar, panel or strip, past all that is left of this one. What is selected on the stage stays so.
     void toNextPart(bool forward);
@@ -32,14 +33,14 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    /// In the order of Tab, beginning after the one that has the focus.
-    std::vector<QWidget*> controls(bool forward) const;
-    const QWidget* partOf(const QWidget* control) const;
+    /// In the order of Tab: part by part, from the top left.
+    std::vector<QWidget*> controls() const;
+    static QWidget* partOf(QWidget* control);
     void onFocusIn(QWidget& control, const QFocusEvent& event);
 
-    QMainWindow& m_window;
-    QWidget& m_stage;
+    QWidget& m_window;
     const Appearance& m_appearance;
+    std::function<void()> m_focusView;
     QPointer<QWidget> m_ring;  ///< a child of the control that keys have led to
 };
 

@@ -22,4 +22,10 @@ inline void setRoomFont(QWidget& part, const Theme& theme, const QWidget& window
     if (sheet != part.styleSheet()) part.setStyleSheet(sheet);
 }
 
+/// `part` and all in it get text of this size; 0 takes that back.
+inline void setTextPixels(QWidget& part, int pixels) {
+    const QString sheet = pixels > 0 ? QStringLiteral("* { font-size: %1px; }").arg(pixels) : QString();
+    if (sheet != part.styleSheet()) part.setStyleSheet(sheet);
+}
+
 }  // namespace zab

@@ -8,10 +8,9 @@ namespace {
 
 // Names in braces are inks.
 constexpr const char* kSheet = R"(
-QMainWindow, QMainWindow > QWidget#centre { background: {window}; }
-QMainWindow::separator { background: {window}; width: 8px; height: 8px; }
-QMenuBar { background: {surface}; border-bottom: 1px solid {border}; padding: 2px 6px; }
-QMenuBar::item { padding: 5px 10px; border-radius: 6px; background: transparent; }
+QMainWindow, QSplitter::handle, zab--HomePage, QWidget#homeContent { background: {window}; }
+QMenuBar { background: {surface}; padding: 0 6px; }
+QMenuBar::item { padding: 5px 12px; border-radius: 6px; background: transparent; }
 QMenuBar::item:selected { background: {raised}; }
 QMenu { background: {surface}; border: 1px solid {border}; padding: 6px; }
 QMenu::item { padding: 6px 26px 6px 12px; border-radius: 6px; }
@@ -21,28 +20,12 @@ QMenu::icon { padding-left: 8px; }
 QMenu::indicator:non-exclusive { width: 12px; height: 12px; margin-left: 8px; border: 1px solid {lineStrong}; border-radius: 3px; background: {raised}; }
 QMenu::indicator:non-exclusive:checked { background: {accent}; border-color: {onAccent}; image: url(:/icons/{tick}.svg); }
 QMenu::separator { height: 1px; background: {border}; margin: 5px 8px; }
-QToolBar { background: {surface}; border: 0; border-bottom: 1px solid {border}; padding: 6px 10px; spacing: 5px; }
-QToolBar[small="true"] { padding: 2px 6px; }
-QToolBar::separator { background: {border}; width: 1px; margin: 6px 6px; }
-QToolBar QToolButton, QPushButton { background: {surface}; border: 1px solid {border}; border-radius: 8px; padding: 5px 10px; color: {text}; }
-QToolBar QToolButton:hover, QPushButton:hover { background: {raised}; border-color: {lineStrong}; }
-QToolBar QToolButton:pressed, QPushButton:pressed { background: {track}; }
-QToolBar QToolButton:disabled, QPushButton:disabled { color: {soft}; border-color: {raised}; }
-QToolBar QToolButton:focus, QPushButton:focus { border: 1px solid {accent}; }
-QToolBar QToolButton:checked { background: {down}; color: {onDown}; border-color: {down}; }
-QToolBar QToolButton#play { background: {text}; border-color: {text}; color: {surface}; padding: 5px 14px; }
-QToolBar QToolButton#play:hover { background: {soft}; }
-QToolBar QToolButton[fault="true"] { color: {downText}; border-color: {down}; }
-QToolBar QToolButton[fault="true"]:checked { color: {onDown}; }
-QToolBar QToolButton[fault="true"]:disabled { color: {soft}; border-color: {border}; }
-QToolBar QToolButton[popupMode="2"] { padding-right: 22px; }
-QToolBar QToolButton::menu-indicator { image: url(:/icons/chevron-down.svg); width: 12px; height: 12px; subcontrol-origin: padding; subcontrol-position: center right; right: 6px; }
-QToolBar QToolButton#qt_toolbar_ext_button { padding: 0; image: url(:/icons/chevron-down.svg); }
-QToolBar QToolButton#qt_toolbar_ext_button:checked { background: {raised}; border-color: {lineStrong}; }
-QDockWidget { color: {text}; font-weight: 600; }
-QDockWidget::title { background: {window}; padding: 5px 4px 4px 8px; text-align: left; }
+QPushButton { background: {surface}; border: 1px solid {border}; border-radius: 8px; padding: 5px 10px; color: {text}; }
+QPushButton:hover { background: {raised}; border-color: {lineStrong}; }
+QPushButton:pressed { background: {track}; }
+QPushButton:disabled { color: {soft}; border-color: {raised}; }
+QPushButton:focus { border: 1px solid {accent}; }
 QFrame#card { background: {surface}; border: 1px solid {border}; border-radius: 10px; }
-QFrame#card[whatIf="true"] { background: {accent}; border-color: {accent}; }
 QFrame#card[twin="A"] { background: {text}; border-color: {text}; }
 QFrame#card[twin="B"] { background: {accent}; border-color: {accent}; }
 QFrame#card QLabel[twin="A"] { background: {text}; color: {surface}; border-radius: 5px; font-weight: 600; }
@@ -51,9 +34,25 @@ QWidget#twinHead { background: {raised}; border-top-left-radius: 7px; border-top
 QLabel#twinName { font-weight: 600; }
 QFrame#card QLabel#twinWords { background: {raised}; border-bottom-left-radius: 7px; border-bottom-right-radius: 7px; padding: 0 10px; }
 QFrame#card QLabel#twinWords[asks="true"] { color: {accent}; }
-QLabel#whatIf { color: {accent}; }
 QFrame#card QLabel { background: transparent; }
-QFrame#card QLabel#hint { background: {highlight}; border-radius: 7px; padding: 4px 10px; }
+QFrame#surface, QFrame#floatingBar { background: {surface}; border: 1px solid {border}; border-radius: 12px; }
+QFrame#surface QFrame#card { border: 0; }
+QFrame#message { background: {highlight}; border: 1px solid {lineStrong}; border-radius: 10px; }
+QFrame#message[problem="true"] { background: {surface}; border: 2px solid {down}; }
+QLabel#title { font-weight: 700; }
+zab--FrameButton, QFrame#card zab--FrameButton { background: {surface}; color: {text}; border: 1px solid {border}; border-radius: 8px; padding: 0; font-weight: 600; }
+zab--FrameButton:hover, zab--FrameButton:checked { background: {raised}; border-color: {lineStrong}; }
+zab--FrameButton:pressed { background: {track}; }
+zab--FrameButton:disabled { color: {soft}; border-color: {raised}; }
+zab--FrameButton[primary="true"] { background: {text}; border-color: {text}; color: {surface}; }
+zab--FrameButton[primary="true"]:hover { background: {soft}; }
+zab--FrameButton::menu-indicator { image: none; }
+zab--FrameButton#close, QFrame#card zab--FrameButton#close { background: transparent; border: 0; color: {soft}; }
+zab--FrameButton#close:hover, QFrame#card zab--FrameButton#close:hover { background: {track}; }
+QTabBar#viewSwitcher { background: {surface}; border: 1px solid {border}; border-radius: 9px; font-weight: 600; }
+QTabBar#viewSwitcher::tab { color: {text}; border: 0; border-radius: 7px; margin: 3px; padding: 5px 16px; }
+QTabBar#viewSwitcher::tab:hover { background: {track}; }
+QTabBar#viewSwitcher::tab:selected { background: {text}; color: {surface}; }
 QTabBar { background: transparent; }
 QTabBar::tab { background: transparent; color: {soft}; padding: 6px 14px; border: 0; border-bottom: 2px solid transparent; }
 QTabBar::tab:selected { color: {text}; border-bottom: 2px solid {accent}; }
@@ -96,8 +95,6 @@ QSlider::groove:horizontal { height: 4px; border-radius: 2px; background: {track
 QSlider::sub-page:horizontal { height: 4px; border-radius: 2px; background: {text}; }
 QSlider::handle:horizontal { width: 14px; height: 14px; margin: -6px 0; border-radius: 8px; background: {surface}; border: 2px solid {text}; }
 QSlider::handle:horizontal:focus { border-color: {accent}; }
-QStatusBar { background: {window}; color: {soft}; }
-QStatusBar::item { border: 0; }
 QScrollBar:vertical { background: transparent; width: 10px; margin: 0; }
 QScrollBar::handle:vertical { background: {lineStrong}; border-radius: 4px; min-height: 24px; margin: 1px; }
 QScrollBar:horizontal { background: transparent; height: 10px; margin: 0; }
@@ -107,7 +104,6 @@ QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
 QMessageBox, QDialogButtonBox { dialogbuttonbox-buttons-have-icons: 0; }
 QToolTip { background: {raised}; color: {text}; border: 1px solid {border}; padding: 4px; }
 QFrame#card QLabel#soft, QLabel#soft { color: {soft}; }
-QFrame#card QLabel#badge { background: {accent}; color: {onAccent}; border-radius: 11px; padding: 3px 12px; font-weight: 600; }
 QLabel#problem { color: {downText}; }
 )";
 

@@ -6,7 +6,7 @@
 #include "ui/text/branch_words.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/controls/notice_bar.h"
+#include "ui/widgets/shell/shell.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/shell/documents.h"
 
@@ -18,19 +18,25 @@
 
 namespace zab {
 
-DocumentActions::DocumentActions(const Workbench& bench, Documents& documents, QWidget& window)
-    : QObject(&window), startAnew(new QAction(this)), open(new QAction(this)), save(new QAction(this)), saveAs(new QAction(this)), recovery(new NoticeBar(bench.appearance, QStringLiteral("recovery"))), m_bench(bench), m_documents(documents), m_window(window) {
-    open->setShortcut(QKeySequence::Open);
-    save->setShortcut(QKeySequence::Save);
-    saveAs->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S));
-    window.addActions({open, save, saveAs});
-    connect(startAnew, &QAction::triggered, &documents, &Documents::startAnew);
-    connect(open, &QAction::triggered, this, &DocumentActions::openByDialog);
-    connect(save, &QAction::triggered, this, [this] { saveThen(false, {}); });
-    connect(saveAs, &QAction::triggered, this, [this] { saveThen(true, {}); });
-    connect(&bench.appearance, &Appearance::languageChanged, this, &DocumentActions::retranslate);
-    documents.setGuard([this](const std::function<void()>& then) { askToSave(then); });
-    retranslate();
+DocumentActions::DocumentActions(Shell& shell)
+    : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_documents(shell.documents), m_window(shell.window) {
+    Actions& actions = shell.actions;
+    actions.add({.id = "file.new", .label = QT_TRANSLATE_NOOP("Shell", "New document"), .tip = QT_TRANSLATE_NOOP("Shell", "Closes the lesson and all branches"), .menu = {"file", 10}},
+                [this] { m_documents.startAnew(); });
+    actions.add({.id = "file.open", .label = QT_TRANSLATE_NOOP("Shell", "Open…"), .keys = "Ctrl+O", .menu = {"file", 11}}, [this] { openByDialog(); });
+    actions.addMenu({"file.recent", QT_TRANSLATE_NOOP("Shell", "Open recent"), {"file", 12}, [this] {
+                         std::vector<MenuEntry> entries;
+                         for (const QString& path : m_documents.recentFiles())
+                             entries.push_back({QFileInfo(path).fileName(), [this, path] { m_documents.open(path); }});
+                         if (entries.empty()) entries.push_back({tr("No recent files")});
+                         return entries;
+                     }});
+    actions.add({.id = "file.save", .label = QT_TRANSLATE_NOOP("Shell", "Save"), .tip = QT_TRANSLATE_NOOP("Shell", "Saves the lesson with all branches, bookmarks and votes as one .lab file"),
+                 .keys = "Ctrl+S", .menu = {"file", 20}},
+                [this] { saveThen(false, {}); });
+    actions.add({.id = "file.saveAs", .label = QT_TRANSLATE_NOOP("Shell", "Save as…"), .keys = "Ctrl+Shift+S", .menu = {"file", 21}}, [this] { saveThen(true, {}); });
+    connect(&m_bench.appearance, &Appearance::languageChanged, this, &DocumentActions::offerOrphan);
+    m_documents.setGuard([this](const std::function<void()>& then) { askToSave(then); });
 }
 
 void DocumentActions::openByDialog() {
@@ -68,7 +74,7 @@ void DocumentActions::askToWriteOver(const std::function<void()>& then) {
 
 void DocumentActions::askToSave(const std::function<void()>& then) {
     const QString name = QFileInfo(m_documents.path()).fileName();
-    const QString question = name.isEmpty() ? tr("Save your futures, notes and votes? They are in no file yet.") : tr("Save the changes to %1?").arg(name);
+    const QString question = name.isEmpty() ? tr("Save your runs, notes and votes? They are not in any file yet.") : tr("Save the changes to %1?").arg(name);
     auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
@@ -98,7 +104,7 @@ void DocumentActions::keepJournal(const QString& folder) {
 void DocumentActions::watchJournal(const QString& folder) {
     const bool fails = !m_journal->works() && m_orphans.empty();  // an offer is not pushed aside
     if (!std::exchange(m_journalFails, fails) && fails)
-        recovery->say(tr("The folder %1 cannot be written. If ZabLab ends unexpectedly, what you have not saved is lost.").arg(QDir::toNativeSeparators(folder)), {{tr("Close"), [this] { recovery->hide(); }}});
+        m_shell.messages.post({"journal", tr("The folder %1 cannot be written. If ZabLab ends unexpectedly, what you have not saved is lost.").arg(QDir::toNativeSeparators(folder)), UserMessage::Level::Problem});
 }
 
 void DocumentActions::noteDraft(const std::string& lesson) {
@@ -106,7 +112,7 @@ void DocumentActions::noteDraft(const std::string& lesson) {
 }
 
 void DocumentActions::offerOrphan() {
-    if (m_orphans.empty()) return recovery->hide();
+    if (m_orphans.empty()) return m_shell.messages.withdraw("recovery");
     const Journal::Orphan& orphan = m_orphans.front();
     const QString name = orphan.path.isEmpty() ? branchName(orphan.document.futures.front().info) : QFileInfo(orphan.path).fileName();
     const QString when = QLocale().toString(orphan.writtenAt(), QStringLiteral("yyyy-MM-dd HH:mm"));
@@ -116,9 +122,7 @@ void DocumentActions::offerOrphan() {
         offerOrphan();
     };
     const auto bringBack = [this] { m_documents.isModified() ? askToSave([this] { recover(); }) : recover(); };
-    recovery->say(filled(tr("ZabLab ended unexpectedly (%1). It has kept “%2” as you left it."), {when, name.left(100)}), {{tr("Recover"), bringBack}, {tr("Discard"), discard}});
-    QTimer::singleShot(0, recovery, [this] { recovery->takeFocus(); });  // the window is shown by then
-    emit said(recovery->text());
+    m_shell.messages.post({.owner = "recovery", .text = filled(tr("ZabLab ended unexpectedly (%1). It has kept “%2” as you left it."), {when, name.left(100)}), .level = UserMessage::Level::Problem, .offers = {{tr("Recover"), bringBack}, {tr("Discard"), discard}}, .takesFocus = true});
 }
 
 void DocumentActions::recover() {
@@ -131,17 +135,6 @@ void DocumentActions::recover() {
     };
     QTimer::singleShot(0, this, [this, discard] { m_documents.fetchText(discard); });  // by then this program's journal has it, if there is room
     offerOrphan();
-}
-
-void DocumentActions::retranslate() {
-    startAnew->setText(tr("New document"));
-    startAnew->setStatusTip(tr("Closes the lesson and all futures, and begins with the introduction"));
-    open->setText(tr("Open…"));
-    open->setStatusTip(tr("Opens a .lab file: a document where it was left, a lesson or a script at its beginning"));
-    save->setText(tr("Save"));
-    save->setStatusTip(tr("Saves the lesson with all futures, marks, notes and votes as one .lab file"));
-    saveAs->setText(tr("Save as…"));
-    if (!m_orphans.empty()) offerOrphan();
 }
 
 }  // namespace zab

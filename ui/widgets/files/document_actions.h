@@ -12,17 +12,13 @@ class QAction;
 namespace zab {
 
 class Documents;
-class NoticeBar;
+class Shell;
 
 class DocumentActions : public QObject {
     Q_OBJECT
 
 public:
-    /// Its keys count in `window` from the start.
-    DocumentActions(const Workbench& bench, Documents& documents, QWidget& window);
-
-    QAction *startAnew, *open, *save, *saveAs;
-    NoticeBar* recovery;  ///< for above the stage
+    explicit DocumentActions(Shell& shell);
 
     /// Calls `then` when the changes are saved or given up.
     void askToSave(const std::function<void()>& then);
@@ -32,10 +28,6 @@ public:
     /// The lesson in the making; empty if there is none that is not saved.
     void noteDraft(const std::string& lesson);
 
-signals:
-    /// For a screen reader.
-    void said(const QString& words);
-
 private:
     void openByDialog();
     void saveThen(bool asksForName, const std::function<void()>& then);
@@ -43,8 +35,8 @@ private:
     void watchJournal(const QString& folder);
     void offerOrphan();
     void recover();
-    void retranslate();
 
+    Shell& m_shell;
     Workbench m_bench;
     Documents& m_documents;
     QWidget& m_window;

@@ -4,7 +4,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/controls/notice_bar.h"
+#include "ui/widgets/shell/shell.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/shell/documents.h"
@@ -28,11 +28,9 @@ QString programZab() {
 
 }  // namespace
 
-ExportAction::ExportAction(const Workbench& bench, Documents& documents, QWidget& window, const QWidget& stages)
-    : QObject(&window), action(new QAction(this)), bar(new NoticeBar(bench.appearance, QStringLiteral("export"))), m_bench(bench), m_documents(documents), m_window(window), m_stages(stages) {
-    action->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_E));
-    window.addAction(action);
-    connect(action, &QAction::triggered, this, [this] {
+ExportAction::ExportAction(Shell& shell) : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_documents(shell.documents), m_window(shell.window) {
+    shell.actions.add({.id = "file.export", .label = QT_TRANSLATE_NOOP("Shell", "Export…"), .tip = QT_TRANSLATE_NOOP("Shell", "Saves the lecture as a web page, or as images, a video or text"),
+                       .keys = "Ctrl+E", .menu = {"file", 22}, .isEnabled = [this] { return m_path.isEmpty(); }}, [this] {
         if (!m_bench.feed.progress().branch.script) return;
         m_bench.client.pause();
         auto* dialog = new ExportDialog(m_bench.feed.progress(), m_window);
@@ -40,17 +38,12 @@ ExportAction::ExportAction(const Workbench& bench, Documents& documents, QWidget
         setRoomFont(*dialog, m_bench.appearance.theme(), m_window);
         dialog->open();
     });
-    connect(&documents, &Documents::opened, this, [this] {
-        if (m_path.isEmpty()) bar->hide();
-    });
     m_zab.setReadChannel(QProcess::StandardError);
     connect(&m_zab, &QProcess::readyReadStandardError, this, &ExportAction::readLines);
     connect(&m_zab, &QProcess::finished, this, [this](int code, QProcess::ExitStatus status) { finish(status == QProcess::NormalExit && code <= 1); });
     connect(&m_zab, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart) m_remarks << tr("The program zab is missing beside ZabLab."), finish(false);
     });
-    connect(&bench.appearance, &Appearance::languageChanged, this, &ExportAction::retranslate);
-    retranslate();
 }
 
 ExportAction::~ExportAction() {
@@ -78,7 +71,7 @@ QStringList ExportAction::wordsFor(const ExportDialog::Choice& choice, const QSt
     if (!choice.passage.isEmpty()) words << QStringLiteral("--at=") + choice.passage;
     if (choice.kind == Timeline) words << QStringLiteral("--timeline");
     if (choice.kind != Stage && choice.kind != Timeline) return words;
-    const QSize size = m_stages.size().expandedTo({200, 200}).boundedTo({4096, 4096});
+    const QSize size = m_shell.frame.viewArea().size().expandedTo({200, 200}).boundedTo({4096, 4096});
     return words << QStringLiteral("--scale=2") << QStringLiteral("--size=%1x%2").arg(size.width()).arg(size.height()) << QStringLiteral("--screen=%1").arg(std::clamp(m_window.height(), 200, 8192));
 }
 
@@ -86,12 +79,11 @@ void ExportAction::start(const ExportDialog::Choice& choice, const QString& path
     if (!m_path.isEmpty()) return;
     m_path = QFileInfo(path).absoluteFilePath();
     m_folder = QFileInfo(m_path).path();
-    const QStringList words = wordsFor(choice, m_path);  // before the bar takes room from the stage
+    const QStringList words = wordsFor(choice, m_path);
     m_remarks.clear();
     m_isCancelled = false;
-    action->setEnabled(false);
-    bar->say(tr("Exporting %1…").arg(QFileInfo(m_path).fileName()), {{tr("Cancel"), [this] { cancel(); }}});
-    bar->setPercent(-1);
+    m_shell.actions.refresh();
+    showProgress(-1);
     m_documents.fetchText([this, words](const QByteArray& text) {
         if (m_isCancelled) return finish(false);
         m_zab.start(programZab(), words);
@@ -105,7 +97,7 @@ void ExportAction::readLines() {
     static const QRegularExpression percent(QStringLiteral("^\\d+%$")), name(QStringLiteral("^zab: "));
     while (m_zab.canReadLine()) {
         QString line = QString::fromUtf8(m_zab.readLine()).trimmed();
-        if (percent.match(line).hasMatch()) bar->setPercent(line.chopped(1).toInt());
+        if (percent.match(line).hasMatch()) showProgress(line.chopped(1).toInt());
         else m_remarks << line.remove(name);
     }
 }
@@ -121,16 +113,15 @@ void ExportAction::cancel() {
 void ExportAction::finish(bool isWritten) {
     readLines();
     const QString path = QDir::toNativeSeparators(std::exchange(m_path, {}));
-    action->setEnabled(true);
-    if (m_isCancelled && !isWritten) return bar->hide();
+    m_shell.actions.refresh();
+    if (m_isCancelled && !isWritten) return m_shell.messages.withdraw("export");
     m_remarks.prepend(isWritten ? tr("Exported: %1").arg(path) : tr("Not exported: %1").arg(path));
-    bar->say(m_remarks.mid(0, 3).join(QLatin1Char('\n')), {{tr("Close"), [this] { bar->hide(); }}});
-    emit said(bar->text());
+    m_shell.messages.post({"export", m_remarks.mid(0, 3).join(QLatin1Char('\n')), isWritten ? UserMessage::Level::Done : UserMessage::Level::Problem, UserMessage::Until::NextRun});
 }
 
-void ExportAction::retranslate() {
-    action->setText(tr("Export…"));
-    action->setStatusTip(tr("The lecture as a web page; pictures, a film, the messages or the narration (Ctrl+E)"));
+void ExportAction::showProgress(int percent) {
+    m_shell.messages.post({.owner = "export", .text = tr("Exporting %1…").arg(QFileInfo(m_path).fileName()),
+                           .offers = {{tr("Cancel"), [this] { cancel(); }}}, .percent = percent});
 }
 
 }  // namespace zab

@@ -10,25 +10,18 @@
 namespace zab {
 
 class Documents;
-class NoticeBar;
+class Shell;
 
 class ExportAction : public QObject {
     Q_OBJECT
 
 public:
-    /// `stages`: a picture of the stage has its size.
-    ExportAction(const Workbench& bench, Documents& documents, QWidget& window, const QWidget& stages);
+    explicit ExportAction(Shell& shell);
     /// Ends an export that is not done; nothing is written then.
     ~ExportAction() override;
 
-    QAction* action;  ///< Ctrl+E
-    NoticeBar* bar;   ///< for above the stage: how far it is, and what has come of it
 
     void start(const ExportDialog::Choice& choice, const QString& path);
-
-signals:
-    /// For a screen reader.
-    void said(const QString& words);
 
 private:
     void askForFile(const ExportDialog::Choice& choice);
@@ -36,12 +29,12 @@ private:
     void readLines();
     void cancel();
     void finish(bool isWritten);
-    void retranslate();
+    void showProgress(int percent);
 
+    Shell& m_shell;
     Workbench m_bench;
     Documents& m_documents;
     QWidget& m_window;
-    const QWidget& m_stages;
     QProcess m_zab;
     QString m_path, m_folder;  ///< what is being written; where the last export went
     QStringList m_remarks;

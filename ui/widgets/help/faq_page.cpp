@@ -59,10 +59,7 @@ QString faqAnswerHtml(const FaqEntry& entry, const QString& run, const Theme& th
 }  // namespace
 
 FaqPage::FaqPage(const Workbench& bench, Documents& documents, QWidget& window)
-    : QWidget(&window, Qt::Window), action(new QAction(this)), m_bench(bench), m_documents(documents), m_window(window) {
-    action->setShortcut(Qt::Key_F4);
-    window.addAction(action);
-    connect(action, &QAction::triggered, this, [this] { open(); });
+    : QWidget(&window, Qt::Window), m_bench(bench), m_documents(documents), m_window(window) {
     connect(&bench.appearance, &Appearance::themeChanged, this, &FaqPage::dress);
     connect(&bench.appearance, &Appearance::languageChanged, this, &FaqPage::dress);
     dress();
@@ -117,14 +114,12 @@ void FaqPage::connectParts() {
 }
 
 void FaqPage::dress() {
-    action->setText(tr("Questions people ask"));
-    action->setStatusTip(tr("Questions from interviews and forums, each answered by a run (F4)"));
     if (!m_search) return;
-    setWindowTitle(action->text());
+    setWindowTitle(tr("Questions people ask"));
     m_search->setPlaceholderText(tr("Search in English or Chinese: split brain, herd effect …"));
     m_search->setAccessibleName(tr("Search the questions"));
     m_topics->setAccessibleName(tr("Topic"));
-    m_list->setAccessibleName(action->text());
+    m_list->setAccessibleName(windowTitle());
     m_list->setHeaderLabels({tr("Question"), tr("Usual answer")});
     m_answer->setAccessibleName(tr("Answer"));
     m_show->setText(tr("Show it in a run"));

@@ -23,10 +23,9 @@ class FaqPage : public QWidget {
     Q_OBJECT
 
 public:
-    /// Becomes a child of `window` and gives it `action`. The parts are made when the page is first opened.
+    /// Becomes a child of `window`. The parts are made when the page is first opened.
     FaqPage(const Workbench& bench, Documents& documents, QWidget& window);
 
-    QAction* const action;  ///< opens the page: F4
 
     /// With `entry`, one of faqEntries(), at that question; else as it was left.
     void open(const FaqEntry* entry = nullptr);

@@ -6,7 +6,7 @@
 #include "ui/scene/difference_marks.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/timeline_pen.h"
-#include "ui/widgets/inspect/lamp_strip.h"
+#include "ui/widgets/controls/property_mark.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>
@@ -187,8 +187,8 @@ void LegendDialog::addProperties() {
     lamps.setDevicePixelRatio(devicePixelRatioF());
     lamps.fill(Qt::transparent);
     QPainter painter(&lamps);
-    paintLamp(painter, QRectF(kSignWidth / 2.0 - 20, 5, 14, 14), true, m_theme);
-    paintLamp(painter, QRectF(kSignWidth / 2.0 + 6, 5, 14, 14), false, m_theme);
+    paintPropertyMark(painter, QRectF(kSignWidth / 2.0 - 20, 5, 14, 14), true, m_theme);
+    paintPropertyMark(painter, QRectF(kSignWidth / 2.0 + 6, 5, 14, 14), false, m_theme);
     painter.end();
     addRow(lamps, tr("at the lower edge of the window: a property that holds, and one that is violated"));
 }

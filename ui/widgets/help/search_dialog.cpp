@@ -8,13 +8,14 @@
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/help/faq_page.h"
 #include "ui/widgets/stage/stage_view.h"
-#include "ui/widgets/window/main_window.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/twin_stages.h"
 
 #include <QFileInfo>
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QMenu>
-#include <QMenuBar>
+#include <QMenu>
 #include <QPointer>
 #include <QRegularExpression>
 #include <QVBoxLayout>
@@ -23,8 +24,9 @@
 
 namespace zab {
 
-SearchDialog::SearchDialog(MainWindow& window)
-    : QDialog(&window), m_bench(window.bench()), m_documents(window.documents()), m_stage(window.stage()), m_input(new QLineEdit), m_list(new QTreeWidget), m_state(new QLabel) {
+SearchDialog::SearchDialog(Shell& shell)
+    : QDialog(&shell.window), m_shell(shell), m_bench(shell.bench), m_documents(shell.documents), m_stage(shell.part<TwinStages>().stage()), m_input(new QLineEdit), m_list(new QTreeWidget), m_state(new QLabel) {
+    const QWidget& window = shell.window;
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Search"));
     build();
@@ -37,7 +39,7 @@ SearchDialog::SearchDialog(MainWindow& window)
     addScripts(tr("Exhibit"), m_documents.museum());
     if (auto* page = window.findChild<FaqPage*>())
         for (const FaqEntry& asked : faqEntries()) m_entries.push_back({tr("Question"), faqWords(asked.question), {}, faqFurtherWords(asked), [page, entry = &asked] { page->open(entry); }});
-    addMenu(window.menuBar()->actions(), {});
+    addCommands();
     search();
 }
 
@@ -89,7 +91,8 @@ void SearchDialog::addServerMenus() {
         connect(this, &QObject::destroyed, menu, &QObject::deleteLater);
         const auto known = std::ssize(m_entries);
         for (QAction* action : menu->actions())
-            if (action->text().contains(actorText(s.id))) addMenu({action}, {});
+            if (action->text().contains(actorText(s.id)) && action->isEnabled() && !action->menu())
+                m_entries.push_back({tr("Action"), action->text().section(QLatin1Char('\t'), 0, 0), {}, action->statusTip(), [action] { action->trigger(); }});
         // Before the menu bar, which lists futures by what was done in them: "freeze S1" means the deed.
         const auto firstAction = std::ranges::find(m_entries, tr("Action"), &Entry::kind);
         std::rotate(firstAction, m_entries.begin() + known, m_entries.end());
@@ -99,30 +102,21 @@ void SearchDialog::addServerMenus() {
 void SearchDialog::addScripts(const QString& kind, const std::vector<Documents::Lesson>& scripts) {
     const auto translated = [](const QString& text) { return QCoreApplication::translate("Lesson", text.toUtf8().constData()); };
     for (const Documents::Lesson& script : scripts) {
-        m_titles << translated(script.title);
         QStringList more{QFileInfo(script.path).completeBaseName()};
         if (script.topic < Documents::topics()) more << Documents::topicTitle(script.topic);
         for (const QString& text : script.texts) more << translated(text);
         const auto number = &scripts == &m_documents.lessons() ? &script - scripts.data() : 0;  // the introduction has none
-        const QString title = number > 0 ? tr("%1. %2").arg(number).arg(m_titles.last()) : m_titles.last();
-        m_entries.push_back({kind, title, {}, more.join(QLatin1Char('\n')), [this, path = script.path] { m_documents.open(path); }});
+        const QString title = number > 0 ? tr("%1. %2").arg(number).arg(translated(script.title)) : translated(script.title);
+        const auto open = [this, number, isLesson = &scripts == &m_documents.lessons(), path = script.path] {
+            if (isLesson) m_shell.actions.action("lesson." + std::to_string(number)).trigger();
+            else m_documents.open(path);
+        };
+        m_entries.push_back({kind, title, {}, more.join(QLatin1Char('\n')), open});
     }
 }
 
-void SearchDialog::addMenu(const QList<QAction*>& actions, const QString& path) {
-    static const QRegularExpression mnemonic(QStringLiteral("\\(&\\w\\)|&(?!&)"));
-    for (QAction* action : actions) {
-        const QString text = path + action->text().section(QLatin1Char('\t'), 0, 0).remove(mnemonic);
-        if (action->menu()) emit action->menu()->aboutToShow();  // some are filled only then
-        if (action->menu()) addMenu(action->menu()->actions(), text + QStringLiteral(" › "));
-        if (action->menu() || action->isSeparator() || !action->isVisible()) continue;
-        if (std::any_of(m_titles.cbegin(), m_titles.cend(), [&](const QString& title) { return text.endsWith(title); })) continue;
-        const auto trigger = [alive = QPointer(action)] {
-            if (alive) alive->trigger();
-        };
-        m_entries.push_back({tr("Action"), text, action->shortcut().toString(QKeySequence::NativeText), action->statusTip(), trigger});
-        if (!action->isEnabled()) m_entries.back().take = nullptr;
-    }
+void SearchDialog::addCommands() {
+    for (const Actions::Command& command : m_shell.actions.commands()) m_entries.push_back({tr("Action"), command.path, command.keys, command.tip, command.run});
 }
 
 void SearchDialog::search() {
@@ -177,7 +171,7 @@ void SearchDialog::goTo(const Selection& what) {
     if (what.kind == Selection::Kind::Event) m_bench.client.seekToEvent(what.event);
     if (what.server) m_bench.lens.setTreeServer(what.server);
     m_bench.lens.select(what);
-    if (!m_bench.appearance.projector()) emit panelWanted(QLatin1String(what.kind == Selection::Kind::Znode ? "tree" : "inspector"));
+    m_shell.show(what.kind == Selection::Kind::Znode ? "tree" : "details");
 }
 
 bool SearchDialog::eventFilter(QObject* watched, QEvent* event) {

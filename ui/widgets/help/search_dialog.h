@@ -18,7 +18,7 @@
 
 namespace zab {
 
-class MainWindow;
+class Shell;
 class StageView;
 
 /// Made for one search: it deletes itself.
@@ -26,14 +26,10 @@ class SearchDialog : public QDialog {
     Q_OBJECT
 
 public:
-    /// The actions are those of the window's menu bar, whether that is shown or not, and of the menu of a server that is named.
-    explicit SearchDialog(MainWindow& window);
+    /// The actions are those of the registry, and those in the menu of a server that the query names.
+    explicit SearchDialog(Shell& shell);
 
     bool isSearching() const { return m_slices.isActive(); }
-
-signals:
-    /// What was chosen is shown in this panel: "tree" or "inspector".
-    void panelWanted(const QString& name);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -48,13 +44,14 @@ private:
     void addActors();
     void addServerMenus();
     void addScripts(const QString& kind, const std::vector<Documents::Lesson>& scripts);
-    void addMenu(const QList<QAction*>& actions, const QString& path);
+    void addCommands();
     void search();
     void searchRun();
     void list(const Entry& entry, bool byName);
     void goTo(const Selection& what);
     void take(const QTreeWidgetItem* row);
 
+    Shell& m_shell;
     Workbench m_bench;
     Documents& m_documents;
     StageView& m_stage;
@@ -64,7 +61,6 @@ private:
     QLabel* m_state;
     std::vector<Entry> m_entries;
     std::vector<std::function<void()>> m_takes;  ///< of each row
-    QStringList m_titles;                        ///< of the scripts: their entries in the menus are not listed again
     int m_byName = 0;                            ///< so many of the first rows
     std::optional<RunSearch> m_run;
     QTimer m_slices;

@@ -5,7 +5,7 @@
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/inspect/lamp_strip.h"
+#include "ui/widgets/controls/property_mark.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -30,7 +30,7 @@ public:
         if (o.state & QStyle::State_Selected) painter->fillRect(o.rect, m_bench.appearance.theme().color(Ink::Highlight));
         o.rect.adjust(20, 0, 0, 0);
         QStyledItemDelegate::paint(painter, o, index);
-        paintLamp(*painter, QRectF(option.rect.left() + 4, option.rect.center().y() - 5.5, 12, 12), index.data(PropertyModel::HoldsRole).toBool(), m_bench.appearance.theme());
+        paintPropertyMark(*painter, QRectF(option.rect.left() + 4, option.rect.center().y() - 5.5, 12, 12), index.data(PropertyModel::HoldsRole).toBool(), m_bench.appearance.theme());
     }
 
 private:

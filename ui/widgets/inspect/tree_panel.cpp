@@ -250,6 +250,7 @@ void TreePanel::resizeEvent(QResizeEvent* event) {
 void TreePanel::showEvent(QShowEvent* event) {
     Card::showEvent(event);
     update(false);
+    showSelection();
 }
 
 }  // namespace zab

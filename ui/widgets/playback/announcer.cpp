@@ -2,9 +2,11 @@
 #include "ui/widgets/playback/announcer.h"
 
 #include "ui/bridge/trace_feed.h"
+#include "ui/models/narration.h"
 #include "ui/models/twin_words.h"
 #include "ui/text/event_text.h"
-#include "ui/widgets/playback/narration_strip.h"
+#include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/shell/shell.h"
 
 #include <QAccessibleWidget>
 
@@ -22,13 +24,18 @@ QAccessibleInterface* accessOfAnnouncer(const QString&, QObject* object) {
 
 }  // namespace
 
-Announcer::Announcer(const Workbench& bench, const NarrationStrip& narration, QWidget* window) : QWidget(window), m_bench(bench), m_narration(narration) {
+Announcer::Announcer(Shell& shell, const CaptionBar& captions) : QWidget(&shell.window), m_bench(shell.bench), m_captions(captions) {
+    const Workbench& bench = shell.bench;
     QAccessible::installFactory(accessOfAnnouncer);
     setFixedSize(1, 1);
     setAttribute(Qt::WA_TransparentForMouseEvents);
     connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_heard = 0, m_unexplained.reset(); });
     connect(&bench.feed, &TraceFeed::eventsUndone, this, [this](EventId size) { m_heard = std::min(m_heard, size); });
-    connect(&bench.feed, &TraceFeed::batchArrived, this, &Announcer::tellNews);
+    connect(&bench.feed, &TraceFeed::batchArrived, this, [this] { m_hasBatch = true; });
+    connect(&shell, &Shell::refreshed, this, [this] {  // the caption is up to date by then
+        if (std::exchange(m_hasBatch, false)) tellNews();
+    });
+    connect(&shell.messages, &Messages::announced, this, &Announcer::say);
 }
 
 /// Qt 6.4 has no event for an announcement. On Linux readers speak a notification that appears, on Windows an alert.
@@ -56,14 +63,14 @@ void Announcer::tellNews() {
     QStringList news = newViolations();
     const int text = progress.beat + m_bench.feed.beside().progress().beat;
     if (!progress.playing || text != m_text) {
-        const QStringList headlines = progress.comparison ? TwinWords::spoken(m_bench.feed) << m_narration.sentence() : QStringList(m_narration.headline());
+        const QStringList headlines = progress.comparison ? TwinWords::spoken(m_bench.feed) << m_captions.caption() : QStringList(m_captions.caption());
         for (const QString& line : headlines)
             if (!m_headlines.contains(line)) news << line;
         m_headlines = headlines;
     }
     if (!progress.playing && !progress.asks && !progress.comparison && m_heard > 0) news << newDecision();  // nothing gives an answer away, and a run that has just been opened has no news
     news.removeAll(QString());
-    if (news.isEmpty() && !progress.playing && trace.size() > m_heard) news << m_narration.sentence();  // no key is answered by silence
+    if (news.isEmpty() && !progress.playing && trace.size() > m_heard) news << stepCaptionOf(m_bench.feed, true);  // no key is answered by silence
     m_heard = trace.size();
     m_text = text;
     news.removeDuplicates();

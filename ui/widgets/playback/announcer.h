@@ -11,14 +11,16 @@
 
 namespace zab {
 
-class NarrationStrip;
+class CaptionBar;
+class Shell;
 
 /// Takes no room. To a screen reader it is a notification whose name is what was said last.
 class Announcer : public QWidget {
     Q_OBJECT
 
 public:
-    Announcer(const Workbench& bench, const NarrationStrip& narration, QWidget* window);
+    /// Also speaks every message.
+    Announcer(Shell& shell, const CaptionBar& captions);
 
     void say(const QString& words);
     /// The rule of that event, as soon as the run has come to it.
@@ -30,11 +32,12 @@ private:
     QString newDecision() const;
 
     Workbench m_bench;
-    const NarrationStrip& m_narration;
+    const CaptionBar& m_captions;
     EventId m_heard = 0;  ///< events before this one are no news
     std::optional<EventId> m_unexplained;
     int m_text = 0;  ///< of the lesson's texts so many were told
     QStringList m_headlines;
+    bool m_hasBatch = false;
 };
 
 }  // namespace zab

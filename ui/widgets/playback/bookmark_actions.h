@@ -1,48 +1,33 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Marks and notes on moments of the shown future: setting them, going to them, and showing a note at its moment.
+// Bookmarks and their notes in the shown branch: setting them, going to them, and showing a note at its place.
 #pragma once
 
 #include "engine/document/branch_info.h"
-#include "ui/widgets/shell/workbench.h"
+#include "ui/widgets/shell/action_spec.h"
 
 #include <QObject>
 
-class QAction;
-class QMenu;
-
 namespace zab {
 
-class NoticeBar;
+class Shell;
 
 class BookmarkActions : public QObject {
     Q_OBJECT
-
 public:
-    /// Its keys count in `window` from the start.
-    BookmarkActions(const Workbench& bench, QWidget& window);
-
-    QAction *mark, *note, *next, *previous;  ///< M, Shift+M, J, Shift+J
-    QMenu* menu;                             ///< these, and all marks
-    NoticeBar* bar;                          ///< for below the stage
-
-signals:
-    /// For the status line and a screen reader.
-    void said(const QString& words);
+    explicit BookmarkActions(Shell& shell);
 
 private:
     const std::vector<Bookmark>& all() const;
-    /// nullptr if this moment has none.
+    /// nullptr if there is none at this step.
     const Bookmark* present() const;
     RunPlace here() const;
-    void toggleMark();
+    void toggle();
     void askForNote();
-    void goToNeighbour(bool forward);
-    void listMarks();
-    void showState();
-    void retranslate();
+    void goToNeighbor(bool forward);
+    std::vector<MenuEntry> entries() const;
+    void showNote();
 
-    Workbench m_bench;
-    QWidget& m_window;
+    Shell& m_shell;
 };
 
 }  // namespace zab

@@ -1,84 +1,91 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/run_actions.h"
 
-#include "ui/bridge/lab_client.h"
-#include "ui/bridge/trace_feed.h"
-#include "ui/theme/icons.h"
-#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/shell/shell.h"
 
 #include <algorithm>
 #include <cmath>
 
 namespace zab {
-namespace {
 
-// The slider is logarithmic: every step of it is felt alike.
-struct Range {
-    double low, high;
-};
-Range rangeOf(Pacing::Mode mode) { return mode == Pacing::Mode::Events ? Range{0.5, 2000} : Range{0.001, 100}; }
-
-}  // namespace
-
-RunActions::RunActions(const Workbench& bench, QObject* parent)
-    : QObject(parent), reset(new QAction(this)), stepBack(new QAction(this)), play(new QAction(this)), stepForward(new QAction(this)),
-      faster(new QAction(this)), slower(new QAction(this)), goOn(new QAction(this)), sizes(new QActionGroup(this)), pacings(new QActionGroup(this)),
-      readingPauses(new QAction(this)), toViolation(new QAction(this)), stop(new QAction(this)), m_bench(bench) {
-    // The keys of presenters' clickers are among them.
-    reset->setShortcut(Qt::Key_Home);
-    stepBack->setShortcuts({QKeySequence(Qt::Key_Left), QKeySequence(Qt::Key_PageUp), QKeySequence::Undo});
-    stepForward->setShortcuts({QKeySequence(Qt::Key_Right), QKeySequence::Redo});
-    goOn->setShortcut(Qt::Key_PageDown);
-    play->setShortcut(Qt::Key_Space);
-    faster->setShortcuts({QKeySequence(Qt::Key_Plus), QKeySequence(Qt::Key_Equal)});
-    slower->setShortcut(Qt::Key_Minus);
-    play->setAutoRepeat(false);
-    reset->setAutoRepeat(false);
-    toViolation->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_G));
-    stop->setShortcut(Qt::Key_Escape);
-    stop->setEnabled(false);
-    readingPauses->setCheckable(true);
-    readingPauses->setChecked(true);
-    makeSizes();
-    makePacings();
-    connect(reset, &QAction::triggered, this, [this] { m_bench.client.startOver(); });
-    connect(stepBack, &QAction::triggered, this, [this] { step(false); });
-    connect(stepForward, &QAction::triggered, this, [this] { step(true); });
-    connect(goOn, &QAction::triggered, this, [this] {
-        if (m_mayGoOn()) m_bench.client.ask(GoOn{engineSize()});
-    });
-    connect(play, &QAction::triggered, this, [this] {
-        if (m_bench.feed.progress().playing) m_bench.client.pause();
-        else if (m_mayGoOn()) m_bench.client.ask(Play{m_restsAtTexts});
-    });
-    connect(toViolation, &QAction::triggered, this, [this] { m_bench.client.toViolation(); });
-    connect(stop, &QAction::triggered, this, [this] { m_bench.client.cancel(); });
-    connect(faster, &QAction::triggered, this, [this] { setSpeed(speed() + 3); });
-    connect(slower, &QAction::triggered, this, [this] { setSpeed(speed() - 3); });
-    connect(readingPauses, &QAction::toggled, this, &RunActions::sendPacing);
-    connect(&m_bench.feed, &TraceFeed::progressChanged, this, &RunActions::showPlaying);
-    connect(&m_bench.appearance, &Appearance::themeChanged, this, &RunActions::applyTheme);
-    retranslate();
-    applyTheme();
-    sendPacing();
+RunActions::RunActions(Shell& shell) : QObject(&shell), m_shell(shell) {
+    addSteps();
+    shell.actions.addMenu({"speed", QT_TRANSLATE_NOOP("Shell", "Speed and step size"), {"simulate", 5}});
+    addSpeeds();
+    addStepSizes();
 }
 
-void RunActions::makeSizes() {
-    for (const Step size : {Step::Event, Step::Packet, Step::VoteRound, Step::Phase, Step::Commit, Step::Beat, Step::Milestone}) {
-        QAction* action = sizes->addAction(QString());
-        action->setCheckable(true);
-        action->setData(static_cast<int>(size));
-        action->setChecked(size == m_size);
-        action->setShortcut(QKeySequence(Qt::ALT | static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(size))));
+// Page Down and Page Up are the keys of a clicker.
+void RunActions::addSteps() {
+    Actions& actions = m_shell.actions;
+    LabClient& client = m_shell.bench.client;
+    const auto isAtQuestion = [this] {
+        const std::optional<Asking>& asking = m_shell.progress().asking;
+        return asking && asking->stage == Asking::Stage::Open;
+    };
+    actions.add({.id = "run.play", .label = [this] { return m_shell.progress().playing ? tr("Pause") : tr("Play"); },
+                 .keys = "Space", .menu = {"simulate", 1}},
+                [this, &client] {
+                    if (m_shell.progress().playing) client.pause();
+                    else if (m_mayContinue()) client.ask(Play{m_shell.mode.state().studies()});  // a student reads at their own pace
+                });
+    actions.add({.id = "run.next", .label = QT_TRANSLATE_NOOP("Shell", "Next"), .tip = QT_TRANSLATE_NOOP("Shell", "Takes one step. At a question, shows what happens."),
+                 .keys = "PgDown", .menu = {"simulate", 2},
+                 .button = {.label = [isAtQuestion] { return isAtQuestion() ? tr("Show me") : tr("Next"); }}, .repeats = true},
+                [this, &client] {
+                    if (m_mayContinue()) client.ask(GoOn{engineSize()});
+                });
+    actions.add({.id = "run.back", .label = QT_TRANSLATE_NOOP("Shell", "Back"), .tip = QT_TRANSLATE_NOOP("Shell", "Goes back one step"), .keys = "Left; PgUp; Ctrl+Z",
+                 .menu = {"simulate", 3}, .repeats = true},
+                [this] { step(false); });
+    actions.add({.id = "run.restart", .label = QT_TRANSLATE_NOOP("Shell", "Start over"), .keys = "Home", .menu = {"simulate", 4}},
+                [&client] { client.startOver(); });
+    actions.add({.id = "run.step", .label = QT_TRANSLATE_NOOP("Shell", "Take one step, also at a question"), .keys = "Right; Ctrl+Shift+Z; Ctrl+Y", .repeats = true},
+                [this] { step(true); });
+    actions.add({.id = "run.toViolation", .label = QT_TRANSLATE_NOOP("Shell", "Go to the next violation"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Skips ahead in the script to where a property is violated"), .keys = "Ctrl+G", .menu = {"tools", 33}},
+                [&client] { client.toViolation(); });
+}
+
+void RunActions::addStepSizes() {
+    constexpr const char* kLabels[] = {QT_TRANSLATE_NOOP("Shell", "One event"), QT_TRANSLATE_NOOP("Shell", "One packet"), QT_TRANSLATE_NOOP("Shell", "One changed vote"), QT_TRANSLATE_NOOP("Shell", "One phase"), QT_TRANSLATE_NOOP("Shell", "One commit"),
+                                       QT_TRANSLATE_NOOP("Shell", "One caption of the lesson"), QT_TRANSLATE_NOOP("Shell", "One key moment")};
+    m_shell.actions.addMenu({"speed.step", QT_TRANSLATE_NOOP("Shell", "Step size"), {"speed", 0}});
+    for (int i = 0; i < std::ssize(kLabels); ++i) {
+        const auto size = static_cast<Step>(i);
+        m_shell.actions.add({.id = "step.size" + std::to_string(i + 1), .label = kLabels[i], .keys = "Alt+" + std::to_string(i + 1),
+                             .menu = {"speed.step"}, .isChecked = [this, size] { return m_size == size; }},
+                            [this, size] { setStepSize(size); });
     }
-    connect(sizes, &QActionGroup::triggered, this, [this](QAction* action) { setStepSize(static_cast<Step>(action->data().toInt())); });
+}
+
+void RunActions::addSpeeds() {
+    Actions& actions = m_shell.actions;
+    const auto addSpeed = [&](const std::string& name, Text label, const Pacing& pacing) {
+        const auto isChosen = [this, pacing] { return pacing.unlimited ? m_pacing.unlimited : m_pacing == pacing; };
+        actions.add({.id = "speed." + name, .label = std::move(label), .menu = {"speed", 10}, .isChecked = isChosen},
+                    [this, pacing] { setPacing(pacing); });
+    };
+    for (const auto& [label, factor] : {std::pair("0.5×", 0.5), {"1×", 1}, {"2×", 2}, {"4×", 4}, {"16×", 16}})
+        addSpeed(label, label, {Pacing::Mode::Events, Pacing().rate * factor});
+    addSpeed("full", QT_TRANSLATE_NOOP("Shell", "As fast as possible"), {.unlimited = true});
+    actions.add({.id = "speed.faster", .label = QT_TRANSLATE_NOOP("Shell", "Faster"), .keys = "+; =", .menu = {"speed", 20}, .repeats = true},
+                [this] { changeSpeed(std::sqrt(2.0)); });
+    actions.add({.id = "speed.slower", .label = QT_TRANSLATE_NOOP("Shell", "Slower"), .keys = "-", .menu = {"speed", 21}, .repeats = true},
+                [this] { changeSpeed(std::sqrt(0.5)); });
+    const auto byTime = [this] { return m_pacing.mode == Pacing::Mode::VirtualTime; };
+    actions.add({.id = "speed.byTime", .label = QT_TRANSLATE_NOOP("Shell", "Keep time to scale"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Plays a fixed amount of simulated time per second, instead of a fixed number of events"),
+                 .menu = {"speed", 30}, .isChecked = byTime},
+                [this, byTime] { setPacing(byTime() ? Pacing() : Pacing{Pacing::Mode::VirtualTime, 0.05}); });
+    actions.add({.id = "speed.readingPauses", .label = QT_TRANSLATE_NOOP("Shell", "Pause for reading"), .tip = QT_TRANSLATE_NOOP("Shell", "Play waits at each caption of the lesson"),
+                 .menu = {"speed", 31}, .isChecked = [this] { return m_readingPauses; }},
+                [this] { setReadingPauses(!m_readingPauses); });
 }
 
 void RunActions::setStepSize(Step size) {
     m_size = size;
-    sizes->actions()[static_cast<int>(size)]->setChecked(true);
-    retranslate();
-    emit stepSizeChanged();
+    m_shell.refresh();
 }
 
 std::optional<StepSize> RunActions::engineSize() const {
@@ -87,109 +94,39 @@ std::optional<StepSize> RunActions::engineSize() const {
 }
 
 void RunActions::step(bool forward) {
-    if (forward && !m_mayGoOn()) return;
-    const std::optional<StepSize> size = engineSize();
-    if (!size) return forward ? m_bench.client.nextBeat(true) : m_bench.client.previousBeat();
-    forward ? m_bench.client.stepForward(*size) : m_bench.client.stepBack(*size);
+    if (forward && !m_mayContinue()) return;
+    LabClient& client = m_shell.bench.client;
+    if (const std::optional<StepSize> size = engineSize()) forward ? client.stepForward(*size) : client.stepBack(*size);
+    else forward ? client.nextBeat(true) : client.previousBeat();
 }
 
-void RunActions::makePacings() {
-    for (const Pacing::Mode mode : {Pacing::Mode::Events, Pacing::Mode::VirtualTime}) {
-        QAction* action = pacings->addAction(QString());
-        action->setCheckable(true);
-        action->setData(static_cast<int>(mode));
-        action->setChecked(mode == m_pacing.mode);
-    }
-    connect(pacings, &QActionGroup::triggered, this, [this](QAction* action) {
-        Pacing next;
-        next.mode = static_cast<Pacing::Mode>(action->data().toInt());
-        next.rate = next.mode == Pacing::Mode::Events ? 4 : 0.05;
-        setPacing(next);
-    });
-}
-
-int RunActions::speed() const {
-    if (m_pacing.unlimited) return kSpeedSteps;
-    const Range range = rangeOf(m_pacing.mode);
-    const double way = std::log(m_pacing.rate / range.low) / std::log(range.high / range.low);
-    return std::clamp(static_cast<int>(std::lround(way * (kSpeedSteps - 1))), 0, kSpeedSteps - 1);
-}
-
-void RunActions::setSpeed(int position) {
-    Pacing next = m_pacing;
-    next.unlimited = position >= kSpeedSteps;
-    const Range range = rangeOf(next.mode);
-    const double way = std::clamp(position, 0, kSpeedSteps - 1) / static_cast<double>(kSpeedSteps - 1);
-    const double rate = range.low * std::pow(range.high / range.low, way);
-    // Two digits: what stands beside the slider is what is played.
-    const double unit = std::pow(10.0, std::floor(std::log10(rate)) - 1);
-    next.rate = std::round(rate / unit) * unit;
-    setPacing(next);
+// Above the highest rate comes full speed.
+void RunActions::changeSpeed(double factor) {
+    const bool byEvents = m_pacing.mode == Pacing::Mode::Events;
+    const double lowest = byEvents ? 0.5 : 0.001, highest = byEvents ? 2048 : 100;
+    const double wanted = m_pacing.unlimited ? std::max(highest, highest * factor) : m_pacing.rate * factor;
+    double rate = std::clamp(wanted, lowest, highest);
+    if (byEvents) rate = std::exp2(std::round(2 * std::log2(rate)) / 2);  // so that it meets the speeds of the menu
+    setPacing({m_pacing.mode, rate, wanted > highest * 1.01});
 }
 
 void RunActions::setPacing(const Pacing& pacing) {
-    if (pacing == m_pacing) return;
     m_pacing = pacing;
-    for (QAction* a : pacings->actions()) a->setChecked(a->data().toInt() == static_cast<int>(pacing.mode));
-    sendPacing();
-    emit speedChanged();
+    setReadingPauses(m_readingPauses);
 }
 
-void RunActions::sendPacing() { m_bench.client.setPacing(m_pacing, readingPauses->isChecked()); }
+void RunActions::setReadingPauses(bool on) {
+    m_readingPauses = on;
+    m_shell.bench.client.post(SetPacing{m_pacing, on});
+    m_shell.refresh();
+}
 
 QString RunActions::speedText() const {
-    if (m_pacing.unlimited) return tr("full speed");
-    const QString rate = QString::number(m_pacing.rate, 'g', 6);
-    return m_pacing.mode == Pacing::Mode::Events ? tr("%1 events/s").arg(rate) : tr("%1×").arg(rate);
-}
-
-void RunActions::showPlaying() {
-    const bool playing = m_bench.feed.progress().playing;
-    play->setText(playing ? tr("Pause") : tr("Play"));
-    play->setStatusTip(playing ? tr("Pauses the run (space bar)") : tr("Plays the run at the chosen speed (space bar)"));
-    play->setToolTip(play->statusTip());
-    const Theme& theme = m_bench.appearance.theme();
-    play->setIcon(themedIcon(playing ? QStringLiteral("pause") : QStringLiteral("play"), theme, Ink::Surface));
-}
-
-void RunActions::applyTheme() {
-    const Theme& theme = m_bench.appearance.theme();
-    reset->setIcon(themedIcon(QStringLiteral("reset"), theme));
-    stepBack->setIcon(themedIcon(QStringLiteral("step-back"), theme));
-    stepForward->setIcon(themedIcon(QStringLiteral("step-forward"), theme));
-    showPlaying();
-}
-
-void RunActions::retranslate() {
-    const QString names[] = {tr("event"), tr("packet"), tr("vote change"), tr("phase"), tr("commit"), tr("lesson text"), tr("key moment")};
-    const QString tips[] = {tr("the next thing that is due"), tr("the next packet that arrives"), tr("the next change of a vote"),
-                            tr("the next change of a phase or state"), tr("the next commit"), tr("the next sentence of the lesson"),
-                            tr("the next important event")};
-    const auto at = static_cast<std::size_t>(m_size);
-    reset->setText(tr("Back to the beginning"));
-    stepBack->setText(tr("Step back"));
-    stepForward->setText(tr("Step"));
-    goOn->setText(tr("Go on"));
-    goOn->setStatusTip(tr("Makes a step; at a question with options it shows what happens (Page Down)"));
-    faster->setText(tr("Faster"));
-    slower->setText(tr("Slower"));
-    toViolation->setText(tr("To the next violation"));
-    toViolation->setStatusTip(tr("Plays the script on, at once, to where a property is violated (Ctrl+G)"));
-    toViolation->setToolTip(toViolation->statusTip());
-    stop->setText(tr("Stop here"));
-    stop->setStatusTip(tr("Stops the command that is running, and keeps what has happened so far (Esc)"));
-    stop->setToolTip(stop->statusTip());
-    readingPauses->setText(tr("Pause for reading"));
-    readingPauses->setStatusTip(tr("Play waits a moment at each sentence of the lesson"));
-    reset->setStatusTip(tr("Starts the lesson again from its beginning (Home)"));
-    stepBack->setStatusTip(tr("Goes back one step: %1 (left arrow)").arg(names[at]));
-    stepForward->setStatusTip(tr("Goes to %1 (right arrow)").arg(tips[at]));
-    for (QAction* a : {reset, stepBack, stepForward}) a->setToolTip(a->statusTip());
-    for (QAction* a : sizes->actions()) a->setText(tr("Step: %1").arg(names[a->data().toInt()]));
-    pacings->actions()[0]->setText(tr("Events per second"));
-    pacings->actions()[1]->setText(tr("Virtual time"));
-    showPlaying();
-    emit speedChanged();
+    if (m_pacing.unlimited) return tr("Max");
+    const bool byEvents = m_pacing.mode == Pacing::Mode::Events;
+    const double shown = byEvents ? m_pacing.rate / Pacing().rate : m_pacing.rate;
+    const QString number = QString::number(shown, shown < 10 ? 'g' : 'f', shown < 10 ? 2 : 0);
+    return byEvents ? tr("%1×").arg(number) : tr("%1 s/s").arg(number);
 }
 
 }  // namespace zab

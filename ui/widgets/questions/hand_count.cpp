@@ -9,7 +9,7 @@
 
 namespace zab {
 
-HandCount::HandCount(Poll& poll, QWidget& window, QWidget& rest, std::vector<QSpinBox*> fields) : QObject(&window), m_poll(poll), m_window(window), m_rest(rest), m_fields(std::move(fields)) {
+HandCount::HandCount(Poll& poll, QWidget& window, std::function<void()> focusView, std::vector<QSpinBox*> fields) : m_poll(poll), m_window(window), m_focusView(std::move(focusView)), m_fields(std::move(fields)) {
     window.installEventFilter(this);
     for (std::size_t i = 0; i < m_fields.size(); ++i) {
         m_fields[i]->installEventFilter(this);
@@ -37,7 +37,7 @@ void HandCount::goTo(std::size_t option) {
 }
 
 void HandCount::end() {
-    if (std::ranges::count(m_fields, m_window.focusWidget()) > 0) m_rest.setFocus();
+    if (std::ranges::count(m_fields, m_window.focusWidget()) > 0) m_focusView();
     if (std::exchange(m_counting, false)) emit countingChanged();
 }
 

@@ -4,6 +4,7 @@
 
 #include <QObject>
 
+#include <functional>
 #include <vector>
 
 class QKeyEvent;
@@ -17,8 +18,8 @@ class HandCount : public QObject {
     Q_OBJECT
 
 public:
-    /// It begins at an Enter that nothing else in `window` has taken. `fields`: one for each option, which it keeps equal to the poll. `rest` gets the keys afterwards.
-    HandCount(Poll& poll, QWidget& window, QWidget& rest, std::vector<QSpinBox*> fields);
+    /// It begins at an Enter that nothing else in `window` has taken. `fields`: one for each option, which it keeps equal to the poll. `focusView` gives the keys back afterward.
+    HandCount(Poll& poll, QWidget& window, std::function<void()> focusView, std::vector<QSpinBox*> fields);
 
     bool isCounting() const { return m_counting; }
     void setAllowed(bool allowed) { m_allowed = allowed; }
@@ -37,7 +38,8 @@ private:
     void showPoll();
 
     Poll& m_poll;
-    QWidget &m_window, &m_rest;
+    QWidget& m_window;
+    std::function<void()> m_focusView;
     std::vector<QSpinBox*> m_fields;
     bool m_counting = false, m_allowed = true;
 };

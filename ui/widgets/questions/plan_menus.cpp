@@ -4,57 +4,50 @@
 #include "ui/text/engine_text.h"
 #include "ui/text/whole_file.h"
 #include "ui/widgets/controls/save_dialog.h"
-#include "ui/widgets/questions/lesson_menu.h"
+#include "ui/widgets/questions/lesson_menus.h"
 #include "ui/widgets/questions/study_mode.h"
-#include "ui/widgets/shell/documents.h"
+#include "ui/widgets/shell/shell.h"
 
 #include <QDir>
 
 namespace zab {
 
-PlanMenus::PlanMenus(Documents& documents, LessonMenu& lessons, StudyMode& study, QWidget& window)
-    : QObject(&window), m_documents(documents), m_lessons(lessons), m_study(study), m_window(window) {
-    for (const Plan& plan : coursePlans()) {
-        menus << new QMenu(&window);
-        connect(menus.last(), &QMenu::aboutToShow, this, [this, menu = menus.last(), &plan] { fill(*menu, plan); });
-    }
-    connect(&documents, &Documents::opened, this, [this](const QString& name) {
-        if (std::exchange(m_opened, name) == name) return;  // one of its futures
+PlanMenus::PlanMenus(Shell& shell, LessonMenus& lessons, StudyMode& study) : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study) {
+    shell.actions.addMenu({"plans", QT_TRANSLATE_NOOP("Shell", "Lesson plans"), {"lessons", 32}, [this] {
+                               std::vector<MenuEntry> plans;
+                               for (const Plan& plan : coursePlans()) plans.push_back({.text = courseText(plan.title), .children = entriesOf(plan)});
+                               return plans;
+                           }});
+    connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
+        if (std::exchange(m_opened, name) == name) return;  // one of its branches
         const CourseLesson* lesson = courseLessonOf(name.toStdString());
         m_lessonMinutes = lesson ? lesson->minutes : 0;
         if (!m_plan) restartClock();
     });
     restartClock();
-    retranslate();
 }
 
-void PlanMenus::retranslate() {
-    for (int i = 0; i < menus.size(); ++i) menus[i]->setTitle(courseText(coursePlans()[static_cast<std::size_t>(i)].title));
-}
-
-void PlanMenus::fill(QMenu& menu, const Plan& plan) {
-    menu.clear();
+// In a plan for studying alone, the parts between the lessons are days, and each day is a submenu.
+std::vector<MenuEntry> PlanMenus::entriesOf(const Plan& plan) {
+    std::vector<MenuEntry> entries;
     for (const Plan::Part& part : plan.parts) {
-        const CourseLesson* lesson = part.lesson > 0 ? &courseLessons().at(static_cast<std::size_t>(part.lesson - 1)) : nullptr;
-        if (!lesson) {
-            menu.addAction(courseText(part.words))->setEnabled(false);
-        } else if (part.words) {
-            menu.addAction(courseText(part.words), this, [this, lesson, task = courseText(part.words)] { copyForChanging(*lesson, task); });
-        } else {
-            QAction* action = menu.addAction(tr("%1. %2").arg(lesson->number).arg(lessonText(lesson->title)), this, [this, &plan, lesson] { open(plan, *lesson); });
-            action->setStatusTip(plan.minutes > 0 ? tr("Opens the lesson; Ctrl+Page Down goes to the next one of this plan") : tr("Opens the lesson for studying alone"));
+        if (part.lesson == 0) {
+            entries.push_back({courseText(part.words)});
+            continue;
         }
+        const CourseLesson& lesson = courseLessons().at(static_cast<std::size_t>(part.lesson - 1));
+        std::vector<MenuEntry>& list = plan.minutes > 0 ? entries : entries.back().children;
+        if (part.words) list.push_back({courseText(part.words), [this, &lesson, task = courseText(part.words)] { copyForChanging(lesson, task); }});
+        else list.push_back({tr("%1. %2").arg(lesson.number).arg(lessonText(lesson.title)), [this, &plan, &lesson] { open(plan, lesson); }});
     }
-    if (&plan != m_plan) return;
-    menu.addSeparator();
-    menu.addAction(tr("End this plan"), this, [this] { follow(nullptr); });
+    if (&plan == m_plan) entries.push_back({tr("End this plan"), [this] { follow(nullptr); }});
+    return entries;
 }
 
 void PlanMenus::open(const Plan& plan, const CourseLesson& lesson) {
     follow(plan.minutes > 0 ? &plan : nullptr);
-    if (!m_plan) return m_study.study(lesson);
-    m_study.on->setChecked(false);
-    m_documents.open(lesson.path);
+    m_study.setOn(m_plan == nullptr);
+    m_lessons.open(lesson.number);
 }
 
 void PlanMenus::follow(const Plan* plan) {
@@ -67,15 +60,15 @@ void PlanMenus::follow(const Plan* plan) {
 }
 
 void PlanMenus::copyForChanging(const CourseLesson& lesson, const QString& task) {
-    askWhereToSave(m_window, tr("Save a copy of the lesson"), QFileInfo(lesson.path).fileName(), QStringLiteral("lab"), [this, &lesson, task](const QString& path) {
+    const auto write = [this, &lesson, task](const QString& path) {
         QFile from(lesson.path);
         const QString shown = QDir::toNativeSeparators(path);
         const QString why = from.open(QIODevice::ReadOnly) ? writeWholeFile(path, "# " + task.toUtf8() + '\n' + from.readAll()) : from.errorString();
-        if (!why.isEmpty())
-            emit failed(tr("%1 cannot be written: %2").arg(shown, why));
-        else
-            emit said(tr("Change %1 in a text editor, predict what happens, and open it with Ctrl+O.").arg(shown));
-    });
+        if (!why.isEmpty()) return m_shell.messages.complain("plan", tr("%1 cannot be written: %2").arg(shown, why));
+        m_shell.messages.post({"plan", tr("Change %1 in a text editor, predict what happens, and open it with Ctrl+O.").arg(shown),
+                               UserMessage::Level::Done, UserMessage::Until::NextRun});
+    };
+    askWhereToSave(m_shell.window, tr("Save a copy of the lesson"), QFileInfo(lesson.path).fileName(), QStringLiteral("lab"), write);
 }
 
 }  // namespace zab

@@ -1,47 +1,39 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The plans as menus, and the clock of the sitting: of the plan that was begun, else of the lesson that is open.
+// The lesson plans as menus, and the clock of the class: of the plan that was begun, else of the open lesson.
 #pragma once
 
 #include "ui/course/curriculum.h"
+#include "ui/widgets/shell/action_spec.h"
 
 #include <QElapsedTimer>
-#include <QMenu>
+#include <QObject>
 
 namespace zab {
 
-class Documents;
-class LessonMenu;
+class LessonMenus;
+class Shell;
 class StudyMode;
 
 class PlanMenus : public QObject {
     Q_OBJECT
-
 public:
-    PlanMenus(Documents& documents, LessonMenu& lessons, StudyMode& study, QWidget& window);
-
-    QList<QMenu*> menus;  ///< one for each of coursePlans()
+    PlanMenus(Shell& shell, LessonMenus& lessons, StudyMode& study);
 
     int secondsUsed() const { return static_cast<int>(m_clock.elapsed() / 1000); }
-    /// 0 where nobody has planned anything.
+    /// 0 if nothing is planned.
     int minutesPlanned() const { return m_plan ? m_plan->minutes : m_lessonMinutes; }
     void restartClock() { m_clock.start(); }
-    void retranslate();
-
-signals:
-    void failed(const QString& sentence);
-    void said(const QString& sentence);
 
 private:
-    void fill(QMenu& menu, const Plan& plan);
+    std::vector<MenuEntry> entriesOf(const Plan& plan);
     void open(const Plan& plan, const CourseLesson& lesson);
     void follow(const Plan* plan);
     void copyForChanging(const CourseLesson& lesson, const QString& task);
 
-    Documents& m_documents;
-    LessonMenu& m_lessons;
+    Shell& m_shell;
+    LessonMenus& m_lessons;
     StudyMode& m_study;
-    QWidget& m_window;
-    const Plan* m_plan = nullptr;  ///< one for a sitting
+    const Plan* m_plan = nullptr;  ///< one for a single class
     int m_lessonMinutes = 0;
     QString m_opened;
     QElapsedTimer m_clock;

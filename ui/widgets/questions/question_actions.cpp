@@ -1,86 +1,124 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/question_actions.h"
 
-#include "ui/bridge/lab_client.h"
+#include "engine/lesson/quiz.h"
 #include "ui/course/poll.h"
-#include "ui/lens/lens.h"
 #include "ui/text/engine_text.h"
-#include "ui/widgets/controls/appearance.h"
-
-#include <QWidget>
+#include "ui/widgets/playback/announcer.h"
+#include "ui/widgets/questions/study_mode.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
 
 namespace zab {
 
-QuestionActions::QuestionActions(const Workbench& bench, Poll& poll, QWidget& window)
-    : QObject(&window), voteAgain(new QAction(this)), why(new QAction(this)), tryIt(new QAction(this)), m_bench(bench), m_poll(poll) {
+QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study) : QObject(&shell), m_shell(shell), m_poll(poll), m_study(study) {
+    Actions& actions = shell.actions;
+    LabClient& client = shell.bench.client;
+    // Only the engine's thread uses the quizmaster, and a request that is on its way keeps it alive.
+    actions.add({.id = "question.ask", .label = QT_TRANSLATE_NOOP("Shell", "Ask about this moment"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Lets the class predict what happens next. Press again for another question."), .keys = "A; ?",
+                 .menu = {"tools", 10}, .isOnViewMenu = true},
+                [&client, master = std::make_shared<Quizmaster>()] {
+                    client.ask(BranchOff{[master](const PlayedRun& run) { return master->ask(run, inPresentLanguage); }});
+                });
+    actions.addMenu({"question", QT_TRANSLATE_NOOP("Shell", "This question"), {"tools", 11}, {}, [&poll] { return poll.question() != nullptr; }});
+    actions.add({.id = "question.why", .label = QT_TRANSLATE_NOOP("Shell", "Why is that the answer?"), .keys = "Y", .menu = {"question", 2},
+                 .isEnabled = [&poll] { return poll.isRevealed(); }},
+                [this] {
+                    if (!isAtAnswer()) m_shell.bench.client.seek(m_poll.question()->revealedStep);
+                    m_shell.bench.lens.select(Selection::ofEvent(m_poll.question()->evidence.event));
+                    m_shell.show("details");
+                    m_shell.part<Announcer>().explain(m_poll.question()->evidence.event);
+                });
+    actions.add({.id = "question.try", .label = QT_TRANSLATE_NOOP("Shell", "Try the wrong answer"), .tip = QT_TRANSLATE_NOOP("Shell", "Opens a branch in which that answer is right"),
+                 .keys = "T", .menu = {"question", 3}, .isEnabled = [this] { return optionToTry().has_value(); }},
+                [this, &client] { client.ask(TryOption{optionToTry().value_or(0), inPresentLanguage}); });
+    actions.add({.id = "question.again", .label = QT_TRANSLATE_NOOP("Shell", "Vote again"), .tip = QT_TRANSLATE_NOOP("Shell", "Goes back to the question, and forgets its votes and its answer"),
+                 .keys = "V", .menu = {"question", 4}, .isEnabled = [&poll] { return poll.question() != nullptr; }},
+                [&client, &poll] {
+                    client.seek(poll.question()->askedStep);
+                    poll.voteAgain();
+                });
     for (std::size_t i = 0; i < Poll::kMostOptions; ++i) {
-        votes << new QAction(this);
-        votes.last()->setShortcut(static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(i)));
-        connect(votes.last(), &QAction::triggered, this, [this, i] { emit chosen(i); });
+        const auto isOffered = [&poll, i] { return (poll.takesVotes() || poll.isRevealed()) && i < poll.question()->choices.size(); };
+        actions.add({.id = "question.option" + std::to_string(i + 1), .label = [i] { return tr("Choose option %1").arg(i + 1); },
+                     .keys = std::to_string(i + 1), .isEnabled = isOffered, .isSearchable = false},
+                    [this, i] { choose(i); });
     }
-    voteAgain->setShortcut(Qt::Key_V);
-    why->setShortcut(Qt::Key_Y);
-    tryIt->setShortcut(Qt::Key_T);
-    for (QAction* action : votes + QList{voteAgain, why, tryIt}) {
-        action->setAutoRepeat(false);
-        window.addAction(action);
-    }
-    connect(voteAgain, &QAction::triggered, this, [this] {
-        m_bench.client.seek(m_poll.question()->askedStep);
-        m_poll.voteAgain();
-    });
-    connect(why, &QAction::triggered, this, [this] {
-        if (m_poll.isAtQuestion() || m_poll.isOnItsWay()) m_bench.client.seek(m_poll.question()->revealedStep);
-        m_bench.lens.select(Selection::ofEvent(m_poll.question()->evidence.event));
-        emit whyWanted();
-    });
-    connect(tryIt, &QAction::triggered, this, [this] {
-        if (const auto option = wrongOption()) tryOption(*option);
-    });
-    connect(&poll, &Poll::changed, this, &QuestionActions::showState);
-    connect(&poll, &Poll::changed, this, &QuestionActions::selectReason);
-    connect(&bench.appearance, &Appearance::languageChanged, this, &QuestionActions::retranslate);
-    retranslate();
-    showState();
+    connect(&poll, &Poll::changed, this, &QuestionActions::followPoll);
+    connect(&shell, &Shell::refreshed, this, &QuestionActions::showMessage);
 }
 
-void QuestionActions::tryOption(std::size_t option) { m_bench.client.ask(TryOption{option, inPresentLanguage}); }
+bool QuestionActions::isAtAnswer() const { return m_poll.isRevealed() && !m_poll.isAtQuestion() && !m_poll.isOnItsWay(); }
 
-std::optional<std::size_t> QuestionActions::wrongOption() const {
-    if (m_preferred && m_poll.canBeTried(*m_preferred)) return m_preferred;
-    std::optional<std::size_t> most;
+void QuestionActions::choose(std::size_t option) {
+    if (m_poll.isRevealed()) {
+        m_clicked = option;
+        m_shell.messages.withdraw("question");  // so that it shows again if it was closed
+    } else if (m_study.isAlone()) {
+        m_study.choose(option);
+    } else {
+        m_poll.setHands(option, m_poll.hands(option) + 1);
+        m_shell.messages.announce(tr("Votes for option %1: %2").arg(option + 1).arg(m_poll.hands(option)));
+    }
+    m_shell.refresh();
+}
+
+std::optional<std::size_t> QuestionActions::discussedOption() const {
+    if (!m_poll.isRevealed()) return std::nullopt;
+    const Question& question = *m_poll.question();
+    std::optional<std::size_t> option = m_clicked ? m_clicked : m_study.firstChoice();
+    if (option) return option == question.right ? std::nullopt : option;
+    for (std::size_t i = 0; i < question.choices.size(); ++i)
+        if (i != question.right && m_poll.votes(i) > (option ? m_poll.votes(*option) : 0)) option = i;
+    return option;
+}
+
+std::optional<std::size_t> QuestionActions::optionToTry() const {
+    std::optional<std::size_t> most = discussedOption();
+    if (most && m_poll.canBeTried(*most)) return most;
+    most.reset();
     for (std::size_t i = 0; i < Poll::kMostOptions; ++i)
         if (m_poll.canBeTried(i) && (!most || m_poll.votes(i) > m_poll.votes(*most))) most = i;
     return most;
 }
 
-void QuestionActions::showState() {
-    for (int i = 0; i < votes.size(); ++i) votes[i]->setEnabled(m_poll.takesVotes() && i < std::ssize(m_poll.question()->choices));
-    voteAgain->setEnabled(m_poll.question() != nullptr);
-    why->setEnabled(m_poll.isRevealed());
-    tryIt->setEnabled(wrongOption().has_value());
+// At the answer, the view rings what has decided it, and the details drawer explains that event.
+void QuestionActions::followPoll() {
+    if (!m_poll.isRevealed()) m_clicked.reset();
+    const bool rings = m_poll.isRevealed() && !m_poll.isOnItsWay();
+    m_shell.part<TwinStages>().stage().setEvidence(rings ? m_poll.question()->evidence.spots : std::vector<Evidence::Spot>());
+    if (isAtAnswer() != m_reason.has_value()) {
+        const EventId reason = isAtAnswer() ? m_poll.question()->evidence.event : m_reason.value_or(kNoEvent);
+        const Selection event = Selection::ofEvent(reason);
+        Lens& lens = m_shell.bench.lens;
+        if (reason != kNoEvent && lens.selection() == (isAtAnswer() ? Selection() : event)) lens.select(isAtAnswer() ? event : Selection());
+        m_reason = isAtAnswer() ? std::optional(reason) : std::nullopt;
+    }
+    m_shell.refresh();
 }
 
-void QuestionActions::selectReason() {
-    const bool atReveal = m_poll.isRevealed() && !m_poll.isAtQuestion() && !m_poll.isOnItsWay();
-    if (atReveal == m_reason.has_value()) return;
-    Lens& lens = m_bench.lens;
-    if (atReveal) m_reason = m_poll.question()->evidence.event;
-    const Selection reason = Selection::ofEvent(*m_reason);
-    if (*m_reason != kNoEvent && lens.selection() == (atReveal ? Selection() : reason)) lens.select(atReveal ? reason : Selection());
-    if (!atReveal) m_reason.reset();
+void QuestionActions::showMessage() {
+    UserMessage message{"question", m_study.words()};
+    if (const std::optional<std::size_t> option = isAtAnswer() ? discussedOption() : std::nullopt) {
+        const Question::Choice& choice = m_poll.question()->choices[*option];
+        message.text = choice.belief.empty() ? tr("Option %1 is wrong.").arg(*option + 1)
+                                             : tr("Option %1 is a misconception: “%2”").arg(*option + 1).arg(lessonText(choice.belief));
+        if (m_poll.canBeTried(*option)) message.offers.push_back({tr("Try it"), [this] { m_shell.actions.action("question.try").trigger(); }});
+    }
+    m_shell.messages.post(std::move(message));
+    if (m_poll.takesVotes() && !m_study.isAlone() && !m_shell.mode.state().presents) explainVoting();
+    else m_shell.messages.withdraw("voting");
 }
 
-void QuestionActions::retranslate() {
-    const auto name = [](QAction* action, const QString& text, const QString& onButton, const QString& tip) {
-        action->setText(text);
-        action->setIconText(onButton);
-        action->setStatusTip(tip);
-        action->setToolTip(tip);
-    };
-    name(voteAgain, tr("Vote again"), tr("Vote again (V)"), tr("Goes back to the question, and forgets its votes and its answer"));
-    name(why, tr("Why is that the answer?"), tr("Why? (Y)"), tr("Shows the chain of causes behind the answer"));
-    name(tryIt, tr("Try the wrong answer"), {}, tr("Opens a future in which the wrong answer with the most votes is right"));
+// Once, and gone with the first vote.
+void QuestionActions::explainVoting() {
+    if (m_poll.total() > 0) return m_shell.messages.withdraw("voting");
+    if (std::exchange(m_hasExplainedVoting, true)) return;
+    m_shell.messages.post({.owner = "voting", .text = tr("Click an option to count a vote, or press Enter to type in a show of hands."),
+                           .until = UserMessage::Until::NextRequest,
+                           .offers = {{tr("I am studying alone"), [this] { m_study.setOn(true); }}}});
 }
 
 }  // namespace zab

@@ -1,48 +1,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What can be done at a question, by the same keys in the class's window and on the lecturer's own screen.
+// What can be done at a question, by the same keys in the class's window and in the presenter view.
 #pragma once
 
-#include "engine/base/types.h"
-#include "ui/widgets/shell/workbench.h"
+#include "engine/base/event.h"
 
-#include <QAction>
+#include <QObject>
+
+#include <optional>
 
 namespace zab {
 
 class Poll;
+class Shell;
+class StudyMode;
 
 class QuestionActions : public QObject {
     Q_OBJECT
-
 public:
-    QuestionActions(const Workbench& bench, Poll& poll, QWidget& window);
+    QuestionActions(Shell& shell, Poll& poll, StudyMode& study);
 
-    QList<QAction*> votes;  ///< 1 to 4
-    QAction* voteAgain;     ///< V
-    QAction* why;           ///< Y: selects the deciding event
-    QAction* tryIt;         ///< T: of the wrong answer that most have given, else of the first
-
-    void tryOption(std::size_t option);
-    /// T takes this one, if it is wrong.
-    void prefer(std::optional<std::size_t> option) { m_preferred = option; }
-
-signals:
-    void chosen(std::size_t option);
-    /// The inspector has to be seen.
-    void whyWanted();
+    /// Before the answer, a vote or the student's answer. After it, shows the misconception behind that option.
+    void choose(std::size_t option);
+    /// After the answer, the wrong option whose misconception is shown: the one that was clicked, else the student's
+    /// first choice, else the one with the most votes.
+    std::optional<std::size_t> discussedOption() const;
 
 private:
-    /// Of those that can be tried.
-    std::optional<std::size_t> wrongOption() const;
-    void showState();
-    /// At the reveal the inspector tells of what has decided, not of whatever came last.
-    void selectReason();
-    void retranslate();
+    bool isAtAnswer() const;
+    std::optional<std::size_t> optionToTry() const;
+    void followPoll();
+    void showMessage();
+    void explainVoting();
 
-    Workbench m_bench;
+    Shell& m_shell;
     Poll& m_poll;
-    std::optional<EventId> m_reason;  ///< while it is selected
-    std::optional<std::size_t> m_preferred;
+    StudyMode& m_study;
+    std::optional<EventId> m_reason;  ///< the deciding event, while it is selected
+    std::optional<std::size_t> m_clicked;
+    bool m_hasExplainedVoting = false;
 };
 
 }  // namespace zab

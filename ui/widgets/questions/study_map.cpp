@@ -90,7 +90,7 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     connect(m_erase, &QPushButton::clicked, this, [this] {
         StudyRecord::erase();
         showRecord();
-        emit m_study.changed();
+        emit m_study.recordChanged();
     });
     showRecord();
     resize((QSize(62, 39) * fontMetrics().height()).boundedTo(window.size() * 0.96));

@@ -19,6 +19,7 @@ namespace zab {
 
 namespace {
 constexpr int kGlideMs = 260;
+constexpr std::size_t kFewParts = 8;
 constexpr int kSmallestZoom = -3, kLargestZoom = 5;
 
 /// The picture for screen readers: what stands in it from top to bottom, then who waits for whom.
@@ -149,7 +150,8 @@ void RecipeCanvas::rebuild() {
         m_slots.update(*r);
         // The room of the scroll bar is kept free, so that nothing moves when it comes or goes.
         m_options.width = std::max(120, width() - verticalScrollBar()->sizeHint().width());
-        m_options.scale = std::max(m_theme.textScale(), backRowScale(m_theme.onScreen(window()->height()))) * std::pow(1.15, m_zoom);
+        const double roomy = r->parts.size() <= kFewParts && height() >= 360 && width() >= 900 ? 1.5 : 1;   // a short line fills the view
+        m_options.scale = std::max({roomy, m_theme.textScale(), backRowScale(m_theme.onScreen(window()->height()))}) * std::pow(1.15, m_zoom);
         if (!m_zoomed) {
             const bool fits = !m_theme.projector() && fitsInFull(*r, m_slots, m_options, viewport()->height());
             m_options.full = fits && (m_options.full || m_fitting);
@@ -222,15 +224,6 @@ const ShapeGroup* RecipeCanvas::partOf(ClientId client) const {
     return nullptr;
 }
 
-QString RecipeCanvas::hint(const ShapeGroup& group) const {
-    switch (group.target.kind) {
-        case HitKind::RecipePart: return tr("%1: %2. Click to inspect, right click for what can be done").arg(group.name, group.state);
-        case HitKind::RecipeZnode: return tr("%1: click to see it in the tree").arg(group.state);
-        case HitKind::RecipeToken: return tr("%1. Click to see the transaction").arg(group.state);
-        default: return QStringLiteral("%1: %2").arg(group.name, group.state);
-    }
-}
-
 /// While the picture has the focus the arrow keys walk through it and not through the run, and it alone is made larger.
 bool RecipeCanvas::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride) {
@@ -290,7 +283,6 @@ void RecipeCanvas::mouseMoveEvent(QMouseEvent* event) {
     const ShapeGroup* group = at(event->position());
     const HitTarget target = group ? group->target : HitTarget{};
     viewport()->setCursor(group ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    emit hinted(group ? hint(*group) : QString());
     if (target == m_options.hovered) return;
     m_options.hovered = target;
     build();
@@ -299,7 +291,6 @@ void RecipeCanvas::mouseMoveEvent(QMouseEvent* event) {
 void RecipeCanvas::leaveEvent(QEvent* event) {
     m_options.hovered = {};
     build();
-    emit hinted(QString());
     QAbstractScrollArea::leaveEvent(event);
 }
 
@@ -329,7 +320,6 @@ void RecipeCanvas::moveSelection(int by) {
     const auto last = static_cast<std::ptrdiff_t>(parts.size()) - 1;
     const std::ptrdiff_t next = now == parts.end() ? 0 : std::clamp<std::ptrdiff_t>(now - parts.begin() + by, 0, last);
     const HitTarget target = parts[static_cast<std::size_t>(next)]->target;
-    emit hinted(hint(*parts[static_cast<std::size_t>(next)]));
     emit clicked(target);
 }
 

@@ -44,7 +44,6 @@ public:
 signals:
     void clicked(const zab::HitTarget& target);
     void menuWanted(zab::ClientId client, const QPoint& globalPos);
-    void hinted(const QString& text);
 
 protected:
     bool event(QEvent* event) override;
@@ -69,7 +68,6 @@ private:
     void moveSelection(int by);
     const ShapeGroup* at(const QPointF& viewportPoint) const;
     const ShapeGroup* partOf(ClientId client) const;
-    QString hint(const ShapeGroup& group) const;
 
     std::shared_ptr<const ClusterView> m_view;
     std::string m_path;

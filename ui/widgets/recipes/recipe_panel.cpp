@@ -32,7 +32,7 @@ namespace {
 
 constexpr double kContestPace = 0.25;   ///< virtual seconds a second until all have asked: a packet is still seen
 constexpr int kPictureMs = 33;   ///< pictures; a moving chain is followed
-constexpr int kButtonsFit = 1000;     ///< from this width on every act has a button; else they stand in the menu alone
+constexpr int kRoomyWidth = 1000;   ///< from this width on, the list of recipes shows their kinds
 
 QTableView* makeTable(QAbstractItemModel* model) {
     auto* view = new QTableView;
@@ -65,7 +65,6 @@ RecipePanel::RecipePanel(const Workbench& bench, QWidget* parent)
     build();
     retranslate();
     applyTheme();
-    setMinimumWidth(kButtonsFit / 2);   // else, back from the projector, all its buttons would widen the window before it hides them
     m_soon->setSingleShot(true);
     m_soon->setInterval(kPictureMs);
     connect(m_soon, &QTimer::timeout, this, &RecipePanel::update);
@@ -95,16 +94,6 @@ void RecipePanel::buildHead(QHBoxLayout& head) {
     m_contest->setProperty("plain", true);
     connect(m_contest, &QToolButton::clicked, this, &RecipePanel::openContest);
     head.addWidget(m_contest);
-    for (const auto act : {RecipeActs::End, RecipeActs::Use, RecipeActs::Crash, RecipeActs::Freeze, RecipeActs::Expire}) {
-        auto* button = new QToolButton;
-        button->setDefaultAction(m_acts.action(act));
-        button->setToolButtonStyle(act == RecipeActs::End ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
-        button->setObjectName(QStringLiteral("recipeAct%1").arg(act));
-        button->setProperty("plain", true);
-        head.addWidget(button);
-        if (act == RecipeActs::End) m_end = button;
-        else m_quick.push_back(button);
-    }
     auto* menu = new QMenu(this);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] {
         m_acts.fill(*menu);
@@ -158,7 +147,6 @@ void RecipePanel::build() {
     connect(m_partView, &QTableView::clicked, this, choosePart);
     connect(m_partView, &QTableView::activated, this, choosePart);
     connect(m_canvas, &RecipeCanvas::clicked, this, &RecipePanel::onClick);
-    connect(m_canvas, &RecipeCanvas::hinted, this, &RecipePanel::hinted);
     connect(m_canvas, &RecipeCanvas::menuWanted, this, [this](ClientId client, const QPoint& at) {
         m_bench.lens.select(Selection::ofRecipePart(client, m_path));
         m_selected = client;
@@ -341,13 +329,11 @@ void RecipePanel::changeEvent(QEvent* event) {
     Card::changeEvent(event);
 }
 
-/// Where it is narrow the tabs and the list need the room: the menu has every act, and one recipe needs no list. On the projector is only
-/// the picture.
+/// One recipe needs no list, and the projector shows only the picture.
 void RecipePanel::arrange() {
-    const bool projector = m_bench.appearance.theme().projector(), roomy = width() >= kButtonsFit;
-    for (QToolButton* button : m_quick) button->setVisible(roomy && !projector);
-    for (QWidget* w : std::initializer_list<QWidget*>{m_tabs, m_contest, m_more, m_end}) w->setVisible(!projector);
-    m_listView->setVisible(!projector && ((roomy && !m_bench.feed.progress().comparison) || m_list.rowCount() > 1));
+    const bool projector = m_bench.appearance.theme().projector(), roomy = width() >= kRoomyWidth;
+    for (QWidget* w : std::initializer_list<QWidget*>{m_tabs, m_contest, m_more}) w->setVisible(!projector);
+    m_listView->setVisible(!projector && m_list.rowCount() > 1);
     m_listView->setColumnHidden(RecipeListModel::Kind, !roomy);
     if (projector) m_tabs->setCurrentIndex(Picture);
     m_summary->setFont(projectorFont(m_bench.appearance.theme(), *this));

@@ -49,7 +49,6 @@ public:
     void startContest(const ContestPlan& plan);
 
 signals:
-    void hinted(const QString& text);
     /// A line was not understood.
     void problem(const QString& sentence);
 
@@ -87,8 +86,7 @@ private:
     RecipePlots* m_plots;
     RecipeComparison* m_comparison;
     RecipeFutures* m_futures = nullptr;   ///< from the first comparison on
-    QToolButton *m_contest, *m_more, *m_end = nullptr;
-    std::vector<QToolButton*> m_quick;   ///< the acts that have a button of their own
+    QToolButton *m_contest, *m_more;
     RecipeActs m_acts;
     QTimer* m_soon;
 };

@@ -5,14 +5,16 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
+#include "ui/models/request_plan.h"
 #include "ui/text/event_text.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
-#include "ui/widgets/sandbox/answer_bar.h"
+#include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/sandbox/call_dialog.h"
+#include "ui/widgets/shell/shell.h"
 
-#include <QEvent>
+#include <QMenu>
 #include <QShortcut>
 
 #include <algorithm>
@@ -51,17 +53,11 @@ std::string freeChildOf(const DataTree& tree, std::string_view parent) {
 
 }  // namespace
 
-CallActions::CallActions(const Workbench& bench, AnswerBar& answers, QWidget& stage)
-    : QMenu(stage.window()), m_bench(bench), m_answers(answers), m_stage(stage), m_connect(addAction(QString())), m_toAnswer(new QAction(this)) {
-    m_connect->setShortcut(Qt::Key_C);
-    m_connect->setAutoRepeat(false);
-    connect(m_connect, &QAction::triggered, this, [this] { connectTo(selected().isServer() ? selected().server() : m_bench.lens.treeServer()); });
-    for (const CallEntry& entry : kCallEntries) addAction(QString(), QKeySequence(QLatin1String(entry.key)), this, [this, op = entry.op] { ask(selected(), op, op == OpCode::Delete ? "" : m_znode); });
-    stage.addActions(actions());
-    addSeparator();
-    addAction(m_toAnswer);
-    m_toAnswer->setCheckable(true);
-    m_toAnswer->setChecked(true);
+CallActions::CallActions(Shell& shell, Requests& requests) : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_requests(requests) {
+    const Workbench& bench = shell.bench;
+    for (const CallEntry& entry : kCallEntries)
+        shell.actions.add({.id = "client." + std::string(opName(entry.op)), .label = [&entry] { return tr(entry.text); }, .keys = entry.key, .menu = {"client"}},
+                          [this, op = entry.op] { ask(selected(), op, op == OpCode::Delete ? "" : m_znode); });
     connect(&bench.lens, &Lens::changed, this, [this] {
         const Selection& s = m_bench.lens.selection();
         m_znode = s.kind == Selection::Kind::Znode ? s.path : std::string();
@@ -71,7 +67,14 @@ CallActions::CallActions(const Workbench& bench, AnswerBar& answers, QWidget& st
         const std::vector<std::string>& shown = m_bench.client.scenario().shown.paths;
         m_path = shown.empty() ? "/a" : shown.front();
     });
-    retranslate();
+}
+
+std::string CallActions::offeredValue() const { return tr("value %1").arg(m_writes + 1).toStdString(); }
+
+std::string CallActions::takeValue() {
+    std::string value = offeredValue();
+    ++m_writes;
+    return value;
 }
 
 void CallActions::fillFor(QMenu* menu, ActorId actor) {
@@ -96,7 +99,7 @@ void CallActions::fillForServer(QMenu* menu, ServerId server) {
             action->trigger();
         });
     };
-    add("client", tr("Connect a client here"), Qt::Key_C, [this, server] { connectTo(server); });
+    add("client", tr("Connect a client here"), Qt::Key_C, [this, server] { m_requests.send({ConnectClient{newClient(), server, {}}}); });
     add("disk", tr("Write through %1…").arg(actorText(server)), Qt::Key_W, [this, server] { ask(server, OpCode::SetData, {}); });
     add("tree", tr("Read at %1…").arg(actorText(server)), Qt::Key_R, [this, server] { ask(server, OpCode::GetData, {}); });
 }
@@ -111,7 +114,7 @@ void CallActions::addCalls(QMenu* menu, ActorId actor, const std::string& znode)
 /// The locks of the run, each in the manner of those who use it already; a new one if there is none.
 void CallActions::addLocks(QMenu* menu, ClientId client) {
     const auto add = [&](const QString& text, const Command& command) {
-        menu->addAction(themedIcon(QStringLiteral("key"), m_bench.appearance.theme()), text, this, [this, command] { m_answers.send({command}, m_toAnswer->isChecked()); });
+        menu->addAction(themedIcon(QStringLiteral("key"), m_bench.appearance.theme()), text, this, [this, command] { m_requests.send({command}); });
     };
     RecipeOptions options;
     for (const RecipeView& lock : m_bench.feed.view()->recipes) {
@@ -134,12 +137,7 @@ ActorId CallActions::selected() const {
     return s.server ? s.server : m_bench.lens.treeServer();
 }
 
-ClientId CallActions::newClient() const {
-    ClientId last;
-    for (const ClientView& c : m_bench.feed.view()->clients)
-        if (!isRealClient(c.id)) last = c.id;
-    return {last.value + 1};
-}
+ClientId CallActions::newClient() const { return RequestPlanner::newClient(*m_bench.feed.view()); }
 
 ClientId CallActions::clientFor(ActorId actor) const {
     if (actor.isClient()) return actor.client();
@@ -147,8 +145,6 @@ ClientId CallActions::clientFor(ActorId actor) const {
         if (c.connected && !isRealClient(c.id) && c.server == actor.server() && !c.frozen && c.cutFrom.empty()) return c.id;
     return newClient();
 }
-
-void CallActions::connectTo(ServerId server) { m_answers.send({ConnectClient{newClient(), server, {}}}, m_toAnswer->isChecked()); }
 
 void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {
     const ClusterView& view = *m_bench.feed.view();
@@ -159,9 +155,9 @@ void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {
     const bool writes = op == OpCode::Create || op == OpCode::SetData;
     if (!writes && !znode.empty()) return call(actor, Request(op, znode, op == OpCode::Exists));
     const std::string& there = znode.empty() ? m_path : znode;
-    auto* dialog = new CallDialog(clientFor(actor), op, op == OpCode::Create ? freeChildOf(tree, znode.empty() ? "/" : znode) : there, &m_stage);
-    dialog->offer(writes ? tr("value %1").arg(m_writes + 1).toStdString() : std::string(), tree, *m_toAnswer);
-    setRoomFont(*dialog, m_bench.appearance.theme(), *m_stage.window());
+    auto* dialog = new CallDialog(clientFor(actor), op, op == OpCode::Create ? freeChildOf(tree, znode.empty() ? "/" : znode) : there, &m_shell.window);
+    dialog->offer(writes ? offeredValue() : std::string(), tree, m_shell.actions.action("client.plays"));
+    setRoomFont(*dialog, m_bench.appearance.theme(), m_shell.window);
     connect(dialog, &CallDialog::chosen, this, [this, actor](const ClientCall& chosen) { call(actor, chosen.request); });
     dialog->open();
 }
@@ -170,24 +166,8 @@ void CallActions::call(ActorId actor, const Request& request) {
     m_path = request.path();
     if (!request.data().empty()) ++m_writes;
     const ClientId client = clientFor(actor);
-    std::vector<Command> commands;
-    if (client == newClient()) commands.emplace_back(ConnectClient{client, actor.server(), {}});
-    commands.emplace_back(ClientCall{client, request});
-    m_answers.send(commands, m_toAnswer->isChecked());
-}
-
-void CallActions::retranslate() {
-    setTitle(tr("Clie&nts"));
-    m_connect->setText(tr("Connect a client"));
-    int row = 0;
-    for (const CallEntry& entry : kCallEntries) actions().at(++row)->setText(tr(entry.text));
-    m_toAnswer->setText(tr("Run to the answer at once"));
-    m_toAnswer->setStatusTip(tr("When off, a paused run stays paused: follow the request step by step"));
-}
-
-void CallActions::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    QMenu::changeEvent(event);
+    if (client == newClient()) m_requests.prepare({ConnectClient{client, actor.server(), {}}});
+    m_requests.send({ClientCall{client, request}});
 }
 
 }  // namespace zab

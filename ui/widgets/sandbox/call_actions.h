@@ -5,51 +5,50 @@
 #include "engine/world/command.h"
 #include "ui/widgets/shell/workbench.h"
 
-#include <QMenu>
+#include <QObject>
 
-#include <string>
+class QMenu;
 
 namespace zab {
 
-class AnswerBar;
+class Requests;
+class Shell;
 
-/// As a menu of the window it acts on what is selected, else at the server whose tree is shown.
-/// What is asked at a server is done by a client of that server; one connects if there is none.
-class CallActions : public QMenu {
+/// From the menu bar, a request acts on the selection, or else at the server whose tree is shown.
+/// A request at a server is made by a client of that server. One connects if there is none.
+class CallActions : public QObject {
     Q_OBJECT
-
 public:
-    /// Dialogs open over `stage`, and the keys count in its window.
-    CallActions(const Workbench& bench, AnswerBar& answers, QWidget& stage);
+    CallActions(Shell& shell, Requests& requests);
 
-    /// Adds what can be asked at that server or of that client.
+    /// Adds the requests of that server or client.
     void fillFor(QMenu* menu, ActorId actor);
-    /// The same for a znode of the tree that is shown.
+    /// The same for a znode of the shown tree.
     void fillForZnode(QMenu* menu, const std::string& path);
 
-protected:
-    void changeEvent(QEvent* event) override;
+    /// The selected znode, or that of the last request.
+    const std::string& path() const { return m_path; }
+    /// Each write is offered its own data, so that a mouse is enough.
+    std::string offeredValue() const;
+    std::string takeValue();
 
 private:
-    void retranslate();
     void fillForServer(QMenu* menu, ServerId server);
     void addCalls(QMenu* menu, ActorId actor, const std::string& znode);
     void addLocks(QMenu* menu, ClientId client);
     ActorId selected() const;
     ClientId newClient() const;
     ClientId clientFor(ActorId actor) const;
-    void connectTo(ServerId server);
     /// Asks for what `znode`, which may be empty, does not tell.
     void ask(ActorId actor, OpCode op, const std::string& znode);
     void call(ActorId actor, const Request& request);
 
+    Shell& m_shell;
     Workbench m_bench;
-    AnswerBar& m_answers;
-    QWidget& m_stage;
-    QAction *m_connect, *m_toAnswer;
-    std::string m_znode;        ///< the selected one; empty = none
-    std::string m_path = "/a";  ///< of the last call
-    int m_writes = 0;           ///< each is offered data of its own, so that a mouse is enough
+    Requests& m_requests;
+    std::string m_znode;  ///< the selected one; empty: none
+    std::string m_path = "/a";
+    int m_writes = 0;
 };
 
 }  // namespace zab

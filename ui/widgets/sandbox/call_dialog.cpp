@@ -80,7 +80,7 @@ void CallDialog::offer(const std::string& data, const DataTree& tree, QAction& o
     connect(list, &QAction::triggered, this, [this, menu] { menu->popup(m_path->mapToGlobal(m_path->rect().bottomLeft())); });
     auto* box = new QCheckBox(option.text());
     box->setChecked(option.isChecked());
-    box->setToolTip(option.statusTip());
+    box->setToolTip(option.toolTip());
     connect(box, &QCheckBox::toggled, &option, &QAction::setChecked);
     m_form->insertRow(m_form->rowCount() - 2, box);
     setTabOrder(m_sequential, box);

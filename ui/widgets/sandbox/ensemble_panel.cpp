@@ -7,10 +7,9 @@
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/sandbox/ensemble_form.h"
 #include "ui/widgets/shell/documents.h"
+#include "ui/widgets/shell/shell.h"
 
-#include <QAction>
 #include <QScopedValueRollback>
-#include <QStatusBar>
 
 #include <algorithm>
 
@@ -20,7 +19,7 @@ namespace {
 QString ensembleSheet(const Theme& theme) {
     const auto ink = [&](Ink which) { return theme.color(which).name(); };
     return QStringLiteral(
-               "QFrame#card { border: 2px solid %1; } QScrollArea, QScrollArea > QWidget, zab--EnsembleForm { background: transparent; }"
+               "QScrollArea, QScrollArea > QWidget, zab--EnsembleForm { background: transparent; }"
                "QLabel#heading { font-weight: 600; } QLabel#quorum { color: %6; }"
                "QPushButton { border: 2px solid %7; padding: 4px 0; } QPushButton:checked { background: %1; color: %2; border-color: %1; }"
                "QPushButton[picture=\"true\"] { text-align: bottom; } QPushButton[picture=\"true\"]:checked { background: %5; color: %3; }"
@@ -30,47 +29,45 @@ QString ensembleSheet(const Theme& theme) {
 
 }  // namespace
 
-EnsemblePanel::EnsemblePanel(const Workbench& bench, Documents& documents, QMainWindow& window)
-    : Card(&window), action(new QAction(this)), m_bench(bench), m_documents(documents), m_window(window), m_scroll(new QScrollArea) {
-    hide();
-    setAttribute(Qt::WA_NoMousePropagation);  // a separator of the docks may lie below
+EnsemblePanel::EnsemblePanel(Shell& shell) : m_bench(shell.bench), m_shell(shell), m_window(shell.window), m_scroll(new QScrollArea) {
+    const Workbench& bench = shell.bench;
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     column()->addWidget(m_scroll);
-    action->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_N));
-    window.addAction(action);
-    connect(action, &QAction::triggered, this, &EnsemblePanel::begin);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &EnsemblePanel::buildWhenFree);
-    connect(&bench.appearance, &Appearance::themeChanged, this, &EnsemblePanel::place);
+    connect(&bench.appearance, &Appearance::themeChanged, this, &EnsemblePanel::applyTheme);
     connect(&bench.client, &LabClient::asked, this, [this] {
         if (!m_building) finish();
     });
-    retranslate();
+    connect(&shell.mode, &WindowMode::changed, this, [this] {
+        if (!m_building && !m_shell.isShown("ensemble")) finish();
+    });
 }
 
 void EnsemblePanel::begin() {
-    if (!isHidden()) return;
+    if (m_isOpen) return;
     m_plan = {};
     m_built.reset();
+    m_shell.show(kDefaultView);
+    m_shell.show("ensemble");
+    m_isOpen = true;
     makeForm();
-    show();
-    place();
     qApp->installEventFilter(this);
     buildWhenFree();
 }
 
 void EnsemblePanel::finish() {
-    if (isHidden()) return;
+    if (!std::exchange(m_isOpen, false)) return;
     qApp->removeEventFilter(this);
-    if (m_focusAfter && isAncestorOf(m_window.focusWidget())) m_focusAfter->setFocus();
-    hide();
-    m_window.centralWidget()->setContentsMargins({});
+    m_shell.hide("ensemble");
 }
 
 void EnsemblePanel::makeForm() {
     m_form = new EnsembleForm(m_plan, m_bench.appearance.theme());
     m_scroll->setWidget(m_form);
+    setAccessibleName(tr("New ensemble"));
+    applyTheme();
     connect(m_form, &EnsembleForm::edited, this, &EnsemblePanel::buildWhenFree);
     connect(m_form, &EnsembleForm::accepted, this, [this] {
         build();
@@ -78,13 +75,13 @@ void EnsemblePanel::makeForm() {
     });
     connect(m_form, &EnsembleForm::rejected, this, [this] {
         finish();
-        if (m_built && m_before.script) m_documents.show(m_before, true);
+        if (m_built && m_before.script) m_shell.documents.show(m_before, true);
     });
 }
 
 /// A key that is held down must not pile up ensembles in the engine's queue.
 void EnsemblePanel::buildWhenFree() {
-    if (!isHidden() && !m_bench.feed.waits()) build();
+    if (m_isOpen && !m_bench.feed.waits()) build();
 }
 
 void EnsemblePanel::build() {
@@ -92,30 +89,16 @@ void EnsemblePanel::build() {
     const QScopedValueRollback building(m_building, true);
     QWidget* focus = isAncestorOf(m_window.focusWidget()) ? m_window.focusWidget() : this;
     if (!m_built) m_before = m_bench.feed.progress().branch;
-    m_documents.openBeside(m_plan.script(), m_built.has_value());
+    m_shell.documents.openBeside(m_plan.script(), m_built.has_value());
     m_bench.client.nextBeat();
     m_built = m_plan;
-    m_focusAfter = m_window.focusWidget();  // where the window wants it in a new run
     focus->setFocus();
 }
 
-void EnsemblePanel::place() {
-    if (isHidden()) return;
-    constexpr int kAround = 8;
-    setRoomFont(*this, m_bench.appearance.theme(), m_window, ensembleSheet(m_bench.appearance.theme()));
-    QWidget* centre = m_window.centralWidget();
-    const bool hasStatus = m_window.statusBar()->isVisible();
-    const int edge = centre->x() + centre->width(), right = m_window.width() - (hasStatus ? 2 : kAround);  // over the buttons of the dock as well
-    const int left = std::min(edge + kAround, right - std::max(m_form->minimumSizeHint().width(), 17 * m_form->fontInfo().pixelSize()) - 5 * kAround);
-    const int top = centre->y() + (hasStatus ? 2 : kAround), bottom = hasStatus ? m_window.statusBar()->y() : m_window.height() - kAround;
-    setGeometry(left, top, right - left, bottom - top);
-    centre->setContentsMargins(0, 0, std::min(edge + kAround, m_window.width()) - left, 0);
-    raise();
-}
+void EnsemblePanel::applyTheme() { setRoomFont(*this, m_bench.appearance.theme(), m_window, ensembleSheet(m_bench.appearance.theme())); }
 
 /// Its keys count wherever the focus is in the window, except in a text field.
 bool EnsemblePanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Resize && (watched == &m_window || watched == m_window.centralWidget())) QMetaObject::invokeMethod(this, &EnsemblePanel::place, Qt::QueuedConnection);
     if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return false;
     const auto* widget = qobject_cast<QWidget*>(watched);
     const QWidget* focus = m_window.focusWidget();
@@ -127,28 +110,8 @@ bool EnsemblePanel::eventFilter(QObject* watched, QEvent* event) {
     return true;
 }
 
-/// Tab stays in the panel: the dock below it cannot be seen.
-bool EnsemblePanel::focusNextPrevChild(bool next) {
-    if (isHidden()) return Card::focusNextPrevChild(next);
-    QList<QPushButton*> buttons = findChildren<QPushButton*>();
-    buttons.removeIf([](const QPushButton* b) { return !b->isEnabled() && !b->hasFocus(); });
-    if (!next) std::reverse(buttons.begin(), buttons.end());
-    buttons[(buttons.indexOf(m_window.focusWidget()) + 1) % buttons.size()]->setFocus(Qt::TabFocusReason);
-    return true;
-}
-
-void EnsemblePanel::retranslate() {
-    action->setText(tr("New ensemble…"));
-    action->setIconText(tr("New"));
-    action->setStatusTip(tr("Builds an ensemble of your own. The lesson waits where it is (Ctrl+N)"));
-    action->setToolTip(action->statusTip());
-    setAccessibleName(tr("New ensemble"));
-    if (!isHidden()) makeForm();
-    place();
-}
-
 void EnsemblePanel::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
+    if (event->type() == QEvent::LanguageChange && m_isOpen) makeForm();
     Card::changeEvent(event);
 }
 

@@ -7,52 +7,46 @@
 #include "ui/widgets/controls/card.h"
 #include "ui/widgets/shell/workbench.h"
 
-#include <QMainWindow>
-#include <QPointer>
 #include <QScrollArea>
 
 #include <optional>
 
 namespace zab {
 
-class Documents;
+class Shell;
 class EnsembleForm;
 
-/// It lies over the right dock, and the stage makes room where that is too narrow: no layout of docks has to be restored, on the projector either.
+/// A panel of the side drawer.
 /// Anything else that is done to the run takes the ensemble as it is.
 class EnsemblePanel : public Card {
     Q_OBJECT
 
 public:
-    /// `window` has its central widget already.
-    EnsemblePanel(const Workbench& bench, Documents& documents, QMainWindow& window);
+    explicit EnsemblePanel(Shell& shell);
 
-    QAction* action;  ///< opens it
+    /// Opens the panel on a new plan.
+    void begin();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void changeEvent(QEvent* event) override;
-    bool focusNextPrevChild(bool next) override;
 
 private:
-    void begin();
     void finish();
     void makeForm();
-    void place();
+    void applyTheme();
     void build();
     void buildWhenFree();
-    void retranslate();
 
     Workbench m_bench;
-    Documents& m_documents;
-    QMainWindow& m_window;
+    Shell& m_shell;
+    QWidget& m_window;
     QScrollArea* m_scroll;
     EnsembleForm* m_form = nullptr;
     EnsemblePlan m_plan;
     std::optional<EnsemblePlan> m_built;  ///< what is on the stage
     BranchInfo m_before;
-    QPointer<QWidget> m_focusAfter;
-    bool m_building = false;
+    bool m_building = false, m_isOpen = false;
 };
 
 }  // namespace zab

@@ -5,6 +5,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/models/property_model.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/files_beside.h"
 #include "ui/text/lab_file.h"
@@ -94,6 +95,11 @@ void Documents::sortExhibits() {
 }
 
 bool Documents::openReadyLesson() { return !m_lessons.empty() && open(m_lessons.front().path); }
+
+void Documents::goToViolation() const {
+    const std::vector<Property> expected = expectedViolations(m_bench.client.script());
+    if (!expected.empty()) m_bench.client.toViolation(expected.front());
+}
 
 QString Documents::warningLines(const Script& script) {
     constexpr std::size_t kMostShown = 4;   // the bar must leave room for the servers

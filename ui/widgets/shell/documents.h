@@ -46,6 +46,8 @@ public:
     /// False if it cannot be read, and then failed() was emitted; or while the guard asks. A damaged file opens, and failed() says so.
     bool open(const QString& path);
     bool openReadyLesson();
+    /// Plays the opened script to the violation that it expects; another property may be violated before.
+    void goToViolation() const;
     /// As the lesson. `text`: what it was read from, if anything.
     void open(Script script, std::string text = {});
     /// As a lesson.

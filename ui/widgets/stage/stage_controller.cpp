@@ -34,8 +34,7 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
         if (const Selection& s = m_bench.lens.selection(); s.kind == Selection::Kind::None || selectionOf(m_stage.selection()) != s) m_stage.setSelection(targetOf(s));
     });
     connect(&stage, &StageView::commandRequested, this, [this](const Command& c) {
-        if (m_isBeside) emit hinted(tr("This future takes no commands: choose it first"));
-        else m_bench.client.execute(c);
+        if (!m_isBeside) m_bench.client.execute(c);
     });
     connect(&stage, &StageView::pointedAt, this, [this](const HitTarget& t) {
         m_points = static_cast<bool>(t);
@@ -61,8 +60,9 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
         emit recipeWanted();
     });
     connect(&stage, &StageView::serverClicked, this, [this](ServerId s) { m_bench.lens.setTreeServer(s); });
-    connect(&stage, &StageView::hinted, this, &StageController::hinted);
     stage.installEventFilter(this);
+    stage.setPowerButtonsVisible(true);
+    stage.setCompactCards(true);
     showTheme();
 }
 
@@ -126,6 +126,7 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::None:
         case HitKind::Stage: return {};
         case HitKind::Server:
+        case HitKind::Power:
         case HitKind::Vote:
         case HitKind::Tally:
         case HitKind::HeardLamp:
@@ -179,7 +180,7 @@ void StageController::showView() {
     showVariants();
     const TraceFeed& feed = m_bench.feed;
     m_stage.setReasons(stageReasons(*feed.view(), feed.trace()));
-    m_stage.setDecisions(stageDecisions(*feed.view(), feed.trace(), feed.progress(), m_stories, m_bench.appearance.projector()));
+    m_stage.setDecisions(m_showsAll ? stageDecisions(*feed.view(), feed.trace(), feed.progress(), m_stories, m_bench.appearance.projector()) : std::vector<StageDecision>());
     showStories();
     if (m_isBeside && m_other) m_stage.setPingsVisible(m_other->m_stage.pingsVisible());
     if (m_bench.lens.pointed() != Selection()) showPointed();
@@ -207,6 +208,13 @@ void StageController::showStories() {
     std::map<int, ClientStory> stories;
     for (const ClientId client : m_stage.openedClients()) stories[client.value] = m_stories.of(client, m_bench.feed.trace());
     m_stage.setStories(std::move(stories));
+}
+
+void StageController::setShowsAll(bool shows) {
+    m_showsAll = shows;
+    m_stage.setCompactCards(!shows);
+    if (m_other) m_other->m_stage.setCompactCards(!shows);
+    showView();
 }
 
 void StageController::retranslate() { showView(); }

@@ -7,7 +7,8 @@
 #include "ui/models/twin_words.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/event_text.h"
-#include "ui/widgets/branches/twin_actions.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/stage/stage_view.h"
@@ -21,21 +22,13 @@ namespace {
 
 constexpr int kFrameEdge = 3, kFrameIndent = 10;
 
-void restyleBy(QWidget& widget, const char* property, const QString& value) {
-    if (widget.property(property).toString() == value) return;
-    widget.setProperty(property, value);
-    widget.style()->unpolish(&widget);
-    widget.style()->polish(&widget);
-    widget.update();
-}
-
 int heightInFrame(const QString& text, const QFont& font, int frameWidth) {
     return QFontMetrics(font).boundingRect(QRect(0, 0, std::max(200, frameWidth - 2 * (kFrameEdge + kFrameIndent + 1)), 10000), Qt::TextWordWrap, text).height() + 4;
 }
 
 }  // namespace
 
-StageFrame::StageFrame(const TraceFeed& feed, TwinActions& actions, bool isShown)
+StageFrame::StageFrame(const TraceFeed& feed, Actions& actions, bool isShown)
     : m_feed(feed), m_actions(actions), m_isShown(isShown), m_stage(new StageView), m_head(new QWidget), m_letter(new QLabel), m_name(new ElidedLabel), m_origin(new ElidedLabel), m_words(new QLabel), m_act(new QToolButton), m_only(new QToolButton) {
     m_head->setObjectName(QStringLiteral("twinHead"));
     m_name->setObjectName(QStringLiteral("twinName"));
@@ -61,9 +54,11 @@ StageFrame::StageFrame(const TraceFeed& feed, TwinActions& actions, bool isShown
     column()->addWidget(m_head);
     column()->addWidget(m_stage, 1);
     column()->addWidget(m_words);
-    connect(m_act, &QToolButton::clicked, actions.swap, &QAction::trigger);
-    connect(m_only, &QToolButton::clicked, this, [this] { m_actions.only[twinSideOf(m_feed)]->trigger(); });
+    connect(m_act, &QToolButton::clicked, &actions.action("compare.swap"), &QAction::trigger);
+    connect(m_only, &QToolButton::clicked, this, [this] { onlyAction().trigger(); });
 }
+
+QAction& StageFrame::onlyAction() const { return m_actions.action(twinSideOf(m_feed) == 0 ? "compare.onlyA" : "compare.onlyB"); }
 
 QString StageFrame::sentence() const { return m_words->text(); }
 
@@ -88,16 +83,16 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     const QString letter = TwinWords::letter(side);
     const bool wide = width() > 44 * m_name->fontInfo().pixelSize();
     m_act->setText(m_isShown ? tr("You act here") : tr("Act here (X)"));
-    m_act->setToolTip(m_actions.swap->toolTip());
-    m_only->setText(wide ? tr("Only %1 (Shift+%1)").arg(letter) : m_actions.only[side]->text());
-    m_only->setToolTip(m_actions.only[side]->toolTip());
+    m_act->setToolTip(m_actions.action("compare.swap").toolTip());
+    m_only->setText(wide ? tr("Only %1 (Shift+%1)").arg(letter) : onlyAction().text());
+    m_only->setToolTip(onlyAction().toolTip());
     m_head->setVisible(progress.comparison.has_value());
     m_words->setVisible(progress.comparison.has_value());
-    restyleBy(*this, "twin", progress.comparison && m_isShown ? letter : QString());
+    setStyleProperty(*this, "twin", progress.comparison && m_isShown ? letter : QString());
     if (const QString name = progress.comparison ? TwinWords::of(side, branchName(progress.branch)) : QString(); name != accessibleName()) setAccessibleName(name);
     if (!progress.comparison) return;
     setRoomFont(*m_head, theme, *window());
-    restyleBy(*m_letter, "twin", letter);
+    setStyleProperty(*m_letter, "twin", letter);
     m_letter->setText(letter);
     m_letter->setFixedSize(QSize(3, 3) * m_name->fontInfo().pixelSize() / 2);
     m_name->setText(branchName(progress.branch));
@@ -112,7 +107,7 @@ void StageFrame::showWords(const Theme& theme, int height) {
     QFont font = wordsFont(theme);
     const auto overflows = [&] { return heightInFrame(text, font, width()) > height; };
     while (font.pixelSize() > m_name->fontInfo().pixelSize() && overflows()) font.setPixelSize(font.pixelSize() - 1);
-    restyleBy(*m_words, "asks", m_feed.progress().asks ? QStringLiteral("true") : QString());
+    setStyleProperty(*m_words, "asks", m_feed.progress().asks ? QStringLiteral("true") : QString());
     m_words->setAlignment(Qt::AlignLeft | (overflows() ? Qt::AlignTop : Qt::AlignVCenter));
     m_words->setFixedHeight(height);
     m_words->setFont(font);

@@ -12,14 +12,14 @@ namespace zab {
 class StageView;
 class Theme;
 class TraceFeed;
-class TwinActions;
+class Actions;
 
 class StageFrame : public Card {
     Q_OBJECT
 
 public:
     /// `isShown`: `feed` is that of the future which takes the commands.
-    StageFrame(const TraceFeed& feed, TwinActions& actions, bool isShown);
+    StageFrame(const TraceFeed& feed, Actions& actions, bool isShown);
 
     StageView& stage() const { return *m_stage; }
     QString sentence() const;
@@ -29,11 +29,12 @@ public:
     void refresh(const Theme& theme, int wordsHeight, bool asked);
 
 private:
+    QAction& onlyAction() const;
     QFont wordsFont(const Theme& theme) const;
     void showWords(const Theme& theme, int height);
 
     const TraceFeed& m_feed;
-    TwinActions& m_actions;
+    Actions& m_actions;
     bool m_isShown;
     StageView* m_stage;
     QWidget* m_head;

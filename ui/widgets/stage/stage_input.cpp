@@ -43,33 +43,10 @@ const PacketView* StageView::Private::packet(std::uint64_t sequence) const {
 
 // --- pointing ---------------------------------------------------------------------------------------------------------
 
-QString StageView::Private::hint(const ShapeGroup* group) const {
-    if (partitioning) return StageView::tr("Drag a line: the servers on its two sides will not hear each other. Esc: no partition");
-    if (!group) return StageView::tr("Drag a line across the stage to cut the ensemble in two");
-    switch (group->target.kind) {
-        case HitKind::Server: return StageView::tr("%1: click to inspect, right click to crash or freeze, drag to move").arg(group->name);
-        case HitKind::Link: return StageView::tr("%1: click to inspect, right click to cut or slow down").arg(group->name);
-        case HitKind::Packet:
-        case HitKind::QueueCell: return StageView::tr("%1: click to inspect, right click to drop, delay or deliver").arg(group->name);
-        case HitKind::Decision:
-        case HitKind::Property: return StageView::tr("%1: click to see why").arg(group->name);
-        case HitKind::Variant: return StageView::tr("%1: click to see what it means; the lamp of the property that it guards lights up").arg(group->name);
-        case HitKind::Client: return StageView::tr("%1: click to open or close it, right click for what can be done").arg(group->name);
-        case HitKind::ClientPile: return StageView::tr("%1: click for the list of them").arg(group->name);
-        case HitKind::ClientCard:
-        case HitKind::ClientThread: return StageView::tr("%1: click to inspect, right click for what can be done, Esc to close").arg(group->name);
-        case HitKind::ClientClose: return StageView::tr("%1 (Esc)").arg(group->name);
-        case HitKind::ClientWatch: return StageView::tr("%1: click to follow its three steps").arg(group->name);
-        case HitKind::ClientHost: return StageView::tr("%1: click to see how the client's last attempt there ended").arg(group->name);
-        default: return StageView::tr("%1: click to inspect").arg(group->name);
-    }
-}
-
 void StageView::Private::hover(QPointF at) {
     rebuild();
     const ShapeGroup* group = scene.at(at);
     const HitTarget target = group ? group->target : HitTarget{};
-    emit q->hinted(hint(group));
     q->setCursor(partitioning ? Qt::CrossCursor : group ? Qt::PointingHandCursor : Qt::ArrowCursor);
     if (target == options.hovered) return;
     const auto framed = [](HitKind kind) { return kind == HitKind::Server || kind == HitKind::Client || kind == HitKind::Link || kind == HitKind::Variant || kind == HitKind::Property; };
@@ -87,7 +64,6 @@ void StageView::leaveEvent(QEvent*) {
         emit pointedAt({});
         d->changed();
     }
-    emit hinted(QString());
 }
 
 void StageView::Private::select(const HitTarget& target) {
@@ -152,8 +128,13 @@ bool StageView::Private::pressesSelected() {
 
 void StageView::Private::announce(const ShapeGroup& group) {
     const HitTarget target = group.target;
+    if (const ServerView* s = target.kind == HitKind::Power ? server(target.server) : nullptr) {
+        const bool up = s->life == ServerLife::Up || s->life == ServerLife::Frozen;
+        return emit q->commandRequested(up ? Command{CrashServer{s->id, false}} : Command{StartServers{{s->id}}});
+    }
     emit q->targetClicked(target);
     if (announceOpened(target)) return;
+    emit q->inspectRequested(target);
     switch (target.kind) {
         case HitKind::Server: emit q->serverClicked(target.server); break;
         case HitKind::Link: emit q->linkClicked(target.server, target.other); break;
@@ -199,15 +180,6 @@ void StageView::mouseMoveEvent(QMouseEvent* e) {
     }
     if (d->drag == Private::Drag::Server) return d->dragServer(at + d->grabOffset);
     d->cut = QLineF(d->pressAt, at);
-    std::vector<ServerId> left, right;
-    d->sides(d->cut, left, right);
-    const auto words = [](const std::vector<ServerId>& ids) {
-        QStringList list;
-        for (ServerId id : ids) list << serverWord(id);
-        return list.join(QLatin1Char(' '));
-    };
-    emit hinted(left.empty() || right.empty() ? tr("All servers are on one side: nothing will be cut")
-                                              : tr("Partition: %1 | %2").arg(words(left), words(right)));
     update();
 }
 
@@ -233,14 +205,14 @@ void StageView::mouseReleaseEvent(QMouseEvent* e) {
         return d->choose({});
     }
     const ShapeGroup clicked = *group;
-    d->select(clicked.target);
+    if (clicked.target.kind != HitKind::Power) d->select(clicked.target);
     d->announce(clicked);
 }
 
 void StageView::mouseDoubleClickEvent(QMouseEvent* e) {
     if (!d->view || e->button() != Qt::LeftButton) return;
     const ShapeGroup* group = scene().at(e->position());
-    if (group) emit inspectRequested(group->target);
+    if (group && group->target.client) emit inspectRequested(group->target);   // one click opens a client's card
 }
 
 void StageView::contextMenuEvent(QContextMenuEvent* e) {
@@ -248,7 +220,8 @@ void StageView::contextMenuEvent(QContextMenuEvent* e) {
     d->rebuild();
     const bool byMouse = e->reason() == QContextMenuEvent::Mouse;
     const ShapeGroup* group = byMouse ? d->scene.at(e->pos()) : d->scene.find(d->options.selected);
-    const HitTarget target = group ? group->target : HitTarget{};
+    HitTarget target = group ? group->target : HitTarget{};
+    if (target.kind == HitKind::Power) target.kind = HitKind::Server;
     const QPoint at = byMouse || !group ? e->globalPos() : mapToGlobal(group->path.isEmpty() ? group->bounds.center().toPoint() : group->path[group->path.size() / 2].toPoint());
     const CardPlace* place = target.kind == HitKind::Server ? d->layout.card(target.server) : nullptr;
     const QRect card = place ? place->card.toRect().translated(mapToGlobal(QPoint())) : QRect();
@@ -307,7 +280,6 @@ std::vector<const ShapeGroup*> StageView::Private::stops() const {
 
 void StageView::Private::putFrameOn(const ShapeGroup& group) {
     const HitTarget target = group.target;   // the picture is made anew
-    emit q->hinted(hint(&group) + QStringLiteral(" · ") + group.state);
     keyboard = true;
     choose(target);
     if (target.kind == HitKind::Server) emit q->serverClicked(target.server);

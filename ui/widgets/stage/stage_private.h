@@ -63,7 +63,6 @@ struct StageView::Private {
     const ServerView* server(ServerId id) const;
     const LinkView* link(ServerId a, ServerId b) const;
     const PacketView* packet(std::uint64_t sequence) const;
-    QString hint(const ShapeGroup* group) const;
     void hover(QPointF at);
     void announce(const ShapeGroup& group);  ///< the signals of a click, and what the stage itself does on it
     bool announceOpened(const HitTarget& target);   ///< the same for an opened client and its parts; false: it is something else

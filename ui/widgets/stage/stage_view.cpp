@@ -215,6 +215,16 @@ void StageView::setPingsVisible(bool visible) {
     d->changed();
 }
 
+void StageView::setPowerButtonsVisible(bool visible) {
+    d->options.powerButtons = visible;
+    d->changed();
+}
+
+void StageView::setCompactCards(bool compact) {
+    d->options.compactCards = compact;
+    d->changed();
+}
+
 bool StageView::pingsVisible() const {
     return !d->options.hidePings;
 }

@@ -48,6 +48,8 @@ public:
     void closeClients();
     void setPingsVisible(bool visible);
     bool pingsVisible() const;
+    void setPowerButtonsVisible(bool visible);
+    void setCompactCards(bool compact);
     /// Off: every view is shown at once and nothing glides (tests, screenshots, people who prefer it so).
     void setAnimated(bool on);
     /// What the rest of the window has selected; emits nothing.
@@ -96,8 +98,6 @@ signals:
     /// A line was drawn across the stage. commandRequested(Partition) follows.
     void partitionDrawn(const std::vector<zab::ServerId>& left, const std::vector<zab::ServerId>& right);
     void partitionModeChanged(bool on);
-    /// What a click here will do, for the status line; empty when the pointer leaves.
-    void hinted(const QString& text);
     /// The pointer is over this thing now; none when it leaves.
     void pointedAt(const zab::HitTarget& target);
     /// The menu of a server or a client is still empty: what is added now comes first.

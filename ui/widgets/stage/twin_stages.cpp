@@ -3,7 +3,7 @@
 
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/twin_words.h"
-#include "ui/widgets/branches/twin_actions.h"
+#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_frame.h"
@@ -14,7 +14,7 @@
 
 namespace zab {
 
-TwinStages::TwinStages(const Workbench& bench, TwinActions& actions)
+TwinStages::TwinStages(const Workbench& bench, Actions& actions)
     : m_bench(bench), m_actions(actions), m_shown(new StageFrame(bench.feed, actions, true)), m_beside(new StageFrame(bench.feed.beside(), actions, false)), m_row(new QHBoxLayout(this)) {
     m_row->setContentsMargins({});
     m_row->setSpacing(8);
@@ -22,17 +22,27 @@ TwinStages::TwinStages(const Workbench& bench, TwinActions& actions)
     m_row->addWidget(m_beside, 1);
     StageView& other = m_beside->stage();
     m_besideController = new StageController({bench.client, bench.feed.beside(), m_besideLens, bench.appearance}, other, &other);
+    m_controller = new StageController(bench, stage(), this);
+    m_controller->pairWith(*m_besideController);
+    setFocusProxy(&stage());
     other.setFocusPolicy(Qt::NoFocus);
     other.installEventFilter(this);
     m_beside->installEventFilter(this);
     connect(&bench.feed, &TraceFeed::batchArrived, this, &TwinStages::refresh);
     connect(&bench.appearance, &Appearance::themeChanged, this, &TwinStages::measureAnew);
     connect(&bench.appearance, &Appearance::languageChanged, this, &TwinStages::measureAnew);
-    connect(&bench.appearance, &Appearance::languageChanged, m_besideController, &StageController::retranslate);
+    for (StageController* controller : {m_controller, m_besideController})
+        connect(&bench.appearance, &Appearance::languageChanged, controller, &StageController::retranslate);
     refresh();
 }
 
 TwinStages::~TwinStages() { delete m_beside; }  // before its lens
+
+StageView& TwinStages::stage() const { return m_shown->stage(); }
+
+void TwinStages::setPingsVisible(bool visible) const {
+    for (const StageFrame* frame : {m_shown, m_beside}) frame->stage().setPingsVisible(visible);
+}
 
 void TwinStages::measureAnew() {
     m_measured = {};
@@ -48,7 +58,7 @@ void TwinStages::refresh() {
         const int half = (width() - m_row->spacing()) / 2;
         m_wordsHeight = std::max(m_shown->heightForWords(theme, half), m_beside->heightForWords(theme, half));
     }
-    if (m_beside->isVisible() != compares && isVisible()) m_shown->stage().setFocus();  // what has it may be about to go
+    if (m_beside->isHidden() == compares && isVisible()) m_shown->stage().setFocus();  // what has it may be about to go
     m_beside->setVisible(compares);
     m_row->setDirection(twinSideOf(m_bench.feed) == 0 ? QBoxLayout::LeftToRight : QBoxLayout::RightToLeft);
     m_row->activate();
@@ -58,7 +68,7 @@ void TwinStages::refresh() {
 }
 
 void TwinStages::passOn() {
-    if (!m_actions.swap->isEnabled()) return;  // they have not changed places yet
+    if (!m_actions.action("compare.swap").isEnabled()) return;  // they have not changed places yet
     StageView& stage = m_shown->stage();
     for (const std::unique_ptr<QEvent>& event : std::exchange(m_gesture, {})) {
         if (event->type() == QEvent::ContextMenu) {
@@ -79,7 +89,7 @@ bool TwinStages::eventFilter(QObject* watched, QEvent* event) {
             [[fallthrough]];
         case QEvent::ContextMenu:
             m_shown->stage().setFocus();
-            m_actions.swap->trigger();
+            m_actions.action("compare.swap").trigger();
             break;
         case QEvent::MouseMove:
             if (static_cast<QMouseEvent*>(event)->buttons() != Qt::LeftButton) return false;

@@ -17,7 +17,8 @@ namespace zab {
 
 class StageController;
 class StageFrame;
-class TwinActions;
+class StageView;
+class Actions;
 struct Script;
 
 /// Only the stage of the shown future is ever acted on. A hand on the other one makes that future the shown one: the two stages change
@@ -26,12 +27,15 @@ class TwinStages : public QWidget {
     Q_OBJECT
 
 public:
-    TwinStages(const Workbench& bench, TwinActions& actions);
+    TwinStages(const Workbench& bench, Actions& actions);
     ~TwinStages() override;
 
     StageFrame& shown() const { return *m_shown; }
     StageFrame& beside() const { return *m_beside; }
-    StageController& besideController() const { return *m_besideController; }
+    /// Of the shown branch.
+    StageView& stage() const;
+    StageController& controller() const { return *m_controller; }
+    void setPingsVisible(bool visible) const;
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -43,11 +47,11 @@ private:
     void passOn();
 
     Workbench m_bench;
-    TwinActions& m_actions;
+    Actions& m_actions;
     Lens m_besideLens;
     StageFrame *m_shown, *m_beside;
     QHBoxLayout* m_row;
-    StageController* m_besideController = nullptr;
+    StageController *m_controller = nullptr, *m_besideController = nullptr;
     std::vector<std::unique_ptr<QEvent>> m_gesture;           ///< not passed on yet
     std::array<std::shared_ptr<const Script>, 2> m_measured;  ///< whose texts have room in ...
     int m_wordsHeight = 0;

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lesson by demonstration through the real window: from an ensemble to a file that opens and asks.
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/authoring/lesson_recorder.h"
 #include "ui/widgets/sandbox/ensemble_panel.h"
-#include "ui/widgets/shell/documents.h"
 
 #include <QComboBox>
 #include <QFileDialog>
@@ -16,79 +15,77 @@
 
 using namespace zab;
 
-class TestRecordingFlow : public QObject {
+class TestRecordingFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void init() {
-        m_window = shownWindow(m_look);
-        QVERIFY(m_window && m_window->documents().openReadyLesson());
+        makeWindow();
+        playAtFullSpeed();
+        QVERIFY(m_window->documents().openReadyLesson());
         m_recorder = m_window->findChild<LessonRecorder*>();
         activate(*m_window);
     }
-    void cleanup() {
-        m_window.reset();
-        m_look.setLanguage("en");
-    }
+    void cleanup() { dropWindow(); }
 
     void fromAnEnsembleToAFileThatAsks() {
         demonstrate();
         QVERIFY(!m_recorder->hasUnsavedWork() && m_recorder->draft().items().empty());
-        QTest::keyClicks(part<QLineEdit>("title"), "Who is next?");
-        click("answer");
+        QTest::keyClicks(field<QLineEdit>("title"), "Who is next?");
+        use("answer");
         QVERIFY2(text().contains("S2"), qPrintable(text()));
         clickRow("crash S3");
         QCOMPARE(view().leader, ServerId{3});
-        click("question");
+        use("question");
         QCOMPARE(text(), "Who will lead?");
         QTest::keyClicks(QApplication::focusWidget(), "S3 will crash. \"Who\" leads \\ then?");
-        QTest::keyClicks(part<QLineEdit>("belief1"), "The first id wins.");
+        QTest::keyClicks(field<QLineEdit>("belief1"), "The first id wins.");
         m_window->client().ask(SeekToTime{sec(3)});
-        rest();
-        click("sentence");
-        part<QPlainTextEdit>("text")->setPlainText("三台服务器\n<b>up</b>");
+        restWithDraft();
+        use("sentence");
+        field<QPlainTextEdit>("text")->setPlainText("三台服务器\n<b>up</b>");
         clickRow("Question");
-        QVERIFY2(part<QLabel>("verdict")->text().startsWith("The run answers: “S2”"), qPrintable(part<QLabel>("verdict")->text()));
+        QVERIFY2(field<QLabel>("verdict")->text().startsWith("The run answers: “S2”"), qPrintable(field<QLabel>("verdict")->text()));
 
         const QTemporaryDir folder;
         saveAs(folder.filePath("missing/next.lab"));
-        QVERIFY(m_recorder->hasUnsavedWork() && part<QLabel>("status")->isVisible() && part<QLabel>("status")->text().contains("cannot be written"));
+        QVERIFY(m_recorder->hasUnsavedWork() && field<QLabel>("status")->isVisible() && field<QLabel>("status")->text().contains("cannot be written"));
         saveAs(folder.filePath("next.lab"));
         QVERIFY(!m_recorder->hasUnsavedWork() && m_window->documents().open(folder.filePath("next.lab")));
         QCOMPARE(m_window->documents().title(), "Who is next?");
         nextText();
         QVERIFY(view().now == sec(3) && m_window->feed().trace().text(m_window->feed().trace().at(view().events - 1).text) == "三台服务器\n<b>up</b>");
         nextText();
-        const std::optional<Asking> asking = m_window->feed().progress().asking;
+        const std::optional<Asking> asking = progress().asking;
         QVERIFY(asking && asking->question->text == "S3 will crash. \"Who\" leads \\ then?" && asking->question->choices[0].belief == "The first id wins.");
         QCOMPARE(asking->question->choices[asking->question->right].text, "S2");
     }
 
     void anOfferedSentenceFollowsItsMomentAndAFalseOneIsMarked() {
         demonstrate();
-        click("sentence");
+        use("sentence");
         QVERIFY2(text().contains("S2"), qPrintable(text()));
         clickRow("crash S3");
         clickRow("Sentence");
         m_window->client().ask(SeekToTime{sec(3)});
-        rest();
-        click("move");
+        restWithDraft();
+        use("move");
         QVERIFY2(text().contains("S3") && marked() == 0, qPrintable(text()));
-        part<QPlainTextEdit>("text")->setPlainText("S1 leads.");
-        rest();
-        QVERIFY2(marked() == 1 && part<QLabel>("verdict")->text().contains("FOLLOWING"), qPrintable(part<QLabel>("verdict")->text()));
+        field<QPlainTextEdit>("text")->setPlainText("S1 leads.");
+        restWithDraft();
+        QVERIFY2(marked() == 1 && field<QLabel>("verdict")->text().contains("FOLLOWING"), qPrintable(field<QLabel>("verdict")->text()));
     }
 
     void sheTriesItAndComesBack() {
         askAboutTheCrash();
         const std::uint64_t hers = m_window->feed().trace().digest();
-        const std::size_t branches = m_window->feed().progress().branches.size();
-        click("try");
-        QVERIFY(m_window->feed().progress().asking && !part<QPushButton>("sentence")->isEnabled());
-        click("try");
-        click("back");
-        QVERIFY(m_window->feed().trace().digest() == hers && m_window->feed().progress().branches.size() == branches);
-        QVERIFY(part<QPushButton>("sentence")->isEnabled() && marked() == 0);
+        const std::size_t branches = progress().branches.size();
+        use("try");
+        QVERIFY(progress().asking && !field<QPushButton>("sentence")->isEnabled());
+        use("try");
+        use("back");
+        QVERIFY(m_window->feed().trace().digest() == hers && progress().branches.size() == branches);
+        QVERIFY(field<QPushButton>("sentence")->isEnabled() && marked() == 0);
     }
 
     void aNewFutureMarksWhatCameLater() {
@@ -98,27 +95,27 @@ private slots:
         QVERIFY(marked() == 2 && m_recorder->draft().items().size() == 2);  // the answer, and its question that has none now
         const std::int64_t step = view().step;
         clickRow("Answer");
-        QVERIFY(view().step == step && part<QLabel>("verdict")->text().contains("no longer passes"));
-        click("move");
-        QVERIFY2(marked() == 0 && part<QLabel>("verdict")->text().contains("“S3”"), qPrintable(part<QLabel>("verdict")->text()));
+        QVERIFY(view().step == step && field<QLabel>("verdict")->text().contains("no longer passes"));
+        use("move");
+        QVERIFY2(marked() == 0 && field<QLabel>("verdict")->text().contains("“S3”"), qPrintable(field<QLabel>("verdict")->text()));
     }
 
     void aQuestionMayComeBeforeItsDeeds() {
         demonstrate();
         type("run 5s");
-        click("question");
+        use("question");
         type("C1 create /a");
         type("run until quiet");
-        QVERIFY(text() == "What will become of /a?" && part<QLabel>("verdict")->text().startsWith("No answer yet"));
-        click("answer");
-        QVERIFY2(part<QLabel>("verdict")->text().contains("Every running server has it"), qPrintable(part<QLabel>("verdict")->text()));
+        QVERIFY(text() == "What will become of /a?" && field<QLabel>("verdict")->text().startsWith("No answer yet"));
+        use("answer");
+        QVERIFY2(field<QLabel>("verdict")->text().contains("Every running server has it"), qPrintable(field<QLabel>("verdict")->text()));
     }
 
     void itCoversNothingOfTheWindow() {
         const int wide = m_window->centralWidget()->width();
-        m_recorder->action->trigger();
+        trigger("lesson.record");
         m_recorder->move(m_window->geometry().topRight() - QPoint(m_recorder->width(), 0));
-        QTRY_VERIFY(m_window->stage().mapToGlobal(m_window->stage().rect().topRight()).x() < m_recorder->x());
+        QTRY_VERIFY(stage().mapToGlobal(stage().rect().topRight()).x() < m_recorder->x());
         m_recorder->close();
         QTRY_COMPARE(m_window->contentsMargins().right(), 0);
         QCOMPARE(m_window->width(), 1366);
@@ -127,22 +124,22 @@ private slots:
 
     void nothingTypedIsLost() {
         askAboutTheCrash();
-        QTest::keyClicks(part<QLineEdit>("belief1"), "Mine");
+        QTest::keyClicks(field<QLineEdit>("belief1"), "Mine");
         auto* about = m_recorder->findChild<QComboBox*>();
         QTest::keyClick(about, Qt::Key_Down);
-        rest();
-        QVERIFY(part<QLineEdit>("belief1")->text().isEmpty() && text().contains("session"));
-        click("delete");
-        click("undo");
-        click("undo");
-        QVERIFY(part<QLineEdit>("belief1")->text() == "Mine" && text() == "Who will lead?");
+        restWithDraft();
+        QVERIFY(field<QLineEdit>("belief1")->text().isEmpty() && text().contains("session"));
+        use("delete");
+        use("undo");
+        use("undo");
+        QVERIFY(field<QLineEdit>("belief1")->text() == "Mine" && text() == "Who will lead?");
         m_recorder->close();
         QVERIFY(m_recorder->hasUnsavedWork() && m_window->documents().openReadyLesson());
-        rest();
-        m_recorder->action->trigger();
-        rest();
-        QVERIFY(part<QLabel>("away")->isVisible() && marked() == 0);
-        click("anew");
+        restWithDraft();
+        trigger("lesson.record");
+        restWithDraft();
+        QVERIFY(field<QLabel>("away")->isVisible() && marked() == 0);
+        use("anew");
         m_recorder->findChild<QMessageBox*>()->button(QMessageBox::Cancel)->click();
         clickRow("Answer");
         QVERIFY(view().servers.size() == 3 && view().leader == ServerId{2} && m_recorder->draft().items().size() == 2);
@@ -151,19 +148,18 @@ private slots:
     void aLessonThatWasLeftKeepsItsTexts() {
         m_look.setLanguage("zh_CN");
         QVERIFY(m_window->documents().open(m_window->documents().lessons()[2].path));
-        const Progress& progress = m_window->feed().progress();
-        for (int i = 0; i < 10 && !(progress.asking && progress.asking->stage == Asking::Stage::Revealed); ++i) nextText();
-        const int said = progress.beat;
+        for (int i = 0; i < 10 && !(progress().asking && progress().asking->stage == Asking::Stage::Revealed); ++i) nextText();
+        const int said = progress().beat;
         m_window->client().execute(CrashServer{ServerId{2}});
-        m_recorder->action->trigger();
-        rest();
+        trigger("lesson.record");
+        restWithDraft();
         const auto& items = m_recorder->draft().items();
         QVERIFY(std::ssize(items) == said && std::ranges::any_of(items, [](const auto& item) { return item.verdict.right.has_value(); }) && !m_recorder->hasUnsavedWork());
-        QVERIFY(QString::fromStdString(items[0].entry.text).contains(QRegularExpression("\\p{Han}")) && part<QPushButton>("question")->text().contains("问题"));
+        QVERIFY(QString::fromStdString(items[0].entry.text).contains(QRegularExpression("\\p{Han}")) && field<QPushButton>("question")->text().contains("问题"));
     }
 
     void followingDisturbsNothing() {
-        m_recorder->action->trigger();
+        trigger("lesson.record");
         activate(*m_window);
         press(Qt::Key_N, Qt::ControlModifier);
         QVERIFY(m_window->findChild<EnsemblePanel*>()->isVisible());
@@ -179,55 +175,51 @@ private slots:
 
 private:
     template <class T>
-    T* part(const char* name) const { return m_recorder->findChild<T*>(name); }
-    const ClusterView& view() const { return *m_window->feed().view(); }
-    QString text() const { return part<QPlainTextEdit>("text")->toPlainText(); }
+    T* field(const char* name) const { return m_recorder->findChild<T*>(name); }
+    QString text() const { return field<QPlainTextEdit>("text")->toPlainText(); }
     std::ptrdiff_t marked() const {
         return std::ranges::count_if(m_recorder->draft().items(), [](const LessonDraft::Item& item) { return !item.verdict.problem.empty(); });
     }
-    void rest() {
+    /// Also waits for the recorder, which checks its texts against the run.
+    void restWithDraft() {
+        rest();
         QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits() && (!m_recorder->isVisible() || m_recorder->draft().isSettled()); }, 30000));
     }
     void activate(QWidget& window) {
-        rest();
+        restWithDraft();
         window.activateWindow();
         QVERIFY(QTest::qWaitFor([&] { return QApplication::activeWindow() == &window; }));
     }
-    void press(Qt::Key key, Qt::KeyboardModifiers with = {}) {
-        QTest::keyClick(QApplication::focusWidget(), key, with);
-        rest();
-    }
-    void click(const char* name) {
-        rest();
-        auto* button = part<QPushButton>(name);
-        QVERIFY2(button && button->isVisible() && button->isEnabled(), name);
-        button->click();
-        rest();
+    void use(const char* name) {
+        restWithDraft();
+        QVERIFY2(button(name, m_recorder) && button(name, m_recorder)->isEnabled(), name);
+        click(name, m_recorder);
+        restWithDraft();
     }
     void clickRow(const QString& words) {
-        rest();
+        restWithDraft();
         auto* list = m_recorder->findChild<QListWidget*>();
         const QList<QListWidgetItem*> rows = list->findItems(words, Qt::MatchContains);
         QCOMPARE(rows.size(), 1);
         list->scrollToItem(rows[0]);
         QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualItemRect(rows[0]).center());
-        rest();
+        restWithDraft();
     }
     void type(const char* line) {
         m_window->client().runAtOnce(std::get<Statement>(parseLine(line, m_window->client().scenario())));
-        rest();
+        restWithDraft();
     }
     void nextText() {
         m_window->client().nextBeat();
-        rest();
+        restWithDraft();
     }
     /// The dialog itself refuses a folder that is not there; a disk may refuse later.
     void saveAs(const QString& path) {
-        click("save");
+        use("save");
         auto* dialog = m_recorder->findChild<QFileDialog*>();
         emit dialog->fileSelected(path);
         delete dialog;
-        rest();
+        restWithDraft();
     }
     void demonstrate() {
         press(Qt::Key_N, Qt::ControlModifier);
@@ -241,13 +233,11 @@ private:
     }
     void askAboutTheCrash() {
         demonstrate();
-        click("answer");
+        use("answer");
         clickRow("crash S3");
-        click("question");
+        use("question");
     }
 
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
     LessonRecorder* m_recorder = nullptr;
 };
 

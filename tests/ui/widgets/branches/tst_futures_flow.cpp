@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Two futures through the real window: a crash in the past beside the lesson, and a run without a rule beside the run with it.
-#include "tests/ui/widgets/shown_window.h"
-#include "ui/widgets/branches/twin_actions.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/branches/twin_axis.h"
 #include "ui/widgets/branches/twin_panel.h"
 #include "ui/widgets/help/search_dialog.h"
+#include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/playback/announcer.h"
-#include "ui/widgets/playback/narration_strip.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/stage/stage_frame.h"
-#include "ui/widgets/stage/twin_stages.h"
 
-#include <QDockWidget>
 #include <QLabel>
-#include <QMenu>
 #include <QMessageBox>
 #include <QTemporaryDir>
 #include <QToolTip>
@@ -21,27 +17,24 @@
 
 using namespace zab;
 
-class TestFuturesFlow : public QObject {
+class TestFuturesFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void init() {
-        m_window = shownWindow(m_look);
-        QVERIFY(m_window && QTest::qWaitForWindowActive(m_window.get()) && m_window->documents().openReadyLesson());
+        makeWindow();
+        QVERIFY(m_window->documents().openReadyLesson());
         m_window->client().playScript();
         rest();
         m_window->client().seekToEvent(feed().trace().lastMoment(EventKind::Ask, feed().trace().lastMoment(EventKind::ServerCrashed, feed().trace().size())->id)->id);
         rest();  // at the question before the lesson crashes its leader S5
     }
-    void cleanup() {
-        m_window->setProjector(false);
-        m_window.reset();
-    }
+    void cleanup() { dropWindow(); }
 
     void crashInThePastCompareAndGoBack() {
         const std::uint64_t lesson = feed().trace().digest();
         compareAfter(CrashServer{ServerId{2}});
-        QVERIFY(at(kA).isVisible() && at(kB).isVisible() && &at(kB).stage() == &m_window->stage());
+        QVERIFY(at(kA).isVisible() && at(kB).isVisible() && &at(kB).stage() == &stage());
         QCOMPARE(at(kA).stage().size(), at(kB).stage().size());
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
         QCOMPARE(view(kA).now, view(kB).now);
@@ -52,8 +45,10 @@ private slots:
         const SimTime before = view(kA).now;
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right, Qt::ShiftModifier);
         QVERIFY(view(kA).now > before);
+        shell().show("differences");
         press(Qt::Key_D, Qt::ShiftModifier);
-        auto* list = part<TwinPanel>().findChild<QTreeWidget*>();
+        QTRY_VERIFY(qobject_cast<QDialog*>(QApplication::activeWindow()));
+        auto* list = QApplication::activeWindow()->findChild<QTreeWidget*>();
         QVERIFY(list && list->topLevelItemCount() > 4);
         list->window()->close();
         m_window->activateWindow();
@@ -67,7 +62,7 @@ private slots:
         compareAfter(CrashServer{ServerId{2}});
         m_window->client().execute(CrashServer{ServerId{3}});
         rest();
-        TwinAxis& axis = part<TwinAxis>();
+        TwinAxis& axis = shownAxis();
         bool told = false;
         for (int x = 0; x < axis.width() && !told; x += 8) {
             QHelpEvent pointing(QEvent::ToolTip, {x, axis.height() - 6}, {});
@@ -80,30 +75,27 @@ private slots:
 
     void theSearchChoosesBOnTheProjector() {
         QVERIFY(m_window->documents().open(":/scenarios/fourth-server-compared.lab"));
-        m_window->setProjector(true);
-        rest();
+        trigger("present");
         press(Qt::Key_F, Qt::ControlModifier);
         auto* input = part<SearchDialog>().findChild<QLineEdit*>();
-        input->setText("choose five servers");
+        input->setText("compare with five servers");
         QTest::keyClick(input, Qt::Key_Return);
         rest();
         QCOMPARE(view(kB).servers.size(), 5U);
     }
 
-    void thePanelsComeBackAsThereIsRoomForThem() {
-        m_window->resize(1366, 768);
+    void largeTextDoesNotGrowTheWindow() {
         compareAfter(CrashServer{ServerId{2}});
         m_look.setTextPercent(200);
+        rest();
+        QCOMPARE(m_window->size(), QSize(1366, 768));
         press(Qt::Key_D);
-        QTest::qWait(50);
-        const QSize size = m_window->size();
-        m_look.setTextPercent(100);
-        QCOMPARE(size, QSize(1366, 768));
+        QCOMPARE(m_window->size(), QSize(1366, 768));
     }
 
     void quittingLosesNoKeptFuture() {
         compareAfter(CrashServer{ServerId{2}});
-        m_window->client().ask(KeepBranch{feed().progress().branch.id, "Class 3", "look at S2"});
+        m_window->client().ask(KeepBranch{progress().branch.id, "Class 3", "look at S2"});
         rest();
         QVERIFY(!m_window->close());
         part<QMessageBox>().reject();
@@ -114,7 +106,7 @@ private slots:
         QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().contains("look at S2"));
         QVERIFY(m_window->documents().open(file.fileName()));
         rest();
-        QCOMPARE(feed().progress().branch.name, "Class 3");
+        QCOMPARE(progress().branch.name, "Class 3");
     }
 
     void aKeptFutureOpensAgain() {
@@ -123,10 +115,10 @@ private slots:
         press(Qt::Key_K);
         const std::uint64_t own = feed().trace().digest();
         press(Qt::Key_A, Qt::ShiftModifier);
-        QVERIFY(!feed().progress().comparison && feed().progress().branch.id == BranchInfo::kLesson);
+        QVERIFY(!progress().comparison && progress().branch.id == BranchInfo::kLesson);
         press(Qt::Key_2, Qt::ControlModifier);
         press(Qt::Key_L, Qt::ShiftModifier);
-        QVERIFY(feed().progress().branch.kept);
+        QVERIFY(progress().branch.kept);
         QCOMPARE(feed().trace().digest(), own);
     }
 
@@ -134,14 +126,9 @@ private slots:
         compareAfter(CrashServer{ServerId{2}});
         press(Qt::Key_Right);
         press(Qt::Key_X);
-        QCOMPARE(&at(kA).stage(), &m_window->stage());
+        QCOMPARE(&at(kA).stage(), &stage());
         QVERIFY(part<Announcer>().accessibleName().contains("You act in A."));
-        HitTarget third;
-        third.kind = HitKind::Server;
-        third.server = ServerId{3};
-        QTest::mouseClick(&at(kB).stage(), Qt::LeftButton, {}, at(kB).stage().scene().find(third)->bounds.topLeft().toPoint() + QPoint(20, 10));
-        QTRY_VERIFY(m_window->lens().selection() == Selection::ofServer(third.server));
-        QTest::qWait(50);  // the lens tells once a frame
+        clickServer(kB, ServerId{3});
         press(Qt::Key_K, Qt::ControlModifier);
         QCOMPARE(down(kA), "5");
         QCOMPARE(down(kB), "23");
@@ -149,7 +136,7 @@ private slots:
 
     void theCursorMovesBoth() {
         compareAfter(CrashServer{ServerId{2}});
-        auto& axis = part<TwinAxis>();
+        TwinAxis& axis = shownAxis();
         QTest::mousePress(&axis, Qt::LeftButton, {}, {axis.width() - 1, 4});
         rest();
         QStringList bands;
@@ -167,31 +154,51 @@ private slots:
 
     void aCutIsNoticedLaterThanACrash() {
         compareAfter(Partition{{{ServerId{5}}, {ServerId{1}, ServerId{2}, ServerId{3}, ServerId{4}}}});
-        part<TwinActions>().alignments->actions().at(static_cast<int>(Alignment::Moment))->trigger();
+        trigger("compare.byMoment");
         press(Qt::Key_Right);
-        QVERIFY2(m_window->narration().sentence().startsWith("Both have a leader: B is later by"), qPrintable(m_window->narration().sentence()));
+        QVERIFY2(caption().startsWith("Both have a leader: B is later by"), qPrintable(caption()));
         QVERIFY(view(kB).now > view(kA).now + sec(5));
     }
 
-    void thePanelsMakeRoomAndComeBack() {
-        const QDockWidget* inspector = m_window->findChild<QDockWidget*>("inspectorDock");
-        const int width = m_window->stage().width();
+    void theViewGetsItsRoomBackAndDrawersStay() {
+        const int width = stage().width();
         compareAfter(CrashServer{ServerId{2}});
         press(Qt::Key_D);
-        QTRY_COMPARE(m_window->stage().width(), width);
+        QTRY_COMPARE(stage().width(), width);
         press(Qt::Key_D);
-        QVERIFY(!inspector->isVisible());
         QCOMPARE(m_window->size(), QSize(1366, 768));
-        m_window->showPanel("console");
+        shell().show("console");
         press(Qt::Key_PageDown);
-        QVERIFY(m_window->findChild<QDockWidget*>("consoleDock")->isVisible());
-        m_window->setProjector(true);
-        QTRY_VERIFY(part<TwinAxis>().fontInfo().pixelSize() * 40 >= m_window->height());
-        part<TwinActions>().only[kB]->trigger();
-        rest();
-        QVERIFY(!inspector->isVisible());
-        m_window->setProjector(false);
-        QVERIFY(inspector->isVisible());
+        QVERIFY(part<ConsolePanel>().isVisible());
+        trigger("present");
+        m_window->resize(1366, 768);  // the screen of the tests is square, and no projector is
+        QTRY_VERIFY(shownAxis().fontInfo().pixelSize() * 40 >= m_window->height());
+        trigger("compare.onlyB");
+        QVERIFY(!progress().comparison && progress().branch.id != BranchInfo::kLesson);
+        QVERIFY(!part<TwinPanel>().isVisible());
+    }
+
+    void detailsExplainTheBranchThatWasClicked() {
+        compareAfter(CrashServer{ServerId{2}});
+        for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
+        QVERIFY(down(kA) == "5" && down(kB) == "2");
+        click("details");
+        QVERIFY(details().isVisible() && at(kA).isVisible() && at(kB).isVisible());
+        const auto storyOfS5 = [this](std::size_t side) {
+            clickServer(side, ServerId{5});
+            return details().explanation();
+        };
+        const auto tellsOfCrash = [](const Explanation::Step& step) { return step.sentence.contains("crash S5"); };
+        const Explanation inB = storyOfS5(kB);
+        QCOMPARE(details().inspection().badge, "S5");
+        QVERIFY(!inB.steps.empty() && std::ranges::none_of(inB.steps, tellsOfCrash));
+        const Explanation inA = storyOfS5(kA);
+        QCOMPARE(details().inspection().badge, "S5");
+        QVERIFY(std::ranges::any_of(inA.steps, tellsOfCrash));
+        QVERIFY(inA.question == "Why is S5 down?" && inB.question != inA.question);
+        QVERIFY(storyOfS5(kB) == inB);
+        QVERIFY(details().isVisible() && progress().comparison);
+        QVERIFY(qAbs(at(kA).width() - at(kB).width()) <= 1);
     }
 
     void anExhibitPartsFromTheRunWithItsRule() {
@@ -227,7 +234,7 @@ private slots:
         const QString question = at(kA).sentence();
         press(Qt::Key_N);
         QCOMPARE(view(kB).servers.size(), 5U);
-        QVERIFY(!at(kA).sentence().contains("two of four") && !feed().progress().asks);
+        QVERIFY(!at(kA).sentence().contains("two of four") && !progress().asks);
         press(Qt::Key_L);
         QCOMPARE(view(kB).servers.size(), 4U);
         QCOMPARE(at(kA).sentence(), question);
@@ -241,7 +248,7 @@ private slots:
         m_window->client().playScript();
         m_window->client().seek(asked);
         rest();
-        QTest::keyClick(&part<TwinAxis>(), Qt::Key_Down);  // to the next change that it shows
+        QTest::keyClick(&shownAxis(), Qt::Key_Down);  // to the next change that it shows
         rest();
         QCOMPARE(view(kA).step, asked);
     }
@@ -254,14 +261,12 @@ private:
             place += textOf(statement) ? 1 : 0;
             if (statement.source.starts_with(beginning)) break;
         }
-        for (int texts = place - feed().progress().beat; texts > 0; --texts) m_window->client().nextBeat();
+        for (int texts = place - progress().beat; texts > 0; --texts) m_window->client().nextBeat();
         rest();
     }
 
     static constexpr std::size_t kA = 0, kB = 1;
 
-    template <class T>
-    T& part() const { return *m_window->findChild<T*>(); }
     TraceFeed& feed() const { return m_window->feed(); }
     /// By where it is on the screen.
     StageFrame& at(std::size_t side) const {
@@ -276,9 +281,18 @@ private:
         return ids;
     }
     QString differs() const { return m_window->findChild<QLabel*>("differsNow")->text(); }
-    void rest() { QTRY_VERIFY_WITH_TIMEOUT(!feed().waits(), 30000); }
-    void press(Qt::Key key, Qt::KeyboardModifiers with = {}) {
-        QTest::keyClick(&m_window->stage(), key, with);
+    TwinAxis& shownAxis() {
+        shell().show("differences");
+        rest();
+        return part<TwinAxis>();
+    }
+    void clickServer(std::size_t side, ServerId server) {
+        StageView& clicked = at(side).stage();
+        const ShapeGroup* card = clicked.scene().find({HitKind::Server, server});
+        QVERIFY(card);
+        QTest::mouseClick(&clicked, Qt::LeftButton, {}, card->bounds.topLeft().toPoint() + QPoint(20, 10));
+        rest();
+        QTRY_COMPARE(m_window->lens().selection(), Selection::ofServer(server));
         rest();
     }
     void compareAfter(const Command& fault) {
@@ -287,9 +301,6 @@ private:
         press(Qt::Key_D);
         QTRY_VERIFY(at(kA).width() > 600 && at(kA).stage().size() == at(kB).stage().size());
     }
-
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
 };
 
 QTEST_MAIN(TestFuturesFlow)

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The phones of a class, from the switch to the tap. Everything listens on and connects to 127.0.0.1.
 #include "tests/ui/widgets/classroom/phone_clients.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/phones/phone_server.h"
 #include "ui/phones/qr_code.h"
 #include "ui/phones/small_png.h"
 #include "ui/widgets/classroom/phone_cover.h"
 #include "ui/widgets/classroom/phone_dialog.h"
 #include "ui/widgets/classroom/phone_room.h"
-#include "ui/widgets/controls/keyboard.h"
 
 #include <QAction>
+#include <QBackingStore>
 #include <QLabel>
 #include <QListWidget>
+#include <QPaintEngine>
 #include <QPainter>
 #include <QPushButton>
 #include <QtTest>
@@ -34,47 +35,15 @@ std::unique_ptr<PhoneServer> askingServer(const PhoneLimits& limits = {}) {
     return server;
 }
 
-/// Never shown, so it is painted only when it is grabbed.
+/// Lies over the view, and counts how often it is painted anywhere but on the screen.
 struct CountedPicture : QWidget {
+    using QWidget::QWidget;
     int grabs = 0;
     QColor color = Qt::red;
     void paintEvent(QPaintEvent*) override {
-        ++grabs;
-        QPainter(this).fillRect(rect(), color);
-    }
-};
-
-/// A room in a window of its own, which has the keyboard's rules and a clicker's key.
-struct Hall {
-    Appearance look;
-    MainWindow lab{look};
-    CountedPicture picture;
-    QMainWindow window;
-    QWidget stage{&window};
-    Keyboard keyboard{window, stage, look};
-    PhoneRoom room;
-    Counts counts;
-    int steps = 0;
-
-    Hall() : room(lab.bench(), window, picture) {
-        look.setLanguage("en");
-        QObject::connect(window.addAction(QString(), Qt::Key_PageDown), &QAction::triggered, &room, [this] { ++steps; });
-        QObject::connect(&room, &PhoneRoom::voted, &room, [this](quint64, const Counts& now) { counts = now; });
-        window.resize(1366, 768);
-        window.show();
-        stage.setFocus();
-    }
-    PhoneDialog* dialog() const {
-        for (PhoneDialog* one : window.findChildren<PhoneDialog*>())
-            if (one->isVisible()) return one;
-        return nullptr;
-    }
-    PhoneCover* cover() const { return window.findChild<PhoneCover*>(); }
-    bool switchOn() const {
-        room.switchOn->setChecked(true);
-        if (!dialog() || dialog()->findChild<QListWidget*>()->currentItem()->data(Qt::UserRole) != "127.0.0.1") return false;
-        dialog()->findChild<QPushButton*>("phoneStart")->click();
-        return !room.url().isEmpty();
+        QPainter painter(this);
+        if (painter.paintEngine()->paintDevice() != backingStore()->paintDevice()) ++grabs;
+        painter.fillRect(rect(), color);
     }
 };
 
@@ -83,33 +52,35 @@ int freePort() { return QUrl(askingServer()->url()).port(); }
 
 }  // namespace
 
-class TestPhones : public QObject {
+class TestPhones : public WindowFixture {
     Q_OBJECT
 
 private slots:
+    void cleanup() { dropWindow(); }
+
     void offMeansNoSocket() {
         const int port = freePort();
-        Hall hall;
-        hall.room.setQuestion(openQuestion());
-        QVERIFY(!hall.room.switchOn->isChecked() && !hall.room.showCode->isEnabled());
-        hall.room.switchOn->trigger();
+        makeHall();
+        room().setQuestion(openQuestion());
+        QVERIFY(!action("phones").isChecked() && !action("phones.code").isEnabled());
+        trigger("phones");
         QCOMPARE(freePort(), port);
-        const auto* list = hall.dialog()->findChild<QListWidget*>();
+        const auto* list = dialog()->findChild<QListWidget*>();
         QCOMPARE(list->currentItem()->text(), "This computer only: 127.0.0.1");
         QVERIFY(list->findItems(": 0.0.0.0", Qt::MatchEndsWith).isEmpty());
-        QTest::keyClick(hall.dialog(), Qt::Key_Escape);
-        QVERIFY(!hall.room.switchOn->isChecked() && !hall.dialog());
+        QTest::keyClick(dialog(), Qt::Key_Escape);
+        QVERIFY(!action("phones").isChecked() && !dialog());
 
-        QVERIFY(hall.switchOn());
-        const QString first = hall.room.url();
+        QVERIFY(switchOn());
+        const QString first = room().url();
         QCOMPARE(QUrl(first).port(), port);
         SocketPhone phone(first);
         QVERIFY(phone.state().body.contains("Who leads?"));
-        SOON(hall.room.phones() == 1);
-        hall.room.switchOn->trigger();
+        SOON(room().phones() == 1);
+        trigger("phones");
         QCOMPARE(freePort(), port);
-        QVERIFY(hall.room.phones() == 0 && !hall.cover() && !hall.room.showCode->isEnabled());
-        QVERIFY(hall.switchOn());
+        QVERIFY(room().phones() == 0 && !cover() && !action("phones.code").isEnabled());
+        QVERIFY(switchOn());
         QCOMPARE(phone.state().status, 404);  // another word
     }
 
@@ -117,39 +88,41 @@ private slots:
         std::vector<std::unique_ptr<PhoneServer>> others;
         while (auto other = askingServer()) others.push_back(std::move(other));
         QVERIFY(others.size() > 1);
-        Hall hall;
-        QVERIFY(!hall.switchOn());
-        QVERIFY(hall.dialog()->findChild<QLabel*>("phoneSentence")->text().startsWith("No port can be opened on 127.0.0.1"));
+        makeHall();
+        QVERIFY(!switchOn());
+        QVERIFY(dialog()->findChild<QLabel*>("phoneSentence")->text().startsWith("No port can be opened on 127.0.0.1"));
         const int last = QUrl(others.back()->url()).port();
         others.pop_back();
-        QVERIFY(hall.switchOn());
-        QCOMPARE(QUrl(hall.room.url()).port(), last);
+        QVERIFY(switchOn());
+        QCOMPARE(QUrl(room().url()).port(), last);
     }
 
     void theCodeCoversUntilAKey() {
-        Hall hall;
-        QVERIFY(hall.switchOn());
-        QVERIFY(hall.cover()->isVisible() && hall.cover()->accessibleName().contains(hall.room.url()));
-        hall.window.activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&hall.window));
+        makeHall();
+        QVERIFY(switchOn());
+        QVERIFY(cover()->isVisible() && cover()->accessibleName().contains(room().url()));
+        m_window->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        const QSignalSpy steps(&action("run.next"), &QAction::triggered);
         for (const Qt::Key key : {Qt::Key_Q, Qt::Key_Escape, Qt::Key_PageDown, Qt::Key_PageUp, Qt::Key_Period, Qt::Key_F5}) {
-            QTest::keyClick(hall.window.windowHandle(), key);
-            QVERIFY(hall.cover()->isHidden() && hall.stage.hasFocus());
-            QTest::keyClick(hall.window.windowHandle(), Qt::Key_Q);
-            QVERIFY(hall.cover()->isVisible());
+            QTest::keyClick(m_window->windowHandle(), key);
+            QVERIFY(cover()->isHidden() && stage().hasFocus());
+            QTest::keyClick(m_window->windowHandle(), Qt::Key_Q);
+            QVERIFY(cover()->isVisible());
         }
-        QCOMPARE(hall.steps, 0);
-        QTest::mouseClick(hall.cover(), Qt::LeftButton);
-        QTest::keyClick(hall.window.windowHandle(), Qt::Key_PageDown);
-        QCOMPARE(hall.steps, 1);
+        QCOMPARE(steps.size(), 0);
+        QVERIFY(!shell().mode.state().presents && !action("blank").isChecked());
+        QTest::mouseClick(cover(), Qt::LeftButton);
+        QTest::keyClick(m_window->windowHandle(), Qt::Key_PageDown);
+        QCOMPARE(steps.size(), 1);
     }
 
     void theCodeIsThatOfTheAddress() {
-        Hall hall;
-        hall.look.setMode(Appearance::Mode::Dark);
-        QVERIFY(hall.switchOn());
-        const QImage sheet = hall.cover()->grab().toImage(), code = qrCodeOf(hall.room.url());
-        hall.look.setMode(Appearance::Mode::System);
+        makeHall();
+        m_look.setMode(Appearance::Mode::Dark);
+        QVERIFY(switchOn());
+        const QImage sheet = cover()->grab().toImage(), code = qrCodeOf(room().url());
+        m_look.setMode(Appearance::Mode::System);
         QVERIFY(code.pixelColor(3, 3) == Qt::white && code.pixelColor(4, 4) == Qt::black);
         // The first long black bar is the top of the upper left finder: seven modules.
         QPoint corner;
@@ -165,10 +138,10 @@ private slots:
     }
 
     void threeHundredVote() {
-        Hall hall;
-        hall.room.setQuestion(openQuestion());
-        QVERIFY(hall.switchOn());
-        std::vector<SocketPhone> phones(300, SocketPhone(hall.room.url()));
+        makeHall();
+        room().setQuestion(openQuestion());
+        QVERIFY(switchOn());
+        std::vector<SocketPhone> phones(300, SocketPhone(room().url()));
         for (SocketPhone& phone : phones) QCOMPARE(phone.state().status, 200);
         std::vector<std::unique_ptr<QTcpSocket>> lines(phones.size());
         for (std::size_t i = 0; i < phones.size(); ++i) lines[i] = phones[i].connection();
@@ -177,18 +150,18 @@ private slots:
             lines[i]->flush();
         }
         for (const auto& line : lines) QCOMPARE(SocketPhone::replyOn(*line).status, 200);
-        SOON(hall.counts == Counts({170, 100, 30}));
-        QCOMPARE(hall.room.phones(), 300);
-        QVERIFY(hall.cover()->accessibleDescription().endsWith("Phones: 300"));
+        SOON(m_counts == Counts({170, 100, 30}));
+        QCOMPARE(room().phones(), 300);
+        QVERIFY(cover()->accessibleDescription().endsWith("Phones: 300"));
         for (std::size_t i = 0; i < 20; ++i) QVERIFY(phones[i].vote(2) == 200 && phones[i].vote(2) == 200);
-        SOON(hall.counts == Counts({150, 100, 50}));
+        SOON(m_counts == Counts({150, 100, 50}));
         QCOMPARE(phones[0].state().json()["mine"], 2);
 
-        hall.room.setQuestion(openQuestion(8));
+        room().setQuestion(openQuestion(8));
         QCOMPARE(phones[0].vote(1), 409);  // meant for the question before
         QCOMPARE(phones[0].state().json()["mine"], -1);
         QCOMPARE(phones[0].vote(1), 200);
-        SOON(hall.counts == Counts({0, 1, 0}));
+        SOON(m_counts == Counts({0, 1, 0}));
     }
 
     void theAnswerStaysUntilTheReveal() {
@@ -297,29 +270,29 @@ private slots:
     }
 
     void thePictureIsGrabbedOnlyForSomebody() {
-        Hall hall;
-        QVERIFY(hall.switchOn());
-        emit hall.lab.feed().batchArrived();
+        makeHall();
+        QVERIFY(switchOn());
+        emit m_window->feed().batchArrived();
         QTest::qWait(50);
-        QCOMPARE(hall.picture.grabs, 0);
-        SocketPhone phone(hall.room.url());
+        QCOMPARE(m_picture->grabs, 0);
+        SocketPhone phone(room().url());
         const auto shows = [&](const QColor& color) { return phone.state().json()["picture"] != 0 && QImage::fromData(phone.get("picture").body).pixelColor(0, 0) == color; };
         SOON(shows(Qt::red));
         QTest::qWait(1200);
-        QCOMPARE(hall.picture.grabs, 1);
-        hall.picture.color = QColor(11, 98, 164);
-        for (int i = 0; i < 100; ++i) emit hall.lab.feed().batchArrived();
-        SOON(shows(hall.picture.color));
-        QCOMPARE(hall.picture.grabs, 2);
+        QCOMPARE(m_picture->grabs, 1);
+        m_picture->color = QColor(11, 98, 164);
+        for (int i = 0; i < 100; ++i) emit m_window->feed().batchArrived();
+        SOON(shows(m_picture->color));
+        QCOMPARE(m_picture->grabs, 2);
 
-        hall.room.setSentence("A sentence");
-        hall.room.setQuestion(openQuestion());
-        hall.room.setBlank(true);
+        room().setSentence("A sentence");
+        room().setQuestion(openQuestion());
+        room().setBlank(true);
         const HttpReply blank = phone.state();
         QVERIFY(!blank.body.contains("A sentence") && !blank.body.contains("Who leads?") && blank.json()["picture"] == 0);
         QCOMPARE(phone.get("picture").status, 404);
-        hall.room.setBlank(false);
-        QVERIFY(shows(hall.picture.color) && phone.state().body.contains("A sentence"));
+        room().setBlank(false);
+        QVERIFY(shows(m_picture->color) && phone.state().body.contains("A sentence"));
     }
 
     void aLargePictureShrinksAndKeepsItsSurfaces() {
@@ -335,52 +308,79 @@ private slots:
     void inABrowser() {
         const QString chromium = QStandardPaths::findExecutable("chromium");
         if (chromium.isEmpty()) QSKIP("chromium is not on PATH");
-        Hall hall;
+        makeHall();
         PhoneQuestion question = openQuestion();
         const QString markup = "<img src=x onerror=\"document.title='run'\"><i>&amp;</i> %1 " + QString(60, 'w');
         question.text = "Q " + markup;
         question.options[0] = question.why = markup;
-        hall.room.setQuestion(question);
-        hall.room.setSentence("S " + markup);
-        QVERIFY(hall.switchOn());
+        room().setQuestion(question);
+        room().setSentence("S " + markup);
+        QVERIFY(switchOn());
         BrowserPhone phone(chromium);
         QVERIFY(phone.runs());
-        phone.call("Page.navigate", {{"url", hall.room.url()}});
-        SOON(phone.valueOf("document.getElementById('picture').naturalWidth").toInt() == hall.picture.width());
+        phone.call("Page.navigate", {{"url", room().url()}});
+        SOON(phone.valueOf("document.getElementById('picture').naturalWidth").toInt() == std::min(m_picture->width(), 1280));  // larger ones shrink
         QCOMPARE(phone.text("#question"), question.text);
         QCOMPARE(phone.text("#sentence"), "S " + markup);
         QCOMPARE(phone.text("#options span span"), markup);
         QCOMPARE(phone.valueOf("document.documentElement.scrollWidth"), 360);
         QCOMPARE(phone.valueOf("[...document.querySelectorAll('button')].every(b => b.offsetHeight >= 44)"), true);
 
-        tapAndReload(hall, phone);
+        tapAndReload(phone);
         if (QTest::currentTestFailed()) return;
 
         question.open = false;
         question.right = 1;
-        hall.room.setQuestion(question);
-        hall.look.setLanguage("zh_CN");
+        m_look.setLanguage("zh_CN");  // first, because it makes the window publish its own question again
+        room().setQuestion(question);
         SOON(phone.text("#status") == QString::fromUtf8("正确答案是选项 2。"));
         QCOMPARE(phone.text(".right b"), "2");
         QCOMPARE(phone.text("#why"), markup);
         QCOMPARE(phone.valueOf("document.documentElement.lang + document.title + document.querySelectorAll('img, i').length"), "zh-CNZabLab1");
         QCOMPARE(phone.text("#trouble"), "");
-        hall.room.switchOn->setChecked(false);
+        trigger("phones");
         SOON(phone.text("#trouble") == QString::fromUtf8("连接已断开，正在重试…"));
-        hall.look.setLanguage("en");
     }
 
 private:
-    static void tapAndReload(const Hall& hall, BrowserPhone& phone) {
+    /// The window has no run, so the test alone decides what the phones show.
+    void makeHall() {
+        m_look.setLanguage("en");
+        makeWindow();
+        m_picture = new CountedPicture(&shell().frame.viewArea());
+        m_picture->resize(shell().frame.viewArea().size());
+        m_picture->show();
+        m_counts.clear();
+        connect(&room(), &PhoneRoom::voted, this, [this](quint64, const Counts& now) { m_counts = now; });
+        shell().frame.focusView();
+        rest();
+    }
+    PhoneRoom& room() const { return part<PhoneRoom>(); }
+    PhoneDialog* dialog() const {
+        for (PhoneDialog* one : m_window->findChildren<PhoneDialog*>())
+            if (one->isVisible()) return one;
+        return nullptr;
+    }
+    PhoneCover* cover() const { return m_window->findChild<PhoneCover*>(); }
+    bool switchOn() const {
+        action("phones").setChecked(true);
+        if (!dialog() || dialog()->findChild<QListWidget*>()->currentItem()->data(Qt::UserRole) != "127.0.0.1") return false;
+        dialog()->findChild<QPushButton*>("phoneStart")->click();
+        return !room().url().isEmpty();
+    }
+    void tapAndReload(BrowserPhone& phone) {
         phone.tap("#options button:nth-child(2)");
-        SOON(hall.counts == Counts({0, 1, 0}));
+        SOON(m_counts == Counts({0, 1, 0}));
         phone.tap("#options button:nth-child(3)");
-        SOON(hall.counts == Counts({0, 0, 1}));
+        SOON(m_counts == Counts({0, 0, 1}));
         phone.valueOf("window.old = true; location.reload()");
         SOON(phone.valueOf("!window.old && document.querySelector('[aria-pressed=true] b').textContent") == "3");
-        QCOMPARE(hall.room.phones(), 1);
+        QCOMPARE(room().phones(), 1);
         QCOMPARE(phone.valueOf("document.cookie"), "");
     }
+
+    CountedPicture* m_picture = nullptr;
+    Counts m_counts;
 };
 
 #undef SOON

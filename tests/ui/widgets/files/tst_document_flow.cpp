@@ -4,8 +4,6 @@
 #include "tests/ui/widgets/questions/question_window.h"
 #include "ui/bridge/journal.h"
 #include "ui/lens/view_state.h"
-#include "ui/widgets/controls/message_bar.h"
-#include "ui/widgets/controls/notice_bar.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/files/export_action.h"
 
@@ -49,7 +47,6 @@ class TestDocumentFlow : public QuestionWindow {
         dropWindow();
         makeWindow();
     }
-    const Progress& progress() const { return m_window->feed().progress(); }
     bool hasStar() const { return m_window->windowTitle().startsWith('*'); }
     void expectTheLecture() {
         QCOMPARE(progress().branches.size(), 2U);
@@ -70,7 +67,7 @@ private slots:
         m_window->lens().select(Selection::ofServer(ServerId{2}));
         QVERIFY(hasStar());
         const std::uint64_t digest = m_window->feed().trace().digest();
-        m_window->files().save->trigger();
+        action("file.save").trigger();
         emit m_window->findChild<QFileDialog*>()->fileSelected(folder.filePath("monday.lab"));
         QTRY_VERIFY(m_window->windowTitle().startsWith("monday.lab"));
         QCOMPARE(tests::callZab({"run", folder.filePath("monday.lab")}).code, 0);
@@ -96,7 +93,7 @@ private slots:
         m_window->documents().openReadyLesson();
         rest();
         QVERIFY(std::ranges::any_of(progress().branches, [](const BranchInfo& b) { return !b.votes.empty(); }));
-        m_window->files().startAnew->trigger();
+        action("file.new").trigger();
         answer(QMessageBox::Discard);
         QVERIFY(progress().branches.size() == 1 && !hasStar());
     }
@@ -113,22 +110,22 @@ private slots:
         giveALecture();
         const QTemporaryDir folder;
         m_window->documents().save(folder.filePath("no/such.lab"));
-        QTRY_VERIFY(m_window->messages().text().contains("cannot be written"));
+        QTRY_VERIFY(message("document").contains("cannot be written"));
         QVERIFY(hasStar());
     }
 
     void aNameWithADotGetsItsEndingAndAnEditorsChangeIsNotWrittenOver() {
         const QTemporaryDir folder;
         toTheQuestion();
-        m_window->files().save->trigger();
+        action("file.save").trigger();
         emit m_window->findChild<QFileDialog*>()->fileSelected(folder.filePath("week 3.2"));
         QTRY_COMPARE(m_window->documents().path(), folder.filePath("week 3.2.lab"));
         QFile file(m_window->documents().path());
         QVERIFY(file.open(QIODevice::Append) && file.write("# mine\n") > 0 && file.flush() && file.setFileTime(QDateTime::currentDateTime().addSecs(5), QFile::FileModificationTime));
-        m_window->files().save->trigger();
+        action("file.save").trigger();
         answer(QMessageBox::Cancel);
         QVERIFY(tests::contentOf(file.fileName()).endsWith("# mine\n"));
-        m_window->files().save->trigger();
+        action("file.save").trigger();
         answer(QMessageBox::Yes);
         QTRY_VERIFY(tests::contentOf(file.fileName()).endsWith("end\n"));
     }
@@ -158,7 +155,7 @@ private slots:
         anotherWindow();
         QVERIFY(m_window->documents().open(tests::fileWith(folder, text.left(text.lastIndexOf("crash S1") + 3))));
         rest();
-        QVERIFY2(m_window->messages().text().contains("damaged"), qPrintable(m_window->messages().text()));
+        QVERIFY2(message("document").contains("damaged"), qPrintable(message("document")));
         QCOMPARE(progress().branches[0].bookmarks.size(), 1U);
         QVERIFY(m_window->documents().path().isEmpty());
     }
@@ -171,15 +168,15 @@ private slots:
             QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
             environment.insert("ZAB_JOURNAL", folder.path());
             victim.setProcessEnvironment(environment);
-            victim.start(ZAB_BINARY_DIR "/tests/tst_document_flow", {"isKilledAtWork"});
+            victim.start(QCoreApplication::applicationDirPath() + "/tst_document_flow", {"isKilledAtWork"});
             QVERIFY(QTest::qWaitFor([&] { return victim.peek(victim.bytesAvailable()).contains("deed"); }, 60'000));
             QTest::qWait(kill * 137 % 900);
             const QByteArray seen = victim.readAll();
             victim.kill();
             victim.waitForFinished();
             anotherWindow();
-            m_window->files().keepJournal(folder.path());
-            click("recovery1");
+            part<DocumentActions>().keepJournal(folder.path());
+            clickText("Recover");
             QVERIFY(hasStar());
             QCOMPARE(progress().branches[0].votes.begin()->second, (std::vector{1, 2, 0}));
             QVERIFY(progress().branch.deeds.back().line.starts_with("C1 create /n"));
@@ -192,7 +189,7 @@ private slots:
 
     void isKilledAtWork() {
         if (!qEnvironmentVariableIsSet("ZAB_JOURNAL")) QSKIP("this is the victim of the test before");
-        m_window->files().keepJournal(qEnvironmentVariable("ZAB_JOURNAL"));
+        part<DocumentActions>().keepJournal(qEnvironmentVariable("ZAB_JOURNAL"));
         giveALecture();
         for (int deed = 1; deed < 3000; ++deed) {
             m_window->client().execute(std::get<Command>(std::get<Statement>(parseLine("C1 create /n" + std::to_string(deed), progress().branch.script->scenario)).what));
@@ -204,7 +201,7 @@ private slots:
 
     void aRunningProgramsJournalIsOfferedToNobody() {
         const QTemporaryDir folder;
-        m_window->files().keepJournal(folder.path());
+        part<DocumentActions>().keepJournal(folder.path());
         giveALecture();
         QCOMPARE(QDir(folder.path()).entryList({"*.lab"}).size(), 1);
         QVERIFY(Journal(folder.path()).orphans("").empty());
@@ -215,18 +212,18 @@ private slots:
         for (int i = 0; i < 3; ++i) press(Qt::Key_PageDown);
         m_window->client().execute(CrashServer{ServerId{2}});
         m_window->lens().select(Selection::ofServer(ServerId{3}));
-        m_window->stage().closeClients();
+        stage().closeClients();
         press(Qt::Key_Right);
         press(Qt::Key_C, Qt::ControlModifier);
         QTRY_VERIFY(QGuiApplication::clipboard()->text().startsWith("zab1:"));
-        const ViewState looked = m_window->viewState();
-        const QString sentence = headline();
+        const ViewState looked = shell().viewState();
+        const QString sentence = caption();
         const std::uint64_t digest = m_window->feed().trace().digest();
         anotherWindow();
         press(Qt::Key_V, Qt::ControlModifier);
         QCOMPARE(m_window->feed().trace().digest(), digest);
-        QCOMPARE(headline(), sentence);
-        QCOMPARE(formatView(m_window->viewState()), formatView(looked));
+        QCOMPARE(caption(), sentence);
+        QCOMPARE(formatView(shell().viewState()), formatView(looked));
     }
 
     void aMomentOfTheOpenLessonLeavesItsVotesWhereTheyAre() {
@@ -236,17 +233,16 @@ private slots:
         press(Qt::Key_C, Qt::ControlModifier);
         press(Qt::Key_Space);
         press(Qt::Key_V, Qt::ControlModifier);
-        QVERIFY(headline().endsWith('?') && poll().total() == 1 && progress().branches.size() == 1);
+        QVERIFY(caption().endsWith('?') && poll().total() == 1 && progress().branches.size() == 1);
     }
 
     void theStageOnASlideLooksAsOnTheScreen() {
         const QTemporaryDir folder;
         giveALecture();
         QTRY_VERIFY(!tile(1).isVisible());
-        QTest::qWait(100);  // the stage takes the room of the options
-        const QImage screen = m_window->stage().grab().toImage().convertToFormat(QImage::Format_RGB32);
-        m_window->exports().start({ExportDialog::Choice::Kind::Stage, "svg", "svg", {}}, folder.filePath("stage.svg"));
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->exports().bar->text().startsWith("Exported"), 60'000);
+        const QImage screen = stage().grab().toImage().convertToFormat(QImage::Format_RGB32);
+        part<ExportAction>().start({ExportDialog::Choice::Kind::Stage, "svg", "svg", {}}, folder.filePath("stage.svg"));
+        QTRY_VERIFY_WITH_TIMEOUT(message("export").startsWith("Exported"), 60'000);
         QImage slide(screen.size(), QImage::Format_RGB32);
         QPainter painter(&slide);
         const QString svg = QString(tests::contentOf(folder.filePath("stage.svg"))).replace(QRegularExpression("(font-family=.)'([^']*)'[-', \\w]*"), "\\1\\2");  // Qt knows no lists of fonts
@@ -264,18 +260,18 @@ private slots:
         const QTemporaryDir folder;
         const QString old = tests::fileWith(folder, "# \nversion 3\nfuture 1\n bookmark 0s after 0 \"mine\"\nservers 3\nend\n", "old.lab");
         toTheQuestion();
-        m_window->files().keepJournal(folder.path());
+        part<DocumentActions>().keepJournal(folder.path());
         rest();
         rlimit usual{};
         getrlimit(RLIMIT_FSIZE, &usual);
         const rlimit full{20, usual.rlim_max};
         std::signal(SIGXFSZ, SIG_IGN);
         setrlimit(RLIMIT_FSIZE, &full);
-        click("recovery1");
+        clickText("Recover");
         bool isThrough = false;
         QTest::qWait(50);
         m_window->documents().fetchText([&](const QByteArray&) { isThrough = true; });
-        const bool warns = QTest::qWaitFor([&] { return isThrough && m_window->files().recovery->text().contains("cannot be written"); }, 30'000);
+        const bool warns = QTest::qWaitFor([&] { return isThrough && message("journal").contains("cannot be written"); }, 30'000);
         setrlimit(RLIMIT_FSIZE, &usual);
         QVERIFY(warns && QFile::exists(old));
         QCOMPARE(progress().branch.bookmarks.at(0).note, "mine");
@@ -293,11 +289,11 @@ private slots:
     void anExportThatIsCancelledLeavesNothing() {
         const QTemporaryDir folder;
         toTheQuestion();
-        m_window->exports().start({ExportDialog::Choice::Kind::Site, "html", "html", {}}, folder.filePath("site"));
+        part<ExportAction>().start({ExportDialog::Choice::Kind::Site, "html", "html", {}}, folder.filePath("site"));
         QTRY_VERIFY_WITH_TIMEOUT(QFileInfo::exists(folder.filePath("site")), 60'000);
-        click("export1");
-        QTRY_VERIFY_WITH_TIMEOUT(m_window->exports().action->isEnabled(), 60'000);
-        QVERIFY(QDir(folder.filePath("site")).isEmpty() && m_window->exports().bar->isHidden());
+        clickText("Cancel");
+        QTRY_VERIFY_WITH_TIMEOUT(action("file.export").isEnabled(), 60'000);
+        QVERIFY(QDir(folder.filePath("site")).isEmpty() && message("export").isEmpty());
     }
 };
 

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every question that people ask has its moment in a run that holds, and the page leads there in both languages.
 #include "engine/lesson/trial.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/help/faq_page.h"
 #include "ui/widgets/help/search_dialog.h"
-#include "ui/widgets/playback/narration_strip.h"
-#include "ui/widgets/shell/documents.h"
 
 #include <QComboBox>
 #include <QDir>
@@ -15,15 +13,11 @@
 
 using namespace zab;
 
-class TestFaq : public QObject {
+class TestFaq : public WindowFixture {
     Q_OBJECT
 
 private slots:
-    void cleanup() {
-        m_window.reset();
-        m_look.setLanguage("en");
-        m_look.setProjector(false);
-    }
+    void cleanup() { dropWindow(); }
 
     void everyRunHoldsAndHasItsMoment() {
         QVERIFY(faqEntries().size() >= 43);
@@ -90,7 +84,7 @@ private slots:
     }
 
     void enterShowsTheAnswerInTheRun() {
-        QVERIFY(begin());
+        begin();
         for (const bool inEnglish : {true, false}) {
             m_look.setLanguage(inEnglish ? "en" : "zh_CN");
             QVERIFY(openByKey());
@@ -98,16 +92,16 @@ private slots:
             QVERIFY(answer().contains(inEnglish ? "The usual answer is wrong" : "常见的回答是错的"));
             QCOMPARE(list()->currentItem()->text(1), inEnglish ? "wrong" : "错误");
             QTest::keyClick(field(), Qt::Key_Return);
-            QTRY_VERIFY(!m_window->feed().waits());
-            QVERIFY2(headline().contains(inEnglish ? "The znode of C1 stays" : "只要 C1 的会话还在"), qPrintable(headline()));
+            rest();
+            QVERIFY2(caption().contains(inEnglish ? "The znode of C1 stays" : "只要 C1 的会话还在"), qPrintable(caption()));
             QVERIFY(m_page->isHidden());
             QTRY_VERIFY(m_window->isActiveWindow());
         }
-        QVERIFY(m_window->feed().progress().branch.id != BranchInfo::kLesson);  // that waits for L
+        QVERIFY(progress().branch.id != BranchInfo::kLesson);  // that waits for L
     }
 
     void everyQuestionOpensAtItsMoment() {
-        QVERIFY(begin());
+        begin();
         for (const FaqEntry& entry : faqEntries()) {
             const Script script = faqScript(entry).value_or(Script());
             QStringList texts;
@@ -115,13 +109,14 @@ private slots:
                 if (const Say* text = textOf(statement)) texts << QString::fromStdString(text->text);
             m_page->open(&entry);
             m_page->findChild<QPushButton*>("show")->click();
-            QVERIFY(QTest::qWaitFor([&] { return !m_window->feed().waits(); }, 30000));
-            QVERIFY2(headline().contains(texts.at(faqPlaceIn(script, entry.moment).value_or(FaqPlace()).answer - 1)), entry.question);
+            rest();
+            QVERIFY2(caption().contains(texts.at(faqPlaceIn(script, entry.moment).value_or(FaqPlace()).answer - 1)), entry.question);
         }
     }
 
     void predictingStopsAtTheQuestion() {
-        QVERIFY(begin() && openByKey());
+        begin();
+        QVERIFY(openByKey());
         auto* predict = m_page->findChild<QPushButton*>("predict");
         field()->setText("observer stand in");  // its scenario asks nothing
         QVERIFY(m_page->chosen() && !predict->isEnabled());
@@ -130,13 +125,13 @@ private slots:
         field()->setText("BADVERSION");
         QVERIFY(predict->isEnabled());
         QTest::keyClick(list(), Qt::Key_Return, Qt::ShiftModifier);
-        QTRY_VERIFY(!m_window->feed().waits());
-        QVERIFY(headline().contains("What stays?"));
-        QVERIFY(m_window->feed().progress().asking.value_or(Asking{{}, Asking::Stage::Revealed}).stage == Asking::Stage::Open);
+        rest();
+        QVERIFY(caption().contains("What stays?"));
+        QVERIFY(progress().asking.value_or(Asking{{}, Asking::Stage::Revealed}).stage == Asking::Stage::Open);
     }
 
     void topicsKeysAndNothingFound() {
-        QVERIFY(begin());
+        begin();
         QVERIFY(!field());  // nothing is built before it is wanted
         QVERIFY(openByKey());
         for (const FaqEntry& entry : faqEntries()) {  // past the headings
@@ -160,8 +155,11 @@ private slots:
     }
 
     void theProjectorShowsEveryAnswerWhole() {
-        QVERIFY(begin());
-        m_look.setProjector(true);
+        begin();
+        trigger("present");
+        m_window->resize(1366, 768);  // the offscreen platform has a smaller screen than any projector
+        rest();
+        QCOMPARE(m_window->size(), QSize(1366, 768));
         for (const char* language : {"en", "zh_CN"}) {
             m_look.setLanguage(language);
             QVERIFY(openByKey());
@@ -175,10 +173,9 @@ private slots:
     }
 
     void theSearchOfTheWindowLeadsToThePage() {
-        QVERIFY(begin());
-        auto* dialog = new SearchDialog(*m_window);
-        dialog->open();
-        auto* input = dialog->findChild<QLineEdit*>();
+        begin();
+        trigger("search");
+        auto* input = part<SearchDialog>().findChild<QLineEdit*>();
         input->setText("question 惊群");
         QTest::keyClick(input, Qt::Key_Return);
         QVERIFY(m_page->isVisible());
@@ -199,11 +196,10 @@ private:
         }
         return QString::fromStdString(problems);
     }
-    bool begin() {
-        m_window = shownWindow(m_look);
-        if (!m_window) return false;
-        m_page = m_window->findChild<FaqPage*>();
-        return true;
+    void begin() {
+        makeWindow();
+        playAtFullSpeed();
+        m_page = &part<FaqPage>();
     }
     bool openByKey() {
         m_window->activateWindow();
@@ -214,10 +210,7 @@ private:
     QLineEdit* field() const { return m_page->findChild<QLineEdit*>(); }
     QTreeWidget* list() const { return m_page->findChild<QTreeWidget*>(); }
     QString answer() const { return m_page->findChild<QTextBrowser*>()->toPlainText(); }
-    QString headline() const { return m_window->narration().headline(); }
 
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
     FaqPage* m_page = nullptr;
 };
 

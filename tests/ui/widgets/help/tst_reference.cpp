@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page on ZooKeeper opens at the section that was asked for, its links lead on and back, and what is looked for is found.
-#include "ui/widgets/controls/appearance.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/help/reference_window.h"
-#include "ui/widgets/inspect/inspector_panel.h"
-#include "ui/widgets/window/main_window.h"
 
 #include <QFile>
 #include <QLabel>
@@ -16,10 +14,12 @@
 
 using namespace zab;
 
-class TestReference : public QObject {
+class TestReference : public WindowFixture {
     Q_OBJECT
 
 private slots:
+    void cleanup() { dropWindow(); }
+
     void opensAtASection_data() {
         QTest::addColumn<QString>("section");
         for (const char* section : {"1", "2.4", "3.4", "3.10", "14.8"}) QTest::newRow(section) << QString(section);
@@ -138,20 +138,17 @@ private slots:
     }
 
     /// As a click on the section beside a rule's source does.
-    void theInspectorOpensIt() {
-        MainWindow window(m_look);
-        QVERIFY(!window.findChild<ReferenceWindow*>());
+    void theDetailsOpenIt() {
+        makeWindow();
+        QVERIFY(!m_window->findChild<ReferenceWindow*>());
         for (const char* section : {"3.4", "2.4"}) {
-            emit window.inspector().findChild<QTextBrowser*>()->anchorClicked(QUrl(QString("section:%1").arg(section)));
-            const auto pages = window.findChildren<ReferenceWindow*>();
+            emit details().findChild<QTextBrowser*>()->anchorClicked(QUrl(QString("section:%1").arg(section)));
+            const auto pages = m_window->findChildren<ReferenceWindow*>();
             QCOMPARE(pages.size(), 1);
             QVERIFY(pages.front()->isVisible());
             QCOMPARE(pages.front()->section(), QString(section));
         }
     }
-
-private:
-    Appearance m_look;
 };
 
 QTEST_MAIN(TestReference)

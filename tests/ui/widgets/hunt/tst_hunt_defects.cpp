@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Defects of a release in the hunt dialog: they are ticked beside the rules, and the hunt is held against servers that have them.
-#include "tests/ui/widgets/shown_window.h"
 #include "ui/widgets/hunt/hunt_dialog.h"
 
 #include <QAction>

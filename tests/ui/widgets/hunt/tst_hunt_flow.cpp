@@ -2,20 +2,17 @@
 // From the menu to a violation: rules are switched off, a hunt runs beside the window, what it finds opens where the property falls.
 #include "engine/script/script_player.h"
 #include "tests/engine/host/hole_in_a_log.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/property_words.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/hunt/hunt_dialog.h"
-#include "ui/widgets/inspect/inspector_panel.h"
-#include "ui/widgets/inspect/lamp_strip.h"
 #include "ui/widgets/inspect/property_panel.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/sandbox/seal_dialog.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/stage/stage_view.h"
-#include "ui/widgets/window/main_menu.h"
 #include "ui/widgets/window/main_window.h"
 
 #include <QComboBox>
@@ -26,7 +23,6 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QSpinBox>
-#include <QStatusBar>
 #include <QTabWidget>
 #include <QTableView>
 #include <QTextBrowser>
@@ -48,15 +44,12 @@ EnumSet<Seal> only(Seal seal) {
 
 }  // namespace
 
-class TestHuntFlow : public QObject {
+class TestHuntFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void init();
-    void cleanup() {
-        m_window.reset();
-        m_look.setLanguage(QStringLiteral("en"));
-    }
+    void cleanup() { dropWindow(); }
     void theExplorerFindsAndItOpensPausedThere();
     void chaosGoesOnBesideTheWindowAndCanBeCancelled();
     void chaosFindsAndTheKeysOpenIt();
@@ -76,21 +69,19 @@ private slots:
 private:
     HuntDialog& openHunt();
     void start();
+    bool holds(Property property) const;
     bool isPausedAt(Property property);
-
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
+    QMenu* demoMenu(const char* title);
 };
 
 void TestHuntFlow::init() {
-    m_window = shownWindow(m_look);
-    QVERIFY(m_window);
+    makeWindow();
     QVERIFY(m_window->documents().openReadyLesson());
-    QTRY_VERIFY(!m_window->feed().view()->servers.empty());
+    QTRY_VERIFY(!view().servers.empty());
 }
 
 HuntDialog& TestHuntFlow::openHunt() {
-    m_window->findChild<MainMenu*>()->hunt->trigger();
+    action("hunt").trigger();
     return *m_window->findChild<HuntDialog*>();
 }
 
@@ -99,11 +90,25 @@ void TestHuntFlow::start() {
         if (b->text() == QStringLiteral("Start")) QTest::mouseClick(b, Qt::LeftButton);
 }
 
-/// The decisive event has just happened, and the inspector speaks of it.
+bool TestHuntFlow::holds(Property property) const {
+    return std::ranges::none_of(part<PropertyPanel>().model().lamps(), [&](const PropertyLamp& l) { return l.property == property && !l.holds(); });
+}
+
+/// The decisive event has just happened, and the details drawer explains it.
 bool TestHuntFlow::isPausedAt(Property property) {
-    const LampButton* lamp = m_window->lamps().lamp(property);
-    return lamp && !lamp->holds() && !m_window->feed().progress().playing && m_window->lens().selection() == Selection::ofProperty(propertyName(property).toStdString()) &&
-           m_window->inspector().inspection().badge == propertyName(property);
+    shell().show("details");
+    return !holds(property) && !progress().playing && m_window->lens().selection() == Selection::ofProperty(propertyName(property).toStdString()) &&
+           details().inspection().badge == propertyName(property);
+}
+
+/// Opens the menu of scenarios, which lists its entries anew, and returns that submenu.
+QMenu* TestHuntFlow::demoMenu(const char* title) {
+    QMenu& scenarios = shell().actions.menu("scenarios");
+    scenarios.popup(m_window->mapToGlobal(QPoint(20, 20)));
+    scenarios.close();
+    for (const QAction* a : scenarios.actions())
+        if (a->text() == QLatin1String(title)) return a->menu();
+    return nullptr;
 }
 
 void TestHuntFlow::theExplorerFindsAndItOpensPausedThere() {
@@ -137,10 +142,10 @@ void TestHuntFlow::theExplorerFindsAndItOpensPausedThere() {
     QVERIFY(!hunt.isVisible());   // it does not cover what is to be seen
     QCOMPARE(openHunt().findings().rowCount(), hunt.findings().rowCount());
     // There and back: the property holds before, and not again.
-    m_window->runActions().stepBack->trigger();
-    QTRY_VERIFY(m_window->lamps().lamp(found.property)->holds());
-    m_window->runActions().stepForward->trigger();
-    QTRY_VERIFY(!m_window->lamps().lamp(found.property)->holds());
+    trigger("run.back");
+    QTRY_VERIFY(holds(found.property));
+    trigger("run.step");
+    QTRY_VERIFY(!holds(found.property));
 }
 
 void TestHuntFlow::chaosGoesOnBesideTheWindowAndCanBeCancelled() {
@@ -152,13 +157,13 @@ void TestHuntFlow::chaosGoesOnBesideTheWindowAndCanBeCancelled() {
     QTRY_VERIFY_WITH_TIMEOUT(hunt.client().report().counts.runs > 0, 20000);
     QVERIFY(hunt.client().isOn());
     // Meanwhile the run in the window answers.
-    const std::int64_t step = m_window->feed().view()->step;
-    m_window->runActions().stepForward->trigger();
-    QTRY_VERIFY(m_window->feed().view()->step > step);
+    const std::int64_t step = view().step;
+    trigger("run.step");
+    QTRY_VERIFY(view().step > step);
     // The hunt has a thread of its own: it goes on while the run plays.
     const auto runs = hunt.client().report().counts.runs;
-    m_window->runActions().play->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(m_window->feed().view()->step > step + 1 && hunt.client().report().counts.runs > runs, 20000);
+    action("run.play").trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(view().step > step + 1 && hunt.client().report().counts.runs > runs, 20000);
     hunt.close();
     QVERIFY(hunt.client().isOn());
     QCOMPARE(&openHunt(), &hunt);
@@ -212,8 +217,8 @@ void TestHuntFlow::itOpensWhereTheFoundPropertyFalls() {
     script.statements.push_back(std::get<Statement>(parseLine("expect violation " + std::string(propertyInfo(last.property).id), script.scenario)));
     emit openHunt().wanted(script);
     QTRY_VERIFY_WITH_TIMEOUT(isPausedAt(last.property), 10000);
-    QVERIFY(!m_window->lamps().lamp(first.property)->holds());
-    QCOMPARE(m_window->feed().view()->step, lab.stepOf(last.event));
+    QVERIFY(!holds(first.property));
+    QCOMPARE(view().step, lab.stepOf(last.event));
 }
 
 void TestHuntFlow::chaosFindsEveryRuleInWhatAClassWaitsFor() {
@@ -401,11 +406,13 @@ void TestHuntFlow::itGoesOnUnderAnotherLanguageAndTellsBehindItsBack() {
     QVERIFY(hunt.client().isOn());
     hunt.cancel();
     QVERIFY(ended.wait(90000));
-    QVERIFY2(m_window->statusBar()->currentMessage().contains(QStringLiteral("cancelled after")), qPrintable(m_window->statusBar()->currentMessage()));
+    QVERIFY2(message("hunt").contains(QStringLiteral("cancelled after")), qPrintable(message("hunt")));
+    clickText(QStringLiteral("Show the result"));
+    QVERIFY(hunt.isVisible() && message("hunt").isEmpty());
 }
 
 void TestHuntFlow::aNewRunDoesWithoutARule() {
-    m_window->findChild<MainMenu*>()->breakSeals->trigger();
+    trigger("sandbox.rules");
     auto* dialog = m_window->findChild<SealDialog*>();
     QVERIFY(dialog && dialog->isVisible());
     auto* ok = dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok);
@@ -422,7 +429,7 @@ void TestHuntFlow::aNewRunDoesWithoutARule() {
     HitTarget seal;
     seal.kind = HitKind::Variant;
     seal.path = "commit-in-order";
-    QTRY_VERIFY(m_window->stage().scene().find(seal));
+    QTRY_VERIFY(stage().scene().find(seal));
     for (const int servers : {3, 5, 7}) {
         const Script fresh = scriptWithout({servers, only(Seal::FifoLinks)}, {});
         QCOMPARE(fresh.scenario.ensemble.serverCount(), servers);
@@ -435,9 +442,12 @@ void TestHuntFlow::aNewRunDoesWithoutARule() {
 
 void TestHuntFlow::theExhibitOfARuleOpensWhereThePropertyFalls() {
     QVERIFY(!m_window->documents().rules().empty());
+    trigger("details");
     m_window->lens().select(Selection::ofVariant("fsync-before-ack"));
-    QTRY_COMPARE(m_window->inspector().inspection().badge, QStringLiteral("fsync-before-ack"));
-    emit m_window->inspector().findChild<QTextBrowser*>()->anchorClicked(QUrl(QStringLiteral("exhibit:")));
+    QTRY_COMPARE(details().inspection().badge, QStringLiteral("fsync-before-ack"));
+    auto* text = details().findChild<QTextBrowser*>();
+    QVERIFY(text->toHtml().contains(QStringLiteral("href=\"demo:\"")));
+    emit text->anchorClicked(QUrl(QStringLiteral("demo:")));
     QTRY_VERIFY(!m_window->client().scenario().ensemble.variants.holds(Seal::FsyncBeforeAck));
     const auto guarded = propertyByName(sealInfo(Seal::FsyncBeforeAck).guards);
     QTRY_VERIFY_WITH_TIMEOUT(isPausedAt(*guarded), 10000);
@@ -445,39 +455,32 @@ void TestHuntFlow::theExhibitOfARuleOpensWhereThePropertyFalls() {
 
 /// All exhibits in one menu would be more than a small screen holds.
 void TestHuntFlow::theMuseumHasAMenuForEachDefect() {
-    const auto fill = [this] {
-        for (QMenu* menu : m_window->findChildren<QMenu*>())
-            if (menu->title() == QStringLiteral("Real ZooKeeper bugs")) return menu;
-        return static_cast<QMenu*>(nullptr);
-    };
-    m_look.setLanguage(QStringLiteral("zh_CN"));
-    m_look.setLanguage(QStringLiteral("en"));   // filled anew: nothing twice
-    const QMenu* museum = fill();
-    QVERIFY(museum);
+    QVERIFY(demoMenu("Real ZooKeeper bugs"));
+    const QMenu* museum = demoMenu("Real ZooKeeper bugs");   // filled anew: nothing twice
+    QList<QAction*> bugs = museum->actions();
+    QVERIFY(bugs.size() <= Actions::kMaxMenuEntries);
+    while (bugs.back()->text() == QStringLiteral("More")) bugs << bugs.takeLast()->menu()->actions();
     std::size_t exhibits = 0;
     QStringList titles;
-    for (const QAction* a : museum->actions()) {
-        if (!a->menu()) continue;
+    for (const QAction* a : bugs) {
+        QVERIFY(a->menu());
         titles << a->text();
         exhibits += static_cast<std::size_t>(a->menu()->actions().size());
     }
     QCOMPARE(exhibits, m_window->documents().museum().size());
-    QVERIFY(titles.size() >= 10 && museum->actions().size() <= 24);
+    QVERIFY(titles.size() >= 10);
     QVERIFY2(titles.contains(QStringLiteral("ZOOKEEPER-2845: A server votes with the zxid of its tree, although its log goes further.")), qPrintable(titles.join('\n')));
-    QCOMPARE(museum->findChildren<QMenu*>().size(), titles.size());
+    QCOMPARE(titles.removeDuplicates(), 0);
 }
 
-/// The tick leaves the menu open; Enter on an exhibit opens it there, though something was ticked before.
 void TestHuntFlow::whereAnExhibitOpensIsTickedInItsMenu() {
-    QMenu* menu = nullptr;
-    for (QMenu* m : m_window->findChildren<QMenu*>())
-        if (m->title() == QStringLiteral("What each rule is good for")) menu = m;
+    QVERIFY(shell().actions.menu("scenarios").actions().contains(&action("demos.atViolation")));
+    trigger("demos.atViolation");
+    QVERIFY(action("demos.atViolation").isChecked());
+    QMenu* menu = demoMenu("What each rule is good for");
     QVERIFY(menu && menu->actions().size() > 2);
     menu->popup(m_window->mapToGlobal(QPoint(20, 20)));
     menu->setActiveAction(menu->actions()[0]);
-    QTest::keyClick(menu, Qt::Key_Space);
-    QVERIFY(menu->isVisible() && menu->actions()[0]->isChecked());
-    menu->setActiveAction(menu->actions()[2]);
     QCOMPARE(menu->activeAction()->text(), QStringLiteral("Why a quorum is more than half"));
     QTest::keyClick(menu, Qt::Key_Return);
     QVERIFY(!menu->isVisible());

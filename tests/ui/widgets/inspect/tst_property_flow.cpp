@@ -1,22 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lamps and the broken seals through the real window: a run that violates properties, its lamps, its cause chain, there and back.
+// The properties and the broken seals through the real window: a run that violates properties, its list of them, its cause chain, there and back.
 #include "engine/zab/variants.h"
 #include "tests/engine/host/hole_in_a_log.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/property_words.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/inspect/inspector_panel.h"
-#include "ui/widgets/inspect/lamp_strip.h"
 #include "ui/widgets/inspect/property_panel.h"
-#include "ui/widgets/playback/narration_strip.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/window/main_window.h"
 
-#include <QDockWidget>
 #include <QLabel>
 #include <QSignalSpy>
 #include <QScrollBar>
@@ -26,15 +22,15 @@
 
 using namespace zab;
 
-class TestPropertyFlow : public QObject {
+class TestPropertyFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void init();
-    void cleanup() { m_window.reset(); }
-    void lampsTurnRedAndGreenAgain();
-    void aLampTellsWhyAndLeadsThere();
-    void theArrowsWalkAlongTheLamps();
+    void cleanup() { dropWindow(); }
+    void aPropertyFallsAndHoldsAgain();
+    void aRowTellsWhyAndLeadsThere();
+    void theArrowsWalkAlongTheList();
     void everyColumnIsSeen();
     void theNameOfAFallenPropertyIsRead();
     void aBrokenRuleSpeaksUntilTheNextInput();
@@ -43,17 +39,14 @@ private slots:
 
 private:
     void open(const char* extra = "");
-    const PropertyModel& model() { return m_window->properties().model(); }
-    LampButton* lamp(Property p) { return m_window->lamps().lamp(p); }
-
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
+    const PropertyModel& model() { return part<PropertyPanel>().model(); }
+    /// Its row in the list; nullptr if it has none.
+    const PropertyLamp* lamp(Property p) { return model().rowOf(p) < 0 ? nullptr : &model().lamps()[static_cast<std::size_t>(model().rowOf(p))]; }
 };
 
 void TestPropertyFlow::init() {
     m_look.setMode(Appearance::Mode::Light);
-    m_window = shownWindow(m_look);
-    QVERIFY(m_window);
+    makeWindow();
 }
 
 /// `extra`: lines behind the one of the servers.
@@ -62,53 +55,56 @@ void TestPropertyFlow::open(const char* extra) {
     auto parsed = parseScript(text, "hole.lab");
     if (const auto* error = std::get_if<ScriptError>(&parsed)) QFAIL(error->text().c_str());
     m_window->documents().open(std::get<Script>(std::move(parsed)));
-    QTRY_COMPARE(m_window->feed().view()->servers.size(), std::size_t{3});
+    QTRY_COMPARE(view().servers.size(), std::size_t{3});
 }
 
-void TestPropertyFlow::lampsTurnRedAndGreenAgain() {
+void TestPropertyFlow::aPropertyFallsAndHoldsAgain() {
     open();
     QTRY_VERIFY(lamp(Property::PrefixConsistency) && lamp(Property::OneShotWatch) && lamp(Property::FencedResource));
     QVERIFY(!lamp(Property::LeaderElected));   // nobody has healed a quorum: no run is held against it
     for (const PropertyLamp& l : model().lamps()) QVERIFY(l.holds());
-    m_window->runActions().toViolation->trigger();
+    trigger("run.toViolation");
     QTRY_VERIFY(std::any_of(model().lamps().begin(), model().lamps().end(), [](const PropertyLamp& l) { return !l.holds(); }));
-    QVERIFY(!m_window->feed().progress().playing);
+    QVERIFY(!progress().playing);
     const auto red = std::find_if(model().lamps().begin(), model().lamps().end(), [](const PropertyLamp& l) { return !l.holds(); });
     const Property property = red->property;
     QVERIFY(!lamp(property)->holds());
-    QVERIFY(lamp(property)->accessibleName().contains(QString::number(red->violated)));
     QVERIFY(lamp(Property::FencedResource)->holds());
     const int row = model().rowOf(property);
     QCOMPARE(model().index(row, PropertyModel::State).data().toString(), QStringLiteral("violated"));
     QVERIFY(model().index(row, PropertyModel::Since).data().toString().contains(QString::number(red->violated)));
     // Whoever goes to a violation sees which one.
     QTRY_COMPARE(m_window->lens().selection(), Selection::ofProperty(propertyName(property).toStdString()));
-    m_window->runActions().stepBack->trigger();
+    trigger("run.back");
     QTRY_VERIFY(lamp(property)->holds());
     QCOMPARE(model().index(row, PropertyModel::State).data().toString(), QStringLiteral("holds"));
-    m_window->runActions().stepForward->trigger();
+    trigger("run.step");
     QTRY_VERIFY(!lamp(property)->holds());
 }
 
-void TestPropertyFlow::aLampTellsWhyAndLeadsThere() {
+void TestPropertyFlow::aRowTellsWhyAndLeadsThere() {
     open();
     m_window->client().seek(100000);   // to the end of the script
     QTRY_VERIFY(lamp(Property::PrefixConsistency) && !lamp(Property::PrefixConsistency)->holds());
-    QTest::mouseClick(lamp(Property::PrefixConsistency), Qt::LeftButton);
-    QTRY_COMPARE(m_window->inspector().inspection().badge, QStringLiteral("PrefixConsistency"));
-    const Inspection shown = m_window->inspector().inspection();
+    trigger("show.property");
+    QTableView* table = part<PropertyPanel>().table();
+    const QModelIndex row = model().index(model().rowOf(Property::PrefixConsistency), PropertyModel::Name);
+    table->scrollTo(row);
+    QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(row).center());
+    QTRY_COMPARE(details().inspection().badge, QStringLiteral("PrefixConsistency"));
+    const Inspection shown = details().inspection();
     QCOMPARE(shown.why, propertySentence(Property::PrefixConsistency));
     QVERIFY(shown.event > 0);
     QVERIFY(!shown.causes.empty());    // how it came to be, from the trace
     QVERIFY(toText(shown).contains(QStringLiteral("Zab.tla")));
-    QTRY_COMPARE(m_window->properties().table()->currentIndex().row(), model().rowOf(Property::PrefixConsistency));
+    QTRY_COMPARE(table->currentIndex().row(), model().rowOf(Property::PrefixConsistency));
     const EventId all = m_window->feed().trace().size();
-    const auto browser = m_window->inspector().findChild<QTextBrowser*>();
+    const auto browser = details().findChild<QTextBrowser*>();
     emit browser->anchorClicked(QUrl(QStringLiteral("goto:%1").arg(shown.event)));
     QTRY_VERIFY(m_window->feed().trace().size() < all);
     QVERIFY(m_window->feed().trace().size() > shown.event);
     QTRY_VERIFY(!lamp(Property::PrefixConsistency)->holds());   // the decisive event has just happened
-    m_window->runActions().stepBack->trigger();
+    trigger("run.back");
     QTRY_VERIFY(lamp(Property::PrefixConsistency)->holds());
 }
 
@@ -122,6 +118,7 @@ void TestPropertyFlow::equalZxidsWithOtherTreesAreToldApart() {
     m_window->documents().open(std::get<Script>(std::move(parsed)));
     m_window->client().toViolation();
     QTRY_VERIFY_WITH_TIMEOUT(lamp(Property::LocalPrimaryOrder) && !lamp(Property::LocalPrimaryOrder)->holds(), 10000);
+    trigger("show.tree");
     const auto told = [this] {
         for (const QLabel* label : m_window->findChildren<QLabel*>())
             if (label->text() == QStringLiteral("S1 at 1.3 · S3 at 1.3 too, with another tree")) return true;
@@ -130,32 +127,27 @@ void TestPropertyFlow::equalZxidsWithOtherTreesAreToldApart() {
     QTRY_VERIFY(told());
 }
 
-void TestPropertyFlow::theArrowsWalkAlongTheLamps() {
+void TestPropertyFlow::theArrowsWalkAlongTheList() {
     open();
     QTRY_VERIFY(!model().lamps().empty() && lamp(model().lamps().front().property));
-    LampButton* first = lamp(model().lamps()[0].property);
-    LampButton* second = lamp(model().lamps()[1].property);
-    first->setFocus(Qt::TabFocusReason);
-    QTRY_VERIFY(first->hasFocus());
-    const std::int64_t step = m_window->feed().view()->step;
-    QTest::keyClick(first, Qt::Key_Right);
-    QVERIFY(second->hasFocus());
-    QCOMPARE(first->focusPolicy(), Qt::NoFocus);   // Tab enters the strip at one place
-    QTest::keyClick(second, Qt::Key_Return);
-    QTRY_COMPARE(m_window->lens().selection(), Selection::ofProperty(propertyName(second->property()).toStdString()));
-    QCOMPARE(m_window->feed().view()->step, step);
-    QVERIFY(!second->accessibleName().isEmpty() && !second->accessibleDescription().isEmpty());
+    press(Qt::Key_P, Qt::AltModifier);
+    QTableView* table = part<PropertyPanel>().table();
+    QVERIFY(table->hasFocus() && !table->accessibleName().isEmpty());
+    const std::int64_t step = view().step;
+    const int next = table->currentIndex().row() + 1;
+    press(Qt::Key_Down);
+    QCOMPARE(table->currentIndex().row(), next);
+    press(Qt::Key_Return);
+    const QString name = propertyName(model().lamps()[static_cast<std::size_t>(next)].property);
+    QTRY_COMPARE(m_window->lens().selection(), Selection::ofProperty(name.toStdString()));
+    QCOMPARE(details().inspection().badge, name);
+    QCOMPARE(view().step, step);
 }
 
 void TestPropertyFlow::everyColumnIsSeen() {
     open();
-    QDockWidget* dock = nullptr;
-    for (QDockWidget* d : m_window->findChildren<QDockWidget*>())
-        if (d->isAncestorOf(&m_window->properties())) dock = d;
-    QVERIFY(dock);
-    dock->show();
-    dock->raise();
-    QTableView* table = m_window->properties().table();
+    trigger("show.property");
+    QTableView* table = part<PropertyPanel>().table();
     for (const char* language : {"en", "zh_CN"})
         for (const QSize size : {QSize(960, 540), QSize(1366, 768), QSize(1920, 1080)})
             for (const bool fallen : {false, true}) {
@@ -177,17 +169,25 @@ void TestPropertyFlow::everyColumnIsSeen() {
 /// In one line there is not always room for the sentence: the name comes before it.
 void TestPropertyFlow::theNameOfAFallenPropertyIsRead() {
     open();
-    m_window->runActions().toViolation->trigger();
+    trigger("run.toViolation");
     QTRY_VERIFY(std::any_of(model().lamps().begin(), model().lamps().end(), [](const PropertyLamp& l) { return !l.holds(); }));
-    QTRY_VERIFY2(m_window->narration().headline().startsWith(QStringLiteral("Violated: ")), qPrintable(m_window->narration().headline()));
-    const QString told = m_window->narration().headline().mid(10);
+    QTRY_VERIFY2(caption().startsWith(QStringLiteral("Violated: ")), qPrintable(caption()));
+    const QString told = caption().mid(10);
     QVERIFY2(std::any_of(model().lamps().begin(), model().lamps().end(), [&](const PropertyLamp& l) { return !l.holds() && told.startsWith(propertyName(l.property)); }), qPrintable(told));
+    // The Overview has its own banner. Any other view gets a message, which leads to the reason.
+    QCOMPARE(message("violation"), QString());
+    trigger("show.tree");
+    QVERIFY2(message("violation").startsWith(QStringLiteral("Violated: ")), qPrintable(message("violation")));
+    clickText(QStringLiteral("Why?"));
+    QVERIFY(details().isVisible() && message("violation").mid(10).startsWith(details().inspection().badge));
+    trigger("run.back");
+    QCOMPARE(message("violation"), QString());
 }
 
 /// The step goes on after it: what comes then must not hide why the exhibit exists.
 void TestPropertyFlow::aBrokenRuleSpeaksUntilTheNextInput() {
     const auto spoken = [this](ServerId server) {
-        for (const ShapeGroup& g : m_window->stage().scene().bubbles)
+        for (const ShapeGroup& g : stage().scene().bubbles)
             if (g.target.server == server) return g.state;
         return QString();
     };
@@ -197,14 +197,13 @@ void TestPropertyFlow::aBrokenRuleSpeaksUntilTheNextInput() {
     };
     playTo("rule-truncate-surplus.lab", 3);
     QTRY_VERIFY2(spoken({2}).contains(QStringLiteral("The rule is switched off")), qPrintable(spoken({2})));
-    QVERIFY2(m_window->narration().sentence().contains(QStringLiteral("The rule is switched off")), qPrintable(m_window->narration().sentence()));
     playTo("zookeeper-4685-before.lab", 1);
     m_window->client().toViolation();
     QTRY_VERIFY2(spoken({1}).contains(QStringLiteral("ZOOKEEPER-4685")), qPrintable(spoken({1})));
-    // And no longer: S1 has joined a second time, by other decisions.
+    // And no longer: S1 has joined a name time, by other decisions.
     m_window->client().nextBeat();
     m_window->client().nextBeat();
-    QTRY_VERIFY2(!spoken({1}).contains(QStringLiteral("ZOOKEEPER-4685")) && m_window->feed().view()->now > sec(10), qPrintable(spoken({1})));
+    QTRY_VERIFY2(!spoken({1}).contains(QStringLiteral("ZOOKEEPER-4685")) && view().now > sec(10), qPrintable(spoken({1})));
 }
 
 void TestPropertyFlow::brokenSealsAreSeenAndTellWhatTheyGuard() {
@@ -212,28 +211,23 @@ void TestPropertyFlow::brokenSealsAreSeenAndTellWhatTheyGuard() {
     HitTarget seal;
     seal.kind = HitKind::Variant;
     seal.path = "fsync-before-ack";
-    QTRY_VERIFY(m_window->stage().scene().find(seal));
+    QTRY_VERIFY(stage().scene().find(seal));
     HitTarget defect = seal;
     defect.path = "ZOOKEEPER-2845";
-    QVERIFY(m_window->stage().scene().find(defect));
-    QVERIFY(m_window->stage().scene().find(defect)->name.contains(QStringLiteral("3.4.11")));
+    QVERIFY(stage().scene().find(defect));
+    QVERIFY(stage().scene().find(defect)->name.contains(QStringLiteral("3.4.11")));
     const auto guarded = propertyByName(sealInfo(Seal::FsyncBeforeAck).guards);
-    QVERIFY(guarded && lamp(*guarded) && !lamp(*guarded)->isGuarded());
-    const QPoint at = m_window->stage().scene().find(seal)->bounds.center().toPoint();
-    QTest::mouseMove(&m_window->stage(), at);
-    QTRY_VERIFY(lamp(*guarded)->isGuarded());
-    QTest::mouseMove(&m_window->stage(), QPoint(5, m_window->stage().height() - 5));
-    QTRY_VERIFY(!lamp(*guarded)->isGuarded());
-    QTest::mouseClick(&m_window->stage(), Qt::LeftButton, {}, at);
-    QTRY_COMPARE(m_window->inspector().inspection().badge, QStringLiteral("fsync-before-ack"));
-    QTRY_VERIFY(lamp(*guarded)->isGuarded());   // as long as it is selected
-    const Inspection shown = m_window->inspector().inspection();
+    QVERIFY(guarded && lamp(*guarded));
+    const QPoint at = stage().scene().find(seal)->bounds.center().toPoint();
+    QTest::mouseClick(&stage(), Qt::LeftButton, {}, at);
+    QTRY_COMPARE(details().inspection().badge, QStringLiteral("fsync-before-ack"));
+    const Inspection shown = details().inspection();
     QCOMPARE(shown.why, sealSentence(Seal::FsyncBeforeAck));
     QVERIFY(toText(shown).contains(sealBroken(Seal::FsyncBeforeAck)));
     QVERIFY(!shown.also.empty());
     QCOMPARE(shown.also.front().target, Selection::ofProperty(std::string(sealInfo(Seal::FsyncBeforeAck).guards)));
     open();
-    QTRY_VERIFY(!m_window->stage().scene().find(seal));
+    QTRY_VERIFY(!stage().scene().find(seal));
 }
 
 QTEST_MAIN(TestPropertyFlow)

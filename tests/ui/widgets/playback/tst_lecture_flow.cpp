@@ -1,75 +1,72 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecture through the real window: questions stop, a fault of one's own leaves the lesson, and L finds it again.
-#include "tests/ui/widgets/shown_window.h"
-#include "ui/widgets/playback/narration_strip.h"
-#include "ui/widgets/playback/run_actions.h"
-#include "ui/widgets/shell/documents.h"
+#include "tests/ui/widgets/window_fixture.h"
 
 using namespace zab;
 
-class TestLectureFlow : public QObject {
+class TestLectureFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void init() {
-        m_window = shownWindow(m_look);
-        QVERIFY(m_window && QTest::qWaitForWindowActive(m_window.get()) && m_window->documents().openReadyLesson());
-        m_window->runActions().readingPauses->setChecked(false);
-        m_window->runActions().setSpeed(RunActions::kSpeedSteps);
+        makeWindow();
+        QVERIFY(m_window->documents().openReadyLesson());
+        playAtFullSpeed();
         rest();
     }
-    void cleanup() { m_window.reset(); }
+    void cleanup() { dropWindow(); }
 
     void playStopsAtEveryQuestionAndRevealHoweverFast() {
         for (int pass = 0; pass < 2; ++pass) {
             for (const char* end : {"will lead?", "has won.", "it commits?", "other two.", "write lost?", "connection broke.", "leads then?"}) {
                 press(Qt::Key_Space);
-                QVERIFY2(headline().endsWith(end), qPrintable(headline()));
-                QVERIFY(m_window->stage().scene().bubbles.empty());
+                QVERIFY2(caption().endsWith(end), qPrintable(caption()));
+                QVERIFY(stage().scene().bubbles.empty());
             }
             m_window->client().seek(0);
         }
     }
 
     void questionCrashAndElectionAreThreeThings() {
-        m_window->runActions().setStepSize(RunActions::Step::Beat);
+        run().setStepSize(RunActions::Step::Beat);
         toTheCrash();
         const SimTime asked = view().now;
         press(Qt::Key_Right);
         QCOMPARE(view().now, asked);
-        QVERIFY2(headline().contains("We crash S5"), qPrintable(headline()));
+        QVERIFY2(caption().contains("We crash S5"), qPrintable(caption()));
         press(Qt::Key_PageDown);
-        QVERIFY(headline().startsWith("The write is kept"));
+        QVERIFY(caption().startsWith("The write is kept"));
     }
 
     void aSentenceGoesWhenItsMomentHasPassed() {
         for (int i = 0; i < 2; ++i) press(Qt::Key_Right);
-        QVERIFY(headline().startsWith("Each server votes for itself"));
-        m_window->runActions().setStepSize(RunActions::Step::Packet);
+        QVERIFY(caption().startsWith("Each server votes for itself"));
+        run().setStepSize(RunActions::Step::Packet);
         press(Qt::Key_Right);
-        QVERIFY(!headline().startsWith("Each server"));
+        QVERIFY(!caption().startsWith("Each server"));
         press(Qt::Key_Left);
-        QVERIFY(headline().startsWith("Each server"));
+        QVERIFY(caption().startsWith("Each server"));
     }
 
     void aFaultOfOnesOwnLeavesTheLessonAndLFindsItAgain() {
-        const QSize stage = m_window->stage().size();  // without options
+        const QSize room = stage().size();
         toTheCrash();
-        const QString question = headline();
+        QCOMPARE(stage().size(), room);  // options take no room from the view
+        const QString question = caption();
         const std::uint64_t lesson = digest();
         m_window->client().execute(StartServers{{ServerId{1}}});  // refused: it runs
         rest();
-        QCOMPARE(headline(), question);
+        QCOMPARE(caption(), question);
         m_window->client().execute(CrashServer{ServerId{2}});
         for (int i = 0; i < 8; ++i) press(Qt::Key_Right);
-        QVERIFY(headline() != question);
+        QVERIFY(caption() != question);
         QCOMPARE(view().servers[4].life, ServerLife::Up);  // nothing of the lesson runs on
-        QTRY_COMPARE(m_window->stage().size(), stage);
+        QVERIFY(!button("option1"));
         const std::uint64_t own = digest();
 
         press(Qt::Key_L);
         QCOMPARE(digest(), lesson);
-        QCOMPARE(headline(), question);
+        QCOMPARE(caption(), question);
         press(Qt::Key_Right);
         QCOMPARE(view().servers[4].life, ServerLife::Down);
         press(Qt::Key_L, Qt::ShiftModifier);
@@ -88,32 +85,25 @@ private slots:
         toTheCrash();
         for (const int server : {3, 4, 5}) m_window->client().execute(CrashServer{ServerId{server}});
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
-        QVERIFY2(headline().startsWith("Only 2 of 5"), qPrintable(headline()));
+        QVERIFY2(caption().startsWith("C1 has lost"), qPrintable(caption()));  // a key moment comes first while it is fresh
+        m_window->client().runAtOnce(std::get<Statement>(parseLine("run 1s", m_window->client().scenario())));
+        rest();
+        QVERIFY2(caption().startsWith("Only 2 of 5"), qPrintable(caption()));
         m_window->client().execute(StartServers{{ServerId{3}}});
         rest();
-        QVERIFY(!headline().startsWith("Only 2"));
+        QVERIFY(!caption().startsWith("Only 2"));
     }
 
     void theSpeedIsAPlainNumber() {
-        m_window->runActions().setPacing({Pacing::Mode::Events, 1500});
-        QCOMPARE(m_window->runActions().speedText(), "1500 events/s");
+        run().setPacing({Pacing::Mode::Events, 1500});
+        QCOMPARE(run().speedText(), "375×");
     }
 
 private:
-    void rest() { QTRY_VERIFY_WITH_TIMEOUT(!m_window->feed().waits() && !m_window->feed().progress().playing, 30000); }
-    void press(Qt::Key key, Qt::KeyboardModifiers with = {}) {
-        QTest::keyClick(&m_window->stage(), key, with);
-        rest();
-    }
     void toTheCrash() {
         for (int i = 0; i < 5; ++i) press(Qt::Key_Space);
     }
-    QString headline() const { return m_window->narration().headline(); }
-    const ClusterView& view() const { return *m_window->feed().view(); }
     std::uint64_t digest() const { return m_window->feed().trace().digest(); }
-
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
 };
 
 QTEST_MAIN(TestLectureFlow)

@@ -2,12 +2,14 @@
 // What differs between two futures is yellow, on the stages and in the panels; what is pointed at elsewhere lights up.
 #include "engine/compare/difference.h"
 #include "tests/engine/script_of.h"
-#include "tests/ui/widgets/recipes/recipe_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/lens/lens.h"
 #include "ui/models/compared_model.h"
 #include "ui/scene/stage_scene.h"
 #include "ui/widgets/recipes/cap_panel.h"
+#include "ui/widgets/recipes/recipe_canvas.h"
 #include "ui/widgets/recipes/recipe_futures.h"
+#include "ui/widgets/recipes/recipe_panel.h"
 
 #include <QTabWidget>
 #include <QTableView>
@@ -41,17 +43,27 @@ QStringList markedFields(const ShapeGroup& g) {
 
 }  // namespace
 
-class TestMarks : public RecipeWindow {
+class TestMarks : public WindowFixture {
     Q_OBJECT
 
     void compareWith(int branch) {
         m_window->client().ask(Compare{branch});
-        settle();
+        rest();
     }
+    void showView(const std::string& id) {
+        makeWindow({1600, 1000});
+        playAtFullSpeed();
+        panel().canvas().setAnimated(false);
+        QVERIFY(shell().show(id));
+    }
+    void type(const char* line) {
+        m_window->client().runStatement(std::get<Statement>(parseLine(line, m_window->client().scenario())));
+        rest();
+    }
+    RecipePanel& panel() const { return part<RecipePanel>(); }
 
 private slots:
-    void init() { m_look = std::make_unique<Appearance>(); }
-    void cleanup() { m_window.reset(); }
+    void cleanup() { dropWindow(); }
 
     void whatIsEqualIsNotMarked() {
         for (const StageScene& scene : stages("servers 3\n" + kWritten, "servers 3\n" + kWritten)) {
@@ -79,10 +91,10 @@ private slots:
     }
 
     void theRecipePanelShowsBoth() {
-        makeWindow();
+        showView("recipe");
         m_window->client().openScript(zab::tests::scriptOf("servers 3\n" + kWritten + "C2 connect S2\nC1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nsay \"Held.\"\nrun 9s\n"));
         m_window->client().nextBeat();
-        run("C1 close");
+        type("C1 close");
         m_window->client().runAtOnce(std::get<Statement>(parseLine("run 1s", m_window->client().scenario())));
         compareWith(BranchInfo::kLesson);
         QTRY_VERIFY(panel().findChild<RecipeFutures*>());
@@ -101,11 +113,12 @@ private slots:
     }
 
     void theCapPanelShowsBoth() {
-        makeWindow();
-        open("cap-partition.lab", 3);
-        QVERIFY(m_window->showPanel(QStringLiteral("cap")));
-        run("crash S1");
-        run("run 60s");
+        showView("cap");
+        QVERIFY(m_window->documents().open(":/scenarios/cap-partition.lab"));
+        for (int i = 0; i < 3; ++i) m_window->client().nextBeat();
+        trigger("show.cap");
+        type("crash S1");
+        type("run 60s");
         compareWith(BranchInfo::kLesson);
         const auto* table = qobject_cast<QTableView*>(m_window->findChild<CapPanel*>()->findChild<QTabWidget*>()->widget(1));
         QTRY_COMPARE(table->model()->index(1, 0).data().toString(), "down");
@@ -115,18 +128,17 @@ private slots:
     }
 
     void pointingGoesBothWays() {
-        makeWindow();
+        showView("overview");
         m_window->client().openScript(zab::tests::scriptOf("servers 3\nstart all\nrun 1ms\n"));
         m_window->client().playScript();
-        settle();
-        StageView& stage = m_window->stage();
-        QVERIFY(!stage.scene().packets.empty());
-        const ShapeGroup packet = stage.scene().packets.back();
+        rest();
+        QVERIFY(!stage().scene().packets.empty());
+        const ShapeGroup packet = stage().scene().packets.back();
         m_window->lens().pointAt(Selection::ofEvent(packet.target.event));
-        QCOMPARE(stage.scene().find(packet.target)->shapes.size(), packet.shapes.size() + 1);
-        const QPointF at = card(stage.scene(), 2).bounds.topLeft() + QPointF(20, 8);
+        QCOMPARE(stage().scene().find(packet.target)->shapes.size(), packet.shapes.size() + 1);
+        const QPointF at = card(stage().scene(), 2).bounds.topLeft() + QPointF(20, 8);
         QMouseEvent move(QEvent::MouseMove, at, at, Qt::NoButton, {}, {});
-        QCoreApplication::sendEvent(&stage, &move);
+        QCoreApplication::sendEvent(&stage(), &move);
         QVERIFY(m_window->lens().pointed() == Selection::ofServer(ServerId{2}));
     }
 };

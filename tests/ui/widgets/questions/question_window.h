@@ -3,17 +3,13 @@
 #pragma once
 
 #include "tests/engine/script_of.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/course/poll.h"
-#include "ui/widgets/playback/narration_strip.h"
-#include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/questions/option_tile.h"
-#include "ui/widgets/shell/documents.h"
-#include "ui/widgets/window/teaching_tools.h"
 
 namespace zab {
 
-class QuestionWindow : public QObject {
+class QuestionWindow : public WindowFixture {
 protected:
     /// The second option is right.
     static constexpr const char* kLesson = R"(servers 3
@@ -41,39 +37,16 @@ say "The end."
 )";
 
     void makeWindow() {
-        m_window = shownWindow(m_look);
-        QVERIFY(m_window && QTest::qWaitForWindowActive(m_window.get()));
-        m_window->runActions().readingPauses->setChecked(false);
-        m_window->runActions().setSpeed(RunActions::kSpeedSteps);
-    }
-    void dropWindow() {
-        m_window.reset();
-        m_look.setProjector(false);
-        m_look.setLanguage("en");
+        WindowFixture::makeWindow();
+        playAtFullSpeed();
     }
     void toTheQuestion() {
         m_window->documents().open(tests::scriptOf(kLesson));
         press(Qt::Key_Space);
         QVERIFY(poll().takesVotes());
     }
-    void rest() { QTRY_VERIFY_WITH_TIMEOUT(!m_window->feed().waits() && !m_window->feed().progress().playing, 60000); }
-    void press(Qt::Key key, Qt::KeyboardModifiers with = {}) {
-        QTest::keyClick(QApplication::activeWindow()->windowHandle(), key, with);
-        rest();
-    }
-    void click(const QString& name, const QWidget* in = nullptr) {
-        auto* button = (in ? in : m_window.get())->findChild<QAbstractButton*>(name);
-        QVERIFY2(button && button->isVisible(), qPrintable(name));
-        QTest::mouseClick(button, Qt::LeftButton);
-        rest();
-    }
-    Poll& poll() const { return *m_window->teaching().poll; }
+    Poll& poll() const { return part<Poll>(); }
     OptionTile& tile(int number) const { return *m_window->findChild<OptionTile*>(QStringLiteral("option%1").arg(number)); }
-    QString headline() const { return m_window->narration().headline(); }
-    const ClusterView& view() const { return *m_window->feed().view(); }
-
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
 };
 
 }  // namespace zab

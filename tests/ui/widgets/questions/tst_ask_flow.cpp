@@ -2,40 +2,32 @@
 // One key makes the lab ask about the present moment, in the language of the window; another one goes back.
 #include "engine/lesson/quiz.h"
 #include "tests/engine/script/quiz_states.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/text/engine_text.h"
-#include "ui/widgets/questions/ask_action.h"
-#include "ui/widgets/shell/documents.h"
-
-#include <QAction>
 
 using namespace zab;
 
-class TestAskFlow : public QObject {
+class TestAskFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
-    void cleanup() {
-        m_window.reset();
-        m_look.setProjector(false);
-        m_look.setLanguage("en");
-    }
+    void cleanup() { dropWindow(); }
 
     void aAsksAndLGoesBack() {
         open("");
-        const std::int64_t step = m_window->feed().view()->step;
+        const std::int64_t step = view().step;
         press(Qt::Key_A);
         QTRY_VERIFY(progress().asking && progress().asking->stage == Asking::Stage::Open);
         QCOMPARE(progress().asking->question->text, "Next the leader S3 crashes. Which server will lead?");
         press(Qt::Key_L);
         QTRY_COMPARE(progress().branch.id, BranchInfo::kLesson);
-        QVERIFY(!progress().asking && m_window->feed().view()->step == step);
+        QVERIFY(!progress().asking && view().step == step);
     }
 
     void fromAQuestionAboutOnesOwnRunLGoesBackToThat() {
         open("");
         m_window->client().execute(CrashServer{ServerId{1}});
-        settle();
+        rest();
         const int own = progress().branch.id;
         press(Qt::Key_A);
         QTRY_VERIFY(progress().asking);
@@ -45,10 +37,10 @@ private slots:
         }
     }
 
-    void onTheProjectorItAsksAgainInChineseAndTheRunAnswers() {
+    void whilePresentingItAsksAgainInChineseAndTheRunAnswers() {
         open("");
         m_look.setLanguage("zh_CN");
-        m_window->setProjector(true);
+        trigger("present");
         press(Qt::Key_Question);
         QTRY_VERIFY(progress().asking);
         const std::string first = progress().asking->question->text;
@@ -72,12 +64,9 @@ private slots:
 
     void whereNothingCanBeAskedTheWindowSaysWhatToDo() {
         open("freeze all\n");
-        QString said;
-        connect(&m_window->feed(), &TraceFeed::noticed, m_window.get(), [&](const Notice& notice) { said = engineSentence(notice.text); });
         press(Qt::Key_A);
-        QTRY_VERIFY(said.contains("ask again"));
+        QTRY_VERIFY(message("run").contains("ask again"));
         QCOMPARE(progress().branches.size(), 1U);
-        m_window.reset();
     }
 
     /// A text that is too long loses its question.
@@ -95,24 +84,12 @@ private slots:
 
 private:
     void open(const std::string& afterElection) {
-        m_window = shownWindow(m_look);
-        m_window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+        makeWindow();
+        playAtFullSpeed();
         m_window->documents().open(tests::scriptOf("servers 3\nstart all\nrun until quiet\n" + afterElection));
         m_window->client().playScript();
-        settle();
+        rest();
     }
-    void settle() {
-        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits(); }, 20000));
-    }
-    void press(Qt::Key key) {
-        QTest::keyClick(m_window->windowHandle(), key);
-        settle();
-    }
-    const Progress& progress() const { return m_window->feed().progress(); }
-
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
 };
 
 QTEST_MAIN(TestAskFlow)

@@ -8,15 +8,11 @@
 #include "ui/widgets/classroom/phone_room.h"
 #include "ui/widgets/classroom/presenter_screens.h"
 #include "ui/widgets/classroom/presenter_window.h"
-#include "ui/widgets/controls/message_bar.h"
-#include "ui/widgets/inspect/inspector_panel.h"
 #include "ui/widgets/questions/plan_menus.h"
 
 #include <QAccessible>
-#include <QLabel>
-#include <QToolButton>
-
-#include <QLabel>
+#include <QMenu>
+#include <QTextBrowser>
 
 using namespace zab;
 
@@ -35,20 +31,21 @@ private slots:
         const QRect place = onScreen(tile(2));
 
         press(Qt::Key_Space);
-        QCOMPARE(headline(), "Equal logs, larger id.");
-        QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; 12 of 22");
+        QCOMPARE(caption(), "Equal logs, larger id.");
+        QCOMPARE(tile(1).accessibleDescription(), "wrong; Misconception: Small ids win.; 12 of 22");
         QCOMPARE(tile(2).accessibleDescription(), "right; 9 of 22");
         QCOMPARE(onScreen(tile(2)), place);
         QCOMPARE(rings(), "S2S2");
+        QCOMPARE(message("question"), "Option 1 is a misconception: “Small ids win.”");
         press(Qt::Key_Y);
-        QTRY_COMPARE(m_window->inspector().inspection().event, poll().question()->evidence.event);
+        QTRY_COMPARE(details().inspection().event, poll().question()->evidence.event);
 
         press(Qt::Key_Left);
         QVERIFY(view().leader == ServerId{3} && poll().isAtQuestion() && poll().total() == 22 && !rings().isEmpty());
-        QCOMPARE(headline(), "Next S3 crashes. Who leads then?");  // the large type is true of the picture
-        QCOMPARE(m_window->narration().sentence(), "Later: Equal logs, larger id.");
+        QCOMPARE(caption(), "Next S3 crashes. Who leads then?");  // the caption is true of the picture
+        QCOMPARE(tile(2).accessibleDescription(), "right; 9 of 22");
         press(Qt::Key_V);
-        QVERIFY(poll().takesVotes() && poll().total() == 0 && rings().isEmpty() && headline().endsWith('?'));
+        QVERIFY(poll().takesVotes() && poll().total() == 0 && rings().isEmpty() && caption().endsWith('?'));
     }
 
     void theNumbersStayBesideAFutureAndGoAtHome() {
@@ -68,55 +65,51 @@ private slots:
         toTheQuestion();
         press(Qt::Key_3);
         press(Qt::Key_PageDown);
-        QVERIFY(soon([&] { return tile(3).tryIt->isVisible(); }));  // nobody has written a change for it
+        QVERIFY(soon([&] { return offersToTry(); }));  // nobody has written a change for it
         press(Qt::Key_T);
-        QVERIFY2(headline().startsWith("The same again"), qPrintable(headline()));
+        QVERIFY2(caption().startsWith("The same again"), qPrintable(caption()));
         press(Qt::Key_Space);
-        QVERIFY(headline().startsWith("Now “<b>Nobody</b>” is right") && !view().leader);
+        QVERIFY(caption().startsWith("Now “<b>Nobody</b>” is right") && !view().leader);
         press(Qt::Key_L);
-        QTest::mouseClick(tile(1).tryIt, Qt::LeftButton);
-        rest();
-        QCOMPARE(headline(), "The same again, with a change: S2 is behind.");
+        click("option1");
+        clickText("Try it");
+        QCOMPARE(caption(), "The same again, with a change: S2 is behind.");
         press(Qt::Key_Space);
         QCOMPARE(view().leader, ServerId{1});
         press(Qt::Key_K);
-        QCOMPARE(m_window->feed().progress().branch.name, "Where “The first” is right");
+        QCOMPARE(progress().branch.name, "Where “The first” is right");
     }
 
     void whyTellsTheStoryOfTheAnswer() {
         QVERIFY(m_window->documents().open(":/lessons/09-no-answer.lab"));
-        m_window->setProjector(true);
+        trigger("present");
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Y}) press(key);
-        const auto* told = m_window->findChild<QLabel*>("story");
-        const QRegularExpression story("^1\\. .*1\\.2.*We crash S3.*S2", QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
-        QTRY_VERIFY2(told->isVisible() && told->text().contains(story), qPrintable(told->text()));
-        press(Qt::Key_Y);
-        QVERIFY(!told->isVisible() && tile(1).isVisible());
+        const auto* told = details().findChild<QTextBrowser*>();
+        const QRegularExpression story("\\n1\\n.*1\\.2.*We crash S3.*S2", QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
+        QTRY_VERIFY2(told->isVisible() && told->toPlainText().contains(story), qPrintable(told->toPlainText()));
+        press(Qt::Key_Escape);
+        QVERIFY(!told->isVisible() && tile(1).isVisible() && shell().mode.state().presents);
     }
 
     void tryItIsOfferedOnlyWhereAChangeIsKnown() {
         m_window->documents().open(tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader S3").toStdString()));
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_3, Qt::Key_PageDown}) press(key);
-        QVERIFY(tile(1).tryIt->isVisible() && !tile(2).tryIt->isVisible() && !tile(3).tryIt->isVisible());
+        for (const int option : {1, 2, 3}) {
+            click(QStringLiteral("option%1").arg(option));
+            QCOMPARE(offersToTry(), option == 1);
+        }
         for (const Qt::Key key : {Qt::Key_T, Qt::Key_L, Qt::Key_T}) press(key);
-        QCOMPARE(headline(), "The same again, with a change: S2 is behind.");
-        QCOMPARE(m_window->feed().progress().branches.size(), 2U);
+        QCOMPARE(caption(), "The same again, with a change: S2 is behind.");
+        QCOMPARE(progress().branches.size(), 2U);
     }
 
-    void thePanelsComeBackFromTheProjectorAsWideAsTheyWere() {
-        toTheQuestion();
-        const int wide = m_window->inspector().width();
-        for (const Qt::Key key : {Qt::Key_F5, Qt::Key_Escape}) press(key);
-        m_window->resize(1366, 768);  // as a window manager does, a moment later
-        QTRY_COMPARE(m_window->inspector().width(), wide);
-    }
-
-    void theOptionsMakeWayForTheTimeLineOnALowProjector() {
+    void theOptionsStayBesideTheTimelineWhilePresenting() {
         toTheQuestion();
         press(Qt::Key_F5);
-        for (const bool seen : {false, true}) {
-            press(Qt::Key_M, Qt::AltModifier);
-            QCOMPARE(tile(1).isVisible(), seen);
+        for (const bool isOpen : {true, false}) {
+            trigger("show.timeline");
+            QCOMPARE(shell().isShown("timeline"), isOpen);
+            QVERIFY(tile(1).isVisible());
         }
     }
 
@@ -126,7 +119,7 @@ private slots:
         for (std::int64_t step = view().step; step > 0; --step) {
             m_window->client().seek(step);
             rest();
-            QVERIFY2(!headline().isEmpty(), qPrintable(QString::number(step)));
+            QVERIFY2(!caption().isEmpty(), qPrintable(QString::number(step)));
         }
     }
 
@@ -137,7 +130,7 @@ private slots:
         m_window->client().runAtOnce(tests::scriptOf("servers 3\nrun 15001ms").statements.front());
         rest();
         press(Qt::Key_D);
-        QVERIFY(m_window->feed().progress().comparison);
+        QVERIFY(progress().comparison);
         const TraceFeed& lesson = m_window->feed().beside();
         const Narration n = narrationOf(lesson.trace());
         QVERIFY(n.text && !headlineOf(n, lesson).contains("Equal logs"));
@@ -153,14 +146,14 @@ private slots:
     void aBrokenQuestionStandsWithoutOptionsAndTheLecturerIsTold() {
         m_window->documents().open(tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader").toStdString()));
         press(Qt::Key_Space);
-        QVERIFY(headline().endsWith('?') && !tile(1).isVisible());
-        QVERIFY2(m_window->messages().text().contains("both hold"), qPrintable(m_window->messages().text()));
+        QVERIFY(caption().endsWith('?') && !tile(1).isVisible());
+        QVERIFY2(message("script").contains("both hold"), qPrintable(message("script")));
     }
 
     void phonesVoteAndLearnTheAnswerOnlyAtTheReveal() {
-        PhoneRoom& phones = *m_window->teaching().phones;
+        PhoneRoom& phones = part<PhoneRoom>();
         toTheQuestion();
-        phones.switchOn->trigger();
+        trigger("phones");
         click("phoneStart");
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -185,7 +178,7 @@ private slots:
     void theStripTellsTheAnswerWhileAKeyIsHeld() {
         toTheQuestion();
         press(Qt::Key_F7);
-        PresenterWindow& own = *m_window->teaching().screens->presenter();
+        PresenterWindow& own = *part<PresenterScreens>().presenter();
         QTest::keyPress(m_window->windowHandle(), Qt::Key_I);
         QVERIFY(wordsIn(own).contains("Equal logs"));
         QTest::keyRelease(m_window->windowHandle(), Qt::Key_I);
@@ -197,7 +190,7 @@ private slots:
     void theClassSeesNothingOfTheLecturersScreen() {
         toTheQuestion();
         press(Qt::Key_F7);
-        PresenterWindow& own = *m_window->teaching().screens->presenter();
+        PresenterWindow& own = *part<PresenterScreens>().presenter();
         QVERIFY(own.isVisible() && own.isFolded() && !wordsIn(own).contains(QRegularExpression("Equal logs|Wait a minute")));  // on one screen the class may see the strip
         for (const Qt::Key key : {Qt::Key_F5, Qt::Key_F5}) {
             press(key);
@@ -217,7 +210,7 @@ private slots:
         own.setFocus();
         QVERIFY(QTest::qWaitForWindowActive(&own));
         for (const Qt::Key key : {Qt::Key_Return, Qt::Key_7, Qt::Key_PageDown}) press(key);
-        QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; 7 of 7");
+        QCOMPARE(tile(1).accessibleDescription(), "wrong; Misconception: Small ids win.; 7 of 7");
         const auto middle = [&] {
             const QImage copy = own.findChild<ClassCopy*>()->picture().toImage();
             return copy.isNull() ? QColor() : copy.pixelColor(copy.rect().center());
@@ -228,9 +221,10 @@ private slots:
     }
 
     void aPlanLeadsThroughItsLessonsByOneClock() {
-        PlanMenus& plans = *m_window->teaching().plans;
-        emit plans.menus[0]->aboutToShow();
-        plans.menus[0]->actions().at(1)->trigger();
+        const PlanMenus& plans = part<PlanMenus>();
+        QMenu& menu = shell().actions.menu("plans");
+        emit menu.aboutToShow();
+        menu.actions().at(0)->menu()->actions().at(1)->trigger();
         for (const char* number : {"02", "05", "08", "11", "16", "16"}) {
             rest();
             QVERIFY2(m_window->documents().name().startsWith(number) && plans.minutesPlanned() == 45, number);
@@ -239,7 +233,7 @@ private slots:
     }
 
     void aWholeLessonGoesByPageDownAloneInBothLanguages() {
-        m_window->setProjector(true);
+        trigger("present");
         for (const CourseLesson& lesson : courseLessons()) {
             if (lesson.number != 9 && !qEnvironmentVariableIsSet("ZAB_ALL")) continue;
             for (const char* language : {"en", "zh_CN"}) {
@@ -247,12 +241,12 @@ private slots:
                 QVERIFY(m_window->documents().open(lesson.path));
                 rest();
                 std::set<const Question*> asked, revealed;
-                for (int presses = 0; m_window->feed().progress().beat < m_window->feed().progress().beats; ++presses) {
+                for (int presses = 0; progress().beat < progress().beats; ++presses) {
                     QVERIFY(presses < 200);
                     press(Qt::Key_PageDown);
                     if (!poll().question()) continue;
                     (poll().isRevealed() ? revealed : asked).insert(poll().question());
-                    QCOMPARE(headline().contains(QRegularExpression("\\p{Han}")), language[0] == 'z');
+                    QCOMPARE(caption().contains(QRegularExpression("\\p{Han}")), language[0] == 'z');
                 }
                 QVERIFY2(asked.size() == lesson.questions.size() && asked == revealed && !asked.empty(), qPrintable(lesson.path));
             }
@@ -265,9 +259,13 @@ private:
         QCoreApplication::sendPostedEvents();
         return {widget.mapToGlobal(QPoint()), widget.size()};
     }
+    bool offersToTry() const {
+        const UserMessage* shown = shell().messages.find("question");
+        return shown && std::ranges::count(shown->offers, "Try it", &UserMessage::Offer::label) == 1;
+    }
     QString rings() const {
         QString servers;
-        for (const ShapeGroup& g : m_window->stage().scene().still)
+        for (const ShapeGroup& g : stage().scene().still)
             if (g.state.contains("decided the question")) servers += QStringLiteral("S%1").arg(g.target.server.value);
         return servers;
     }

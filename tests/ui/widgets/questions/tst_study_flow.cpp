@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Alone at home, through the real window: a question waits, a hint comes before the answer, and what was wrong comes back.
 #include "tests/ui/widgets/questions/question_window.h"
-#include "ui/widgets/questions/study_bar.h"
+#include "ui/course/study_record.h"
 #include "ui/widgets/questions/study_map.h"
 #include "ui/widgets/questions/study_mode.h"
 
-#include <QLabel>
 #include <QSettings>
 #include <QTemporaryDir>
 
@@ -23,24 +22,23 @@ private slots:
     void cleanup() { dropWindow(); }
 
     void aStrangerComesIntoLessonOneByOneClick() {
-        QVERIFY(m_window->documents().openReadyLesson());
-        m_window->restoreLayout();
-        rest();
-        click("studyOffer1");
+        m_window->restoreSettings();
+        trigger("home");
+        click("continue");
         QCOMPARE(m_window->documents().name(), "01-largest-id.lab");
-        QVERIFY(study().isAlone() && m_window->feed().progress().beat == 1 && m_window->teaching().studyBar->isHidden());
+        QVERIFY(progress().beat == 1 && !shell().mode.layout().home);
     }
 
     void aQuestionWaitsAndAWrongAnswerGetsAHintFirst() {
         toTheQuestion();
-        study().on->setChecked(true);
+        trigger("study");
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_Right, Qt::Key_PageDown}) press(key);
         QVERIFY(poll().takesVotes() && hint().startsWith("Choose an answer first"));
         click("option1");
         QVERIFY(poll().takesVotes());
         QCOMPARE(hint(), "Think again: Compare the logs.");
         press(Qt::Key_2);
-        QCOMPARE(tile(1).accessibleDescription(), "wrong; Myth: Small ids win.; your first choice");
+        QCOMPARE(tile(1).accessibleDescription(), "wrong; Misconception: Small ids win.; your first choice");
         QCOMPARE(tile(2).accessibleDescription(), "right; your second choice");
         QCOMPARE(StudyRecord::resultOf(poll().question()->text), StudyRecord::Result::Wrong);
 
@@ -53,23 +51,23 @@ private slots:
 
         tile(2).setFocus();
         press(Qt::Key_Space);  // is the run's, and the option that goes gives the keys back to the stage
-        QCOMPARE(headline(), "The end.");
-        QCOMPARE(QApplication::focusWidget(), &m_window->stage());
+        QCOMPARE(caption(), "The end.");
+        QCOMPARE(QApplication::focusWidget(), &stage());
     }
 
-    void onTheProjectorNothingWaitsAndNothingIsKept() {
-        study().on->setChecked(true);
-        m_window->setProjector(true);
+    void whilePresentingNothingWaitsAndNothingIsKept() {
+        trigger("study");
+        trigger("present");
         toTheQuestion();
         press(Qt::Key_1);
         press(Qt::Key_Space);
         QVERIFY(poll().isRevealed() && StudyRecord::isEmpty());
     }
 
-    void aStrangerWhoOpensALessonIsOfferedItAgainAndTheStripOnlyInterruptsIt() {
-        m_window->teaching().restoreSettings(true);
+    void theFirstQuestionOffersStudyingAloneAndTheStripOnlyInterruptsIt() {
         toTheQuestion();
-        click("studyOffer1");
+        clickText("I am studying alone");
+        QVERIFY(study().isAlone() && message("voting").isEmpty());
         for (const bool alone : {false, true}) {
             press(Qt::Key_F7);
             QCOMPARE(study().isAlone(), alone);
@@ -82,21 +80,79 @@ private slots:
         answerAll(0);
         QVERIFY(StudyRecord::wrong(QDate::currentDate().addDays(-1)).empty());     // not at once,
         QCOMPARE(StudyRecord::wrong(QDate::currentDate().addDays(1)).size(), 1U);  // but on another day
-        click("studyOffer1");
+        QCOMPARE(offers(), QStringList{"Next: lesson 2"});
+        clickText("Next: lesson 2");
         QVERIFY(m_window->documents().name().startsWith("02"));
         answerAll(-1);  // or after other questions
-        click("studyOffer1");
+        clickText("Repeat a question from lesson 1");
         QVERIFY(poll().takesVotes());
         QCOMPARE(poll().question()->text, first.questions.front().text);
         answerAll(-1);
         QVERIFY(StudyRecord::wrong().empty());
     }
 
+    void aFinishedLessonIsMarkedUntilTheRecordIsDeleted() {
+        trigger("lesson.1");
+        press(Qt::Key_Space);
+        QVERIFY(!isMarked(1) && offers().isEmpty());  // it is only begun
+        watchToTheEnd(1);
+        QVERIFY(isMarked(1) && !isMarked(2));
+
+        dropWindow();
+        makeWindow();
+        QVERIFY(isMarked(1) && !isMarked(2));
+        trigger("home");
+        QCOMPARE(button("continue")->text(), "Continue with lesson 2");
+        trigger("study.progress");
+        click("erase");
+        QCOMPARE(button("continue")->text(), "Start with lesson 1");
+        QVERIFY(!isMarked(1));
+    }
+
+    void progressThatIsDeletedAtTheEndOfALessonStaysDeleted() {
+        watchToTheEnd(1);
+        trigger("study.progress");
+        click("erase");
+        m_window->findChild<StudyMap*>()->reject();
+        trigger("home");
+        QVERIFY(StudyRecord::isEmpty() && !isMarked(1));
+    }
+
+    void theEndOfALessonOffersTheNextUnfinishedOne() {
+        for (const int lesson : {2, 3}) watchToTheEnd(lesson);
+        trigger("study");
+        trigger("lesson.1");
+        answerAll(-1);
+        QVERIFY(isMarked(1));
+        QCOMPARE(offers(), QStringList{"Next: lesson 4"});
+        clickText("Next: lesson 4");
+        QVERIFY(m_window->documents().name().startsWith("04") && progress().beat == 1);
+        QVERIFY(!isMarked(4) && message("lesson").isEmpty());
+    }
+
+    void theOfferGoesBackToASkippedLessonAndEndsWithTheCourse() {
+        for (const CourseLesson& lesson : courseLessons())
+            if (lesson.number != 1 && lesson.number != 3) StudyRecord::noteFinished(lesson);
+        trigger("study");
+        trigger("lesson.3");
+        answerAll(-1);
+        clickText("Next: lesson 1");
+        answerAll(-1);
+        QVERIFY(!message("lesson").isEmpty() && offers().isEmpty());
+    }
+
+    void aClassGoesOnInOrderAndSeesNoOfferWhilePresenting() {
+        for (const int lesson : {2, 1}) watchToTheEnd(lesson);
+        QCOMPARE(offers(), QStringList{"Next: lesson 2"});
+        trigger("present");
+        QVERIFY(message("lesson").isEmpty());
+    }
+
     void playStopsAtEachText() {
-        study().on->setChecked(true);
+        trigger("study");
         m_window->documents().open(tests::scriptOf(kLesson));
         press(Qt::Key_Space);
-        QCOMPARE(headline(), "Three serve.");
+        QCOMPARE(caption(), "Three serve.");
     }
 
     void aRepeatLeadsOnToTheNextWrongAnswer() {
@@ -104,7 +160,7 @@ private slots:
         study().study(courseLessons().front(), &courseLessons().front().questions[0]);
         rest();
         press(static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(poll().question()->right)));
-        click("studyOffer1");
+        clickText("Repeat a question from lesson 5");
         QCOMPARE(poll().question()->text, courseLessons().at(4).questions[0].text);
     }
 
@@ -113,7 +169,7 @@ private slots:
         StudyRecord::note(fifth.questions[0].text, true, QDate::currentDate());
         StudyRecord::note(fifth.questions[1].text, false, QDate::currentDate());
         toTheQuestion();
-        m_window->teaching().map->trigger();
+        trigger("study.progress");
         const auto* idea = m_window->findChild<StudyMap*>()->findChild<QWidget*>("idea5");
         QCOMPARE(idea->accessibleDescription(), "Right: 1. Wrong: 1. Not asked yet: 0.");
         click("erase");
@@ -125,12 +181,27 @@ private slots:
     }
 
 private:
-    StudyMode& study() const { return *m_window->teaching().study; }
-    QString hint() const { return m_window->findChild<QLabel*>("hint")->text(); }
+    StudyMode& study() const { return part<StudyMode>(); }
+    QString hint() const { return message("question"); }
+    bool isMarked(int lesson) const { return action("lesson." + std::to_string(lesson)).text().endsWith("✓"); }
+    /// What the message at the end of a lesson offers.
+    QStringList offers() const {
+        QStringList labels;
+        if (const UserMessage* shown = shell().messages.find("lesson"))
+            for (const UserMessage::Offer& offer : shown->offers) labels << offer.label;
+        return labels;
+    }
+    void watchToTheEnd(int lesson) {
+        trigger("lesson." + std::to_string(lesson));
+        for (int presses = 0; progress().beat < progress().beats; ++presses) {
+            QVERIFY(presses < 200);
+            press(Qt::Key_Space);
+        }
+    }
     /// To the end of the lesson; the question with that number wrongly.
     void answerAll(int wrong) {
         rest();
-        for (int question = 0; m_window->feed().progress().beat < m_window->feed().progress().beats;) {
+        for (int question = 0; progress().beat < progress().beats;) {
             if (!poll().takesVotes()) {
                 press(Qt::Key_Space);
                 continue;

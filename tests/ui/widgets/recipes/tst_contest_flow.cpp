@@ -20,9 +20,8 @@ class TestContestFlow : public RecipeWindow {
     Q_OBJECT
 
 private slots:
-    void initTestCase() { m_look = std::make_unique<Appearance>(); }
-    void init() { makeWindow(); }
-    void cleanup() { m_window.reset(); }
+    void init() { showLocksView(); }
+    void cleanup() { dropWindow(); }
     void aContestIsStarted();
     void everyRecipeIsStartedByTheDialog_data();
     void everyRecipeIsStartedByTheDialog();
@@ -44,7 +43,7 @@ void TestContestFlow::aContestIsStarted() {
     plan.first = 21;
     plan.count = 12;
     panel().startContest(plan);
-    run("run until quiet");
+    carryOut("run until quiet");
     QCOMPARE(problems.count(), 0);
     const RecipeView* many = recipe("/locks/many");
     QVERIFY(many);
@@ -91,7 +90,7 @@ void TestContestFlow::everyRecipeIsStartedByTheDialog() {
     QFETCH(QStringList, fields);
     QFETCH(int, holding);
     open("start-all-at-once.lab", 20);
-    QVERIFY(m_window->feed().view()->leader);
+    QVERIFY(view().leader);
     QSignalSpy problems(&panel(), &RecipePanel::problem);
     ContestDialog* dialog = openDialog();
     field<QComboBox>(dialog, "Recipe")->setCurrentIndex(kind);
@@ -99,9 +98,7 @@ void TestContestFlow::everyRecipeIsStartedByTheDialog() {
     if (kind != int(RecipeKind::Lock)) QVERIFY(!field<QWidget>(dialog, "Waiting clients watch"));
     QCOMPARE(field<QLineEdit>(dialog, "Path")->text(), path);
     QTest::mouseClick(dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok), Qt::LeftButton);
-    settle();
-    QTRY_VERIFY_WITH_TIMEOUT(!m_window->feed().progress().playing, 30000);
-    settle();
+    restUntilDrawn();
     QCOMPARE(problems.count(), 0);
     QCOMPARE(panel().path(), path.toStdString());
     const RecipeView* r = recipe(path.toStdString());
@@ -121,7 +118,7 @@ void TestContestFlow::everyRecipeIsStartedByTheDialog() {
         if (!action->isVisible() || !action->isEnabled()) continue;
         QVERIFY(menu->actions().contains(action));
         action->trigger();
-        run("run until quiet within 30s");
+        carryOut("run until quiet within 30s");
         ++tried;
     }
     QVERIFY(tried > 0 || kind == int(RecipeKind::Config));
@@ -155,7 +152,7 @@ void TestContestFlow::theDialogSaysWhatIsWrong() {
     path->setText(QStringLiteral("/elsewhere"));
     QVERIFY(start->isEnabled());
     // The run goes on behind it.
-    run("freeze C3");
+    carryOut("freeze C3");
     QTRY_VERIFY(!start->isEnabled());
     QVERIFY2(problem().contains(QStringLiteral("C3 is frozen")), qPrintable(problem()));
 }
@@ -164,40 +161,46 @@ void TestContestFlow::theDialogSaysWhatIsWrong() {
 void TestContestFlow::theDeadStandInLine() {
     open("lock-chain-and-herd.lab", 2);
     const int dead = recipe(kChain)->parts[2].client.value, behind = recipe(kChain)->parts[3].client.value;
-    click(HitKind::RecipePart, dead);
-    press(RecipeActs::Crash);
-    settle();
-    QVERIFY(part(kChain, dead) && isDead(*part(kChain, dead)));
+    clickShape(HitKind::RecipePart, dead);
+    chooseAct(RecipeActs::Crash);
+    restUntilDrawn();
+    QVERIFY(partOf(kChain, dead) && isDead(*partOf(kChain, dead)));
     QVERIFY(shape(HitKind::RecipePart, dead)->state.startsWith(QStringLiteral("dead")));
-    QCOMPARE(part(kChain, behind)->waitsFor, ClientId{dead});
+    QCOMPARE(partOf(kChain, behind)->waitsFor, ClientId{dead});
     QVERIFY(!panel().acts().action(RecipeActs::End)->isEnabled());
-    const SimTime then = m_window->feed().view()->now;
-    press(RecipeActs::Expire);
-    QTRY_VERIFY(m_window->feed().progress().playing);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_window->feed().progress().playing, 15000);
-    settle();
-    QVERIFY(m_window->feed().view()->now - then > sec(3));
-    QVERIFY(!part(kChain, dead));
+    const SimTime then = view().now;
+    chooseAct(RecipeActs::Expire);
+    QTRY_VERIFY(progress().playing);
+    QTRY_VERIFY_WITH_TIMEOUT(!progress().playing, 15000);
+    restUntilDrawn();
+    QVERIFY(view().now - then > sec(3));
+    QVERIFY(!partOf(kChain, dead));
     // Given up on the way, it stops where it is.
     const int next = recipe(kChain)->parts[2].client.value;
-    click(HitKind::RecipePart, next);
-    press(RecipeActs::Expire);
-    QTRY_VERIFY(m_window->feed().progress().playing);
+    clickShape(HitKind::RecipePart, next);
+    chooseAct(RecipeActs::Expire);
+    QTRY_VERIFY(progress().playing);
     m_window->client().cancel();
-    QTRY_VERIFY(!m_window->feed().progress().playing);
-    settle();
-    QVERIFY(m_window->feed().progress().goal.empty());
-    QVERIFY(part(kChain, next));
+    QTRY_VERIFY(!progress().playing);
+    restUntilDrawn();
+    QVERIFY(progress().goal.empty());
+    QVERIFY(partOf(kChain, next));
 }
 
 void TestContestFlow::theFirstRecipeComesToTheFront() {
     const auto inFront = [this] { return !canvas().viewport()->visibleRegion().isEmpty(); };
-    QVERIFY(m_window->showPanel(QStringLiteral("timeline")));
-    open("lock-chain-and-herd.lab", 2);
+    const auto playLesson = [this] {
+        QVERIFY(m_window->documents().open(QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/lock-chain-and-herd.lab")));
+        restUntilDrawn();
+        for (int i = 0; i < 2; ++i) m_window->client().nextBeat();
+        restUntilDrawn();
+    };
+    QVERIFY(shell().show(kDefaultView));
+    playLesson();
     QTRY_VERIFY(inFront());
     // What a person has chosen stays.
-    QVERIFY(m_window->showPanel(QStringLiteral("console")));
-    open("lock-chain-and-herd.lab", 2);
+    trigger("show.overview");
+    playLesson();
     QVERIFY(!inFront());
 }
 

@@ -6,7 +6,7 @@
 #include "ui/text/event_text.h"
 #include "ui/text/recipe_words.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/inspect/inspector_panel.h"
+#include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/recipes/contest_dialog.h"
 #include "ui/widgets/recipes/recipe_canvas.h"
 #include "ui/widgets/recipes/recipe_comparison.h"
@@ -19,7 +19,6 @@
 #include <QAction>
 #include <QComboBox>
 #include <QDialogButtonBox>
-#include <QDockWidget>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -41,9 +40,8 @@ class TestRecipeFlow : public RecipeWindow {
     Q_OBJECT
 
 private slots:
-    void initTestCase() { m_look = std::make_unique<Appearance>(); }
-    void init() { makeWindow(); }
-    void cleanup() { m_window.reset(); }
+    void init() { showLocksView(); }
+    void cleanup() { dropWindow(); }
     void releaseByAClick();
     void fromAWaiterToItsZnodeAndBack();
     void fromAQueueCellToTheWaiterAndDownAgain();
@@ -62,7 +60,8 @@ private:
 };
 
 const ShapeGroup* TestRecipeFlow::onStage(HitKind kind, std::function<bool(const ShapeGroup&)> fits) {
-    for (const auto* layer : {&m_window->stage().scene().still, &m_window->stage().scene().packets})
+    trigger("show.overview");
+    for (const auto* layer : {&stage().scene().still, &stage().scene().packets})
         for (const ShapeGroup& g : *layer)
             if (g.target.kind == kind && fits(g)) return &g;
     return nullptr;
@@ -70,48 +69,51 @@ const ShapeGroup* TestRecipeFlow::onStage(HitKind kind, std::function<bool(const
 
 void TestRecipeFlow::clickOnStage(const ShapeGroup* group) {
     QVERIFY(group);
-    QTest::mouseClick(&m_window->stage(), Qt::LeftButton, {}, group->bounds.center().toPoint());
-    settle();
+    QTest::mouseClick(&stage(), Qt::LeftButton, {}, group->bounds.center().toPoint());
+    restUntilDrawn();
 }
 
 /// The link to it in the panel that explains, by the keyboard: Tab to the link, Enter.
 void TestRecipeFlow::follow(const Selection& target) {
-    auto* text = m_window->inspector().findChild<QTextBrowser*>();
-    const auto& also = m_window->inspector().inspection().also;
+    auto* text = details().findChild<QTextBrowser*>();
+    const auto& also = details().inspection().also;
     const auto it = std::find_if(also.begin(), also.end(), [&](const auto& a) { return a.target == target; });
     QVERIFY(it != also.end());
     const QString href = QStringLiteral("also:%1").arg(it - also.begin());
+    QVERIFY(text->isVisible());
+    if (!text->toHtml().contains(href)) details().follow(QUrl(QStringLiteral("fold:state")));
     text->setFocus();
     for (int i = 0; i < 60 && text->textCursor().charFormat().anchorHref() != href; ++i) QTest::keyClick(text, Qt::Key_Tab);
     QCOMPARE(text->textCursor().charFormat().anchorHref(), href);
     QTest::keyClick(text, Qt::Key_Return);
-    settle();
+    restUntilDrawn();
 }
 
-bool TestRecipeFlow::recipeInFront() const { return !m_window->recipes().visibleRegion().isEmpty(); }
+bool TestRecipeFlow::recipeInFront() const { return !panel().visibleRegion().isEmpty(); }
 
 void TestRecipeFlow::releaseByAClick() {
     open("lock-chain-and-herd.lab", 2);
     QCOMPARE(panel().path(), kChain);
     QCOMPARE(canvas().scene().still.empty(), false);
-    const RecipePartView* holder = part(kChain, 1);
+    const RecipePartView* holder = partOf(kChain, 1);
     QVERIFY(holder && holder->state == RecipeState::Holding);
-    click(HitKind::RecipePart, 1);
+    clickShape(HitKind::RecipePart, 1);
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({1}, kChain));
     QCOMPARE(panel().subject(), ClientId{1});
-    press(RecipeActs::End);
-    run("run until quiet");
-    QVERIFY2(part(kChain, 1)->state == RecipeState::Done, "C1 has given it back");
-    QVERIFY(part(kChain, 2) && part(kChain, 2)->state == RecipeState::Holding);
+    chooseAct(RecipeActs::End);
+    carryOut("run until quiet");
+    QVERIFY2(partOf(kChain, 1)->state == RecipeState::Done, "C1 has given it back");
+    QVERIFY(partOf(kChain, 2) && partOf(kChain, 2)->state == RecipeState::Holding);
     QVERIFY(shape(HitKind::RecipePart, 2)->state.startsWith(QStringLiteral("holds")));
     QCOMPARE(recipe(kChain)->turns.back().notifications, 1);
 }
 
 void TestRecipeFlow::fromAWaiterToItsZnodeAndBack() {
     open("lock-chain-and-herd.lab", 2);
-    click(HitKind::RecipePart, 5);
-    QTRY_COMPARE(m_window->inspector().inspection().badge, QStringLiteral("C5"));
-    const Inspection seen = m_window->inspector().inspection();
+    trigger("details");
+    clickShape(HitKind::RecipePart, 5);
+    QTRY_COMPARE(details().inspection().badge, QStringLiteral("C5"));
+    const Inspection seen = details().inspection();
     // Its znode, its session, whom it waits for, its transaction with the acks.
     const auto leadsTo = [&](Selection::Kind kind) { return std::count_if(seen.also.begin(), seen.also.end(), [&](const auto& a) { return a.target.kind == kind; }); };
     QCOMPARE(leadsTo(Selection::Kind::Znode), 1);
@@ -123,14 +125,16 @@ void TestRecipeFlow::fromAWaiterToItsZnodeAndBack() {
     for (const auto& a : seen.also) acks += a.target.kind == Selection::Kind::Event && trace.at(a.target.event).kind == EventKind::AckCounted ? 1 : 0;
     QVERIFY(acks >= 1);
     // The tree has gone along.
-    const auto* tree = m_window->findChild<QWidget*>(QStringLiteral("treeDock"))->findChild<QTreeView*>();
-    const std::string znode = part(kChain, 5)->znode;
-    QVERIFY(QString::fromStdString(znode).endsWith(tree->currentIndex().data().toString()));
+    trigger("show.tree");
+    const auto* tree = part<TreePanel>().findChild<QTreeView*>();
+    const std::string znode = partOf(kChain, 5)->znode;
+    QCOMPARE(tree->currentIndex().data().toString(), QString::fromStdString(znode).section('/', -1));
+    trigger("show.recipe");
     // By the znode to the znode, and from there back to the waiter.
-    click(HitKind::RecipeZnode, 5);
+    clickShape(HitKind::RecipeZnode, 5);
     QCOMPARE(m_window->lens().selection().path, znode);
-    QTRY_VERIFY(!m_window->inspector().inspection().also.empty());
-    const auto& back = m_window->inspector().inspection().also;
+    QTRY_VERIFY(!details().inspection().also.empty());
+    const auto& back = details().inspection().also;
     QVERIFY(std::any_of(back.begin(), back.end(), [&](const auto& a) { return a.target == Selection::ofRecipePart({5}, kChain); }));
     ClientId behind;
     for (const RecipePartView& p : recipe(kChain)->parts)
@@ -139,41 +143,41 @@ void TestRecipeFlow::fromAWaiterToItsZnodeAndBack() {
     QVERIFY(std::any_of(back.begin(), back.end(), [&](const auto& a) { return a.target == Selection::ofRecipePart(behind, kChain); }));
     QCOMPARE(canvas().selected(), ClientId{5});
     // The token leads to the event that told of the znode, and the part stays framed.
-    click(HitKind::RecipeToken, 5);
-    QCOMPARE(m_window->lens().selection().event, part(kChain, 5)->created);
+    clickShape(HitKind::RecipeToken, 5);
+    QCOMPARE(m_window->lens().selection().event, partOf(kChain, 5)->created);
     QCOMPARE(canvas().selected(), ClientId{5});
 }
 
 void TestRecipeFlow::fromAQueueCellToTheWaiterAndDownAgain() {
     open("lock-chain-and-herd.lab", 2);
-    run("C9 connect S1");
-    run("run 20ms");
-    run("cut S3-S2");   // what goes to S2 waits in its queue
-    run("C9 lock /locks/chain");
-    run("run 40ms");
-    QVERIFY(part(kChain, 9) && part(kChain, 9)->token.value);
-    const Zxid made = part(kChain, 9)->token;
-    const auto& packets = m_window->feed().view()->packets;
+    carryOut("C9 connect S1");
+    carryOut("run 20ms");
+    carryOut("cut S3-S2");   // what goes to S2 waits in its queue
+    carryOut("C9 lock /locks/chain");
+    carryOut("run 40ms");
+    QVERIFY(partOf(kChain, 9) && partOf(kChain, 9)->token.value);
+    const Zxid made = partOf(kChain, 9)->token;
+    const auto& packets = view().packets;
     const auto waits = std::find_if(packets.begin(), packets.end(), [&](const PacketView& p) { return p.held && p.type == MessageType::Proposal && p.zxid == made; });
     QVERIFY(waits != packets.end());
     const Selection cell = Selection::ofPacket(waits->sequence, waits->event), waiter = Selection::ofRecipePart({9}, kChain);
     // Up: the cell is clicked, and one key more shows the waiter in its recipe, with the keys on the chain.
-    QVERIFY(m_window->showPanel(QStringLiteral("event")));
+    QVERIFY(shell().show(kDefaultView));
     QVERIFY(!recipeInFront());
     clickOnStage(onStage(HitKind::QueueCell, [&](const ShapeGroup& g) { return g.target.sequence == cell.packet; }));
     QTRY_VERIFY(m_window->lens().selection() == cell);
     QTest::keyClick(m_window.get(), Qt::Key_J, Qt::ControlModifier);
-    settle();
+    restUntilDrawn();
     QVERIFY(m_window->lens().selection() == waiter);
     QVERIFY(recipeInFront());
     QCOMPARE(canvas().selected(), ClientId{9});
     QVERIFY(canvas().hasFocus());
     // Down to the same cell by its link, and up again by the link there.
-    QTRY_COMPARE(m_window->inspector().inspection().badge, QStringLiteral("C9"));
+    QTRY_COMPARE(details().inspection().badge, QStringLiteral("C9"));
     follow(cell);
     QVERIFY(m_window->lens().selection() == cell);
-    QTRY_COMPARE(m_window->inspector().inspection().badge, QStringLiteral("PROPOSAL"));
-    QVERIFY(m_window->showPanel(QStringLiteral("event")));
+    QTRY_COMPARE(details().inspection().badge, QStringLiteral("PROPOSAL"));
+    QVERIFY(shell().show(kDefaultView));
     follow(waiter);
     QVERIFY(m_window->lens().selection() == waiter);
     QVERIFY(recipeInFront());
@@ -181,29 +185,29 @@ void TestRecipeFlow::fromAQueueCellToTheWaiterAndDownAgain() {
 
 void TestRecipeFlow::fromAnAckRowToWhoAsked() {
     open("lock-chain-and-herd.lab", 2);
-    run("C9 connect S3");
-    run("run 20ms");
-    run("cut S3-S1");
-    run("cut S3-S2");
-    run("C9 lock /locks/chain");
-    run("run 20ms");
+    carryOut("C9 connect S3");
+    carryOut("run 20ms");
+    carryOut("cut S3-S1");
+    carryOut("cut S3-S2");
+    carryOut("C9 lock /locks/chain");
+    carryOut("run 20ms");
     // Nobody has acknowledged, so no znode has this transaction: it belongs to who has asked for it.
-    QVERIFY(part(kChain, 9) && !part(kChain, 9)->token.value);
+    QVERIFY(partOf(kChain, 9) && !partOf(kChain, 9)->token.value);
     const ShapeGroup* lamp = onStage(HitKind::AckLamp, [](const ShapeGroup& g) { return g.target.server == ServerId{3}; });
     clickOnStage(lamp);
     QCOMPARE(m_window->lens().selection().kind, Selection::Kind::Proposal);
-    const HitTarget seen = m_window->stage().selection();
-    QTRY_VERIFY(!m_window->inspector().inspection().also.empty());
+    const HitTarget seen = stage().selection();
+    QTRY_VERIFY(!details().inspection().also.empty());
     follow(Selection::ofRecipePart({9}, kChain));
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({9}, kChain));
     QCOMPARE(canvas().selected(), ClientId{9});
     // The same from the menu of the lamp.
     m_window->lens().select({});
-    settle();
-    const std::unique_ptr<QMenu> menu(m_window->stage().menuFor(seen));
+    restUntilDrawn();
+    const std::unique_ptr<QMenu> menu(stage().menuFor(seen));
     for (QAction* a : menu->actions())
         if (a->text() == QStringLiteral("Its part in a recipe")) a->trigger();
-    settle();
+    restUntilDrawn();
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({9}, kChain));
 }
 
@@ -211,10 +215,10 @@ void TestRecipeFlow::fromTheTreeAndTheStageToTheWaiter() {
     open("lock-chain-and-herd.lab", 2);
     const auto jump = [&] {
         QTest::keyClick(m_window.get(), Qt::Key_J, Qt::ControlModifier);
-        settle();
+        restUntilDrawn();
     };
-    m_window->lens().select(Selection::ofZnode({1}, part(kChain, 4)->znode));
-    settle();
+    m_window->lens().select(Selection::ofZnode({1}, partOf(kChain, 4)->znode));
+    restUntilDrawn();
     jump();
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({4}, kChain));
     clickOnStage(onStage(HitKind::Client, [](const ShapeGroup& g) { return g.target.client == ClientId{6}; }));
@@ -226,15 +230,16 @@ void TestRecipeFlow::fromTheTreeAndTheStageToTheWaiter() {
     const Trace& trace = m_window->feed().trace();
     EventId ack = kNoEvent;
     for (EventId id = 0; id < trace.size(); ++id)
-        if (trace.at(id).kind == EventKind::AckCounted && trace.at(id).args[0] == part(kChain, 5)->token.value) ack = id;
+        if (trace.at(id).kind == EventKind::AckCounted && trace.at(id).args[0] == partOf(kChain, 5)->token.value) ack = id;
     QVERIFY(ack != kNoEvent);
     m_window->lens().select(Selection::ofEvent(ack));
     jump();
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({5}, kChain));
     // Nothing is selected: it is about the decision that is explained.
     m_window->lens().select({});
-    settle();
-    const Inspection told = m_window->inspector().inspection();
+    restUntilDrawn();
+    QVERIFY(shell().show("details"));
+    const Inspection told = details().inspection();
     QVERIFY(!told.also.empty());
     jump();
     QVERIFY(m_window->lens().selection() == told.also.front().target);
@@ -247,7 +252,7 @@ void TestRecipeFlow::fromTheTreeAndTheStageToTheWaiter() {
 void TestRecipeFlow::theTableIsItsTwin() {
     open("lock-chain-and-herd.lab", 2);
     panel().showPage(RecipePanel::Table);
-    settle();
+    restUntilDrawn();
     const RecipePartModel& model = panel().parts();
     QCOMPARE(model.rowCount(), 8);
     for (int row = 0; row < 8; ++row) {
@@ -263,39 +268,38 @@ void TestRecipeFlow::oneAgainstAllButOne() {
     open("lock-chain-and-herd.lab", 20);   // to its end
     QVERIFY(recipe(kChain) && recipe(kHerd));
     panel().showPage(RecipePanel::Compare);
-    settle();
+    restUntilDrawn();
     const QString words = m_window->findChild<RecipeComparison*>()->text();
     QVERIFY2(words.contains(QStringLiteral("Notifications per release: 1 against 7")), qPrintable(words));
     panel().showRecipe(kHerd);
     panel().showPage(RecipePanel::Turns);
-    settle();
+    restUntilDrawn();
     QCOMPARE(m_window->findChild<RecipePlots*>()->points(1), static_cast<int>(recipe(kHerd)->turns.size()));
     QCOMPARE(m_window->findChild<RecipePlots*>()->model().rowCount(), static_cast<int>(recipe(kHerd)->turns.size()));
 }
 
 void TestRecipeFlow::pausedHolderIsStoppedByTheFence() {
     open("lock-chain-and-herd.lab", 2);
-    click(HitKind::RecipePart, 1);
-    press(RecipeActs::Expire);   // freeze, and go on until the session has expired
-    settle();
-    QTRY_VERIFY_WITH_TIMEOUT(!m_window->feed().progress().playing, 30000);
-    run("run until C2 holding /locks/chain");
-    QVERIFY(part(kChain, 1)->state == RecipeState::Holding);   // it does not know
-    QVERIFY(part(kChain, 2)->state == RecipeState::Holding);
+    clickShape(HitKind::RecipePart, 1);
+    chooseAct(RecipeActs::Expire);   // freeze, and go on until the session has expired
+    restUntilDrawn();
+    carryOut("run until C2 holding /locks/chain");
+    QVERIFY(partOf(kChain, 1)->state == RecipeState::Holding);   // it does not know
+    QVERIFY(partOf(kChain, 2)->state == RecipeState::Holding);
     QVERIFY(shape(HitKind::RecipePart, 1)->state.contains(QStringLiteral("newer token")));
     QVERIFY(shape(HitKind::RecipePart, 1)->state.contains(QStringLiteral("frozen")));
-    click(HitKind::RecipePart, 2);
-    press(RecipeActs::Use);   // C2 writes to the resource
-    run("run 100ms");
+    clickShape(HitKind::RecipePart, 2);
+    chooseAct(RecipeActs::Use);   // C2 writes to the resource
+    carryOut("run 100ms");
     QCOMPARE(recipe(kChain)->accepted, 1);
     QVERIFY(std::any_of(canvas().scene().still.begin(), canvas().scene().still.end(), [](const ShapeGroup& g) { return g.target.kind == HitKind::RecipeResource; }));
-    run("thaw C1");
-    run("run until C1 lost /locks/chain");
-    click(HitKind::RecipePart, 1);
+    carryOut("thaw C1");
+    carryOut("run until C1 lost /locks/chain");
+    clickShape(HitKind::RecipePart, 1);
     QAction* careless = panel().acts().action(RecipeActs::UseCareless);   // it writes as if it had not heard of that
     QVERIFY(careless->isVisible() && careless->isEnabled());
     careless->trigger();
-    run("run 100ms");
+    carryOut("run 100ms");
     QCOMPARE(recipe(kChain)->rejected, 1);
 }
 
@@ -303,13 +307,13 @@ void TestRecipeFlow::keysWalkTheChain() {
     open("lock-chain-and-herd.lab", 2);
     canvas().setFocus();
     QTest::keyClick(&canvas(), Qt::Key_Right);
-    settle();
+    restUntilDrawn();
     QCOMPARE(canvas().selected(), ClientId{1});
     QTest::keyClick(&canvas(), Qt::Key_Right);
-    settle();
+    restUntilDrawn();
     QCOMPARE(canvas().selected(), ClientId{2});
     QTest::keyClick(&canvas(), Qt::Key_Left);
-    settle();
+    restUntilDrawn();
     QCOMPARE(canvas().selected(), ClientId{1});
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({1}, kChain));
 }

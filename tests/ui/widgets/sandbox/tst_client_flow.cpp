@@ -2,15 +2,11 @@
 // Through the real window: a client is opened by a click, one registration is followed through its three steps, and closed again.
 #include "engine/script/script.h"
 #include "engine/zab/rules.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
-#include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/inspect/inspector_panel.h"
 #include "ui/widgets/sandbox/call_dialog.h"
 #include "ui/widgets/shell/documents.h"
-#include "ui/widgets/stage/stage_view.h"
-#include "ui/widgets/window/main_window.h"
 
 #include <QApplication>
 #include <QDialogButtonBox>
@@ -20,17 +16,15 @@
 #include <QtTest>
 
 #include <algorithm>
-#include <memory>
 
 using namespace zab;
 
-class TestClientFlow : public QObject {
+class TestClientFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
-    void initTestCase() { m_look = std::make_unique<Appearance>(); }
     void init();
-    void cleanup() { m_window.reset(); }
+    void cleanup() { dropWindow(); }
     void opensByAClickAndFollowsTheSteps();
     void keyboardOpensAndCloses();
     void aStepBackTakesTheStepBack();
@@ -43,20 +37,16 @@ private slots:
     void anotherDocumentClosesTheCards();
 
 private:
-    StageView& stage() { return m_window->stage(); }
     void beats(int n);
-    const ShapeGroup* part(HitKind kind, std::uint64_t sequence = 0, const std::string& path = {});
-    void click(const ShapeGroup* group);
+    const ShapeGroup* shape(HitKind kind, std::uint64_t sequence = 0, const std::string& path = {});
+    void clickShape(const ShapeGroup* group);
     void open();
     RuleId selectedRule() const;
-
-    std::unique_ptr<Appearance> m_look;
-    std::unique_ptr<MainWindow> m_window;
 };
 
 void TestClientFlow::init() {
-    m_window = shownWindow(*m_look);
-    QVERIFY(m_window);
+    makeWindow();
+    playAtFullSpeed();
     QVERIFY(m_window->documents().open(QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/blocked-callback.lab")));
     QTRY_COMPARE(m_window->feed().view()->servers.size(), std::size_t(3));
     stage().setFocus();
@@ -64,26 +54,25 @@ void TestClientFlow::init() {
 
 void TestClientFlow::beats(int n) {
     for (int i = 0; i < n; ++i) m_window->client().nextBeat();
-    QTRY_VERIFY_WITH_TIMEOUT(!m_window->feed().waits(), 20000);
-    QTest::qWait(60);   // the lens and the panels tell once a frame
+    rest();
 }
 
-const ShapeGroup* TestClientFlow::part(HitKind kind, std::uint64_t sequence, const std::string& path) {
+const ShapeGroup* TestClientFlow::shape(HitKind kind, std::uint64_t sequence, const std::string& path) {
     for (const ShapeGroup& g : stage().scene().still)
         if (g.target.kind == kind && g.target.client == ClientId{1} && g.target.sequence == sequence && g.target.path == path) return &g;
     return nullptr;
 }
 
-void TestClientFlow::click(const ShapeGroup* group) {
+void TestClientFlow::clickShape(const ShapeGroup* group) {
     QVERIFY(group);
     QTest::mouseClick(&stage(), Qt::LeftButton, {}, QPointF(group->bounds.center().x(), group->bounds.top() + std::min(8.0, group->bounds.height() / 2)).toPoint());
-    QTest::qWait(60);
+    rest();
 }
 
 void TestClientFlow::open() {
-    click(part(HitKind::Client));
+    clickShape(shape(HitKind::Client));
     QCOMPARE(stage().openedClients(), std::vector<ClientId>{ClientId{1}});
-    QVERIFY(part(HitKind::ClientCard));
+    QVERIFY(shape(HitKind::ClientCard));
 }
 
 RuleId TestClientFlow::selectedRule() const {
@@ -95,37 +84,38 @@ void TestClientFlow::opensByAClickAndFollowsTheSteps() {
     beats(3);   // /a has been set: its callback runs for five seconds
     open();
     QVERIFY(m_window->lens().selection() == Selection::ofClient({1}));
-    QVERIFY(part(HitKind::ClientCallback));
+    QVERIFY(shape(HitKind::ClientCallback));
+    click("details");
     const std::pair<std::uint64_t, RuleId> steps[] = {{1, RuleId::ClientKeepsDataWatch}, {2, RuleId::WatchTriggered}, {3, RuleId::CallbackRuns}};
     for (const auto& [step, rule] : steps) {
-        click(part(HitKind::WatchStep, step, "data /a"));
+        clickShape(shape(HitKind::WatchStep, step, "data /a"));
         QCOMPARE(selectedRule(), rule);
-        QTRY_COMPARE(m_window->inspector().inspection().event, m_window->lens().selection().event);
+        QTRY_COMPARE(details().inspection().event, m_window->lens().selection().event);
     }
     // /b has not changed yet; one beat on it has, and waits behind the callback.
-    QCOMPARE(part(HitKind::WatchStep, 2, "data /b")->target.event, kNoEvent);
+    QCOMPARE(shape(HitKind::WatchStep, 2, "data /b")->target.event, kNoEvent);
     beats(1);
-    QVERIFY(part(HitKind::WatchStep, 2, "data /b")->target.event != kNoEvent);
-    QCOMPARE(part(HitKind::WatchStep, 3, "data /b")->target.event, kNoEvent);
-    click(part(HitKind::ClientEvent, 1));
+    QVERIFY(shape(HitKind::WatchStep, 2, "data /b")->target.event != kNoEvent);
+    QCOMPARE(shape(HitKind::WatchStep, 3, "data /b")->target.event, kNoEvent);
+    clickShape(shape(HitKind::ClientEvent, 1));
     QCOMPARE(selectedRule(), RuleId::MaterializeData);
-    click(part(HitKind::ClientClose));
+    clickShape(shape(HitKind::ClientClose));
     QVERIFY(stage().openedClients().empty());
-    QVERIFY(!part(HitKind::ClientCard));
+    QVERIFY(!shape(HitKind::ClientCard));
 }
 
 void TestClientFlow::keyboardOpensAndCloses() {
     beats(3);
-    HitTarget client = part(HitKind::Client)->target;
+    HitTarget client = shape(HitKind::Client)->target;
     for (int i = 0; i < 60 && stage().selection() != client; ++i) QTest::keyClick(&stage(), Qt::Key_Tab);
     QCOMPARE(stage().selection().kind, HitKind::Client);
     QTest::keyClick(&stage(), Qt::Key_Return);
-    QVERIFY(part(HitKind::ClientCard));
+    QVERIFY(shape(HitKind::ClientCard));
     const auto isStep = [&] { return stage().selection().kind == HitKind::WatchStep && stage().selection().sequence == 1; };
     for (int i = 0; i < 60 && !isStep(); ++i) QTest::keyClick(&stage(), Qt::Key_Tab);
     QVERIFY(isStep());
     QTest::keyClick(&stage(), Qt::Key_Return);
-    QTest::qWait(60);
+    rest();
     QCOMPARE(selectedRule(), RuleId::ClientKeepsDataWatch);
     QVERIFY(isStep());   // the frame stays where it is
     QTest::keyClick(&stage(), Qt::Key_Escape);
@@ -135,18 +125,17 @@ void TestClientFlow::keyboardOpensAndCloses() {
 void TestClientFlow::aStepBackTakesTheStepBack() {
     beats(3);
     open();
-    QVERIFY(part(HitKind::WatchStep, 3, "data /a")->target.event != kNoEvent);
+    QVERIFY(shape(HitKind::WatchStep, 3, "data /a")->target.event != kNoEvent);
     m_window->client().previousBeat();
-    QTRY_VERIFY(!m_window->feed().waits());
-    QTest::qWait(60);
-    QVERIFY(part(HitKind::WatchStep, 1, "data /a")->target.event != kNoEvent);
-    QCOMPARE(part(HitKind::WatchStep, 2, "data /a")->target.event, kNoEvent);
-    QVERIFY(!part(HitKind::ClientCallback));
+    rest();
+    QVERIFY(shape(HitKind::WatchStep, 1, "data /a")->target.event != kNoEvent);
+    QCOMPARE(shape(HitKind::WatchStep, 2, "data /a")->target.event, kNoEvent);
+    QVERIFY(!shape(HitKind::ClientCallback));
 }
 
 void TestClientFlow::menuDoesWhatItSays() {
     beats(2);
-    const std::unique_ptr<QMenu> menu(stage().menuFor(part(HitKind::Client)->target));
+    const std::unique_ptr<QMenu> menu(stage().menuFor(shape(HitKind::Client)->target));
     const auto action = [](QMenu* in, const QString& text) {
         const auto all = in->actions();
         const auto it = std::find_if(all.begin(), all.end(), [&](const QAction* a) { return a->text() == text; });
@@ -163,7 +152,7 @@ void TestClientFlow::menuDoesWhatItSays() {
 void TestClientFlow::readsWritesAndSyncsByTheMenu() {
     beats(3);
     const auto choose = [&](const QString& text) {
-        const std::unique_ptr<QMenu> menu(stage().menuFor(part(HitKind::Client)->target));
+        const std::unique_ptr<QMenu> menu(stage().menuFor(shape(HitKind::Client)->target));
         for (QAction* a : menu->actions())
             if (a->text() == text) return a->trigger();
         QFAIL(qPrintable(text));
@@ -178,7 +167,7 @@ void TestClientFlow::readsWritesAndSyncsByTheMenu() {
     };
     // Nothing is selected: the path is asked for, and one that no client library takes is not.
     choose(QStringLiteral("Read…"));
-    auto* dialog = stage().findChild<CallDialog*>();
+    auto* dialog = m_window->findChild<CallDialog*>();
     QVERIFY(dialog);
     auto* path = dialog->findChild<QLineEdit*>();
     auto* ok = dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok);
@@ -187,10 +176,10 @@ void TestClientFlow::readsWritesAndSyncsByTheMenu() {
     path->setText(QStringLiteral("/b"));
     ok->click();
     QTRY_VERIFY(asked(OpCode::GetData, "/b"));
-    QTRY_VERIFY(!stage().findChild<CallDialog*>());
+    QTRY_VERIFY(!m_window->findChild<CallDialog*>());
     // The path of before stands there; a write asks for the data too.
     choose(QStringLiteral("Write…"));
-    dialog = stage().findChild<CallDialog*>();
+    dialog = m_window->findChild<CallDialog*>();
     QVERIFY(dialog);
     const auto fields = dialog->findChildren<QLineEdit*>();
     QCOMPARE(fields.size(), 2);
@@ -199,7 +188,7 @@ void TestClientFlow::readsWritesAndSyncsByTheMenu() {
     dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok)->click();
     QTRY_VERIFY(asked(OpCode::SetData, "/b"));
     m_window->client().runStatement(std::get<Statement>(parseLine("run 30s", m_window->client().scenario())));
-    QTRY_VERIFY_WITH_TIMEOUT(!m_window->feed().waits(), 20000);
+    rest();
     const auto written = [&] {
         const Znode* znode = m_window->feed().view()->servers[0].tree.find("/b");
         return znode && znode->data == "by hand";
@@ -207,39 +196,41 @@ void TestClientFlow::readsWritesAndSyncsByTheMenu() {
     QTRY_VERIFY(written());
     // A selected znode is meant: nothing is asked.
     m_window->lens().select(Selection::ofZnode({1}, "/a"));
-    QTest::qWait(60);
+    rest();
     choose(QStringLiteral("Sync /a"));
     QTRY_VERIFY(asked(OpCode::Sync, "/a"));
-    QVERIFY(!stage().findChild<CallDialog*>());
+    QVERIFY(!m_window->findChild<CallDialog*>());
 }
 
 void TestClientFlow::standsBesideByTheMenu() {
     beats(2);
-    const QRectF atHome = part(HitKind::Client)->bounds;
     const auto choose = [&](const QString& text) {
-        const std::unique_ptr<QMenu> menu(stage().menuFor(part(HitKind::Client)->target));
+        const std::unique_ptr<QMenu> menu(stage().menuFor(shape(HitKind::Client)->target));
         for (const QAction* sub : menu->actions()) {
             if (sub->text() != QStringLiteral("Placed beside") || !sub->menu()) continue;
             for (QAction* a : sub->menu()->actions())
                 if (a->text().startsWith(text)) a->trigger();
         }
     };
+    choose(QStringLiteral("nowhere"));   // leaves the lesson, so the action strip takes its room before anything is measured
+    rest();
+    const QRectF atHome = shape(HitKind::Client)->bounds;
     choose(QStringLiteral("S3"));
     QTRY_COMPARE(m_window->feed().view()->clients[0].at, ServerId{3});
-    QTRY_VERIFY(part(HitKind::Client)->bounds != atHome);
+    QTRY_VERIFY(shape(HitKind::Client)->bounds != atHome);
     QCOMPARE(m_window->feed().view()->clients[0].server, ServerId{1});   // it is served as before
     // Cut off with S3, it does not reach S1 any more.
     m_window->client().execute(CutLink{ServerId{1}, ServerId{3}, false});
-    QTRY_VERIFY(part(HitKind::Client)->shapes.front().dash.size() > 0);
+    QTRY_VERIFY(shape(HitKind::Client)->shapes.front().dash.size() > 0);
     choose(QStringLiteral("nowhere"));
     QTRY_COMPARE(m_window->feed().view()->clients[0].at, ServerId{});
-    QTRY_COMPARE(part(HitKind::Client)->bounds, atHome);
+    QTRY_COMPARE(shape(HitKind::Client)->bounds, atHome);
 }
 
 void TestClientFlow::losesItsNetworkByTheMenu() {
     beats(2);
     const auto choose = [&](const QString& text) {
-        const std::unique_ptr<QMenu> menu(stage().menuFor(part(HitKind::Client)->target));
+        const std::unique_ptr<QMenu> menu(stage().menuFor(shape(HitKind::Client)->target));
         for (QAction* a : menu->actions()) {
             if (a->text() != text) continue;
             a->trigger();
@@ -248,15 +239,15 @@ void TestClientFlow::losesItsNetworkByTheMenu() {
         return false;
     };
     const auto scissors = [&] {
-        const auto& shapes = part(HitKind::Client)->shapes;
+        const auto& shapes = shape(HitKind::Client)->shapes;
         return std::any_of(shapes.begin(), shapes.end(), [](const Shape& s) { return s.text == QStringLiteral("scissors"); });
     };
     QVERIFY(!scissors() && !choose(QStringLiteral("Heal its network")));
     QVERIFY(choose(QStringLiteral("Cut its network")));
     QTRY_VERIFY(m_window->feed().view()->clients[0].cut);
     QTRY_VERIFY(scissors());
-    QVERIFY(part(HitKind::Client)->shapes.front().dash.size() > 0);
-    QVERIFY(part(HitKind::Client)->state.contains(QStringLiteral("its network is cut")));
+    QVERIFY(shape(HitKind::Client)->shapes.front().dash.size() > 0);
+    QVERIFY(shape(HitKind::Client)->state.contains(QStringLiteral("its network is cut")));
     QVERIFY(!choose(QStringLiteral("Cut its network")) && choose(QStringLiteral("Heal its network")));
     QTRY_VERIFY(!scissors());
 }
@@ -269,7 +260,7 @@ void TestClientFlow::aServerOfTheListLeadsToItsConnection() {
             if (g.target.kind == HitKind::ClientHost && g.target.server == ServerId{1}) return &g;
         return nullptr;
     };
-    click(host());
+    clickShape(host());
     const Selection& s = m_window->lens().selection();
     QCOMPARE(s.kind, Selection::Kind::Event);
     QCOMPARE(m_window->feed().trace().at(s.event).kind, EventKind::ClientConnected);
@@ -286,7 +277,7 @@ void TestClientFlow::aPileOpensAListOfItsClients() {
         return nullptr;
     };
     QTRY_VERIFY(pile());
-    click(pile());
+    clickShape(pile());
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     QVERIFY(menu);
     QCOMPARE(menu->actions().size(), pile()->state.count(QLatin1Char(',')) + 1);
@@ -294,7 +285,7 @@ void TestClientFlow::aPileOpensAListOfItsClients() {
     QVERIFY(last->text().startsWith(QStringLiteral("C40")));
     last->trigger();
     menu->close();
-    QTest::qWait(60);
+    rest();
     QCOMPARE(stage().openedClients(), std::vector<ClientId>{ClientId{40}});
     QVERIFY(m_window->lens().selection() == Selection::ofClient({40}));
 }

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A real client at the window's gateway: it is served at the pace of the lab, and what it has sent is part of the run.
 #include "engine/wire/jute.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/models/timeline.h"
-#include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/inspect/console_panel.h"
-#include "ui/widgets/playback/run_actions.h"
-#include "ui/widgets/sandbox/gateway_bar.h"
+#include "ui/widgets/sandbox/gateway_panel.h"
 #include "ui/widgets/shell/documents.h"
 
 #include <QLineEdit>
@@ -15,32 +13,31 @@
 
 using namespace zab;
 
-class TestGatewayFlow : public QObject {
+class TestGatewayFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void init() {
-        m_window = shownWindow(m_look);
-        QVERIFY(m_window && m_window->documents().openReadyLesson());
+        makeWindow();
+        QVERIFY(m_window->documents().openReadyLesson());
         QTRY_VERIFY(!m_window->feed().waits());
-        m_window->runActions().setSpeed(RunActions::kSpeedSteps - 1);
-        m_window->console().enter(QStringLiteral("start all\nrun until quiet"));
-        QTRY_VERIFY(view().leader && !m_window->feed().waits() && !m_window->feed().progress().playing);
-        auto* bar = m_window->findChild<GatewayBar*>();
-        bar->action->trigger();
-        QTRY_VERIFY(bar->isVisible());
-        m_socket.connectToHost(QHostAddress::LocalHost, bar->findChild<QLineEdit*>()->text().section(QLatin1Char(','), 0, 0).section(QLatin1Char(':'), 1).toUShort());
+        run().setPacing({Pacing::Mode::Events, 2048});
+        part<ConsolePanel>().enter(QStringLiteral("start all\nrun until quiet"));
+        QTRY_VERIFY(view().leader && !m_window->feed().waits() && !progress().playing);
+        action("gateway").trigger();
+        QTRY_VERIFY(part<GatewayPanel>().isVisible());
+        m_socket.connectToHost(QHostAddress::LocalHost, part<GatewayPanel>().findChild<QLineEdit*>()->text().section(QLatin1Char(','), 0, 0).section(QLatin1Char(':'), 1).toUShort());
         send(juteOf(0, Zxid(), 30000, SessionId(), std::string(16, '\0'), false));
         QCOMPARE(frame().size(), 37);
     }
     void cleanup() {
         m_socket.abort();
-        m_window.reset();
+        dropWindow();
     }
 
     void whilePausedOnlyPingsAreAnswered() {
         m_window->client().ask(Pause{});
-        QTRY_VERIFY(!m_window->feed().progress().playing);
+        QTRY_VERIFY(!progress().playing);
         send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
         send(juteOf(kPingXid, OpCode::Ping));
         QCOMPARE(qFromBigEndian<std::int32_t>(frame().constData()), kPingXid);
@@ -55,7 +52,7 @@ private slots:
         send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
         QVERIFY(frame().endsWith("/real"));
         m_window->client().ask(Pause{});
-        QTRY_VERIFY(!m_window->feed().progress().playing);
+        QTRY_VERIFY(!progress().playing);
         m_window->client().seek(before);
         QTRY_COMPARE(view().step, before);
         send(juteOf(2, createRequest("/real").op(), createRequest("/real")));
@@ -71,19 +68,18 @@ private slots:
         send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
         QVERIFY(frame().endsWith("/real"));
         m_window->client().ask(Pause{});
-        QTRY_VERIFY(!m_window->feed().progress().playing);
+        QTRY_VERIFY(!progress().playing);
         m_window->client().seek(before);
         QTRY_COMPARE(view().step, before);
-        const GatewayState first = m_window->feed().progress().gateway.value();
+        const GatewayState first = progress().gateway.value();
         QVERIFY(!first.hasLeftTheirFuture);
         m_window->client().execute(CrashServer{{2}});
-        QTRY_VERIFY(m_window->feed().progress().gateway.value().hasLeftTheirFuture);
-        auto* bar = m_window->findChild<GatewayBar*>();
-        bar->action->trigger();
-        QTRY_VERIFY(!bar->isVisible());
-        bar->action->trigger();
-        QTRY_VERIFY(bar->isVisible());
-        QCOMPARE(m_window->feed().progress().gateway.value().connectString, first.connectString);
+        QTRY_VERIFY(progress().gateway.value().hasLeftTheirFuture);
+        action("gateway").trigger();
+        QTRY_VERIFY(!part<GatewayPanel>().isVisible());
+        action("gateway").trigger();
+        QTRY_VERIFY(part<GatewayPanel>().isVisible());
+        QCOMPARE(progress().gateway.value().connectString, first.connectString);
     }
 
     void noStepExpiresItsSession() {
@@ -109,8 +105,8 @@ private slots:
 
     void goingBackToTheLessonClosesTheGateway() {
         QVERIFY(m_window->documents().openReadyLesson());
-        QTRY_VERIFY(!m_window->findChild<GatewayBar*>()->isVisible() && m_socket.state() == QAbstractSocket::UnconnectedState);
-        QTRY_VERIFY(m_window->findChild<ElidedLabel*>(QStringLiteral("problem"))->text().contains("disconnected"));
+        QTRY_VERIFY(!part<GatewayPanel>().isVisible() && m_socket.state() == QAbstractSocket::UnconnectedState);
+        QTRY_VERIFY(message("gateway").contains("disconnected"));
     }
 
     void theConsoleHangsUpForItButSendsNothing() {
@@ -118,7 +114,7 @@ private slots:
         send(juteOf(1, createRequest("/real").op(), createRequest("/real")));
         const QByteArray reply = frame();
         QVERIFY(reply.startsWith(juteOf(1)) && reply.endsWith("/real"));
-        m_window->console().enter(QStringLiteral("C201 hangs up"));
+        part<ConsolePanel>().enter(QStringLiteral("C201 hangs up"));
         QTRY_COMPARE(m_socket.state(), QAbstractSocket::UnconnectedState);
     }
 
@@ -128,7 +124,6 @@ private slots:
     }
 
 private:
-    const ClusterView& view() const { return *m_window->feed().view(); }
     void send(const std::string& body) { m_socket.write(QByteArray::fromStdString(juteOf(body))); }
     /// Four zeros if none comes.
     QByteArray frame() {
@@ -137,8 +132,6 @@ private:
         return m_socket.read(qFromBigEndian<std::int32_t>(m_socket.read(4).constData()));
     }
 
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
     QTcpSocket m_socket;
 };
 

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An ensemble of one's own through the real window: building it, calls and their answers, the console's order, the search.
 #include "engine/script/played_run.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/help/search_dialog.h"
 #include "ui/widgets/inspect/console_panel.h"
 #include "ui/widgets/inspect/tree_panel.h"
-#include "ui/widgets/playback/narration_strip.h"
-#include "ui/widgets/playback/run_actions.h"
-#include "ui/widgets/sandbox/answer_bar.h"
 #include "ui/widgets/sandbox/call_dialog.h"
 #include "ui/widgets/sandbox/ensemble_panel.h"
 
@@ -18,20 +15,17 @@
 
 using namespace zab;
 
-class TestOwnFlow : public QObject {
+class TestOwnFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void init() {
-        m_window = shownWindow(m_look);
-        QVERIFY(m_window && m_window->documents().openReadyLesson());
+        makeWindow();
+        playAtFullSpeed();
+        QVERIFY(m_window->documents().openReadyLesson());
         activate();
     }
-    void cleanup() {
-        m_window.reset();
-        m_look.setProjector(false);
-        m_look.setLanguage("en");
-    }
+    void cleanup() { dropWindow(); }
 
     void everyPlanComesToServeItsClients() {
         for (const int voters : {1, 2, 3, 6}) {
@@ -47,7 +41,7 @@ private slots:
     }
 
     void eachChoiceIsOnTheStageAndEscGoesBack() {
-        m_window->setProjector(true);
+        trigger("present");
         activate();
         press(Qt::Key_Right);
         const std::uint64_t lesson = m_window->feed().trace().digest();
@@ -57,19 +51,18 @@ private slots:
         QCOMPARE(view().leader, ServerId{3});
         click("disks3");
         QCOMPARE(view().leader, ServerId{4});
-        QVERIFY(m_window->stage().mapTo(m_window.get(), m_window->stage().rect().topRight()).x() < part<EnsemblePanel>()->x());
+        QVERIFY(stage().mapTo(m_window.get(), stage().rect().topRight()).x() < part<EnsemblePanel>().mapTo(m_window.get(), QPoint()).x());
         press(Qt::Key_Escape);
-        QVERIFY(m_look.projector() && part<EnsemblePanel>()->isHidden());
+        QVERIFY(m_look.projector() && !part<EnsemblePanel>().isVisible());
         QCOMPARE(m_window->feed().trace().digest(), lesson);
-        QCOMPARE(m_window->feed().progress().branches.size(), 1U);
+        QCOMPARE(progress().branches.size(), 1U);
     }
 
     void spaceStartsAPausedOneAndTheLessonWaits() {
-        m_window->runActions().setSpeed(RunActions::kSpeedSteps);
         press(Qt::Key_N, Qt::ControlModifier);
         for (const Qt::Key key : {Qt::Key_3, Qt::Key_P, Qt::Key_Return}) press(key);
         QCOMPARE(view().servers[0].life, ServerLife::Down);
-        QVERIFY(m_window->narration().headline().contains("Space starts"));
+        QVERIFY(caption().contains("Space starts"));
         press(Qt::Key_Space);
         QCOMPARE(view().leader, ServerId{3});
         press(Qt::Key_L);
@@ -99,11 +92,13 @@ private slots:
         choose(ServerId{1}, "Read at S1");
         confirm();
         QCOMPARE(answer(), "C1 read /x/y at S1: “value 1”.");
+        trigger("client.plays");  // off, or the run would play on until the client gives up
         choose(ClientId{1}, "Write");
         confirm();
         QCOMPARE(answer(), "C1 has no answer yet to setData /x/y.");
-        click("offer");
+        clickText("Skip to the reply");
         QVERIFY2(answer().contains("cannot know"), qPrintable(answer()));
+        trigger("client.plays");
         choose(ServerId{2}, "Connect a client");
         QCOMPARE(answer(), "C4 is connected to S2.");
     }
@@ -112,15 +107,24 @@ private slots:
         buildThree();
         const ClusterView before = view();
         press(Qt::Key_R);
-        part<CallDialog>()->findChildren<QCheckBox*>().last()->click();
+        part<CallDialog>().findChildren<QCheckBox*>().last()->click();
         confirm("/zookeeper");
         QCOMPARE(view().now, before.now);
-        click("offer");
+        m_window->client().stepForward(StepSize::Event);
+        rest();
+        QVERIFY2(answer().contains("no answer yet"), qPrintable(answer()));
+        clickText("Skip to the reply");
         QCOMPARE(answer(), "C1 read /zookeeper at S1: no data.");
         m_window->client().seek(before.step + 1);
-        QTRY_VERIFY(answer().contains("no answer yet"));
+        rest();
+        QVERIFY2(!answer().contains("no data"), qPrintable(answer()));  // the reply has not come yet
+        press(Qt::Key_R);
+        confirm("/zookeeper");
+        QVERIFY2(answer().contains("no answer yet"), qPrintable(answer()));
         m_window->client().seek(before.step);
-        QTRY_COMPARE(answer(), "");
+        rest();
+        QCOMPARE(message("request"), "");
+        QVERIFY2(!caption().contains("/zookeeper"), qPrintable(caption()));
     }
 
     void aZnodeHasItsMenu() {
@@ -137,7 +141,7 @@ private slots:
     void aTypedRunEndsBeforeTheNextLine() {
         buildThree();
         const SimTime before = view().now;
-        ConsolePanel& console = m_window->console();
+        ConsolePanel& console = part<ConsolePanel>();
         console.enter("run 15s\nrun 1s");
         console.enter("crash S3");
         QTRY_COMPARE(view().servers[2].life, ServerLife::Down);
@@ -195,32 +199,16 @@ private slots:
     }
 
 private:
-    template <class T>
-    T* part() const { return m_window->findChild<T*>(); }
-    const ClusterView& view() const { return *m_window->feed().view(); }
-    QString answer() const { return part<AnswerBar>()->isVisible() ? part<AnswerBar>()->text() : QString(); }
-    void rest() {
-        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits() && !m_window->feed().progress().playing; }, 30000));
-        QTest::qWait(20);  // the lens tells once a frame
-    }
+    /// An outcome is the caption, unless it comes with an offer.
+    QString answer() const { return message("request").isEmpty() ? caption() : message("request"); }
     /// No window manager does it after a dialog.
     void activate() {
         rest();
         m_window->activateWindow();
         QVERIFY(QTest::qWaitFor([this] { return QApplication::activeWindow() == m_window.get(); }));
     }
-    void press(Qt::Key key, Qt::KeyboardModifiers with = {}) {
-        QTest::keyClick(m_window->focusWidget(), key, with);
-        rest();
-    }
-    void click(const char* name) {
-        auto* button = m_window->findChild<QAbstractButton*>(name);
-        QVERIFY2(button && button->isVisible(), name);
-        QTest::mouseClick(button, Qt::LeftButton);
-        rest();
-    }
     void buildThree() {
-        choose({}, qUtf8Printable(part<EnsemblePanel>()->action->text()));
+        choose({}, qUtf8Printable(action("sandbox.setUp").text()));
         click("servers3");
         click("use");
         activate();
@@ -236,25 +224,28 @@ private:
         QFAIL(text);
     }
     void choose(ActorId actor, const char* text) {
+        shell().show("overview");
+        rest();
         QPoint at;
-        for (const ShapeGroup& g : m_window->stage().scene().still) {
+        for (const ShapeGroup& g : stage().scene().still) {
             if (g.target.kind == HitKind::Client && g.target.client == actor.client()) at = g.bounds.center().toPoint();
             if (g.target.kind == HitKind::Server && g.target.server == actor.server()) at = g.bounds.topLeft().toPoint() + QPoint(20, 14);
         }
-        QContextMenuEvent event(QContextMenuEvent::Mouse, at, m_window->stage().mapToGlobal(at));
-        QApplication::sendEvent(&m_window->stage(), &event);
+        QContextMenuEvent event(QContextMenuEvent::Mouse, at, stage().mapToGlobal(at));
+        QApplication::sendEvent(&stage(), &event);
         clickEntry(text);
     }
     void atZnode(const char* path, const char* text) {
-        QTRY_VERIFY(part<TreePanel>()->model().indexOf(path).isValid());
-        auto* tree = part<TreePanel>()->findChild<QTreeView*>();
+        shell().show("tree");
+        QTRY_VERIFY(part<TreePanel>().model().indexOf(path).isValid());
+        auto* tree = part<TreePanel>().findChild<QTreeView*>();
         tree->setFocus();
-        tree->setCurrentIndex(part<TreePanel>()->model().indexOf(path));
+        tree->setCurrentIndex(part<TreePanel>().model().indexOf(path));
         press(Qt::Key_Return);
         clickEntry(text);
     }
     void confirm(const char* path = nullptr) {
-        auto* dialog = part<CallDialog>();
+        auto* dialog = m_window->findChild<CallDialog*>();
         QVERIFY(dialog);
         if (path) dialog->findChild<QLineEdit*>()->setText(path);
         QTest::mouseClick(dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok), Qt::LeftButton);
@@ -263,7 +254,7 @@ private:
     /// Takes the first result, or the last.
     void find(const char* words, bool last = false) {
         press(Qt::Key_F, Qt::ControlModifier);
-        auto* dialog = part<SearchDialog>();
+        auto* dialog = m_window->findChild<SearchDialog*>();
         QVERIFY(dialog);
         auto* input = dialog->findChild<QLineEdit*>();
         input->setText(words);
@@ -274,9 +265,6 @@ private:
         QTest::keyClick(input, Qt::Key_Return);
         activate();
     }
-
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
 };
 
 QTEST_MAIN(TestOwnFlow)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is seen is the answer: the letters that the real window paints, on a desk and on a projector.
 #include "engine/script/script.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/text/recipe_words.h"
 #include "ui/widgets/recipes/cap_panel.h"
 #include "ui/widgets/recipes/recipe_canvas.h"
@@ -66,15 +66,12 @@ const QMap<QString, QList<QStringList>> kNeeded{
 
 }  // namespace
 
-class TestSeenFlow : public QObject {
+class TestSeenFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
-    void initTestCase() {
-        m_window = shownWindow(m_look);
-        QVERIFY(m_window);
-    }
-    void cleanupTestCase() { m_window.reset(); }
+    void initTestCase() { makeWindow(); }
+    void cleanupTestCase() { dropWindow(); }
 
     void aStaleReadIsSeenAtClientAndServers() {
         play("show /price\n" + kServing);
@@ -118,16 +115,16 @@ private slots:
     void whatWasNeverCommittedDoesNotLookApplied() {
         play(kServing + "cut S3\nC1 create /lost\nrun until S3 LOOKING\n");
         QVERIFY(named(HitKind::LogCell, "").contains("transaction 1.3 in the log of S3"));
-        QCOMPARE(m_window->feed().view()->servers[2].log.back().look, LogLook::Fsynced);
+        QCOMPARE(view().servers[2].log.back().look, LogLook::Fsynced);
     }
 
     void aFaultEndsOlderBubblesAndLamps() {
         play(kServing + "C1 create /a\nrun until commit\n");
-        QVERIFY(!m_window->stage().scene().bubbles.empty());
+        QVERIFY(!stage().scene().bubbles.empty());
         type({"cut S3"});
-        QVERIFY(m_window->stage().scene().bubbles.empty() && !written().contains("✓"));
+        QVERIFY(stage().scene().bubbles.empty() && !written().contains("✓"));
         type({"run until S1 S2 LOOKING"});
-        while (m_window->feed().view()->leader != ServerId{2}) {  // two of three need not join anybody
+        while (view().leader != ServerId{2}) {  // two of three need not join anybody
             QVERIFY(!written().contains("cut off from S3"));
             type({"step event"});
         }
@@ -135,7 +132,7 @@ private slots:
 
     void aCrashedHolderIsNotNobody() {
         play(kServing + "C1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nC1 crash\n");
-        QCOMPARE(recipeSummary(m_window->feed().view()->recipes.front()), "C1 is gone, but its znode is still first, 1 waiting");
+        QCOMPARE(recipeSummary(view().recipes.front()), "C1 is gone, but its znode is still first, 1 waiting");
     }
 
     void aServerThatCannotJoinSaysWhy() {
@@ -152,11 +149,11 @@ private slots:
 
     void theStageHonoursTheSizeOfText() {
         play(kServing);
-        QVERIFY(!smallerThan(17, m_window->stage().scene()).isEmpty());
-        m_window->stage().setTheme(Theme::light().withTextScale(1.5));
-        QCOMPARE(smallerThan(17, m_window->stage().scene()), QStringList());
+        QVERIFY(!smallerThan(17, stage().scene()).isEmpty());
+        stage().setTheme(Theme::light().withTextScale(1.5));
+        QCOMPARE(smallerThan(17, stage().scene()), QStringList());
         QVERIFY(sees("^S1.*FOLLOWING.*1\\.2"));
-        m_window->stage().setTheme(Theme::light().withTextScale(4));  // no room for that: smaller letters, not empty cards
+        stage().setTheme(Theme::light().withTextScale(4));  // no room for that: smaller letters, not empty cards
         QVERIFY(sees("^S1.*FOLLOWING.*1\\.2"));
     }
 
@@ -169,28 +166,24 @@ private slots:
     void theLastRowReadsEveryLesson() {
         QFETCH(QString, lesson);
         QFETCH(QSize, screen);
-        m_window->setProjector(true);
+        if (!shell().mode.state().presents) trigger("present");
         m_window->showNormal();
         m_window->resize(screen);
         QVERIFY(m_window->documents().open(":/lessons/" + lesson));
         rest();
         QList<QStringList> needed = kNeeded.value(lesson.chopped(4));
-        for (int beat = 0; beat < m_window->feed().progress().beats; ++beat) {
+        for (int beat = 0; beat < progress().beats; ++beat) {
             m_window->client().nextBeat();
             rest();
             QCOMPARE(m_window->size(), screen);
             QCOMPARE(unreadable(screen.height() / 40.0).join('|'), QString());
-            if (m_window->feed().progress().asks && !needed.isEmpty())
+            if (progress().asks && !needed.isEmpty())
                 for (const QString& pattern : needed.takeFirst()) QVERIFY(sees(pattern));
         }
         QVERIFY(needed.isEmpty());
     }
 
 private:
-    void rest() {
-        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits() && !m_window->feed().progress().playing; }, 30000));
-        QCoreApplication::sendPostedEvents();
-    }
     void play(const std::string& lines) {
         m_window->documents().open(std::get<Script>(parseScript("servers 3\n" + lines, "seen.lab")));
         m_window->client().playScript();
@@ -206,7 +199,7 @@ private:
     }
     QString written() const {
         const auto* recipe = m_window->findChild<RecipeCanvas*>();
-        return writtenIn(m_window->stage().scene()) + (recipe->isVisible() ? '\n' + writtenIn(recipe->scene()) : QString());
+        return writtenIn(recipe->isVisible() ? recipe->scene() : stage().scene());
     }
     bool sees(const QString& pattern) const {
         const QRegularExpression wanted(pattern, QRegularExpression::MultilineOption);
@@ -217,12 +210,12 @@ private:
     }
     QStringList named(HitKind kind, const char* state) const {
         QStringList names;
-        for (const ShapeGroup& g : m_window->stage().scene().still)
+        for (const ShapeGroup& g : stage().scene().still)
             if (g.target.kind == kind && g.state.startsWith(state)) names << g.name;
         return names;
     }
     QStringList unreadable(double pixels) const {
-        QStringList texts = smallerThan(pixels, m_window->stage().scene());
+        QStringList texts = stage().isVisible() ? smallerThan(pixels, stage().scene()) : QStringList();
         if (const auto* recipe = m_window->findChild<RecipeCanvas*>(); recipe->isVisible()) texts << smallerThan(pixels, recipe->scene());
         if (const auto* recipe = m_window->findChild<RecipeCanvas*>(); recipe->isVisible())
             for (const ShapeGroup& g : recipe->scene().still)
@@ -231,9 +224,6 @@ private:
             if (table->isVisible() && std::min(table->font().pixelSize(), table->horizontalHeader()->font().pixelSize()) < pixels) texts << table->accessibleName();
         return texts;
     }
-
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
 };
 
 QTEST_MAIN(TestSeenFlow)

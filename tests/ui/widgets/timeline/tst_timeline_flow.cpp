@@ -2,11 +2,10 @@
 // The time line: what it tells is what the stage showed, and the run follows the hand on it.
 #include "engine/lab/plot_history.h"
 #include "engine/script/played_run.h"
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/paint/timeline_painter.h"
 #include "ui/scene/shape_builder.h"
 #include "ui/widgets/inspect/event_panel.h"
-#include "ui/widgets/inspect/inspector_panel.h"
 #include "ui/widgets/inspect/plot_panel.h"
 #include "ui/widgets/shell/documents.h"
 #include "ui/widgets/timeline/timeline_view.h"
@@ -18,37 +17,34 @@
 
 using namespace zab;
 
-class TestTimelineFlow : public QObject {
+class TestTimelineFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
-    void cleanup() {
-        m_window.reset();
-        m_look.setProjector(false);
-        m_look.setTextPercent(100);
-    }
+    void cleanup() { dropWindow(); }
 
-    void itIsOpenFromTheStartOnAnOldProjectorsScreen() {
-        m_window = std::make_unique<MainWindow>(m_look);
-        m_window->resize(1024, 740);
-        m_window->show();
-        QVERIFY(QTest::qWaitForWindowExposed(m_window.get()) && m_window->documents().openReadyLesson());
-        settle();
-        m_view = m_window->findChild<TimelineView*>();
+    void itsButtonOpensItOnAnOldProjectorsScreen() {
+        makeWindow({1024, 740});
+        QVERIFY(m_window->documents().openReadyLesson());
+        rest();
+        m_view = &part<TimelineView>();
+        QVERIFY(!m_view->isVisible());
+        click("drawer");
         QTRY_VERIFY(!m_view->visibleRegion().isEmpty() && m_view->frame().shownLanes >= 5);
         QCOMPARE(m_window->size(), QSize(1024, 740));
-        QVERIFY(m_window->stage().height() > m_view->height() * 2);
+        QVERIFY(stage().height() > m_view->parentWidget()->height());
     }
 
     void aKeyBringsItToTheProjectorInLettersForTheLastRow() {
         open("crash S3\nrun 1s\n");
-        m_window->setProjector(true);
-        QTRY_VERIFY(!m_view->isVisible());
+        press(Qt::Key_M, Qt::AltModifier);
+        press(Qt::Key_F5);
+        QTRY_VERIFY(m_window->isFullScreen() && !m_view->isVisible());
         press(Qt::Key_M, Qt::AltModifier);
         QTRY_VERIFY(m_view->isVisible() && m_view->frame().shownLanes == 3);
         QVERIFY(m_view->frame().letters * 40 >= m_window->height());
         press(Qt::Key_M, Qt::AltModifier);
-        QVERIFY(!m_view->isVisible() && m_window->stage().hasFocus());
+        QVERIFY(!m_view->isVisible() && stage().hasFocus());
     }
 
     void aCrashRightAfterAQuestionIsSeenInTheOverview() {
@@ -198,7 +194,7 @@ private slots:
         open(burst);
         m_window->client().seek(0);
         press(Qt::Key_End);
-        m_window->showPanel("plot");
+        shell().show("plot");
         QTRY_COMPARE(m_window->findChild<PlotPanel*>()->points(0), static_cast<int>(samples.size()));
         QCOMPARE(trace().digest(), run.lab.trace().digest());
     }
@@ -221,16 +217,16 @@ private slots:
         open("crash S3\nrun 2s\n");
         const std::uint64_t digest = trace().digest();
         const RunSpot end = m_view->line().end();
-        QVERIFY(m_window->stage().height() > 2 * m_view->height());
+        QVERIFY(stage().height() > m_view->parentWidget()->height());
         QTest::mousePress(m_view, Qt::LeftButton, {}, at(end));
         QList<int> leaders;
         for (QPoint p = at({}); p.x() < m_view->width(); p.rx() += 12) {
             QTest::mouseMove(m_view, p - QPoint(5, 0));  // overtaken by the next one
             QTest::mouseMove(m_view, p);
-            settle();
+            rest();
             QCOMPARE(trace().size(), m_view->options().cursor.events);
             QCOMPARE(m_view->line().end(), end);
-            if (const int leader = m_window->feed().view()->leader.value; leaders.isEmpty() || leaders.back() != leader) leaders << leader;
+            if (const int leader = view().leader.value; leaders.isEmpty() || leaders.back() != leader) leaders << leader;
         }
         QTest::mouseRelease(m_view, Qt::LeftButton);
         QCOMPARE(leaders, (QList<int>{0, 3, 0, 2}));
@@ -245,28 +241,29 @@ private slots:
         QTest::mouseMove(m_window->windowHandle(), m_view->mapTo(m_window.get(), on));
         QTRY_COMPARE(m_window->lens().pointed().event, line.target.event);
         QTest::mouseClick(m_view, Qt::LeftButton, {}, on);
-        settle();
-        QCOMPARE(m_window->feed().view()->now, trace().at(line.target.event).time);
-        QTRY_COMPARE(m_window->inspector().inspection().event, line.target.event);
+        rest();
+        QCOMPARE(view().now, trace().at(line.target.event).time);
+        trigger("details");
+        QTRY_COMPARE(details().inspection().event, line.target.event);
         QVERIFY(named("S3: COMMIT").target && !named("S3: PING").target);
         chip("commits");
         chip("pings");
         QVERIFY(!named("S3: COMMIT").target && named("S3: PING").target);
 
-        m_window->showPanel("event");
-        const QImage plain = m_window->events().table()->grab().toImage();
+        shell().show("event");
+        const QImage plain = part<EventPanel>().table()->grab().toImage();
         m_window->lens().pointAt(Selection::ofServer(ServerId{3}));
-        QVERIFY(m_window->events().table()->grab().toImage() != plain);
+        QVERIFY(part<EventPanel>().table()->grab().toImage() != plain);
     }
 
     void aCrashInThePastIsAnotherFuture() {
         open("C1 connect S1\nrun 1s\n");
         m_view->choose(named("S3: PROPOSAL 1.1 → S2").target);
         m_window->client().runAtOnce(scriptOf("servers 3\ncrash S2\n").statements.back());
-        settle();
+        rest();
         QVERIFY(shows(m_view->scene(), "crash") && !named("S3: COMMIT").target);
         m_window->client().runAtOnce(scriptOf("servers 3\nrun 1s\n").statements.back());
-        settle();
+        rest();
         press(Qt::Key_0);
         QVERIFY(named("S3: PROPOSAL 1.1 → S2").state.endsWith("lost"));
     }
@@ -275,14 +272,14 @@ private slots:
         open("ask \"Who leads next?\"\ncrash S3\nrun 2s\n");
         QVERIFY(named("S2: LEADING").target);
         QTest::mouseClick(m_view, Qt::LeftButton, {}, named("Who leads next?").bounds.center().toPoint());
-        settle();
-        QVERIFY(m_window->feed().progress().asks);
+        rest();
+        QVERIFY(progress().asks);
         for (const ShapeGroup& g : m_view->scene().still) QVERIFY(g.target.event < trace().size());
     }
 
     void keysWalkZoomAndMeasure() {
         open("crash S3\nrun 2s\n");
-        const SimTime end = m_window->feed().view()->now;
+        const SimTime end = view().now;
         press(Qt::Key_BracketRight);
         press(Qt::Key_Up);
         const EventId last = m_window->lens().selection().event;
@@ -327,22 +324,13 @@ private:
     }
     /// Played to its end, and all of it in the picture.
     void open(const std::string& afterElection) {
-        m_window = shownWindow(m_look);
-        m_window->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-        m_view = m_window->findChild<TimelineView*>();
+        makeWindow();
+        m_view = &part<TimelineView>();
         m_window->documents().open(scriptOf(kElected + afterElection));
         m_window->client().playScript();
         press(Qt::Key_M, Qt::AltModifier);
         QVERIFY(m_view->hasFocus());
         press(Qt::Key_0);
-    }
-    void settle() {
-        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits(); }, 20000));
-    }
-    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
-        QTest::keyClick(m_window->windowHandle(), key, modifiers);
-        settle();
     }
     void chip(const QString& word) {
         for (QAbstractButton* button : m_view->parentWidget()->findChildren<QAbstractButton*>())
@@ -356,8 +344,6 @@ private:
     QPoint at(RunSpot spot) const { return QPointF(m_view->xOf(spot), m_view->frame().ruler.center().y()).toPoint(); }
     const Trace& trace() const { return m_window->feed().trace(); }
 
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
     TimelineView* m_view = nullptr;
 };
 

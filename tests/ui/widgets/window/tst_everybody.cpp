@@ -1,20 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // For everybody in the room: the real window without a mouse, by ear, in large letters, and on the projector.
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/inspect/event_panel.h"
 #include "ui/widgets/playback/announcer.h"
-#include "ui/widgets/playback/narration_strip.h"
-#include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/recipes/recipe_panel.h"
-#include "ui/widgets/shell/documents.h"
-#include "ui/widgets/window/main_menu.h"
 
 #include <QAccessible>
 #include <QCheckBox>
-#include <QDockWidget>
 #include <QLineEdit>
 #include <QMenu>
 #include <QMenuBar>
+#include <QScreen>
 #include <QSlider>
 #include <QTabBar>
 #include <QTableView>
@@ -26,79 +22,96 @@ namespace {
 
 const std::string kServing = "servers 5\nstart all\nrun until leader\nrun until quiet\nC1-C2 connect\nrun until quiet\n";
 const std::string kTwoRecipes = kServing + "say \"none\"\nC1-C2 lock /z\nrun until quiet\nsay \"one\"\nC1-C2 elect /zz\nrun until quiet\nsay \"two\"\n";
-const std::pair<const char*, const char*> kPanelKeys[] = {{"Alt+T", "treeDock"}, {"Alt+W", "inspectorDock"}, {"Alt+M", "timelineDock"}, {"Alt+K", "futureDock"}, {"Alt+E", "eventDock"}, {"Alt+P", "propertyDock"}, {"Alt+C", "consoleDock"}, {"Alt+O", "plotDock"}, {"Alt+I", "recipeDock"}, {"Alt+B", "capDock"}};
+const std::pair<const char*, const char*> kPanelKeys[] = {
+    {"Alt+T", "tree"},     {"Alt+W", "details"}, {"Alt+M", "timeline"}, {"Alt+K", "future"}, {"Alt+E", "event"},
+    {"Alt+P", "property"}, {"Alt+C", "console"}, {"Alt+O", "plot"},     {"Alt+I", "recipe"}, {"Alt+B", "cap"},
+};
 
 QWidget* focused() { return QApplication::focusWidget(); }
 QString spokenName(QWidget* w) { return QAccessible::queryAccessibleInterface(w)->text(QAccessible::Name); }
 QByteArray told(QWidget* w) { return QStringLiteral("%1 '%2' in %3").arg(w->metaObject()->className(), spokenName(w), w->parent()->metaObject()->className()).toUtf8(); }
 
+/// Its own children may cover it, as the content of a scroll area does.
+bool isOnScreen(const QWidget& w) {
+    const auto shows = [](const QWidget* part) { return !part->visibleRegion().isEmpty(); };
+    return shows(&w) || std::ranges::any_of(w.findChildren<QWidget*>(), shows);
+}
+
 bool isControl(const QWidget* w) {
-    if (w->inherits("QHeaderView") || w->inherits("QTableCornerButton") || w->inherits("zab::LampButton") || w->parent()->inherits("QTabBar") || w->objectName().startsWith("qt_")) return false;  // parts of one
+    if (w->inherits("QHeaderView") || w->inherits("QTableCornerButton") || w->parent()->inherits("QTabBar") || w->objectName().startsWith("qt_")) return false;  // parts of one
     const auto kinds = {"QAbstractButton", "QAbstractItemView", "QAbstractSpinBox", "QComboBox", "QLineEdit", "QSlider", "QTabBar", "QTextBrowser"};
     return std::any_of(kinds.begin(), kinds.end(), [w](const char* kind) { return w->inherits(kind); });
 }
 
 }  // namespace
 
-class TestEverybody : public QObject {
+class TestEverybody : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void init() {
-        m_window = shownWindow(m_look);
-        QVERIFY(m_window && QTest::qWaitForWindowActive(m_window.get()));
-        m_window->runActions().setStepSize(RunActions::Step::Event);
+        makeWindow();
+        run().setStepSize(RunActions::Step::Event);
     }
     void cleanup() {
-        m_window.reset();
-        m_look.setProjector(false);
-        m_look.setTextPercent(100);
+        dropWindow();
         QSettings().clear();
     }
 
     void theFramedThingIsTheChosenOne() {
         play(kServing);
         m_window->lens().select(Selection::ofServer(ServerId{3}));
-        QTRY_COMPARE(m_window->stage().selection().server, ServerId{3});
-        press("Tab, Ctrl+K");
+        QTRY_COMPARE(stage().selection().server, ServerId{3});
+        type("Tab, Ctrl+K");
         QCOMPARE(life(3), ServerLife::Up);
         QCOMPARE(life(4), ServerLife::Down);
-        press("Shift+F6, Shift+F6, Tab");
-        QCOMPARE(focused()->objectName(), "restart");
-        press("Space");
+        type("Shift+F6, Shift+F6");
+        for (int i = 0; i < 5 && focused()->objectName() != "details"; ++i) type("Tab");
+        QCOMPARE(focused()->objectName(), "details");
+        type("Space");
+        QCOMPARE(details().inspection().badge, "S4");
+        type("Return");
+        QVERIFY(!details().isVisible());
+        type("Ctrl+R");
         QCOMPARE(life(4), ServerLife::Up);
-        press("Shift+Backtab, Return");
-        QCOMPARE(life(4), ServerLife::Down);
-        QVERIFY(!m_window->feed().progress().playing);
-        press("F6, F6, Esc, Ctrl+K");  // nothing is chosen: it asks
+        QVERIFY(!progress().playing);
+        type("F6, F6, Esc, Ctrl+K");  // nothing is chosen: it asks
         QVERIFY(QApplication::activePopupWidget());
-        press("Down, Return");
+        type("Down, Return");
         QCOMPARE(life(1), ServerLife::Down);
     }
 
     void theFrameGoesThroughAnOpenedClient() {
         play(kServing + "C1 create /a\n");
-        m_window->stage().openClient(ClientId{1});
-        for (int i = 0; i < 80 && m_window->stage().hasFocus(); ++i) {
-            press("Tab");
-            const HitTarget framed = m_window->stage().selection();
+        stage().openClient(ClientId{1});
+        for (int i = 0; i < 80 && stage().hasFocus(); ++i) {
+            type("Tab");
+            const HitTarget framed = stage().selection();
             QTest::qWait(25);  // the rest of the window has heard of it
-            QVERIFY(m_window->stage().selection() == framed);
+            QVERIFY(stage().selection() == framed);
         }
-        QVERIFY(!m_window->stage().hasFocus());
+        QVERIFY(!stage().hasFocus());
     }
 
     void tabReachesAllThatIsSeenAndNothingElse() {
-        QVERIFY(m_window->documents().open(":/scenarios/cap-partition.lab"));
+        QVERIFY(shell().documents.open(":/scenarios/cap-partition.lab"));
         for (int i = 0; i < 2; ++i) nextText();
         for (const auto& [keys, name] : kPanelKeys) {
-            press(keys);
+            type(keys);
             QTest::qWait(60);
-            QVERIFY2(DockLayout::isInFront(dock(name)), name);
-            QVERIFY2(dock(name)->isAncestorOf(focused()) || name == QLatin1String("plotDock"), name);
-            walk(*m_window, *dock(name));
+            const QWidget& panel = *shell().frame.panel(name)->widget;
+            QVERIFY2(panel.isVisible(), name);
+            QVERIFY2(panel.isAncestorOf(focused()) || name == QLatin1String("plot"), name);
+            walk(*m_window, panel);
         }
         QVERIFY(m_framed.size() > 30);
+    }
+
+    void tabReachesAllOfHome() {
+        play(kServing);
+        type("Alt+Home");
+        QVERIFY(shell().mode.layout().home);
+        walkOnce(*m_window);
     }
 
     void everyDialogIsWalkedAndLeft() {
@@ -108,7 +121,7 @@ private slots:
             QTRY_VERIFY2(QApplication::activeWindow() && QApplication::activeWindow() != m_window.get(), entry);
             const QPointer<QWidget> dialog = QApplication::activeWindow();
             walk(*dialog, *dialog);
-            press("Esc");
+            type("Esc");
             QVERIFY2(!dialog || !dialog->isVisible(), entry);
             m_window->activateWindow();
             QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -117,132 +130,123 @@ private slots:
 
     void aClickLeavesSpaceToTheRun() {
         play(kServing);
-        m_window->showPanel("event");
-        QTRY_VERIFY(DockLayout::isInFront(dock("eventDock")));
-        auto* box = m_window->events().findChild<QCheckBox*>();
+        shell().show("event");
+        rest();
+        auto* box = part<EventPanel>().findChild<QCheckBox*>();
         const bool before = box->isChecked();
         QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, box->mapTo(m_window.get(), QPoint(8, box->height() / 2)));
-        press("Space");
-        QVERIFY(m_window->feed().progress().playing && box->isChecked() != before);
-        press("Space, Alt+E, Shift+Backtab, Space");
-        QVERIFY(!m_window->feed().progress().playing && box->isChecked() == before);
-        press("Return");
+        type("Space");
+        QVERIFY(progress().playing && box->isChecked() != before);
+        type("Space, Alt+E, Shift+Backtab, Space");
+        QVERIFY(!progress().playing && box->isChecked() == before);
+        type("Return");
         QVERIFY(box->isChecked() != before);
         QCOMPARE(m_window->lens().selection().kind, Selection::Kind::None);  // passing through a list chooses nothing
-        press("Tab, Down");
+        type("Tab, Down");
         QCOMPARE(m_window->lens().selection().kind, Selection::Kind::Event);
     }
 
     void aPanelThatGoesBehindGivesTheKeysBack() {
         open(kServing);
-        press("Alt+C");
+        type("Alt+C");
         QVERIFY(qobject_cast<QLineEdit*>(focused()));
-        dock("eventDock")->raise();
-        QTRY_VERIFY(m_window->stage().hasFocus());
-    }
-
-    void noKeyHasTwoMeanings() {
-        QSet<QKeySequence> taken;
-        QList<QAction*> actions = m_window->findChildren<QAction*>();
-        for (const QAction* menu : m_window->menuBar()->actions()) taken << QKeySequence::mnemonic(menu->text());
-        for (const QAction* action : actions)
-            for (const QKeySequence& key : action->shortcuts()) {
-                QVERIFY2(!taken.contains(key), qPrintable(key.toString()));
-                taken << key;
-            }
+        shell().show("event");
+        QTRY_VERIFY(stage().hasFocus());
     }
 
     void aTextADecisionAndAViolationAreAnnounced() {
         auto* announcer = m_window->findChild<Announcer*>();
         QCOMPARE(QAccessible::queryAccessibleInterface(announcer)->role(), QAccessible::Notification);
-        press("Ctrl+0, Alt+7, Right");
-        QVERIFY(m_window->feed().progress().asks);
-        QVERIFY2(spokenName(announcer).startsWith(m_window->narration().headline() + "\n1. "), qPrintable(spokenName(announcer)));
-        press("Right, Alt+3, Right");
+        type("Ctrl+0, Alt+7");
+        QVERIFY(progress().asks);
+        QVERIFY2(spokenName(announcer).startsWith(caption() + "\n1. "), qPrintable(spokenName(announcer)));
+        type("Right, Alt+3, Right");
         QVERIFY2(spokenName(announcer).contains(QRegularExpression("(^|\n)S\\d: .+")), qPrintable(spokenName(announcer)));
-        QVERIFY(m_window->documents().open(":/exhibits/rule-fsync-before-ack.lab"));
-        press("Ctrl+G");
+        QVERIFY(shell().documents.open(":/exhibits/rule-fsync-before-ack.lab"));
+        type("Ctrl+G");
         QVERIFY2(spokenName(announcer).startsWith("Violated"), qPrintable(spokenName(announcer)));
     }
 
     void theTextSizeIsRemembered() {
+        m_window->restoreSettings();
+        m_window->showNormal();
+        m_window->resize(1366, 768);
         play(kServing);
-        const auto letters = [this] { return m_window->events().table()->fontMetrics().height(); };
+        const auto letters = [this] { return part<EventPanel>().table()->fontMetrics().height(); };
         const int normal = letters();
-        press("Ctrl+=, Ctrl++, Ctrl++, Ctrl++");
-        QCOMPARE(panels(), QStringList{"inspectorDock"});  // the others have made room
+        type("Ctrl+=, Ctrl++, Ctrl++, Ctrl++");
         QCOMPARE(m_window->size(), QSize(1366, 768));
-        press("Ctrl+-, Ctrl+-, Alt+E");
+        type("Ctrl+-, Ctrl+-, Alt+E");
         QVERIFY(letters() > normal * 1.35);
-        QVERIFY(m_window->events().table()->rowHeight(0) > letters());
-        press("F5");
+        QVERIFY(part<EventPanel>().table()->rowHeight(0) > letters());
+        type("F5");
         QCOMPARE(m_look.theme().textScale(), 1.0);
         m_window->close();
+        m_window.reset();
         m_look.setTextPercent(100);
         m_window = std::make_unique<MainWindow>(m_look);
-        m_window->restoreLayout();
+        m_window->restoreSettings();
         QCOMPARE(m_look.theme().textScale(), 1.5);
     }
 
     void theProjectorShowsWhatTheLessonNeeds() {
         open(kTwoRecipes);
-        dock("recipeDock")->close();
-        press("Alt+B");
-        const QStringList desk = panels();
-        press("F5");
-        QCOMPARE(panels(), QStringList{"recipeDock"});
-        QTRY_COMPARE(dock("recipeDock")->height(), m_window->height() * 36 / 100);
-        const QSize stage = m_window->stage().size();
-        for (int i = 0; i < 3; ++i) {
+        type("F5");
+        QTRY_COMPARE(m_window->size(), m_window->screen()->size());
+        QTRY_COMPARE(part<CaptionBar>().height(), part<CaptionBar>().sizeHint().height());  // the layout has followed
+        const QSize area = shell().frame.viewArea().size();
+        for (const char* needed : {"overview", "recipe", "recipe"}) {
             nextText();
-            QCOMPARE(panels(), QStringList{"recipeDock"});
-            QCOMPARE(m_window->stage().size(), stage);
+            QCOMPARE(shownView(), needed);
+            QCOMPARE(shell().frame.viewArea().size(), area);
         }
-        QCOMPARE(m_window->recipes().path(), "/zz");
+        QCOMPARE(part<RecipePanel>().path(), "/zz");
         m_window->client().previousBeat();
-        QTRY_COMPARE(m_window->recipes().path(), "/z");
-        press("Esc");
-        QCOMPARE(panels(), desk);
-        QVERIFY(m_window->findChild<QSlider*>()->isVisible());
+        QTRY_COMPARE(part<RecipePanel>().path(), "/z");
+        type("Esc");
+        QVERIFY(!shell().mode.state().presents);
+        QCOMPARE(shownView(), "recipe");
+        QVERIFY(part<CaptionBar>().findChild<QSlider*>()->isVisible());
     }
 
-    void thePictureFollowsTheRunOnTheProjector() {
+    void theViewFollowsTheBranchOnTheProjector() {
         play(kServing + "say \"a lesson\"\n");
-        press("Alt+I, F5");
-        QCOMPARE(panels(), QStringList());
-        m_window->client().runStatement(std::get<Statement>(parseLine("C1 lock /a", m_window->client().scenario())));
-        QTRY_COMPARE(panels(), QStringList{"recipeDock"});
-        press("L");
-        QCOMPARE(panels(), QStringList());
-        press("Shift+L");
-        QCOMPARE(panels(), QStringList{"recipeDock"});
-        press("Ctrl+2");
-        QVERIFY(m_window->documents().name().startsWith("02-"));
-        QCOMPARE(panels(), QStringList());
-        for (std::size_t i = 0; i < m_window->documents().lessons().size(); ++i) press("Ctrl+PgDown");  // the last one stays
-        QVERIFY(m_window->documents().name().startsWith("20-"));
-        press("Ctrl+PgUp, Ctrl+PgUp");
-        QCOMPARE(panels(), QStringList{"capDock"});
-        press("Ctrl+PgUp");
-        QCOMPARE(panels(), QStringList{"recipeDock"});
-        press("Ctrl+0, Ctrl+PgUp");
-        QCOMPARE(m_window->documents().name(), "01-first-election.lab");
+        playAtFullSpeed();
+        type("F5");
+        QCOMPARE(shownView(), "overview");
+        trigger("lock");
+        QCOMPARE(shownView(), "recipe");
+        type("L");
+        QCOMPARE(shownView(), "overview");
+        type("Shift+L");
+        QCOMPARE(shownView(), "recipe");
+    }
+
+    void theViewFollowsTheLessonOnTheProjector() {
+        type("Ctrl+1, Alt+I, F5, Ctrl+2");
+        QVERIFY(shell().documents.name().startsWith("02-"));
+        QCOMPARE(shownView(), "overview");
+        for (std::size_t i = 0; i < shell().documents.lessons().size(); ++i) type("Ctrl+PgDown");  // the last one stays
+        QVERIFY(shell().documents.name().startsWith("20-"));
+        type("Ctrl+PgUp, Ctrl+PgUp");
+        QCOMPARE(shownView(), "overview");  // it draws Eureka too
+        type("Ctrl+PgUp");
+        QCOMPARE(shownView(), "recipe");
+        type("Ctrl+0, Ctrl+PgUp");
+        QCOMPARE(shell().documents.name(), "01-first-election.lab");
     }
 
 private:
-    void rest() {
-        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits(); }, 30000));
-    }
-    /// To wherever the focus is.
-    void press(const QString& keys) {
+    /// To wherever the focus is. It waits for the engine's answer, but not for play to end.
+    void type(const QString& keys) {
         for (const QString& name : keys.split(", ")) {
             const QKeyCombination key = QKeySequence(name)[0];
             QTest::keyClick(QApplication::activePopupWidget() ? QApplication::activePopupWidget() : focused(), key.key(), key.keyboardModifiers());
-            rest();
+            QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits(); }, 30000));
         }
     }
     void open(const std::string& script) {
-        m_window->documents().open(std::get<Script>(parseScript(script, "room.lab")));
+        shell().documents.open(std::get<Script>(parseScript(script, "room.lab")));
         rest();
     }
     void play(const std::string& script) {
@@ -254,27 +258,27 @@ private:
         m_window->client().nextBeat();
         rest();
     }
-    ServerLife life(std::size_t server) const { return m_window->feed().view()->servers[server - 1].life; }
-    QDockWidget* dock(const char* name) const { return m_window->findChild<QDockWidget*>(name); }
-    QStringList panels() const {
-        QTest::qWait(60);
-        QStringList seen;
-        for (const QDockWidget* each : m_window->findChildren<QDockWidget*>())
-            if (DockLayout::isInFront(each)) seen << each->objectName();
-        seen.sort();
-        return seen;
-    }
+    ServerLife life(std::size_t server) const { return view().servers[server - 1].life; }
+    QString shownView() const { return QString::fromStdString(shell().mode.layout().view); }
 
+    /// The entries that lead from `menu` to the one with this text; empty if there is none.
+    static QList<QAction*> wayTo(const QWidget& menu, const QString& text) {
+        for (QAction* entry : menu.actions()) {
+            if (entry->text() == text) return {entry};
+            if (!entry->menu()) continue;
+            if (const QList<QAction*> way = wayTo(*entry->menu(), text); !way.isEmpty()) return QList{entry} + way;
+        }
+        return {};
+    }
     bool chooseInMenu(const QString& text) {
-        for (const QAction* title : m_window->menuBar()->actions())
-            for (const QAction* entry : title->menu()->actions()) {
-                if (entry->text() != text) continue;
-                press(QKeySequence::mnemonic(title->text()).toString());
-                for (int i = 0; i < 30 && title->menu()->activeAction() != entry; ++i) press("Down");
-                press("Return");
-                return true;
-            }
-        return false;
+        const QList<QAction*> way = wayTo(*m_window->menuBar(), text);
+        if (way.isEmpty()) return false;
+        type(QKeySequence::mnemonic(way.front()->text()).toString());
+        for (qsizetype depth = 1; depth < way.size(); ++depth) {
+            for (int i = 0; i < 30 && way[depth - 1]->menu()->activeAction() != way[depth]; ++i) type("Down");
+            type("Return");
+        }
+        return true;
     }
 
     /// Through the window, once for each page of `part`.
@@ -283,7 +287,7 @@ private:
         for (QTabBar* pages : part.findChildren<QTabBar*>())
             for (int page = 1; pages->isVisible() && page < pages->count(); ++page) {
                 pages->setFocus();
-                press("Right");
+                type("Right");
                 QCOMPARE(pages->currentIndex(), page);
                 walkOnce(window);
             }
@@ -294,31 +298,29 @@ private:
         QSet<QWidget*> reached{focused()};
         for (int i = 0; i < 300; ++i) {
             const QWidget* before = focused();
-            press("Tab");
+            type("Tab");
             if (focused() == before) continue;  // the things of the stage, the links of a text
-            QVERIFY2(!focused()->visibleRegion().isEmpty(), told(focused()));
+            QVERIFY2(isOnScreen(*focused()), told(focused()));
             if (!m_framed.contains(focused())) checkControl(*focused());
             if (reached.contains(focused())) break;
             reached << focused();
         }
         for (QWidget* w : window.findChildren<QWidget*>())
-            if (isControl(w) && w->window() == &window && w->isEnabled() && !w->visibleRegion().isEmpty()) QVERIFY2(reached.contains(w), told(w));
+            if (isControl(w) && w->window() == &window && w->isEnabled() && isOnScreen(*w)) QVERIFY2(reached.contains(w), told(w));
     }
 
     /// It has a name and a frame, and leaves the clicker its keys.
     void checkControl(QWidget& control) {
         m_framed << &control;
         QVERIFY2(!spokenName(&control).isEmpty(), told(&control));
-        if (&control == &m_window->stage()) return;
+        if (&control == &stage()) return;
         QVERIFY2(control.grab().toImage().pixelColor(control.width() / 2, 1) == m_look.theme().color(Ink::Accent), told(&control));
         if (control.window() != m_window.get() && !control.window()->inherits("zab::HuntDialog")) return;
-        const QSignalSpy forward(m_window->runActions().goOn, &QAction::triggered), back(m_window->runActions().stepBack, &QAction::triggered);
-        press("PgDown, PgUp");
+        const QSignalSpy forward(&action("run.next"), &QAction::triggered), back(&action("run.back"), &QAction::triggered);
+        type("PgDown, PgUp");
         QVERIFY2(forward.size() == 1 && back.size() == 1, told(&control));
     }
 
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
     QList<QPointer<QWidget>> m_framed;
 };
 

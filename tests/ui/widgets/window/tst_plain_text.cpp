@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A user's text that looks like HTML appears as it was typed, in every label and tooltip of the window.
-#include "tests/ui/widgets/shown_window.h"
+#include "tests/ui/widgets/window_fixture.h"
 
 #include <QLabel>
 #include <QTextDocument>
@@ -8,19 +8,16 @@
 
 using namespace zab;
 
-class TestPlainText : public QObject {
+class TestPlainText : public WindowFixture {
     Q_OBJECT
 
 private slots:
-    void init() {
-        m_window = shownWindow(m_look);
-        QVERIFY(m_window);
-    }
-    void cleanup() { m_window.reset(); }
+    void init() { makeWindow(); }
+    void cleanup() { dropWindow(); }
 
     void aTooltipShowsMarkupAsText() {
         const QString typed = QStringLiteral("/<u>p<h1>q");
-        QToolTip::showText(m_window->mapToGlobal(QPoint(100, 100)), typed, &m_window->stage());
+        QToolTip::showText(m_window->mapToGlobal(QPoint(100, 100)), typed, &stage());
         const QLabel* tip = nullptr;
         for (const QWidget* window : QApplication::topLevelWidgets())
             if (window->windowType() == Qt::ToolTip) tip = qobject_cast<const QLabel*>(window);
@@ -43,10 +40,6 @@ private slots:
         for (const QWidget* widget : m_window->findChildren<QWidget*>())
             QVERIFY2(!Qt::mightBeRichText(widget->toolTip()), qPrintable(widget->toolTip()));
     }
-
-private:
-    Appearance m_look;
-    std::unique_ptr<MainWindow> m_window;
 };
 
 QTEST_MAIN(TestPlainText)

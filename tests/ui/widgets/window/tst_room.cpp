@@ -1,47 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whatever is clicked and however long its name: nothing takes room from the stage, the keys stay the lecturer's, lists follow.
-#include "tests/ui/widgets/shown_window.h"
-#include "ui/bridge/lab_client.h"
-#include "ui/bridge/trace_feed.h"
-#include "ui/lens/lens.h"
-#include "ui/widgets/controls/appearance.h"
+// Whatever is clicked and however long its name: nothing takes room from the view, the keys stay the lecturer's, lists follow.
+#include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/inspect/event_panel.h"
-#include "ui/widgets/inspect/inspector_panel.h"
-#include "ui/widgets/playback/narration_strip.h"
-#include "ui/widgets/playback/run_actions.h"
-#include "ui/widgets/shell/dock_layout.h"
-#include "ui/widgets/shell/documents.h"
-#include "ui/widgets/stage/stage_view.h"
-#include "ui/widgets/window/main_menu.h"
-#include "ui/widgets/window/main_window.h"
+#include "ui/widgets/inspect/tree_panel.h"
 
-#include <QDockWidget>
 #include <QHeaderView>
+#include <QScreen>
 #include <QScrollBar>
 #include <QSettings>
 #include <QTableView>
 #include <QTreeView>
-#include <QtTest>
-
-#include <memory>
 
 using namespace zab;
 
 namespace {
 
 const std::string kLong = "/" + std::string(190, 'a') + "-lock-0000000007";
-const char* const kPanels[] = {"event", "console", "plot", "recipe", "cap"};
+const char* const kPanels[] = {"event", "console", "plot", "recipe", "cap", "tree"};
 
 }  // namespace
 
-class TestRoom : public QObject {
+class TestRoom : public WindowFixture {
     Q_OBJECT
 
 private slots:
     void init();
-    void cleanup() { m_window.reset(); }
+    void cleanup() { dropWindow(); }
+    void itFitsASmallScreen_data();
     void itFitsASmallScreen();
+    void helpDialogsFitTheScreen();
     void longNamesTakeNoRoom_data();
     void longNamesTakeNoRoom();
     void aLongProblemTakesNoRoom();
@@ -49,10 +37,10 @@ private slots:
     void escapeAndOpeningGiveTheKeysBack();
     void theEventListFollowsAgain();
     void theNumberOfAZnodeIsSeen();
-    void theNarrationIsNotOld();
-    void theNarrationTellsTheCommand();
-    void theNarrationIsCutWithDots();
-    void theLayoutComesBackExactly();
+    void theCaptionIsNotOld();
+    void aCaptionThatIsTooLongIsCutWithDots();
+    void noCaptionOfALessonIsCut();
+    void theWindowsSizeComesBack();
     void noBlanksBetweenChineseWords();
     void oneSessionIsOne();
 
@@ -60,29 +48,26 @@ private:
     bool open(const QByteArray& script, int beats);
     bool openScenario(const char* name, int beats);
     bool openFile(const QString& path, int beats);
-    bool settled();
+    void waitForPanels();
     std::map<QString, QRect> places() const;
+    QLabel& captionLabel() const;
+    void checkFit(const QSize& screen, const QString& where);
 
-    Appearance m_look;
     QTemporaryDir m_folder;
-    std::unique_ptr<MainWindow> m_window;
 };
 
-void TestRoom::init() {
-    m_window = shownWindow(m_look);
-    QVERIFY(m_window);
-}
+void TestRoom::init() { makeWindow(); }
 
-bool TestRoom::settled() {
-    const bool done = QTest::qWaitFor([this] { return !m_window->feed().waits(); }, 30000);
-    QTest::qWait(250);   // the panels tell a few times a second
-    return done;
+void TestRoom::waitForPanels() {
+    rest();
+    QTest::qWait(250);   // the panels update a few times a second
 }
 
 bool TestRoom::openFile(const QString& path, int beats) {
-    if (!m_window->documents().open(path)) return false;
+    if (!shell().documents.open(path)) return false;
     for (int i = 0; i < beats; ++i) m_window->client().nextBeat();
-    return settled();
+    waitForPanels();
+    return true;
 }
 
 bool TestRoom::open(const QByteArray& script, int beats) {
@@ -99,54 +84,71 @@ bool TestRoom::openScenario(const char* name, int beats) {
 
 std::map<QString, QRect> TestRoom::places() const {
     std::map<QString, QRect> all;
-    for (const QDockWidget* dock : m_window->findChildren<QDockWidget*>())
-        if (!dock->visibleRegion().isEmpty()) all[dock->objectName()] = dock->geometry();
-    all[QStringLiteral("stage")] = QRect(m_window->stage().mapTo(m_window.get(), QPoint()), m_window->stage().size());
-    all[QStringLiteral("window")] = QRect(QPoint(), m_window->size());
+    for (const char* name : {"viewArea", "sideDrawer", "bottomPanels", "caption"})
+        if (const auto* area = shell().frame.findChild<QWidget*>(QLatin1String(name)); area->isVisible())
+            all[area->objectName()] = QRect(area->mapTo(m_window.get(), QPoint()), area->size());
+    all[QStringLiteral("window")] = m_window->rect();
     return all;
 }
 
-/// A screen of 1920x1080 at twice the size: every panel opened, the longest narration, both languages.
+QLabel& TestRoom::captionLabel() const { return *part<CaptionBar>().findChild<QLabel*>(QStringLiteral("caption")); }
+
+/// The window has not grown, its parts are inside it, and no button or caption is squeezed.
+void TestRoom::checkFit(const QSize& screen, const QString& where) {
+    const QSize least = m_window->minimumSizeHint();
+    QVERIFY2(least.width() <= screen.width() && least.height() <= screen.height(), qPrintable(QStringLiteral("%1: %2x%3").arg(where).arg(least.width()).arg(least.height())));
+    QVERIFY2(m_window->size() == screen, qPrintable(where));
+    for (const auto& [name, place] : places()) QVERIFY2(m_window->rect().contains(place), qPrintable(where + ": " + name));
+    QVERIFY2(captionLabel().heightForWidth(captionLabel().width()) <= captionLabel().height(), qPrintable(where));
+    for (const char* name : {"home", "details", "present", "run.back", "run.play", "run.next", "write", "lock", "client.add", "fault.partition"})
+        if (const QWidget* found = button(name))
+            QVERIFY2(found->visibleRegion().boundingRect().width() >= found->minimumSizeHint().width(), qPrintable(where + ": " + name));
+}
+
+void TestRoom::itFitsASmallScreen_data() {
+    QTest::addColumn<QSize>("screen");
+    QTest::addColumn<int>("textPercent");
+    QTest::newRow("1920x1080 at twice the size") << QSize(960, 540) << int{Appearance::kNormalText};
+    QTest::newRow("the largest text") << QSize(1366, 768) << int{Appearance::kLargestText};
+}
+
+/// Every view and drawer, the longest captions, both languages.
 void TestRoom::itFitsASmallScreen() {
-    const QSize screen(960, 540);
-    m_window = std::make_unique<MainWindow>(m_look);
-    m_window->stage().setAnimated(false);
-    m_window->resize(screen);
-    m_window->show();
-    QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
+    QFETCH(QSize, screen);
+    QFETCH(int, textPercent);
+    makeWindow(screen);
+    m_look.setTextPercent(textPercent);
     for (const char* language : {"en", "zh_CN"}) {
         m_look.setLanguage(QLatin1String(language));
         for (const auto& [file, panel] : {std::pair(":/exhibits/rule-fsync-before-ack.lab", ""), std::pair(":/exhibits/rule-leader-needs-quorum.lab", "property"),
                                           std::pair(":/lessons/16-lock-chain.lab", "recipe"), std::pair(":/scenarios/cap-partition.lab", "cap")}) {
             QVERIFY(openFile(QLatin1String(file), 3));
-            // Folded panels leave the room to the stage; asked for, each of them fits.
-            if (!*panel) QVERIFY(m_window->stage().height() > screen.height() / 2 && m_window->stage().width() > screen.width() / 2);
-            QVERIFY(!*panel || m_window->showPanel(QLatin1String(panel)));
-            QTest::qWait(60);
-            const QSize least = m_window->minimumSizeHint();
-            QVERIFY2(least.width() <= screen.width() && least.height() <= screen.height(), qPrintable(QStringLiteral("%1 %2: %3x%4").arg(language, file).arg(least.width()).arg(least.height())));
-            QVERIFY2(m_window->size() == screen, qPrintable(QStringLiteral("%1 %2: the window grew to %3").arg(language, file).arg(m_window->height())));
-            const auto* say = m_window->narration().findChild<QLabel*>();
-            QVERIFY2(say->heightForWidth(say->width()) <= say->height(), file);
-            for (QDockWidget* dock : m_window->findChildren<QDockWidget*>())
-                if (!dock->isFloating() && DockLayout::isInFront(dock)) QVERIFY2(m_window->rect().contains(dock->geometry()), qPrintable(dock->objectName()));
+            if (!*panel) QVERIFY(stage().height() > screen.height() / 2 && stage().width() > screen.width() / 2);
+            QVERIFY(!*panel || shell().show(panel));
+            rest();
+            checkFit(screen, QStringLiteral("%1 %2").arg(language, file));
         }
-        for (QAction* action : {m_window->findChild<MainMenu*>()->keys, m_window->findChild<MainMenu*>()->about, m_window->findChild<MainMenu*>()->legend}) {
-            action->trigger();
-            auto* dialog = QApplication::activeModalWidget();
-            QVERIFY(dialog);
-            const QSize room = m_window->screen()->availableSize();   // not a small one, but what is higher than it scrolls
-            QVERIFY2(dialog->width() <= room.width() && dialog->height() <= room.height() && !dialog->findChildren<QAbstractScrollArea*>().isEmpty(), qPrintable(dialog->windowTitle()));
-            dialog->close();
+        trigger("sandbox.open");
+        for (const PanelSpec& panel : shell().frame.panels()) {
+            shell().show(panel.id);
+            rest();
+            checkFit(screen, QStringLiteral("%1 %2").arg(language, panel.id.c_str()));
         }
-        for (QDockWidget* dock : m_window->findChildren<QDockWidget*>()) dock->show();
-        QTest::qWait(60);
-        const QSize least = m_window->minimumSizeHint();
-        QVERIFY2(least.width() <= screen.width() && least.height() <= screen.height(), qPrintable(QStringLiteral("%1: %2x%3").arg(language).arg(least.width()).arg(least.height())));
-        QTRY_COMPARE(m_window->size(), screen);
-        m_window->findChild<MainMenu*>()->resetLayout->trigger();
+        for (const PanelSpec& panel : shell().frame.panels()) shell().hide(panel.id);
+        trigger("home");
+        QCOMPARE(m_window->size(), screen);
     }
-    m_look.setLanguage(QStringLiteral("en"));
+}
+
+void TestRoom::helpDialogsFitTheScreen() {
+    for (const char* id : {"help.keys", "help.about", "help.legend"}) {
+        trigger(id);
+        auto* dialog = QApplication::activeModalWidget();
+        QVERIFY(dialog);
+        const QSize room = m_window->screen()->availableSize();   // not a small one, but what is higher than it scrolls
+        QVERIFY2(dialog->width() <= room.width() && dialog->height() <= room.height() && !dialog->findChildren<QAbstractScrollArea*>().isEmpty(), id);
+        dialog->close();
+    }
 }
 
 void TestRoom::longNamesTakeNoRoom_data() {
@@ -162,9 +164,10 @@ void TestRoom::longNamesTakeNoRoom() {
     QVERIFY(open("servers 3\nstart all\nrun until leader\nrun until quiet\nC1-C3 connect\nrun until quiet\nC1 create " + path +
                  "\nrun until quiet\nC1 get " + path + " watch\nC1-C3 lock " + path + "\nrun until quiet\nC3 create " + path + "/" +
                  QByteArray(200, 'b') + "\nrun until quiet\n", 1));
-    QVERIFY(!m_window->feed().view()->recipes.empty());
+    QVERIFY(!view().recipes.empty());
+    shell().show("details");
     for (const char* panel : kPanels) {
-        QVERIFY(m_window->showPanel(QLatin1String(panel)));
+        QVERIFY(shell().show(panel));
         m_window->lens().select({});
         QTest::qWait(60);
         const auto before = places();
@@ -174,26 +177,30 @@ void TestRoom::longNamesTakeNoRoom() {
         for (const Selection& thing : things) {
             m_window->lens().select(thing);
             QTest::qWait(40);
+            if (!shell().isShown(panel)) {   // a part of a recipe brings up the Locks view
+                shell().show(panel);
+                QTest::qWait(60);
+            }
             for (const auto& [name, place] : places())
                 QVERIFY2(!before.count(name) || before.at(name) == place,
-                         qPrintable(name + QLatin1String(" with ") + m_window->inspector().inspection().badge.left(30)));
+                         qPrintable(QStringLiteral("%1 is %2x%3 with %4 and %5").arg(name).arg(place.width()).arg(place.height()).arg(panel, details().inspection().badge.left(30))));
             QVERIFY2(m_window->minimumSizeHint().width() <= 1366, qPrintable(QString::number(m_window->minimumSizeHint().width())));
         }
     }
     // What is cut is cut in the middle, and told in full.
     m_window->lens().select(Selection::ofZnode(ServerId{1}, kLong));
     QTest::qWait(40);
-    const auto* badge = m_window->inspector().findChild<ElidedLabel*>(QStringLiteral("badge"));
+    const auto* badge = details().findChild<ElidedLabel*>(QStringLiteral("title"));
     QVERIFY(badge);
     QCOMPARE(badge->text(), QString::fromStdString(kLong));
     QTRY_VERIFY2(badge->shownText().startsWith(QLatin1String("/aaa")) && badge->shownText().endsWith(QLatin1String("0007")), qPrintable(badge->shownText()));
-    QVERIFY(badge->geometry().right() <= m_window->inspector().contentsRect().right());
+    QVERIFY(badge->geometry().right() <= details().contentsRect().right());
 }
 
 void TestRoom::aLongProblemTakesNoRoom() {
     const int least = m_window->minimumSizeHint().width();
     m_window->resize(1920, 1080);
-    QVERIFY(!m_window->documents().open(QStringLiteral("/nowhere/") + QString(200, QLatin1Char('x'))));
+    QVERIFY(!shell().documents.open(QStringLiteral("/nowhere/") + QString(200, QLatin1Char('x'))));
     QTest::qWait(60);
     // A few letters of it, and dots.
     QVERIFY2(m_window->minimumSizeHint().width() <= least + 60, qPrintable(QString::number(m_window->minimumSizeHint().width())));
@@ -201,24 +208,22 @@ void TestRoom::aLongProblemTakesNoRoom() {
 
 void TestRoom::aClickersKeysStepFromEveryList() {
     QVERIFY(openScenario("lock-dead-waiter.lab", 2));
-    m_window->runActions().setStepSize(RunActions::Step::Event);
-    QVERIFY(m_window->showPanel(QStringLiteral("recipe")));
-    QTest::qWait(60);
+    run().setStepSize(RunActions::Step::Event);
     int lists = 0;
     for (auto* view : m_window->findChildren<QAbstractItemView*>()) {
         if (qobject_cast<QHeaderView*>(view) || !view->window()->isActiveWindow()) continue;
-        for (QWidget* w = view; w; w = w->parentWidget())
-            if (auto* dock = qobject_cast<QDockWidget*>(w)) dock->raise();
+        for (const PanelSpec& panel : shell().frame.panels())
+            if (panel.widget->isAncestorOf(view)) shell().show(panel.id);
         QTest::qWait(30);
         view->setFocus();
-        if (!view->hasFocus()) continue;
+        if (!view->hasFocus() || !view->isVisible()) continue;
         ++lists;
         const EventId at = m_window->feed().trace().size();
         QTest::keyClick(view, Qt::Key_PageDown);
-        QVERIFY(settled());
+        waitForPanels();
         QVERIFY2(m_window->feed().trace().size() > at, view->metaObject()->className());
         QTest::keyClick(view, Qt::Key_PageUp);
-        QVERIFY(settled());
+        waitForPanels();
         QCOMPARE(m_window->feed().trace().size(), at);
     }
     QVERIFY(lists >= 3);
@@ -226,30 +231,30 @@ void TestRoom::aClickersKeysStepFromEveryList() {
 
 void TestRoom::escapeAndOpeningGiveTheKeysBack() {
     QVERIFY(openScenario("lock-dead-waiter.lab", 1));
-    QVERIFY(m_window->showPanel(QStringLiteral("event")));   // the first recipe has come to the front
+    QVERIFY(shell().show("event"));
     QTest::qWait(60);
-    QTableView* list = m_window->events().table();
+    QTableView* list = part<EventPanel>().table();
     list->setFocus();
-    QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(list->model()->index(m_window->events().model().rowCount() - 1, 2)).center());
+    QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(list->model()->index(part<EventPanel>().model().rowCount() - 1, 2)).center());
     QVERIFY(list->hasFocus());
     QTest::keyClick(list, Qt::Key_Escape);
-    QVERIFY(m_window->stage().hasFocus());
+    QVERIFY(shell().frame.viewArea().isAncestorOf(QApplication::focusWidget()));
     list->setFocus();
     QVERIFY(openScenario("server-list.lab", 1));
-    QVERIFY(m_window->stage().hasFocus());
+    QVERIFY(stage().hasFocus());
     QTest::keyClick(m_window->focusWidget(), Qt::Key_Home);
     QTRY_COMPARE(m_window->feed().trace().size(), EventId{0});
 }
 
 void TestRoom::theEventListFollowsAgain() {
     QVERIFY(openScenario("lock-dead-waiter.lab", 1));
-    QVERIFY(m_window->showPanel(QStringLiteral("event")));   // the first recipe has come to the front
+    QVERIFY(shell().show("event"));
     QTest::qWait(60);
-    QScrollBar* bar = m_window->events().table()->verticalScrollBar();
+    QScrollBar* bar = part<EventPanel>().table()->verticalScrollBar();
     QVERIFY(bar->maximum() > 20);
     QCOMPARE(bar->value(), bar->maximum());
     const auto wheel = [&](int delta) {
-        QWidget* view = m_window->events().table()->viewport();
+        QWidget* view = part<EventPanel>().table()->viewport();
         const QPointF at = view->rect().center();
         QWheelEvent event(at, view->mapToGlobal(at), {}, {0, delta}, Qt::NoButton, Qt::NoModifier, Qt::NoScrollPhase, false);
         QCoreApplication::sendEvent(view, &event);
@@ -258,23 +263,25 @@ void TestRoom::theEventListFollowsAgain() {
     const int away = bar->value();
     QVERIFY(away < bar->maximum());
     m_window->client().nextBeat();
-    QVERIFY(settled());
+    waitForPanels();
     QCOMPARE(bar->value(), away);   // somebody reads there
     QVERIFY(openScenario("server-list.lab", 1));
     QCOMPARE(bar->value(), bar->maximum());
     wheel(120 * 5);
-    QTest::keyClick(m_window->events().table(), Qt::Key_End, Qt::ControlModifier);   // back at the end without the wheel
+    QTest::keyClick(part<EventPanel>().table(), Qt::Key_End, Qt::ControlModifier);   // back at the end without the wheel
     m_window->client().nextBeat();
-    QVERIFY(settled());
+    waitForPanels();
     QCOMPARE(bar->value(), bar->maximum());
 }
 
 void TestRoom::theNumberOfAZnodeIsSeen() {
     QVERIFY(openScenario("lock-dead-waiter.lab", 1));
-    const std::vector<RecipePartView>& parts = m_window->feed().view()->recipes.front().parts;
+    shell().show("tree");
+    shell().show("event");
+    const std::vector<RecipePartView>& parts = view().recipes.front().parts;
     m_window->lens().select(Selection::ofZnode(ServerId{1}, parts.back().znode));
-    QVERIFY(settled());
-    auto* tree = m_window->findChild<QDockWidget*>(QStringLiteral("treeDock"))->findChild<QTreeView*>();
+    waitForPanels();
+    auto* tree = part<TreePanel>().findChild<QTreeView*>();
     QVERIFY(tree);
     const QModelIndex index = tree->currentIndex().siblingAtColumn(0);
     const QString name = index.data().toString();
@@ -284,8 +291,8 @@ void TestRoom::theNumberOfAZnodeIsSeen() {
     QVERIFY(tree->horizontalScrollBar()->maximum() == 0);
     // The same in the list of events.
     int names = 0;
-    for (int row = 0; row < m_window->events().model().rowCount(); ++row) {
-        const QString text = m_window->events().model().index(row, EventListModel::What).data().toString();
+    for (int row = 0; row < part<EventPanel>().model().rowCount(); ++row) {
+        const QString text = part<EventPanel>().model().index(row, EventListModel::What).data().toString();
         if (!text.contains(QLatin1String("_c_"))) continue;
         ++names;
         QVERIFY2(!text.contains(name) && text.contains(QChar(0x2026)) && text.contains(QLatin1String("-lock-")), qPrintable(text));
@@ -293,69 +300,65 @@ void TestRoom::theNumberOfAZnodeIsSeen() {
     QVERIFY(names > 0);
 }
 
-void TestRoom::theNarrationIsNotOld() {
+void TestRoom::theCaptionIsNotOld() {
     QVERIFY(openScenario("server-list.lab", 5));
-    const QString told = m_window->narration().headline() + m_window->narration().sentence();
+    const QString told = caption();
     QVERIFY2(!told.contains(QLatin1String("refused")) && told.contains(QLatin1String("C1")) && told.contains(QLatin1String("S1")), qPrintable(told));
     const EventId end = m_window->feed().trace().size();
     // Asked for all at once, as above, or one by one.
     QVERIFY(openScenario("server-list.lab", 0));
     for (int i = 0; i < 5; ++i) {
         m_window->client().nextBeat();
-        QVERIFY(settled());
+        rest();
     }
     QCOMPARE(m_window->feed().trace().size(), end);
-    QCOMPARE(m_window->narration().headline() + m_window->narration().sentence(), told);
+    QCOMPARE(caption(), told);
 }
 
-void TestRoom::theNarrationTellsTheCommand() {
-    QVERIFY(openFile(QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/06-one-queue-each.lab"), 4));
-    const QString told = m_window->narration().sentence();
-    QVERIFY2(told.contains(QLatin1String("cut")) && !told.contains(QLatin1String("/a")), qPrintable(told));
-}
-
-void TestRoom::theNarrationIsCutWithDots() {
-    QVERIFY(openFile(QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/16-lock-chain.lab"), 3));
-    m_window->client().previousBeat();   // below the question stands its long answer
-    QTRY_VERIFY(!m_window->feed().waits());
-    int cut = 0;
-    for (const int width : {1366, 1200, 1100}) {
+void TestRoom::aCaptionThatIsTooLongIsCutWithDots() {
+    const QByteArray text = QByteArray("The leader waits for a quorum. ").repeated(15).trimmed();
+    QVERIFY(open("servers 3\nsay \"" + text + "\"\nstart all\n", 1));
+    const QLabel& label = captionLabel();
+    for (const int width : {1366, 1100, 800}) {
         m_window->resize(width, 768);
-        QTest::qWait(60);
-        for (const ElidedLabel* label : m_window->narration().findChildren<ElidedLabel*>()) {
-            QVERIFY(label->fontMetrics().horizontalAdvance(label->shownText()) <= label->width());
-            cut += label->shownText().endsWith(QChar(0x2026)) ? 1 : 0;
+        rest();
+        QVERIFY(label.heightForWidth(label.width()) <= label.height());
+        QVERIFY(label.font().pixelSize() >= 14);
+    }
+    QVERIFY2(label.text().endsWith(QChar(0x2026)), qPrintable(label.text()));
+    QCOMPARE(label.toolTip(), QString::fromLatin1(text));
+}
+
+/// At the smallest size that the design is for, every caption of every lesson is shown in full.
+void TestRoom::noCaptionOfALessonIsCut() {
+    for (const bool presents : {false, true}) {
+        shell().mode.set(&WindowState::presents, presents);
+        rest();
+        m_window->showNormal();   // the test's screen has another size
+        m_window->resize(1366, 768);
+        for (const Documents::Lesson& lesson : shell().documents.lessons()) {
+            QVERIFY(shell().documents.open(lesson.path));
+            rest();
+            for (int number = 1; number <= progress().beats; ++number) {
+                m_window->client().ask(SeekToCaption{number});
+                rest();
+                QVERIFY2(captionLabel().toolTip().isEmpty(), qPrintable(lesson.path + ": " + caption()));
+                QVERIFY(captionLabel().font().pixelSize() >= (presents ? 768 / 40 : 14));
+            }
         }
     }
-    QVERIFY(cut > 0);
 }
 
-/// A maximized window is shown small first, and gets its size from the window manager a moment later.
-void TestRoom::theLayoutComesBackExactly() {
-    QSettings settings;
-    settings.clear();
-    m_window->resize(1200, 760);
-    const QByteArray small = m_window->saveGeometry();
-    m_window->resize(1800, 1000);
-    m_window->resizeDocks({m_window->findChild<QDockWidget*>(QStringLiteral("treeDock"))}, {280}, Qt::Horizontal);
-    m_window->resizeDocks({m_window->findChild<QDockWidget*>(QStringLiteral("eventDock"))}, {300}, Qt::Vertical);
-    QTest::qWait(60);
-    const auto before = places();
-    for (int start = 0; start < 2; ++start) {
-        m_window->close();
-        settings.setValue(QStringLiteral("window/geometry"), small);
-        m_window = std::make_unique<MainWindow>(m_look);
-        m_window->restoreLayout();
-        QCOMPARE(m_window->size(), QSize(1200, 760));
-        m_window->show();
-        QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
-        m_window->resize(1800, 1000);
-        QTest::qWait(60);
-        for (const auto& [name, place] : places())
-            QVERIFY2(before.at(name) == place, qPrintable(QStringLiteral("%1: %2x%3, was %4x%5").arg(name).arg(place.width()).arg(place.height())
-                                                              .arg(before.at(name).width()).arg(before.at(name).height())));
-    }
-    settings.clear();
+void TestRoom::theWindowsSizeComesBack() {
+    QSettings().clear();
+    const QSize size = m_window->screen()->availableSize() * 0.9;
+    m_window->resize(size);
+    rest();
+    m_window->close();
+    m_window = std::make_unique<MainWindow>(m_look);
+    m_window->restoreSettings();
+    QCOMPARE(m_window->size(), size);
+    QSettings().clear();
 }
 
 void TestRoom::noBlanksBetweenChineseWords() {
@@ -383,7 +386,7 @@ void TestRoom::oneSessionIsOne() {
             HitTarget server;
             server.kind = HitKind::Server;
             server.server = ServerId{id};
-            if (const ShapeGroup* g = m_window->stage().scene().find(server)) states << g->state;
+            if (const ShapeGroup* g = stage().scene().find(server)) states << g->state;
         }
         return states.join(QLatin1Char('\n'));
     };
@@ -391,7 +394,7 @@ void TestRoom::oneSessionIsOne() {
     QVERIFY(!servers().contains(QLatin1String("1 clients")));
     m_look.setLanguage(QStringLiteral("zh_CN"));
     m_look.setLanguage(QStringLiteral("en"));
-    QVERIFY(settled());
+    waitForPanels();
     QVERIFY2(!servers().contains(QLatin1String("1 clients")), qPrintable(servers()));
 }
 

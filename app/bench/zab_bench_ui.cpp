@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// zab bench ui: what a person waits for in a long run. The lab is measured here, the window by zablab, which has one.
+#include "app/bench/zab_bench.h"
+#include "app/bench_figures.h"
+#include "engine/script/played_run.h"
+
+#include <QCoreApplication>
+#include <QJsonDocument>
+#include <QProcess>
+#include <QStandardPaths>
+
+namespace zab {
+namespace {
+
+constexpr int kCopies = 21;
+constexpr int kPlaces = 50;         // to which seek() goes
+constexpr EventId kBranch = 10000;  // events that a copy goes on for by itself
+
+/// A moment of the run as it was on the way forward.
+struct Place {
+    EventId event = 0;
+    std::int64_t step = 0;
+    std::uint64_t world = 0, trace = 0;
+    bool isHere(const Lab& lab) const { return lab.step() == step && lab.world().digest() == world && lab.trace().digest() == trace; }
+};
+
+void goOn(Lab& lab, EventId size) {
+    while (lab.trace().size() < size && lab.stepInput()) {}
+}
+
+std::vector<Place> play(Lab& lab, const Script& script, EventId events) {
+    bool failed = false;
+    for (const Statement& statement : script.statements) carryOut(statement, lab, failed);
+    std::vector<Place> places;
+    const EventId first = lab.trace().size();
+    for (int i = 0; i < kPlaces; ++i) {
+        const EventId event = first + (events - first) * (EventId{2} * i + 1) / (EventId{2} * kPlaces);
+        goOn(lab, event + 1);
+        places.push_back({event, lab.step(), lab.world().digest(), lab.trace().digest()});
+    }
+    goOn(lab, events);
+    return places;
+}
+
+QJsonObject copy(const Lab& lab) {
+    std::vector<double> times;
+    times.reserve(kCopies);
+    std::optional<Lab> other;
+    for (int i = 0; i < kCopies; ++i) times.push_back(millisecondsOf([&] { other.emplace(lab); }));
+    const std::optional<double> before = usedBytes();
+    Lab branch = lab;
+    const QJsonValue bytes = bytesSince(before);
+    const double goesOn = millisecondsOf([&] { goOn(branch, lab.trace().size() + kBranch); });
+    return {{"milliseconds", medianAndWorst(times)},
+            {"bytes", bytes},
+            {"branch", QJsonObject{{"events", static_cast<double>(kBranch)}, {"milliseconds", goesOn}, {"bytes", bytesSince(before)}}}};
+}
+
+QJsonObject seek(Lab& lab, const std::vector<Place>& places) {
+    std::vector<double> times;
+    bool same = true;
+    for (std::size_t i = 0; i < places.size(); ++i) {
+        const Place& place = places[i * 23 % places.size()];  // to and fro
+        times.push_back(millisecondsOf([&] { lab.seek(lab.stepOf(place.event)); }));
+        same = same && place.isHere(lab);
+    }
+    return {{"milliseconds", medianAndWorst(times)}, {"places", static_cast<int>(places.size())}, {"sameState", same}};
+}
+
+/// Eight hours of demonstration for 1,000,000 events, less for fewer: every ten minutes a burst of writes, a crash and a restart.
+QJsonObject longRun(EventId events) {
+    std::string text = "servers 5\nstart all\nC1-C5 connect\nrun until quiet\n";
+    for (EventId round = 0; round < std::max<EventId>(1, events * 48 / 1'000'000); ++round) {
+        const std::string server = toString(ServerId{static_cast<std::int32_t>(5 - round % 5)});
+        text += "C1 load outstanding 10 total 2000\nrun 5m\ncrash " + server;
+        text += "\nrun 1m\nstart " + server + "\nrun 4m\n";
+    }
+    const std::optional<double> before = usedBytes();
+    auto run = std::make_unique<PlayedRun>(std::get<Script>(parseScript(text, "bench")));
+    Lab& lab = run->lab;
+    lab.keepNewest(2 * events);
+    std::vector<Place> places;
+    while (!run->player.atEnd() && run->player.playStatement())
+        if (std::holds_alternative<Command>(run->player.script().statements[run->player.beat() - 1].what))
+            places.push_back({lab.trace().size() - 1, lab.step(), lab.world().digest(), lab.trace().digest()});
+    QJsonObject out{{"hours", static_cast<double>(lab.world().now().us) / 3.6e9}, {"events", static_cast<double>(lab.trace().size())}, {"bytes", bytesSince(before)}};
+    out["seek"] = seek(lab, places);
+    run.reset();
+    out["bytesAfterClosing"] = bytesSince(before);
+    return out;
+}
+
+/// What zablab measures, which stands beside this program; empty, and one sentence why.
+QJsonObject measureWindow(EventId events, QString& problem) {
+    const QString program = QStandardPaths::findExecutable(QStringLiteral("zablab"), {QCoreApplication::applicationDirPath()});
+    QProcess window;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("offscreen"));
+    window.setProcessEnvironment(environment);
+    window.setProcessChannelMode(QProcess::ForwardedErrorChannel);
+    if (!program.isEmpty()) window.start(program, {QStringLiteral("--bench"), QString::number(events)});
+    const bool ended = !program.isEmpty() && window.waitForFinished(-1) && window.exitStatus() == QProcess::NormalExit && window.exitCode() == 0;
+    QJsonObject out = ended ? QJsonDocument::fromJson(window.readAllStandardOutput()).object() : QJsonObject();
+    if (out.isEmpty()) problem = QCoreApplication::translate("zab", "The window cannot be measured: zablab, which belongs beside zab, does not run.");
+    return out;
+}
+
+}  // namespace
+
+UiBench benchUi(EventId events) {
+    QJsonObject out{{"version", ZAB_VERSION}, {"events", static_cast<double>(events)}, {"milliseconds", "processor time of one core"}};
+    bool same = false;
+    {
+        const Script script = benchRun(5, 32);
+        Lab lab(script.scenario);
+        const std::vector<Place> places = play(lab, script, events);
+        out["copy"] = copy(lab);
+        const QJsonObject reached = seek(lab, places);
+        same = reached["sameState"].toBool();
+        out["seek"] = reached;
+    }
+    const QJsonObject hours = longRun(events);
+    same = same && hours["seek"]["sameState"].toBool();
+    out["longRun"] = hours;
+    QString problem;
+    const QJsonObject window = measureWindow(events, problem);
+    for (auto part = window.begin(); part != window.end(); ++part) out[part.key()] = part.value();
+    return {out, same, problem};
+}
+
+}  // namespace zab

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/zab_bench_words.h"
+
+#include "app/bench/zab_bench.h"
+#include "app/bench_figures.h"
+#include "app/cli/zab_syntax.h"
+
+#include <QCoreApplication>
+#include <QJsonDocument>
+#include <QTextStream>
+
+namespace zab {
+namespace {
+
+struct BenchWords {
+    double seconds = 1.0;
+    EventId events = 1'000'000;
+};
+
+void takeBenchSeconds(BenchWords& read, WordReader& reader) {
+    const QString value = reader.value();
+    bool good = false;
+    read.seconds = value.toDouble(&good);
+    if (good && read.seconds > 0 && read.seconds <= 60) return;
+    reader.fail(QCoreApplication::translate("zab", "The seconds must be a number above 0, at most 60, not '%1'.")
+                    .arg(value.left(40)));
+}
+
+const Syntax<BenchWords>& engineBenchSyntax() {
+    static const Syntax<BenchWords> syntax{
+        .usage = "zab bench engine [OPTION]...",
+        .summary = QT_TRANSLATE_NOOP("zab", "Measures the engine's speed and prints JSON."),
+        .options = {
+            {"--seconds", "S", QT_TRANSLATE_NOOP("zab", "Seconds for each measurement (default: 1)"), takeBenchSeconds},
+        },
+    };
+    return syntax;
+}
+
+const Syntax<BenchWords>& uiBenchSyntax() {
+    static const Syntax<BenchWords> syntax{
+        .usage = "zab bench ui [OPTION]...",
+        .summary = QT_TRANSLATE_NOOP("zab", "Measures UI latency in a long run and prints JSON. Needs no display."),
+        .options = {
+            {"--events", "N", QT_TRANSLATE_NOOP("zab", "Number of events in the run (default: 1000000)"),
+             [](auto& o, auto& in) { o.events = in.integer(kLeastBenchEvents, kMostBenchEvents); }},
+        },
+    };
+    return syntax;
+}
+
+void printFigures(const QJsonObject& figures) {
+    QTextStream(stdout) << QString::fromUtf8(QJsonDocument(figures).toJson(QJsonDocument::Indented));
+}
+
+}  // namespace
+
+QString benchHelp() { return helpOf(engineBenchSyntax()) + QLatin1Char('\n') + helpOf(uiBenchSyntax()); }
+
+int runBench(const QStringList& words) {
+    const bool isUi = words.value(0) == QLatin1String("ui");
+    if (!isUi && words.value(0) != QLatin1String("engine")) {
+        return badInput(
+            QCoreApplication::translate("zab", "What is to be measured? zab bench engine, or zab bench ui."));
+    }
+    const QStringList options = words.mid(1);
+    QString problem;
+    WordReader reader(options, problem);
+    BenchWords read;
+    readWords(isUi ? uiBenchSyntax() : engineBenchSyntax(), reader, read);
+    if (!problem.isEmpty()) return badInput(problem);
+    if (!isUi) {
+        printFigures(benchEngine(read.seconds));
+        return kAllGood;
+    }
+    const UiBench result = benchUi(read.events);
+    if (!result.problem.isEmpty()) return badInput(result.problem);
+    printFigures(result.figures);
+    return result.isSameState ? kAllGood : kExpectationFailed;
+}
+
+}  // namespace zab

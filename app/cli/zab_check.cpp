@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/zab_check.h"
+
+#include "app/cli/zab_files.h"
+#include "app/cli/zab_syntax.h"
+#include "engine/lesson/lesson_check.h"
+#include "ui/text/engine_text.h"
+#include "ui/text/event_text.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QTextStream>
+#include <QTranslator>
+
+namespace zab {
+namespace {
+
+class FileChecker {
+public:
+    explicit FileChecker(bool oneLanguage) {
+        if (oneLanguage || !m_chinese.load(QStringLiteral(":/i18n/zablab_zh_CN"))) return;
+        m_chineseOf = [this](const std::string& text) { return m_chinese.translate("Lesson", text.c_str()).toStdString(); };
+    }
+
+    void checkPath(const QString& path) {
+        if (!QFileInfo(path).isDir()) return checkFile(path);
+        const QDir folder(path);
+        const QStringList names = folder.entryList({QStringLiteral("*.lab")}, QDir::Files, QDir::Name);
+        if (names.isEmpty()) refuse(QCoreApplication::translate("zab", "The folder '%1' has no .lab files.").arg(path));
+        for (const QString& name : names) checkFile(folder.filePath(name));
+    }
+
+    int tellCounts() {
+        QStringList counts;
+        for (const int count : {m_files, m_sum.expectations, m_sum.questions, m_sum.trials, m_sum.claims, m_findings}) counts << QString::number(count);
+        counts << (m_chineseOf ? QString::number(m_sum.texts) : QCoreApplication::translate("zab", "not checked (--one-language)"));
+        QTextStream(stdout) << filled(QCoreApplication::translate("zab", "Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences (of Chinese ones only names and numbers): %5. Texts in both languages: %7. Findings: %6."), counts) << '\n';
+        return m_sum.isBadInput ? kBadInput : m_findings > 0 ? kExpectationFailed
+                                                             : kAllGood;
+    }
+
+private:
+    void refuse(const QString& sentence) {
+        badInput(sentence);
+        m_sum.isBadInput = true;
+        ++m_findings;
+    }
+
+    void checkFile(const QString& file) {
+        ++m_files;
+        QString problem;
+        const std::optional<Document> document = readDocument(file, problem);
+        if (!document) return refuse(problem);
+        if (document->damage) return refuse(engineSentence(document->damage->phrase()));
+        for (const SavedFuture& future : document->futures)
+            if (future.fileBranch == 0) tell(checkLesson(*future.info.script, document->isScript ? future.text : std::string(), m_chineseOf));
+    }
+
+    void tell(const LessonCheck& check) {
+        QTextStream out(stdout);
+        for (const LessonCheck::Finding& finding : check.findings) {
+            QStringList branches;
+            for (const std::string& name : finding.branches) branches << lessonText(name);
+            const QString sentence = engineSentence(finding.text);
+            out << printable(branches.isEmpty() ? sentence : QStringLiteral("%1 (%2)").arg(sentence, listText(branches))) << '\n';
+            ++m_findings;
+        }
+        m_sum.isBadInput = m_sum.isBadInput || check.isBadInput;
+        for (const auto count : {&LessonCheck::expectations, &LessonCheck::questions, &LessonCheck::trials, &LessonCheck::claims, &LessonCheck::texts}) m_sum.*count += check.*count;
+    }
+
+    QTranslator m_chinese;  ///< not installed: the findings are told in the language of the system
+    ChineseOf m_chineseOf;
+    LessonCheck m_sum;
+    int m_files = 0, m_findings = 0;
+};
+
+struct CheckWords {
+    QStringList paths;
+    bool oneLanguage = false;
+};
+
+const Syntax<CheckWords>& checkSyntax() {
+    static const Syntax<CheckWords> syntax{
+        .usage = "zab check FILE... [OPTION]...",
+        .summary = QT_TRANSLATE_NOOP("zab",
+                                     "Plays every branch of these lessons. A folder means all its .lab files.\n"
+                                     "Reports each expectation, question, 'try' line and caption that does not hold,\n"
+                                     "and each text that is missing or differs in English or Chinese."),
+        .options = {
+            {"--one-language", "", QT_TRANSLATE_NOOP("zab", "Do not check translations. Use this for your own files"),
+             [](auto& o, auto&) { o.oneLanguage = true; }},
+        },
+        .operand = [](auto& o, auto& in) { o.paths << in.word(); },
+    };
+    return syntax;
+}
+
+}  // namespace
+
+QString checkHelp() { return helpOf(checkSyntax()); }
+
+int checkFiles(const QStringList& words) {
+    QString problem;
+    WordReader reader(words, problem);
+    CheckWords read;
+    readWords(checkSyntax(), reader, read);
+    if (read.paths.isEmpty())
+        reader.fail(QCoreApplication::translate("zab", "Which files? zab check FILE... checks them."));
+    if (!problem.isEmpty()) return badInput(problem);
+    FileChecker checker(read.oneLanguage);
+    for (const QString& path : std::as_const(read.paths)) checker.checkPath(path);
+    return checker.tellCounts();
+}
+
+}  // namespace zab

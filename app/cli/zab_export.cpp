@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/zab_export.h"
+
+#include "app/cli/zab_files.h"
+#include "app/cli/zab_signals.h"
+#include "engine/files/files.h"
+#include "engine/script/played_branches.h"
+#include "ui/bridge/moment_text.h"
+#include "ui/export/film.h"
+#include "ui/export/lecture.h"
+#include "ui/export/sequences.h"
+#include "ui/paint/stage_painter.h"
+#include "ui/paint/svg.h"
+#include "ui/text/engine_text.h"
+#include "ui/text/language.h"
+#include "ui/text/own_translations.h"
+#include "ui/text/server_names.h"
+#include "ui/text/whole_file.h"
+
+#include <QBuffer>
+#include <QDir>
+#include <QTextStream>
+
+namespace zab {
+namespace {
+
+class Exporter {
+public:
+    Exporter(ExportWords words, Language& texts) : m_words(std::move(words)), m_texts(texts), m_language(m_words.language.isEmpty() ? Language::ofSystem() : m_words.language) {}
+
+    int run() {
+        if (m_words.all) return writeSite();
+        if (!open() || !findPlaces()) return badInput(m_problem);
+        m_texts.use(m_language);
+        const Made made = make();
+        m_texts.use(Language::ofSystem());
+        endIfInterrupted();
+        if (const auto* why = std::get_if<QString>(&made)) return badInput(*why);
+        if (!write(m_words.out, std::get<QByteArray>(made))) return badInput(m_problem);
+        if (!m_isWhole) remark(QCoreApplication::translate("zab", "This passage is too long to be shown whole, so a part of it is left out. A shorter one has every step."));
+        for (const BranchFailure& one : m_reel->remarks()) remark(sentenceOf(one));
+        if (m_damage) return badInput(damageSentence(*m_damage));
+        return m_reel->hasFailed() ? kExpectationFailed : kAllGood;
+    }
+
+private:
+    static void remark(const QString& sentence) { QTextStream(stderr) << printable(sentence) << '\n'; }
+
+    Pulse pulse() {
+        deferSignals();
+        return [this](double part) {
+            const int percent = static_cast<int>(part * 100);
+            if (m_words.progress && percent > m_percent) QTextStream(stderr) << (m_percent = percent) << "%\n";
+            return !isInterrupted();
+        };
+    }
+
+    bool open() {
+        std::string view;
+        if (hasMoment(m_words.file) && !QFileInfo::exists(m_words.file)) {
+            auto read = readMoment(m_words.file);
+            auto* moment = std::get_if<SharedMoment>(&read);
+            if (!moment) return m_problem = engineSentence(std::get<Phrase>(read)), false;
+            for (const ToldRun& run : moment->runs) addOwnTranslations(*run.file);
+            view = moment->view;
+            m_reel = std::make_unique<Reel>(OpenMoment{1, std::move(*moment), true});
+        } else {
+            std::optional<Document> document = readDocument(m_words.file, m_problem);
+            const std::optional<std::size_t> which = document && m_words.branch ? chooseFuture(*document, m_words.branch, m_problem) : std::nullopt;
+            if (!document || !m_problem.isEmpty()) return false;
+            view = which ? std::string() : document->view;
+            m_damage = document->damage, m_isScript = document->isScript;
+            BranchResults branches;
+            if (!which && isOfFile(document->futures.front().info)) branches = resultsOf(scriptOfAll(*document));
+            m_reel = std::make_unique<Reel>(OpenDocument{1, std::move(*document)}, std::move(branches));
+            if (which) m_reel->show(m_reel->now().progress.branches.at(*which).id);
+        }
+        useMyIds(m_reel->now().progress.branch.script->scenario.ensemble.myIds);
+        if (!view.empty()) m_look.view = parseView(view, m_reel->now().progress.branch.script->scenario.ensemble.serverCount());
+        return true;
+    }
+
+    bool findPlaces() {
+        const auto add = [this](const QString& name, std::vector<RunPlace>& to) {
+            if (const std::optional<RunPlace> place = m_problem.isEmpty() ? m_reel->placeNamed(name, m_problem) : std::nullopt) to.push_back(*place);
+        };
+        for (const QString& at : std::as_const(m_words.at)) {
+            const qsizetype dots = at.indexOf(QLatin1String(".."));
+            std::vector<RunPlace> ends;
+            if (dots < 0) add(at, m_places);
+            if (dots >= 0) add(dots == 0 ? QStringLiteral("start") : at.left(dots), ends), add(dots + 2 == at.size() ? QStringLiteral("end") : at.mid(dots + 2), ends);
+            if (ends.size() < 2) continue;
+            if (ends[1] < ends[0]) m_problem = QCoreApplication::translate("zab", "The passage '%1' ends before it begins.").arg(at);
+            else if (m_passage = {ends[0], ends[1]}; m_words.isPicture() && !m_words.timeline) std::ranges::copy(m_reel->stops(*m_passage), std::back_inserter(m_places));
+        }
+        if (m_words.at.isEmpty() && m_words.isPicture()) add(QLatin1String(m_isScript ? "end" : "here"), m_places);
+        if (!m_words.isPicture() && !m_places.empty()) m_passage = {m_places.front(), std::max(m_places.front(), m_reel->whole().to)};
+        return m_problem.isEmpty();
+    }
+
+    Made picture() {
+        constexpr std::size_t kMostInStrip = 60;
+        constexpr double kMostPixels = 120e6;
+        if (m_places.size() > kMostInStrip) return ExportText::tr("A strip has at most %1 moments, and this one would have %2.").arg(kMostInStrip).arg(m_places.size());
+        std::vector<Batch> stills;
+        if (m_words.timeline && m_passage) m_places = {m_passage->from, m_passage->to};
+        for (const RunPlace place : m_places) stills.push_back(m_reel->goTo(place));
+        Picture picture;
+        if (m_words.timeline) picture = timelinePicture(m_reel->goTo(m_reel->whole().to), stills.front(), stills.back(), m_look);
+        else picture = stills.size() > 1 ? stripPicture(stills, m_look) : stagePicture(stills.front(), m_look, stills.front().view->now);
+        if (m_words.format == QLatin1String("svg")) return svgOf(picture);
+        if (m_words.format == QLatin1String("pdf")) return pdfOf(picture);
+        if (picture.size.width() * picture.size.height() * m_words.scale * m_words.scale > kMostPixels) return ExportText::tr("This PNG would have more than 120 million pixels. Choose SVG or PDF, or fewer moments.");
+        StagePainter painter;
+        QBuffer png;
+        imageOf(picture, m_words.scale, painter).save(&png, "PNG");
+        return png.data();
+    }
+
+    Made make() {
+        const auto is = [this](const char* format) { return m_words.format == QLatin1String(format); };
+        const bool isSmall = !m_words.timeline && (m_places.size() > 1 || !m_words.isPicture());
+        m_look.theme = m_words.dark ? Theme::dark(m_words.projector) : Theme::light(m_words.projector);
+        m_look.size = m_words.size.value_or(isSmall ? QSize(960, 540) : QSize(1280, 720));
+        m_look.screenHeight = m_words.screenHeight > 0 ? m_words.screenHeight : m_look.size.height();
+        if (m_look.view && isSmall) m_look.view->selection = {};  // it is of one moment
+        if (m_words.isPicture()) return picture();
+        if (is("html") || is("markdown")) {
+            const Prelude prelude = m_passage ? Prelude::WithSteps : Prelude::InWords;
+            if (!m_passage && m_words.branch) m_passage = m_reel->whole();
+            const Lecture lecture = lectureOf(*m_reel, m_passage, prelude);
+            m_isWhole = lecture.isWhole();
+            return is("html") ? lecturePage(lecture, {m_language}, m_texts, pulse()) : markdownOf(lecture);
+        }
+        const Passage passage = m_passage ? *m_passage : m_reel->whole();
+        if (is("mermaid") || is("shiviz")) {
+            const EventId first = m_reel->goTo(passage.from).trace.size() - (isAtText(m_reel->now()) ? 1 : 0);
+            const Trace& trace = m_reel->goTo(passage.to).trace;
+            m_isWhole = first >= trace.firstKept();
+            return is("mermaid") ? mermaidOf(trace, first, m_isWhole) : shivizOf(trace, first);
+        }
+        const Film film(*m_reel, passage, m_look);
+        m_isWhole = film.isWhole();
+        return is("gif") ? film.gif(pulse()) : film.webm(pulse());
+    }
+
+    bool write(const QString& path, const QByteArray& bytes) {
+        const QString why = path == QLatin1String("-") ? QString() : writeWholeFile(path, bytes);
+        if (path == QLatin1String("-")) std::fwrite(bytes.constData(), 1, static_cast<std::size_t>(bytes.size()), stdout);
+        if (!why.isEmpty()) m_problem = QCoreApplication::translate("zab", "'%1' cannot be written: %2.").arg(path, why);
+        return why.isEmpty();
+    }
+
+    int writeSite() {
+        if (m_words.out == QLatin1String("-")) return badInput(QCoreApplication::translate("zab", "The folder '%1' cannot be made.").arg(m_words.out));
+        if (const std::error_code error = files::makeFolder(m_words.out.toStdString())) {
+            const QString sentence = QCoreApplication::translate("zab", "The folder '%1' cannot be made: %2.");
+            return badInput(sentence.arg(m_words.out, fromStd(error.message())));
+        }
+        const std::map<QString, QByteArray> pages = lectureSite(m_language, m_texts, pulse());
+        m_texts.use(Language::ofSystem());
+        endIfInterrupted();
+        for (const auto& [name, page] : pages)
+            if (!write(QDir(m_words.out).filePath(name), page)) return badInput(m_problem);
+        return kAllGood;
+    }
+
+    ExportWords m_words;
+    Language& m_texts;
+    QString m_language, m_problem;
+    std::unique_ptr<Reel> m_reel;
+    std::optional<ScriptError> m_damage;
+    Look m_look;
+    std::vector<RunPlace> m_places;  ///< of a picture
+    std::optional<Passage> m_passage;
+    bool m_isScript = false, m_isWhole = true;
+    int m_percent = -1;
+};
+
+}  // namespace
+
+int exportFile(const QStringList& words, Language& texts) {
+    QString problem;
+    ExportWords read = parseExportWords(words, problem);
+    return problem.isEmpty() ? Exporter(std::move(read), texts).run() : badInput(problem);
+}
+
+}  // namespace zab

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// zab: ZabLab on the command line.
+#include "app/cli/zab_bench_words.h"
+#include "app/cli/zab_chaos.h"
+#include "app/cli/zab_check.h"
+#include "app/cli/zab_explore.h"
+#include "app/cli/zab_export.h"
+#include "app/cli/zab_memory.h"
+#include "app/cli/zab_options.h"
+#include "app/cli/zab_run.h"
+#include "app/cli/zab_serve.h"
+#include "app/cli/zab_signals.h"
+#include "app/cli/zab_worksheet.h"
+#include "engine/base/check.h"
+#include "engine/serve/epoll_dispatcher.h"
+#include "ui/text/language.h"
+
+#include <QCoreApplication>
+#include <QFile>
+#include <QFileInfo>
+#include <QGuiApplication>
+#include <QTextStream>
+
+#include <cstdio>
+#include <filesystem>
+#include <memory>
+#include <new>
+#include <system_error>
+
+namespace zab {
+namespace {
+
+template <auto parse, auto execute>
+int parseThen(const QStringList& words, Language&) {
+    QString problem;
+    const auto options = parse(words, problem);
+    return problem.isEmpty() ? execute(options) : badInput(problem);
+}
+
+struct Subcommand {
+    const char* name;
+    QString (*help)();
+    int (*run)(const QStringList& words, Language& texts);   ///< takes the words after the name
+    bool printsOnlyOwnHelp = false;
+};
+
+/// In the order of the help.
+constexpr Subcommand kSubcommands[] = {
+    {"run", runHelp, parseThen<parseRunOptions, runFile>},
+    {"serve", serveHelp, [](const QStringList& words, Language&) { return serve(words); }, true},
+    {"check", checkHelp, [](const QStringList& words, Language&) { return checkFiles(words); }},
+    {"worksheet", worksheetHelp, writeWorksheetOfFile},
+    {"export", exportHelp, exportFile},
+    {"chaos", chaosHelp, parseThen<parseChaosOptions, chaos>},
+    {"explore", exploreHelp, parseThen<parseExploreWords, exploreFile>},
+    {"bench", benchHelp, [](const QStringList& words, Language&) { return runBench(words); }},
+};
+
+QString wholeHelp() {
+    QString help = QCoreApplication::translate("zab", "zab plays ZabLab scenarios without a window.") + "\n\n";
+    for (const Subcommand& command : kSubcommands) help += command.help() + '\n';
+    help += "  zab --help, zab --version\n\n";
+    help += QCoreApplication::translate("zab",
+        "Exit code: 0 if every expectation holds, 1 if one fails, 2 for bad input.\n"
+        "The language of .lab files is described in resources/LANGUAGE.md.");
+    return help + '\n';
+}
+
+int printHelp(const QString& help) {
+    QTextStream(stdout) << help;
+    return kAllGood;
+}
+
+bool asksForHelp(const QStringList& words) { return words.contains(QLatin1String("--help")) || words.contains(QLatin1String("-h")); }
+
+int dispatch(const QStringList& words, Language& texts) {
+    if (words.isEmpty() || words.first() == QLatin1String("--help") || words.first() == QLatin1String("-h") ||
+        words.first() == QLatin1String("help"))
+        return printHelp(wholeHelp());
+    if (words.first() == QLatin1String("--version")) {
+        QTextStream(stdout) << "zab " << QCoreApplication::applicationVersion() << '\n';
+        return kAllGood;
+    }
+    for (const Subcommand& command : kSubcommands) {
+        if (words.first() != QLatin1String(command.name)) continue;
+        if (asksForHelp(words)) return printHelp(command.printsOnlyOwnHelp ? command.help() : wholeHelp());
+        return command.run(words.mid(1), texts);
+    }
+    return badInput(QCoreApplication::translate("zab", "'%1' is not a command of zab; 'zab --help' lists them.").arg(words.first().left(40)));
+}
+
+/// What was printed must have arrived, and a run that is too big ends with a sentence as well.
+int guarded(const QStringList& words, Language& texts) {
+    int code = kBadInput;
+    try {
+        code = dispatch(words, texts);
+    } catch (const std::bad_alloc&) {
+        endOutOfMemory();
+    } catch (const BrokenPromise& e) {
+        return badInput(QCoreApplication::translate("zab", "The engine has broken a promise of its own: %1").arg(fromStd(e.what())));
+    }
+    const bool arrived = std::fflush(stdout) == 0 && !std::ferror(stdout);
+    if (arrived || code == kBadInput) return code;   // one sentence is enough
+    return badInput(QCoreApplication::translate("zab", "Standard output cannot be written."));
+}
+
+/// A picture needs fonts, and so Qt Gui, but no display. All else does without the time that fonts take to load.
+std::unique_ptr<QCoreApplication> applicationFor(int& argc, char** argv) {
+    if (argc > 1 && qstrcmp(argv[1], "serve") == 0) dispatchByEpoll(), endAtFailedAllocation();
+    if (argc < 2 || (qstrcmp(argv[1], "worksheet") != 0 && qstrcmp(argv[1], "export") != 0)) return std::make_unique<MemoryGuarded<QCoreApplication>>(argc, argv);
+#ifdef Q_OS_LINUX   // elsewhere there is always a display, and only its own platform knows the fonts
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qunsetenv("QT_QPA_PLATFORMTHEME");
+    qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString& text) {   // without a desktop Qt misses a folder that zab does not need
+        if (!text.contains(QLatin1String("XDG_RUNTIME_DIR"))) QTextStream(stderr) << text << '\n';
+    });
+#endif
+    return std::make_unique<MemoryGuarded<QGuiApplication>>(argc, argv);
+}
+
+}  // namespace
+
+bool isLabFile(const QString& path) {
+    const QString target = QFileInfo(path).canonicalFilePath();   // behind a link, too; empty if there is none
+    return !target.isEmpty() && (path.endsWith(QLatin1String(".lab"), Qt::CaseInsensitive) || target.endsWith(QLatin1String(".lab"), Qt::CaseInsensitive));
+}
+
+bool isSameFile(const QString& a, const QString& b) {
+    std::error_code missing;
+    return std::filesystem::equivalent(QFile::encodeName(a).toStdString(), QFile::encodeName(b).toStdString(), missing);
+}
+
+int badInput(const QString& sentence) {
+    QTextStream(stderr) << "zab: " << printable(sentence) << '\n';
+    return kBadInput;
+}
+
+/// "--seed=2" is "--seed 2".
+QStringList inWords(const QStringList& arguments) {
+    QStringList words;
+    for (const QString& a : arguments) {
+        const qsizetype sign = a.startsWith(QLatin1String("--")) ? a.indexOf(QLatin1Char('=')) : -1;
+        words << a.left(sign);
+        if (sign > 0) words << a.mid(sign + 1);
+    }
+    return words;
+}
+
+}  // namespace zab
+
+int main(int argc, char** argv) {
+    zab::letWritesFail();
+    zab::watchMemory();
+    const std::unique_ptr<QCoreApplication> app = zab::applicationFor(argc, argv);
+    QCoreApplication::setApplicationName(QStringLiteral("zab"));
+    QCoreApplication::setApplicationVersion(QStringLiteral(ZAB_VERSION));
+    zab::Language texts;
+    texts.use(zab::Language::ofSystem());
+    zab::translateMemorySentence();
+    return zab::guarded(zab::inWords(QCoreApplication::arguments().mid(1)), texts);
+}

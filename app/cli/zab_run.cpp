@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// zab run: a file that cannot be read yields its one sentence and nothing else. One that stops at a command tells what was played until then.
+#include "app/cli/zab_run.h"
+
+#include "app/cli/zab_files.h"
+#include "app/cli/zab_signals.h"
+#include "engine/compare/difference.h"
+#include "engine/files/files.h"
+#include "engine/lesson/options.h"
+#include "engine/lesson/question.h"
+#include "engine/script/played_branches.h"
+#include "engine/trace/json.h"
+#include "ui/text/difference_words.h"
+#include "ui/text/engine_text.h"
+#include "ui/text/event_text.h"
+#include "ui/text/milestone_words.h"
+#include "ui/text/server_names.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QTextStream>
+
+#include <algorithm>
+#include <map>
+
+namespace zab {
+namespace {
+
+/// `below`: lines that belong under a text of the lesson.
+void narrateTo(QTextStream& out, const Event& event, const Trace& trace, const QStringList& below) {
+    const QString sentence = isNoise(event) ? QString() : narrate(event, trace);
+    if (sentence.isEmpty()) return;
+    const QString margin = timeText(event.time).rightJustified(16) + QStringLiteral("  ");
+    if (!isLessonText(event.kind)) {
+        out << margin << printable(sentence) << '\n';
+        return;
+    }
+    QStringList lines = sentence.split(QLatin1Char('\n')) + below;
+    for (QString& line : lines) line = printable(line);
+    out << '\n' << margin << lines.join(QLatin1Char('\n') + QString(margin.size(), QLatin1Char(' '))) << '\n';
+}
+
+/// Asks the run the questions with options as it comes to them, and knows what is to be told under them and under their reveals.
+class Examiner {
+public:
+    /// Before every unit of play.
+    void lookAhead(const PlayedRun& run) {
+        m_at = run.player.beat();
+        if (run.player.isOnItsWay() || !questionLinesAt(run.player.script(), m_at)) return;
+        m_question = questionAt(run);
+        if (!m_question->problem.empty()) m_problems.push_back(std::exchange(m_question, std::nullopt)->problem);
+    }
+    /// After a unit that was a text.
+    void hear(const Trace& trace) {
+        const Event* text = trace.lastMoment(m_question && m_at == m_question->askAt ? EventKind::Ask : EventKind::Say, trace.size());
+        if (!text) return;
+        m_below.erase(m_below.lower_bound(text->id), m_below.end());   // of what the script has taken back
+        if (!m_question || (m_at != m_question->askAt && m_at != m_question->revealAt)) return;
+        QStringList& lines = m_below[text->id];
+        for (std::size_t i = 0; i < m_question->choices.size(); ++i) {
+            const Question::Choice& choice = m_question->choices[i];
+            const QString option = QStringLiteral("%1) %2").arg(i + 1).arg(lessonText(choice.text));
+            if (m_at == m_question->askAt) lines << option;
+            else if (i == m_question->right) lines.prepend(QCoreApplication::translate("zab", "Right: %1").arg(option));
+            else if (!choice.belief.empty()) lines << QCoreApplication::translate("zab", "Wrong: %1. The belief behind it: %2").arg(option, lessonText(choice.belief));
+        }
+        if (m_at == m_question->revealAt)
+            for (const QString& sentence : storySentences(m_question->evidence.story, trace)) lines << QCoreApplication::translate("zab", "Why: %1").arg(sentence);
+    }
+    QStringList below(EventId text) const { return m_below.contains(text) ? m_below.at(text) : QStringList(); }
+    const std::vector<Phrase>& problems() const { return m_problems; }
+
+private:
+    std::size_t m_at = 0;
+    std::optional<Question> m_question;
+    std::map<EventId, QStringList> m_below;
+    std::vector<Phrase> m_problems;
+};
+
+/// Tells the run while it goes on.
+class Teller {
+public:
+    Teller(const RunOptions& options, const Lab& lab, const Examiner& examiner)
+        : m_options(options), m_lab(lab), m_examiner(examiner), m_out(stdout) {}
+
+    bool toStdout() const { return m_options.traceFile == QStringLiteral("-"); }
+    bool open() {
+        if (!m_options.traceFile) return true;
+        m_error = toStdout() ? m_file.openStandardOutput() : m_file.create(m_options.traceFile->toStdString());
+        return !m_error;
+    }
+    /// What has happened since it last did. False if the trace could not be written.
+    bool tell() {
+        std::string lines;
+        const bool narrates = !m_options.quiet && !toStdout();
+        const auto tellOne = [&](const Event& e) {
+            if (narrates) narrateTo(m_out, e, m_lab.trace(), m_examiner.below(e.id));
+            if (m_options.traceFile) lines += toJson(e, m_lab.trace(), m_lab.scenario().ensemble.myIds) + "\n";
+            return false;
+        };
+        if (narrates || m_options.traceFile) m_lab.anyEvent(m_told, tellOne);
+        m_told = m_lab.trace().size();
+        m_out.flush();
+        if (!lines.empty()) m_error = m_file.append(lines);
+        return !m_error;
+    }
+    bool close() {
+        m_error = m_file.close();
+        return !m_error;
+    }
+    /// The same, as soon as it is worth it.
+    bool goOn() { return m_lab.trace().size() - m_told < 1000 || tell(); }
+    QString problem() const {
+        return QCoreApplication::translate("zab", "The trace cannot be written to '%1': %2.").arg(*m_options.traceFile, fromStd(m_error.message()));
+    }
+    QTextStream& out() { return m_out; }
+
+private:
+    const RunOptions& m_options;
+    const Lab& m_lab;
+    const Examiner& m_examiner;
+    QTextStream m_out;
+    files::AppendFile m_file;
+    std::error_code m_error;
+    EventId m_told = 0;
+};
+
+int expectations(const Script& script) {
+    int n = 0;
+    for (const Statement& s : script.statements) n += std::holds_alternative<Expect>(s.what) ? 1 : 0;
+    return n;
+}
+
+void printEnd(const Lab& lab, const Script& script, QTextStream& out) {
+    const int expected = expectations(script);
+    out << '\n';
+    if (expected > 0) out << QCoreApplication::translate("zab", "All %1 expectations hold.").arg(expected) << ' ';
+    out << QCoreApplication::translate("zab", "Virtual time %1, %2 events.").arg(timeText(lab.world().now())).arg(lab.trace().size()) << '\n';
+}
+
+/// What has been violated in a run of which nobody says that something will be.
+void tellViolations(const Lab& lab, const Script& script, const QString& file) {
+    const auto speaksOfIt = [](const Statement& s) {
+        const auto* until = std::get_if<RunUntil>(&s.what);
+        const Expect* expect = until ? &until->expect : std::get_if<Expect>(&s.what);
+        return expect && !violationsIn(*expect).empty();
+    };
+    if (std::any_of(script.statements.begin(), script.statements.end(), speaksOfIt)) return;
+    for (const ViolationFound& v : lab.checker().violations())
+        QTextStream(stderr) << printable(QCoreApplication::translate("zab", "%1: %2 is violated at %3 (event %4).")
+                                             .arg(file, fromStd(propertyInfo(v.property).id), timeText(lab.trace().timeOfViolation(v.event)))
+                                             .arg(v.event))
+                            << '\n';
+}
+
+/// A saved run that goes another way than when it was saved is played all the same.
+void tellNotes(ScriptPlayer& player, const QString& file) {
+    QTextStream err(stderr);
+    for (const Phrase& note : player.takeNotes()) err << printable(file + QStringLiteral(": ") + engineSentence(note)) << '\n';
+    if (player.leftOut() > 1) err << printable(QCoreApplication::translate("zab", "%1: %2 commands were left out altogether.").arg(file).arg(player.leftOut())) << '\n';
+}
+
+/// Behind how many statements the script takes nothing back any more: what it takes back is not told.
+std::size_t lastStepBack(const Script& script) {
+    const auto back = std::find_if(script.statements.rbegin(), script.statements.rend(), [](const Statement& s) {
+        const auto* step = std::get_if<StepBy>(&s.what);
+        return step && step->back;
+    });
+    return static_cast<std::size_t>(script.statements.rend() - back);
+}
+
+/// `name`: of one branch among several.
+int playAndTell(PlayedRun& run, const RunOptions& options, const QString& name) {
+    auto& [lab, player] = run;
+    const QString place = name.isEmpty() ? options.file : QStringLiteral("%1 (%2)").arg(options.file, name);
+    lab.keepNewest();
+    useMyIds(lab.scenario().ensemble.myIds);
+    Examiner examiner;
+    Teller teller(options, lab, examiner);
+    const std::size_t settled = lastStepBack(player.script());
+    bool holds = true, written = teller.open();
+    deferSignals();
+    while (written && holds && !isInterrupted() && !player.atEnd()) {
+        examiner.lookAhead(run);
+        const Unit unit = player.next();
+        holds = unit != Unit::Failed;
+        if (unit == Unit::Ask || unit == Unit::Say) examiner.hear(lab.trace());
+        if (player.beat() >= settled) written = teller.goOn();
+    }
+    tellNotes(player, place);
+    if (!written || !teller.tell() || !teller.close()) return badInput(teller.problem());
+    endIfInterrupted();
+
+    QTextStream& out = teller.out();
+    if (!options.quiet && !teller.toStdout() && holds) printEnd(lab, player.script(), out);
+    if (options.digest && !teller.toStdout()) out << QStringLiteral("%1").arg(lab.trace().digest(), 16, 16, QLatin1Char('0')) << (name.isEmpty() ? name : QStringLiteral("  ") + name) << '\n';
+    out.flush();
+    tellViolations(lab, player.script(), place);
+    const auto inBranch = [&](const Phrase& why) { return name.isEmpty() ? engineSentence(why) : QStringLiteral("%1 (%2)").arg(engineSentence(why), name); };
+    if (holds) {   // else a question may be broken only by the line that has failed
+        for (const Phrase& why : examiner.problems()) QTextStream(stderr) << printable(inBranch(why)) << '\n';
+        return examiner.problems().empty() ? kAllGood : kExpectationFailed;
+    }
+    const QString problem = inBranch(player.problem());
+    if (player.isBadInput()) return badInput(problem);
+    QTextStream(stderr) << printable(problem) << '\n';
+    return kExpectationFailed;
+}
+
+void tellDifferences(const PlayedRun& a, const PlayedRun& b) {
+    constexpr std::size_t kMostLines = 12;
+    const std::vector<DifferenceWords> all = differenceWords(differencesOf(a.lab, b.lab));
+    QTextStream out(stdout);
+    out << "\n== " << QCoreApplication::translate("zab", "At the end: %1 | %2").arg(spokenName(a.player.script()), spokenName(b.player.script())) << " ==\n";
+    for (std::size_t i = 0; i < std::min(all.size(), kMostLines); ++i) out << printable(QCoreApplication::translate("zab", "%1: %2 | %3").arg(all[i].subject, all[i].a, all[i].b)) << '\n';
+    if (all.empty()) out << QCoreApplication::translate("zab", "Nothing differs.") << '\n';
+    if (all.size() > kMostLines) out << QCoreApplication::translate("zab", "Further differences: %1.").arg(all.size() - kMostLines) << '\n';
+}
+
+int compareEnds(const std::deque<PlayedRun>& runs, const RunOptions& options) {
+    std::size_t comparisons = 0;
+    for (const PlayedRun& run : runs) {
+        comparisons += run.player.script().comparisons.size();
+        if (!options.quiet && &run != &runs.front()) tellDifferences(runs.front(), run);
+    }
+    const std::vector<BranchFailure> failed = failedComparisons(runs);
+    if (!options.quiet && comparisons > 0)
+        QTextStream(stdout) << '\n' << QCoreApplication::translate("zab", "Comparisons that hold: %1 of %2.").arg(comparisons - failed.size()).arg(comparisons) << '\n';
+    for (const auto& [why, branch] : failed) QTextStream(stderr) << printable(engineSentence(why)) << '\n';
+    return failed.empty() ? kAllGood : kExpectationFailed;
+}
+
+}  // namespace
+
+int runFile(const RunOptions& options) {
+    QString problem;
+    const std::optional<Document> document = readDocument(options.file, problem);
+    if (!document) return badInput(problem);
+    std::optional<Script> read = options.branch || options.traceFile ? oneScriptOf(*document, options.branch, problem) : scriptOfAll(*document);
+    if (!read) return badInput(problem);
+    if (document->damage) badInput(damageSentence(*document->damage));
+
+    const bool isAlone = read->others.empty();
+    std::deque<PlayedRun> runs;
+    int result = kAllGood;
+    for (Script& script : branchesOf(std::move(*read))) {
+        if (options.seed) script.scenario.seed = *options.seed;
+        const QString name = isAlone ? QString() : spokenName(script);
+        if (!isAlone && !options.quiet) QTextStream(stdout) << (runs.empty() ? "" : "\n") << "== " << name << " ==\n";
+        result = std::max(result, playAndTell(runs.emplace_back(std::move(script)), options, name));
+        if (result == kBadInput) break;
+    }
+    if (document->damage) return kBadInput;
+    return isAlone || result != kAllGood ? result : compareEnds(runs, options);
+}
+
+}  // namespace zab

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// zab run: plays a file and narrates it.
+#pragma once
+
+#include <QStringList>
+
+#include <cstdint>
+#include <optional>
+
+namespace zab {
+
+struct RunOptions {
+    QString file;                      ///< "-": standard input
+    std::optional<QString> traceFile;  ///< "-": standard output, then nothing else goes there
+    std::optional<std::uint64_t> seed;
+    std::optional<QString> branch;  ///< this one alone
+    bool digest = false;
+    bool quiet = false;
+};
+
+/// Reads the words after "run". On a mistake `problem` becomes one sentence.
+RunOptions parseRunOptions(const QStringList& words, QString& problem);
+QString runHelp();
+int runFile(const RunOptions& options);
+
+}  // namespace zab

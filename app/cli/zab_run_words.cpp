@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The options of "zab run".
+#include "app/cli/zab_run.h"
+#include "app/cli/zab_syntax.h"
+
+#include <QCoreApplication>
+
+namespace zab {
+namespace {
+
+void takeRunSeed(RunOptions& options, WordReader& reader) {
+    const QString value = reader.value();
+    bool good = false;
+    options.seed = value.toULongLong(&good);
+    if (good) return;
+    reader.fail(QCoreApplication::translate("zab", "The seed must be a number below 2 to the power of 64, not '%1'.")
+                    .arg(value.left(40)));
+}
+
+const Syntax<RunOptions>& runSyntax() {
+    static const Syntax<RunOptions> syntax{
+        .usage = "zab run FILE [OPTION]...",
+        .summary = QT_TRANSLATE_NOOP("zab", "Plays a .lab file and narrates it. FILE '-' is standard input."),
+        .options = {
+            {"--trace", "OUT",
+             QT_TRANSLATE_NOOP("zab", "Write one JSON object per event to OUT ('-': standard output)"),
+             [](auto& o, auto& in) { o.traceFile = in.value(); }},
+            {"--digest", "",
+             QT_TRANSLATE_NOOP("zab", "Print the run's digest. The same file always gives the same digest"),
+             [](auto& o, auto&) { o.digest = true; }},
+            {"--seed", "N", QT_TRANSLATE_NOOP("zab", "Use this seed (default: the file's seed)"), takeRunSeed},
+            {"--branch", "B",
+             QT_TRANSLATE_NOOP("zab", "Play only this branch of the file (its name, or its number from 1)"),
+             [](auto& o, auto& in) { o.branch = in.value(); }},
+            {"--quiet", "", QT_TRANSLATE_NOOP("zab", "Do not narrate"), [](auto& o, auto&) { o.quiet = true; }},
+        },
+        .operand = [](auto& o, auto& in) { takeOnlyFile(o.file, in); },
+    };
+    return syntax;
+}
+
+}  // namespace
+
+RunOptions parseRunOptions(const QStringList& words, QString& problem) {
+    RunOptions options;
+    WordReader reader(words, problem);
+    readWords(runSyntax(), reader, options);
+    if (options.digest && options.traceFile == QStringLiteral("-")) {
+        reader.fail(QCoreApplication::translate(
+            "zab", "The trace and the digest cannot both go to standard output; write the trace to a file."));
+    }
+    if (options.file.isEmpty()) reader.fail(QCoreApplication::translate("zab", "Which file? zab run FILE plays it."));
+    if (options.traceFile) {
+        reader.refuseOverwriting(*options.traceFile, options.file);
+        reader.refuseLabFile(*options.traceFile);
+    }
+    return options;
+}
+
+QString runHelp() { return helpOf(runSyntax()); }
+
+}  // namespace zab

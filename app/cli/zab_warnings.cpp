@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/zab_warnings.h"
+
+#include "app/cli/zab_options.h"
+#include "engine/base/phrases.h"
+#include "engine/script/script.h"
+#include "ui/text/engine_text.h"
+
+#include <QTextStream>
+
+namespace zab {
+
+void tellWarnings(const Script& script) {
+    QTextStream err(stderr);
+    for (const ScriptError& warning : script.warnings) {
+        const ScriptError marked{warning.file, warning.line, warning.column, say::warningAbout(warning.message)};
+        err << "zab: " << printable(engineSentence(marked.phrase())) << '\n';
+    }
+}
+
+}  // namespace zab

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Home: a live ensemble, and the shortest way from there through what ZooKeeper does.
+#include "tests/ui/widgets/window_fixture.h"
+#include "ui/widgets/home/live_picture.h"
+
+using namespace zab;
+
+class TestHome : public WindowFixture {
+    Q_OBJECT
+
+private slots:
+    void init() {
+        makeWindow();
+        trigger("home");
+        m_clicks = 0;
+    }
+    void cleanup() { dropWindow(); }
+
+    void fiveServersRunWithALeader() {
+        QVERIFY(part<LivePicture>().isVisible() && !stage().isVisible());
+        QCOMPARE(running(live()), 5);
+        QCOMPARE(live().leader, ServerId{5});
+        QCOMPARE(std::ranges::count(live().servers, ServerState::Following, &ServerView::state), 4);
+        const SimTime before = live().now;
+        QTRY_VERIFY(live().now > before);
+    }
+
+    void theSandboxContinuesAfterTheLeadersCrash() {
+        click("power5");
+        QCOMPARE(live().servers.back().life, ServerLife::Down);
+        QTRY_VERIFY_WITH_TIMEOUT(live().leader && live().leader != ServerId{5}, 60'000);
+        QCOMPARE(live().leader, ServerId{4});
+        QVERIFY2(part<LivePicture>().status().startsWith("S4 leads"), qPrintable(part<LivePicture>().status()));
+
+        click("sandbox.open");
+        QVERIFY(stage().isVisible() && !part<LivePicture>().isVisible());
+        QCOMPARE(view().now, live().now);
+        QCOMPARE(view().leader, live().leader);
+        QCOMPARE(view().servers.size(), live().servers.size());
+        for (std::size_t i = 0; i < view().servers.size(); ++i) {
+            QCOMPARE(view().servers[i].life, live().servers[i].life);
+            QCOMPARE(view().servers[i].state, live().servers[i].state);
+            QCOMPARE(view().servers[i].phase, live().servers[i].phase);
+        }
+    }
+
+    void aMouseAloneShowsTheBasicsInFifteenClicks() {
+        playAtFullSpeed();  // only to save the test's time
+        clickOn("sandbox.open");
+        QCOMPARE(view().leader, ServerId{5});
+
+        clickOnPower(5);
+        QCOMPARE(running(view()), 4);
+        nextUntil([this] { return view().leader == ServerId{4}; });
+        clickOnPower(5);
+        nextUntil([this] { return view().servers.back().phase == Phase::Broadcast; });
+        QCOMPARE(view().servers.back().state, ServerState::Following);
+
+        clickOn("write");
+        QVERIFY(hasZnode("/a"));
+        clickOn("watch");
+        QCOMPARE(countOf(EventKind::WatchFired), 0);
+        clickOn("write");
+        QCOMPARE(countOf(EventKind::WatchFired), 1);
+
+        clickOn("lock");
+        QVERIFY(shell().isShown("recipe"));
+        const ClientId first = holder();
+        QVERIFY(first);
+        clickOn("lock");
+        QCOMPARE(holder(), first);
+        clickOn("release");
+        QVERIFY(holder() && holder() != first);
+        QVERIFY2(m_clicks <= 15, qPrintable(QString::number(m_clicks)));
+    }
+
+private:
+    const ClusterView& live() const { return part<LivePicture>().ensemble().view(); }
+    static std::ptrdiff_t running(const ClusterView& of) {
+        return std::ranges::count(of.servers, ServerLife::Up, &ServerView::life);
+    }
+    bool hasZnode(const std::string& path) const {
+        return std::ranges::all_of(view().servers, [&path](const ServerView& s) { return s.tree.find(path) != nullptr; });
+    }
+    int countOf(EventKind kind) const {
+        const Trace& trace = m_window->feed().trace();
+        int count = 0;
+        for (EventId id = 0; id < trace.size(); ++id) count += trace.at(id).kind == kind ? 1 : 0;
+        return count;
+    }
+    ClientId holder() const {
+        for (const RecipeView& recipe : view().recipes)
+            for (const RecipePartView& each : recipe.parts)
+                if (each.state == RecipeState::Holding) return each.client;
+        return {};
+    }
+
+    /// A dialog or a problem would be a wrong turn.
+    void countClick() {
+        ++m_clicks;
+        QVERIFY(!QApplication::activeModalWidget() && !QApplication::activePopupWidget());
+        for (const UserMessage& shown : shell().messages.all())
+            QVERIFY2(shown.level < UserMessage::Level::Problem, qPrintable(shown.text));
+    }
+    void clickOn(const QString& name) {
+        click(name);
+        countClick();
+    }
+    void clickOnPower(int server) {
+        clickPower(server);
+        countClick();
+    }
+    void nextUntil(const std::function<bool()>& isThere) {
+        for (int i = 0; i < 20 && !isThere(); ++i) click("run.next");
+        QVERIFY(isThere());
+    }
+
+    int m_clicks = 0;
+};
+
+QTEST_MAIN(TestHome)
+#include "tst_home.moc"

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The action strip of a fresh sandbox: each button succeeds with one click, also right after the leader has crashed.
+#include "tests/ui/widgets/window_fixture.h"
+
+using namespace zab;
+
+class TestQuickActions : public WindowFixture {
+    Q_OBJECT
+
+    void expectAnswer(const char* pattern) {
+        const QRegularExpression whole(QRegularExpression::anchoredPattern(QString::fromUtf8(pattern)));
+        QVERIFY2(whole.match(caption()).hasMatch(), qPrintable(caption()));
+        QVERIFY(!QApplication::activeModalWidget());
+        for (const UserMessage& shown : shell().messages.all())
+            QVERIFY2(shown.level < UserMessage::Level::Problem, qPrintable(shown.text));
+    }
+    void crashLeaderIfAsked() {
+        QFETCH_GLOBAL(bool, crashes);
+        if (!crashes) return;
+        const ServerId leader = view().leader;
+        clickPower(leader.value);
+        QCOMPARE(view().servers.at(leader.value - 1).life, ServerLife::Down);
+        QVERIFY(!view().leader);
+    }
+    std::ptrdiff_t inLock(RecipeState state) const {
+        return view().recipes.empty() ? 0 : std::ranges::count(view().recipes.back().parts, state, &RecipePartView::state);
+    }
+    ClientId holder() const {
+        if (inLock(RecipeState::Holding) != 1) return {};
+        return std::ranges::find(view().recipes.back().parts, RecipeState::Holding, &RecipePartView::state)->client;
+    }
+
+private slots:
+    void initTestCase_data() {
+        QTest::addColumn<bool>("crashes");
+        QTest::newRow("fresh") << false;
+        QTest::newRow("leader crashed") << true;
+    }
+    void init() {
+        makeWindow();
+        action("speed.16×").trigger();
+        trigger("sandbox.open");
+        QVERIFY(view().leader && view().clients.empty());
+    }
+    void cleanup() { dropWindow(); }
+
+    void writeReachesEveryRunningServer() {
+        crashLeaderIfAsked();
+        click("write");
+        expectAnswer("C1 created /a with “value 1” through S\\d\\.");
+        for (const ServerView& server : view().servers) {
+            const Znode* znode = server.tree.find("/a");
+            QVERIFY(server.life == ServerLife::Down || (znode && znode->data == "value 1"));
+        }
+    }
+
+    void readFindsAValue() {
+        crashLeaderIfAsked();
+        click("read");
+        expectAnswer("C1 read /a at S\\d: “value 1”\\.");
+    }
+
+    void watchIsSetAndTheNextWriteFiresIt() {
+        crashLeaderIfAsked();
+        click("watch");
+        expectAnswer("C\\d set a watch for the next change of /a\\.");
+        click("write");
+        expectAnswer("C\\d wrote .* to /a through S\\d\\. The watch of C\\d fired: NodeDataChanged\\.");
+    }
+
+    void lockHasAHolderAndALine() {
+        crashLeaderIfAsked();
+        click("lock");
+        expectAnswer("The lock /lock was granted to: C1\\. Waiting: C2 C3\\.");
+        QVERIFY(shell().isShown("recipe"));
+        QCOMPARE(holder(), ClientId{1});
+        QCOMPARE(inLock(RecipeState::Waiting), 2);
+    }
+
+    void releasePassesTheLockOn() {
+        click("lock");
+        shell().show("overview");
+        rest();
+        crashLeaderIfAsked();
+        shell().show("recipe");
+        rest();
+        click("release");
+        expectAnswer("The lock /lock was granted to: C2\\. Waiting: C3\\.");
+        QCOMPARE(holder(), ClientId{2});
+    }
+
+    void addClientConnectsOne() {
+        crashLeaderIfAsked();
+        click("client.add");
+        expectAnswer("C1 is connected to S\\d\\.");
+        QVERIFY(view().clients.size() == 1 && view().clients[0].connected);
+    }
+};
+
+QTEST_MAIN(TestQuickActions)
+#include "tst_quick_actions.moc"

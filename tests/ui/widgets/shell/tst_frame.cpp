@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The frame's promises, in the real window at 1366x768: a large view that keeps its size, few controls, and messages
+// that are seen in every mode.
+#include "tests/ui/widgets/window_fixture.h"
+#include "ui/widgets/playback/scrubber.h"
+
+#include <QLabel>
+#include <QMenu>
+#include <QMenuBar>
+#include <QShortcut>
+
+using namespace zab;
+
+namespace {
+
+constexpr QSize kDesignSize(1366, 768);
+
+/// The window-wide keys of the window with docks. Lecturers know them by heart.
+constexpr const char* kEarlierKeys =
+    "Space Right PgDown Left PgUp Alt+1 Alt+2 Alt+3 Alt+4 Alt+5 Alt+6 Alt+7 Home + - L Shift+L 1 2 3 4 Y T V A H F7 Q "
+    "Ctrl+Shift+N F4 F2 F3 F5 B . Ctrl+0 Ctrl+1 Ctrl+2 Ctrl+3 Ctrl+4 Ctrl+5 Ctrl+6 Ctrl+7 Ctrl+8 Ctrl+9 Ctrl+PgDown "
+    "Ctrl+PgUp Ctrl+N Ctrl+F Ctrl+O Ctrl+S Ctrl+E Ctrl+C Ctrl+V M Shift+M J Shift+J C W R Ctrl+Return Ctrl+Enter "
+    "Ctrl+K Ctrl+R Ctrl+L Ctrl+P Ctrl+H Ctrl+Shift+P Ctrl+D Ctrl+G Ctrl+Shift+F Ctrl+J Ctrl++ Ctrl+- Alt+T Alt+W Alt+E "
+    "Alt+P Alt+C Alt+O Alt+I Alt+B Alt+M Alt+K K D N X Shift+Right Shift+Left Shift+D Shift+A Shift+B F6 Shift+F6 F1";
+
+bool countsAsControl(const QWidget& widget) {
+    if (widget.parent()->inherits("QTabBar")) return false;  // its scroll buttons
+    const auto kinds = {"QAbstractButton", "QTabBar", "QAbstractSlider", "QComboBox", "QLineEdit", "QProgressBar"};
+    return std::ranges::any_of(kinds, [&widget](const char* kind) { return widget.inherits(kind); });
+}
+
+/// `menu` and all of its submenus, as they are when they open.
+QList<QMenu*> menusFrom(QMenu& menu) {
+    emit menu.aboutToShow();
+    QList<QMenu*> all{&menu};
+    for (const QAction* entry : menu.actions())
+        if (entry->menu()) all << menusFrom(*entry->menu());
+    return all;
+}
+
+}  // namespace
+
+class TestFrame : public WindowFixture {
+    Q_OBJECT
+
+private slots:
+    void init() { makeWindow(kDesignSize); }
+    void cleanup() { dropWindow(); }
+
+    void theViewOwnsTheWindow_data() { addPlaces({"lesson", "question", "sandbox", "branch"}); }
+    void theViewOwnsTheWindow() {
+        QFETCH(QString, place);
+        goTo(place);
+        QCOMPARE(m_window->size(), kDesignSize);
+        const QSize area = viewArea().size();
+        const int percent = 100 * area.width() * area.height() / (kDesignSize.width() * kDesignSize.height());
+        QVERIFY2(percent >= 65, qPrintable(QString::number(percent)));
+        QVERIFY(viewArea().isVisible() && stage().isVisible());
+    }
+
+    void fewControlsSurroundTheView_data() { theViewOwnsTheWindow_data(); }
+    void fewControlsSurroundTheView() {
+        QFETCH(QString, place);
+        goTo(place);
+        QStringList controls;
+        for (const QAction* menu : m_window->menuBar()->actions()) controls << menu->text();
+        for (const QWidget* widget : m_window->findChildren<QWidget*>())
+            if (widget->isVisible() && countsAsControl(*widget) && !viewArea().isAncestorOf(widget))
+                controls << widget->metaObject()->className() + (':' + widget->objectName());
+        QVERIFY2(controls.size() > 10 && controls.size() <= 25, qPrintable(controls.join(' ')));
+    }
+
+    void theViewKeepsItsSizeThroughALesson_data() {
+        QTest::addColumn<int>("lesson");
+        QTest::addColumn<bool>("presents");
+        for (const int lesson : {0, 2, 10, 16, 18}) {
+            QTest::addRow("lesson %d", lesson) << lesson << false;
+            QTest::addRow("lesson %d, presenting", lesson) << lesson << true;
+        }
+    }
+    void theViewKeepsItsSizeThroughALesson() {
+        QFETCH(int, lesson);
+        QFETCH(bool, presents);
+        playAtFullSpeed();
+        trigger("lesson." + std::to_string(lesson));
+        if (presents) present();
+        trigger("step.size6");  // by captions
+        const QRect place = placeOf(viewArea());
+        QVERIFY(progress().beats > 3);
+        for (int presses = 0; progress().beat < progress().beats; ++presses) {
+            QVERIFY(presses < 100);
+            trigger("run.next");
+            QVERIFY2(placeOf(viewArea()) == place, qPrintable(caption()));
+        }
+        QCOMPARE(m_window->size(), kDesignSize);
+    }
+
+    void thereAreSixShortMenus() {
+        goTo("branch");
+        QCOMPARE(m_window->menuBar()->actions().size(), 6);
+        QList<QMenu*> menus;
+        for (const QAction* title : m_window->menuBar()->actions()) menus << menusFrom(*title->menu());
+        QVERIFY(menus.size() > 20);
+        for (const QMenu* menu : menus) {
+            const auto entries = std::ranges::count(menu->actions(), false, &QAction::isSeparator);
+            QVERIFY2(entries <= 15, qPrintable(menu->title()));
+        }
+    }
+
+    void noKeyIsBoundTwice() {
+        for (const char* language : {"en", "zh_CN"}) {
+            m_look.setLanguage(language);
+            const QList<QKeySequence> keys = boundKeys();
+            for (const QKeySequence& key : keys) QVERIFY2(keys.count(key) == 1, qPrintable(key.toString()));
+        }
+    }
+
+    void everyEarlierKeyIsStillBound() {
+        QList<QKeySequence> keys;
+        for (const QAction* action : m_window->actions()) keys << action->shortcuts();
+        QStringList lost = QString(kEarlierKeys).split(' ');
+        lost.removeIf([&keys](const QString& key) { return keys.contains(QKeySequence(key)); });
+        QCOMPARE(lost.join(' '), QString());
+    }
+
+    void aMessageOfEveryLevelIsSeen_data() { addPlaces({"home", "lesson", "presenting"}); }
+    void aMessageOfEveryLevelIsSeen() {
+        QFETCH(QString, place);
+        goTo(place);
+        const QRect before = placeOf(viewArea());
+        using Level = UserMessage::Level;
+        QStringList texts;
+        for (const Level level : {Level::Hint, Level::Done, Level::Problem, Level::Fatal}) {
+            texts << QStringLiteral("A message of level %1").arg(static_cast<int>(level));
+            shell().messages.post({texts.last().toStdString(), texts.last(), level});
+            rest();
+            for (const QString& text : texts) QVERIFY2(isSeen(text), qPrintable(text));
+        }
+        QCOMPARE(placeOf(viewArea()), before);
+    }
+
+    void anInternalErrorIsSeenWhilePresenting() {
+        goTo("presenting");
+        Batch batch;
+        batch.run = m_window->client().run();
+        batch.trace = m_window->feed().trace();
+        batch.first = batch.trace.size();
+        batch.progress = progress();
+        batch.progress.broken = true;
+        batch.notices = {{Notice::Kind::BrokenPromise, std::string("a log has a hole")}};
+        QVERIFY(m_window->feed().receive(batch, batch.run));
+        rest();
+        QVERIFY2(message("engine").contains("a log has a hole"), qPrintable(message("engine")));
+        QVERIFY(isSeen(message("engine")));
+        QVERIFY(shell().mode.state().presents);
+    }
+
+    void theMouseLeadsOutOfPresenting() {
+        goTo("presenting");
+        const auto* bar = m_window->findChild<QWidget*>("floatingBar");
+        QTest::mouseMove(m_window->windowHandle(), QPoint(300, 300));
+        QTRY_VERIFY_WITH_TIMEOUT(!bar->isVisible(), 10'000);  // it shows for a moment at the start
+        QVERIFY(!button("present") && !button("run.next"));
+        const QRect before = placeOf(viewArea());
+        QTest::mouseMove(m_window->windowHandle(), QPoint(400, 300));
+        QTRY_VERIFY(bar->isVisible());
+        QVERIFY(m_window->rect().contains(placeOf(*bar)));
+        QCOMPARE(placeOf(viewArea()), before);
+        for (const char* id : {"run.back", "run.play", "run.next", "present"}) QVERIFY2(button(id, bar), id);
+        const QAbstractButton& exit = *button("present", bar);
+        QCOMPARE(exit.text(), "Exit");
+        QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, placeOf(exit).center());
+        rest();
+        QVERIFY(!shell().mode.state().presents && !m_look.projector());
+        QVERIFY(m_window->menuBar()->isVisible() && !bar->isVisible());
+    }
+
+    void theScrubberSeeksInALesson() {
+        constexpr const char* kLesson =
+            "servers 3\nsay \"One\"\nstart all\nrun 1s\nsay \"Two\"\ncrash S3\nrun 1s\nsay \"Three\"\n";
+        shell().documents.open(std::get<Script>(parseScript(kLesson, "three.lab")));
+        rest();
+        clickScrubber(1);
+        QCOMPARE(caption(), "Three");
+        QCOMPARE(view().leader, ServerId{2});
+        clickScrubber(0.3);
+        QCOMPARE(caption(), "One");
+        QVERIFY(!view().leader);
+        clickScrubber(0.7);
+        QCOMPARE(caption(), "Two");
+        QCOMPARE(view().leader, ServerId{3});
+        QCOMPARE(part<Scrubber>().value(), 2 * Scrubber::kPerStop);
+        QCOMPARE(progress().branches.size(), std::size_t{1});
+    }
+
+    void theScrubberIsDraggedPastQuestions() {
+        goTo("lesson");
+        auto& scrubber = part<Scrubber>();
+        const QRect place = placeOf(scrubber);
+        const int last = progress().beats;
+        const auto pointOf = [&](int beat) {
+            return QPoint(place.left() + (place.width() - 1) * beat / last, place.center().y());
+        };
+        QTest::mousePress(m_window->windowHandle(), Qt::LeftButton, {}, pointOf(progress().beat));
+        for (int beat = progress().beat + 1; beat <= last; ++beat) {
+            QTest::mouseMove(m_window->windowHandle(), pointOf(beat));
+            rest();
+        }
+        QTest::mouseRelease(m_window->windowHandle(), Qt::LeftButton, {}, pointOf(last));
+        rest();
+        QCOMPARE(progress().beat, last);
+        QVERIFY(!scrubber.isSliderDown());
+    }
+
+    void theScrubberSeeksInTheSandbox() {
+        goTo("sandbox");
+        const SimTime crash = view().now;
+        clickPower(5);
+        for (int i = 0; i < 20 && view().leader != ServerId{4}; ++i) click("run.next");
+        QCOMPARE(view().leader, ServerId{4});
+        const SimTime end = view().now;
+        const EventId events = m_window->feed().trace().size();
+        clickScrubber(0);
+        QCOMPARE(view().now, SimTime());
+        QVERIFY(!view().leader);
+        clickScrubber(0.4);
+        QVERIFY(view().now > SimTime() && view().now < crash);
+        QCOMPARE(view().leader, ServerId{5});
+        clickScrubber(1);
+        QCOMPARE(view().now, end);
+        QCOMPARE(view().leader, ServerId{4});
+        QCOMPARE(m_window->feed().trace().size(), events);
+    }
+
+private:
+    static void addPlaces(std::initializer_list<const char*> places) {
+        QTest::addColumn<QString>("place");
+        for (const char* place : places) QTest::newRow(place) << place;
+    }
+    void goTo(const QString& place) {
+        playAtFullSpeed();
+        trigger(place == "sandbox" ? "sandbox.open" : "lesson.0");
+        for (int i = 0; i < 20 && place == "lesson" && progress().asking; ++i) trigger("run.next");
+        if (place == "home") trigger("home");
+        if (place == "presenting") present();
+        if (place == "question") {
+            for (int i = 0; i < 20 && !progress().asking; ++i) trigger("run.next");
+            QVERIFY(shell().mode.layout().options);
+        }
+        if (place == "branch") {
+            while (!view().leader && progress().beat < progress().beats) trigger("run.next");
+            clickPower(1);
+            QVERIFY(button("branch.back") && button("branch.compare") && button("write"));
+        }
+    }
+    /// The offscreen platform's full screen has another size than the one that the design is for.
+    void present() {
+        trigger("present");
+        m_window->showNormal();
+        m_window->resize(kDesignSize);
+        rest();
+        QTRY_COMPARE(part<CaptionBar>().height(), part<CaptionBar>().sizeHint().height());  // the layout has followed
+        QVERIFY(shell().mode.state().presents);
+    }
+
+    QWidget& viewArea() const { return shell().frame.viewArea(); }
+    QRect placeOf(const QWidget& widget) const { return {widget.mapTo(m_window.get(), QPoint()), widget.size()}; }
+    /// In full, inside the window, and with nothing on top of it.
+    bool isSeen(const QString& text) const {
+        const QLabel* label = nullptr;
+        for (const QLabel* each : m_window->findChildren<QLabel*>())
+            if (each->isVisible() && each->text() == text) label = each;
+        return label && m_window->rect().contains(placeOf(*label)) &&
+               label->heightForWidth(label->width()) <= label->height() &&
+               m_window->childAt(placeOf(*label).center()) == label;
+    }
+    QList<QKeySequence> boundKeys() const {
+        QList<QKeySequence> keys;
+        for (const QAction* menu : m_window->menuBar()->actions()) keys << QKeySequence::mnemonic(menu->text());
+        for (const QAction* action : m_window->findChildren<QAction*>()) keys << action->shortcuts();
+        for (const QShortcut* shortcut : m_window->findChildren<QShortcut*>())
+            if (qobject_cast<QWidget*>(shortcut->parent())->window() == m_window.get()) keys << shortcut->keys();
+        return keys;
+    }
+    /// `share` of the way from its start to its end.
+    void clickScrubber(double share) {
+        auto& scrubber = part<Scrubber>();
+        QVERIFY(scrubber.isVisible());
+        const QPoint at(std::max(1, qRound(share * (scrubber.width() - 1))), scrubber.height() / 2);
+        QTest::mouseClick(&scrubber, Qt::LeftButton, {}, at);
+        rest();
+    }
+};
+
+QTEST_MAIN(TestFrame)
+#include "tst_frame.moc"

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The real window for the tests of its flows, and what a user does to it.
+#pragma once
+
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/inspect/details_panel.h"
+#include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/playback/run_actions.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
+#include "ui/widgets/window/main_window.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QtTest>
+
+#include <memory>
+
+namespace zab {
+
+class WindowFixture : public QObject {
+protected:
+    /// Shown and active, at the smallest size that the design is for, with nothing open and nothing animated.
+    void makeWindow(const QSize& size = {1366, 768}) {
+        m_window = std::make_unique<MainWindow>(m_look);
+        m_window->resize(size);
+        stage().setAnimated(false);
+        m_window->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    }
+    void dropWindow() {
+        m_window.reset();
+        m_look.setProjector(false);
+        m_look.setTextPercent(Appearance::kNormalText);
+        m_look.setLanguage("en");
+    }
+    void playAtFullSpeed() {
+        run().setReadingPauses(false);
+        run().setPacing({.unlimited = true});
+    }
+
+    /// Waits until the engine has answered every request and is paused, and until the window shows that.
+    void rest() {
+        constexpr int kFrameMs = 40;  // the lens and the panels update within two frames
+        const auto rests = [this] { return !m_window->feed().waits() && !progress().playing; };
+        do {
+            QVERIFY(QTest::qWaitFor(rests, 60'000));
+            QTest::qWait(kFrameMs);
+        } while (!rests());
+    }
+    /// A key goes to the active window, as it does from a keyboard.
+    void press(Qt::Key key, Qt::KeyboardModifiers with = {}) {
+        QWidget* active = QApplication::activeWindow() ? QApplication::activeWindow() : m_window.get();
+        QTest::keyClick(active->windowHandle(), key, with);
+        rest();
+    }
+    /// The visible button with this object name. A button of an action has the action's id as its name.
+    QAbstractButton* button(const QString& name, const QWidget* in = nullptr) const {
+        for (QAbstractButton* found : (in ? in : m_window.get())->findChildren<QAbstractButton*>(name))
+            if (found->isVisible()) return found;
+        return nullptr;
+    }
+    void click(const QString& name, const QWidget* in = nullptr) {
+        QAbstractButton* found = button(name, in);
+        if (!found) QFAIL(qPrintable("no visible button " + name));
+        QTest::mouseClick(found, Qt::LeftButton);
+        rest();
+    }
+    /// The visible button with this text, such as an offer of a message.
+    void clickText(const QString& text) {
+        for (QAbstractButton* found : m_window->findChildren<QAbstractButton*>()) {
+            if (!found->isVisible() || found->text() != text) continue;
+            QTest::mouseClick(found, Qt::LeftButton);
+            return rest();
+        }
+        QFAIL(qPrintable("no visible button says " + text));
+    }
+    void clickPower(int server) {
+        const ShapeGroup* power = stage().scene().find({HitKind::Power, ServerId{server}});
+        if (!power) QFAIL("that server has no power button");
+        QTest::mouseClick(&stage(), Qt::LeftButton, {}, power->bounds.center().toPoint());
+        rest();
+    }
+    /// Does what the menu entry does.
+    void trigger(const std::string& id) {
+        QVERIFY2(action(id).isEnabled(), id.c_str());
+        action(id).trigger();
+        rest();
+    }
+
+    Shell& shell() const { return m_window->shell(); }
+    template <class Part>
+    Part& part() const {
+        return m_window->part<Part>();
+    }
+    QAction& action(const std::string& id) const {
+        ZAB_CHECK(std::ranges::count(shell().actions.specs(), id, &ActionSpec::id) == 1);
+        return shell().actions.action(id);
+    }
+    StageView& stage() const { return part<TwinStages>().stage(); }
+    RunActions& run() const { return part<RunActions>(); }
+    DetailsPanel& details() const { return part<DetailsPanel>(); }
+    const Progress& progress() const { return m_window->feed().progress(); }
+    const ClusterView& view() const { return *m_window->feed().view(); }
+    QString caption() const { return part<CaptionBar>().caption(); }
+    /// The text of that owner's message; empty if there is none.
+    QString message(const std::string& owner) const {
+        const UserMessage* found = shell().messages.find(owner);
+        return found ? found->text : QString();
+    }
+
+    Appearance m_look;
+    std::unique_ptr<MainWindow> m_window;
+};
+
+}  // namespace zab

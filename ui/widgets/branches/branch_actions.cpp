@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/branches/branch_actions.h"
+
+#include "ui/course/curriculum.h"
+#include "ui/models/twin_words.h"
+#include "ui/text/branch_words.h"
+#include "ui/text/command_words.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/shell/shell.h"
+
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace zab {
+
+BranchActions::BranchActions(Shell& shell) : QObject(&shell), m_shell(shell) {
+    shell.actions.addMenu({"branches", QT_TRANSLATE_NOOP("Shell", "Branches"), {"simulate", 30}});
+    addWays();
+    addComparing();
+    connect(&shell, &Shell::refreshed, this, &BranchActions::follow);
+}
+
+void BranchActions::addWays() {
+    Actions& actions = m_shell.actions;
+    const auto hasOne = [this] { return hasSubject(); };
+    const auto hasLeftAnother = [this] { return m_shell.progress().branch.parent != BranchInfo::kNone && !m_shell.progress().comparison; };
+    const auto hasBranches = [this] { return m_shell.progress().branches.size() > 1; };
+    actions.add({.id = "branch.back",
+                 .label = [this] { return wayBack() == BranchInfo::kLesson ? tr("Back to lesson") : tr("Back to your run"); },
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Goes back to exactly where you left. This branch stays."), .keys = "L", .menu = {"branches", 1},
+                 .button = {.bar = ButtonPlace::Bar::Top, .rank = 1, .isShown = [this, hasLeftAnother] {
+                                return hasLeftAnother() && (wayBack() != BranchInfo::kLesson || m_shell.progress().branch.parent == BranchInfo::kLesson);
+                            }, .floats = true},
+                 .isEnabled = hasOne},
+                [this] { showAlone(wayBack()); });
+    const auto isInLesson = [this] { return !m_shell.isOpening() && m_shell.progress().branch.id == BranchInfo::kLesson; };
+    actions.add({.id = "branch.last", .label = QT_TRANSLATE_NOOP("Shell", "Back to your last branch"), .keys = "Shift+L", .menu = {"branches", 2},
+                 .isEnabled = [isInLesson, hasBranches] { return isInLesson() && hasBranches(); }},
+                [this] { showAlone(lastOwn()); });
+    actions.addMenu({"branches.all", QT_TRANSLATE_NOOP("Shell", "Go to a branch"), {"branches", 3}, [this] { return entries(false); }, hasBranches});
+    actions.addMenu({"branches.before", QT_TRANSLATE_NOOP("Shell", "Go back to before an action"), {"branches", 4}, [this] { return actionEntries(); },
+                     [this] { return !m_shell.progress().branch.deeds.empty(); }, false});
+    actions.add({.id = "branch.pin",
+                 .label = [this] { return hasSubject() && find(subject())->kept ? tr("Rename this branch…") : tr("Pin this branch"); },
+                 .tip = QT_TRANSLATE_NOOP("Shell", "A pinned branch is never deleted automatically"), .keys = "K", .menu = {"branches", 10}, .isEnabled = hasOne},
+                [this] { pinOrRename(); });
+    actions.add({.id = "branch.delete", .label = QT_TRANSLATE_NOOP("Shell", "Delete this branch"), .menu = {"branches", 11}, .isEnabled = hasOne},
+                [this] { prune(subject()); });
+}
+
+void BranchActions::addComparing() {
+    Actions& actions = m_shell.actions;
+    const auto compares = [this] { return m_shell.progress().comparison.has_value(); };
+    const auto canCompare = [this, compares] {
+        const Progress& progress = m_shell.progress();
+        const bool hasChild = std::ranges::count(progress.branches, progress.branch.id, &BranchInfo::parent) > 0;
+        return !m_shell.isOpening() && (compares() || progress.branch.parent != BranchInfo::kNone || hasChild);
+    };
+    const auto hasAnyChild = [this] {
+        const auto isChild = [](const BranchInfo& branch) { return branch.parent != BranchInfo::kNone; };
+        return !m_shell.isOpening() && std::ranges::any_of(m_shell.progress().branches, isChild);
+    };
+    actions.add({.id = "branch.compare", .label = [compares] { return compares() ? tr("Stop comparing") : tr("Compare"); },
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Shows a branch side by side with the run that it has left"), .keys = "D", .menu = {"branches", 20},
+                 .button = {.bar = ButtonPlace::Bar::Top, .rank = 2,
+                            .isShown = [this, compares] { return compares() || m_shell.progress().branch.parent != BranchInfo::kNone; }},
+                 .isEnabled = canCompare},
+                [this] { toggleComparison(); });
+    actions.add({.id = "branch.nextAsB", .label = QT_TRANSLATE_NOOP("Shell", "Compare with the next branch"), .keys = "N", .menu = {"branches", 21}, .isEnabled = hasAnyChild},
+                [this] { showNextAsB(); });
+    actions.addMenu({"branches.asB", QT_TRANSLATE_NOOP("Shell", "Compare with"), {"branches", 22}, [this] { return entries(true); }, hasAnyChild});
+}
+
+void BranchActions::follow() {
+    if (hasSubject()) m_lastOwn = subject();
+    if (!m_shell.isOpening()) m_shell.frame.setTitle(title());
+}
+
+QString BranchActions::title() const {
+    const BranchInfo& branch = m_shell.progress().branch;
+    if (m_shell.progress().comparison) return tr("Comparing two branches · %1 is selected").arg(twinSideOf(m_shell.bench.feed) == 0 ? 'A' : 'B');
+    if (branch.leftAt != kNoEvent || branch.variation) return branch.tells ? branchName(branch) : tr("What if: %1").arg(branchName(branch));
+    const CourseLesson* lesson = branch.script ? courseLessonOf(branch.script->file) : nullptr;
+    if (lesson) return tr("Lesson %1 · %2").arg(lesson->number).arg(m_shell.documents.title());
+    return branch.kept ? branchName(branch) : m_shell.documents.title();
+}
+
+const BranchInfo* BranchActions::find(int id) const {
+    const std::vector<BranchInfo>& all = m_shell.progress().branches;
+    const auto found = std::ranges::find(all, id, &BranchInfo::id);
+    return found == all.end() ? nullptr : &*found;
+}
+
+int BranchActions::subject() const {
+    const Progress& progress = m_shell.progress();
+    return progress.comparison && progress.branch.id == BranchInfo::kLesson ? progress.comparison->beside : progress.branch.id;
+}
+
+bool BranchActions::hasSubject() const { return !m_shell.isOpening() && subject() != BranchInfo::kLesson; }
+
+int BranchActions::lastOwn() const {
+    return m_lastOwn != BranchInfo::kLesson && find(m_lastOwn) ? m_lastOwn : m_shell.progress().branches.back().id;
+}
+
+int BranchActions::wayBack() const {
+    const Progress& progress = m_shell.progress();
+    const BranchInfo* at = &progress.branch;
+    while (at->tells && find(at->parent)) at = find(at->parent);
+    return at->id == progress.branch.id || progress.comparison ? BranchInfo::kLesson : at->id;
+}
+
+void BranchActions::showAlone(int id) {
+    if (const BranchInfo* branch = find(id)) m_shell.documents.show(*branch);
+}
+
+void BranchActions::showAsB(int id) {
+    const BranchInfo* branch = find(id);
+    if (!branch || branch->parent == BranchInfo::kNone) return showAlone(id);
+    const Progress& progress = m_shell.progress();
+    if (progress.comparison && progress.branch.id == branch->parent) return m_shell.bench.client.ask(Compare{id});
+    if (progress.branch.id != id) showAlone(id);
+    m_shell.bench.client.ask(Compare{branch->parent});
+}
+
+// A branch without a parent is compared with its child that was shown last, or else with its newest child.
+void BranchActions::toggleComparison() {
+    const Progress& progress = m_shell.progress();
+    if (progress.comparison) return m_shell.bench.client.ask(Compare{BranchInfo::kNone});
+    int other = progress.branch.parent;
+    for (const BranchInfo& b : progress.branches)
+        if (progress.branch.parent == BranchInfo::kNone && b.parent == progress.branch.id && other != m_lastOwn) other = b.id;
+    m_shell.bench.client.ask(Compare{other});
+}
+
+void BranchActions::showNextAsB() {
+    const Progress& progress = m_shell.progress();
+    const int b = progress.comparison ? std::max(progress.branch.id, progress.comparison->beside) : BranchInfo::kNone;
+    const auto rootOf = [this](const BranchInfo& branch) {
+        const BranchInfo* root = &branch;
+        while (const BranchInfo* parent = find(root->parent)) root = parent;
+        return root->id;
+    };
+    std::vector<int> ids;
+    for (const BranchInfo& branch : progress.branches)
+        if (branch.parent != BranchInfo::kNone && rootOf(branch) == rootOf(progress.branch)) ids.push_back(branch.id);
+    const auto next = std::ranges::upper_bound(ids, b);
+    if (!ids.empty()) showAsB(next == ids.end() ? ids.front() : *next);
+}
+
+void BranchActions::pinOrRename() {
+    if (find(subject())->kept) return rename(subject());
+    m_shell.bench.client.ask(KeepBranch{subject(), {}, {}});
+    m_shell.messages.confirm(tr("Branch pinned. K renames it, and Ctrl+S saves all branches in one file."));
+}
+
+void BranchActions::rename(int id) {
+    const BranchInfo* branch = find(id);
+    if (!branch || id == BranchInfo::kLesson) return;
+    auto* dialog = new QDialog(&m_shell.window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Name and note"));
+    auto *name = new QLineEdit(branchName(*branch)), *note = new QLineEdit(QString::fromStdString(branch->note));
+    name->selectAll();
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
+    auto* form = new QFormLayout(dialog);
+    form->addRow(tr("Name"), name);
+    form->addRow(tr("Note"), note);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    // A generated name that the user leaves as it is keeps following the language.
+    connect(dialog, &QDialog::accepted, this, [this, id, name, note, old = branch->name] {
+        const std::string chosen = name->isModified() ? name->text().simplified().toStdString() : old;
+        m_shell.bench.client.ask(KeepBranch{id, chosen, note->text().simplified().toStdString()});
+    });
+    setRoomFont(*dialog, m_shell.bench.appearance.theme(), m_shell.window);
+    dialog->setMinimumWidth(m_shell.window.width() / 3);
+    dialog->open();
+}
+
+void BranchActions::prune(int id) {
+    const BranchInfo* branch = find(id);
+    if (!branch || id == BranchInfo::kLesson) return;
+    const auto drop = [this, id] {
+        const BranchInfo& shown = m_shell.progress().branch;
+        if (shown.id == id) m_shell.documents.show(*find(std::max(shown.parent, BranchInfo::kLesson)), true);
+        else m_shell.bench.client.ask(PruneBranch{id});
+    };
+    if (!branch->kept) return drop();
+    auto* box = new QMessageBox(QMessageBox::Question, QStringLiteral("ZabLab"), tr("Delete the pinned branch “%1”?").arg(branchName(*branch)),
+                                QMessageBox::Ok | QMessageBox::Cancel, &m_shell.window);
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    connect(box->button(QMessageBox::Ok), &QAbstractButton::clicked, this, drop);
+    box->open();
+}
+
+std::vector<MenuEntry> BranchActions::entries(bool asB) {
+    const Progress& progress = m_shell.progress();
+    std::vector<MenuEntry> list;
+    for (const BranchInfo& branch : progress.branches) {
+        if (branch.id == BranchInfo::kLesson || (asB && branch.parent == BranchInfo::kNone)) continue;
+        list.push_back({QStringLiteral("%1 (%2)").arg(branchName(branch).left(80), branchOrigin(branch)),
+                        [this, asB, id = branch.id] { asB ? showAsB(id) : showAlone(id); },
+                        branch.id == subject() && asB == progress.comparison.has_value()});
+    }
+    return list;
+}
+
+std::vector<MenuEntry> BranchActions::actionEntries() {
+    std::vector<MenuEntry> list;
+    for (const BranchInfo::Deed& done : m_shell.progress().branch.deeds)
+        list.push_back({deedWords(done.line), [this, step = done.step] { m_shell.bench.client.seek(step); }});
+    return list;
+}
+
+}  // namespace zab

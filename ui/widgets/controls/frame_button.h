@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The button of the window's frame: a word in a rounded box.
+#pragma once
+
+#include <QToolButton>
+
+namespace zab {
+
+class FrameButton : public QToolButton {
+    Q_OBJECT
+public:
+    FrameButton();
+    /// Shows the action's short label, and has the action's id as its object name.
+    explicit FrameButton(QAction& action);
+    /// A cross without a box.
+    static FrameButton* closer();
+
+    /// Filled: the one button that most users want next.
+    FrameButton* asPrimary();
+    /// At least this many times as wide as its text is high, so that another label moves no neighbor.
+    FrameButton* withWidth(double ems);
+
+    QSize sizeHint() const override;
+    QSize minimumSizeHint() const override { return sizeHint(); }
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    double m_ems = 0;
+    bool m_closes = false;
+};
+
+/// Sets a property that the style sheet selects by.
+void setStyleProperty(QWidget& widget, const char* name, const QVariant& value);
+
+}  // namespace zab

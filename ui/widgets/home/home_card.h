@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A large button of Home: a title, a line below it and, for a topic, a tinted picture above.
+#pragma once
+
+#include "ui/theme/theme.h"
+
+#include <QAbstractButton>
+
+namespace zab {
+
+class Appearance;
+
+class HomeCard : public QAbstractButton {
+    Q_OBJECT
+public:
+    explicit HomeCard(const Appearance& appearance);
+
+    void setTexts(const QString& title, const QString& line);
+    /// `icon` is a name from resources/icons.
+    void setPicture(const QString& icon, Ink ink);
+    QSize sizeHint() const override { return minimumSizeHint(); }
+    QSize minimumSizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    const Appearance& m_appearance;
+    QString m_icon;
+    Ink m_ink = Ink::Accent;
+};
+
+}  // namespace zab

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/home/home_page.h"
+
+#include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/home/home_card.h"
+#include "ui/widgets/home/live_picture.h"
+#include "ui/widgets/questions/lesson_menus.h"
+#include "ui/widgets/shell/shell.h"
+
+#include <QCheckBox>
+#include <QGridLayout>
+#include <QMenu>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+QLabel* homeLabel(const char* name, QLabel* label = new QLabel) {
+    label->setObjectName(QLatin1String(name));
+    return label;
+}
+
+}  // namespace
+
+HomePage::HomePage(Shell& shell)
+    : m_shell(shell),
+      m_lessons(shell.part<LessonMenus>()),
+      m_picture(new LivePicture(shell.bench.appearance)),
+      m_motto(homeLabel("soft", new ElidedLabel)),
+      m_sandboxTitle(homeLabel("homeHeading")),
+      m_status(homeLabel("homeStatus")),
+      m_lessonsTitle(homeLabel("homeHeading")),
+      m_done(homeLabel("soft")),
+      m_resume(new FrameButton),
+      m_search(new FrameButton),
+      m_continue(new FrameButton),
+      m_recent(new FrameButton),
+      m_studies(new QCheckBox),
+      m_topicGrid(new QGridLayout) {
+    setFrameShape(QFrame::NoFrame);
+    setWidgetResizable(true);
+    setFocusPolicy(Qt::ClickFocus);
+    setProperty("keyboardPart", true);
+    auto* content = new QWidget;
+    content->setObjectName(QStringLiteral("homeContent"));
+    auto* top = new QHBoxLayout;
+    top->setSpacing(16);
+    top->addWidget(makeSandbox(), 3);
+    top->addLayout(makeWays(), 2);
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(36, 22, 36, 26);
+    column->setSpacing(14);
+    column->addLayout(makeHead());
+    column->addLayout(top, 7);
+    column->addSpacing(4);
+    column->addLayout(makeLessonsHead());
+    column->addLayout(m_topicGrid, 4);
+    makeTopics();
+    setWidget(content);
+
+    connect(m_picture, &LivePicture::powerClicked, this, [this] { m_isTouched = true; });
+    connect(m_picture, &LivePicture::changed, this, [this] {
+        if (const QString status = m_picture->status(); status != m_status->text()) {
+            m_status->setText(status);
+            m_shell.messages.announce(status);
+        }
+    });
+    connect(&shell, &Shell::refreshed, this, &HomePage::refresh);
+    connect(&m_lessons, &LessonMenus::finishedChanged, this, &HomePage::refresh);
+}
+
+QLayout* HomePage::makeHead() {
+    QLabel* name = homeLabel("homeName", new QLabel(QStringLiteral("ZabLab")));
+    m_motto->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_resume->setObjectName(QStringLiteral("resume"));
+    m_search->withWidth(20)->setObjectName(QStringLiteral("homeSearch"));
+    connect(m_resume, &QToolButton::clicked, this, [this] { m_shell.mode.set(&WindowState::isHome, false); });
+    connect(m_search, &QToolButton::clicked, &m_shell.actions.action("search"), &QAction::trigger);
+    auto* row = new QHBoxLayout;
+    row->addWidget(name);
+    row->addWidget(m_motto, 1);
+    row->addWidget(m_resume);
+    row->addWidget(m_search);
+    return row;
+}
+
+QWidget* HomePage::makeSandbox() {
+    auto* card = new QFrame;
+    card->setObjectName(QStringLiteral("surface"));
+    m_status->setWordWrap(true);
+    m_status->setAlignment(Qt::AlignTop);
+    m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    auto* buttons = new QHBoxLayout;
+    buttons->setSpacing(8);
+    buttons->addWidget((new FrameButton(m_shell.actions.action("sandbox.open")))->asPrimary());
+    buttons->addWidget(new FrameButton(m_shell.actions.action("sandbox.setUp")));
+    buttons->addStretch();
+    auto* words = new QVBoxLayout;
+    words->addWidget(m_sandboxTitle);
+    words->addWidget(m_status, 1);
+    words->addLayout(buttons);
+    auto* row = new QHBoxLayout(card);
+    row->setContentsMargins(26, 22, 20, 22);
+    row->setSpacing(14);
+    row->addLayout(words, 4);
+    row->addWidget(m_picture, 7);
+    return card;
+}
+
+HomeCard* HomePage::cardFor(const char* actionId) {
+    auto* card = new HomeCard(m_shell.bench.appearance);
+    card->setObjectName(QLatin1String(actionId));
+    connect(card, &QAbstractButton::clicked, &m_shell.actions.action(actionId), &QAction::trigger);
+    return card;
+}
+
+QLayout* HomePage::makeWays() {
+    auto* column = new QVBoxLayout;
+    column->setSpacing(12);
+    column->addWidget(m_tour = cardFor("lesson.0"));
+    column->addWidget(m_faq = cardFor("faq"));
+    column->addWidget(m_open = cardFor("file.open"));
+    m_recent->setObjectName(QStringLiteral("recent"));
+    m_recent->setMenu(&m_shell.actions.menu("file.recent"));
+    (new QHBoxLayout(m_open))->addWidget(m_recent, 0, Qt::AlignRight | Qt::AlignTop);
+    return column;
+}
+
+QLayout* HomePage::makeLessonsHead() {
+    m_continue->setObjectName(QStringLiteral("continue"));
+    connect(m_continue, &QToolButton::clicked, this, [this] {
+        if (const CourseLesson* next = m_lessons.toContinue()) m_lessons.open(next->number);
+    });
+    connect(m_studies, &QCheckBox::clicked, &m_shell.actions.action("study"), &QAction::trigger);
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_lessonsTitle);
+    row->addWidget(m_done, 1);
+    row->addWidget(m_studies);
+    row->addWidget(m_continue);
+    return row;
+}
+
+void HomePage::makeTopics() {
+    constexpr std::pair<const char*, Ink> kPictures[] = {
+        {"vote", Ink::Looking}, {"queue", Ink::Following}, {"restart", Ink::Down},  {"tree", Ink::Observing},
+        {"client", Ink::OnClient}, {"key", Ink::Leading},    {"crown", Ink::Sync},
+    };
+    m_topicGrid->setSpacing(14);
+    for (int topic = 0; topic < std::ssize(courseTopics()); ++topic) {
+        HomeCard* card = m_topics.emplace_back(new HomeCard(m_shell.bench.appearance));
+        const auto& [icon, ink] = kPictures[topic % std::ssize(kPictures)];
+        card->setObjectName(QStringLiteral("topic%1").arg(topic + 1));
+        card->setPicture(QLatin1String(icon), ink);
+        connect(card, &QAbstractButton::clicked, this, [this, card, topic] {
+            m_shell.actions.menu(LessonMenus::menuOfTopic(topic)).popup(card->mapToGlobal(QPoint(0, card->height() / 3)));
+        });
+    }
+    arrange();
+}
+
+void HomePage::arrange() {
+    const int em = m_shell.mode.layout().textPixels * 15 / 14;
+    const QString sheet = QStringLiteral("* { font-size: %1px; } QLabel#homeName { font-size: %2px; font-weight: 800; }"
+                                         "QLabel#homeHeading { font-size: %3px; font-weight: 700; } QLabel#homeStatus { font-size: %4px; }"
+                                         "zab--FrameButton#homeSearch { font-weight: 400; }")
+                              .arg(em).arg(em * 2).arg(em * 8 / 5).arg(em * 6 / 5);
+    if (sheet != styleSheet()) setStyleSheet(sheet);
+    const int all = static_cast<int>(m_topics.size());
+    const int columns = m_shell.mode.state().size.width() >= all * 11 * em ? all : (all + 1) / 2;
+    if (std::exchange(m_columns, columns) == columns) return;
+    for (HomeCard* card : m_topics) m_topicGrid->removeWidget(card);
+    for (int i = 0; i < all; ++i) {
+        m_topicGrid->addWidget(m_topics[static_cast<std::size_t>(i)], i / columns, i % columns);
+        m_topicGrid->setColumnStretch(i, i < columns ? 1 : 0);
+    }
+}
+
+void HomePage::refresh() {
+    if (!m_shell.mode.layout().home) return;
+    arrange();
+    m_motto->setText(QCoreApplication::translate("Shell", "See how ZooKeeper works, one message at a time."));
+    m_search->setText(tr("Search lessons and questions"));
+    const QString title = m_resume->fontMetrics().elidedText(m_shell.documents.title(), Qt::ElideRight, width() / 6);
+    m_resume->setText(tr("Back to “%1”").arg(title).replace(QLatin1Char('&'), QLatin1String("&&")));
+    m_resume->setVisible(m_shell.bench.feed.trace().size() > 0 || m_shell.progress().branches.size() > 1);
+    m_sandboxTitle->setText(tr("Sandbox"));
+    m_status->setText(m_picture->status());
+    m_tour->setTexts(tr("Take the tour"), tr("An election, a write and a crash in five minutes"));
+    m_faq->setTexts(tr("Questions people ask"), tr("Each one answered by a run"));
+    m_open->setTexts(tr("Open a file"), tr("A saved lecture, a recording or a zoo.cfg"));
+    m_recent->setText(tr("Recent files"));
+    m_recent->setVisible(!m_shell.documents.recentFiles().isEmpty());
+    showLessons();
+}
+
+void HomePage::showLessons() {
+    const auto doneText = [this](const std::function<bool(const CourseLesson&)>& counts) {
+        const auto all = static_cast<int>(std::ranges::count_if(courseLessons(), counts));
+        const auto done = std::ranges::count_if(courseLessons(), [&](const CourseLesson& l) { return counts(l) && m_lessons.isFinished(l); });
+        return done == 0 ? tr("%1 lessons").arg(all) : (done == all ? tr("%1 of %2 done ✓") : tr("%1 of %2 done")).arg(done).arg(all);
+    };
+    const CourseLesson* next = m_lessons.toContinue();
+    const bool hasBegun = std::ranges::any_of(courseLessons(), [this](const CourseLesson& l) { return m_lessons.isFinished(l); });
+    m_lessonsTitle->setText(tr("Lessons"));
+    m_done->setText(hasBegun ? doneText([](const CourseLesson&) { return true; }) : QString());
+    m_continue->setVisible(next != nullptr);
+    if (next) m_continue->setText((hasBegun || next->number > 1 ? tr("Continue with lesson %1") : tr("Start with lesson %1")).arg(next->number));
+    const QAction& study = m_shell.actions.action("study");
+    m_studies->setText(study.text());
+    m_studies->setToolTip(study.toolTip());
+    m_studies->setChecked(study.isChecked());
+    for (std::size_t topic = 0; topic < m_topics.size(); ++topic)
+        m_topics[topic]->setTexts(courseText(courseTopics()[topic]),
+                                  doneText([topic](const CourseLesson& l) { return static_cast<std::size_t>(l.topic) == topic; }));
+}
+
+// The ensemble on Home moves into a new sandbox if the user has done something to it, or if there is no sandbox yet.
+void HomePage::openSandbox() {
+    const std::vector<BranchInfo>& branches = m_shell.progress().branches;
+    const auto found = std::find_if(branches.rbegin(), branches.rend(), [](const BranchInfo& b) { return b.script->file == LiveEnsemble::kFile; });
+    const std::optional<BranchInfo> earlier = found == branches.rend() ? std::nullopt : std::optional(*found);
+    if (!std::exchange(m_isTouched, false) && earlier) return m_shell.documents.show(*earlier);
+    if (branches.empty()) m_shell.documents.openReadyLesson();  // a document always has a lesson
+    m_shell.documents.openBeside(m_picture->takeEnsemble());
+    m_shell.bench.client.playScript();
+    if (!earlier) return;
+    const UserMessage::Offer back{tr("Go to the earlier one"), [this, branch = *earlier] { m_shell.documents.show(branch); }};
+    m_shell.messages.post({"sandbox", tr("This is a new sandbox with the servers from Home."), UserMessage::Level::Hint, UserMessage::Until::NextRequest, {back}});
+}
+
+}  // namespace zab

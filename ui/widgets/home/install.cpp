@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/home/install.h"
+
+#include "ui/widgets/home/home_page.h"
+#include "ui/widgets/shell/shell.h"
+
+namespace zab {
+
+void installHome(Shell& shell) {
+    auto* page = new HomePage(shell);
+    shell.frame.setHome(page);
+    shell.actions.add({.id = "home", .label = QT_TRANSLATE_NOOP("Shell", "Home"), .keys = "Alt+Home", .menu = {"file", 0}}, [&shell] {
+        shell.bench.client.post(Pause{});
+        shell.mode.set(&WindowState::presents, false);
+        shell.mode.set(&WindowState::isHome, true);
+    });
+    shell.actions.add({.id = "sandbox.open", .label = QT_TRANSLATE_NOOP("Shell", "Open sandbox"), .tip = QT_TRANSLATE_NOOP("Shell", "Five running servers to write to, crash and step through"),
+                       .menu = {"file", 1}},
+                      [page] { page->openSandbox(); });
+}
+
+}  // namespace zab

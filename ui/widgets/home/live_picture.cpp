@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/home/live_picture.h"
+
+#include "ui/scene/power_buttons.h"
+#include "ui/scene/stage_words.h"
+#include "ui/theme/icons.h"
+#include "ui/widgets/controls/appearance.h"
+
+#include <QPainter>
+#include <QToolButton>
+
+#include <algorithm>
+#include <numbers>
+
+namespace zab {
+namespace {
+
+/// Not actorText(), which uses the server ids of the open document.
+QString homeServerName(ServerId server) { return QStringLiteral("S%1").arg(server.value); }
+
+}  // namespace
+
+LivePicture::LivePicture(const Appearance& appearance) : m_appearance(appearance) {
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    for (const ServerView& server : m_ensemble.view().servers) {
+        QToolButton* button = m_buttons.emplace_back(new QToolButton(this));
+        button->setObjectName(QStringLiteral("power%1").arg(server.id.value));
+        button->setCursor(Qt::PointingHandCursor);
+        connect(button, &QToolButton::clicked, this, [this, id = server.id] {
+            m_ensemble.togglePower(id);
+            advance();
+            emit powerClicked();
+        });
+    }
+    m_frame.setInterval(16);
+    connect(&m_frame, &QTimer::timeout, this, &LivePicture::advance);
+    connect(&appearance, &Appearance::themeChanged, this, &LivePicture::showButtons);
+    connect(&appearance, &Appearance::languageChanged, this, &LivePicture::showButtons);
+}
+
+Script LivePicture::takeEnsemble() {
+    Script script = m_ensemble.script();
+    m_ensemble.reset();
+    showButtons();
+    return script;
+}
+
+QString LivePicture::status() const {
+    const ClusterView& view = m_ensemble.view();
+    const auto running = std::ranges::count(view.servers, ServerLife::Up, &ServerView::life);
+    if (running <= std::ssize(view.servers) / 2) return tr("Servers running: %1 of 5. A quorum needs 3, so turn some back on.").arg(running);
+    const auto isElected = [](const ServerView& s) { return s.life == ServerLife::Up && s.state == ServerState::Leading; };
+    if (const auto elected = std::ranges::find_if(view.servers, isElected); !view.leader && elected != view.servers.end())
+        return tr("%1 has won the election and is synchronizing its followers.").arg(homeServerName(elected->id));
+    if (!view.leader) return tr("There is no leader, so the servers are electing one.");
+    if (running < std::ssize(view.servers))
+        return tr("%1 leads, with %2 of 5 servers running. Turn a server back on and watch it rejoin.").arg(homeServerName(view.leader)).arg(running);
+    return tr("Five servers are running, and %1 leads. Turn it off and watch the others elect a new leader.").arg(homeServerName(view.leader));
+}
+
+void LivePicture::showEvent(QShowEvent*) {
+    m_sinceFrame.start();
+    m_frame.start();
+}
+
+void LivePicture::hideEvent(QHideEvent*) { m_frame.stop(); }
+
+void LivePicture::resizeEvent(QResizeEvent*) { showButtons(); }
+
+void LivePicture::advance() {
+    constexpr qint64 kLongestFrameMs = 100;
+    const SimTime before = m_ensemble.view().now;
+    m_ensemble.advance(std::min(m_sinceFrame.restart(), kLongestFrameMs) * 1000);
+    QString states = QString::number(m_ensemble.view().leader.value);
+    for (const ServerView& server : m_ensemble.view().servers) states += stateWord(server);
+    if (m_ensemble.view().now != before) update();
+    if (std::exchange(m_states, states) == states) return;
+    showButtons();
+    emit changed();
+}
+
+// On an ellipse, with the last server at the top.
+QRectF LivePicture::cardOf(ServerId server) const {
+    const double high = std::min(height() / 5.2, width() / 7.4);
+    QRectF card(0, 0, high * 2.45, high);
+    const double angle = 2 * std::numbers::pi * server.value / static_cast<double>(m_buttons.size());
+    const double lowest = std::cos(std::numbers::pi / 5), widest = std::sin(2 * std::numbers::pi / 5);
+    const double across = std::min(width() - card.width() - 4, 2.6 * card.width()) / 2 / widest, down = (height() - high - 4) / (1 + lowest);
+    card.moveCenter({width() / 2.0 + across * std::sin(angle), 2 + high / 2 + down * (1 - std::cos(angle))});
+    return card;
+}
+
+void LivePicture::showButtons() {
+    const Theme& theme = m_appearance.theme();
+    for (const ServerView& server : m_ensemble.view().servers) {
+        QToolButton& button = *m_buttons.at(static_cast<std::size_t>(server.id.value - 1));
+        const QRectF card = cardOf(server.id);
+        const int side = qRound(card.height() * 0.26) * 2;
+        const bool isUp = server.life == ServerLife::Up;
+        button.setGeometry(qRound(card.right() - side * 1.2), qRound(card.center().y() - side / 2.0), side, side);
+        button.setIcon(themedIcon(QStringLiteral("power"), theme, isUp ? Ink::Text : Ink::Surface));
+        button.setIconSize(QSize(side, side) * 0.62);
+        button.setStyleSheet(QStringLiteral("QToolButton { background: %1; border: 1px solid %2; border-radius: %3px; } QToolButton:hover { border: 2px solid %4; }")
+                                 .arg(theme.color(isUp ? Ink::Surface : Ink::Text).name(), theme.color(Ink::LineStrong).name(),
+                                      QString::number(side / 2), theme.color(Ink::Accent).name()));
+        button.setAccessibleName(powerButtonName(homeServerName(server.id), isUp));
+        button.setAccessibleDescription(stateWord(server));
+        button.setToolTip(button.accessibleName());
+    }
+    update();
+}
+
+void LivePicture::paintEvent(QPaintEvent*) {
+    const Theme& theme = m_appearance.theme();
+    const ClusterView& view = m_ensemble.view();
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(theme.color(Ink::Line), 2));
+    for (const LinkView& link : view.links)
+        if (link.connected) painter.drawLine(cardOf(link.a).center(), cardOf(link.b).center());
+    painter.setPen(Qt::NoPen);
+    for (const PacketView& packet : view.packets) {
+        if (packet.departs > view.now || packet.due <= packet.departs) continue;
+        const double way = static_cast<double>((view.now - packet.departs).us) / static_cast<double>((packet.due - packet.departs).us);
+        const QRectF from = cardOf(packet.from.server());
+        const ServerView& sender = view.servers.at(static_cast<std::size_t>(packet.from.value - 1));
+        painter.setBrush(theme.server(sender.life, sender.state));
+        painter.drawEllipse(QLineF(from.center(), cardOf(packet.to.server()).center()).pointAt(way), from.height() / 7, from.height() / 7);
+    }
+    for (const ServerView& server : view.servers) paintCard(painter, server);
+}
+
+void LivePicture::paintCard(QPainter& painter, const ServerView& server) const {
+    const Theme& theme = m_appearance.theme();
+    const QRectF card = cardOf(server.id);
+    const double unit = card.height() / 10;
+    QColor tint = theme.server(server.life, server.state);
+    painter.setPen(QPen(tint, unit / 2.2));
+    tint.setAlpha(40);
+    for (const QColor& fill : {theme.color(Ink::Surface), tint}) {
+        painter.setBrush(fill);
+        painter.drawRoundedRect(card, 2 * unit, 2 * unit);
+    }
+    QFont font = theme.font(FontRole::Title);
+    const auto write = [&](const QString& text, double top, double size) {
+        font.setPixelSize(std::max(1, qRound(size * unit)));
+        painter.setFont(font);
+        painter.drawText(QRectF(card.left() + 2 * unit, card.top() + top * unit, card.width(), 1.25 * size * unit), Qt::AlignVCenter, text);
+    };
+    painter.setPen(theme.color(Ink::Text));
+    write(homeServerName(server.id), 0.9, 3.7);
+    write(stateWord(server), 5.8, 2.4);
+    if (server.life != ServerLife::Up || server.state != ServerState::Leading) return;
+    painter.drawPixmap(card.topLeft() + QPointF(8, 1.4) * unit,
+                       iconPixmap(QStringLiteral("crown"), theme.color(Ink::LeadingText), 3.6 * unit, devicePixelRatioF()));
+}
+
+}  // namespace zab

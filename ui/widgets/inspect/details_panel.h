@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The details drawer: a short answer to "why?" first. State, events and ZooKeeper's source are folded below it.
+#pragma once
+
+#include "ui/models/explanation.h"
+#include "ui/widgets/controls/card.h"
+
+#include <QSet>
+#include <QTimer>
+
+class QLabel;
+class QTextBrowser;
+
+namespace zab {
+
+class Shell;
+
+class DetailsPanel : public Card {
+    Q_OBJECT
+public:
+    explicit DetailsPanel(Shell& shell);
+
+    const Inspection& inspection() const { return m_inspection; }
+    const Explanation& explanation() const { return m_explanation; }
+    /// Does what a click on that link does, such as "fold:state".
+    void follow(const QUrl& link);
+
+signals:
+    /// A section of the reference, such as "3.4".
+    void sectionWanted(const QString& section);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void refresh();
+    QString html() const;
+    QString fold(const char* name, const QString& title, const QString& content) const;
+    QString stateHtml() const;
+    QString eventsHtml() const;
+    QString sourceHtml() const;
+
+    Shell& m_shell;
+    Inspection m_inspection;
+    Explanation m_explanation;
+    QSet<QString> m_unfolded;
+    QString m_html;
+    QLabel *m_name, *m_title;
+    QTextBrowser* m_text;
+    QTimer m_soon;
+};
+
+}  // namespace zab

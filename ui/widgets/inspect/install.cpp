@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/inspect/install.h"
+
+#include "ui/text/event_text.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/inspect/console_panel.h"
+#include "ui/widgets/inspect/details_panel.h"
+#include "ui/widgets/inspect/event_panel.h"
+#include "ui/widgets/inspect/plot_panel.h"
+#include "ui/widgets/inspect/property_panel.h"
+#include "ui/widgets/inspect/tree_panel.h"
+#include "ui/widgets/shell/shell.h"
+
+#include <QAbstractItemView>
+
+namespace zab {
+namespace {
+
+void addDetails(Shell& shell) {
+    shell.addPanel({.id = "details", .title = QT_TRANSLATE_NOOP("Shell", "Details"), .area = PanelSpec::Area::Side, .keys = "Alt+W", .widget = new DetailsPanel(shell)});
+    const auto isOpen = [&shell] { return shell.isShown("details"); };
+    const auto setOpen = [&shell](bool open) {
+        if (open) shell.show("details");
+        else shell.hide("details");
+    };
+    shell.actions.add({.id = "details", .label = QT_TRANSLATE_NOOP("Shell", "Details"), .tip = QT_TRANSLATE_NOOP("Shell", "Explains why the selected thing is the way it is"),
+                       .menu = {"view", 20}, .button = {ButtonPlace::Bar::Top, 20}, .isChecked = isOpen},
+                      [isOpen, setOpen] { setOpen(!isOpen()); });
+    shell.addViewState([isOpen](ViewState& view) { view.details = isOpen(); }, [setOpen](const ViewState& view) { setOpen(view.details); });
+}
+
+/// The Overview draws its own banner for a violation. Every other view gets this message.
+void alertOfViolations(Shell& shell) {
+    QStringList violated;
+    for (const PropertyView& property : shell.bench.feed.view()->properties)
+        if (property.violated != kNoEvent && !shell.isShown(kDefaultView) && !shell.mode.layout().home)
+            violated << QString::fromStdString(property.id);
+    if (violated.isEmpty()) return shell.messages.withdraw("violation");
+    const auto explain = [&shell, id = violated.front().toStdString()] {
+        shell.bench.lens.select(Selection::ofProperty(id));
+        shell.show("details");
+    };
+    shell.messages.post({.owner = "violation", .text = DetailsPanel::tr("Violated: %1").arg(listText(violated)),
+                         .level = UserMessage::Level::Problem, .offers = {{DetailsPanel::tr("Why?"), explain}}});
+}
+
+/// A click on a row of this panel opens the details of that row.
+template <class Panel>
+Panel* withDetails(Shell& shell, Panel* panel) {
+    auto* rows = panel->template findChild<QAbstractItemView*>(QString(), Qt::FindDirectChildrenOnly);
+    for (const auto signal : {&QAbstractItemView::clicked, &QAbstractItemView::activated})
+        QObject::connect(rows, signal, &shell, [&shell] { shell.show("details"); });
+    return panel;
+}
+
+}  // namespace
+
+void installInspect(Shell& shell) {
+    const Workbench& bench = shell.bench;
+    addDetails(shell);
+    auto* tree = withDetails(shell, new TreePanel(bench));
+    QObject::connect(&shell, &Shell::refreshed, tree, [&shell, tree] { setTextPixels(*tree, shell.mode.layout().textPixels * 5 / 4); });
+    shell.addPanel({.id = "tree", .title = QT_TRANSLATE_NOOP("Shell", "Tree"), .area = PanelSpec::Area::View, .rank = 2, .keys = "Alt+T",
+                    .widget = tree});
+    shell.addPanel({.id = "event", .title = QT_TRANSLATE_NOOP("Shell", "Events"), .rank = 2, .keys = "Alt+E", .widget = withDetails(shell, new EventPanel(bench))});
+    shell.addPanel({.id = "console", .title = QT_TRANSLATE_NOOP("Shell", "Console"), .rank = 3, .keys = "Alt+C", .widget = new ConsolePanel(bench)});
+    shell.addPanel({.id = "plot", .title = QT_TRANSLATE_NOOP("Shell", "Plots"), .rank = 4, .keys = "Alt+O", .widget = new PlotPanel(bench)});
+    auto* properties = withDetails(shell, new PropertyPanel(bench));
+    properties->addAction(&shell.actions.action("run.toViolation"));
+    shell.addPanel({.id = "property", .title = QT_TRANSLATE_NOOP("Shell", "Safety properties"), .rank = 5, .keys = "Alt+P", .widget = properties});
+    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Enter on a znode"), QT_TRANSLATE_NOOP("Shell", "Open its menu"));
+    QObject::connect(&shell, &Shell::refreshed, &shell, [&shell] { alertOfViolations(shell); });
+}
+
+}  // namespace zab

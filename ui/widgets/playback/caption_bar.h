@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Below the view: one caption, and the row with Back, Play, Next and the scrubber. Its height never depends on its text.
+#pragma once
+
+#include <QFrame>
+
+class QHBoxLayout;
+class QLabel;
+
+namespace zab {
+
+class FrameButton;
+class RunActions;
+class Shell;
+
+class CaptionBar : public QFrame {
+    Q_OBJECT
+public:
+    CaptionBar(Shell& shell, const RunActions& run);
+
+    QString caption() const { return m_text; }
+    /// The outcome of the user's request, in place of what the run tells. Empty: none.
+    void setOutcome(const QString& outcome);
+    /// `options` take the place of the scrubber while a question is open.
+    void setOptions(QWidget* options);
+
+signals:
+    void captionChanged(const QString& caption);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    QString currentCaption() const;
+    void refresh();
+    void fitCaption();
+
+    Shell& m_shell;
+    const RunActions& m_run;
+    QString m_text, m_outcome;
+    QLabel* m_caption;
+    QWidget *m_row, *m_buttons, *m_position;
+    QWidget* m_options = nullptr;
+    FrameButton *m_speed, *m_drawer;
+    int m_textPixels = 0;
+};
+
+}  // namespace zab

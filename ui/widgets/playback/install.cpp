@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/playback/install.h"
+
+#include "ui/widgets/playback/announcer.h"
+#include "ui/widgets/playback/bookmark_actions.h"
+#include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/playback/run_actions.h"
+#include "ui/widgets/shell/shell.h"
+
+#include <QTimer>
+
+namespace zab {
+namespace {
+
+/// Says that a request takes long, and offers to stop it.
+void addBusyMessage(Shell& shell) {
+    constexpr int kPatienceMs = 300;
+    LabClient& client = shell.bench.client;
+    const auto isBusy = [&shell] { return shell.messages.find("busy") != nullptr; };
+    shell.actions.add({.id = "run.stop", .label = QT_TRANSLATE_NOOP("Shell", "Stop a long command"), .keys = "Esc", .isEnabled = isBusy},
+                      [&client] { client.cancel(); });
+    const auto say = [&shell, &client](const QString& goal) {
+        const QString text = goal.isEmpty() ? RunActions::tr("Working…") : goal.left(80);
+        shell.messages.post({.owner = "busy", .text = text, .offers = {{RunActions::tr("Stop"), [&client] { client.cancel(); }}}, .percent = -1});
+    };
+    auto* patience = new QTimer(&shell);
+    patience->setSingleShot(true);
+    patience->setInterval(kPatienceMs);
+    QObject::connect(patience, &QTimer::timeout, &shell, [&shell, say] {
+        if (shell.bench.feed.waits()) say({});
+        shell.actions.refresh();
+    });
+    QObject::connect(&client, &LabClient::asked, patience, [patience, isBusy] {
+        if (!isBusy() && !patience->isActive()) patience->start();
+    });
+    QObject::connect(&shell.bench.feed, &TraceFeed::batchArrived, patience, [&shell, patience, say] {
+        const Progress& progress = shell.progress();
+        if (progress.playing && !progress.goal.empty()) return say(QString::fromStdString(progress.goal));
+        if (shell.bench.feed.waits()) return;
+        patience->stop();
+        shell.messages.withdraw("busy");
+    });
+}
+
+}  // namespace
+
+void installPlayback(Shell& shell) {
+    auto* bar = new CaptionBar(shell, *new RunActions(shell));
+    shell.frame.setCaptionBar(bar);
+    new Announcer(shell, *bar);
+    new BookmarkActions(shell);
+    addBusyMessage(shell);
+}
+
+}  // namespace zab

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/questions/option_row.h"
+
+#include "ui/course/poll.h"
+#include "ui/text/engine_text.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/playback/caption_bar.h"
+#include "ui/widgets/questions/hand_count.h"
+#include "ui/widgets/questions/option_tile.h"
+#include "ui/widgets/questions/question_actions.h"
+#include "ui/widgets/questions/study_mode.h"
+#include "ui/widgets/shell/shell.h"
+
+#include <QHBoxLayout>
+#include <QSpinBox>
+
+namespace zab {
+
+OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMode& study)
+    : m_shell(shell), m_poll(poll), m_actions(actions), m_study(study), m_help((new FrameButton)->withWidth(5)) {
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins({});
+    row->setSpacing(8);
+    std::vector<QSpinBox*> fields;
+    for (int number = 1; number <= static_cast<int>(Poll::kMostOptions); ++number) {
+        OptionTile* tile = m_tiles.emplace_back(new OptionTile(shell.bench.appearance, number));
+        row->addWidget(tile, 1);
+        fields.push_back(&tile->hands());
+        connect(tile, &OptionTile::clicked, &shell.actions.action("question.option" + std::to_string(number)), &QAction::trigger);
+    }
+    // Hint before the answer and Why? after it. It keeps its place while hidden, so that no option moves.
+    QSizePolicy keepsPlace = m_help->sizePolicy();
+    keepsPlace.setRetainSizeWhenHidden(true);
+    m_help->setSizePolicy(keepsPlace);
+    m_help->setObjectName(QStringLiteral("questionHelp"));
+    row->addWidget(m_help);
+    connect(m_help, &QToolButton::clicked, this, [this] { m_shell.actions.action(m_poll.isRevealed() ? "question.why" : "study.hint").trigger(); });
+
+    m_count = new HandCount(poll, shell.window, [&shell] { shell.frame.focusView(); }, std::move(fields));
+    m_count->setParent(this);
+    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Enter at a question"), QT_TRANSLATE_NOOP("Shell", "Count hands: type a number and press Enter for each option"));
+    connect(m_count, &HandCount::countingChanged, this, &OptionRow::refresh);
+    connect(&shell, &Shell::refreshed, this, &OptionRow::refresh);
+}
+
+void OptionRow::refresh() {
+    m_count->setAllowed(!m_study.isAlone());
+    for (std::size_t i = 0; i < m_tiles.size(); ++i) showTile(i);
+    m_help->setText(m_poll.isRevealed() ? tr("Why?") : tr("Hint"));
+    m_help->setVisible(m_poll.isRevealed() || m_shell.actions.action("study.hint").isEnabled());
+    QString status;
+    if (m_poll.takesVotes() && phoneVotes() > 0) status = tr("Votes by phone: %1").arg(phoneVotes());
+    if (m_count->isCounting()) status = tr("Type the number of hands, then press Enter.");
+    m_shell.messages.post({"votes", status});
+    announce();
+}
+
+void OptionRow::showTile(std::size_t option) {
+    using Verdict = OptionTile::Face::Verdict;
+    const Question* question = m_poll.question();
+    const bool exists = question && option < question->choices.size();
+    OptionTile::Face face;
+    if (exists) {
+        const Question::Choice& choice = question->choices[option];
+        face.text = lessonText(choice.text);
+        if (m_poll.isRevealed()) face.verdict = option == question->right ? Verdict::Right : Verdict::Wrong;
+        if (m_poll.isRevealed() && !choice.belief.empty()) face.belief = tr("Misconception: %1").arg(lessonText(choice.belief));
+        // Before the answer only hands are shown, because the class has seen those anyway.
+        face.votes = m_poll.isRevealed() ? m_poll.votes(option) : m_poll.hands(option);
+        face.total = m_study.isAlone() ? 0 : m_poll.total() - (m_poll.isRevealed() ? 0 : phoneVotes());
+        face.chosen = m_study.choiceOf(option);
+        face.isDiscussed = m_actions.discussedOption() == option;
+    }
+    OptionTile& tile = *m_tiles[option];
+    if (face == tile.face() && tile.isHidden() != exists && tile.hands().isHidden() != m_count->isCounting()) return;
+    tile.setVisible(exists);
+    tile.hands().setVisible(m_count->isCounting());
+    tile.setFace(face);
+    fitTexts();
+}
+
+void OptionRow::fitTexts() {
+    layout()->activate();
+    int pixels = height();
+    for (const OptionTile* tile : m_tiles)
+        if (!tile->isHidden()) pixels = std::min(pixels, tile->fittingPixels());
+    for (OptionTile* tile : m_tiles) tile->setTextPixels(pixels);
+}
+
+void OptionRow::resizeEvent(QResizeEvent*) { fitTexts(); }
+
+int OptionRow::phoneVotes() const {
+    int votes = m_poll.total();
+    for (std::size_t i = 0; i < m_poll.question()->choices.size(); ++i) votes -= m_poll.hands(i);
+    return votes;
+}
+
+// The options once, and again with their verdicts.
+void OptionRow::announce() {
+    QStringList lines;
+    for (const OptionTile* tile : m_tiles)
+        if (!tile->isHidden())
+            lines << tile->accessibleName() + (m_poll.isRevealed() ? QStringLiteral("; ") + tile->accessibleDescription() : QString());
+    const QString options = lines.join(QLatin1Char('\n'));
+    if (m_shell.bench.feed.waits() || m_shell.mode.layout().options == options.isEmpty()) return;
+    if (std::exchange(m_announced, options) == options || options.isEmpty() || m_poll.isOnItsWay()) return;
+    m_shell.messages.announce(m_shell.part<CaptionBar>().caption() + QLatin1Char('\n') + options);
+}
+
+}  // namespace zab

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The options of a question, in one row of the caption bar. Nothing in it knows more than the class may see.
+#pragma once
+
+#include <QWidget>
+
+#include <vector>
+
+namespace zab {
+
+class FrameButton;
+class HandCount;
+class OptionTile;
+class Poll;
+class QuestionActions;
+class Shell;
+class StudyMode;
+
+class OptionRow : public QWidget {
+    Q_OBJECT
+public:
+    OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMode& study);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void refresh();
+    void showTile(std::size_t option);
+    void fitTexts();
+    int phoneVotes() const;
+    void announce();
+
+    Shell& m_shell;
+    Poll& m_poll;
+    QuestionActions& m_actions;
+    StudyMode& m_study;
+    std::vector<OptionTile*> m_tiles;
+    HandCount* m_count = nullptr;
+    FrameButton* m_help;
+    QString m_announced;
+};
+
+}  // namespace zab

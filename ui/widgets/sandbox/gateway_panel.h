@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The switch that lets real ZooKeeper clients in, and the panel that says how they get there.
+#pragma once
+
+#include "engine/serve/gateway_options.h"
+#include "ui/widgets/shell/workbench.h"
+
+#include <QWidget>
+
+class QBoxLayout;
+class QCheckBox;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
+namespace zab {
+
+class Shell;
+
+class GatewayPanel : public QWidget {
+    Q_OBJECT
+public:
+    explicit GatewayPanel(Shell& shell);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
+
+private:
+    /// `anew`: on another address.
+    void open(bool anew);
+    void follow();
+    void retranslate();
+
+    Shell& m_shell;
+    const Workbench& m_bench;
+    QLabel *m_title, *m_state, *m_rewound;
+    QBoxLayout* m_bottom = nullptr;
+    QLineEdit* m_address;
+    QPushButton* m_copy;
+    QCheckBox *m_pings, *m_others;
+    int m_firstPort = GatewayOptions().firstPort;  ///< that it had last: clients look for their sessions there
+    bool m_isOpening = false, m_isLeaving = false;
+};
+
+}  // namespace zab

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/sandbox/install.h"
+
+#include "ui/widgets/inspect/tree_panel.h"
+#include "ui/widgets/sandbox/call_actions.h"
+#include "ui/widgets/sandbox/ensemble_panel.h"
+#include "ui/widgets/sandbox/fault_actions.h"
+#include "ui/widgets/sandbox/gateway_panel.h"
+#include "ui/widgets/sandbox/quick_actions.h"
+#include "ui/widgets/sandbox/requests.h"
+#include "ui/widgets/sandbox/seal_dialog.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
+
+namespace zab {
+
+void installSandbox(Shell& shell) {
+    shell.actions.addMenu({"client", QT_TRANSLATE_NOOP("Shell", "Choose a request"), {"simulate", 16}});
+    auto* requests = new Requests(shell);
+    auto* calls = new CallActions(shell, *requests);
+    QObject::connect(&shell.part<TwinStages>().stage(), &StageView::menuBegun, calls, &CallActions::fillFor);
+    QObject::connect(&shell.part<TreePanel>(), &TreePanel::menuBegun, calls, &CallActions::fillForZnode);
+    new QuickActions(shell, *requests, *calls);
+    new FaultActions(shell);
+
+    auto* ensemble = new EnsemblePanel(shell);
+    shell.addPanel({.id = "ensemble", .title = QT_TRANSLATE_NOOP("Shell", "New ensemble"), .area = PanelSpec::Area::Side, .widget = ensemble});
+    shell.actions.add({.id = "sandbox.setUp", .label = QT_TRANSLATE_NOOP("Shell", "New ensemble…"), .tip = QT_TRANSLATE_NOOP("Shell", "Chooses the servers and clients of a new sandbox"),
+                       .keys = "Ctrl+N", .menu = {"file", 2}, .button = {.label = QT_TRANSLATE_NOOP("Shell", "Set up…")}, .isOnViewMenu = true},
+                      [ensemble] { ensemble->begin(); });
+    shell.addPanel({.id = "gateway", .title = QT_TRANSLATE_NOOP("Shell", "Real clients"), .rank = 8,
+                    .isAvailable = [&shell] { return shell.progress().gateway.has_value(); }, .widget = new GatewayPanel(shell)});
+    shell.actions.add({.id = "sandbox.rules", .label = QT_TRANSLATE_NOOP("Shell", "New run with rules switched off…"), .menu = {"tools", 31}}, [&shell] {
+        auto* dialog = new SealDialog(shell.bench.client.script(), shell.documents.title(), &shell.window);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        QObject::connect(dialog, &SealDialog::chosen, &shell, [&shell](const SealPlan& plan) {
+            shell.documents.open(scriptWithout(plan, shell.bench.client.script()));
+        });
+        dialog->open();
+    });
+}
+
+}  // namespace zab

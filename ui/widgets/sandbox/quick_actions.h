@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Write, Read, Watch, Lock, Release and Add client: one click each, with no dialog.
+#pragma once
+
+#include "ui/models/request_plan.h"
+
+#include <QObject>
+
+#include <functional>
+
+namespace zab {
+
+class CallActions;
+class Requests;
+class Shell;
+
+class QuickActions : public QObject {
+    Q_OBJECT
+public:
+    QuickActions(Shell& shell, Requests& requests, CallActions& calls);
+
+private:
+    using Plan = std::function<RequestPlan(RequestPlanner)>;
+    void addLockActions();
+    void run(const Plan& plan);
+    void start(const Plan& plan);
+
+    Shell& m_shell;
+    Requests& m_requests;
+    CallActions& m_calls;
+    Plan m_waiting;  ///< until the engine has caught up with earlier clicks
+};
+
+}  // namespace zab

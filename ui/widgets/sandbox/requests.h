@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Sends what the user asks of a client, plays it at the user's speed, and says what came of it.
+#pragma once
+
+#include "ui/models/errand.h"
+
+#include <QObject>
+
+namespace zab {
+
+class Shell;
+
+class Requests : public QObject {
+    Q_OBJECT
+public:
+    explicit Requests(Shell& shell);
+
+    /// Sends the commands and skips to where they are done, so that only the request that follows is played.
+    void prepare(const std::vector<Command>& commands);
+    /// Sends the commands and reports on the last one (see Errand).
+    void send(const std::vector<Command>& commands);
+
+private:
+    void follow();
+    void report();
+    void dismiss();
+    void skipToReply();
+
+    Shell& m_shell;
+    std::optional<Errand> m_errand;
+    bool m_isSent = false;    ///< the engine has the commands
+    bool m_pausesAfter = false;  ///< play ends when the request is done
+    bool m_startedPlay = false, m_skips = false;
+    SimTime m_sentAt, m_unansweredAt;
+};
+
+}  // namespace zab

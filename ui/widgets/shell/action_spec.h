@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How a feature declares its actions and menus. Menus, buttons, search and the key list are generated from these.
+#pragma once
+
+#include "ui/widgets/shell/text.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace zab {
+
+using Predicate = std::function<bool()>;
+
+struct MenuPlace {
+    /// A menu of the menu bar (file, view, simulate, lessons, tools, help) or the id of a MenuSpec. Empty: in no menu.
+    std::string menu = {};
+    int rank = 0;  ///< lower comes first, and a separator is drawn where the tens change
+};
+
+struct ButtonPlace {
+    enum class Bar : std::uint8_t {
+        None,
+        Top,
+        Strip,
+    };
+    Bar bar = Bar::None;
+    int rank = 0;
+    Text label = {};                      ///< default: the action's
+    std::vector<std::string> views = {};  ///< the views whose strip has it
+    Predicate isShown = {};
+    bool floats = false;  ///< also on the floating bar while presenting
+};
+
+struct ActionSpec {
+    std::string id;
+    Text label;
+    Text tip = {};
+    std::string keys = {};  ///< such as "Left; PgUp"
+    MenuPlace menu = {};
+    ButtonPlace button = {};
+    Predicate isEnabled = {};
+    Predicate isChecked = {};  ///< makes it checkable
+    bool repeats = false;      ///< while its key is held
+    bool isOnViewMenu = false;  ///< also in the view's context menu, which works while presenting
+    bool isSearchable = true;
+};
+
+/// An entry of a list that changes, such as the recent files.
+struct MenuEntry {
+    QString text;                    ///< plain text: '&' is no mnemonic
+    std::function<void()> run = {};  ///< none: it is disabled, or a submenu
+    std::optional<bool> isChecked = {};
+    std::vector<MenuEntry> children = {};
+};
+
+struct MenuSpec {
+    std::string id;
+    Text title;
+    MenuPlace place = {};
+    /// Listed after the menu's actions each time that it opens.
+    std::function<std::vector<MenuEntry>()> entries = {};
+    Predicate isEnabled = {};
+    bool isSearchable = true;  ///< its entries
+};
+
+}  // namespace zab

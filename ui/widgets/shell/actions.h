@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The registry of all actions and menus.
+#pragma once
+
+#include "ui/widgets/shell/action_spec.h"
+
+#include <QAction>
+
+#include <deque>
+#include <map>
+
+class QMenu;
+class QMenuBar;
+
+namespace zab {
+
+class Actions : public QObject {
+    Q_OBJECT
+public:
+    /// A longer list continues in a submenu.
+    static constexpr int kMaxMenuEntries = 15;
+
+    /// What search can run.
+    struct Command {
+        QString path;  ///< "Simulate › Faults › Crash a server"
+        QString keys, tip;
+        std::function<void()> run;  ///< none: not possible now
+    };
+    struct KeyHelp {
+        QString section, keys, what;
+    };
+
+    /// All keys work anywhere in `window`, with or without its menu bar.
+    explicit Actions(QWidget& window);
+
+    QAction* add(ActionSpec spec, std::function<void()> run);
+    void addMenu(MenuSpec spec);
+    /// Lists a key that a widget handles on its own.
+    void addKeyHelp(Text keys, Text what);
+    /// Call once, after all features are installed.
+    void buildMenus(QMenuBar& bar);
+
+    // Both may be asked for before their feature is installed. buildMenus() checks that it has been.
+    QAction& action(const std::string& id);
+    QMenu& menu(const std::string& id);
+
+    const std::deque<ActionSpec>& specs() const { return m_specs; }
+    std::vector<Command> commands();
+    std::vector<KeyHelp> keyHelp();
+
+    /// Asks every action whether it is enabled and checked, and for a label that changes.
+    void refresh();
+    void retranslate();
+
+private:
+    struct Item {
+        int rank = 0;
+        const ActionSpec* action = nullptr;
+        const MenuSpec* menu = nullptr;
+    };
+    std::vector<Item> itemsOf(const std::string& menuId) const;
+    void showTexts(const ActionSpec& spec);
+    void listEntries(const MenuSpec& spec);
+    /// The titles from the menu bar down to that menu.
+    QStringList pathOf(const std::string& menuId) const;
+
+    QWidget& m_window;
+    std::deque<ActionSpec> m_specs;
+    std::deque<MenuSpec> m_menuSpecs;
+    std::vector<std::pair<Text, Text>> m_keyHelp;
+    std::map<std::string, QAction*> m_actions;
+    std::map<std::string, QMenu*> m_menus;
+    std::map<std::string, QList<QAction*>> m_entries;  ///< of each menu, as last listed
+};
+
+}  // namespace zab

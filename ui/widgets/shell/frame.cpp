@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/shell/frame.h"
+
+#include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/shell/actions.h"
+#include "ui/widgets/shell/message_overlay.h"
+#include "ui/widgets/shell/window_mode.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QMenuBar>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QTimer>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+constexpr int kFrameGap = 8;
+
+/// F6 stops at each part.
+template <class Widget>
+Widget* framePart(const char* name) {
+    auto* part = new Widget;
+    part->setObjectName(QLatin1String(name));
+    part->setProperty("keyboardPart", true);
+    return part;
+}
+
+/// No panel may force the window to grow.
+QStackedWidget* panelStack(const char* name) {
+    auto* stack = framePart<QStackedWidget>(name);
+    stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    stack->setMinimumSize(120, 60);
+    return stack;
+}
+
+QSplitter* frameSplitter(Qt::Orientation orientation) {
+    auto* splitter = new QSplitter(orientation);
+    splitter->setHandleWidth(kFrameGap);
+    splitter->setChildrenCollapsible(false);
+    return splitter;
+}
+
+QHBoxLayout* frameRow(QWidget* bar, const QMargins& margins = {}) {
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(margins);
+    row->setSpacing(kFrameGap);
+    return row;
+}
+
+}  // namespace
+
+Frame::Frame(QMainWindow& window, Appearance& appearance, WindowMode& mode, Actions& actions, Messages& messages)
+    : m_window(window),
+      m_appearance(appearance),
+      m_mode(mode),
+      m_actions(actions),
+      m_views(panelStack("viewArea")),
+      m_sidePanels(panelStack("sideDrawer")),
+      m_bottomPanels(panelStack("bottomPanels")),
+      m_runPage(new QWidget),
+      m_strip(framePart<QWidget>("actionStrip")),
+      m_presenterSlot(framePart<QWidget>("presenterStrip")),
+      m_across(frameSplitter(Qt::Horizontal)),
+      m_down(frameSplitter(Qt::Vertical)),
+      m_overlay(new MessageOverlay(messages, *this)) {
+    setObjectName(QStringLiteral("frame"));
+    window.setCentralWidget(this);
+    frameRow(this)->addWidget(m_runPage);
+    m_column = new QVBoxLayout(m_runPage);
+    m_column->setContentsMargins(kFrameGap, kFrameGap - 2, kFrameGap, kFrameGap);
+    m_column->setSpacing(kFrameGap - 2);
+    m_column->addWidget(m_topBar = makeTopBar());
+    m_column->addWidget(m_across, 1);
+    m_column->addWidget(m_presenterSlot);
+    frameRow(m_presenterSlot);
+    m_down->addWidget(m_viewCard = makeViewCard());
+    m_down->addWidget(m_bottomDrawer = makeBottomDrawer());
+    m_across->addWidget(m_down);
+    m_across->addWidget(m_sidePanels);
+    for (QSplitter* splitter : {m_across, m_down}) splitter->setStretchFactor(0, 1);
+    m_floatingBar = makeFloatingBar();
+    m_views->installEventFilter(this);
+}
+
+bool Frame::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Resize) QTimer::singleShot(0, this, &Frame::placeFloatingBar);
+    return false;
+}
+
+PanelTabs* Frame::makeTabs(PanelSpec::Area area) {
+    PanelTabs* tabs = m_tabs.emplace_back(new PanelTabs(m_panels, area));
+    const auto field = area == PanelSpec::Area::View ? &WindowState::chosenView : &WindowState::bottomDrawer;
+    connect(tabs, &PanelTabs::chosen, this, [this, field](const std::string& id) { m_mode.set(field, id); });
+    return tabs;
+}
+
+// Both sides are equally wide if there is room, which centers the view switcher.
+QWidget* Frame::makeTopBar() {
+    auto* bar = framePart<QWidget>("topBar");
+    bar->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    auto *left = new QWidget, *right = new QWidget;
+    m_title = new ElidedLabel;
+    m_title->setObjectName(QStringLiteral("title"));
+    m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    QHBoxLayout* start = frameRow(left);
+    start->addWidget(new FrameButton(m_actions.action("home")));
+    start->addSpacing(kFrameGap / 2);
+    start->addWidget(m_title, 1);
+    m_topButtons = frameRow(right);
+    m_topButtons->addStretch();
+    QHBoxLayout* row = frameRow(bar);
+    row->addWidget(left, 1);
+    row->addWidget(makeTabs(PanelSpec::Area::View));
+    row->addWidget(right, 1);
+    return bar;
+}
+
+QWidget* Frame::makeFloatingBar() {
+    auto* bar = framePart<QFrame>("floatingBar");
+    bar->setParent(this);
+    QHBoxLayout* row = frameRow(bar, QMargins(4, 4, 4, 4));
+    row->setSpacing(4);
+    row->setSizeConstraint(QLayout::SetFixedSize);
+    row->addWidget(new FrameButton(m_actions.action("run.back")));
+    row->addWidget((new FrameButton(m_actions.action("run.play")))->withWidth(5));
+    row->addWidget((new FrameButton(m_actions.action("run.next")))->asPrimary()->withWidth(7));
+    row->addWidget(makeTabs(PanelSpec::Area::View));
+    row->addWidget(new FrameButton(m_actions.action("present")));
+    setTextPixels(*bar, WindowLayout().textPixels);  // it is for the lecturer, not for the class
+    return bar;
+}
+
+QWidget* Frame::makeViewCard() {
+    auto* card = new QFrame;
+    card->setObjectName(QStringLiteral("surface"));
+    m_strip->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_stripButtons = frameRow(m_strip, QMargins(kFrameGap, kFrameGap - 2, kFrameGap, 0));
+    auto* column = new QVBoxLayout(card);
+    column->setContentsMargins(1, 1, 1, 1);
+    column->setSpacing(0);
+    column->addWidget(m_strip);
+    column->addWidget(m_views, 1);
+    return card;
+}
+
+QWidget* Frame::makeBottomDrawer() {
+    auto* drawer = framePart<QFrame>("surface");
+    m_bottomPanels->setProperty("keyboardPart", {});
+    auto* head = new QHBoxLayout;
+    head->setContentsMargins(kFrameGap, 0, 0, 0);
+    head->addWidget(makeTabs(PanelSpec::Area::Bottom), 1);
+    FrameButton* close = FrameButton::closer();
+    head->addWidget(close);
+    connect(close, &QToolButton::clicked, this, [this] { m_mode.set(&WindowState::bottomDrawer, {}); });
+    auto* column = new QVBoxLayout(drawer);
+    column->setContentsMargins(2, 2, 2, 2);
+    column->setSpacing(0);
+    column->addLayout(head);
+    column->addWidget(m_bottomPanels, 1);
+    return drawer;
+}
+
+QStackedWidget& Frame::stackOf(PanelSpec::Area area) const {
+    if (area == PanelSpec::Area::View) return *m_views;
+    return area == PanelSpec::Area::Side ? *m_sidePanels : *m_bottomPanels;
+}
+
+QWidget& Frame::viewArea() const { return *m_views; }
+
+void Frame::addPanel(PanelSpec spec) {
+    stackOf(spec.area).addWidget(spec.widget);
+    m_panels.push_back(std::move(spec));
+}
+
+const PanelSpec* Frame::panel(const std::string& id) const {
+    const auto found = std::ranges::find(m_panels, id, &PanelSpec::id);
+    return found == m_panels.end() ? nullptr : &*found;
+}
+
+void Frame::setHome(QWidget* home) { layout()->addWidget(m_home = home); }
+
+void Frame::setCaptionBar(QWidget* bar) {
+    bar->setProperty("keyboardPart", true);
+    m_column->insertWidget(m_column->indexOf(m_presenterSlot), bar);
+}
+
+void Frame::setPresenterStrip(QWidget* strip) { m_presenterSlot->layout()->addWidget(strip); }
+
+void Frame::setTitle(const QString& title) { m_title->setText(title); }
+
+void Frame::addButtons() {
+    for (const ActionSpec& spec : m_actions.specs())
+        if (spec.button.bar != ButtonPlace::Bar::None) m_buttons.push_back({&spec, nullptr});
+    std::ranges::stable_sort(m_buttons, {}, [](const Button& button) { return button.spec->button.rank; });
+    for (Button& button : m_buttons) {
+        button.widget = new FrameButton(m_actions.action(button.spec->id));
+        (button.spec->button.bar == ButtonPlace::Bar::Top ? m_topButtons : m_stripButtons)->addWidget(button.widget);
+    }
+    m_stripButtons->addStretch();
+    for (const ActionSpec& spec : m_actions.specs()) {
+        if (!spec.button.floats) continue;
+        m_buttons.push_back({&spec, new FrameButton(m_actions.action(spec.id))});
+        static_cast<QBoxLayout*>(m_floatingBar->layout())->insertWidget(0, m_buttons.back().widget);
+    }
+}
+
+void Frame::focusView() {
+    QWidget* shown = m_mode.layout().home ? m_home : m_views->currentWidget();
+    if (shown) shown->setFocus();
+}
+
+void Frame::refresh() {
+    if (m_applied != m_mode.layout()) apply(m_mode.layout());
+    const WindowLayout& layout = m_mode.layout();
+    for (PanelTabs* tabs : m_tabs) tabs->refresh(m_bottomDrawer->isAncestorOf(tabs) ? layout.bottomDrawer : layout.view);
+    for (const auto& [spec, widget] : m_buttons) {
+        const ButtonPlace& place = spec->button;
+        const bool fitsView = place.views.empty() || std::ranges::count(place.views, layout.view) > 0;
+        widget->setVisible(fitsView && (!place.isShown || place.isShown()));
+    }
+    placeFloatingBar();
+}
+
+void Frame::apply(const WindowLayout& layout) {
+    const std::optional<WindowLayout> before = std::exchange(m_applied, layout);
+    const QWidget* focus = m_window.focusWidget();
+    if (m_home) m_home->setVisible(layout.home);
+    m_runPage->setVisible(!layout.home);
+    m_window.menuBar()->setVisible(layout.menuBar);
+    m_topBar->setVisible(layout.topBar);
+    m_floatingBar->setVisible(layout.floatingBar);
+    m_strip->setVisible(layout.actionStrip);
+    m_presenterSlot->setVisible(layout.presenterStrip);
+    setTextPixels(*m_topBar, layout.textPixels);
+    setTextPixels(*m_strip, layout.stripTextPixels);
+    for (QWidget* drawer : {static_cast<QWidget*>(m_sidePanels), m_bottomDrawer})
+        setTextPixels(*drawer, layout.fullScreen ? layout.textPixels : 0);
+    applyPanels(before.value_or(WindowLayout()));
+    m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_viewCard, layout.textPixels,
+                         layout.fullScreen ? m_floatingBar->sizeHint().height() : 0);
+    if (!focus || !focus->isVisibleTo(&m_window)) focusView();
+    // Last, because a new theme and a new window size change the state again.
+    if (!before || before->fullScreen != layout.fullScreen) applyPresenting(layout.fullScreen);
+}
+
+void Frame::applyPanels(const WindowLayout& before) {
+    const WindowLayout& layout = m_mode.layout();
+    for (const std::string& id : {layout.view, layout.sideDrawer, layout.bottomDrawer})
+        if (const PanelSpec* shown = panel(id)) stackOf(shown->area).setCurrentWidget(shown->widget);
+    m_sidePanels->setVisible(!layout.sideDrawer.empty());
+    m_bottomDrawer->setVisible(!layout.bottomDrawer.empty());
+    // A drawer keeps the size that the user drags it to for as long as it is open.
+    if (before.sideDrawer.empty() || before.sideWidth != layout.sideWidth) m_across->setSizes({1, layout.sideWidth});
+    if (before.bottomDrawer.empty() || before.bottomHeight != layout.bottomHeight)
+        m_down->setSizes({1, layout.bottomHeight});
+}
+
+void Frame::applyPresenting(bool presents) {
+    if (presents) {
+        m_statesBeforePresenting = m_window.windowState() & ~Qt::WindowFullScreen;
+        m_window.showFullScreen();
+    }
+    m_appearance.setProjector(presents);
+    if (!presents && m_window.isFullScreen()) m_window.setWindowState(m_statesBeforePresenting);
+}
+
+void Frame::placeFloatingBar() {
+    if (m_floatingBar->isHidden()) return;
+    m_floatingBar->adjustSize();
+    // The view's lower right corner stays where it is when the action strip comes and goes.
+    const QPoint corner = m_views->mapTo(this, m_views->rect().bottomRight());
+    m_floatingBar->move(std::max(0, corner.x() - m_floatingBar->width() - 4), corner.y() - m_floatingBar->height() - 4);
+    m_floatingBar->raise();
+}
+
+}  // namespace zab

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The frame around the view: top bar, action strip, drawers and the places of the caption bar and of Home.
+#pragma once
+
+#include "ui/widgets/shell/panel_tabs.h"
+#include "ui/widgets/shell/window_state.h"
+
+#include <QMainWindow>
+
+class QBoxLayout;
+class QLabel;
+class QSplitter;
+class QStackedWidget;
+
+namespace zab {
+
+class Actions;
+class Appearance;
+class MessageOverlay;
+class Messages;
+class WindowMode;
+
+/// The only class that applies a WindowLayout. It decides nothing on its own.
+class Frame : public QWidget {
+    Q_OBJECT
+public:
+    /// Becomes the central widget of `window`.
+    Frame(QMainWindow& window, Appearance& appearance, WindowMode& mode, Actions& actions, Messages& messages);
+
+    void addPanel(PanelSpec spec);
+    const Panels& panels() const { return m_panels; }
+    /// nullptr for an unknown id.
+    const PanelSpec* panel(const std::string& id) const;
+    void setHome(QWidget* home);
+    void setCaptionBar(QWidget* bar);
+    void setPresenterStrip(QWidget* strip);
+    void setTitle(const QString& title);
+    /// Adds the buttons that actions have declared. Call once, after all features are installed.
+    void addButtons();
+
+    /// Holds the view and nothing else.
+    QWidget& viewArea() const;
+    /// Gives the keys back to the run.
+    void focusView();
+    /// Follows the layout, the available panels and the buttons' conditions.
+    void refresh();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    struct Button {
+        const ActionSpec* spec;
+        QWidget* widget;
+    };
+    QWidget* makeTopBar();
+    QWidget* makeFloatingBar();
+    QWidget* makeViewCard();
+    QWidget* makeBottomDrawer();
+    PanelTabs* makeTabs(PanelSpec::Area area);
+    QStackedWidget& stackOf(PanelSpec::Area area) const;
+    void apply(const WindowLayout& layout);
+    void applyPresenting(bool presents);
+    void applyPanels(const WindowLayout& before);
+    void placeFloatingBar();
+
+    QMainWindow& m_window;
+    Appearance& m_appearance;
+    WindowMode& m_mode;
+    Actions& m_actions;
+    Panels m_panels;
+    std::vector<Button> m_buttons;
+    std::vector<PanelTabs*> m_tabs;
+    std::optional<WindowLayout> m_applied;
+    Qt::WindowStates m_statesBeforePresenting;
+
+    QStackedWidget *m_views, *m_sidePanels, *m_bottomPanels;
+    QLabel* m_title = nullptr;
+    QBoxLayout *m_topButtons = nullptr, *m_stripButtons = nullptr, *m_column = nullptr;
+    QWidget *m_runPage, *m_strip, *m_presenterSlot;
+    QWidget *m_topBar = nullptr, *m_floatingBar = nullptr, *m_viewCard = nullptr, *m_bottomDrawer = nullptr;
+    QWidget* m_home = nullptr;
+    QSplitter *m_across, *m_down;
+    MessageOverlay* m_overlay;
+};
+
+}  // namespace zab

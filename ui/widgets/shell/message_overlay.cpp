@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/shell/message_overlay.h"
+
+#include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/controls/room_font.h"
+
+#include <QEvent>
+#include <QFrame>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QProgressBar>
+#include <QTimer>
+
+#include <array>
+
+namespace zab {
+
+class MessageOverlay::Box : public QFrame {
+public:
+    Box(Messages& messages, const std::string& owner, QWidget& parent)
+        : QFrame(&parent), m_text(new QLabel), m_progress(new QProgressBar), m_close(FrameButton::closer()) {
+        setObjectName(QStringLiteral("message"));
+        setProperty("keyboardPart", true);
+        setAttribute(Qt::WA_NoMousePropagation);
+        m_text->setWordWrap(true);
+        m_text->setTextFormat(Qt::PlainText);
+        m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        m_progress->setTextVisible(false);
+        m_progress->setFixedWidth(100);
+        auto* row = new QHBoxLayout(this);
+        row->setContentsMargins(14, 5, 5, 5);
+        row->addWidget(m_text, 1);
+        row->addWidget(m_progress);
+        for (std::size_t i = 0; i < m_offers.size(); ++i) {
+            row->addWidget(m_offers.at(i) = new FrameButton);
+            connect(m_offers.at(i), &QToolButton::clicked, &messages, [&messages, owner, i] { messages.takeOffer(owner, i); });
+        }
+        row->addWidget(m_close);
+        connect(m_close, &QToolButton::clicked, &messages, [&messages, owner] { messages.close(owner); });
+    }
+
+    void display(const UserMessage& message) {
+        constexpr qsizetype kLongestShown = 900;
+        const bool isNew = m_text->text() != message.text.left(kLongestShown);
+        m_text->setText(message.text.left(kLongestShown));
+        setStyleProperty(*this, "problem", message.level >= UserMessage::Level::Problem);
+        m_progress->setVisible(message.percent.has_value());
+        m_progress->setRange(0, message.percent.value_or(0) < 0 ? 0 : 100);
+        m_progress->setValue(message.percent.value_or(0));
+        m_progress->setAccessibleName(message.text);
+        m_close->setVisible(!message.percent);
+        for (std::size_t i = 0; i < m_offers.size(); ++i) {
+            if (i < message.offers.size()) m_offers.at(i)->setText(message.offers[i].label);
+            m_offers.at(i)->setVisible(i < message.offers.size());
+        }
+        if (isNew && message.takesFocus)  // later, because the window may not be shown yet
+            QTimer::singleShot(0, this, [this] { m_offers.front()->setFocus(Qt::TabFocusReason); });
+    }
+
+    QSize sizeWithin(const QSize& most) {
+        ensurePolished();
+        layout()->invalidate();
+        const int text = m_text->fontMetrics().size(0, m_text->text()).width() + 16;
+        const int width = std::min(most.width(), layout()->minimumSize().width() + text);
+        return {width, std::min(most.height(), std::max(heightForWidth(width), minimumSizeHint().height()))};
+    }
+
+private:
+    QLabel* m_text;
+    QProgressBar* m_progress;
+    std::array<FrameButton*, 3> m_offers{};
+    FrameButton* m_close;
+};
+
+MessageOverlay::MessageOverlay(Messages& messages, QWidget& parent)
+    : QObject(&parent), m_messages(messages), m_parent(parent) {
+    connect(&messages, &Messages::changed, this, &MessageOverlay::showMessages);
+}
+
+void MessageOverlay::setAnchor(QWidget& anchor, int textPixels, int margin) {
+    if (m_anchor) m_anchor->removeEventFilter(this);
+    m_anchor = &anchor;
+    anchor.installEventFilter(this);
+    m_textPixels = textPixels;
+    m_margin = margin;
+    showMessages();
+}
+
+void MessageOverlay::showMessages() {
+    std::erase_if(m_boxes, [this](const auto& box) {
+        if (m_messages.find(box.first)) return false;
+        box.second->hide();
+        box.second->deleteLater();  // one of its buttons may be in the middle of a click
+        return true;
+    });
+    for (const UserMessage& message : m_messages.all()) {
+        Box*& box = m_boxes[message.owner];
+        if (!box) box = new Box(m_messages, message.owner, m_parent);
+        setTextPixels(*box, m_textPixels);
+        box->display(message);
+    }
+    placeBoxes();
+}
+
+// From the edge upward, the most severe first: whatever finds no room is the least important.
+void MessageOverlay::placeBoxes() {
+    constexpr int kGap = 8;
+    if (!m_anchor) return;
+    const QRect area(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size() - QSize(0, m_margin));
+    int bottom = area.bottom();
+    for (auto message = m_messages.all().rbegin(); message != m_messages.all().rend(); ++message) {
+        Box& box = *m_boxes.at(message->owner);
+        const QSize size = box.sizeWithin(area.size() - QSize(2 * kGap, 2 * kGap));
+        bottom -= size.height() + kGap;
+        box.setGeometry(QRect(QPoint(area.center().x() - size.width() / 2, bottom), size));
+        box.setVisible(bottom >= area.top());
+        box.raise();
+    }
+}
+
+bool MessageOverlay::eventFilter(QObject*, QEvent* event) {
+    if (event->type() == QEvent::Resize || event->type() == QEvent::Show)
+        QTimer::singleShot(0, this, &MessageOverlay::placeBoxes);  // after the layout has placed the anchor
+    return false;
+}
+
+}  // namespace zab

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/shell/panel_tabs.h"
+
+#include <QScopedValueRollback>
+
+#include <algorithm>
+
+namespace zab {
+
+PanelTabs::PanelTabs(const Panels& panels, PanelSpec::Area area) : m_panels(panels), m_area(area) {
+    setObjectName(QLatin1String(area == PanelSpec::Area::View ? "viewSwitcher" : "drawerTabs"));
+    setDrawBase(false);
+    setExpanding(false);
+    setUsesScrollButtons(area != PanelSpec::Area::View);
+    setFocusPolicy(Qt::TabFocus);
+    connect(this, &QTabBar::currentChanged, this, [this](int index) {
+        if (!m_isRefreshing && index >= 0) emit chosen(m_listed.at(static_cast<std::size_t>(index))->id);
+    });
+}
+
+void PanelTabs::refresh(const std::string& current) {
+    const QScopedValueRollback refreshing(m_isRefreshing, true);
+    m_listed.clear();
+    for (const PanelSpec& panel : m_panels)
+        if (panel.area == m_area && (!panel.isAvailable || panel.isAvailable())) m_listed.push_back(&panel);
+    std::ranges::stable_sort(m_listed, {}, &PanelSpec::rank);
+    while (count() > std::ssize(m_listed)) removeTab(count() - 1);
+    for (int i = 0; i < std::ssize(m_listed); ++i) {
+        const PanelSpec& panel = *m_listed[static_cast<std::size_t>(i)];
+        if (i == count()) addTab(panel.title());
+        else if (tabText(i) != panel.title()) setTabText(i, panel.title());
+        if (panel.id == current) setCurrentIndex(i);
+    }
+    const QString name = m_area == PanelSpec::Area::View ? tr("Views") : tr("Panels");
+    if (name != accessibleName()) setAccessibleName(name);
+}
+
+}  // namespace zab

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The views or the panels of a drawer, and the tabs that choose among them.
+#pragma once
+
+#include "ui/widgets/shell/action_spec.h"
+
+#include <QTabBar>
+
+#include <deque>
+
+namespace zab {
+
+struct PanelSpec {
+    enum class Area : std::uint8_t {
+        View,
+        Side,
+        Bottom,
+    };
+    std::string id;  ///< also its name after --panel, and in a document
+    Text title;
+    Area area = Area::Bottom;
+    int rank = 0;
+    std::string keys = {};
+    Predicate isAvailable = {};  ///< default: always
+    /// Of a view: the run is about it now. It is shown until the user chooses another one.
+    Predicate isNeeded = {};
+    QWidget* widget = nullptr;
+};
+
+using Panels = std::deque<PanelSpec>;
+
+class PanelTabs : public QTabBar {
+    Q_OBJECT
+public:
+    PanelTabs(const Panels& panels, PanelSpec::Area area);
+
+    /// Lists the available panels of its area.
+    void refresh(const std::string& current);
+
+signals:
+    void chosen(const std::string& id);
+
+private:
+    const Panels& m_panels;
+    PanelSpec::Area m_area;
+    std::vector<const PanelSpec*> m_listed;
+    bool m_isRefreshing = false;
+};
+
+}  // namespace zab

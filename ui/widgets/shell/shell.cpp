@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/shell/shell.h"
+
+#include "engine/base/phrases.h"
+#include "ui/text/engine_text.h"
+
+#include <QDir>
+#include <QMenuBar>
+#include <QScopedValueRollback>
+
+namespace zab {
+namespace {
+
+std::string WindowState::*fieldOf(PanelSpec::Area area) {
+    if (area == PanelSpec::Area::View) return &WindowState::chosenView;
+    return area == PanelSpec::Area::Side ? &WindowState::sideDrawer : &WindowState::bottomDrawer;
+}
+
+/// An ensemble that the user has set up has a caption too, but it is no lesson.
+bool isLesson(const BranchInfo& branch) {
+    return branch.tells && (branch.id == BranchInfo::kLesson || branch.parent != BranchInfo::kNone || branch.wasLesson);
+}
+
+}  // namespace
+
+Shell::Shell(const Workbench& workbench, QMainWindow& mainWindow)
+    : bench(workbench),
+      window(mainWindow),
+      actions(mainWindow),
+      documents(workbench),
+      frame(*new Frame(mainWindow, workbench.appearance, mode, actions, messages)) {
+    actions.addMenu({"view.panels", QT_TRANSLATE_NOOP("Shell", "Bottom drawer"), {"view", 21}});
+    connectRun();
+    connectDocuments();
+}
+
+void Shell::connectRun() {
+    connect(&bench.client, &LabClient::asked, this, [this] {
+        messages.expire(UserMessage::Until::NextRequest);
+        mode.set(&WindowState::isHome, false);
+    });
+    connect(&bench.client, &LabClient::runOpened, this, [this] {
+        m_isOpening = true;
+        messages.expire(UserMessage::Until::NextRun);
+        refresh();
+    });
+    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { bench.lens.select({}); });
+    connect(&bench.feed, &TraceFeed::noticed, this, &Shell::onNotice);
+}
+
+void Shell::connectDocuments() {
+    connect(&documents, &Documents::opened, this, [this](const QString& name) {
+        m_wantedView.reset();
+        if (std::exchange(m_openedName, name) != name) mode.set(&WindowState::chosenView, {});
+        frame.focusView();
+    });
+    connect(&documents, &Documents::viewWanted, this, [this](const std::string& view) { m_wantedView = view; });
+    for (const auto signal : {&Documents::failed, &Documents::warned})
+        connect(&documents, signal, this, [this](const QString& text) { messages.complain("document", text); });
+    connect(&documents, &Documents::saved, this, [this](const QString& path) {
+        messages.withdraw("document");
+        messages.confirm(tr("Saved as %1").arg(QDir::toNativeSeparators(path)));
+    });
+    documents.setViewSource([this] { return formatView(viewState()); });
+}
+
+// These connections come last, so that every feature has seen a batch before the actions ask it about its state.
+void Shell::finish() {
+    frame.addButtons();
+    actions.buildMenus(*window.menuBar());
+    connect(&bench.feed, &TraceFeed::batchArrived, this, [this] {
+        m_isOpening = false;
+        refresh();
+        if (!m_wantedView || bench.feed.waits()) return;
+        const std::string words = std::exchange(m_wantedView, std::nullopt).value_or(std::string());
+        showViewState(parseView(words, static_cast<int>(bench.feed.view()->servers.size())));
+    });
+    connect(&mode, &WindowMode::changed, this, &Shell::refresh);
+    connect(&bench.lens, &Lens::changed, this, &Shell::refresh);
+    connect(&bench.appearance, &Appearance::themeChanged, this, &Shell::refresh);
+    connect(&bench.appearance, &Appearance::languageChanged, this, [this] {
+        actions.retranslate();
+        refresh();
+    });
+    m_isReady = true;
+    refresh();
+}
+
+void Shell::uninstall() {
+    m_isReady = false;
+    window.hide();
+    while (!children().isEmpty()) delete children().last();
+    while (auto* widget = window.findChild<QWidget*>(QString(), Qt::FindDirectChildrenOnly)) delete widget;
+}
+
+void Shell::refresh() {
+    if (!m_isReady) return;
+    {
+        const QScopedValueRollback quiet(m_isReady, false);  // one refresh covers all of followRun()'s changes
+        followRun();
+    }
+    actions.refresh();
+    frame.refresh();
+    emit refreshed();
+}
+
+void Shell::followRun() {
+    mode.set(&WindowState::textPercent, bench.appearance.textPercent());
+    if (m_isOpening) return;
+    // The same for both sides of a comparison, so that nothing moves when the user acts in the other one.
+    const bool isBesideLesson = !progress().comparison || isLesson(bench.feed.beside().progress().branch);
+    mode.set(&WindowState::followsLesson, isLesson(progress().branch) && isBesideLesson);
+    mode.set(&WindowState::hasQuestion, progress().asking.has_value());
+    std::string needed;
+    for (const PanelSpec& panel : frame.panels()) {
+        if (panel.isNeeded && panel.isNeeded()) needed = panel.id;
+        if (panel.isAvailable && !panel.isAvailable()) hide(panel.id);
+    }
+    mode.set(&WindowState::neededView, needed);
+}
+
+void Shell::onNotice(const Notice& notice) {
+    using Kind = Notice::Kind;
+    const auto text = [&notice] { return placedSentence(notice.text); };
+    if (notice.kind == Kind::Refused || notice.kind == Kind::Stopped) {
+        const bool isQuiet = notice.text == Phrase(say::onlyPings) || notice.text == Phrase(say::nothingIsPending);
+        messages.post({"run", text(), isQuiet ? UserMessage::Level::Hint : UserMessage::Level::Problem, UserMessage::Until::NextRequest});
+    }
+    if (notice.kind == Kind::BrokenLesson || notice.kind == Kind::OtherWay) {
+        const UserMessage* earlier = messages.find("script");
+        if (!earlier) messages.complain("script", text());
+        else if (!earlier->text.contains(text())) messages.complain("script", earlier->text + QLatin1Char('\n') + text());
+    }
+    if (notice.kind == Kind::BrokenPromise) {
+        const QString what = tr("ZabLab stopped this run because of an internal error: %1. Please save the document, because the file reproduces the error.");
+        const UserMessage::Offer save{tr("Save"), [this] { actions.action("file.save").trigger(); }};
+        messages.post({"engine", what.arg(text()), UserMessage::Level::Fatal, UserMessage::Until::NextRun, {save}});
+    }
+    if (notice.kind == Kind::Branch) documents.show(progress().branches.back());
+}
+
+// --- Panels ----------------------------------------------------------------------------------------------------------
+
+void Shell::addPanel(PanelSpec spec) {
+    const bool isView = spec.area == PanelSpec::Area::View;
+    ActionSpec action{.id = "show." + spec.id, .label = spec.title, .keys = spec.keys, .isEnabled = spec.isAvailable};
+    action.isChecked = [this, id = spec.id] { return isShown(id); };
+    if (spec.area == PanelSpec::Area::Side) action.isSearchable = false;  // its feature has an action with a button
+    else action.menu = {isView ? "view" : "view.panels", spec.rank};
+    actions.add(std::move(action), [this, isView, id = spec.id, widget = spec.widget] {
+        if (!isView && isShown(id) && (mode.state().presents || widget->isAncestorOf(window.focusWidget())))
+            return hide(id);
+        show(id);
+        emit panelEntered(widget);
+    });
+    frame.addPanel(std::move(spec));
+}
+
+bool Shell::show(const std::string& id) {
+    const PanelSpec* panel = frame.panel(id);
+    if (!panel) return false;
+    mode.set(fieldOf(panel->area), id);
+    mode.set(&WindowState::isHome, false);
+    return true;
+}
+
+void Shell::hide(const std::string& id) {
+    const PanelSpec* panel = frame.panel(id);
+    if (panel && mode.state().*fieldOf(panel->area) == id) mode.set(fieldOf(panel->area), {});
+}
+
+bool Shell::isShown(const std::string& id) const {
+    const WindowLayout& layout = mode.layout();
+    return id == layout.view || id == layout.sideDrawer || id == layout.bottomDrawer;
+}
+
+// --- What a document remembers of the window -------------------------------------------------------------------------
+
+void Shell::addViewState(std::function<void(ViewState&)> save, std::function<void(const ViewState&)> restore) {
+    m_viewStates.emplace_back(std::move(save), std::move(restore));
+}
+
+ViewState Shell::viewState() const {
+    ViewState view;
+    view.selection = bench.lens.selection();
+    view.treeServer = bench.lens.treeServer();
+    view.view = mode.state().chosenView;
+    view.panel = mode.state().bottomDrawer;
+    for (const auto& [save, restore] : m_viewStates) save(view);
+    return view;
+}
+
+// In files of earlier releases, `panel` may name what is a view now.
+void Shell::showViewState(const ViewState& view) {
+    bench.lens.setTreeServer(view.treeServer);
+    bench.lens.select(view.selection);
+    mode.set(&WindowState::chosenView, {});
+    mode.set(&WindowState::bottomDrawer, {});
+    for (const std::string& id : {view.panel, view.view})
+        if (const PanelSpec* panel = frame.panel(id); panel && panel->area != PanelSpec::Area::Side) show(id);
+    for (const auto& [save, restore] : m_viewStates) restore(view);
+}
+
+// --- Quitting --------------------------------------------------------------------------------------------------------
+
+void Shell::addQuitGuard(QuitGuard mayQuit) { m_quitGuards.push_back(std::move(mayQuit)); }
+
+// If the user cancels at a later guard, the earlier ones ask again the next time.
+bool Shell::mayQuit() {
+    for (std::size_t i = std::exchange(m_agreedGuards, 0); i < m_quitGuards.size(); ++i) {
+        const auto agreed = [this, i] {
+            m_agreedGuards = i + 1;
+            window.close();
+        };
+        if (!m_quitGuards[i](agreed)) return false;
+    }
+    return true;
+}
+
+}  // namespace zab

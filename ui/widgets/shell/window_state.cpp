@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/shell/window_state.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+int frameTextPixels(const WindowState& state) {
+    constexpr int kSmallest = 14;
+    constexpr int kLettersAcross = 48;  // the top bar and the action strip need this many
+    const int height = state.size.height();
+    const int normal = std::max(kSmallest, state.presents ? (height + 39) / 40 : height / 64);
+    return std::max(kSmallest, std::min(normal * state.textPercent / 100, state.size.width() / kLettersAcross));
+}
+
+}  // namespace
+
+WindowLayout layoutFor(const WindowState& state) {
+    WindowLayout layout;
+    layout.textPixels = frameTextPixels(state);
+    layout.home = state.isHome && !state.presents;
+    layout.fullScreen = state.presents;
+    layout.menuBar = !state.presents;
+    if (layout.home) return layout;
+
+    layout.topBar = layout.playButtons = !state.presents;
+    layout.floatingBar = state.presents && state.hasPointerMoved;
+    layout.actionStrip = !state.followsLesson;
+    layout.options = state.hasQuestion;
+    layout.presenterStrip = state.presenter == WindowState::Presenter::Strip;
+    layout.view = !state.chosenView.empty() ? state.chosenView : state.neededView;
+    if (layout.view.empty()) layout.view = kDefaultView;
+    layout.sideDrawer = state.sideDrawer;
+    layout.bottomDrawer = state.bottomDrawer;
+    layout.sideWidth = std::min(25 * layout.textPixels, state.size.width() * 2 / 5);
+    const int viewWidth = state.size.width() - (state.sideDrawer.empty() ? 0 : layout.sideWidth);
+    layout.stripTextPixels = std::clamp(viewWidth / 45, 12, layout.textPixels);
+    layout.bottomHeight = state.size.height() * 36 / 100;
+    return layout;
+}
+
+}  // namespace zab

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the window is doing, as one value, and the layout as a pure function of it.
+#pragma once
+
+#include <QSize>
+
+#include <cstdint>
+#include <string>
+
+namespace zab {
+
+/// The fields are independent: a question can be open in a comparison while presenting.
+struct WindowState {
+    enum class Presenter : std::uint8_t {
+        Off,
+        Strip,      ///< below the caption bar, because there is only one screen
+        OwnScreen,  ///< a window of its own
+    };
+
+    bool isHome = false;
+    bool presents = false;
+    bool hasPointerMoved = false;  ///< in the last few seconds
+    Presenter presenter = Presenter::Off;
+    bool wantsToStudy = false;  ///< the user's setting; see studies()
+    bool followsLesson = false;
+    bool hasQuestion = false;
+    // Panel ids; empty for none.
+    std::string chosenView, neededView;  ///< by the user; by the run
+    std::string sideDrawer, bottomDrawer;
+    QSize size{1366, 768};
+    int textPercent = 100;
+
+    /// Studying alone is suspended in front of a class.
+    bool studies() const { return wantsToStudy && !presents && presenter == Presenter::Off; }
+    bool operator==(const WindowState&) const = default;
+};
+
+struct WindowLayout {
+    bool home = false, fullScreen = false;
+    bool menuBar = false, topBar = false, floatingBar = false;
+    bool actionStrip = false, playButtons = false, options = false, presenterStrip = false;
+    std::string view, sideDrawer, bottomDrawer;
+    int textPixels = 14;  ///< of the frame's buttons; its other sizes are multiples of this
+    int stripTextPixels = 14;  ///< smaller where a drawer leaves the strip too little room
+    int sideWidth = 0, bottomHeight = 0;
+
+    bool operator==(const WindowLayout&) const = default;
+};
+
+inline constexpr const char* kDefaultView = "overview";
+
+WindowLayout layoutFor(const WindowState& state);
+
+}  // namespace zab

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/window/preferences.h"
+
+#include "ui/widgets/shell/shell.h"
+
+#include <QSettings>
+
+namespace zab {
+namespace {
+
+void addTextSizes(Shell& shell) {
+    Appearance& look = shell.bench.appearance;
+    const auto isEnlarged = [&look] { return look.textPercent() > Appearance::kNormalText; };
+    shell.actions.addMenu({"view.text", QT_TRANSLATE_NOOP("Shell", "Text size"), {"view", 50}});
+    shell.actions.add({.id = "text.larger", .label = QT_TRANSLATE_NOOP("Shell", "Larger text"), .keys = "Ctrl++; Ctrl+=", .menu = {"view.text"},
+                       .isEnabled = [&look] { return look.textPercent() < Appearance::kLargestText; }},
+                      [&look] { look.setTextPercent(look.textPercent() + Appearance::kTextStep); });
+    shell.actions.add({.id = "text.smaller", .label = QT_TRANSLATE_NOOP("Shell", "Smaller text"), .keys = "Ctrl+-", .menu = {"view.text"},
+                       .isEnabled = isEnlarged},
+                      [&look] { look.setTextPercent(look.textPercent() - Appearance::kTextStep); });
+    shell.actions.add({.id = "text.normal", .label = QT_TRANSLATE_NOOP("Shell", "Normal text size"), .menu = {"view.text"}, .isEnabled = isEnlarged},
+                      [&look] { look.setTextPercent(Appearance::kNormalText); });
+}
+
+void addThemesAndLanguages(Shell& shell) {
+    Appearance& look = shell.bench.appearance;
+    shell.actions.addMenu({"view.theme", QT_TRANSLATE_NOOP("Shell", "Theme"), {"view", 51}});
+    const auto addTheme = [&](const char* id, Text label, Appearance::Mode mode) {
+        shell.actions.add({.id = id, .label = std::move(label), .menu = {"view.theme"},
+                           .isChecked = [&look, mode] { return look.mode() == mode; }},
+                          [&look, mode] { look.setMode(mode); });
+    };
+    addTheme("theme.system", QT_TRANSLATE_NOOP("Shell", "Same as the system"), Appearance::Mode::System);
+    addTheme("theme.light", QT_TRANSLATE_NOOP("Shell", "Light"), Appearance::Mode::Light);
+    addTheme("theme.dark", QT_TRANSLATE_NOOP("Shell", "Dark"), Appearance::Mode::Dark);
+
+    // Each language is named in itself, for users who cannot read the present one.
+    shell.actions.addMenu({"view.language", "Language / 语言", {"view", 52}});
+    for (const auto& [code, name] : {std::pair("en", "English"), std::pair("zh_CN", "简体中文")}) {
+        const QString language = QLatin1String(code);
+        shell.actions.add({.id = std::string("language.") + code, .label = name, .menu = {"view.language"},
+                           .isChecked = [&look, language] { return look.language() == language; }},
+                          [&look, language] { look.setLanguage(language); });
+    }
+}
+
+}  // namespace
+
+void installPreferences(Shell& shell) {
+    addTextSizes(shell);
+    addThemesAndLanguages(shell);
+    Appearance& look = shell.bench.appearance;
+    QObject::connect(&shell, &Shell::restoringSettings, &shell, [&shell, &look] {
+        const QString key = QStringLiteral("window/textPercent");
+        look.setTextPercent(QSettings().value(key, Appearance::kNormalText).toInt());
+        // Saved at once: a user who needs large text also needs it for the recovery offer after a crash.
+        QObject::connect(&look, &Appearance::themeChanged, &shell, [&look, key] {
+            if (!look.projector()) QSettings().setValue(key, look.textPercent());
+        });
+    });
+    QObject::connect(&shell, &Shell::savingSettings, &shell, [&look] {
+        QSettings settings;
+        settings.setValue(QStringLiteral("window/theme"), static_cast<int>(look.mode()));
+        settings.setValue(QStringLiteral("window/language"), look.language());
+    });
+}
+
+}  // namespace zab
