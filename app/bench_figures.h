@@ -24,7 +24,8 @@ constexpr int kLeastBenchEvents = 20'000, kMostBenchEvents = 2'000'000;
 
 /// Ready for events without end: a quorum, and a client that always has so many writes on their way.
 inline Script benchRun(int servers, int outstanding) {
-    const std::string text = "servers " + std::to_string(servers) + "\nstart all\nrun until leader\nC1 connect\nrun 1s\nC1 load outstanding " +
+    const std::string text = "servers " + std::to_string(servers) +
+                             "\nstart all\nrun until leader\nC1 connect\nrun 1s\nC1 load outstanding " +
                              std::to_string(outstanding) + " bytes 100\n";
     return std::get<Script>(parseScript(text, "bench"));
 }

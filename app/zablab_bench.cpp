@@ -79,7 +79,8 @@ QJsonObject handOver(Appearance& look, EventId events) {
         run(kEventsOfFrame);
         std::optional<Batch> batch = slot.take();
         const std::optional<double> before = usedBytes();
-        given.push_back(millisecondsOf([&] { ask(Pause{}); }));  // there is nothing to pause: what is left is to hand over
+        given.push_back(
+            millisecondsOf([&] { ask(Pause{}); }));  // there is nothing to pause: what is left is to hand over
         bytes = bytesSince(before);
         slot.take();
         taken.push_back(millisecondsOf([&] { window.feed().receive(std::move(*batch), 1); }));
@@ -129,7 +130,10 @@ QJsonObject frame(Appearance& look) {
             paint();
         }));
     }
-    return {{"milliseconds", medianAndWorst(next)}, {"glideMilliseconds", medianAndWorst(glide)}, {"servers", 15}, {"packets", static_cast<double>(packets)}};
+    return {{"milliseconds", medianAndWorst(next)},
+            {"glideMilliseconds", medianAndWorst(glide)},
+            {"servers", 15},
+            {"packets", static_cast<double>(packets)}};
 }
 
 /// From the whole run down to its microseconds and back, panning all the way, in each measure of the axis.
@@ -163,7 +167,9 @@ QJsonObject timeline(Appearance& look, EventId events) {
             }));
         }
     }
-    return {{"milliseconds", medianAndWorst(times)}, {"firstMilliseconds", first}, {"events", static_cast<double>(view.line().end().events)}};
+    return {{"milliseconds", medianAndWorst(times)},
+            {"firstMilliseconds", first},
+            {"events", static_cast<double>(view.line().end().events)}};
 }
 
 ServerView serverWith(int id, const DataTree& tree) {
@@ -190,7 +196,8 @@ std::shared_ptr<const ClusterView> serversWithZnodes(int count) {
             create("/service-" + std::to_string(made % 100) + "/instance-" + std::to_string(made));
         }
     }
-    view->servers = {serverWith(1, trees[0]), serverWith(2, trees[1]), serverWith(3, behind), serverWith(4, DataTree())};
+    view->servers = {serverWith(1, trees[0]), serverWith(2, trees[1]), serverWith(3, behind),
+                     serverWith(4, DataTree())};
     return view;
 }
 
@@ -212,14 +219,18 @@ QJsonObject treeSwitch(Appearance& look, int znodes) {
         for (const int server : {1, 2}) equal.push_back(millisecondsOf([&] { show(server); }));
         for (const int server : {3, 2, 4, 2}) other.push_back(millisecondsOf([&] { show(server); }));
     }
-    return {{"equalMilliseconds", medianAndWorst(equal)}, {"otherMilliseconds", medianAndWorst(other)}, {"znodes", znodes}};
+    return {
+        {"equalMilliseconds", medianAndWorst(equal)}, {"otherMilliseconds", medianAndWorst(other)}, {"znodes", znodes}};
 }
 
 }  // namespace
 
 int benchWindow(Appearance& look, EventId events) {
     qInstallMessageHandler(quietOffscreen);
-    const QJsonObject out{{"handOver", handOver(look, events)}, {"frame", frame(look)}, {"timeline", timeline(look, events)}, {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
+    const QJsonObject out{{"handOver", handOver(look, events)},
+                          {"frame", frame(look)},
+                          {"timeline", timeline(look, events)},
+                          {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
     std::fputs(QJsonDocument(out).toJson(QJsonDocument::Compact).constData(), stdout);
     return 0;
 }

@@ -8,7 +8,8 @@ namespace zab {
 
 class Appearance;
 
-/// Prints one JSON object. `events`: of the run in which it measures; there are a tenth as many znodes. The exit code of the program.
+/// Prints one JSON object. `events`: of the run in which it measures; there are a tenth as many znodes. The exit code
+/// of the program.
 int benchWindow(Appearance& look, EventId events);
 
 }  // namespace zab

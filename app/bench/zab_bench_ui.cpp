@@ -21,7 +21,9 @@ struct Place {
     EventId event = 0;
     std::int64_t step = 0;
     std::uint64_t world = 0, trace = 0;
-    bool isHere(const Lab& lab) const { return lab.step() == step && lab.world().digest() == world && lab.trace().digest() == trace; }
+    bool isHere(const Lab& lab) const {
+        return lab.step() == step && lab.world().digest() == world && lab.trace().digest() == trace;
+    }
 };
 
 void goOn(Lab& lab, EventId size) {
@@ -53,7 +55,9 @@ QJsonObject copy(const Lab& lab) {
     const double goesOn = millisecondsOf([&] { goOn(branch, lab.trace().size() + kBranch); });
     return {{"milliseconds", medianAndWorst(times)},
             {"bytes", bytes},
-            {"branch", QJsonObject{{"events", static_cast<double>(kBranch)}, {"milliseconds", goesOn}, {"bytes", bytesSince(before)}}}};
+            {"branch",
+             QJsonObject{
+                 {"events", static_cast<double>(kBranch)}, {"milliseconds", goesOn}, {"bytes", bytesSince(before)}}}};
 }
 
 QJsonObject seek(Lab& lab, const std::vector<Place>& places) {
@@ -67,7 +71,8 @@ QJsonObject seek(Lab& lab, const std::vector<Place>& places) {
     return {{"milliseconds", medianAndWorst(times)}, {"places", static_cast<int>(places.size())}, {"sameState", same}};
 }
 
-/// Eight hours of demonstration for 1,000,000 events, less for fewer: every ten minutes a burst of writes, a crash and a restart.
+/// Eight hours of demonstration for 1,000,000 events, less for fewer: every ten minutes a burst of writes, a crash and
+/// a restart.
 QJsonObject longRun(EventId events) {
     std::string text = "servers 5\nstart all\nC1-C5 connect\nrun until quiet\n";
     for (EventId round = 0; round < std::max<EventId>(1, events * 48 / 1'000'000); ++round) {
@@ -83,7 +88,9 @@ QJsonObject longRun(EventId events) {
     while (!run->player.atEnd() && run->player.playStatement())
         if (std::holds_alternative<Command>(run->player.script().statements[run->player.beat() - 1].what))
             places.push_back({lab.trace().size() - 1, lab.step(), lab.world().digest(), lab.trace().digest()});
-    QJsonObject out{{"hours", static_cast<double>(lab.world().now().us) / 3.6e9}, {"events", static_cast<double>(lab.trace().size())}, {"bytes", bytesSince(before)}};
+    QJsonObject out{{"hours", static_cast<double>(lab.world().now().us) / 3.6e9},
+                    {"events", static_cast<double>(lab.trace().size())},
+                    {"bytes", bytesSince(before)}};
     out["seek"] = seek(lab, places);
     run.reset();
     out["bytesAfterClosing"] = bytesSince(before);
@@ -92,23 +99,29 @@ QJsonObject longRun(EventId events) {
 
 /// What zablab measures, which stands beside this program; empty, and one sentence why.
 QJsonObject measureWindow(EventId events, QString& problem) {
-    const QString program = QStandardPaths::findExecutable(QStringLiteral("zablab"), {QCoreApplication::applicationDirPath()});
+    const QString program =
+        QStandardPaths::findExecutable(QStringLiteral("zablab"), {QCoreApplication::applicationDirPath()});
     QProcess window;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("offscreen"));
     window.setProcessEnvironment(environment);
     window.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     if (!program.isEmpty()) window.start(program, {QStringLiteral("--bench"), QString::number(events)});
-    const bool ended = !program.isEmpty() && window.waitForFinished(-1) && window.exitStatus() == QProcess::NormalExit && window.exitCode() == 0;
+    const bool ended = !program.isEmpty() && window.waitForFinished(-1) &&
+                       window.exitStatus() == QProcess::NormalExit && window.exitCode() == 0;
     QJsonObject out = ended ? QJsonDocument::fromJson(window.readAllStandardOutput()).object() : QJsonObject();
-    if (out.isEmpty()) problem = QCoreApplication::translate("zab", "The window cannot be measured: zablab, which belongs beside zab, does not run.");
+    if (out.isEmpty())
+        problem = QCoreApplication::translate(
+            "zab", "The window cannot be measured: zablab, which belongs beside zab, does not run.");
     return out;
 }
 
 }  // namespace
 
 UiBench benchUi(EventId events) {
-    QJsonObject out{{"version", ZAB_VERSION}, {"events", static_cast<double>(events)}, {"milliseconds", "processor time of one core"}};
+    QJsonObject out{{"version", ZAB_VERSION},
+                    {"events", static_cast<double>(events)},
+                    {"milliseconds", "processor time of one core"}};
     bool same = false;
     {
         const Script script = benchRun(5, 32);

@@ -30,9 +30,11 @@ const Syntax<BenchWords>& engineBenchSyntax() {
     static const Syntax<BenchWords> syntax{
         .usage = "zab bench engine [OPTION]...",
         .summary = QT_TRANSLATE_NOOP("zab", "Measures the engine's speed and prints JSON."),
-        .options = {
-            {"--seconds", "S", QT_TRANSLATE_NOOP("zab", "Seconds for each measurement (default: 1)"), takeBenchSeconds},
-        },
+        .options =
+            {
+                {"--seconds", "S", QT_TRANSLATE_NOOP("zab", "Seconds for each measurement (default: 1)"),
+                 takeBenchSeconds},
+            },
     };
     return syntax;
 }
@@ -41,10 +43,11 @@ const Syntax<BenchWords>& uiBenchSyntax() {
     static const Syntax<BenchWords> syntax{
         .usage = "zab bench ui [OPTION]...",
         .summary = QT_TRANSLATE_NOOP("zab", "Measures UI latency in a long run and prints JSON. Needs no display."),
-        .options = {
-            {"--events", "N", QT_TRANSLATE_NOOP("zab", "Number of events in the run (default: 1000000)"),
-             [](auto& o, auto& in) { o.events = in.integer(kLeastBenchEvents, kMostBenchEvents); }},
-        },
+        .options =
+            {
+                {"--events", "N", QT_TRANSLATE_NOOP("zab", "Number of events in the run (default: 1000000)"),
+                 [](auto& o, auto& in) { o.events = in.integer(kLeastBenchEvents, kMostBenchEvents); }},
+            },
     };
     return syntax;
 }

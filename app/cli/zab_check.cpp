@@ -19,7 +19,9 @@ class FileChecker {
 public:
     explicit FileChecker(bool oneLanguage) {
         if (oneLanguage || !m_chinese.load(QStringLiteral(":/i18n/zablab_zh_CN"))) return;
-        m_chineseOf = [this](const std::string& text) { return m_chinese.translate("Lesson", text.c_str()).toStdString(); };
+        m_chineseOf = [this](const std::string& text) {
+            return m_chinese.translate("Lesson", text.c_str()).toStdString();
+        };
     }
 
     void checkPath(const QString& path) {
@@ -32,11 +34,18 @@ public:
 
     int tellCounts() {
         QStringList counts;
-        for (const int count : {m_files, m_sum.expectations, m_sum.questions, m_sum.trials, m_sum.claims, m_findings}) counts << QString::number(count);
-        counts << (m_chineseOf ? QString::number(m_sum.texts) : QCoreApplication::translate("zab", "not checked (--one-language)"));
-        QTextStream(stdout) << filled(QCoreApplication::translate("zab", "Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences (of Chinese ones only names and numbers): %5. Texts in both languages: %7. Findings: %6."), counts) << '\n';
-        return m_sum.isBadInput ? kBadInput : m_findings > 0 ? kExpectationFailed
-                                                             : kAllGood;
+        for (const int count : {m_files, m_sum.expectations, m_sum.questions, m_sum.trials, m_sum.claims, m_findings})
+            counts << QString::number(count);
+        counts << (m_chineseOf ? QString::number(m_sum.texts)
+                               : QCoreApplication::translate("zab", "not checked (--one-language)"));
+        QTextStream(stdout)
+            << filled(
+                   QCoreApplication::translate(
+                       "zab",
+                       "Files: %1. Expectations: %2. Questions: %3. Options tried: %4. Claims in sentences (of Chinese ones only names and numbers): %5. Texts in both languages: %7. Findings: %6."),
+                   counts)
+            << '\n';
+        return m_sum.isBadInput ? kBadInput : m_findings > 0 ? kExpectationFailed : kAllGood;
     }
 
 private:
@@ -53,7 +62,8 @@ private:
         if (!document) return refuse(problem);
         if (document->damage) return refuse(engineSentence(document->damage->phrase()));
         for (const SavedFuture& future : document->futures)
-            if (future.fileBranch == 0) tell(checkLesson(*future.info.script, document->isScript ? future.text : std::string(), m_chineseOf));
+            if (future.fileBranch == 0)
+                tell(checkLesson(*future.info.script, document->isScript ? future.text : std::string(), m_chineseOf));
     }
 
     void tell(const LessonCheck& check) {
@@ -62,11 +72,15 @@ private:
             QStringList branches;
             for (const std::string& name : finding.branches) branches << lessonText(name);
             const QString sentence = engineSentence(finding.text);
-            out << printable(branches.isEmpty() ? sentence : QStringLiteral("%1 (%2)").arg(sentence, listText(branches))) << '\n';
+            out << printable(branches.isEmpty() ? sentence
+                                                : QStringLiteral("%1 (%2)").arg(sentence, listText(branches)))
+                << '\n';
             ++m_findings;
         }
         m_sum.isBadInput = m_sum.isBadInput || check.isBadInput;
-        for (const auto count : {&LessonCheck::expectations, &LessonCheck::questions, &LessonCheck::trials, &LessonCheck::claims, &LessonCheck::texts}) m_sum.*count += check.*count;
+        for (const auto count : {&LessonCheck::expectations, &LessonCheck::questions, &LessonCheck::trials,
+                                 &LessonCheck::claims, &LessonCheck::texts})
+            m_sum.*count += check.*count;
     }
 
     QTranslator m_chinese;  ///< not installed: the findings are told in the language of the system
@@ -87,10 +101,12 @@ const Syntax<CheckWords>& checkSyntax() {
                                      "Plays every branch of these lessons. A folder means all its .lab files.\n"
                                      "Reports each expectation, question, 'try' line and caption that does not hold,\n"
                                      "and each text that is missing or differs in English or Chinese."),
-        .options = {
-            {"--one-language", "", QT_TRANSLATE_NOOP("zab", "Do not check translations. Use this for your own files"),
-             [](auto& o, auto&) { o.oneLanguage = true; }},
-        },
+        .options =
+            {
+                {"--one-language", "",
+                 QT_TRANSLATE_NOOP("zab", "Do not check translations. Use this for your own files"),
+                 [](auto& o, auto&) { o.oneLanguage = true; }},
+            },
         .operand = [](auto& o, auto& in) { o.paths << in.word(); },
     };
     return syntax;

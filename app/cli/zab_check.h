@@ -7,7 +7,8 @@
 namespace zab {
 
 QString checkHelp();
-/// Of the words after "check"; returns the exit code. Findings and counts go to standard output, bad input to standard error.
+/// Of the words after "check"; returns the exit code. Findings and counts go to standard output, bad input to standard
+/// error.
 int checkFiles(const QStringList& words);
 
 }  // namespace zab

@@ -26,7 +26,10 @@ namespace {
 
 class Exporter {
 public:
-    Exporter(ExportWords words, Language& texts) : m_words(std::move(words)), m_texts(texts), m_language(m_words.language.isEmpty() ? Language::ofSystem() : m_words.language) {}
+    Exporter(ExportWords words, Language& texts)
+        : m_words(std::move(words)),
+          m_texts(texts),
+          m_language(m_words.language.isEmpty() ? Language::ofSystem() : m_words.language) {}
 
     int run() {
         if (m_words.all) return writeSite();
@@ -37,7 +40,10 @@ public:
         endIfInterrupted();
         if (const auto* why = std::get_if<QString>(&made)) return badInput(*why);
         if (!write(m_words.out, std::get<QByteArray>(made))) return badInput(m_problem);
-        if (!m_isWhole) remark(QCoreApplication::translate("zab", "This passage is too long to be shown whole, so a part of it is left out. A shorter one has every step."));
+        if (!m_isWhole)
+            remark(QCoreApplication::translate(
+                "zab",
+                "This passage is too long to be shown whole, so a part of it is left out. A shorter one has every step."));
         for (const BranchFailure& one : m_reel->remarks()) remark(sentenceOf(one));
         if (m_damage) return badInput(damageSentence(*m_damage));
         return m_reel->hasFailed() ? kExpectationFailed : kAllGood;
@@ -66,7 +72,8 @@ private:
             m_reel = std::make_unique<Reel>(OpenMoment{1, std::move(*moment), true});
         } else {
             std::optional<Document> document = readDocument(m_words.file, m_problem);
-            const std::optional<std::size_t> which = document && m_words.branch ? chooseFuture(*document, m_words.branch, m_problem) : std::nullopt;
+            const std::optional<std::size_t> which =
+                document && m_words.branch ? chooseFuture(*document, m_words.branch, m_problem) : std::nullopt;
             if (!document || !m_problem.isEmpty()) return false;
             view = which ? std::string() : document->view;
             m_damage = document->damage, m_isScript = document->isScript;
@@ -76,41 +83,57 @@ private:
             if (which) m_reel->show(m_reel->now().progress.branches.at(*which).id);
         }
         useMyIds(m_reel->now().progress.branch.script->scenario.ensemble.myIds);
-        if (!view.empty()) m_look.view = parseView(view, m_reel->now().progress.branch.script->scenario.ensemble.serverCount());
+        if (!view.empty())
+            m_look.view = parseView(view, m_reel->now().progress.branch.script->scenario.ensemble.serverCount());
         return true;
     }
 
     bool findPlaces() {
         const auto add = [this](const QString& name, std::vector<RunPlace>& to) {
-            if (const std::optional<RunPlace> place = m_problem.isEmpty() ? m_reel->placeNamed(name, m_problem) : std::nullopt) to.push_back(*place);
+            if (const std::optional<RunPlace> place =
+                    m_problem.isEmpty() ? m_reel->placeNamed(name, m_problem) : std::nullopt)
+                to.push_back(*place);
         };
         for (const QString& at : std::as_const(m_words.at)) {
             const qsizetype dots = at.indexOf(QLatin1String(".."));
             std::vector<RunPlace> ends;
             if (dots < 0) add(at, m_places);
-            if (dots >= 0) add(dots == 0 ? QStringLiteral("start") : at.left(dots), ends), add(dots + 2 == at.size() ? QStringLiteral("end") : at.mid(dots + 2), ends);
+            if (dots >= 0)
+                add(dots == 0 ? QStringLiteral("start") : at.left(dots), ends),
+                    add(dots + 2 == at.size() ? QStringLiteral("end") : at.mid(dots + 2), ends);
             if (ends.size() < 2) continue;
-            if (ends[1] < ends[0]) m_problem = QCoreApplication::translate("zab", "The passage '%1' ends before it begins.").arg(at);
-            else if (m_passage = {ends[0], ends[1]}; m_words.isPicture() && !m_words.timeline) std::ranges::copy(m_reel->stops(*m_passage), std::back_inserter(m_places));
+            if (ends[1] < ends[0])
+                m_problem = QCoreApplication::translate("zab", "The passage '%1' ends before it begins.").arg(at);
+            else if (m_passage = {ends[0], ends[1]}; m_words.isPicture() && !m_words.timeline)
+                std::ranges::copy(m_reel->stops(*m_passage), std::back_inserter(m_places));
         }
         if (m_words.at.isEmpty() && m_words.isPicture()) add(QLatin1String(m_isScript ? "end" : "here"), m_places);
-        if (!m_words.isPicture() && !m_places.empty()) m_passage = {m_places.front(), std::max(m_places.front(), m_reel->whole().to)};
+        if (!m_words.isPicture() && !m_places.empty())
+            m_passage = {m_places.front(), std::max(m_places.front(), m_reel->whole().to)};
         return m_problem.isEmpty();
     }
 
     Made picture() {
         constexpr std::size_t kMostInStrip = 60;
         constexpr double kMostPixels = 120e6;
-        if (m_places.size() > kMostInStrip) return ExportText::tr("A strip has at most %1 moments, and this one would have %2.").arg(kMostInStrip).arg(m_places.size());
+        if (m_places.size() > kMostInStrip)
+            return ExportText::tr("A strip has at most %1 moments, and this one would have %2.")
+                .arg(kMostInStrip)
+                .arg(m_places.size());
         std::vector<Batch> stills;
         if (m_words.timeline && m_passage) m_places = {m_passage->from, m_passage->to};
         for (const RunPlace place : m_places) stills.push_back(m_reel->goTo(place));
         Picture picture;
-        if (m_words.timeline) picture = timelinePicture(m_reel->goTo(m_reel->whole().to), stills.front(), stills.back(), m_look);
-        else picture = stills.size() > 1 ? stripPicture(stills, m_look) : stagePicture(stills.front(), m_look, stills.front().view->now);
+        if (m_words.timeline)
+            picture = timelinePicture(m_reel->goTo(m_reel->whole().to), stills.front(), stills.back(), m_look);
+        else
+            picture = stills.size() > 1 ? stripPicture(stills, m_look)
+                                        : stagePicture(stills.front(), m_look, stills.front().view->now);
         if (m_words.format == QLatin1String("svg")) return svgOf(picture);
         if (m_words.format == QLatin1String("pdf")) return pdfOf(picture);
-        if (picture.size.width() * picture.size.height() * m_words.scale * m_words.scale > kMostPixels) return ExportText::tr("This PNG would have more than 120 million pixels. Choose SVG or PDF, or fewer moments.");
+        if (picture.size.width() * picture.size.height() * m_words.scale * m_words.scale > kMostPixels)
+            return ExportText::tr(
+                "This PNG would have more than 120 million pixels. Choose SVG or PDF, or fewer moments.");
         StagePainter painter;
         QBuffer png;
         imageOf(picture, m_words.scale, painter).save(&png, "PNG");
@@ -146,13 +169,16 @@ private:
 
     bool write(const QString& path, const QByteArray& bytes) {
         const QString why = path == QLatin1String("-") ? QString() : writeWholeFile(path, bytes);
-        if (path == QLatin1String("-")) std::fwrite(bytes.constData(), 1, static_cast<std::size_t>(bytes.size()), stdout);
-        if (!why.isEmpty()) m_problem = QCoreApplication::translate("zab", "'%1' cannot be written: %2.").arg(path, why);
+        if (path == QLatin1String("-"))
+            std::fwrite(bytes.constData(), 1, static_cast<std::size_t>(bytes.size()), stdout);
+        if (!why.isEmpty())
+            m_problem = QCoreApplication::translate("zab", "'%1' cannot be written: %2.").arg(path, why);
         return why.isEmpty();
     }
 
     int writeSite() {
-        if (m_words.out == QLatin1String("-")) return badInput(QCoreApplication::translate("zab", "The folder '%1' cannot be made.").arg(m_words.out));
+        if (m_words.out == QLatin1String("-"))
+            return badInput(QCoreApplication::translate("zab", "The folder '%1' cannot be made.").arg(m_words.out));
         if (const std::error_code error = files::makeFolder(m_words.out.toStdString())) {
             const QString sentence = QCoreApplication::translate("zab", "The folder '%1' cannot be made: %2.");
             return badInput(sentence.arg(m_words.out, fromStd(error.message())));

@@ -23,7 +23,9 @@ struct ExportWords {
     int scale = 1;
     bool all = false, timeline = false, dark = false, projector = false, progress = false;
 
-    bool isPicture() const { return format == QLatin1String("svg") || format == QLatin1String("png") || format == QLatin1String("pdf"); }
+    bool isPicture() const {
+        return format == QLatin1String("svg") || format == QLatin1String("png") || format == QLatin1String("pdf");
+    }
 };
 
 /// The words after "export". On a mistake `problem` becomes one sentence.

@@ -13,12 +13,17 @@ namespace {
 
 QSize takeExportSize(WordReader& reader) {
     constexpr int kLeast = 200, kMost = 4096;
-    static const QRegularExpression written(QStringLiteral("^(\\d{1,5})[x×](\\d{1,5})$"), QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression written(QStringLiteral("^(\\d{1,5})[x×](\\d{1,5})$"),
+                                            QRegularExpression::CaseInsensitiveOption);
     const QString word = reader.value();
     const QRegularExpressionMatch match = written.match(word);
     const QSize size(match.captured(1).toInt(), match.captured(2).toInt());
     if (size.expandedTo({kLeast, kLeast}).boundedTo({kMost, kMost}) != size)
-        reader.fail(QCoreApplication::translate("zab", "--size takes width and height from %1 to %2, such as 1280x720, not '%3'.").arg(kLeast).arg(kMost).arg(word.left(40)));
+        reader.fail(QCoreApplication::translate(
+                        "zab", "--size takes width and height from %1 to %2, such as 1280x720, not '%3'.")
+                        .arg(kLeast)
+                        .arg(kMost)
+                        .arg(word.left(40)));
     return size;
 }
 
@@ -43,48 +48,50 @@ const Syntax<ExportWords>& exportSyntax() {
     static const Syntax<ExportWords> syntax{
         .usage = "zab export FILE --FORMAT OUT [OPTION]...\nzab export --all --html FOLDER",
         .summary = QT_TRANSLATE_NOOP("zab", "Exports a run in one of these formats. OUT '-' is standard output."),
-        .options = {
-            {"--svg", "OUT", QT_TRANSLATE_NOOP("zab", "An SVG image"), takeExportFormat},
-            {"--png", "OUT", QT_TRANSLATE_NOOP("zab", "A PNG image"), takeExportFormat},
-            {"--pdf", "OUT", QT_TRANSLATE_NOOP("zab", "A PDF image"), takeExportFormat},
-            {"--html", "OUT", QT_TRANSLATE_NOOP("zab", "The lecture as a web page"), takeExportFormat},
-            {"--gif", "OUT", QT_TRANSLATE_NOOP("zab", "An animated GIF"), takeExportFormat},
-            {"--webm", "OUT", QT_TRANSLATE_NOOP("zab", "A WebM video (needs ffmpeg)"), takeExportFormat},
-            {"--mermaid", "OUT", QT_TRANSLATE_NOOP("zab", "The messages as a Mermaid sequence diagram"),
-             takeExportFormat},
-            {"--shiviz", "OUT", QT_TRANSLATE_NOOP("zab", "The events as a ShiViz log"), takeExportFormat},
-            {"--markdown", "OUT", QT_TRANSLATE_NOOP("zab", "The narration as Markdown"), takeExportFormat},
-            {"--at", "POINT|A..B",
-             QT_TRANSLATE_NOOP("zab",
-                               "A point in the run: start, end, here, text3, mark2, step839, 4.2s,\n"
-                               "or a share code copied in the app, which needs no FILE.\n"
-                               "A..B is a range. As an image, it is a storyboard of its captions\n"
-                               "and bookmarks. Several --at options also make a storyboard"),
-             [](auto& o, auto& in) { o.at << in.value(); }},
-            {"--timeline", "", QT_TRANSLATE_NOOP("zab", "Draw the timeline instead of the cluster view"),
-             [](auto& o, auto&) { o.timeline = true; }},
-            {"--branch", "B", QT_TRANSLATE_NOOP("zab", "Use this branch of the file (its name, or its number from 1)"),
-             [](auto& o, auto& in) { o.branch = in.value(); }},
-            {"--size", "WxH",
-             QT_TRANSLATE_NOOP("zab",
-                               "Size of the cluster view\n"
-                               "(default: 1280x720, or 960x540 in a storyboard or a video)"),
-             [](auto& o, auto& in) { o.size = takeExportSize(in); }},
-            {"--scale", "N", QT_TRANSLATE_NOOP("zab", "Multiply a PNG's width and height by 1 to 4 (default: 1)"),
-             [](auto& o, auto& in) { o.scale = in.integer(1, 4); }},
-            {"--theme", "light|dark", QT_TRANSLATE_NOOP("zab", "Color theme (default: light)"), takeExportTheme},
-            {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
-             [](auto& o, auto& in) { o.language = in.value(); }},
-            {"--projector", "", QT_TRANSLATE_NOOP("zab", "Use large text, 1/40 of the screen height"),
-             [](auto& o, auto&) { o.projector = true; }},
-            {"--screen", "N",
-             QT_TRANSLATE_NOOP("zab", "Screen height for --projector (default: the cluster view's height)"),
-             [](auto& o, auto& in) { o.screenHeight = in.integer(200, 8192); }},
-            {"--progress", "", QT_TRANSLATE_NOOP("zab", "Print the progress in percent to standard error"),
-             [](auto& o, auto&) { o.progress = true; }},
-            {"--all", "", QT_TRANSLATE_NOOP("zab", "Write all lessons and the FAQ as a website"),
-             [](auto& o, auto&) { o.all = true; }},
-        },
+        .options =
+            {
+                {"--svg", "OUT", QT_TRANSLATE_NOOP("zab", "An SVG image"), takeExportFormat},
+                {"--png", "OUT", QT_TRANSLATE_NOOP("zab", "A PNG image"), takeExportFormat},
+                {"--pdf", "OUT", QT_TRANSLATE_NOOP("zab", "A PDF image"), takeExportFormat},
+                {"--html", "OUT", QT_TRANSLATE_NOOP("zab", "The lecture as a web page"), takeExportFormat},
+                {"--gif", "OUT", QT_TRANSLATE_NOOP("zab", "An animated GIF"), takeExportFormat},
+                {"--webm", "OUT", QT_TRANSLATE_NOOP("zab", "A WebM video (needs ffmpeg)"), takeExportFormat},
+                {"--mermaid", "OUT", QT_TRANSLATE_NOOP("zab", "The messages as a Mermaid sequence diagram"),
+                 takeExportFormat},
+                {"--shiviz", "OUT", QT_TRANSLATE_NOOP("zab", "The events as a ShiViz log"), takeExportFormat},
+                {"--markdown", "OUT", QT_TRANSLATE_NOOP("zab", "The narration as Markdown"), takeExportFormat},
+                {"--at", "POINT|A..B",
+                 QT_TRANSLATE_NOOP("zab",
+                                   "A point in the run: start, end, here, text3, mark2, step839, 4.2s,\n"
+                                   "or a share code copied in the app, which needs no FILE.\n"
+                                   "A..B is a range. As an image, it is a storyboard of its captions\n"
+                                   "and bookmarks. Several --at options also make a storyboard"),
+                 [](auto& o, auto& in) { o.at << in.value(); }},
+                {"--timeline", "", QT_TRANSLATE_NOOP("zab", "Draw the timeline instead of the cluster view"),
+                 [](auto& o, auto&) { o.timeline = true; }},
+                {"--branch", "B",
+                 QT_TRANSLATE_NOOP("zab", "Use this branch of the file (its name, or its number from 1)"),
+                 [](auto& o, auto& in) { o.branch = in.value(); }},
+                {"--size", "WxH",
+                 QT_TRANSLATE_NOOP("zab",
+                                   "Size of the cluster view\n"
+                                   "(default: 1280x720, or 960x540 in a storyboard or a video)"),
+                 [](auto& o, auto& in) { o.size = takeExportSize(in); }},
+                {"--scale", "N", QT_TRANSLATE_NOOP("zab", "Multiply a PNG's width and height by 1 to 4 (default: 1)"),
+                 [](auto& o, auto& in) { o.scale = in.integer(1, 4); }},
+                {"--theme", "light|dark", QT_TRANSLATE_NOOP("zab", "Color theme (default: light)"), takeExportTheme},
+                {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
+                 [](auto& o, auto& in) { o.language = in.value(); }},
+                {"--projector", "", QT_TRANSLATE_NOOP("zab", "Use large text, 1/40 of the screen height"),
+                 [](auto& o, auto&) { o.projector = true; }},
+                {"--screen", "N",
+                 QT_TRANSLATE_NOOP("zab", "Screen height for --projector (default: the cluster view's height)"),
+                 [](auto& o, auto& in) { o.screenHeight = in.integer(200, 8192); }},
+                {"--progress", "", QT_TRANSLATE_NOOP("zab", "Print the progress in percent to standard error"),
+                 [](auto& o, auto&) { o.progress = true; }},
+                {"--all", "", QT_TRANSLATE_NOOP("zab", "Write all lessons and the FAQ as a website"),
+                 [](auto& o, auto&) { o.all = true; }},
+            },
         .operand = [](auto& o, auto& in) { takeOnlyFile(o.file, in); },
     };
     return syntax;
@@ -106,13 +113,22 @@ ExportWords parseExportWords(const QStringList& words, QString& problem) {
     reader.refuseOverwriting(read.out, read.file);
     reader.refuseLabFile(read.out);
     if (read.at.size() == 1 && hasMoment(read.at.front())) read.file = read.at.takeFirst();  // it has its run in it
-    if (read.format.isEmpty()) reader.fail(QCoreApplication::translate("zab", "In which format? Give one of %1, and the name of the file to be written.").arg(exportFormats().join(QStringLiteral(", "))));
+    if (read.format.isEmpty())
+        reader.fail(QCoreApplication::translate(
+                        "zab", "In which format? Give one of %1, and the name of the file to be written.")
+                        .arg(exportFormats().join(QStringLiteral(", "))));
     if (read.all && (!read.file.isEmpty() || read.format != QLatin1String("html") || !read.at.isEmpty() || read.branch))
         reader.fail(QCoreApplication::translate("zab", "--all goes with nothing but --html FOLDER."));
-    if (!read.all && read.file.isEmpty()) reader.fail(QCoreApplication::translate("zab", "Which file? zab export FILE --svg OUT.svg draws its stage."));
-    if (read.timeline && !read.isPicture()) reader.fail(QCoreApplication::translate("zab", "--timeline goes with --svg, --png or --pdf."));
-    if (read.at.size() > 1 && (!read.isPicture() || read.timeline)) reader.fail(QCoreApplication::translate("zab", "Several --at make a strip of stages. A passage is written --at FROM..TO."));
-    if (!read.language.isEmpty() && !Language::exists(read.language)) reader.fail(QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
+    if (!read.all && read.file.isEmpty())
+        reader.fail(QCoreApplication::translate("zab", "Which file? zab export FILE --svg OUT.svg draws its stage."));
+    if (read.timeline && !read.isPicture())
+        reader.fail(QCoreApplication::translate("zab", "--timeline goes with --svg, --png or --pdf."));
+    if (read.at.size() > 1 && (!read.isPicture() || read.timeline))
+        reader.fail(QCoreApplication::translate(
+            "zab", "Several --at make a strip of stages. A passage is written --at FROM..TO."));
+    if (!read.language.isEmpty() && !Language::exists(read.language))
+        reader.fail(
+            QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
     return read;
 }
 

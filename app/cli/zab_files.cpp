@@ -12,9 +12,14 @@
 
 namespace zab {
 
-QString spokenName(const Script& script) { return printable(QCoreApplication::translate("Lesson", script.branch.c_str())); }
+QString spokenName(const Script& script) {
+    return printable(QCoreApplication::translate("Lesson", script.branch.c_str()));
+}
 
-QString damageSentence(const ScriptError& damage) { return QCoreApplication::translate("zab", "The file is damaged, and what could be read is used: %1").arg(engineSentence(damage.phrase())); }
+QString damageSentence(const ScriptError& damage) {
+    return QCoreApplication::translate("zab", "The file is damaged, and what could be read is used: %1")
+        .arg(engineSentence(damage.phrase()));
+}
 
 std::optional<Document> readDocument(const QString& file, QString& problem) {
     const std::optional<std::string> bytes = readLabFile(file, problem);
@@ -30,7 +35,8 @@ std::optional<Document> readDocument(const QString& file, QString& problem) {
     return std::move(*document);
 }
 
-std::optional<std::size_t> chooseFuture(const Document& document, const std::optional<QString>& wanted, QString& problem) {
+std::optional<std::size_t> chooseFuture(const Document& document, const std::optional<QString>& wanted,
+                                        QString& problem) {
     const std::vector<Script> all = branchesOf(scriptOfAll(document));
     if (!wanted && (!document.isScript || all.size() == 1)) return static_cast<std::size_t>(document.shown);
     if (document.isScript && all.front().branch.empty()) {
@@ -42,8 +48,10 @@ std::optional<std::size_t> chooseFuture(const Document& document, const std::opt
         if (wanted == fromStd(all[i].branch) || wanted == spokenName(all[i])) return i;
         names << QStringLiteral("%1 '%2'").arg(i + 1).arg(spokenName(all[i]).left(40));
     }
-    if (const std::size_t number = wanted.value_or(QString()).toUInt(); number >= 1 && number <= all.size()) return number - 1;
-    problem = QCoreApplication::translate("zab", "Choose one branch of this file with --branch: %1.").arg(names.join(QStringLiteral(", ")));
+    if (const std::size_t number = wanted.value_or(QString()).toUInt(); number >= 1 && number <= all.size())
+        return number - 1;
+    problem = QCoreApplication::translate("zab", "Choose one branch of this file with --branch: %1.")
+                  .arg(names.join(QStringLiteral(", ")));
     return std::nullopt;
 }
 

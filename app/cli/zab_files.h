@@ -7,12 +7,14 @@
 
 namespace zab {
 
-/// "-": standard input. Its lines `translate` and its server ids are in use from now on, and its warnings are told. A damaged run of an older version is refused, as it always was.
+/// "-": standard input. Its lines `translate` and its server ids are in use from now on, and its warnings are told. A
+/// damaged run of an older version is refused, as it always was.
 std::optional<Document> readDocument(const QString& file, QString& problem);
 
-/// Which of its futures, by its name or its number from 1; of a script, which of its branches. Without `wanted` the shown one,
-/// but a script with branches has none.
-std::optional<std::size_t> chooseFuture(const Document& document, const std::optional<QString>& wanted, QString& problem);
+/// Which of its futures, by its name or its number from 1; of a script, which of its branches. Without `wanted` the
+/// shown one, but a script with branches has none.
+std::optional<std::size_t> chooseFuture(const Document& document, const std::optional<QString>& wanted,
+                                        QString& problem);
 std::optional<Script> oneScriptOf(const Document& document, const std::optional<QString>& wanted, QString& problem);
 
 /// The two in one; a damaged document is refused.

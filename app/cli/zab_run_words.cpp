@@ -21,19 +21,20 @@ const Syntax<RunOptions>& runSyntax() {
     static const Syntax<RunOptions> syntax{
         .usage = "zab run FILE [OPTION]...",
         .summary = QT_TRANSLATE_NOOP("zab", "Plays a .lab file and narrates it. FILE '-' is standard input."),
-        .options = {
-            {"--trace", "OUT",
-             QT_TRANSLATE_NOOP("zab", "Write one JSON object per event to OUT ('-': standard output)"),
-             [](auto& o, auto& in) { o.traceFile = in.value(); }},
-            {"--digest", "",
-             QT_TRANSLATE_NOOP("zab", "Print the run's digest. The same file always gives the same digest"),
-             [](auto& o, auto&) { o.digest = true; }},
-            {"--seed", "N", QT_TRANSLATE_NOOP("zab", "Use this seed (default: the file's seed)"), takeRunSeed},
-            {"--branch", "B",
-             QT_TRANSLATE_NOOP("zab", "Play only this branch of the file (its name, or its number from 1)"),
-             [](auto& o, auto& in) { o.branch = in.value(); }},
-            {"--quiet", "", QT_TRANSLATE_NOOP("zab", "Do not narrate"), [](auto& o, auto&) { o.quiet = true; }},
-        },
+        .options =
+            {
+                {"--trace", "OUT",
+                 QT_TRANSLATE_NOOP("zab", "Write one JSON object per event to OUT ('-': standard output)"),
+                 [](auto& o, auto& in) { o.traceFile = in.value(); }},
+                {"--digest", "",
+                 QT_TRANSLATE_NOOP("zab", "Print the run's digest. The same file always gives the same digest"),
+                 [](auto& o, auto&) { o.digest = true; }},
+                {"--seed", "N", QT_TRANSLATE_NOOP("zab", "Use this seed (default: the file's seed)"), takeRunSeed},
+                {"--branch", "B",
+                 QT_TRANSLATE_NOOP("zab", "Play only this branch of the file (its name, or its number from 1)"),
+                 [](auto& o, auto& in) { o.branch = in.value(); }},
+                {"--quiet", "", QT_TRANSLATE_NOOP("zab", "Do not narrate"), [](auto& o, auto&) { o.quiet = true; }},
+            },
         .operand = [](auto& o, auto& in) { takeOnlyFile(o.file, in); },
     };
     return syntax;

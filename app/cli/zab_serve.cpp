@@ -23,7 +23,8 @@
 namespace zab {
 namespace {
 
-/// Lines of the command language on standard input. Each is answered with one line on standard error, when it has taken effect.
+/// Lines of the command language on standard input. Each is answered with one line on standard error, when it has taken
+/// effect.
 class ServeConsole : public QObject {
     Q_DECLARE_TR_FUNCTIONS(zab)
 public:
@@ -56,7 +57,9 @@ private:
         QByteArrayList lines = m_pending.split('\n');
         m_pending = lines.size() > 1 ? lines.takeLast() : QByteArray();
         for (const QByteArray& line : std::as_const(lines))
-            if (const QString text = QString::fromUtf8(line).trimmed(); !m_hasQuit && !text.isEmpty() && !text.startsWith(QLatin1Char('#'))) carryOut(text);
+            if (const QString text = QString::fromUtf8(line).trimmed();
+                !m_hasQuit && !text.isEmpty() && !text.startsWith(QLatin1Char('#')))
+                carryOut(text);
     }
     void carryOut(const QString& typed) {
         using Kind = ConsoleLine::Kind;
@@ -80,11 +83,15 @@ private:
     }
     /// All or none of them. Empty, or what has gone wrong.
     QString execute(const std::vector<Command>& commands) {
-        if (const Phrase why = commands.size() > 1 ? m_serving.wouldRefuse(commands) : Phrase(); !why.empty()) return engineSentence(why);
+        if (const Phrase why = commands.size() > 1 ? m_serving.wouldRefuse(commands) : Phrase(); !why.empty())
+            return engineSentence(why);
         const QScopedValueRollback<std::optional<QString>> answering(m_trouble, QString());
         for (const Command& command : commands) {
             if (const Phrase why = m_serving.execute(command); !why.empty()) return engineSentence(why);
-            if (const ServerId server = refusingOne(command)) return tr("S%1 refuses to start from its files: %2.").arg(m_serving.world().config().myIds.of(server)).arg(fromStd(std::string(ruleInfo(m_serving.world().host(server).refusal).id)));
+            if (const ServerId server = refusingOne(command))
+                return tr("S%1 refuses to start from its files: %2.")
+                    .arg(m_serving.world().config().myIds.of(server))
+                    .arg(fromStd(std::string(ruleInfo(m_serving.world().host(server).refusal).id)));
         }
         return *m_trouble;
     }
@@ -95,7 +102,9 @@ private:
                 if (m_serving.world().host(server).life == Life::Refused) return server;
         return {};
     }
-    static void refuse(const QString& line, const QString& why) { badInput(QStringLiteral("'%1': %2").arg(line.left(60), why)); }
+    static void refuse(const QString& line, const QString& why) {
+        badInput(QStringLiteral("'%1': %2").arg(line.left(60), why));
+    }
 
     Serving& m_serving;
     QByteArray m_pending;
@@ -106,7 +115,8 @@ private:
 void makeRoomForSockets() {
 #ifdef Q_OS_UNIX
     std::signal(SIGPIPE, SIG_IGN);  // whoever started it may have gone
-    if (rlimit files{}; getrlimit(RLIMIT_NOFILE, &files) == 0) files.rlim_cur = files.rlim_max, setrlimit(RLIMIT_NOFILE, &files);
+    if (rlimit files{}; getrlimit(RLIMIT_NOFILE, &files) == 0)
+        files.rlim_cur = files.rlim_max, setrlimit(RLIMIT_NOFILE, &files);
 #endif
 }
 
@@ -122,13 +132,21 @@ int serve(const QStringList& words) {
     Serving serving(std::move(options));
     ServeConsole console(serving);
     int code = kAllGood;
-    QObject::connect(&serving, &Serving::serves, [](const QString& connectString) { QTextStream(stdout) << "serving " << connectString << Qt::endl; });
-    QObject::connect(&serving, &Serving::complains, [&code](const Phrase& what) { badInput(engineSentence(what)), code = kExpectationFailed; });
+    QObject::connect(&serving, &Serving::serves, [](const QString& connectString) {
+        QTextStream(stdout) << "serving " << connectString << Qt::endl;
+    });
+    QObject::connect(&serving, &Serving::complains,
+                     [&code](const Phrase& what) { badInput(engineSentence(what)), code = kExpectationFailed; });
     QObject::connect(&serving, &Serving::warns, &console, &ServeConsole::warn);
     QObject::connect(&serving, &Serving::fails, qApp, &QCoreApplication::quit, Qt::QueuedConnection);
     if (const Phrase why = serving.start(); !why.empty()) return badInput(engineSentence(why));
     if (!QHostAddress(address).isLoopback())
-        QTextStream(stderr) << "zab: " << QCoreApplication::translate("zab", "Anybody who reaches %1 can read and change all znodes: there is no login and no encryption.").arg(address) << '\n';
+        QTextStream(stderr)
+            << "zab: "
+            << QCoreApplication::translate(
+                   "zab", "Anybody who reaches %1 can read and change all znodes: there is no login and no encryption.")
+                   .arg(address)
+            << '\n';
     QTimer::singleShot(0, &console, &ServeConsole::open);
     QTimer signalLook;
     QObject::connect(&signalLook, &QTimer::timeout, [] {
@@ -138,7 +156,9 @@ int serve(const QStringList& words) {
     QCoreApplication::exec();
     const Phrase why = serving.finish();
     if (const int line = serving.uncheckedLine(); line > 0 && why.empty()) {
-        badInput(QCoreApplication::translate("zab", "The script was ended early: its expectations from line %1 on are not checked.").arg(line));
+        badInput(QCoreApplication::translate(
+                     "zab", "The script was ended early: its expectations from line %1 on are not checked.")
+                     .arg(line));
         return kExpectationFailed;
     }
     return why.empty() ? code : badInput(engineSentence(why));

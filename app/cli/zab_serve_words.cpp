@@ -33,12 +33,15 @@ public:
 
     ServingOptions read() {
         readWords(syntax(), m_reader, *this);
-        if (m_servers + m_observers > kMaxServers) m_reader.fail(tr("There may be %1 servers at most, observers included.").arg(kMaxServers));
-        if (!m_options.record.isEmpty() && isSameFile(m_options.record, m_script)) m_reader.fail(tr("'%1' would be overwritten: it is the file to be played.").arg(m_script));
+        if (m_servers + m_observers > kMaxServers)
+            m_reader.fail(tr("There may be %1 servers at most, observers included.").arg(kMaxServers));
+        if (!m_options.record.isEmpty() && isSameFile(m_options.record, m_script))
+            m_reader.fail(tr("'%1' would be overwritten: it is the file to be played.").arg(m_script));
         if (m_problem.isEmpty()) readScript(usualScenario());
         if (m_problem.isEmpty()) takeFromZooCfg();
         if (m_problem.isEmpty()) letOptionsCount();
-        if (m_options.gateway.firstPort + m_options.script.scenario.ensemble.serverCount() - 1 > UINT16_MAX) m_reader.fail(tr("The port of the last server would be above 65535."));
+        if (m_options.gateway.firstPort + m_options.script.scenario.ensemble.serverCount() - 1 > UINT16_MAX)
+            m_reader.fail(tr("The port of the last server would be above 65535."));
         if (m_problem.isEmpty()) tellWarnings(m_options.script);
         useMyIds(m_options.script.scenario.ensemble.myIds);
         return std::move(m_options);
@@ -51,7 +54,9 @@ private:
     }
     void release(const QString& name) {
         m_release = servedReleaseByName(name.toStdString());
-        if (!m_release) m_reader.fail(tr("--as-in does not know the release '%1'. It knows: %2.").arg(name.left(40), fromStd(servedReleaseNames())));
+        if (!m_release)
+            m_reader.fail(tr("--as-in does not know the release '%1'. It knows: %2.")
+                              .arg(name.left(40), fromStd(servedReleaseNames())));
     }
     QString fileName() {
         QString name = m_reader.value();
@@ -60,17 +65,21 @@ private:
         return name;
     }
     void address(const QString& text) {
-        if (QHostAddress(text).protocol() != QAbstractSocket::IPv4Protocol) m_reader.fail(tr("--listen takes an IPv4 address of this machine, or 0.0.0.0, not '%1'.").arg(text.left(40)));
+        if (QHostAddress(text).protocol() != QAbstractSocket::IPv4Protocol)
+            m_reader.fail(
+                tr("--listen takes an IPv4 address of this machine, or 0.0.0.0, not '%1'.").arg(text.left(40)));
         m_options.gateway.address = QHostAddress(text).toString().toStdString();
     }
     void speed(const QString& text) {
         m_options.skipsWaits = text == QLatin1String("max");
-        if (!m_options.skipsWaits && text != QLatin1String("real")) m_reader.fail(tr("--speed takes real or max, not '%1'.").arg(text.left(40)));
+        if (!m_options.skipsWaits && text != QLatin1String("real"))
+            m_reader.fail(tr("--speed takes real or max, not '%1'.").arg(text.left(40)));
     }
     void setting(const QString& text) {
         const QString given = text.section(QLatin1Char('='), 0, 0), value = text.section(QLatin1Char('='), 1).trimmed();
         const QString name = given.startsWith(QLatin1String("zookeeper.")) ? given.section(QLatin1Char('.'), 1) : given;
-        if (!text.contains(QLatin1Char('='))) return m_reader.fail(tr("--set takes NAME=VALUE, not '%1'.").arg(text.left(40)));
+        if (!text.contains(QLatin1Char('=')))
+            return m_reader.fail(tr("--set takes NAME=VALUE, not '%1'.").arg(text.left(40)));
         const script::ZooSetting* known = script::findZooSetting(name.toStdString());
         if (!known || !known->isForSetOption() || !known->isSpelled(name.toStdString()))
             return m_reader.fail(tr("--set does not know '%1'. It knows: %2.").arg(name.left(60), namesForSetOption()));
@@ -85,10 +94,12 @@ private:
             isGood = isGood && m_options.gateway.maxClientCnxns >= 0;
         } else if (name == QLatin1String("4lw.commands.whitelist")) {
             m_options.gateway.words.clear();
-            for (const QString& one : value.normalized(QString::NormalizationForm_KC).split(QLatin1Char(','))) m_options.gateway.words.push_back(one.trimmed().toStdString());
+            for (const QString& one : value.normalized(QString::NormalizationForm_KC).split(QLatin1Char(',')))
+                m_options.gateway.words.push_back(one.trimmed().toStdString());
         } else if (name == QLatin1String("forceSync")) {
             m_options.forceSync = value == QLatin1String("yes");
-            if (!m_options.forceSync && value != QLatin1String("no")) m_reader.fail(tr("--set forceSync takes yes or no, not '%1'.").arg(value.left(40)));
+            if (!m_options.forceSync && value != QLatin1String("no"))
+                m_reader.fail(tr("--set forceSync takes yes or no, not '%1'.").arg(value.left(40)));
         } else if (name == QLatin1String("snapshot.trust.empty")) {
             m_options.trustsEmptySnapshot = value.toLower() == QLatin1String("true");
             isGood = m_options.trustsEmptySnapshot || value.toLower() == QLatin1String("false");
@@ -100,24 +111,31 @@ private:
         for (const auto& [name, value] : m_options.script.serveSettings)
             if (!m_given.contains(fromStd(name))) take(fromStd(name), fromStd(value), m_script);
         std::erase_if(m_options.script.warnings, [this](const ScriptError& warning) {
-            const bool isDone = warning.message.id == say::settingIsJvmOnly.id && m_given.contains(fromStd(warning.message.parts.front().text));
+            const bool isDone = warning.message.id == say::settingIsJvmOnly.id &&
+                                m_given.contains(fromStd(warning.message.parts.front().text));
             return isDone || warning.message.id == say::settingIsForServe.id;
         });
     }
     /// What is said on the command line counts before a script.
     void letOptionsCount() {
         Scenario& scenario = m_options.script.scenario;
-        const auto observers = std::ranges::count_if(scenario.ensemble.members, [](const MemberConfig& m) { return m.listed && m.observer; });
-        const auto voters = std::ranges::count_if(scenario.ensemble.members, [](const MemberConfig& m) { return !m.observer; });
-        if ((m_given.contains(QStringLiteral("--servers")) && voters != m_servers) || (m_given.contains(QStringLiteral("--observers")) && observers != m_observers))
-            return m_reader.fail(tr("%1 has other servers than the options say; name them in one place.").arg(m_script));
+        const auto observers = std::ranges::count_if(scenario.ensemble.members,
+                                                     [](const MemberConfig& m) { return m.listed && m.observer; });
+        const auto voters =
+            std::ranges::count_if(scenario.ensemble.members, [](const MemberConfig& m) { return !m.observer; });
+        if ((m_given.contains(QStringLiteral("--servers")) && voters != m_servers) ||
+            (m_given.contains(QStringLiteral("--observers")) && observers != m_observers))
+            return m_reader.fail(
+                tr("%1 has other servers than the options say; name them in one place.").arg(m_script));
         applySettings(scenario);
         if (!m_settings.empty()) checkSettings();
         if (m_release) scenario.ensemble.variants.playRelease(*m_release);
     }
     /// ZooKeeper 3.8 on a network and disks that take no time. Old files are purged, so that memory stays flat.
     Scenario usualScenario() {
-        std::string lines = "servers " + std::to_string(m_servers + m_observers) + "\nlatency 0s jitter 0s\npacket-time 0s\nfsync 0s jitter 0s\nset snapRetainCount 3\nas in 3.8.0 ZOOKEEPER-2590 ZOOKEEPER-4466\n";
+        std::string lines =
+            "servers " + std::to_string(m_servers + m_observers) +
+            "\nlatency 0s jitter 0s\npacket-time 0s\nfsync 0s jitter 0s\nset snapRetainCount 3\nas in 3.8.0 ZOOKEEPER-2590 ZOOKEEPER-4466\n";
         if (m_observers > 0) lines += "observers";
         for (int i = 1; i <= m_observers; ++i) lines.append(" S").append(std::to_string(m_servers + i));
         Scenario scenario = std::get<Script>(parseScript(lines, {})).scenario;
@@ -127,12 +145,14 @@ private:
     void applySettings(Scenario& scenario) {
         for (const auto& [setting, value] : m_settings)
             if (const Phrase why = script::applySetOption(*setting, value, scenario); !why.empty())
-                m_reader.fail(QStringLiteral("--set %1: %2").arg(fromStd(std::string(setting->key)), engineSentence(why)));
+                m_reader.fail(
+                    QStringLiteral("--set %1: %2").arg(fromStd(std::string(setting->key)), engineSentence(why)));
     }
     /// The settings must also fit each other.
     void checkSettings() {
         const auto parsed = parseScript({}, {}, m_options.script.scenario);
-        if (const auto* error = std::get_if<ScriptError>(&parsed)) m_reader.fail(QStringLiteral("--set: %1").arg(engineSentence(error->message)));
+        if (const auto* error = std::get_if<ScriptError>(&parsed))
+            m_reader.fail(QStringLiteral("--set: %1").arg(engineSentence(error->message)));
     }
     void readScript(const Scenario& usual) {
         m_options.script.scenario = usual;
@@ -140,13 +160,23 @@ private:
         const std::optional<std::string> content = readLabFile(m_script, m_problem);
         if (!content) return;
         auto parsed = parseScript(*content, m_script.toStdString(), usual, filesBeside(m_script));
-        if (const auto* error = std::get_if<ScriptError>(&parsed)) return m_reader.fail(engineSentence(error->phrase()));
+        if (const auto* error = std::get_if<ScriptError>(&parsed))
+            return m_reader.fail(engineSentence(error->phrase()));
         m_options.script = std::get<Script>(std::move(parsed));
-        const bool hasCounts = m_given.contains(QStringLiteral("--servers")) || m_given.contains(QStringLiteral("--observers"));
-        if (m_options.script.isStandaloneByDefault && hasCounts) m_options.script.scenario.ensemble.members = usual.ensemble.members;
-        if (hasCounts) std::erase_if(m_options.script.warnings, [](const ScriptError& warning) { return warning.message.id == say::optionsDecideServers.id; });
+        const bool hasCounts =
+            m_given.contains(QStringLiteral("--servers")) || m_given.contains(QStringLiteral("--observers"));
+        if (m_options.script.isStandaloneByDefault && hasCounts)
+            m_options.script.scenario.ensemble.members = usual.ensemble.members;
+        if (hasCounts)
+            std::erase_if(m_options.script.warnings, [](const ScriptError& warning) {
+                return warning.message.id == say::optionsDecideServers.id;
+            });
         for (const Statement& statement : m_options.script.statements)
-            if (std::holds_alternative<StepBy>(statement.what)) m_reader.fail(QStringLiteral("%1:%2: %3").arg(m_script).arg(statement.line).arg(tr("With real clients time only runs: there is no step.")));
+            if (std::holds_alternative<StepBy>(statement.what))
+                m_reader.fail(QStringLiteral("%1:%2: %3")
+                                  .arg(m_script)
+                                  .arg(statement.line)
+                                  .arg(tr("With real clients time only runs: there is no step.")));
         if (!m_options.script.others.empty()) m_reader.fail(tr("zab serve plays a script without branches."));
     }
 
@@ -166,37 +196,39 @@ const Syntax<ServeWords>& ServeWords::syntax() {
         .summary = QT_TRANSLATE_NOOP("zab",
                                      "Runs an ensemble for real ZooKeeper clients.\n"
                                      "Prints 'serving' and the connect string when it is ready."),
-        .options = {
-            {"--servers", "N", QT_TRANSLATE_NOOP("zab", "Number of voting servers (default: 3)"),
-             [](auto& o, auto&) { o.m_servers = o.serverCount(1, kMaxServers); }},
-            {"--observers", "N", QT_TRANSLATE_NOOP("zab", "Number of observers (default: 0)"),
-             [](auto& o, auto&) { o.m_observers = o.serverCount(0, kMaxServers - 1); }},
-            {"--client-port", "P",
-             QT_TRANSLATE_NOOP("zab",
-                               "S1 listens on port P, the others on the next ports (default: 2181).\n"
-                               "0 picks any free ports"),
-             [](auto& o, auto& in) { o.m_options.gateway.firstPort = in.integer(0, UINT16_MAX); }},
-            {"--listen", "ADDRESS",
-             QT_TRANSLATE_NOOP("zab", "An IPv4 address of this machine, or 0.0.0.0 (default: 127.0.0.1)"),
-             [](auto& o, auto& in) { o.address(in.value()); }},
-            {"--speed", "real|max",
-             QT_TRANSLATE_NOOP("zab",
-                               "With max, latencies, disks and elections take no time,\n"
-                               "but timeouts still do (default: real)"),
-             [](auto& o, auto& in) { o.speed(in.value()); }},
-            {"--data-dir", "DIR", QT_TRANSLATE_NOOP("zab", "Keep logs and snapshots on disk, in ZooKeeper's formats"),
-             [](auto& o, auto&) { o.m_options.gateway.dataDir = o.fileName().toStdString(); }},
-            {"--set", "NAME=VALUE",
-             QT_TRANSLATE_NOOP("zab", "Change a ZooKeeper setting, such as tickTime=200. You can repeat this"),
-             [](auto& o, auto& in) { o.setting(in.value()); }},
-            {"--script", "FILE", QT_TRANSLATE_NOOP("zab", "Play this .lab file in real time, or read this zoo.cfg"),
-             [](auto& o, auto&) { o.m_script = o.fileName(); }},
-            {"--record", "OUT", QT_TRANSLATE_NOOP("zab", "Record what happens as a .lab file"),
-             [](auto& o, auto&) { o.m_options.record = o.fileName(); }},
-            {"--as-in", "RELEASE",
-             QT_TRANSLATE_NOOP("zab", "Reply as that ZooKeeper release does, bugs included (3.8.0 to 3.8.6)"),
-             [](auto& o, auto& in) { o.release(in.value()); }},
-        },
+        .options =
+            {
+                {"--servers", "N", QT_TRANSLATE_NOOP("zab", "Number of voting servers (default: 3)"),
+                 [](auto& o, auto&) { o.m_servers = o.serverCount(1, kMaxServers); }},
+                {"--observers", "N", QT_TRANSLATE_NOOP("zab", "Number of observers (default: 0)"),
+                 [](auto& o, auto&) { o.m_observers = o.serverCount(0, kMaxServers - 1); }},
+                {"--client-port", "P",
+                 QT_TRANSLATE_NOOP("zab",
+                                   "S1 listens on port P, the others on the next ports (default: 2181).\n"
+                                   "0 picks any free ports"),
+                 [](auto& o, auto& in) { o.m_options.gateway.firstPort = in.integer(0, UINT16_MAX); }},
+                {"--listen", "ADDRESS",
+                 QT_TRANSLATE_NOOP("zab", "An IPv4 address of this machine, or 0.0.0.0 (default: 127.0.0.1)"),
+                 [](auto& o, auto& in) { o.address(in.value()); }},
+                {"--speed", "real|max",
+                 QT_TRANSLATE_NOOP("zab",
+                                   "With max, latencies, disks and elections take no time,\n"
+                                   "but timeouts still do (default: real)"),
+                 [](auto& o, auto& in) { o.speed(in.value()); }},
+                {"--data-dir", "DIR",
+                 QT_TRANSLATE_NOOP("zab", "Keep logs and snapshots on disk, in ZooKeeper's formats"),
+                 [](auto& o, auto&) { o.m_options.gateway.dataDir = o.fileName().toStdString(); }},
+                {"--set", "NAME=VALUE",
+                 QT_TRANSLATE_NOOP("zab", "Change a ZooKeeper setting, such as tickTime=200. You can repeat this"),
+                 [](auto& o, auto& in) { o.setting(in.value()); }},
+                {"--script", "FILE", QT_TRANSLATE_NOOP("zab", "Play this .lab file in real time, or read this zoo.cfg"),
+                 [](auto& o, auto&) { o.m_script = o.fileName(); }},
+                {"--record", "OUT", QT_TRANSLATE_NOOP("zab", "Record what happens as a .lab file"),
+                 [](auto& o, auto&) { o.m_options.record = o.fileName(); }},
+                {"--as-in", "RELEASE",
+                 QT_TRANSLATE_NOOP("zab", "Reply as that ZooKeeper release does, bugs included (3.8.0 to 3.8.6)"),
+                 [](auto& o, auto& in) { o.release(in.value()); }},
+            },
         .notes = QT_TRANSLATE_NOOP("zab",
                                    "Standard input takes commands: crash 2, crash leader, restart 2,\n"
                                    "partition 1 | 2 3, heal, quit. See resources/REAL_CLIENTS.md for more."),
@@ -206,7 +238,9 @@ const Syntax<ServeWords>& ServeWords::syntax() {
 
 }  // namespace
 
-ServingOptions parseServeOptions(const QStringList& words, QString& problem) { return ServeWords(words, problem).read(); }
+ServingOptions parseServeOptions(const QStringList& words, QString& problem) {
+    return ServeWords(words, problem).read();
+}
 
 QString serveHelp() { return helpOf(ServeWords::syntax()); }
 

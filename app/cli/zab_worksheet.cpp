@@ -25,16 +25,18 @@ const Syntax<WorksheetWords>& worksheetSyntax() {
         .summary = QT_TRANSLATE_NOOP("zab",
                                      "Writes a worksheet for students: the steps of the run, blanks for votes,\n"
                                      "zxids and ACKs, and the lesson's questions."),
-        .options = {
-            {"--out", "OUT", QT_TRANSLATE_NOOP("zab", "The file to write. Its name must end in .pdf or .html"),
-             [](auto& o, auto& in) { o.out = in.value(); }},
-            {"--key", "", QT_TRANSLATE_NOOP("zab", "Write the answer key: the same page with the answers"),
-             [](auto& o, auto&) { o.side = SheetSide::Key; }},
-            {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
-             [](auto& o, auto& in) { o.language = in.value(); }},
-            {"--branch", "B", QT_TRANSLATE_NOOP("zab", "Use this branch of the file (its name, or its number from 1)"),
-             [](auto& o, auto& in) { o.branch = in.value(); }},
-        },
+        .options =
+            {
+                {"--out", "OUT", QT_TRANSLATE_NOOP("zab", "The file to write. Its name must end in .pdf or .html"),
+                 [](auto& o, auto& in) { o.out = in.value(); }},
+                {"--key", "", QT_TRANSLATE_NOOP("zab", "Write the answer key: the same page with the answers"),
+                 [](auto& o, auto&) { o.side = SheetSide::Key; }},
+                {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
+                 [](auto& o, auto& in) { o.language = in.value(); }},
+                {"--branch", "B",
+                 QT_TRANSLATE_NOOP("zab", "Use this branch of the file (its name, or its number from 1)"),
+                 [](auto& o, auto& in) { o.branch = in.value(); }},
+            },
         .operand = [](auto& o, auto& in) { takeOnlyFile(o.file, in); },
     };
     return syntax;
@@ -44,10 +46,15 @@ WorksheetWords parseWorksheetWords(const QStringList& words, QString& problem) {
     WorksheetWords read;
     WordReader reader(words, problem);
     readWords(worksheetSyntax(), reader, read);
-    if (read.file.isEmpty()) reader.fail(QCoreApplication::translate("zab", "Which file? zab worksheet FILE --out OUT.pdf makes a worksheet of it."));
-    if (!isWorksheetName(read.out)) reader.fail(QCoreApplication::translate("zab", "--out takes the name of a file that ends in .pdf or .html."));
+    if (read.file.isEmpty())
+        reader.fail(QCoreApplication::translate(
+            "zab", "Which file? zab worksheet FILE --out OUT.pdf makes a worksheet of it."));
+    if (!isWorksheetName(read.out))
+        reader.fail(QCoreApplication::translate("zab", "--out takes the name of a file that ends in .pdf or .html."));
     reader.refuseOverwriting(read.out, read.file);
-    if (!read.language.isEmpty() && !Language::exists(read.language)) reader.fail(QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
+    if (!read.language.isEmpty() && !Language::exists(read.language))
+        reader.fail(
+            QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
     return read;
 }
 
@@ -67,7 +74,9 @@ int writeWorksheetOfFile(const QStringList& words, Language& texts) {
     if (!read.language.isEmpty()) texts.use(read.language);
     const QString reason = writeWorksheet(sheet, read.side, read.out);
     texts.use(Language::ofSystem());
-    if (!reason.isEmpty()) return badInput(QCoreApplication::translate("zab", "The worksheet cannot be written to '%1': %2.").arg(read.out, reason));
+    if (!reason.isEmpty())
+        return badInput(
+            QCoreApplication::translate("zab", "The worksheet cannot be written to '%1': %2.").arg(read.out, reason));
     if (flaw.isEmpty()) return kAllGood;
     QTextStream(stderr) << printable(flaw) << '\n';
     return kExpectationFailed;

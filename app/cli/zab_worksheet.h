@@ -9,7 +9,8 @@ namespace zab {
 class Language;
 
 QString worksheetHelp();
-/// Of the words after "worksheet"; returns the exit code. `texts` is the language in use, which --lang changes. Needs a QGuiApplication.
+/// Of the words after "worksheet"; returns the exit code. `texts` is the language in use, which --lang changes. Needs a
+/// QGuiApplication.
 int writeWorksheetOfFile(const QStringList& words, Language& texts);
 
 }  // namespace zab

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A function that a host has hung into a value. It belongs to the host, not to the run: a copy of the value has none, and assigning keeps it.
+// A function that a host has hung into a value. It belongs to the host, not to the run: a copy of the value has none,
+// and assigning keeps it.
 #pragma once
 
 #include <functional>
@@ -11,7 +12,8 @@ struct OfHost {
     OfHost() = default;
     OfHost(const OfHost&) {}
     OfHost(OfHost&&) noexcept = default;
-    OfHost& operator=(const OfHost&) { return *this; }  // NOLINT(bugprone-unhandled-self-assignment): nothing is assigned
+    // NOLINTNEXTLINE(bugprone-unhandled-self-assignment): nothing is assigned
+    OfHost& operator=(const OfHost&) { return *this; }
     OfHost& operator=(OfHost&&) noexcept = default;
     ~OfHost() = default;
     std::function<Signature> call;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The part of phrases_list.h from which the lab makes questions: for each kind what is asked, the hint, options, beliefs and reasons.
-// With its places filled a question has at most 115 characters, an option 42, any other text 125; what is longer is not asked.
+// The part of phrases_list.h from which the lab makes questions: for each kind what is asked, the hint, options,
+// beliefs and reasons. With its places filled a question has at most 115 characters, an option 42, any other text 125;
+// what is longer is not asked.
 
 ZAB_PHRASE(quizTwo, 2, QT_TRANSLATE_NOOP("Engine", "%1 and %2"))
 ZAB_PHRASE(quizThree, 3, QT_TRANSLATE_NOOP("Engine", "%1, %2 and %3"))
@@ -8,132 +9,251 @@ ZAB_PHRASE(quizChain, 3, QT_TRANSLATE_NOOP("Engine", "%1, %2, %3"))
 ZAB_PHRASE(quizYes, 0, QT_TRANSLATE_NOOP("Engine", "Yes"))
 ZAB_PHRASE(quizNo, 0, QT_TRANSLATE_NOOP("Engine", "No"))
 ZAB_PHRASE(quizConnectsFirst, 3, QT_TRANSLATE_NOOP("Engine", "%1 connects to %2. %3"))
-ZAB_PHRASE(quizNeedsLeader, 0, QT_TRANSLATE_NOOP("Engine", "This moment has no clear question. Start or thaw servers, heal links, or step on, and ask again."))
-ZAB_PHRASE(quizNeedsCalm, 0, QT_TRANSLATE_NOOP("Engine", "This moment has no clear question. Stop the load, heal what is cut, or step on, and ask again."))
+ZAB_PHRASE(quizNeedsLeader, 0,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "This moment has no clear question. Start or thaw servers, heal links, or step on, and ask again."))
+ZAB_PHRASE(
+    quizNeedsCalm, 0,
+    QT_TRANSLATE_NOOP("Engine",
+                      "This moment has no clear question. Stop the load, heal what is cut, or step on, and ask again."))
 ZAB_PHRASE(quizAskElection, 0, QT_TRANSLATE_NOOP("Engine", "The election is running. Which server will lead?"))
 ZAB_PHRASE(quizAskStart, 1, QT_TRANSLATE_NOOP("Engine", "We start %1. Which server will lead?"))
 ZAB_PHRASE(quizAskLeaderCrash, 1, QT_TRANSLATE_NOOP("Engine", "Next the leader %1 crashes. Which server will lead?"))
-ZAB_PHRASE(quizHintVotes, 0, QT_TRANSLATE_NOOP("Engine", "Which voters reach each other, and are they enough? Then compare their epochs and the ends of their logs."))
+ZAB_PHRASE(
+    quizHintVotes, 0,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "Which voters reach each other, and are they enough? Then compare their epochs and the ends of their logs."))
 ZAB_PHRASE(quizNoServer, 0, QT_TRANSLATE_NOOP("Engine", "None of them"))
 ZAB_PHRASE(quizBeliefLargestId, 0, QT_TRANSLATE_NOOP("Engine", "The largest id always wins."))
 ZAB_PHRASE(quizBeliefLongestLog, 0, QT_TRANSLATE_NOOP("Engine", "The longest log wins."))
 ZAB_PHRASE(quizBeliefNewestRound, 0, QT_TRANSLATE_NOOP("Engine", "The newest round of the election wins."))
 ZAB_PHRASE(quizBeliefMostVotes, 0, QT_TRANSLATE_NOOP("Engine", "The server that has the most votes now stays ahead."))
 ZAB_PHRASE(quizBeliefFirstInList, 0, QT_TRANSLATE_NOOP("Engine", "The first server in the list leads."))
-ZAB_PHRASE(quizBeliefAnybodyLeads, 0, QT_TRANSLATE_NOOP("Engine", "An observer, or a server of weight 0, can lead as well."))
-ZAB_PHRASE(quizBeliefOrderHolds, 0, QT_TRANSLATE_NOOP("Engine", "The newest history wins, even with that rule switched off."))
+ZAB_PHRASE(quizBeliefAnybodyLeads, 0,
+           QT_TRANSLATE_NOOP("Engine", "An observer, or a server of weight 0, can lead as well."))
+ZAB_PHRASE(quizBeliefOrderHolds, 0,
+           QT_TRANSLATE_NOOP("Engine", "The newest history wins, even with that rule switched off."))
 ZAB_PHRASE(quizBeliefLiving, 0, QT_TRANSLATE_NOOP("Engine", "A majority of the servers that are left is enough."))
 ZAB_PHRASE(quizBeliefNeedsAll, 0, QT_TRANSLATE_NOOP("Engine", "An ensemble needs all its servers."))
 ZAB_PHRASE(quizBeliefWaitsForLeader, 0, QT_TRANSLATE_NOOP("Engine", "The others wait until their leader is back."))
 ZAB_PHRASE(quizBeliefPartitionStops, 0, QT_TRANSLATE_NOOP("Engine", "Any partition stops the whole ensemble."))
 ZAB_PHRASE(quizBeliefTie, 0, QT_TRANSLATE_NOOP("Engine", "Each server votes for itself, so nobody gets a majority."))
-ZAB_PHRASE(quizWinsByEpoch, 4, QT_TRANSLATE_NOOP("Engine", "%1 beats %2: its epoch %3 is higher than %4, and the epoch is compared first."))
-ZAB_PHRASE(quizWinsByZxid, 4, QT_TRANSLATE_NOOP("Engine", "%1 beats %2: in the same epoch its zxid %3 is newer than %4."))
-ZAB_PHRASE(quizWinsById, 4, QT_TRANSLATE_NOOP("Engine", "%1 beats %2 by its larger id, but only because both have epoch %3 and zxid %4."))
-ZAB_PHRASE(quizWinsWithoutOrder, 2, QT_TRANSLATE_NOOP("Engine", "%1 beats %2 by its id alone: the rule that compares histories is switched off."))
+ZAB_PHRASE(quizWinsByEpoch, 4,
+           QT_TRANSLATE_NOOP("Engine", "%1 beats %2: its epoch %3 is higher than %4, and the epoch is compared first."))
+ZAB_PHRASE(quizWinsByZxid, 4,
+           QT_TRANSLATE_NOOP("Engine", "%1 beats %2: in the same epoch its zxid %3 is newer than %4."))
+ZAB_PHRASE(quizWinsById, 4,
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1 beats %2 by its larger id, but only because both have epoch %3 and zxid %4."))
+ZAB_PHRASE(quizWinsWithoutOrder, 2,
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1 beats %2 by its id alone: the rule that compares histories is switched off."))
 ZAB_PHRASE(quizCutOffFirst, 3, QT_TRANSLATE_NOOP("Engine", "Cut off from %1: %2. %3"))
-ZAB_PHRASE(quizQuorumLeft, 4, QT_TRANSLATE_NOOP("Engine", "%1 has a quorum on its side. Voters there: %2 of %3, and %4 needed."))
-ZAB_PHRASE(quizNoQuorumLeft, 3, QT_TRANSLATE_NOOP("Engine", "Voters that reach each other: at most %1 of %2, %3 needed. The %2 include those that are down or out of reach."))
-ZAB_PHRASE(quizGroupsLeft, 1, QT_TRANSLATE_NOOP("Engine", "The voters with %1 have enough weight in enough groups: that is a quorum."))
-ZAB_PHRASE(quizNoGroupsLeft, 0, QT_TRANSLATE_NOOP("Engine", "No server reaches enough weight in enough groups. Voters that are down or out of reach still count."))
+ZAB_PHRASE(quizQuorumLeft, 4,
+           QT_TRANSLATE_NOOP("Engine", "%1 has a quorum on its side. Voters there: %2 of %3, and %4 needed."))
+ZAB_PHRASE(
+    quizNoQuorumLeft, 3,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "Voters that reach each other: at most %1 of %2, %3 needed. The %2 include those that are down or out of reach."))
+ZAB_PHRASE(quizGroupsLeft, 1,
+           QT_TRANSLATE_NOOP("Engine", "The voters with %1 have enough weight in enough groups: that is a quorum."))
+ZAB_PHRASE(quizNoGroupsLeft, 0,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "No server reaches enough weight in enough groups. Voters that are down or out of reach still count."))
 ZAB_PHRASE(quizAskCrashes, 2, QT_TRANSLATE_NOOP("Engine", "We crash %1. Is there a leader %2 s later?"))
-ZAB_PHRASE(quizHintQuorum, 0, QT_TRANSLATE_NOOP("Engine", "Count the voters that still reach each other. A quorum is more than half of which number?"))
-ZAB_PHRASE(quizAskPartition, 2, QT_TRANSLATE_NOOP("Engine", "A partition cuts %1 off from the others. Who leads %2 s later?"))
+ZAB_PHRASE(quizHintQuorum, 0,
+           QT_TRANSLATE_NOOP(
+               "Engine", "Count the voters that still reach each other. A quorum is more than half of which number?"))
+ZAB_PHRASE(quizAskPartition, 2,
+           QT_TRANSLATE_NOOP("Engine", "A partition cuts %1 off from the others. Who leads %2 s later?"))
 ZAB_PHRASE(quizLeadsAsBefore, 1, QT_TRANSLATE_NOOP("Engine", "%1, as before"))
 ZAB_PHRASE(quizOtherSideLeads, 0, QT_TRANSLATE_NOOP("Engine", "A server on the other side"))
 ZAB_PHRASE(quizBothSidesLead, 0, QT_TRANSLATE_NOOP("Engine", "One server on each side"))
 ZAB_PHRASE(quizNobody, 0, QT_TRANSLATE_NOOP("Engine", "Nobody"))
 ZAB_PHRASE(quizBeliefLeadsUntilCrash, 0, QT_TRANSLATE_NOOP("Engine", "A leader leads until it crashes."))
-ZAB_PHRASE(quizBeliefLosersElect, 0, QT_TRANSLATE_NOOP("Engine", "Servers that lose their leader elect a new one, and the old one gives way."))
+ZAB_PHRASE(quizBeliefLosersElect, 0,
+           QT_TRANSLATE_NOOP("Engine", "Servers that lose their leader elect a new one, and the old one gives way."))
 ZAB_PHRASE(quizBeliefEachSide, 0, QT_TRANSLATE_NOOP("Engine", "Each side needs only a majority of its own servers."))
 ZAB_PHRASE(quizStepsDown, 2, QT_TRANSLATE_NOOP("Engine", "%1 steps down. %2"))
-ZAB_PHRASE(quizNeverStepsDown, 2, QT_TRANSLATE_NOOP("Engine", "The other side elects %1, and %2 goes on leading: the rule that makes it step down is switched off."))
-ZAB_PHRASE(quizHalfIsEnough, 2, QT_TRANSLATE_NOOP("Engine", "%1 and %2 both lead: with the majority rule switched off, half of the voters is a quorum."))
-ZAB_PHRASE(quizAskNewcomer, 2, QT_TRANSLATE_NOOP("Engine", "%1 starts. Its id is larger than that of the leader %2. What happens?"))
-ZAB_PHRASE(quizHintNewcomer, 0, QT_TRANSLATE_NOOP("Engine", "What do the others answer when the vote of the newcomer reaches them?"))
+ZAB_PHRASE(quizNeverStepsDown, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "The other side elects %1, and %2 goes on leading: the rule that makes it step down is switched off."))
+ZAB_PHRASE(quizHalfIsEnough, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine", "%1 and %2 both lead: with the majority rule switched off, half of the voters is a quorum."))
+ZAB_PHRASE(quizAskNewcomer, 2,
+           QT_TRANSLATE_NOOP("Engine", "%1 starts. Its id is larger than that of the leader %2. What happens?"))
+ZAB_PHRASE(quizHintNewcomer, 0,
+           QT_TRANSLATE_NOOP("Engine", "What do the others answer when the vote of the newcomer reaches them?"))
 ZAB_PHRASE(quizTakesOver, 2, QT_TRANSLATE_NOOP("Engine", "%1 takes over from %2"))
 ZAB_PHRASE(quizJustFollows, 2, QT_TRANSLATE_NOOP("Engine", "%1 simply follows %2"))
 ZAB_PHRASE(quizElectedAgain, 1, QT_TRANSLATE_NOOP("Engine", "All vote again, and %1 wins again"))
 ZAB_PHRASE(quizBeliefNewElection, 0, QT_TRANSLATE_NOOP("Engine", "Every server that starts causes a new election."))
-ZAB_PHRASE(quizJoins, 2, QT_TRANSLATE_NOOP("Engine", "%1 hears that a quorum follows %2 already, and joins. Ids count only while a leader is sought."))
-ZAB_PHRASE(quizAskOpenProposal, 2, QT_TRANSLATE_NOOP("Engine", "%1 is not committed yet, and the leader %2 crashes now. What becomes of %1?"))
-ZAB_PHRASE(quizHintOpenProposal, 0, QT_TRANSLATE_NOOP("Engine", "Which servers have the proposal, or are about to get it? Will one of them win the election?"))
+ZAB_PHRASE(
+    quizJoins, 2,
+    QT_TRANSLATE_NOOP("Engine",
+                      "%1 hears that a quorum follows %2 already, and joins. Ids count only while a leader is sought."))
+ZAB_PHRASE(quizAskOpenProposal, 2,
+           QT_TRANSLATE_NOOP("Engine", "%1 is not committed yet, and the leader %2 crashes now. What becomes of %1?"))
+ZAB_PHRASE(quizHintOpenProposal, 0,
+           QT_TRANSLATE_NOOP(
+               "Engine", "Which servers have the proposal, or are about to get it? Will one of them win the election?"))
 ZAB_PHRASE(quizIsKept, 0, QT_TRANSLATE_NOOP("Engine", "The next leader commits it"))
 ZAB_PHRASE(quizIsDropped, 0, QT_TRANSLATE_NOOP("Engine", "It is dropped for good"))
 ZAB_PHRASE(quizBeliefAlwaysKept, 0, QT_TRANSLATE_NOOP("Engine", "What a leader has proposed is always kept."))
-ZAB_PHRASE(quizBeliefAlwaysLost, 0, QT_TRANSLATE_NOOP("Engine", "What was not committed before a crash is always lost."))
-ZAB_PHRASE(quizNewLeaderHasIt, 2, QT_TRANSLATE_NOOP("Engine", "The new leader %1 has %2 in its log, and a new leader commits its whole log."))
-ZAB_PHRASE(quizNewLeaderLacksIt, 2, QT_TRANSLATE_NOOP("Engine", "The new leader %1 does not have %2, and its log decides what the history is."))
-ZAB_PHRASE(quizAskNextZxid, 3, QT_TRANSLATE_NOOP("Engine", "The leader %1 crashes after %2. Later %3 connects, which is a write. Which zxid is given out next?"))
-ZAB_PHRASE(quizHintNextZxid, 0, QT_TRANSLATE_NOOP("Engine", "A zxid has two parts. What does a change of leader do to each?"))
+ZAB_PHRASE(quizBeliefAlwaysLost, 0,
+           QT_TRANSLATE_NOOP("Engine", "What was not committed before a crash is always lost."))
+ZAB_PHRASE(quizNewLeaderHasIt, 2,
+           QT_TRANSLATE_NOOP("Engine", "The new leader %1 has %2 in its log, and a new leader commits its whole log."))
+ZAB_PHRASE(quizNewLeaderLacksIt, 2,
+           QT_TRANSLATE_NOOP("Engine", "The new leader %1 does not have %2, and its log decides what the history is."))
+ZAB_PHRASE(quizAskNextZxid, 3,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "The leader %1 crashes after %2. Later %3 connects, which is a write. Which zxid is given out next?"))
+ZAB_PHRASE(quizHintNextZxid, 0,
+           QT_TRANSLATE_NOOP("Engine", "A zxid has two parts. What does a change of leader do to each?"))
 ZAB_PHRASE(quizBeliefCountsOn, 0, QT_TRANSLATE_NOOP("Engine", "A new leader continues the old leader's numbering."))
 ZAB_PHRASE(quizBeliefCounterStays, 0, QT_TRANSLATE_NOOP("Engine", "The epoch changes, but the counter goes on."))
 ZAB_PHRASE(quizBeliefCounterZero, 0, QT_TRANSLATE_NOOP("Engine", "The first write of an epoch has counter 0."))
 ZAB_PHRASE(quizBeliefEpochPlusOne, 0, QT_TRANSLATE_NOOP("Engine", "The epoch always grows by exactly one."))
-ZAB_PHRASE(quizNewEpoch, 2, QT_TRANSLATE_NOOP("Engine", "The new leader %1 has a new epoch, %2, and the first write of an epoch has counter 1."))
+ZAB_PHRASE(quizNewEpoch, 2,
+           QT_TRANSLATE_NOOP("Engine",
+                             "The new leader %1 has a new epoch, %2, and the first write of an epoch has counter 1."))
 ZAB_PHRASE(quizAskWrite, 3, QT_TRANSLATE_NOOP("Engine", "%1 at %2 creates %3 now. Does it get OK within 1 s?"))
-ZAB_PHRASE(quizAskSlowDisks, 3, QT_TRANSLATE_NOOP("Engine", "An fsync now takes 2 s on %1. %2 creates %3. Does it get OK within 1 s?"))
-ZAB_PHRASE(quizHintAcks, 0, QT_TRANSLATE_NOOP("Engine", "Which voters can have the write on disk in time, and tell the leader? Are they enough?"))
+ZAB_PHRASE(quizAskSlowDisks, 3,
+           QT_TRANSLATE_NOOP("Engine", "An fsync now takes 2 s on %1. %2 creates %3. Does it get OK within 1 s?"))
+ZAB_PHRASE(quizHintAcks, 0,
+           QT_TRANSLATE_NOOP("Engine",
+                             "Which voters can have the write on disk in time, and tell the leader? Are they enough?"))
 ZAB_PHRASE(quizBeliefAllAck, 0, QT_TRANSLATE_NOOP("Engine", "Every voter must acknowledge a write."))
 ZAB_PHRASE(quizBeliefLeadersDisk, 0, QT_TRANSLATE_NOOP("Engine", "A write always waits for the disk of the leader."))
 ZAB_PHRASE(quizBeliefLeaderIsEnough, 0, QT_TRANSLATE_NOOP("Engine", "A write is done as soon as the leader has it."))
-ZAB_PHRASE(quizBeliefOwnServerWrites, 0, QT_TRANSLATE_NOOP("Engine", "The server of a client can do a write by itself."))
-ZAB_PHRASE(quizCommittedBy, 3, QT_TRANSLATE_NOOP("Engine", "%1 is committed with ACKs from %2 of %3 voters. That is a quorum: the leader does not wait for the rest."))
-ZAB_PHRASE(quizAcksMissing, 3, QT_TRANSLATE_NOOP("Engine", "ACKs for %1: %2 so far, %3 needed. Without a quorum there is no commit, and no OK."))
-ZAB_PHRASE(quizAcksWaitForDisks, 3, QT_TRANSLATE_NOOP("Engine", "ACKs for %1: %2 so far, %3 needed. A server acknowledges a write only after its fsync."))
-ZAB_PHRASE(quizCannotForward, 2, QT_TRANSLATE_NOOP("Engine", "%1 has to pass every write on to the leader %2, and that link is cut."))
-ZAB_PHRASE(quizAskApplied, 2, QT_TRANSLATE_NOOP("Engine", "%1 creates %2. Which trees have it at the moment when the leader commits it?"))
+ZAB_PHRASE(quizBeliefOwnServerWrites, 0,
+           QT_TRANSLATE_NOOP("Engine", "The server of a client can do a write by itself."))
+ZAB_PHRASE(
+    quizCommittedBy, 3,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "%1 is committed with ACKs from %2 of %3 voters. That is a quorum: the leader does not wait for the rest."))
+ZAB_PHRASE(quizAcksMissing, 3,
+           QT_TRANSLATE_NOOP("Engine",
+                             "ACKs for %1: %2 so far, %3 needed. Without a quorum there is no commit, and no OK."))
+ZAB_PHRASE(quizAcksWaitForDisks, 3,
+           QT_TRANSLATE_NOOP("Engine",
+                             "ACKs for %1: %2 so far, %3 needed. A server acknowledges a write only after its fsync."))
+ZAB_PHRASE(quizCannotForward, 2,
+           QT_TRANSLATE_NOOP("Engine", "%1 has to pass every write on to the leader %2, and that link is cut."))
+ZAB_PHRASE(quizAskApplied, 2,
+           QT_TRANSLATE_NOOP("Engine", "%1 creates %2. Which trees have it at the moment when the leader commits it?"))
 ZAB_PHRASE(quizHintApplied, 0, QT_TRANSLATE_NOOP("Engine", "How does a follower learn that a proposal is committed?"))
 ZAB_PHRASE(quizOnlyLeaders, 0, QT_TRANSLATE_NOOP("Engine", "Only that of the leader"))
 ZAB_PHRASE(quizThoseOfQuorum, 0, QT_TRANSLATE_NOOP("Engine", "Those of a quorum"))
 ZAB_PHRASE(quizAllTrees, 0, QT_TRANSLATE_NOOP("Engine", "Those of all running servers"))
-ZAB_PHRASE(quizBeliefAckIsApplied, 0, QT_TRANSLATE_NOOP("Engine", "A server that has sent its ACK has applied the write."))
+ZAB_PHRASE(quizBeliefAckIsApplied, 0,
+           QT_TRANSLATE_NOOP("Engine", "A server that has sent its ACK has applied the write."))
 ZAB_PHRASE(quizBeliefAppliedEverywhere, 0, QT_TRANSLATE_NOOP("Engine", "Committed means applied on all servers."))
-ZAB_PHRASE(quizCommitTravels, 2, QT_TRANSLATE_NOOP("Engine", "Here %1 applies %2 at once; a real leader may take a moment. The others wait until they hear of the commit."))
-ZAB_PHRASE(quizAskSyncAfterStart, 2, QT_TRANSLATE_NOOP("Engine", "%1 starts. How does the leader %2 bring it up to date?"))
-ZAB_PHRASE(quizAskSyncAfterHeal, 2, QT_TRANSLATE_NOOP("Engine", "The links of %1 are healed. How does the leader %2 bring it up to date?"))
-ZAB_PHRASE(quizHintSync, 0, QT_TRANSLATE_NOOP("Engine", "Where does its log end? Is that entry in the log of the leader?"))
+ZAB_PHRASE(
+    quizCommitTravels, 2,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "Here %1 applies %2 at once; a real leader may take a moment. The others wait until they hear of the commit."))
+ZAB_PHRASE(quizAskSyncAfterStart, 2,
+           QT_TRANSLATE_NOOP("Engine", "%1 starts. How does the leader %2 bring it up to date?"))
+ZAB_PHRASE(quizAskSyncAfterHeal, 2,
+           QT_TRANSLATE_NOOP("Engine", "The links of %1 are healed. How does the leader %2 bring it up to date?"))
+ZAB_PHRASE(quizHintSync, 0,
+           QT_TRANSLATE_NOOP("Engine", "Where does its log end? Is that entry in the log of the leader?"))
 ZAB_PHRASE(quizByDiff, 0, QT_TRANSLATE_NOOP("Engine", "DIFF: it gets only what it lacks"))
 ZAB_PHRASE(quizByTrunc, 0, QT_TRANSLATE_NOOP("Engine", "TRUNC: its log is cut back first"))
 ZAB_PHRASE(quizBySnap, 0, QT_TRANSLATE_NOOP("Engine", "SNAP: it gets the whole tree"))
-ZAB_PHRASE(quizBeliefAlwaysDiff, 0, QT_TRANSLATE_NOOP("Engine", "The leader can always continue from where a server has stopped."))
-ZAB_PHRASE(quizBeliefAlwaysTrunc, 0, QT_TRANSLATE_NOOP("Engine", "Cutting the log back is the way to make any returning server fit."))
+ZAB_PHRASE(quizBeliefAlwaysDiff, 0,
+           QT_TRANSLATE_NOOP("Engine", "The leader can always continue from where a server has stopped."))
+ZAB_PHRASE(quizBeliefAlwaysTrunc, 0,
+           QT_TRANSLATE_NOOP("Engine", "Cutting the log back is the way to make any returning server fit."))
 ZAB_PHRASE(quizBeliefAlwaysSnap, 0, QT_TRANSLATE_NOOP("Engine", "A server that was away always gets the whole tree."))
-ZAB_PHRASE(quizSyncEqual, 2, QT_TRANSLATE_NOOP("Engine", "%1 ends at %2 and has missed no commit: an empty DIFF is enough."))
-ZAB_PHRASE(quizSyncDiff, 3, QT_TRANSLATE_NOOP("Engine", "%1 ends at %2, and the leader can continue from there: DIFF sends what follows, up to %3."))
-ZAB_PHRASE(quizSyncTrunc, 3, QT_TRANSLATE_NOOP("Engine", "%1 has %2, which the leader has not committed: TRUNC cuts its log back to %3."))
-ZAB_PHRASE(quizSyncAcrossEpochs, 2, QT_TRANSLATE_NOOP("Engine", "%1 has %2, which the leader lacks, and the leader's log goes on in a later epoch: SNAP sends the whole tree."))
-ZAB_PHRASE(quizSyncSnap, 2, QT_TRANSLATE_NOOP("Engine", "%1 ends at %2, and the leader cannot continue from there with its log: SNAP sends the whole tree."))
+ZAB_PHRASE(quizSyncEqual, 2,
+           QT_TRANSLATE_NOOP("Engine", "%1 ends at %2 and has missed no commit: an empty DIFF is enough."))
+ZAB_PHRASE(quizSyncDiff, 3,
+           QT_TRANSLATE_NOOP(
+               "Engine", "%1 ends at %2, and the leader can continue from there: DIFF sends what follows, up to %3."))
+ZAB_PHRASE(quizSyncTrunc, 3,
+           QT_TRANSLATE_NOOP("Engine", "%1 has %2, which the leader has not committed: TRUNC cuts its log back to %3."))
+ZAB_PHRASE(
+    quizSyncAcrossEpochs, 2,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "%1 has %2, which the leader lacks, and the leader's log goes on in a later epoch: SNAP sends the whole tree."))
+ZAB_PHRASE(quizSyncSnap, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "%1 ends at %2, and the leader cannot continue from there with its log: SNAP sends the whole tree."))
 ZAB_PHRASE(quizAskRead, 3, QT_TRANSLATE_NOOP("Engine", "%1 at %2 reads %3 now. What does it get?"))
-ZAB_PHRASE(quizAskReadAfterCut, 4, QT_TRANSLATE_NOOP("Engine", "We cut %1 off. %2 creates %3, then %4 at %1 reads it. What does it get?"))
-ZAB_PHRASE(quizAskSyncedRead, 4, QT_TRANSLATE_NOOP("Engine", "We cut %1 off. %2 creates %3, then %4 at %1 sends sync and reads it. What does it get?"))
-ZAB_PHRASE(quizHintRead, 0, QT_TRANSLATE_NOOP("Engine", "Which of these calls does a server answer by itself, and which need the leader?"))
+ZAB_PHRASE(quizAskReadAfterCut, 4,
+           QT_TRANSLATE_NOOP("Engine", "We cut %1 off. %2 creates %3, then %4 at %1 reads it. What does it get?"))
+ZAB_PHRASE(quizAskSyncedRead, 4,
+           QT_TRANSLATE_NOOP("Engine",
+                             "We cut %1 off. %2 creates %3, then %4 at %1 sends sync and reads it. What does it get?"))
+ZAB_PHRASE(quizHintRead, 0,
+           QT_TRANSLATE_NOOP("Engine",
+                             "Which of these calls does a server answer by itself, and which need the leader?"))
 ZAB_PHRASE(quizGetsData, 1, QT_TRANSLATE_NOOP("Engine", "The data %1"))
 ZAB_PHRASE(quizGetsEmptyData, 0, QT_TRANSLATE_NOOP("Engine", "The znode, with empty data"))
 ZAB_PHRASE(quizGetsNoNode, 0, QT_TRANSLATE_NOOP("Engine", "NONODE: there is no such znode"))
 ZAB_PHRASE(quizGetsNoReply, 0, QT_TRANSLATE_NOOP("Engine", "No reply within 1 s"))
 ZAB_PHRASE(quizBeliefFresh, 0, QT_TRANSLATE_NOOP("Engine", "Reads are always fresh."))
-ZAB_PHRASE(quizBeliefReadAsksLeader, 0, QT_TRANSLATE_NOOP("Engine", "A server asks the leader before it answers a read."))
+ZAB_PHRASE(quizBeliefReadAsksLeader, 0,
+           QT_TRANSLATE_NOOP("Engine", "A server asks the leader before it answers a read."))
 ZAB_PHRASE(quizBeliefSyncIsLocal, 0, QT_TRANSLATE_NOOP("Engine", "A server answers sync by itself, like a read."))
-ZAB_PHRASE(quizReadsOwnTree, 2, QT_TRANSLATE_NOOP("Engine", "%1 answers a read from its own tree, and has not applied %2 yet."))
-ZAB_PHRASE(quizSyncWaits, 1, QT_TRANSLATE_NOOP("Engine", "sync has to go to the leader, which %1 cannot reach. The read waits behind it."))
+ZAB_PHRASE(quizReadsOwnTree, 2,
+           QT_TRANSLATE_NOOP("Engine", "%1 answers a read from its own tree, and has not applied %2 yet."))
+ZAB_PHRASE(quizSyncWaits, 1,
+           QT_TRANSLATE_NOOP("Engine",
+                             "sync has to go to the leader, which %1 cannot reach. The read waits behind it."))
 ZAB_PHRASE(quizOwns, 2, QT_TRANSLATE_NOOP("Engine", "%1 owns the ephemeral %2"))
 ZAB_PHRASE(quizOwnsOne, 1, QT_TRANSLATE_NOOP("Engine", "%1 owns an ephemeral znode"))
 ZAB_PHRASE(quizThatZnode, 0, QT_TRANSLATE_NOOP("Engine", "the znode"))
 ZAB_PHRASE(quizCreatesEphemeral, 2, QT_TRANSLATE_NOOP("Engine", "%1 creates the ephemeral %2"))
-ZAB_PHRASE(quizAskAfterCrash, 4, QT_TRANSLATE_NOOP("Engine", "%1 and crashes (session timeout %2 s). Is %3 there %4 s later?"))
-ZAB_PHRASE(quizAskAfterClose, 4, QT_TRANSLATE_NOOP("Engine", "%1 and calls close (session timeout %2 s). Is %3 there %4 s later?"))
-ZAB_PHRASE(quizHintSession, 0, QT_TRANSLATE_NOOP("Engine", "An ephemeral znode belongs to a session. Who ends a session, and when?"))
-ZAB_PHRASE(quizBeliefVanishes, 0, QT_TRANSLATE_NOOP("Engine", "An ephemeral znode vanishes as soon as its client is gone."))
-ZAB_PHRASE(quizBeliefWaitsForTimeout, 0, QT_TRANSLATE_NOOP("Engine", "An ephemeral znode always stays until the session timeout."))
+ZAB_PHRASE(quizAskAfterCrash, 4,
+           QT_TRANSLATE_NOOP("Engine", "%1 and crashes (session timeout %2 s). Is %3 there %4 s later?"))
+ZAB_PHRASE(quizAskAfterClose, 4,
+           QT_TRANSLATE_NOOP("Engine", "%1 and calls close (session timeout %2 s). Is %3 there %4 s later?"))
+ZAB_PHRASE(quizHintSession, 0,
+           QT_TRANSLATE_NOOP("Engine", "An ephemeral znode belongs to a session. Who ends a session, and when?"))
+ZAB_PHRASE(quizBeliefVanishes, 0,
+           QT_TRANSLATE_NOOP("Engine", "An ephemeral znode vanishes as soon as its client is gone."))
+ZAB_PHRASE(quizBeliefWaitsForTimeout, 0,
+           QT_TRANSLATE_NOOP("Engine", "An ephemeral znode always stays until the session timeout."))
 ZAB_PHRASE(quizBeliefOnlyOwnerDeletes, 0, QT_TRANSLATE_NOOP("Engine", "A znode stays until a client deletes it."))
-ZAB_PHRASE(quizSessionLives, 2, QT_TRANSLATE_NOOP("Engine", "A crash ends the connection, not the session of %1. The leader waits for the timeout of %2 s."))
-ZAB_PHRASE(quizSessionClosed, 1, QT_TRANSLATE_NOOP("Engine", "close ends the session of %1 at once, by a write that also deletes its ephemeral znodes."))
-ZAB_PHRASE(quizSessionExpired, 2, QT_TRANSLATE_NOOP("Engine", "The leader has heard nothing from %1 for %2 s. It ends the session by a write, which deletes the znode."))
-ZAB_PHRASE(quizAskWatch, 3, QT_TRANSLATE_NOOP("Engine", "%1 has read %2 with a watch. %3 sets %2 twice. How often is the watcher called?"))
-ZAB_PHRASE(quizAskPersistentWatch, 3, QT_TRANSLATE_NOOP("Engine", "%1 has a persistent watch on %2. %3 sets %2 twice. How often is the watcher called?"))
-ZAB_PHRASE(quizAskNewWatch, 2, QT_TRANSLATE_NOOP("Engine", "%1 creates %2, reads it with a watch, sets it twice. How often is the watcher called?"))
-ZAB_PHRASE(quizAskNewPersistentWatch, 2, QT_TRANSLATE_NOOP("Engine", "%1 creates %2, adds a persistent watch, sets it twice. How often is the watcher called?"))
+ZAB_PHRASE(
+    quizSessionLives, 2,
+    QT_TRANSLATE_NOOP("Engine",
+                      "A crash ends the connection, not the session of %1. The leader waits for the timeout of %2 s."))
+ZAB_PHRASE(quizSessionClosed, 1,
+           QT_TRANSLATE_NOOP(
+               "Engine", "close ends the session of %1 at once, by a write that also deletes its ephemeral znodes."))
+ZAB_PHRASE(
+    quizSessionExpired, 2,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "The leader has heard nothing from %1 for %2 s. It ends the session by a write, which deletes the znode."))
+ZAB_PHRASE(quizAskWatch, 3,
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1 has read %2 with a watch. %3 sets %2 twice. How often is the watcher called?"))
+ZAB_PHRASE(quizAskPersistentWatch, 3,
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1 has a persistent watch on %2. %3 sets %2 twice. How often is the watcher called?"))
+ZAB_PHRASE(quizAskNewWatch, 2,
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1 creates %2, reads it with a watch, sets it twice. How often is the watcher called?"))
+ZAB_PHRASE(quizAskNewPersistentWatch, 2,
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1 creates %2, adds a persistent watch, sets it twice. How often is the watcher called?"))
 ZAB_PHRASE(quizHintWatch, 0, QT_TRANSLATE_NOOP("Engine", "What becomes of this kind of watch when it fires?"))
 ZAB_PHRASE(quizNever, 0, QT_TRANSLATE_NOOP("Engine", "Never"))
 ZAB_PHRASE(quizOnce, 0, QT_TRANSLATE_NOOP("Engine", "Once"))
@@ -141,26 +261,48 @@ ZAB_PHRASE(quizTwice, 0, QT_TRANSLATE_NOOP("Engine", "Twice"))
 ZAB_PHRASE(quizBeliefOwnChanges, 0, QT_TRANSLATE_NOOP("Engine", "A client is not told of its own changes."))
 ZAB_PHRASE(quizBeliefEveryWatchOnce, 0, QT_TRANSLATE_NOOP("Engine", "Every kind of watch fires only once."))
 ZAB_PHRASE(quizBeliefEveryChange, 0, QT_TRANSLATE_NOOP("Engine", "A watch delivers every change."))
-ZAB_PHRASE(quizWatchIsUsedUp, 1, QT_TRANSLATE_NOOP("Engine", "The first change uses the watch up. %1 has not set it again, so it hears nothing of the second."))
-ZAB_PHRASE(quizWatchStays, 1, QT_TRANSLATE_NOOP("Engine", "A persistent watch stays when it fires, so %1 hears of both changes."))
+ZAB_PHRASE(quizWatchIsUsedUp, 1,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "The first change uses the watch up. %1 has not set it again, so it hears nothing of the second."))
+ZAB_PHRASE(quizWatchStays, 1,
+           QT_TRANSLATE_NOOP("Engine", "A persistent watch stays when it fires, so %1 hears of both changes."))
 ZAB_PHRASE(quizAskRelease, 2, QT_TRANSLATE_NOOP("Engine", "%1 releases the lock %2. Which client gets it?"))
-ZAB_PHRASE(quizAskHolderCrash, 3, QT_TRANSLATE_NOOP("Engine", "%1 holds the lock %2 and crashes (session timeout %3 s). Which client has the lock 2 s later?"))
-ZAB_PHRASE(quizHintLock, 0, QT_TRANSLATE_NOOP("Engine", "Look at the znodes under the lock. Which has the lowest number, and when does it go?"))
+ZAB_PHRASE(
+    quizAskHolderCrash, 3,
+    QT_TRANSLATE_NOOP("Engine",
+                      "%1 holds the lock %2 and crashes (session timeout %3 s). Which client has the lock 2 s later?"))
+ZAB_PHRASE(quizHintLock, 0,
+           QT_TRANSLATE_NOOP("Engine",
+                             "Look at the znodes under the lock. Which has the lowest number, and when does it go?"))
 ZAB_PHRASE(quizNoClient, 0, QT_TRANSLATE_NOOP("Engine", "No waiting client"))
 ZAB_PHRASE(quizBeliefLockIsFreed, 0, QT_TRANSLATE_NOOP("Engine", "A lock is free as soon as its holder crashes."))
-ZAB_PHRASE(quizBeliefRace, 0, QT_TRANSLATE_NOOP("Engine", "All race for the lock, and a client at the leader is the fastest."))
+ZAB_PHRASE(quizBeliefRace, 0,
+           QT_TRANSLATE_NOOP("Engine", "All race for the lock, and a client at the leader is the fastest."))
 ZAB_PHRASE(quizBeliefLastAsker, 0, QT_TRANSLATE_NOOP("Engine", "The client that asked last is served first."))
 ZAB_PHRASE(quizBeliefLowestClient, 0, QT_TRANSLATE_NOOP("Engine", "The client with the lowest id comes first."))
 ZAB_PHRASE(quizBeliefAskAgain, 0, QT_TRANSLATE_NOOP("Engine", "A client that waits must ask again to get the lock."))
-ZAB_PHRASE(quizLowestNumber, 2, QT_TRANSLATE_NOOP("Engine", "The znode of %1 has the lowest number that is left, %2. A lock goes by these numbers, not by speed."))
-ZAB_PHRASE(quizHoldersZnodeStays, 1, QT_TRANSLATE_NOOP("Engine", "The znode of %1 is still first in line: it stays until the session expires."))
-ZAB_PHRASE(quizAskHerd, 3, QT_TRANSLATE_NOOP("Engine", "%1 releases the lock %2, and %3 clients wait for it. How many of them are woken?"))
+ZAB_PHRASE(quizLowestNumber, 2,
+           QT_TRANSLATE_NOOP(
+               "Engine",
+               "The znode of %1 has the lowest number that is left, %2. A lock goes by these numbers, not by speed."))
+ZAB_PHRASE(quizHoldersZnodeStays, 1,
+           QT_TRANSLATE_NOOP("Engine", "The znode of %1 is still first in line: it stays until the session expires."))
+ZAB_PHRASE(quizAskHerd, 3,
+           QT_TRANSLATE_NOOP("Engine",
+                             "%1 releases the lock %2, and %3 clients wait for it. How many of them are woken?"))
 ZAB_PHRASE(quizHintHerd, 0, QT_TRANSLATE_NOOP("Engine", "Which znode does each waiting client watch?"))
 ZAB_PHRASE(quizNoneWakes, 0, QT_TRANSLATE_NOOP("Engine", "None"))
 ZAB_PHRASE(quizOneWakes, 0, QT_TRANSLATE_NOOP("Engine", "One"))
 ZAB_PHRASE(quizAllWake, 0, QT_TRANSLATE_NOOP("Engine", "All of them"))
 ZAB_PHRASE(quizBeliefPolling, 0, QT_TRANSLATE_NOOP("Engine", "Waiting clients are not told: they ask again and again."))
-ZAB_PHRASE(quizBeliefOnlyNext, 0, QT_TRANSLATE_NOOP("Engine", "ZooKeeper knows who is next, and wakes only that client."))
+ZAB_PHRASE(quizBeliefOnlyNext, 0,
+           QT_TRANSLATE_NOOP("Engine", "ZooKeeper knows who is next, and wakes only that client."))
 ZAB_PHRASE(quizBeliefHerd, 0, QT_TRANSLATE_NOOP("Engine", "A free lock wakes everybody who waits."))
-ZAB_PHRASE(quizOneWatches, 2, QT_TRANSLATE_NOOP("Engine", "Only %1 watches the znode of %2. Each client watches just the one before it."))
-ZAB_PHRASE(quizAllWatch, 1, QT_TRANSLATE_NOOP("Engine", "In this naive lock every waiting client watches the znode of %1. All are woken, and only one gets the lock."))
+ZAB_PHRASE(quizOneWatches, 2,
+           QT_TRANSLATE_NOOP("Engine", "Only %1 watches the znode of %2. Each client watches just the one before it."))
+ZAB_PHRASE(
+    quizAllWatch, 1,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "In this naive lock every waiting client watches the znode of %1. All are woken, and only one gets the lock."))

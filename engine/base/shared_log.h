@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An append-only sequence that is read by others while it grows: the record of a run, for two threads and for every branch.
+// An append-only sequence that is read by others while it grows: the record of a run, for two threads and for every
+// branch.
 #pragma once
 
 #include "engine/base/check.h"
@@ -17,9 +18,10 @@ namespace zab {
 template <class T, int Bits>
 using PlainChunk = std::array<T, (1U << Bits)>;
 
-/// A copy shares all chunks (size / 2^Bits pointers) and never sees what is added behind it. Who has written the last chunk goes on in it; another copy
-/// takes a chunk of its own before it writes. So any copy may be read and written in any thread, while others are.
-/// push_back, []: O(1). Where a reader tells by itself when there is more, a PersistentLog is smaller.
+/// A copy shares all chunks (size / 2^Bits pointers) and never sees what is added behind it. Who has written the last
+/// chunk goes on in it; another copy takes a chunk of its own before it writes. So any copy may be read and written in
+/// any thread, while others are. push_back, []: O(1). Where a reader tells by itself when there is more, a
+/// PersistentLog is smaller.
 template <class T, int Bits, class Chunk = PlainChunk<T, Bits>>
 class SharedLog {
 public:
@@ -40,7 +42,8 @@ public:
     /// The chunk with the entries from number (i / 2^Bits) * 2^Bits on.
     const Chunk& chunkOf(std::size_t i) const { return *m_chunks[i >> Bits]; }
 
-    /// The number of the first entry for which `isBefore` is false; all for which it is true stand before it. O(log size).
+    /// The number of the first entry for which `isBefore` is false; all for which it is true stand before it. O(log
+    /// size).
     template <class F>
     std::size_t partitionPoint(F isBefore) const {
         std::size_t low = m_first, high = m_end;
@@ -67,7 +70,8 @@ public:
         m_chunks.resize((end + kChunk - 1) >> Bits);
         m_writes = false;  // others may hold what stood there
     }
-    /// Forgets the oldest, chunk by chunk, until at most `most` entries and the chunk in which the oldest of them stands are left.
+    /// Forgets the oldest, chunk by chunk, until at most `most` entries and the chunk in which the oldest of them
+    /// stands are left.
     void keepNewest(std::size_t most) {
         while (m_end - m_first > most && ((m_first >> Bits) + 1) << Bits <= m_end - most) {
             std::shared_ptr<Chunk>& oldest = m_chunks[m_first >> Bits];
@@ -98,7 +102,8 @@ private:
         const std::shared_ptr<Chunk> shared = std::move(m_chunks.back());
         m_chunks.pop_back();
         newChunk();
-        for (std::size_t i = std::max(m_first, m_end & ~(kChunk - 1)); i < m_end; ++i) (*m_last)[i & (kChunk - 1)] = (*shared)[i & (kChunk - 1)];
+        for (std::size_t i = std::max(m_first, m_end & ~(kChunk - 1)); i < m_end; ++i)
+            (*m_last)[i & (kChunk - 1)] = (*shared)[i & (kChunk - 1)];
     }
     void swap(SharedLog& o) noexcept {
         std::swap(m_chunks, o.m_chunks);

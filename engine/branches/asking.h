@@ -13,9 +13,10 @@ namespace zab {
 /// The run stands at a question with options, on the way to its reveal, or at that.
 struct Asking {
     enum class Stage : std::uint8_t { Open, Playing, Revealed };
-    std::shared_ptr<const Question> question;   ///< the same object for as long as its branch lives; never a broken one
+    std::shared_ptr<const Question> question;  ///< the same object for as long as its branch lives; never a broken one
     Stage stage = Stage::Open;
-    std::bitset<Option::kMost> canBeTried{};    ///< the options for which a change is known that makes them right; it is looked for at the reveal
+    std::bitset<Option::kMost> canBeTried{};  ///< the options for which a change is known that makes them right; it is
+                                              ///< looked for at the reveal
     bool operator==(const Asking&) const = default;
 };
 

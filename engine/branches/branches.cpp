@@ -15,7 +15,9 @@ constexpr int kLesson = BranchInfo::kLesson, kNone = BranchInfo::kNone;
 
 /// A sequential znode gets another name.
 void notePath(BranchInfo& info, const Command* command) {
-    if (const auto* call = std::get_if<ClientCall>(command); call && isValidPath(call->request.path()) && !isSequential(call->request.mode())) info.path = call->request.path();
+    if (const auto* call = std::get_if<ClientCall>(command);
+        call && isValidPath(call->request.path()) && !isSequential(call->request.mode()))
+        info.path = call->request.path();
 }
 
 }  // namespace
@@ -26,11 +28,17 @@ std::unique_ptr<PlayedRun> Branches::runOf(Script script) {
     return run;
 }
 
-bool Branches::isOfFile(const BranchInfo& info) { return info.parent != kNone && info.leftAt == kNoEvent && !info.variation && info.deeds.empty(); }
+bool Branches::isOfFile(const BranchInfo& info) {
+    return info.parent != kNone && info.leftAt == kNoEvent && !info.variation && info.deeds.empty();
+}
 
 BranchInfo& Branches::add(std::unique_ptr<PlayedRun> run, int parent) {
-    const auto mayGo = [this, parent](const auto& b) { return b.first != kLesson && b.first != parent && b.first != m_shownId && b.first != m_besideId && !b.second.info.kept && !b.second.isSaved && !isOfFile(b.second.info); };
-    if (static_cast<std::size_t>(std::ranges::count_if(m_all, mayGo)) >= kMost) prune(std::ranges::find_if(m_all, mayGo)->first);
+    const auto mayGo = [this, parent](const auto& b) {
+        return b.first != kLesson && b.first != parent && b.first != m_shownId && b.first != m_besideId &&
+               !b.second.info.kept && !b.second.isSaved && !isOfFile(b.second.info);
+    };
+    if (static_cast<std::size_t>(std::ranges::count_if(m_all, mayGo)) >= kMost)
+        prune(std::ranges::find_if(m_all, mayGo)->first);
     Branch& branch = m_all[m_nextId];
     branch.info.id = m_nextId++;
     branch.info.parent = parent;
@@ -49,7 +57,8 @@ void Branches::open(Script script, std::string text) {
     endComparison();
     m_shownId = kLesson;
     for (const BranchInfo& b : infos())
-        if (!b.kept && (isOfFile(b) || (run(b.id).player.frontier() > kShortRun && !m_all.at(b.id).isSaved))) prune(b.id);
+        if (!b.kept && (isOfFile(b) || (run(b.id).player.frontier() > kShortRun && !m_all.at(b.id).isSaved)))
+            prune(b.id);
     std::vector<Bookmark> bookmarks = retireLesson(script);
     Branch& lesson = m_all[kLesson] = {BranchInfo(), runOf(std::move(script)), nullptr};
     lesson.source = std::move(text);
@@ -73,7 +82,8 @@ void Branches::startOver() {
         Branch& lesson = m_all.at(kLesson);
         std::unique_ptr<PlayedRun> before = std::exchange(lesson.run, runOf(shown().player.script()));
         if (!lesson.info.votes.empty()) {  // the next class votes anew, and what this one has answered stays
-            keepAsEarlier({.info = lesson.info, .run = std::move(before), .lesson = lesson.lesson, .source = lesson.source});
+            keepAsEarlier(
+                {.info = lesson.info, .run = std::move(before), .lesson = lesson.lesson, .source = lesson.source});
             lesson.info.votes.clear();
         }
         return setShown(kLesson);
@@ -97,7 +107,9 @@ int Branches::partner() const {
     const Branch& lesson = m_all.at(kLesson);
     if (lesson.info.script->others.empty()) return kNone;
     for (const auto& [id, branch] : m_all)
-        if (isOfFile(branch.info) && branch.lesson == lesson.lesson && branch.info.script->branch == lesson.info.script->others.front().branch) return id;
+        if (isOfFile(branch.info) && branch.lesson == lesson.lesson &&
+            branch.info.script->branch == lesson.info.script->others.front().branch)
+            return id;
     return kNone;
 }
 
@@ -118,9 +130,11 @@ void Branches::prune(int id) {
         info.parent = gone.parent;
         if (info.leftAt == kNoEvent || info.leftAt <= gone.leftAt) continue;
         // It has left its new parent where the pruned one did, and by the same deed.
-        if (!gone.deeds.empty() && !info.deeds.empty() && gone.deeds.front().step < info.deeds.front().step) info.deeds.insert(info.deeds.begin(), gone.deeds.front());
+        if (!gone.deeds.empty() && !info.deeds.empty() && gone.deeds.front().step < info.deeds.front().step)
+            info.deeds.insert(info.deeds.begin(), gone.deeds.front());
         if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin() + 1);
-        info.leftAt = gone.leftAt, info.leftTime = gone.leftTime, info.text = gone.text, info.variation = gone.variation;
+        info.leftAt = gone.leftAt, info.leftTime = gone.leftTime, info.text = gone.text,
+        info.variation = gone.variation;
     }
 }
 
@@ -136,7 +150,9 @@ BranchInfo& Branches::addCopy(int of) {
 
 void Branches::addTrial(Script script) {
     for (const BranchInfo& b : infos())  // the same one once more takes its place
-        if (b.parent == m_shownId && !b.kept && b.leftAt == 0 && b.name == script.branch && b.text == shown().player.saysDone()) prune(b.id);
+        if (b.parent == m_shownId && !b.kept && b.leftAt == 0 && b.name == script.branch &&
+            b.text == shown().player.saysDone())
+            prune(b.id);
     BranchInfo& info = add(runOf(std::move(script)), m_shownId);
     run(info.id).player.nextBeat();
     info.name = info.script->branch;
@@ -153,7 +169,8 @@ void Branches::addSequel(const std::vector<Statement>& statements) {
     for (const Statement& statement : statements) notePath(info, std::get_if<Command>(&statement.what));
     run(info.id).player.goOnWith(statements);
     info.script = run(info.id).player.sharedScript();
-    if (const auto text = std::ranges::find_if(statements, textOf); text != statements.end()) info.name = textOf(*text)->text;
+    if (const auto text = std::ranges::find_if(statements, textOf); text != statements.end())
+        info.name = textOf(*text)->text;
     answerQuestions({});
     run(info.id).player.nextBeat();
 }
@@ -162,7 +179,9 @@ int Branches::originOfSequel() const {
     const Branch& branch = m_all.at(m_shownId);
     const std::optional<Asking> at = askingOf(m_shownId);
     const bool isOpen = branch.isSequel && !branch.info.kept && at && at->stage == Asking::Stage::Open;
-    return isOpen && branch.info.parent != kNone && run(branch.info.parent).lab.trace().size() == branch.info.leftAt ? branch.info.parent : m_shownId;
+    return isOpen && branch.info.parent != kNone && run(branch.info.parent).lab.trace().size() == branch.info.leftAt
+               ? branch.info.parent
+               : m_shownId;
 }
 
 std::vector<Phrase> Branches::answerQuestions(const std::function<bool()>& givesUp) {
@@ -174,8 +193,10 @@ std::vector<Phrase> Branches::answerQuestions(const std::function<bool()>& gives
         branch.questions.emplace();
         for (Question& question : found) {
             std::bitset<Option::kMost> written;
-            for (std::size_t i = 0; i < question.choices.size(); ++i) written[i] = question.choices[i].hasTry && i != question.right;
-            if (question.problem.empty()) branch.questions->push_back({std::make_shared<const Question>(std::move(question)), written});
+            for (std::size_t i = 0; i < question.choices.size(); ++i)
+                written[i] = question.choices[i].hasTry && i != question.right;
+            if (question.problem.empty())
+                branch.questions->push_back({std::make_shared<const Question>(std::move(question)), written});
             else branch.info.broken.push_back(std::move(question.problem));
         }
         problems.insert(problems.end(), branch.info.broken.begin(), branch.info.broken.end());
@@ -190,7 +211,8 @@ std::optional<Asking> Branches::askingOf(int id) const {
     for (const auto& [question, canBeTried, sought] : *branch.questions) {
         if (step == question->askedStep) return Asking{question, Asking::Stage::Open, canBeTried};
         if (step == question->revealedStep) return Asking{question, Asking::Stage::Revealed, canBeTried};
-        if (step > question->askedStep && step < question->revealedStep) return Asking{question, Asking::Stage::Playing, canBeTried};
+        if (step > question->askedStep && step < question->revealedStep)
+            return Asking{question, Asking::Stage::Playing, canBeTried};
     }
     return std::nullopt;
 }
@@ -198,7 +220,8 @@ std::optional<Asking> Branches::askingOf(int id) const {
 bool Branches::seekTrial() {
     const std::optional<Asking> at = empty() ? std::nullopt : askingOf(m_shownId);
     if (!at || at->stage != Asking::Stage::Revealed) return false;
-    auto& [question, canBeTried, sought] = *std::ranges::find(*m_all.at(m_shownId).questions, at->question, &Answered::question);
+    auto& [question, canBeTried, sought] =
+        *std::ranges::find(*m_all.at(m_shownId).questions, at->question, &Answered::question);
     while (sought < question->choices.size() && (canBeTried[sought] || sought == question->right)) ++sought;
     if (sought == question->choices.size()) return false;
     canBeTried[sought] = std::holds_alternative<Script>(trialOf(shown(), *question, sought, english));
@@ -223,8 +246,10 @@ void Branches::leaveLesson() {
 }
 
 Phrase Branches::execute(const Command& command) {
-    if (const BranchInfo& info = m_all.at(m_shownId).info; m_shownId == kLesson || info.wasLesson || isOfFile(info) || shown().player.tells() || shown().player.isReplaying()) {
-        if (Phrase why = Lab(shown().lab).execute(command); !why.empty()) return why;  // what is refused changes nothing
+    if (const BranchInfo& info = m_all.at(m_shownId).info; m_shownId == kLesson || info.wasLesson || isOfFile(info) ||
+                                                           shown().player.tells() || shown().player.isReplaying()) {
+        if (Phrase why = Lab(shown().lab).execute(command); !why.empty())
+            return why;  // what is refused changes nothing
         fork();
     }
     const std::int64_t step = shown().lab.step();
@@ -232,7 +257,8 @@ Phrase Branches::execute(const Command& command) {
     BranchInfo& info = m_all.at(m_shownId).info;
     notePath(info, &command);
     const auto* sent = std::get_if<RealSend>(&command);  // a ping is nobody's deed
-    if (!sent || sent->xid != kPingXid || info.deeds.empty()) info.deeds.push_back({step, shown().lab.commands().back().line});
+    if (!sent || sent->xid != kPingXid || info.deeds.empty())
+        info.deeds.push_back({step, shown().lab.commands().back().line});
     if (info.deeds.size() > BranchInfo::kMostDeeds) info.deeds.erase(info.deeds.begin() + 1);
     if (m_both) pairUp();
     return {};
@@ -245,7 +271,8 @@ std::vector<BranchInfo> Branches::infos() const {
         BranchInfo& info = all.emplace_back(branch.info);
         info.end = branch.run->player.frontierTime();
         // The texts of a file with branches speak of its first two: beside any other they would be wrong.
-        const bool isOutOfPlace = id == kLesson && m_both && !info.script->others.empty() && std::max(m_shownId, m_besideId) != partner();
+        const bool isOutOfPlace =
+            id == kLesson && m_both && !info.script->others.empty() && std::max(m_shownId, m_besideId) != partner();
         info.tells = branch.run->player.tells() && !isOutOfPlace;
         if (info.parent == kLesson && branch.lesson != m_all.at(kLesson).lesson) info.parent = kNone;
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The opened lesson, and the futures that a person has made beside it, as a tree. One of them is shown, and another one may stand beside it.
+// The opened lesson, and the futures that a person has made beside it, as a tree. One of them is shown, and another one
+// may stand beside it.
 #pragma once
 
 #include "engine/branches/asking.h"
@@ -26,8 +27,9 @@ public:
     int shownId() const { return m_shownId; }
     PlayedRun& run(int id) const { return *m_all.at(id).run; }
 
-    /// Another lesson in the place of the last one, and the second branch of its file beside it. Kept, saved and short runs of one's own stay, and
-    /// so does a lesson that has marks or votes, or is saved. `text`: what the script was read from.
+    /// Another lesson in the place of the last one, and the second branch of its file beside it. Kept, saved and short
+    /// runs of one's own stay, and so does a lesson that has marks or votes, or is saved. `text`: what the script was
+    /// read from.
     void open(Script script, std::string text = {});
     /// An ensemble of one's own; all else stays.
     void openBeside(Script script);
@@ -37,7 +39,8 @@ public:
     void show(int id, bool dropShown);
     void keep(int id, std::string name, std::string note);
     void prune(int id);
-    /// A command of a person; empty = done. Done in the past, or in a script that tells something, it begins a new future, and the old one stays.
+    /// A command of a person; empty = done. Done in the past, or in a script that tells something, it begins a new
+    /// future, and the old one stays.
     Phrase execute(const Command& command);
     /// The same for time that a person is about to let pass in a script that tells something.
     void leaveLesson();
@@ -45,20 +48,25 @@ public:
     void addTrial(Script script);
     /// A future that leaves originOfSequel() and goes on with these statements, up to the first text among them.
     void addSequel(const std::vector<Statement>& statements);
-    /// What a sequel leaves: the shown one. If that is a sequel whose question is still open, the one that it has left: the new one takes its place.
+    /// What a sequel leaves: the shown one. If that is a sequel whose question is still open, the one that it has left:
+    /// the new one takes its place.
     int originOfSequel() const;
-    /// Finds the answers of the scripts that were opened or added since; says which questions have none. See questionsAhead.
+    /// Finds the answers of the scripts that were opened or added since; says which questions have none. See
+    /// questionsAhead.
     std::vector<Phrase> answerQuestions(const std::function<bool()>& givesUp);
     std::optional<Asking> askingOf(int id) const;
-    /// A class cannot vote or try an option while two branches are compared, so askingOf() then reports no question. An export needs them all.
+    /// A class cannot vote or try an option while two branches are compared, so askingOf() then reports no question. An
+    /// export needs them all.
     void askWhileComparing() { m_asksWhileComparing = true; }
-    /// At a reveal of the shown one: looks for a change that makes one more of the wrong options right. False if none was left. Costs a trialOf().
+    /// At a reveal of the shown one: looks for a change that makes one more of the wrong options right. False if none
+    /// was left. Costs a trialOf().
     bool seekTrial();
     /// The lesson first. O(branches).
     std::vector<BranchInfo> infos() const;
 
     // What is kept in a file (branches_document.cpp).
-    /// Instead of all that there is. No run is played yet: playSaved() brings each to where it was, or as far as `givesUp` lets it.
+    /// Instead of all that there is. No run is played yet: playSaved() brings each to where it was, or as far as
+    /// `givesUp` lets it.
     void load(const Document& document);
     /// What is to be said of it: lines that fail, and futures that go another way now.
     std::vector<Notice> playSaved(const Document& document, const std::function<bool()>& givesUp);
@@ -74,7 +82,8 @@ public:
     void setVotes(int id, std::int64_t step, std::vector<int> counts);
     /// The shown run, and the one beside it.
     SharedMoment moment(std::span<const ShippedScript> shipped) const;
-    /// Shows it, in futures of the lesson if that is the one that it has come from. False if a run goes another way than when it was told.
+    /// Shows it, in futures of the lesson if that is the one that it has come from. False if a run goes another way
+    /// than when it was told.
     bool retell(const SharedMoment& moment, const std::function<bool()>& givesUp);
 
     /// See Compare, Vary and SwapShown.

@@ -9,8 +9,10 @@
 namespace zab {
 namespace {
 
-/// Where they are in the run as it goes now; after Home they may stand beyond what it has played. Notes that come to one step are joined.
-std::vector<Bookmark> marksFoundAgain(PlayedRun run, const std::vector<Bookmark>& marks, const std::function<bool()>& givesUp) {
+/// Where they are in the run as it goes now; after Home they may stand beyond what it has played. Notes that come to
+/// one step are joined.
+std::vector<Bookmark> marksFoundAgain(PlayedRun run, const std::vector<Bookmark>& marks,
+                                      const std::function<bool()>& givesUp) {
     std::map<std::int64_t, Bookmark> found;
     for (const Bookmark& mark : marks) {
         if (!goTo(run, mark.at, givesUp)) return marks;
@@ -33,11 +35,14 @@ void Branches::keepAsEarlier(Branch lesson) {
 
 std::vector<Bookmark> Branches::retireLesson(const Script& next) {
     if (empty()) return {};
-    if (Branch& lesson = m_all.at(BranchInfo::kLesson); lesson.info.hasWork() || lesson.isSaved) keepAsEarlier(std::exchange(lesson, {}));
-    const auto earlier = std::ranges::find_if(m_all, [&](const auto& b) { return b.second.info.wasLesson && isSameScript(*b.second.info.script, next); });
+    if (Branch& lesson = m_all.at(BranchInfo::kLesson); lesson.info.hasWork() || lesson.isSaved)
+        keepAsEarlier(std::exchange(lesson, {}));
+    const auto earlier = std::ranges::find_if(
+        m_all, [&](const auto& b) { return b.second.info.wasLesson && isSameScript(*b.second.info.script, next); });
     if (earlier == m_all.end()) return {};
     BranchInfo& info = earlier->second.info;
-    if (!info.votes.empty() || !info.name.empty() || !info.note.empty()) return info.bookmarks;  // the next class votes anew
+    if (!info.votes.empty() || !info.name.empty() || !info.note.empty())
+        return info.bookmarks;  // the next class votes anew
     std::vector<Bookmark> bookmarks = std::move(info.bookmarks);
     prune(info.id);
     return bookmarks;
@@ -50,9 +55,12 @@ void Branches::load(const Document& document) {
     open(*document.futures.front().info.script, document.futures.front().text);
     if (document.isScript) return;
     endComparison();
-    m_all.erase(std::next(m_all.begin()), m_all.end());  // the branches of its file: the document says which are left, and in which order
+    m_all.erase(std::next(m_all.begin()),
+                m_all.end());  // the branches of its file: the document says which are left, and in which order
     for (const SavedFuture& future : document.futures) {
-        const int parent = future.info.parent == BranchInfo::kNone ? BranchInfo::kNone : m_loaded.at(static_cast<std::size_t>(future.info.parent));
+        const int parent = future.info.parent == BranchInfo::kNone
+                               ? BranchInfo::kNone
+                               : m_loaded.at(static_cast<std::size_t>(future.info.parent));
         const int id = m_loaded.empty() ? BranchInfo::kLesson : add(runOf(*future.info.script), parent).id;
         Branch& branch = m_all.at(m_loaded.emplace_back(id));
         BranchInfo info = future.info;
@@ -80,25 +88,29 @@ std::vector<Notice> Branches::playSaved(const Document& document, const std::fun
         std::vector<Bookmark>& marks = m_all.at(m_loaded[i]).info.bookmarks;
         std::vector<Bookmark> found = marksFoundAgain(its, marks, givesUp);
         const auto stepOf = [](const Bookmark& mark) { return mark.at.step; };
-        if ((!future.unscripted && future.played.step > 0 && its.lab.step() != future.played.step) || !std::ranges::equal(found, marks, {}, stepOf, stepOf)) {
+        if ((!future.unscripted && future.played.step > 0 && its.lab.step() != future.played.step) ||
+            !std::ranges::equal(found, marks, {}, stepOf, stepOf)) {
             said.push_back({Notice::Kind::OtherWay, say::futureDiffers(static_cast<int>(i) + 1)});
             marks = std::move(found);
         }
         if (future.unscripted && m_loaded[i] != BranchInfo::kLesson) its.player.leave();
-        if (i == 0 && future.resumes && document.beside != BranchInfo::kNone && goTo(its, *future.resumes, givesUp)) m_lessonAsLeft = std::make_unique<PlayedRun>(its);
+        if (i == 0 && future.resumes && document.beside != BranchInfo::kNone && goTo(its, *future.resumes, givesUp))
+            m_lessonAsLeft = std::make_unique<PlayedRun>(its);
         if (!goTo(its, future.cursor, givesUp)) return said;
     }
     if (m_loaded.empty() || document.beside == BranchInfo::kNone) return said;
     const auto beside = static_cast<std::size_t>(document.beside);
     compare(m_loaded.at(beside));
-    goTo(run(m_loaded.at(beside)), document.futures.at(beside).cursor, givesUp);  // within one instant it may have been ahead
+    goTo(run(m_loaded.at(beside)), document.futures.at(beside).cursor,
+         givesUp);  // within one instant it may have been ahead
     return said;
 }
 
 const std::string& Branches::linesOf(Branch& branch) {
     if (!branch.source.empty()) return branch.source;
     const ScriptPlayer& player = branch.run->player;
-    const std::tuple at(branch.run->lab.commands().size(), RunPlace{player.frontier(), player.frontierTime()}, player.isLeft());
+    const std::tuple at(branch.run->lab.commands().size(), RunPlace{player.frontier(), player.frontierTime()},
+                        player.isLeft());
     if (std::exchange(branch.writtenAt, at) != at || branch.written.empty()) branch.written = player.document();
     return branch.written;
 }
@@ -111,11 +123,18 @@ Document Branches::document() {
     for (BranchInfo& info : infos()) {
         Branch& branch = m_all.at(info.id);
         const ScriptPlayer& player = branch.run->player;
-        const auto same = std::ranges::find_if(ofFile, [&](const Script& other) { return isSameScript(other, *info.script); });
-        const bool isInFile = isOfFile(info) && info.parent == BranchInfo::kLesson && same != ofFile.end() && !lesson.source.empty();
+        const auto same =
+            std::ranges::find_if(ofFile, [&](const Script& other) { return isSameScript(other, *info.script); });
+        const bool isInFile =
+            isOfFile(info) && info.parent == BranchInfo::kLesson && same != ofFile.end() && !lesson.source.empty();
         const int id = places[info.id] = static_cast<int>(document.futures.size());
         info.id = id, info.parent = places.at(info.parent);
-        document.futures.push_back({std::move(info), isInFile ? std::string() : linesOf(branch), isInFile ? static_cast<int>(same - ofFile.begin()) + 2 : 0, player.isLeft(), placeOf(*branch.run), {player.frontier(), player.frontierTime()}});
+        document.futures.push_back({std::move(info),
+                                    isInFile ? std::string() : linesOf(branch),
+                                    isInFile ? static_cast<int>(same - ofFile.begin()) + 2 : 0,
+                                    player.isLeft(),
+                                    placeOf(*branch.run),
+                                    {player.frontier(), player.frontierTime()}});
     }
     if (m_lessonAsLeft) document.futures.front().resumes = placeOf(*m_lessonAsLeft);
     document.shown = places.at(m_shownId);
@@ -130,13 +149,16 @@ void Branches::noteSaved() {
 void Branches::setBookmark(Bookmark bookmark) {
     dropBookmark(bookmark.at.step);
     BranchInfo& info = m_all.at(m_shownId).info;
-    info.bookmarks.insert(std::ranges::upper_bound(info.bookmarks, bookmark.at, {}, &Bookmark::at), std::move(bookmark));
+    info.bookmarks.insert(std::ranges::upper_bound(info.bookmarks, bookmark.at, {}, &Bookmark::at),
+                          std::move(bookmark));
     info.kept = info.id != BranchInfo::kLesson;
 }
 
 void Branches::markHere() {
     const RunPlace here = placeOf(shown());
-    if (std::ranges::none_of(m_all.at(m_shownId).info.bookmarks, [&](const Bookmark& mark) { return mark.at.step == here.step; })) setBookmark({here, {}});
+    if (std::ranges::none_of(m_all.at(m_shownId).info.bookmarks,
+                             [&](const Bookmark& mark) { return mark.at.step == here.step; }))
+        setBookmark({here, {}});
 }
 
 void Branches::dropBookmark(std::int64_t step) {
@@ -163,7 +185,8 @@ SharedMoment Branches::moment(std::span<const ShippedScript> shipped) const {
 
 int Branches::retell(const ToldRun& told, const std::function<bool()>& givesUp) {
     const auto isItsScript = [&](const auto& b) {
-        const bool isOfLesson = b.first == BranchInfo::kLesson || (isOfFile(b.second.info) && b.second.lesson == m_all.at(BranchInfo::kLesson).lesson);
+        const bool isOfLesson = b.first == BranchInfo::kLesson ||
+                                (isOfFile(b.second.info) && b.second.lesson == m_all.at(BranchInfo::kLesson).lesson);
         return isOfLesson && isSameScript(*b.second.info.script, told.script());
     };
     const auto found = std::ranges::find_if(m_all, isItsScript);
@@ -190,11 +213,13 @@ bool Branches::retell(const SharedMoment& moment, const std::function<bool()>& g
     bool isSame = true;
     for (const ToldRun& told : moment.runs) {
         const int id = retell(told, givesUp);
-        if (!places.empty() && id == places.front().first) setShown(addCopy(id).id);  // a lesson beside an earlier time of itself
+        if (!places.empty() && id == places.front().first)
+            setShown(addCopy(id).id);  // a lesson beside an earlier time of itself
         places.emplace_back(m_shownId, placeOf(shown()));
         isSame = isSame && fingerprintOf(shown()) == told.fingerprint;
     }
-    if (lessonWasAt.step > 0 && std::ranges::count(places, BranchInfo::kLesson, &std::pair<int, RunPlace>::first) == 0) goTo(run(BranchInfo::kLesson), lessonWasAt, givesUp);
+    if (lessonWasAt.step > 0 && std::ranges::count(places, BranchInfo::kLesson, &std::pair<int, RunPlace>::first) == 0)
+        goTo(run(BranchInfo::kLesson), lessonWasAt, givesUp);
     const auto [id, place] = places.at(moment.shown);
     setShown(id);
     goTo(shown(), place, givesUp);  // B has left it somewhere else

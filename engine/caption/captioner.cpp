@@ -16,8 +16,10 @@ std::optional<Caption> Captioner::update(const Lab& lab, const ClusterView& view
     for (std::size_t i = 0; i < m_held.size(); ++i) {
         const caption::Situation& situation = caption::kSituations[i];
         Held& held = m_held[i];
-        if (caption::Said said = situation.of(facts); said != held.caption) held = {std::move(said), view.now, wallUs, false};
-        held.isDue = held.isDue || !playing || view.now - held.since >= situation.after || wallUs - held.sinceWallUs >= kSceneWallUs;
+        if (caption::Said said = situation.of(facts); said != held.caption)
+            held = {std::move(said), view.now, wallUs, false};
+        held.isDue = held.isDue || !playing || view.now - held.since >= situation.after ||
+                     wallUs - held.sinceWallUs >= kSceneWallUs;
         if (held.isDue && !shown) shown = held.caption;
     }
     return shown;

@@ -13,11 +13,13 @@ namespace zab {
 class Lab;
 struct ClusterView;
 
-/// It remembers only since when a situation holds: whether it holds is asked anew each time, so no caption outlives its truth.
+/// It remembers only since when a situation holds: whether it holds is asked anew each time, so no caption outlives its
+/// truth.
 class Captioner {
 public:
-    /// The most instructive caption that is true of `view`, the present one of `lab`, and has been so with the same names for its own span of
-    /// virtual time or for a second on the wall. While nothing plays it comes at once. For every frame: no condition reads the whole trace.
+    /// The most instructive caption that is true of `view`, the present one of `lab`, and has been so with the same
+    /// names for its own span of virtual time or for a second on the wall. While nothing plays it comes at once. For
+    /// every frame: no condition reads the whole trace.
     std::optional<Caption> update(const Lab& lab, const ClusterView& view, bool playing, std::int64_t wallUs);
 
 private:

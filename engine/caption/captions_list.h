@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ZAB_CAPTION(id, sentence, the same where its first list or number is one)
-// Read from the last row in two seconds: at most 60 characters, in the words of a first lecture. Say what is, not what will be; only a violation
-// is told as past. A server that thinks that it leads is not "the leader". No zxid, no time, no number that runs while one reads.
+// Read from the last row in two seconds: at most 60 characters, in the words of a first lecture. Say what is, not what
+// will be; only a violation is told as past. A server that thinks that it leads is not "the leader". No zxid, no time,
+// no number that runs while one reads.
 
 // What has been violated, in the order of Property
 ZAB_CAPTION(Leadership1, QT_TRANSLATE_NOOP("Caption", "Two servers have led the same epoch at once."))
@@ -26,7 +27,8 @@ ZAB_CAPTION(SessionMonotonicReads, QT_TRANSLATE_NOOP("Caption", "A client has se
 ZAB_CAPTION(WatchBeforeRead, QT_TRANSLATE_NOOP("Caption", "A client saw a change before its watch fired."))
 ZAB_CAPTION(OneShotWatch, QT_TRANSLATE_NOOP("Caption", "A one-time watch fired twice."))
 ZAB_CAPTION(SessionsEndByCommit, QT_TRANSLATE_NOOP("Caption", "A session ended without the leader closing it."))
-ZAB_CAPTION(SameHistorySameTree, QT_TRANSLATE_NOOP("Caption", "The same writes have left two servers with different data."))
+ZAB_CAPTION(SameHistorySameTree,
+            QT_TRANSLATE_NOOP("Caption", "The same writes have left two servers with different data."))
 ZAB_CAPTION(LeaderElected, QT_TRANSLATE_NOOP("Caption", "Enough servers were healthy, but none became leader."))
 ZAB_CAPTION(Progress, QT_TRANSLATE_NOOP("Caption", "Enough servers were healthy, but a write was not done."))
 ZAB_CAPTION(TreesConverge, QT_TRANSLATE_NOOP("Caption", "Enough servers were healthy, but their data still differed."))
@@ -45,7 +47,8 @@ ZAB_CAPTION(NotToldOfWrite, QT_TRANSLATE_NOOP("Caption", "%1 was not told of a w
 ZAB_CAPTION(LeadsTooEarly, QT_TRANSLATE_NOOP("Caption", "%1 answers clients before a quorum has confirmed its data."))
 ZAB_CAPTION(DoesNotStepDown, QT_TRANSLATE_NOOP("Caption", "%1 has no quorum and does not step down."))
 ZAB_CAPTION(ReadsBehind, QT_TRANSLATE_NOOP("Caption", "%1 reads at %2, though %1 has seen newer data."))
-ZAB_CAPTION(EndedSessionAlone, QT_TRANSLATE_NOOP("Caption", "%1 has ended a session that is still alive at the leader."))
+ZAB_CAPTION(EndedSessionAlone,
+            QT_TRANSLATE_NOOP("Caption", "%1 has ended a session that is still alive at the leader."))
 ZAB_CAPTION(ShowsUncommitted, QT_TRANSLATE_NOOP("Caption", "%1 shows a write that is not done yet."))
 
 // Who leads
@@ -57,27 +60,36 @@ ZAB_CAPTION(TwoLeadNoQuorum, QT_TRANSLATE_NOOP("Caption", "Two servers think tha
 ZAB_CAPTION(ManyLeadNoQuorum, QT_TRANSLATE_NOOP("Caption", "%1 servers think that they lead. None has a quorum."))
 ZAB_CAPTION(AloneWithWrite, QT_TRANSLATE_NOOP("Caption", "%1 thinks that it leads, but its write has no quorum."))
 ZAB_CAPTION(Alone, QT_TRANSLATE_NOOP("Caption", "%1 thinks that it leads, but it has no quorum."))
-ZAB_CAPTION(FrozenFollowed, QT_TRANSLATE_NOOP("Caption", "%1 is frozen. %2 still follow it."), QT_TRANSLATE_NOOP("Caption", "%1 is frozen. %2 still follows it."))
-ZAB_CAPTION(GoneUnnoticed, QT_TRANSLATE_NOOP("Caption", "%1 is down. %2 have not noticed yet."), QT_TRANSLATE_NOOP("Caption", "%1 is down. %2 has not noticed yet."))
-ZAB_CAPTION(DeposedUnnoticed, QT_TRANSLATE_NOOP("Caption", "%1 no longer leads. %2 have not noticed yet."), QT_TRANSLATE_NOOP("Caption", "%1 no longer leads. %2 has not noticed yet."))
+ZAB_CAPTION(FrozenFollowed, QT_TRANSLATE_NOOP("Caption", "%1 is frozen. %2 still follow it."),
+            QT_TRANSLATE_NOOP("Caption", "%1 is frozen. %2 still follows it."))
+ZAB_CAPTION(GoneUnnoticed, QT_TRANSLATE_NOOP("Caption", "%1 is down. %2 have not noticed yet."),
+            QT_TRANSLATE_NOOP("Caption", "%1 is down. %2 has not noticed yet."))
+ZAB_CAPTION(DeposedUnnoticed, QT_TRANSLATE_NOOP("Caption", "%1 no longer leads. %2 have not noticed yet."),
+            QT_TRANSLATE_NOOP("Caption", "%1 no longer leads. %2 has not noticed yet."))
 
 // Nobody leads
 ZAB_CAPTION(NoLeaderNoEnd, QT_TRANSLATE_NOOP("Caption", "%1 has crashed, but without a leader its session cannot end."))
 ZAB_CAPTION(NothingRuns, QT_TRANSLATE_NOOP("Caption", "No server is working. Clients get no answer."))
-ZAB_CAPTION(TooFewWork, QT_TRANSLATE_NOOP("Caption", "Only %1 of %2 are working. A leader needs %3."), QT_TRANSLATE_NOOP("Caption", "Only %1 of %2 is working. A leader needs %3."))
+ZAB_CAPTION(TooFewWork, QT_TRANSLATE_NOOP("Caption", "Only %1 of %2 are working. A leader needs %3."),
+            QT_TRANSLATE_NOOP("Caption", "Only %1 of %2 is working. A leader needs %3."))
 ZAB_CAPTION(NoQuorumWorks, QT_TRANSLATE_NOOP("Caption", "Too few servers are working. A leader needs a quorum."))
 ZAB_CAPTION(NoSideIsEnough, QT_TRANSLATE_NOOP("Caption", "The network is partitioned: no side has %1 of %2."))
 ZAB_CAPTION(NoSideIsQuorum, QT_TRANSLATE_NOOP("Caption", "The network is partitioned: no side has a quorum."))
-ZAB_CAPTION(WantedIsDown, QT_TRANSLATE_NOOP("Caption", "%2 want to follow %1, but %1 is down."), QT_TRANSLATE_NOOP("Caption", "%2 wants to follow %1, but %1 is down."))
-ZAB_CAPTION(WantedIsFrozen, QT_TRANSLATE_NOOP("Caption", "%2 want to follow %1, but %1 is frozen."), QT_TRANSLATE_NOOP("Caption", "%2 wants to follow %1, but %1 is frozen."))
-ZAB_CAPTION(WantedIsCutOff, QT_TRANSLATE_NOOP("Caption", "%2 want to follow %1, but cannot reach it."), QT_TRANSLATE_NOOP("Caption", "%2 wants to follow %1, but cannot reach it."))
+ZAB_CAPTION(WantedIsDown, QT_TRANSLATE_NOOP("Caption", "%2 want to follow %1, but %1 is down."),
+            QT_TRANSLATE_NOOP("Caption", "%2 wants to follow %1, but %1 is down."))
+ZAB_CAPTION(WantedIsFrozen, QT_TRANSLATE_NOOP("Caption", "%2 want to follow %1, but %1 is frozen."),
+            QT_TRANSLATE_NOOP("Caption", "%2 wants to follow %1, but %1 is frozen."))
+ZAB_CAPTION(WantedIsCutOff, QT_TRANSLATE_NOOP("Caption", "%2 want to follow %1, but cannot reach it."),
+            QT_TRANSLATE_NOOP("Caption", "%2 wants to follow %1, but cannot reach it."))
 ZAB_CAPTION(ElectedWaits, QT_TRANSLATE_NOOP("Caption", "%1 was elected, but too few servers follow it."))
 ZAB_CAPTION(ElectedAsks, QT_TRANSLATE_NOOP("Caption", "%1 was elected. First a quorum has to accept its new epoch."))
 ZAB_CAPTION(ElectedPrepares, QT_TRANSLATE_NOOP("Caption", "%1 was elected. First it brings the others up to date."))
-ZAB_CAPTION(ElectionLastWait, QT_TRANSLATE_NOOP("Caption", "A quorum votes for %1 and waits a moment for a better vote."))
+ZAB_CAPTION(ElectionLastWait,
+            QT_TRANSLATE_NOOP("Caption", "A quorum votes for %1 and waits a moment for a better vote."))
 ZAB_CAPTION(ElectionAhead, QT_TRANSLATE_NOOP("Caption", "%1 is ahead in the election: %2 of %3 vote for it."))
 ZAB_CAPTION(ElectionSilent, QT_TRANSLATE_NOOP("Caption", "No vote is on its way. Servers wait before they ask again."))
-ZAB_CAPTION(ElectionOpen, QT_TRANSLATE_NOOP("Caption", "%1 are looking for a leader."), QT_TRANSLATE_NOOP("Caption", "%1 is looking for a leader."))
+ZAB_CAPTION(ElectionOpen, QT_TRANSLATE_NOOP("Caption", "%1 are looking for a leader."),
+            QT_TRANSLATE_NOOP("Caption", "%1 is looking for a leader."))
 
 // Locks and elections of clients
 ZAB_CAPTION(LockTwoHolders, QT_TRANSLATE_NOOP("Caption", "%1 and %2 think that they have the lock. Only %2 has it."))
@@ -118,11 +130,15 @@ ZAB_CAPTION(CatchUpTrunc, QT_TRANSLATE_NOOP("Caption", "%1 has to forget a write
 ZAB_CAPTION(CatchUpDiff, QT_TRANSLATE_NOOP("Caption", "%1 gets the writes that it has missed."))
 ZAB_CAPTION(LinkToLeaderCut, QT_TRANSLATE_NOOP("Caption", "%1 cannot join: its link to the leader %2 is cut."))
 ZAB_CAPTION(HearsTooFew, QT_TRANSLATE_NOOP("Caption", "%1 cannot join: it hears too few of the others."))
-ZAB_CAPTION(CutOffUnnoticed, QT_TRANSLATE_NOOP("Caption", "%1 are cut off from %2 and have not noticed."), QT_TRANSLATE_NOOP("Caption", "%1 is cut off from the leader %2 and has not noticed."))
+ZAB_CAPTION(CutOffUnnoticed, QT_TRANSLATE_NOOP("Caption", "%1 are cut off from %2 and have not noticed."),
+            QT_TRANSLATE_NOOP("Caption", "%1 is cut off from the leader %2 and has not noticed."))
 ZAB_CAPTION(ClientFindsNobody, QT_TRANSLATE_NOOP("Caption", "%1 finds no server that answers."))
-ZAB_CAPTION(CutOff, QT_TRANSLATE_NOOP("Caption", "%1 are cut off. The others go on without them."), QT_TRANSLATE_NOOP("Caption", "%1 is cut off. The others go on without it."))
-ZAB_CAPTION(CutOffFromQuorum, QT_TRANSLATE_NOOP("Caption", "%1 are cut off. A quorum goes on without them."), QT_TRANSLATE_NOOP("Caption", "%1 is cut off. A quorum goes on without it."))
-ZAB_CAPTION(NotJoined, QT_TRANSLATE_NOOP("Caption", "%2 leads. %1 do not serve under it yet."), QT_TRANSLATE_NOOP("Caption", "%2 leads. %1 does not serve under it yet."))
+ZAB_CAPTION(CutOff, QT_TRANSLATE_NOOP("Caption", "%1 are cut off. The others go on without them."),
+            QT_TRANSLATE_NOOP("Caption", "%1 is cut off. The others go on without it."))
+ZAB_CAPTION(CutOffFromQuorum, QT_TRANSLATE_NOOP("Caption", "%1 are cut off. A quorum goes on without them."),
+            QT_TRANSLATE_NOOP("Caption", "%1 is cut off. A quorum goes on without it."))
+ZAB_CAPTION(NotJoined, QT_TRANSLATE_NOOP("Caption", "%2 leads. %1 do not serve under it yet."),
+            QT_TRANSLATE_NOOP("Caption", "%2 leads. %1 does not serve under it yet."))
 
 // Sessions and callbacks
 ZAB_CAPTION(SessionOverUntold, QT_TRANSLATE_NOOP("Caption", "The session of %1 has ended. %1 does not know yet."))
@@ -131,18 +147,23 @@ ZAB_CAPTION(DeadClientSession, QT_TRANSLATE_NOOP("Caption", "%1 has crashed, but
 ZAB_CAPTION(ClientFrozen, QT_TRANSLATE_NOOP("Caption", "%1 is frozen, but its session still lives."))
 ZAB_CAPTION(ClientCut, QT_TRANSLATE_NOOP("Caption", "%1 is cut off, but its session still lives."))
 ZAB_CAPTION(ClientLinkCut, QT_TRANSLATE_NOOP("Caption", "%1 is cut off from its server %2 and has not noticed."))
-ZAB_CAPTION(CallbackBlocks, QT_TRANSLATE_NOOP("Caption", "One callback keeps %1 busy. %2 more events wait."), QT_TRANSLATE_NOOP("Caption", "One callback keeps %1 busy. %2 more event waits."))
+ZAB_CAPTION(CallbackBlocks, QT_TRANSLATE_NOOP("Caption", "One callback keeps %1 busy. %2 more events wait."),
+            QT_TRANSLATE_NOOP("Caption", "One callback keeps %1 busy. %2 more event waits."))
 
 // The others go on
 ZAB_CAPTION(SlowDiskHarmless, QT_TRANSLATE_NOOP("Caption", "The write is done, though it is not on %1's disk yet."))
 ZAB_CAPTION(DiskLies, QT_TRANSLATE_NOOP("Caption", "The disk of %1 has reported a write that it has not stored."))
-ZAB_CAPTION(OneMoreFailure, QT_TRANSLATE_NOOP("Caption", "%1 of %2 work. One more failure, and nobody can lead."), QT_TRANSLATE_NOOP("Caption", "%1 of %2 is working. If it fails, nobody can lead."))
-ZAB_CAPTION(OneDown, QT_TRANSLATE_NOOP("Caption", "%1 are down. The others go on without them."), QT_TRANSLATE_NOOP("Caption", "%1 is down. The others go on without it."))
-ZAB_CAPTION(OneFrozen, QT_TRANSLATE_NOOP("Caption", "%1 are frozen. The others go on without them."), QT_TRANSLATE_NOOP("Caption", "%1 is frozen. The others go on without it."))
+ZAB_CAPTION(OneMoreFailure, QT_TRANSLATE_NOOP("Caption", "%1 of %2 work. One more failure, and nobody can lead."),
+            QT_TRANSLATE_NOOP("Caption", "%1 of %2 is working. If it fails, nobody can lead."))
+ZAB_CAPTION(OneDown, QT_TRANSLATE_NOOP("Caption", "%1 are down. The others go on without them."),
+            QT_TRANSLATE_NOOP("Caption", "%1 is down. The others go on without it."))
+ZAB_CAPTION(OneFrozen, QT_TRANSLATE_NOOP("Caption", "%1 are frozen. The others go on without them."),
+            QT_TRANSLATE_NOOP("Caption", "%1 is frozen. The others go on without it."))
 ZAB_CAPTION(SomeAway, QT_TRANSLATE_NOOP("Caption", "%1 are not working. The others go on without them."))
 ZAB_CAPTION(CutHarmless, QT_TRANSLATE_NOOP("Caption", "The link %1-%2 is cut, but both reach the leader %3."))
 ZAB_CAPTION(FullDiskIdle, QT_TRANSLATE_NOOP("Caption", "The disk of %1 is full, but no write waits for it now."))
-ZAB_CAPTION(SlowDiskIdle, QT_TRANSLATE_NOOP("Caption", "%1 have slow disks, but no write waits now."), QT_TRANSLATE_NOOP("Caption", "%1 has a slow disk, but no write waits now."))
+ZAB_CAPTION(SlowDiskIdle, QT_TRANSLATE_NOOP("Caption", "%1 have slow disks, but no write waits now."),
+            QT_TRANSLATE_NOOP("Caption", "%1 has a slow disk, but no write waits now."))
 ZAB_CAPTION(SlowLinkIdle, QT_TRANSLATE_NOOP("Caption", "The link %1-%2 is slow, but no write waits now."))
 ZAB_CAPTION(LossyLinkIdle, QT_TRANSLATE_NOOP("Caption", "The link %1-%2 loses packets, but no write waits now."))
 ZAB_CAPTION(AllEqual, QT_TRANSLATE_NOOP("Caption", "All %1 servers have the same data. %2 leads."))

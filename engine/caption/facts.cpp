@@ -17,9 +17,12 @@ const Learner* learnerAt(const Replica& leader, const Replica& learner) {
 
 bool isAtRest(const Facts& f) {
     const DataTree& tree = f.leader->tree;
-    const auto isEqual = [&](const ServerView& s) { return s.tree.digest() == tree.digest() && s.tree.sessionsDigest() == tree.sessionsDigest(); };
+    const auto isEqual = [&](const ServerView& s) {
+        return s.tree.digest() == tree.digest() && s.tree.sessionsDigest() == tree.sessionsDigest();
+    };
     const auto waits = [](const ClientView& c) { return c.outstanding > 0; };
-    return f.those(f.joined, isEqual) == f.all && f.leader->outstanding.empty() && std::ranges::none_of(f.view.clients, waits);
+    return f.those(f.joined, isEqual) == f.all && f.leader->outstanding.empty() &&
+           std::ranges::none_of(f.view.clients, waits);
 }
 
 }  // namespace
@@ -51,7 +54,8 @@ Facts::Facts(const Lab& lab, const ClusterView& view) : lab(lab), view(view), co
     frozen = those(all, [](const ServerView& s) { return s.life == ServerLife::Frozen; });
     if (const ServerId first = firstOf(up + frozen)) config = &lab.world().configOf(first);
     voters = votersOf(*config, all);
-    dissenters = those(up + frozen, [&](const ServerView& s) { return votersOf(lab.world().configOf(s.id), all) != voters; });
+    dissenters =
+        those(up + frozen, [&](const ServerView& s) { return votersOf(lab.world().configOf(s.id), all) != voters; });
     serving = those(up, [](const ServerView& s) { return s.serving; });
     looking = those(up, [](const ServerView& s) { return s.state == ServerState::Looking; });
     crowns = those(serving, [](const ServerView& s) { return s.state == ServerState::Leading; });
@@ -80,18 +84,25 @@ bool Facts::is(Given given) const {
     return false;
 }
 
-bool Facts::linked(ServerId a, ServerId b) const { return a == b || (!lab.world().line(a, b).cut && !lab.world().line(b, a).cut); }
+bool Facts::linked(ServerId a, ServerId b) const {
+    return a == b || (!lab.world().line(a, b).cut && !lab.world().line(b, a).cut);
+}
 
 ServerSet Facts::linkedWith(ServerId s, ServerSet among) const {
     return those(among, [&](const ServerView& other) { return linked(s, other.id); });
 }
 
 ServerSet Facts::followersOf(ServerId l) const {
-    return those(linkedWith(l, up), [&](const ServerView& s) { return s.state == ServerState::Following && s.leader == l; });
+    return those(linkedWith(l, up),
+                 [&](const ServerView& s) { return s.state == ServerState::Following && s.leader == l; });
 }
 
 ServerSet Facts::teamOf(ServerId l) const {
-    return those(followersOf(l), [&](const ServerView& s) { return s.phase >= Phase::Synchronization && learnerAt(replica(l), replica(s.id)); }) + l;
+    return those(followersOf(l),
+                 [&](const ServerView& s) {
+                     return s.phase >= Phase::Synchronization && learnerAt(replica(l), replica(s.id));
+                 }) +
+           l;
 }
 
 // The learner itself knows it only between two packets that come together.
@@ -100,12 +111,15 @@ SyncMode Facts::planFor(ServerId s) const {
     return known ? known->mode : SyncMode::None;
 }
 
-// A write that was acknowledged before the cut can still be committed after it, and so can one whose ACK a one-way cut will let through.
+// A write that was acknowledged before the cut can still be committed after it, and so can one whose ACK a one-way cut
+// will let through.
 bool Facts::isAlone(const ServerView& crowned) const {
     ServerSet help = followersOf(crowned.id) + crowned.id;
     if (!lacksQuorum(help)) return false;
     for (const ProposalView& p : crowned.outstanding) help = help + setOf(p.acks);
-    const auto owesAck = [&](const ServerView& s) { return s.leader == crowned.id && replica(s.id).fsyncing() && !lab.world().line(s.id, crowned.id).cut; };
+    const auto owesAck = [&](const ServerView& s) {
+        return s.leader == crowned.id && replica(s.id).fsyncing() && !lab.world().line(s.id, crowned.id).cut;
+    };
     help = help + those(up - help, owesAck);
     for (const PacketView& p : view.packets)
         if (p.type == MessageType::Ack && p.to == ActorId(crowned.id) && !p.held) help.add(p.from.server());
@@ -118,14 +132,18 @@ bool Facts::canGather() const {
 
 Zxid Facts::inherited() const {
     const Event* e = lab.trace().lastMoment(EventKind::LeaderEstablished, view.events);
-    return e && e->actor == ActorId(leader->id) ? Zxid{e->args[1]} : std::get<Leading>(replica(leader->id).role()).startZxid;
+    return e && e->actor == ActorId(leader->id) ? Zxid{e->args[1]}
+                                                : std::get<Leading>(replica(leader->id).role()).startZxid;
 }
 
 bool Facts::lacksData(const ServerView& s) const {
-    return s.lastProcessed < leader->lastCommitted && replica(s.id).history() != replica(leader->id).history() && s.tree.digest() != leader->tree.digest();
+    return s.lastProcessed < leader->lastCommitted && replica(s.id).history() != replica(leader->id).history() &&
+           s.tree.digest() != leader->tree.digest();
 }
 
-bool Facts::hasSurplus(const ServerView& s) const { return s.diskLast.epoch() < leader->currentEpoch && s.diskLast > inherited(); }
+bool Facts::hasSurplus(const ServerView& s) const {
+    return s.diskLast.epoch() < leader->currentEpoch && s.diskLast > inherited();
+}
 
 bool Facts::isNews(EventId event) const {
     const Event* command = lab.trace().lastMoment(EventKind::Command, view.events);

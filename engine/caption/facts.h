@@ -15,7 +15,8 @@ namespace zab::caption {
 /// What a condition may take for granted.
 enum class Given : std::uint8_t {
     Anything,
-    OneList,        ///< all running servers have the same list of voters, so "quorum" means one thing; part of all that follow
+    OneList,        ///< all running servers have the same list of voters, so "quorum" means one thing; part of all that
+                    ///< follow
     NoCrown,        ///< no server that is up thinks that it leads
     NobodyElected,  ///< nor is one about to
     Election,       ///< and yet a quorum could come together
@@ -37,7 +38,9 @@ struct Facts {
 
     const ServerView& server(ServerId s) const { return view.servers[static_cast<std::size_t>(s.value - 1)]; }
     const Replica& replica(ServerId s) const { return lab.world().host(s).server.replica(); }
-    const Client& client(ClientId c) const { return lab.world().clients()[static_cast<std::size_t>(c.value - 1)]->client; }
+    const Client& client(ClientId c) const {
+        return lab.world().clients()[static_cast<std::size_t>(c.value - 1)]->client;
+    }
     template <class Is>
     ServerSet those(ServerSet among, Is isOne) const {
         ServerSet found;
@@ -58,7 +61,8 @@ struct Facts {
     bool isAlone(const ServerView& crowned) const;  ///< not even its next write can find a quorum
     bool canGather() const;                         ///< some voter is linked with a quorum that is up
 
-    // Only where there is a leader. The data is what it has: the tree of a server that does not serve may hold what nobody has committed.
+    // Only where there is a leader. The data is what it has: the tree of a server that does not serve may hold what
+    // nobody has committed.
     bool lives(SessionId session) const { return leader->tree.sessionTimeout(session).has_value(); }
     SyncMode planFor(ServerId s) const;          ///< how it brings that server up to date, or has
     Zxid inherited() const;                      ///< the last transaction that it has of older epochs
@@ -90,7 +94,7 @@ struct Facts {
     ServerSet elected;                   ///< they have won and do not serve yet
     const ServerView* leader = nullptr;  ///< the crown whose team is a quorum: only this one is called "the leader"
     ServerSet team;                      ///< of the leader
-    ServerSet joined;                    ///< they serve under the leader and are linked with it, itself and observers included
+    ServerSet joined;  ///< they serve under the leader and are linked with it, itself and observers included
 };
 
 }  // namespace zab::caption

@@ -29,7 +29,8 @@ bool countsHeads(const Facts& f) {
 }
 
 ServerSet electedWithQuorum(const Facts& f, Phase phase) {
-    return f.those(f.elected, [&](const ServerView& s) { return s.phase == phase && f.hasQuorum(f.followersOf(s.id) + s.id); });
+    return f.those(f.elected,
+                   [&](const ServerView& s) { return s.phase == phase && f.hasQuorum(f.followersOf(s.id) + s.id); });
 }
 
 ServerSet votesFor(const Facts& f, ServerId candidate) {
@@ -45,7 +46,8 @@ bool anyFinalizes(const Facts& f, ServerSet among) {
 Said twoLeadOneQuorum(const Facts& f) {
     const int crowns = f.crowns.count();
     if (crowns < 2 || lonelyCrowns(f) + f.leader->id != f.crowns) return {};
-    return crowns == 2 ? tell(CaptionId::TwoLeadOneQuorum, f.leader->id) : tell(CaptionId::ManyLeadOneQuorum, f.leader->id, crowns);
+    return crowns == 2 ? tell(CaptionId::TwoLeadOneQuorum, f.leader->id)
+                       : tell(CaptionId::ManyLeadOneQuorum, f.leader->id, crowns);
 }
 
 Said frozenReplaced(const Facts& f) { return tellOfFirst(CaptionId::FrozenReplaced, frozenCrowns(f), f.leader->id); }
@@ -81,30 +83,40 @@ Said nothingRuns(const Facts& f) {
 Said tooFewWork(const Facts& f) {
     if (!any(f.up) || !f.lacksQuorum(f.up)) return {};
     const int working = votersOf(*f.config, f.up).count();
-    return countsHeads(f) && working > 0 ? tell(CaptionId::TooFewWork, working, f.voterCount(), quorumSize(*f.config)) : tell(CaptionId::NoQuorumWorks);
+    return countsHeads(f) && working > 0 ? tell(CaptionId::TooFewWork, working, f.voterCount(), quorumSize(*f.config))
+                                         : tell(CaptionId::NoQuorumWorks);
 }
 
 Said noSideIsEnough(const Facts& f) {
     if (f.lacksQuorum(f.up) || f.canGather()) return {};
-    return countsHeads(f) ? tell(CaptionId::NoSideIsEnough, quorumSize(*f.config), f.voterCount()) : tell(CaptionId::NoSideIsQuorum);
+    return countsHeads(f) ? tell(CaptionId::NoSideIsEnough, quorumSize(*f.config), f.voterCount())
+                          : tell(CaptionId::NoSideIsQuorum);
 }
 
 Said electedOutOfReach(const Facts& f) {
-    const ServerSet willing = f.those(f.up, [](const ServerView& s) { return s.state == ServerState::Following && s.phase == Phase::Discovery; });
+    const ServerSet willing = f.those(
+        f.up, [](const ServerView& s) { return s.state == ServerState::Following && s.phase == Phase::Discovery; });
     if (Said said = tellFollowed(f, CaptionId::WantedIsDown, f.all - f.up - f.frozen, willing)) return said;
     if (Said said = tellFollowed(f, CaptionId::WantedIsFrozen, f.frozen, willing)) return said;
-    return tellFollowed(f, CaptionId::WantedIsCutOff, f.up, f.those(willing, [&](const ServerView& s) { return !f.linked(s.id, s.leader); }));
+    return tellFollowed(f, CaptionId::WantedIsCutOff, f.up,
+                        f.those(willing, [&](const ServerView& s) { return !f.linked(s.id, s.leader); }));
 }
 
 Said electedWaits(const Facts& f) {
-    return tellOfFirst(CaptionId::ElectedWaits, f.those(f.elected, [&](const ServerView& s) { return f.lacksQuorum(f.followersOf(s.id) + s.id); }));
+    return tellOfFirst(CaptionId::ElectedWaits, f.those(f.elected, [&](const ServerView& s) {
+        return f.lacksQuorum(f.followersOf(s.id) + s.id);
+    }));
 }
 
 Said electedAsks(const Facts& f) { return tellOfFirst(CaptionId::ElectedAsks, electedWithQuorum(f, Phase::Discovery)); }
-Said electedPrepares(const Facts& f) { return tellOfFirst(CaptionId::ElectedPrepares, electedWithQuorum(f, Phase::Synchronization)); }
+Said electedPrepares(const Facts& f) {
+    return tellOfFirst(CaptionId::ElectedPrepares, electedWithQuorum(f, Phase::Synchronization));
+}
 
 Said electionLastWait(const Facts& f) {
-    const auto wins = [&](const ServerView& s) { return f.hasQuorum(votesFor(f, s.id)) && anyFinalizes(f, votesFor(f, s.id)); };
+    const auto wins = [&](const ServerView& s) {
+        return f.hasQuorum(votesFor(f, s.id)) && anyFinalizes(f, votesFor(f, s.id));
+    };
     return tellOfFirst(CaptionId::ElectionLastWait, f.those(f.voters, wins));
 }
 
@@ -120,10 +132,13 @@ Said electionAhead(const Facts& f) {
 Said electionSilent(const Facts& f) {
     if (!any(f.looking) || anyFinalizes(f, f.looking)) return {};
     const SimTime soon = f.view.now + msec(500);
-    bool stirs = std::ranges::any_of(f.view.packets, [&](const PacketView& p) { return p.type == MessageType::Notification && !p.held && p.departs <= soon; });
+    bool stirs = std::ranges::any_of(f.view.packets, [&](const PacketView& p) {
+        return p.type == MessageType::Notification && !p.held && p.departs <= soon;
+    });
     const World& world = f.lab.world();
     world.pending().forEach([&](const PendingInput& in) {
-        stirs = stirs || (in.kind == InputKind::Timer && in.timer == TimerKind::Notification && in.due <= soon && !world.isVoid(in));
+        stirs = stirs || (in.kind == InputKind::Timer && in.timer == TimerKind::Notification && in.due <= soon &&
+                          !world.isVoid(in));
     });
     if (stirs) return {};
     return tell(CaptionId::ElectionSilent);

@@ -21,14 +21,19 @@ std::optional<CaptionId> refusalOf(const ServerView& s) {
 
 /// The files of a server that has refused to start were replaced since: the reason may be gone.
 bool wasRepaired(const Facts& f, ServerId s) {
-    const auto repairs = [](const Event& e) { return e.kind == EventKind::DiskWiped || e.kind == EventKind::DiskRestored || e.kind == EventKind::ZooCfgChanged; };
-    const Event* e = f.newest(s, [&](const Event& one) { return one.kind == EventKind::ServerRefused || repairs(one); });
+    const auto repairs = [](const Event& e) {
+        return e.kind == EventKind::DiskWiped || e.kind == EventKind::DiskRestored ||
+               e.kind == EventKind::ZooCfgChanged;
+    };
+    const Event* e =
+        f.newest(s, [&](const Event& one) { return one.kind == EventKind::ServerRefused || repairs(one); });
     return !e || repairs(*e);
 }
 
 ServerSet catchingUp(const Facts& f, SyncMode mode) {
     const ServerId l = f.leader->id;
-    return f.those(f.linkedWith(l, f.up), [&](const ServerView& s) { return s.phase == Phase::Synchronization && f.planFor(s.id) == mode; });
+    return f.those(f.linkedWith(l, f.up),
+                   [&](const ServerView& s) { return s.phase == Phase::Synchronization && f.planFor(s.id) == mode; });
 }
 
 }  // namespace
@@ -41,12 +46,17 @@ Said refusesToStart(const Facts& f) {
 
 Said gaveUp(const Facts& f) {
     for (const ServerView& s : f.view.servers)
-        if (s.life == ServerLife::Exited || s.life == ServerLife::Refused) return tell(s.dataDirFull || s.dataLogDirFull ? CaptionId::GaveUpFull : CaptionId::GaveUp, s.id);
+        if (s.life == ServerLife::Exited || s.life == ServerLife::Refused)
+            return tell(s.dataDirFull || s.dataLogDirFull ? CaptionId::GaveUpFull : CaptionId::GaveUp, s.id);
     return {};
 }
 
-Said catchUpSnap(const Facts& f) { return tellOfFirst(CaptionId::CatchUpSnap, catchingUp(f, SyncMode::Snap), f.leader->id); }
-Said catchUpTrunc(const Facts& f) { return tellOfFirst(CaptionId::CatchUpTrunc, catchingUp(f, SyncMode::Trunc), f.leader->id); }
+Said catchUpSnap(const Facts& f) {
+    return tellOfFirst(CaptionId::CatchUpSnap, catchingUp(f, SyncMode::Snap), f.leader->id);
+}
+Said catchUpTrunc(const Facts& f) {
+    return tellOfFirst(CaptionId::CatchUpTrunc, catchingUp(f, SyncMode::Trunc), f.leader->id);
+}
 
 Said catchUpDiff(const Facts& f) {
     if (!f.config->variants.holds(Seal::SyncBeforeServe)) return {};
@@ -64,21 +74,28 @@ Said linkToLeaderCut(const Facts& f) {
 }
 
 Said hearsTooFew(const Facts& f) {
-    const auto hearsFew = [&](const ServerView& s) { return !s.finalizing && f.lacksQuorum(f.linkedWith(s.id, f.team)); };
+    const auto hearsFew = [&](const ServerView& s) {
+        return !s.finalizing && f.lacksQuorum(f.linkedWith(s.id, f.team));
+    };
     return tellOfFirst(CaptionId::HearsTooFew, f.those(f.linkedWith(f.leader->id, f.looking), hearsFew));
 }
 
 Said cutOffUnnoticed(const Facts& f) {
-    return tellOfAll(CaptionId::CutOffUnnoticed, f.those(f.serving - f.joined, [&](const ServerView& s) { return s.leader == f.leader->id; }), f.leader->id);
+    return tellOfAll(CaptionId::CutOffUnnoticed,
+                     f.those(f.serving - f.joined, [&](const ServerView& s) { return s.leader == f.leader->id; }),
+                     f.leader->id);
 }
 
 Said cutOff(const Facts& f) {
-    const ServerSet apart = f.those(f.up - f.serving, [&](const ServerView& s) { return !any(f.linkedWith(s.id, f.team)); });
+    const ServerSet apart =
+        f.those(f.up - f.serving, [&](const ServerView& s) { return !any(f.linkedWith(s.id, f.team)); });
     return tellOfAll(apart + f.joined == f.all ? CaptionId::CutOff : CaptionId::CutOffFromQuorum, apart);
 }
 
 Said notJoined(const Facts& f) {
-    return tellOfAll(CaptionId::NotJoined, f.those(f.up, [&](const ServerView& s) { return !s.serving || s.leader != f.leader->id; }), f.leader->id);
+    return tellOfAll(CaptionId::NotJoined,
+                     f.those(f.up, [&](const ServerView& s) { return !s.serving || s.leader != f.leader->id; }),
+                     f.leader->id);
 }
 
 Said oneMoreFailure(const Facts& f) {
@@ -97,10 +114,14 @@ Said oneDown(const Facts& f) {
 
 Said cutHarmless(const Facts& f) {
     for (const LinkView& link : f.view.links)
-        if ((link.cutAB || link.cutBA) && f.joined.has(link.a) && f.joined.has(link.b)) return tell(CaptionId::CutHarmless, link.a, link.b, f.leader->id);
+        if ((link.cutAB || link.cutBA) && f.joined.has(link.a) && f.joined.has(link.b))
+            return tell(CaptionId::CutHarmless, link.a, link.b, f.leader->id);
     return {};
 }
 
-Said allEqual(const Facts& f) { return f.all.count() == 1 ? tell(CaptionId::OnlyServer, f.leader->id) : tell(CaptionId::AllEqual, f.all.count(), f.leader->id); }
+Said allEqual(const Facts& f) {
+    return f.all.count() == 1 ? tell(CaptionId::OnlyServer, f.leader->id)
+                              : tell(CaptionId::AllEqual, f.all.count(), f.leader->id);
+}
 
 }  // namespace zab::caption

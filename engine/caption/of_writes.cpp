@@ -13,7 +13,8 @@ ServerSet slowlyWriting(const Facts& f, Zxid zxid) {
         const Replica& r = f.replica(s.id);
         const auto unsynced = static_cast<std::int64_t>(r.disk().log.unsynced());
         if (!hasSlowDisk(s) || !r.fsyncing()) return false;
-        return unsynced > 0 ? s.lastLogged.value - unsynced < zxid.value : !r.syncQueue().empty() && r.syncQueue().front()->zxid <= zxid;
+        return unsynced > 0 ? s.lastLogged.value - unsynced < zxid.value
+                            : !r.syncQueue().empty() && r.syncQueue().front()->zxid <= zxid;
     });
 }
 
@@ -25,7 +26,9 @@ ServerSet completing(const Facts& f, ServerSet have, ServerSet among) {
 }  // namespace
 
 Said fullDiskMatters(const Facts& f) {
-    const auto isStuck = [&](const ServerView& s) { return (s.dataDirFull || s.dataLogDirFull) && (!s.serving || f.replica(s.id).disk().log.refused()); };
+    const auto isStuck = [&](const ServerView& s) {
+        return (s.dataDirFull || s.dataLogDirFull) && (!s.serving || f.replica(s.id).disk().log.refused());
+    };
     return tellOfFirst(CaptionId::FullDiskMatters, f.those(f.up, isStuck));
 }
 
@@ -36,7 +39,8 @@ Said slowDiskMatters(const Facts& f) {
     const ServerSet quick = f.team + setOf(oldest.acks) - slow;
     if (!f.lacksQuorum(quick)) return {};
     const ServerSet enough = completing(f, quick, slow);
-    return any(enough) ? tell(CaptionId::SlowDiskMatters, oneOf(enough)) : tell(CaptionId::SlowDisksMatter, allOf(slow));
+    return any(enough) ? tell(CaptionId::SlowDiskMatters, oneOf(enough))
+                       : tell(CaptionId::SlowDisksMatter, allOf(slow));
 }
 
 Said writeWaits(const Facts& f) {
@@ -45,7 +49,8 @@ Said writeWaits(const Facts& f) {
     const ServerSet acks = setOf(oldest.acks);
     if (!f.lacksQuorum(acks) || f.config->standalone()) return {};
     const ServerSet enough = completing(f, acks, f.team);
-    return any(enough) ? tell(CaptionId::WriteWaits, oneOf(enough)) : tell(CaptionId::WriteCounts, acks.count(), oldest.needed);
+    return any(enough) ? tell(CaptionId::WriteWaits, oneOf(enough))
+                       : tell(CaptionId::WriteCounts, acks.count(), oldest.needed);
 }
 
 Said writeLeftBehind(const Facts& f) {
@@ -58,14 +63,19 @@ Said oldReads(const Facts& f) {
     return tellOfFirst(CaptionId::OldReads, f.those(f.serving, isOld));
 }
 
-Said slowDiskHarmless(const Facts& f) { return tellOfFirst(CaptionId::SlowDiskHarmless, slowlyWriting(f, f.leader->lastCommitted)); }
+Said slowDiskHarmless(const Facts& f) {
+    return tellOfFirst(CaptionId::SlowDiskHarmless, slowlyWriting(f, f.leader->lastCommitted));
+}
 
 Said diskLies(const Facts& f) {
-    return tellOfFirst(CaptionId::DiskLies, f.those(f.up, [&](const ServerView& s) { return f.replica(s.id).disk().log.claimed() > 0; }));
+    return tellOfFirst(CaptionId::DiskLies,
+                       f.those(f.up, [&](const ServerView& s) { return f.replica(s.id).disk().log.claimed() > 0; }));
 }
 
 Said badDiskIdle(const Facts& f) {
-    if (Said said = tellOfFirst(CaptionId::FullDiskIdle, f.those(f.all, [](const ServerView& s) { return s.dataDirFull || s.dataLogDirFull; }))) return said;
+    if (Said said = tellOfFirst(CaptionId::FullDiskIdle,
+                                f.those(f.all, [](const ServerView& s) { return s.dataDirFull || s.dataLogDirFull; })))
+        return said;
     return tellOfAll(CaptionId::SlowDiskIdle, f.those(f.all, hasSlowDisk));
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The situations that have a caption, each with its condition. To say "has", a condition asks for the stricter fact; to say "has not", for the
-// wider one; between the two nothing is said.
+// The situations that have a caption, each with its condition. To say "has", a condition asks for the stricter fact; to
+// say "has not", for the wider one; between the two nothing is said.
 #pragma once
 
 #include "engine/caption/captions.h"
@@ -15,12 +15,18 @@ namespace zab::caption {
 using Said = std::optional<Caption>;
 
 template <class... Names>
-Caption tell(CaptionId id, Names... names) { return {id, {Caption::Name(std::move(names))...}}; }
+Caption tell(CaptionId id, Names... names) {
+    return {id, {Caption::Name(std::move(names))...}};
+}
 /// Of the first of these servers, or of all of them, as %1; nothing if there is none.
 template <class... Names>
-Said tellOfFirst(CaptionId id, ServerSet set, Names... names) { return any(set) ? Said(tell(id, firstOf(set), names...)) : std::nullopt; }
+Said tellOfFirst(CaptionId id, ServerSet set, Names... names) {
+    return any(set) ? Said(tell(id, firstOf(set), names...)) : std::nullopt;
+}
 template <class... Names>
-Said tellOfAll(CaptionId id, ServerSet set, Names... names) { return any(set) ? Said(tell(id, Caption::Servers{set.bits()}, names...)) : std::nullopt; }
+Said tellOfAll(CaptionId id, ServerSet set, Names... names) {
+    return any(set) ? Said(tell(id, Caption::Servers{set.bits()}, names...)) : std::nullopt;
+}
 inline Caption::Servers allOf(ServerSet set) { return {set.bits(), false}; }
 inline Caption::Servers oneOf(ServerSet set) { return {set.bits(), true}; }
 

@@ -6,7 +6,8 @@
 
 namespace zab {
 
-// ConnectionHandler._connect_loop goes once through the list without a pause. Then KazooRetry sleeps, about twice as long each time.
+// ConnectionHandler._connect_loop goes once through the list without a pause. Then KazooRetry sleeps, about twice as
+// long each time.
 void Client::tryNextAsKazoo(SimTime now, Effects& out) {
     m_state = State::Waiting;
     if (m_hosts.current() + 1 < m_hosts.size()) {
@@ -22,7 +23,8 @@ void Client::tryNextAsKazoo(SimTime now, Effects& out) {
     arm(now, now + sleep, out);
 }
 
-// ConnectionHandler._connect gives the connection itself the whole timeout that the client asks for, and the answer on it a part of that.
+// ConnectionHandler._connect gives the connection itself the whole timeout that the client asks for, and the answer on
+// it a part of that.
 void Client::awaitAnswerAsKazoo(SimTime now, bool reached, Effects& out) {
     const SimTime limit = reached ? connectTimeout() : m_wanted;
     if (now < m_lastHeard + limit) return arm(now, m_lastHeard + limit, out);
@@ -30,7 +32,8 @@ void Client::awaitAnswerAsKazoo(SimTime now, bool reached, Effects& out) {
     giveUp(now, out);
 }
 
-// ConnectionHandler._connect_attempt looks only at when it sent last, never at when it heard last: every call puts the next ping off.
+// ConnectionHandler._connect_attempt looks only at when it sent last, never at when it heard last: every call puts the
+// next ping off.
 void Client::lookAsKazoo(SimTime now, Effects& out) {
     const SimTime jitter = msec(10 * (1 + m_random.below(40)));
     const SimTime interval = usec(readTimeout().us / 2) - jitter;
@@ -39,7 +42,8 @@ void Client::lookAsKazoo(SimTime now, Effects& out) {
 }
 
 void Client::idleAsKazoo(SimTime now, Effects& out) {
-    if (now > m_due) return arm(now, now, out);  // the process has stood still: select() shows first what lies in the socket
+    if (now > m_due)
+        return arm(now, now, out);  // the process has stood still: select() shows first what lies in the socket
     if (m_pingOutstanding) {
         out.decided(RuleId::KazooPingUnanswered, {m_session.value, (now - m_lastHeard).us}, m_server);
         return giveUp(now, out);

@@ -70,10 +70,7 @@ struct DifferenceKey {
 
 /// What has become of a write in one future.
 struct WriteFate {
-    enum class Stage : std::uint8_t { Absent,
-                                      Logged,
-                                      Proposed,
-                                      Committed } stage = Stage::Absent;
+    enum class Stage : std::uint8_t { Absent, Logged, Proposed, Committed } stage = Stage::Absent;
     int count = 0, needed = 0;  ///< Logged: in how many logs; Proposed: ACKs
     std::string what;           ///< "setData /a 7"
     bool wasCommitted = false;  ///< Absent, Logged: but one of the newest 20,000 events has committed it
@@ -91,11 +88,13 @@ struct Differences {
     bool has(const DifferenceKey& key) const { return entries.contains(key); }
 };
 
-/// O(servers² + clients + pending inputs), whatever the trees hold and however long the runs are. So of a large tree only the znodes of the newest
-/// writes are named; any other shows as Aspect::Tree. Only where all else of a server is equal, the part of its log that it has not applied is read.
+/// O(servers² + clients + pending inputs), whatever the trees hold and however long the runs are. So of a large tree
+/// only the znodes of the newest writes are named; any other shows as Aspect::Tree. Only where all else of a server is
+/// equal, the part of its log that it has not applied is read.
 Differences differencesOf(const Lab& a, const Lab& b);
 
-/// The futures have just parted, or a class would notice something that it has not seen `before`: an aspect up to Aspect::Cut.
+/// The futures have just parted, or a class would notice something that it has not seen `before`: an aspect up to
+/// Aspect::Cut.
 bool hasNews(const Differences& before, const Differences& now);
 
 /// nullptr where that future has no such server, client or recipe.

@@ -30,18 +30,22 @@ const Txn* txnAt(const World& world, ServerId server, Zxid zxid) {
 
 std::string contentOfWrite(const Txn& txn) {
     const auto* change = dynamic_cast<const TreePayload*>(txn.payload.get());
-    return change ? std::string(opName(change->body.op())) + " " + change->body.path() + " " + change->body.data().substr(0, kToldBytes) : std::string();
+    return change ? std::string(opName(change->body.op())) + " " + change->body.path() + " " +
+                        change->body.data().substr(0, kToldBytes)
+                  : std::string();
 }
 
 WriteFate fateOfWrite(const World& world, const ClusterView& view, Zxid zxid) {
     WriteFate fate;
     const ProposalView* open = nullptr;
     for (const ServerView& s : view.servers) {
-        if (const auto p = std::ranges::find(s.outstanding, zxid, &ProposalView::zxid); p != s.outstanding.end()) open = &*p;
+        if (const auto p = std::ranges::find(s.outstanding, zxid, &ProposalView::zxid); p != s.outstanding.end())
+            open = &*p;
         const Txn* txn = txnAt(world, s.id, zxid);
         if (!txn) continue;
         // SNAP may leave in a follower's log what its leader has never had.
-        if (s.serving && zxid <= s.lastCommitted && (zxid > s.diskSnapshot || zxid.epoch() == s.diskSnapshot.epoch() || s.id == view.leader))
+        if (s.serving && zxid <= s.lastCommitted &&
+            (zxid > s.diskSnapshot || zxid.epoch() == s.diskSnapshot.epoch() || s.id == view.leader))
             return {WriteFate::Stage::Committed, 0, 0, contentOfWrite(*txn)};
         fate = {WriteFate::Stage::Logged, fate.count + 1, 0, contentOfWrite(*txn)};
     }
@@ -61,7 +65,8 @@ void compareWrites(Differences& d, const TwoWorlds& worlds) {
         const std::array fates{fateOfWrite(*worlds[0], d.views[0], zxid), fateOfWrite(*worlds[1], d.views[1], zxid)};
         // While nobody serves, no server says what is committed: that takes no commit back.
         const auto isSafe = [&](std::size_t i) {
-            return fates[i].stage == WriteFate::Stage::Committed || (fates[i].stage == WriteFate::Stage::Logged && fates[i].count >= d.views[i].needed);
+            return fates[i].stage == WriteFate::Stage::Committed ||
+                   (fates[i].stage == WriteFate::Stage::Logged && fates[i].count >= d.views[i].needed);
         };
         if (isSafe(0) && isSafe(1) && fates[0].what == fates[1].what) continue;
         const auto print = [](const WriteFate& f) { return fingerprintOf(f.stage, f.count, f.what); };
@@ -76,11 +81,13 @@ std::uint64_t printOfCell(const World& world, const ServerView& s, Zxid zxid, bo
     if (!txn && cell == s.log.end()) return 0;
     const LogLook older = s.serving && zxid <= s.lastProcessed ? LogLook::Applied : LogLook::Fsynced;
     const LogLook look = cell == s.log.end() ? older : cell->look;
-    return fingerprintOf(bothServe ? look : std::min(look, LogLook::Fsynced), txn ? txn->digest : 0);  // only a server that serves tells what is committed
+    return fingerprintOf(bothServe ? look : std::min(look, LogLook::Fsynced),
+                         txn ? txn->digest : 0);  // only a server that serves tells what is committed
 }
 
 void gatherZnodes(std::set<std::string>& paths, const DataTree& tree, const std::string& parent) {
-    for (const std::string& child : tree.children(parent.empty() ? "/" : parent)) gatherZnodes(paths, tree, *paths.insert((parent + '/').append(child)).first);
+    for (const std::string& child : tree.children(parent.empty() ? "/" : parent))
+        gatherZnodes(paths, tree, *paths.insert((parent + '/').append(child)).first);
 }
 
 void compareTrees(Differences& d, const ServerView& a, const ServerView& b) {
@@ -95,7 +102,8 @@ void compareTrees(Differences& d, const ServerView& a, const ServerView& b) {
     for (const std::string& path : paths) {
         const Znode *inA = a.tree.find(path), *inB = b.tree.find(path);
         if (inA && inB && inA->data == inB->data) continue;
-        noteDifference(d, {Aspect::Znode, a.id, {}, {}, path}, inA ? fingerprintOf(inA->data) : 0, inB ? fingerprintOf(inB->data) : 0);
+        noteDifference(d, {Aspect::Znode, a.id, {}, {}, path}, inA ? fingerprintOf(inA->data) : 0,
+                       inB ? fingerprintOf(inB->data) : 0);
     }
 }
 
@@ -109,7 +117,8 @@ void compareData(Differences& d, const TwoWorlds& worlds) {
         const bool serve = a.serving && b->serving;
         for (const ServerView* s : {&a, b})
             for (const LogCell& cell : s->log)
-                noteDifference(d, {Aspect::LogCell, a.id, {}, cell.zxid}, printOfCell(*worlds[0], a, cell.zxid, serve), printOfCell(*worlds[1], *b, cell.zxid, serve));
+                noteDifference(d, {Aspect::LogCell, a.id, {}, cell.zxid}, printOfCell(*worlds[0], a, cell.zxid, serve),
+                               printOfCell(*worlds[1], *b, cell.zxid, serve));
         compareTrees(d, a, *b);
     }
 }

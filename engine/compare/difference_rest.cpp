@@ -22,8 +22,10 @@ struct RestOfWorld {
     std::uint64_t dueAt = 0, dueIn = 0;
 
     void addPacket(const World& world, const PendingInput& in, bool held) {
-        packets[{Aspect::Packet, in.from, in.to, messageZxid(in.message), std::string(messageName(messageType(in.message)))}] += fingerprintOf(printOfInput(in), held);
-        inner[in.from] += fingerprintOf(in.to, in.connection, !in.to.isServer() || in.generation == world.host(in.to.server()).process);
+        packets[{Aspect::Packet, in.from, in.to, messageZxid(in.message),
+                 std::string(messageName(messageType(in.message)))}] += fingerprintOf(printOfInput(in), held);
+        inner[in.from] += fingerprintOf(in.to, in.connection,
+                                        !in.to.isServer() || in.generation == world.host(in.to.server()).process);
     }
 };
 
@@ -38,7 +40,8 @@ void addEurekaState(StateDigest& d, const EurekaServer& server) {
 void addRestOfServer(RestOfWorld& rest, const World& world, ServerId s, int commonServers) {
     const Host& h = world.host(s);
     StateDigest d = StateDigest::brief();
-    d.add(h.server, h.refusal, h.clock.percent, h.copy != nullptr, h.config == h.zooCfg, h.dataDir.fsync > h.dataLogDir.fsync ? h.dataDir.fsync.us : 0);
+    d.add(h.server, h.refusal, h.clock.percent, h.copy != nullptr, h.config == h.zooCfg,
+          h.dataDir.fsync > h.dataLogDir.fsync ? h.dataDir.fsync.us : 0);
     if (h.copy) d.add(*h.copy);
     for (const EnsembleConfig* own : {h.config.get(), h.zooCfg.get()})
         if (own)
@@ -62,7 +65,8 @@ void addRestOfClient(RestOfWorld& rest, const World& world, const ClientHost& h)
     for (const PendingInput& in : h.arrived) d.add(printOfInput(in));
     for (const PendingInput& in : h.held) rest.addPacket(world, in, true);
     if (const ServiceHost* service = world.service(h.client.id())) {
-        d.add(service->discovery.started(), service->discovery.server(), service->discovery.asOf().us, service->waiting, service->consumer.traffic().size(), service->calls);
+        d.add(service->discovery.started(), service->discovery.server(), service->discovery.asOf().us, service->waiting,
+              service->consumer.traffic().size(), service->calls);
         for (const auto& [path, instance] : service->provided) d.add(path, instance);
     }
     rest.inner[h.client.id()] += d.value().low;
@@ -80,11 +84,13 @@ RestOfWorld restOfWorld(const World& world, int commonServers) {
     });
     for (const MemberConfig& m : world.config().members) addRestOfServer(rest, world, m.id, commonServers);
     for (const auto& host : world.clients()) addRestOfClient(rest, world, *host);
-    for (const auto& [path, r] : world.resources()) rest.inner[r.lastWriter] += fingerprintOf(path, r.data, r.highest, r.accepted, r.rejected);
+    for (const auto& [path, r] : world.resources())
+        rest.inner[r.lastWriter] += fingerprintOf(path, r.data, r.highest, r.accepted, r.rejected);
     return rest;
 }
 
-/// Of replicas with the same brief fingerprint: their files are equally long, and history() vouches for what they have applied.
+/// Of replicas with the same brief fingerprint: their files are equally long, and history() vouches for what they have
+/// applied.
 bool unappliedRecordsDiffer(const Replica& a, const Replica& b) {
     if (&a == &b) return false;
     const auto &filesA = a.disk().log.files(), &filesB = b.disk().log.files();
@@ -110,7 +116,8 @@ void compareRest(Differences& d, const TwoWorlds& worlds) {
         if (told.contains(actor)) continue;
         const ServerId s = actor.server();
         if (print != b.inner[actor]) noteDifference(d, {Aspect::Inner, actor}, print, b.inner[actor]);
-        else if (s && unappliedRecordsDiffer(worlds[0]->host(s).server.replica(), worlds[1]->host(s).server.replica())) noteDifference(d, {Aspect::Inner, actor}, 1, 2);
+        else if (s && unappliedRecordsDiffer(worlds[0]->host(s).server.replica(), worlds[1]->host(s).server.replica()))
+            noteDifference(d, {Aspect::Inner, actor}, 1, 2);
     }
     // Neither a clock that has gone on, nor the same run at a later time. Where more differs, it goes without saying.
     if (d.empty() && a.dueAt != b.dueAt) noteDifference(d, {Aspect::Timing}, a.dueIn, b.dueIn);

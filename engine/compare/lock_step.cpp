@@ -39,7 +39,9 @@ private:
     std::int64_t m_units = 0;
 };
 
-auto contentOf(const Event& e, const Trace& trace) { return std::tie(e.time, e.kind, e.message, e.rule, e.actor, e.peer, e.args, trace.text(e.text)); }
+auto contentOf(const Event& e, const Trace& trace) {
+    return std::tie(e.time, e.kind, e.message, e.rule, e.actor, e.peer, e.args, trace.text(e.text));
+}
 
 struct Rest {
     Instant instant;
@@ -50,7 +52,8 @@ std::map<EventKind, Rest> meetingsAhead(const PlayedRun& run) {
     std::map<EventKind, Rest> first;
     Foresight ahead(run);
     while (const Event* e = ahead.next(run.player.frontierTime() + Lab::kStepLimit))
-        if (std::ranges::count(LockStep::kMeetings, e->kind) > 0) first.try_emplace(e->kind, Rest{ahead->lab.lastStep(), ahead->lab.step()});
+        if (std::ranges::count(LockStep::kMeetings, e->kind) > 0)
+            first.try_emplace(e->kind, Rest{ahead->lab.lastStep(), ahead->lab.step()});
     return first;
 }
 
@@ -60,7 +63,9 @@ Rest restBefore(PlayedRun run, StepSize size, Instant now) {
     if (last.instant < now && last.step > 0) {  // the other future has taken its clock along
         const Trace trace = run.lab.trace();
         run.lab.seek(last.step - 1);
-        if (endsStep(size, trace, run.lab.trace().size(), trace.size()) || isLessonText(trace.at(trace.size() - 1).kind)) return last;
+        if (endsStep(size, trace, run.lab.trace().size(), trace.size()) ||
+            isLessonText(trace.at(trace.size() - 1).kind))
+            return last;
         run.lab.seek(last.step);
     }
     run.player.stepBack(size);
@@ -87,7 +92,8 @@ std::optional<Parting> partingOf(const PlayedRun& a, const PlayedRun& b, SimTime
     inA.seek(from);
     inB.seek(from);
     for (SimTime end = kNever;;) {
-        if (end == kNever && inA.isFree() && inB.isFree()) end = std::max(inA->player.frontierTime(), inB->player.frontierTime()) + Lab::kStepLimit;
+        if (end == kNever && inA.isFree() && inB.isFree())
+            end = std::max(inA->player.frontierTime(), inB->player.frontierTime()) + Lab::kStepLimit;
         const Event *ofA = inA.next(end), *ofB = inB.next(end);
         if ((!ofA && !ofB) || inA.isTired() || inB.isTired()) return {};
         if (ofA && ofB && contentOf(*ofA, inA->lab.trace()) == contentOf(*ofB, inB->lab.trace())) continue;
@@ -138,8 +144,12 @@ Unit LockStep::stepByTime(StepSize size) {
         ahead.player.setInterrupt([&] { return ahead.lab.step() - from > kMostStepsAhead; });
         units[i] = ahead.player.stepForward(size);
         // Neither where its script ends nor where the other future had taken it is a rest of its own.
-        const auto isRest = [&] { return ahead.player.saysDone() > m_runs[i]->player.saysDone() || endsStep(size, ahead.lab.trace(), m_runs[i]->lab.trace().size(), ahead.lab.trace().size()); };
-        for (int again = 0; again < 2 && !isStuck(units[i]) && !isRest(); ++again) units[i] = ahead.player.stepForward(size);
+        const auto isRest = [&] {
+            return ahead.player.saysDone() > m_runs[i]->player.saysDone() ||
+                   endsStep(size, ahead.lab.trace(), m_runs[i]->lab.trace().size(), ahead.lab.trace().size());
+        };
+        for (int again = 0; again < 2 && !isStuck(units[i]) && !isRest(); ++again)
+            units[i] = ahead.player.stepForward(size);
         rests[i] = {ahead.lab.step() == from ? kNoRest : ahead.lab.lastStep(), ahead.lab.step()};
     }
     const Instant first = std::min(rests[0].instant, rests[1].instant);
@@ -159,7 +169,9 @@ Unit LockStep::stepEach(StepSize size) {
 
 Unit LockStep::stepToMeeting() {
     const std::map<EventKind, Rest> shown = meetingsAhead(*m_runs[0]), beside = meetingsAhead(*m_runs[1]);
-    const auto wayTo = [&](EventKind kind) { return shown.contains(kind) && beside.contains(kind) ? shown.at(kind).step + beside.at(kind).step : INT64_MAX; };
+    const auto wayTo = [&](EventKind kind) {
+        return shown.contains(kind) && beside.contains(kind) ? shown.at(kind).step + beside.at(kind).step : INT64_MAX;
+    };
     const EventKind nearest = std::ranges::min(kMeetings, {}, wayTo);
     if (wayTo(nearest) == INT64_MAX) return Unit::Quiet;
     goTo(*m_runs[0], shown.at(nearest));
@@ -190,8 +202,10 @@ Unit LockStep::next(SimTime limit) {
     if (due == kNever) return m_runs[0]->player.next(limit);
     if (due > limit) return Unit::Waiting;
     for (PlayedRun* run : m_runs) run->lab.advanceTo(due);
-    // Whoever is due makes one unit; if that was a step, the other one keeps up. So what is the same in both happens at once.
-    const bool besideFirst = dues[1] < dues[0] || (dues[1] == dues[0] && m_runs[1]->player.tells() && !m_runs[0]->player.tells() && !m_runs[0]->player.hasGoal());
+    // Whoever is due makes one unit; if that was a step, the other one keeps up. So what is the same in both happens at
+    // once.
+    const bool besideFirst = dues[1] < dues[0] || (dues[1] == dues[0] && m_runs[1]->player.tells() &&
+                                                   !m_runs[0]->player.tells() && !m_runs[0]->player.hasGoal());
     PlayedRun &first = *m_runs[besideFirst ? 1 : 0], &second = *m_runs[besideFirst ? 0 : 1];
     const Unit unit = first.player.next(due);
     if (second.lab.instant() < first.lab.instant()) second.player.seek(first.lab.instant());
@@ -208,7 +222,8 @@ std::optional<Instant> LockStep::find(const std::function<bool(const Lab&, const
     ahead.join();
     SimTime end = kNever;
     for (std::int64_t units = 0, looks = 0; units < kMostStepsAhead && looks < kMostLooks; ++units) {
-        if (end == kNever && shown.player.atEnd() && beside.player.atEnd()) end = std::max(shown.player.frontierTime(), beside.player.frontierTime()) + Lab::kStepLimit;
+        if (end == kNever && shown.player.atEnd() && beside.player.atEnd())
+            end = std::max(shown.player.frontierTime(), beside.player.frontierTime()) + Lab::kStepLimit;
         const Trace &a = shown.lab.trace(), &b = beside.lab.trace();
         const EventId inA = a.size(), inB = b.size();
         if (isStuck(ahead.next(end))) break;

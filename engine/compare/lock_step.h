@@ -18,8 +18,9 @@ std::optional<Parting> partingOf(const PlayedRun& a, const PlayedRun& b, SimTime
 class LockStep {
 public:
     /// What Alignment::Moment goes to.
-    static constexpr std::array kMeetings{EventKind::LeaderEstablished, EventKind::Committed, EventKind::ServerCrashed, EventKind::QuorumLost,
-                                          EventKind::SessionExpired, EventKind::RecipeAcquired, EventKind::Violation};
+    static constexpr std::array kMeetings{
+        EventKind::LeaderEstablished, EventKind::Committed,      EventKind::ServerCrashed, EventKind::QuorumLost,
+        EventKind::SessionExpired,    EventKind::RecipeAcquired, EventKind::Violation};
 
     /// `beside` comes to the instant of `shown`.
     LockStep(PlayedRun& shown, PlayedRun& beside);
@@ -40,8 +41,8 @@ public:
     /// Where the last step by Alignment::Moment has brought both.
     std::optional<EventKind> meeting() const { return m_meeting; }
 
-    /// The first instant ahead at which `isIt` says yes of (shown, beside); it is asked where more than pings have happened. Nothing moves.
-    /// Looks two minutes beyond both scripts, and at most 20,000 times.
+    /// The first instant ahead at which `isIt` says yes of (shown, beside); it is asked where more than pings have
+    /// happened. Nothing moves. Looks two minutes beyond both scripts, and at most 20,000 times.
     std::optional<Instant> find(const std::function<bool(const Lab&, const Lab&)>& isIt) const;
 
 private:

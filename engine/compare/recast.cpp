@@ -34,7 +34,8 @@ Cast castOf(const EnsembleConfig& old, int voters, ServerId firstLeader) {
 
 std::vector<ServerId> playersOf(const std::vector<ServerId>& parts, const Cast& cast) {
     std::vector<ServerId> players;
-    for (const ServerId part : parts) players.insert(players.end(), cast.at(part.value).begin(), cast.at(part.value).end());
+    for (const ServerId part : parts)
+        players.insert(players.end(), cast.at(part.value).begin(), cast.at(part.value).end());
     std::ranges::sort(players, {}, &ServerId::value);
     return players;
 }
@@ -45,10 +46,12 @@ ServerId playerOf(ServerId part, const Cast& cast) {
     return players == cast.end() || players->second.empty() ? ServerId() : players->second.front();
 }
 
-/// "S3", "S1-S3", "C1-S3"; any other word stays. The new servers are named by rank; one that is gone becomes "S?", which no line takes.
+/// "S3", "S1-S3", "C1-S3"; any other word stays. The new servers are named by rank; one that is gone becomes "S?",
+/// which no line takes.
 std::string recastWord(const std::string& word, const Cast& cast, const MyIds& oldIds) {
     if (!word.starts_with('S') && !word.starts_with('C')) return word;
-    if (const std::size_t dash = script::dashOfLink(word); dash != std::string::npos) return recastWord(word.substr(0, dash), cast, oldIds) + "-" + recastWord(word.substr(dash + 1), cast, oldIds);
+    if (const std::size_t dash = script::dashOfLink(word); dash != std::string::npos)
+        return recastWord(word.substr(0, dash), cast, oldIds) + "-" + recastWord(word.substr(dash + 1), cast, oldIds);
     if (!MyIds::idIn(word)) return word;
     const ServerId player = playerOf(oldIds.named(word), cast);
     return player ? toString(player) : "S?";
@@ -56,9 +59,12 @@ std::string recastWord(const std::string& word, const Cast& cast, const MyIds& o
 
 std::string recastLine(const Statement& statement, const Cast& cast, const MyIds& oldIds) {
     const auto* command = std::get_if<Command>(&statement.what);
-    if (const auto* c = std::get_if<StartServers>(command)) return formatCommand(StartServers{playersOf(c->servers, cast)});
-    if (const auto* c = std::get_if<Demand>(command)) return formatCommand(Demand{playersOf(c->servers, cast), c->within});
-    if (const auto* c = std::get_if<ConnectClient>(command)) return formatCommand(ConnectClient{c->client, playerOf(c->server, cast), c->timeout, c->last});
+    if (const auto* c = std::get_if<StartServers>(command))
+        return formatCommand(StartServers{playersOf(c->servers, cast)});
+    if (const auto* c = std::get_if<Demand>(command))
+        return formatCommand(Demand{playersOf(c->servers, cast), c->within});
+    if (const auto* c = std::get_if<ConnectClient>(command))
+        return formatCommand(ConnectClient{c->client, playerOf(c->server, cast), c->timeout, c->last});
     if (const auto* c = std::get_if<Partition>(command)) {
         Partition partition;
         for (const auto& side : c->sides)
@@ -67,12 +73,16 @@ std::string recastLine(const Statement& statement, const Cast& cast, const MyIds
     }
     std::string line;
     std::string_view source = statement.source;
-    for (const script::Token& token : script::takeLine(source)) line += (token.kind == script::Token::Kind::String ? script::quoted(token.text) : recastWord(token.text, cast, oldIds)) + " ";
+    for (const script::Token& token : script::takeLine(source))
+        line += (token.kind == script::Token::Kind::String ? script::quoted(token.text)
+                                                           : recastWord(token.text, cast, oldIds)) +
+                " ";
     return line;
 }
 
 /// Nothing if it is a command about a server that is gone.
-std::optional<Statement> recastStatement(const Statement& old, const Cast& cast, const MyIds& oldIds, const Scenario& scenario) {
+std::optional<Statement> recastStatement(const Statement& old, const Cast& cast, const MyIds& oldIds,
+                                         const Scenario& scenario) {
     const auto* run = std::get_if<RunUntil>(&old.what);
     if (run && run->goal.empty()) return old;
     auto parsed = parseLine(scenario.ensemble.myIds.inLines(recastLine(old, cast, oldIds)), scenario);
@@ -108,7 +118,8 @@ bool namesVoters(const Script& script) {
         const auto* change = std::get_if<ChangeZooCfg>(std::get_if<Command>(&s.what));
         return change && !(change->voters.empty() && change->observers.empty());
     };
-    return std::ranges::any_of(script.scenario.ensemble.members, [](const MemberConfig& m) { return m.group != 0; }) || std::ranges::any_of(script.statements, inFile);
+    return std::ranges::any_of(script.scenario.ensemble.members, [](const MemberConfig& m) { return m.group != 0; }) ||
+           std::ranges::any_of(script.statements, inFile);
 }
 
 }  // namespace
@@ -124,10 +135,12 @@ Phrase recast(Script& script, std::int64_t voters, ServerId firstLeader) {
     const MyIds oldIds = scenario.ensemble.myIds;
     scenario.ensemble.myIds = oldIds.resized(static_cast<int>(voters + observers));
     scenario.ensemble.members.clear();
-    for (int i = 1; i <= voters + observers; ++i) scenario.ensemble.members.push_back({ServerId{i}, i > voters, 1, 0, true});
+    for (int i = 1; i <= voters + observers; ++i)
+        scenario.ensemble.members.push_back({ServerId{i}, i > voters, 1, 0, true});
     for (const auto& [part, disk] : std::exchange(scenario.disks, {}))
         for (const ServerId player : cast.at(part)) scenario.disks[player.value] = disk;
-    if (const ServerId player = playerOf(firstLeader, cast); player && player != firstLeader) script.notes.push_back(say::takesPartOf(scenario.ensemble.myIds.name(player), oldIds.name(firstLeader)));
+    if (const ServerId player = playerOf(firstLeader, cast); player && player != firstLeader)
+        script.notes.push_back(say::takesPartOf(scenario.ensemble.myIds.name(player), oldIds.name(firstLeader)));
 
     bool isSaid = false;
     for (const Statement& old : std::exchange(script.statements, {})) {

@@ -7,8 +7,9 @@
 namespace zab {
 
 /// Changes a lenient script so that so many servers vote; observers come after them. Empty = done; else why not.
-/// If the voter with the largest id was the first to lead, the new largest id takes its part: the leader's crash stays the leader's crash.
-/// Each further server starts with one of the others, with the same disk, and is on its side of a partition.
+/// If the voter with the largest id was the first to lead, the new largest id takes its part: the leader's crash stays
+/// the leader's crash. Each further server starts with one of the others, with the same disk, and is on its side of a
+/// partition.
 Phrase recast(Script& script, std::int64_t voters, ServerId firstLeader);
 
 }  // namespace zab

@@ -43,8 +43,7 @@ private:
         if (now == m_told) return;
         const PendingInput* next = m_lab.peek();
         const bool isAmid = next && next->due <= now.time;
-        m_statements.push_back(waitFor(now.time - m_told.time, !isAmid ? 0 : now.steps > 0 ? now.steps
-                                                                                           : -1));
+        m_statements.push_back(waitFor(now.time - m_told.time, !isAmid ? 0 : now.steps > 0 ? now.steps : -1));
     }
 
     void addCommand(const LoggedCommand& logged) {
@@ -52,7 +51,9 @@ private:
         addWait();
         Statement statement{0, formatCommand(logged.command, m_lab.scenario().ensemble.myIds), logged.command};
         if (const std::uint64_t* number = script::packetNumberOf(std::get<Command>(statement.what)))
-            if (const PendingInput* in = m_lab.world().pending().find([number](const PendingInput& p) { return p.sequence == *number; })) statement.packet = nameOf(*in);
+            if (const PendingInput* in =
+                    m_lab.world().pending().find([number](const PendingInput& p) { return p.sequence == *number; }))
+                statement.packet = nameOf(*in);
         m_statements.push_back(std::move(statement));
         m_lab.stepInput();
         m_told = m_lab.instant();
@@ -65,7 +66,8 @@ private:
             const Statement& statement = player.script().statements[m_beat];
             const auto* goal = std::get_if<RunUntil>(&statement.what);
             const auto [step, time] = player.begunAt(m_beat);
-            if (!goal || goal->goal.empty() || step < m_lab.step() || time < m_lab.world().now() || time > lastTime) continue;
+            if (!goal || goal->goal.empty() || step < m_lab.step() || time < m_lab.world().now() || time > lastTime)
+                continue;
             moveTo(step, time);
             script::Until until(*goal, m_lab);
             Lab ahead = m_lab;

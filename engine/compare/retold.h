@@ -13,7 +13,8 @@ struct Retold {
     ServerId firstLeader;
 };
 
-/// To the end of its script; nothing if that is more than two million steps ahead. In the same scenario they give the same events, but for texts.
+/// To the end of its script; nothing if that is more than two million steps ahead. In the same scenario they give the
+/// same events, but for texts.
 std::optional<Retold> retold(const PlayedRun& run);
 /// "run 2ms"; `steps` as RunUntil::count.
 Statement waitFor(SimTime time, std::int64_t steps = 0);

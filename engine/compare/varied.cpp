@@ -17,15 +17,17 @@ bool isMovableFault(const Statement& statement) {
     if (const auto* c = std::get_if<FreezeClient>(command)) return c->frozen;
     if (const auto* c = std::get_if<FillDisk>(command)) return c->full;
     if (const auto* c = std::get_if<SetLying>(command)) return c->lies;
-    return std::get_if<CrashServer>(command) || std::get_if<CrashClient>(command) || std::get_if<CutLink>(command) || std::get_if<Partition>(command) ||
-           std::get_if<ForceTimeout>(command);
+    return std::get_if<CrashServer>(command) || std::get_if<CrashClient>(command) || std::get_if<CutLink>(command) ||
+           std::get_if<Partition>(command) || std::get_if<ForceTimeout>(command);
 }
 
-/// Faults that come together are one. What follows keeps its order, and its time where a wait can make up for the delay.
+/// Faults that come together are one. What follows keeps its order, and its time where a wait can make up for the
+/// delay.
 Phrase delayFault(std::vector<Statement>& statements, std::size_t past, SimTime delay) {
     const auto present = statements.begin() + static_cast<std::ptrdiff_t>(past);
     const auto newest = std::find_if(std::make_reverse_iterator(present), statements.rend(), isMovableFault);
-    auto at = newest == statements.rend() ? std::find_if(present, statements.end(), isMovableFault) : std::find_if_not(newest, statements.rend(), isMovableFault).base();
+    auto at = newest == statements.rend() ? std::find_if(present, statements.end(), isMovableFault)
+                                          : std::find_if_not(newest, statements.rend(), isMovableFault).base();
     if (at == statements.end()) return say::noFaultToMove;
     if (delay.us <= 0) return say::changesNothing;
     for (at = statements.insert(at, waitFor(delay)) + 1; at != statements.end() && delay.us > 0; ++at) {
@@ -51,7 +53,8 @@ Phrase changeOneThing(Script& script, const Variation& variation, std::size_t pa
         case Variation::Kind::AsIn: variants = {before.broken, defectsOf(variation.release), variation.release}; break;
         case Variation::Kind::Seed: script.scenario.seed = static_cast<std::uint64_t>(variation.number); break;
     }
-    const bool isSame = variants.broken == before.broken && variants.defects == before.defects && script.scenario.seed == seed;
+    const bool isSame =
+        variants.broken == before.broken && variants.defects == before.defects && script.scenario.seed == seed;
     return isSame ? Phrase(say::changesNothing) : Phrase();
 }
 

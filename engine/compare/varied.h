@@ -9,8 +9,9 @@
 
 namespace zab {
 
-/// The whole history of the run, with what its script still has to do, as a lenient script without texts and expectations; or one sentence why not.
-/// The fault that moves is the newest one where the run stands, or else the first to come. Costs about two plays of the run.
+/// The whole history of the run, with what its script still has to do, as a lenient script without texts and
+/// expectations; or one sentence why not. The fault that moves is the newest one where the run stands, or else the
+/// first to come. Costs about two plays of the run.
 std::variant<Script, Phrase> varied(const PlayedRun& run, const Variation& variation);
 
 }  // namespace zab

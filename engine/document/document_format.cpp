@@ -9,7 +9,9 @@
 namespace zab {
 namespace {
 
-std::string placeWords(RunPlace place) { return script::secondsText(place.time) + " after " + std::to_string(place.step); }
+std::string placeWords(RunPlace place) {
+    return script::secondsText(place.time) + " after " + std::to_string(place.step);
+}
 
 std::string variationWords(const Variation& variation) {
     switch (variation.kind) {
@@ -38,13 +40,16 @@ std::string headOfFuture(const SavedFuture& future) {
     if (future.unscripted) add("unscripted");
     if (info.variation) add("varied " + variationWords(*info.variation));
     if (info.leftAt != kNoEvent || info.variation)
-        add("left " + script::secondsText(info.leftTime) + " text " + std::to_string(info.text) + (info.leftAt == kNoEvent ? "" : " event " + std::to_string(info.leftAt)));
-    for (const BranchInfo::Deed& deed : info.deeds) add("deed " + std::to_string(deed.step) + " " + script::quoted(deed.line));
+        add("left " + script::secondsText(info.leftTime) + " text " + std::to_string(info.text) +
+            (info.leftAt == kNoEvent ? "" : " event " + std::to_string(info.leftAt)));
+    for (const BranchInfo::Deed& deed : info.deeds)
+        add("deed " + std::to_string(deed.step) + " " + script::quoted(deed.line));
     if (!info.path.empty()) add("follows " + script::quoted(info.path));
     add("played " + placeWords(future.played));
     add("cursor " + placeWords(future.cursor));
     if (future.resumes) add("resumes " + placeWords(*future.resumes));
-    for (const Bookmark& mark : info.bookmarks) add("bookmark " + placeWords(mark.at) + (mark.note.empty() ? "" : " " + script::quoted(mark.note)));
+    for (const Bookmark& mark : info.bookmarks)
+        add("bookmark " + placeWords(mark.at) + (mark.note.empty() ? "" : " " + script::quoted(mark.note)));
     for (const auto& [step, counts] : info.votes) {
         std::string line = "votes after " + std::to_string(step) + " are";
         for (const int count : counts) line.append(" ").append(std::to_string(count));
@@ -56,7 +61,8 @@ std::string headOfFuture(const SavedFuture& future) {
 }  // namespace
 
 std::string formatDocument(const Document& document) {
-    std::string out = "version " + std::to_string(script::kDocumentVersion) + "\nshown " + std::to_string(document.shown + 1);
+    std::string out =
+        "version " + std::to_string(script::kDocumentVersion) + "\nshown " + std::to_string(document.shown + 1);
     if (document.beside != BranchInfo::kNone) out += " beside " + std::to_string(document.beside + 1);
     out += document.view.empty() ? "\n" : "\nview " + script::quoted(document.view) + "\n";
     for (const SavedFuture& future : document.futures) {
@@ -76,7 +82,9 @@ Document documentOf(Script script, std::string text) {
 }
 
 Script scriptOfAll(const Document& document) {
-    const auto nameOf = [](const BranchInfo& info) { return info.name.empty() ? "future " + std::to_string(info.id + 1) : info.name; };
+    const auto nameOf = [](const BranchInfo& info) {
+        return info.name.empty() ? "future " + std::to_string(info.id + 1) : info.name;
+    };
     Script all = *document.futures.front().info.script;
     if (document.isScript) return all;
     all.others.clear();
@@ -89,10 +97,13 @@ Script scriptOfAll(const Document& document) {
     }
     std::set<std::string> names{all.branch};
     for (const Script& other : all.others) names.insert(other.branch);
-    const auto isLost = [&](const BranchComparison& comparison) { return !names.contains(comparison.other); };  // deleted or renamed
+    const auto isLost = [&](const BranchComparison& comparison) {
+        return !names.contains(comparison.other);
+    };  // deleted or renamed
     std::erase_if(all.comparisons, isLost);
     for (Script& other : all.others) std::erase_if(other.comparisons, isLost);
-    if (all.branch.empty() && !all.others.empty()) all.branch = all.title.empty() ? nameOf(document.futures.front().info) : all.title;
+    if (all.branch.empty() && !all.others.empty())
+        all.branch = all.title.empty() ? nameOf(document.futures.front().info) : all.title;
     return all;
 }
 

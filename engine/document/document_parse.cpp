@@ -47,8 +47,10 @@ std::int64_t versionAtTop(std::string_view text) {
     return 0;
 }
 
-/// `text` begins in that line of its file, and is cut before the first line that cannot be read. Null if no script is left.
-std::shared_ptr<const Script> scriptUpToDamage(std::string& text, int firstLine, const std::string& file, std::optional<ScriptError>& damage) {
+/// `text` begins in that line of its file, and is cut before the first line that cannot be read. Null if no script is
+/// left.
+std::shared_ptr<const Script> scriptUpToDamage(std::string& text, int firstLine, const std::string& file,
+                                               std::optional<ScriptError>& damage) {
     constexpr int kMostCuts = 20;  // a cut may leave a question without its answer, which is cut as well
     for (int cuts = 0; cuts < kMostCuts; ++cuts) {
         auto parsed = parseScript(std::string(static_cast<std::size_t>(firstLine - 1), '\n').append(text), file);
@@ -108,7 +110,8 @@ void takeVotes(LineReader& line, BranchInfo& info) {
     const std::int64_t step = line.number(say::inputsBefore, 0, kMostSavedSteps);
     line.expectWord("are");
     std::vector<int> counts;
-    while (!line.atEnd() && counts.size() < Option::kMost) counts.push_back(static_cast<int>(line.number(say::howMany, 0, 1'000'000)));
+    while (!line.atEnd() && counts.size() < Option::kMost)
+        counts.push_back(static_cast<int>(line.number(say::howMany, 0, 1'000'000)));
     info.votes[step] = std::move(counts);
 }
 
@@ -151,9 +154,11 @@ public:
             const std::string_view raw = takeRawLine(text);
             std::optional<LineReader> line = readerOfRaw(raw);
             const bool ends = line && line->isWord("end") && line->peek(1).kind == script::Token::Kind::End;
-            if (hasEnd && !(line && line->atEnd()) && !m_document.damage) m_document.damage = {m_file, m_line, 1, say::documentGoesOn};
+            if (hasEnd && !(line && line->atEnd()) && !m_document.damage)
+                m_document.damage = {m_file, m_line, 1, say::documentGoesOn};
             if (!line || !line->atEnd()) hasEnd = ends;
-            const bool isTorn = !hasEnd && !raw.ends_with('\n') && !raw.ends_with('\r');  // "crash S1" may have been "crash S12"
+            const bool isTorn =
+                !hasEnd && !raw.ends_with('\n') && !raw.ends_with('\r');  // "crash S1" may have been "crash S12"
             if (isTorn) break;
             if (!ends) take(raw, line);
         }
@@ -161,14 +166,18 @@ public:
         finishFuture();
         // What a cut has left of the last future is no mistake of its own.
         if (!hasEnd && !before) m_document.damage = {m_file, m_line, 1, say::documentIsCutOff};
-        if (m_document.futures.empty()) return m_document.damage.value_or(ScriptError{m_file, m_line, 1, say::expectedFound(say::aFutureLine, say::endOfLine)});
+        if (m_document.futures.empty())
+            return m_document.damage.value_or(
+                ScriptError{m_file, m_line, 1, say::expectedFound(say::aFutureLine, say::endOfLine)});
         m_document.shown = std::max(idOf(m_shown), BranchInfo::kLesson);
         m_document.beside = idOf(m_beside) == m_document.shown ? BranchInfo::kNone : idOf(m_beside);
         return std::move(m_document);
     }
 
 private:
-    static int takeNumber(LineReader& line) { return static_cast<int>(line.number(say::aFutureNumber, 1, Document::kMostFutures)); }
+    static int takeNumber(LineReader& line) {
+        return static_cast<int>(line.number(say::aFutureNumber, 1, Document::kMostFutures));
+    }
     int idOf(int number) const { return m_ids.contains(number) ? m_ids.at(number) : BranchInfo::kNone; }
 
     void take(std::string_view raw, std::optional<LineReader>& line) {
@@ -186,7 +195,8 @@ private:
 
     /// A misspelt line of the head must not cost the whole future.
     void beginScript(std::string_view raw, LineReader& line) {
-        if ((raw.starts_with(' ') || raw.starts_with('\t')) && beginsWithNoWordOfScripts(raw)) line.failExpected(say::aHeadLine);
+        if ((raw.starts_with(' ') || raw.starts_with('\t')) && beginsWithNoWordOfScripts(raw))
+            line.failExpected(say::aHeadLine);
         m_firstLine = m_line;
     }
 
@@ -209,7 +219,8 @@ private:
         m_number = 0;
         m_number = takeNumber(line);
         if (line.acceptWord("of")) future.info.parent = idOf(takeNumber(line));
-        if (line.acceptWord("branch")) future.fileBranch = static_cast<int>(line.number(say::howMany, 2, Script::kMostBranches));
+        if (line.acceptWord("branch"))
+            future.fileBranch = static_cast<int>(line.number(say::howMany, 2, Script::kMostBranches));
         line.expectEnd();
     }
 
@@ -242,18 +253,22 @@ private:
 
 }  // namespace
 
-std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const std::string& file, const FileReader& readFile) {
+std::variant<Document, ScriptError> parseDocument(std::string_view bytes, const std::string& file,
+                                                  const FileReader& readFile) {
     std::string held;
     const std::string_view text = script::asUtf8(bytes, held);
     const std::int64_t version = versionAtTop(text);
     if (version == script::kDocumentVersion) return DocumentReader(file).read(text);
     auto parsed = parseScript(bytes, file, {}, readFile);
     const bool isSavedRun = version > 0 && version <= script::kRunVersion;
-    const std::string_view torn = isSavedRun ? tornLineOf(text, std::holds_alternative<Script>(parsed)) : std::string_view();
+    const std::string_view torn =
+        isSavedRun ? tornLineOf(text, std::holds_alternative<Script>(parsed)) : std::string_view();
     const std::string_view lines = text.substr(0, text.size() - torn.size());
     if (!torn.empty()) parsed = parseScript(lines, file, {}, readFile);
     if (auto* script = std::get_if<Script>(&parsed)) {
-        if (!torn.empty()) script->warnings.push_back({file, static_cast<int>(std::ranges::count(lines, '\n')) + 1, 1, say::lastLineIsTorn});
+        if (!torn.empty())
+            script->warnings.push_back(
+                {file, static_cast<int>(std::ranges::count(lines, '\n')) + 1, 1, say::lastLineIsTorn});
         return documentOf(std::move(*script), std::string(lines));
     }
     std::string whole(lines);

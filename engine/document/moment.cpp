@@ -9,7 +9,9 @@
 namespace zab {
 namespace {
 
-SimTime timeOfNewestEvent(const Lab& lab) { return lab.trace().size() > 0 ? lab.trace().at(lab.trace().size() - 1).time : SimTime(); }
+SimTime timeOfNewestEvent(const Lab& lab) {
+    return lab.trace().size() > 0 ? lab.trace().at(lab.trace().size() - 1).time : SimTime();
+}
 
 /// The step up to which the script does by itself what the run has done; nothing if it does so up to the cursor.
 std::optional<std::int64_t> stepOfParting(const PlayedRun& run, const Script& script) {
@@ -21,11 +23,15 @@ std::optional<std::int64_t> stepOfParting(const PlayedRun& run, const Script& sc
     while (plain.lab.step() < cursor.step && !plain.player.atEnd()) {
         const std::int64_t step = plain.lab.step();
         const LoggedCommand* due = same < done.size() && done[same].step == step ? &done[same] : nullptr;
-        if (const Unit unit = plain.player.next(cursor.time); unit == Unit::Waiting || unit == Unit::Idle || plain.lab.step() < step) return step;
+        if (const Unit unit = plain.player.next(cursor.time);
+            unit == Unit::Waiting || unit == Unit::Idle || plain.lab.step() < step)
+            return step;
         if (plain.lab.step() == step) continue;
         const std::vector<LoggedCommand>& its = plain.lab.commands();
         const bool commands = its.size() > same;
-        if (plain.lab.step() > step + 1 || commands != (due != nullptr) || (due && (due->time != its.back().time || due->line != its.back().line))) return step;
+        if (plain.lab.step() > step + 1 || commands != (due != nullptr) ||
+            (due && (due->time != its.back().time || due->line != its.back().line)))
+            return step;
         same += commands ? 1 : 0;
     }
     return same < done.size() && done[same].step < cursor.step ? std::optional(done[same].step) : std::nullopt;
@@ -35,8 +41,10 @@ bool findShipped(ToldRun& told, const PlayedRun& run, std::span<const ShippedScr
     const Script& own = run.player.script();
     for (const ShippedScript& file : shipped) {
         told.file = file.script;
-        for (told.branch = 0; file.script->title == own.title && told.branch <= file.script->others.size(); ++told.branch) {
-            if (run.player.tells() ? !isSameScript(told.script(), own) : told.script().scenario != own.scenario) continue;
+        for (told.branch = 0; file.script->title == own.title && told.branch <= file.script->others.size();
+             ++told.branch) {
+            if (run.player.tells() ? !isSameScript(told.script(), own) : told.script().scenario != own.scenario)
+                continue;
             told.shipped = file.name, told.text = file.text;
             return true;
         }
@@ -58,7 +66,9 @@ ToldRun toldRun(const PlayedRun& run, std::span<const ShippedScript> shipped) {
         told.text = withoutDefaults(run.player.document());
         told.file = std::make_shared<const Script>(std::get<Script>(parseScript(told.text, {})));
     }
-    if (!told.leftAt && !run.player.tells() && (run.player.isLeft() || !isSameScript(told.script(), run.player.script()))) told.leftAt = cursor.step;
+    if (!told.leftAt && !run.player.tells() &&
+        (run.player.isLeft() || !isSameScript(told.script(), run.player.script())))
+        told.leftAt = cursor.step;
     Lab past = run.lab;
     std::int64_t step = told.leftAt.value_or(0);
     for (const LoggedCommand& command : run.lab.commands()) {
@@ -73,7 +83,8 @@ ToldRun toldRun(const PlayedRun& run, std::span<const ShippedScript> shipped) {
 }
 
 bool follow(PlayedRun& run, ToldRun::Way way, const std::function<bool()>& givesUp) {
-    return goToStep(run, run.lab.step() + way.steps, givesUp) && goTo(run, {run.lab.step(), timeOfNewestEvent(run.lab) + way.wait}, givesUp);
+    return goToStep(run, run.lab.step() + way.steps, givesUp) &&
+           goTo(run, {run.lab.step(), timeOfNewestEvent(run.lab) + way.wait}, givesUp);
 }
 
 }  // namespace zab

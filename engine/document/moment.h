@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A moment in as few bytes as possible: a lesson that ships by its name, what a person has done in it, and where the run stands.
+// A moment in as few bytes as possible: a lesson that ships by its name, what a person has done in it, and where the
+// run stands.
 #pragma once
 
 #include "engine/document/branch_info.h"
@@ -49,7 +50,8 @@ struct SharedMoment {
     std::string view;  ///< see Document::view
 };
 
-/// Costs a play of the shipped script that it has come from, and a seek for each deed. Any other run is told by its whole document.
+/// Costs a play of the shipped script that it has come from, and a seek for each deed. Any other run is told by its
+/// whole document.
 ToldRun toldRun(const PlayedRun& run, std::span<const ShippedScript> shipped);
 
 /// From the step where the run stands. False if it was given up.

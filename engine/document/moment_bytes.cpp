@@ -43,7 +43,8 @@ std::string keyOfShipped(std::string_view name) {
 class MomentWriter {
 public:
     std::string write(const SharedMoment& moment) {
-        for (std::size_t i = 0; i < moment.runs.size(); ++i) run(moment.runs[i], (i == moment.shown ? kIsShown : 0U) | (i + 1 < moment.runs.size() ? kHasSecond : 0U));
+        for (std::size_t i = 0; i < moment.runs.size(); ++i)
+            run(moment.runs[i], (i == moment.shown ? kIsShown : 0U) | (i + 1 < moment.runs.size() ? kHasSecond : 0U));
         if (!moment.view.empty()) line(moment.view);
         return std::move(m_out);
     }
@@ -60,26 +61,33 @@ private:
     }
 
     void word(std::string_view text, unsigned last) {
-        const auto code = [&](std::ptrdiff_t value) { m_out += static_cast<char>(static_cast<unsigned>(value) | last); };
+        const auto code = [&](std::ptrdiff_t value) {
+            m_out += static_cast<char>(static_cast<unsigned>(value) | last);
+        };
         const auto* listed = std::ranges::find(kMomentWords, text);
         const auto earlier = std::ranges::find(m_earlier, text);
         const std::optional<std::int64_t> value = script::parseNumber(text);
         if (listed != std::end(kMomentWords)) code(listed - std::begin(kMomentWords));
-        else if (value && std::to_string(*value) == text) code(NumberFollows), number(static_cast<std::uint64_t>(*value));
-        else if (earlier != m_earlier.end()) code(EarlierWordFollows), number(static_cast<std::uint64_t>(earlier - m_earlier.begin()));
+        else if (value && std::to_string(*value) == text)
+            code(NumberFollows), number(static_cast<std::uint64_t>(*value));
+        else if (earlier != m_earlier.end())
+            code(EarlierWordFollows), number(static_cast<std::uint64_t>(earlier - m_earlier.begin()));
         else code(WordFollows), bytes(text), m_earlier.emplace_back(text);
     }
     void line(std::string_view text) {
-        for (std::size_t blank = 0; (blank = text.find(' ')) != std::string_view::npos; text.remove_prefix(blank + 1)) word(text.substr(0, blank), 0);
+        for (std::size_t blank = 0; (blank = text.find(' ')) != std::string_view::npos; text.remove_prefix(blank + 1))
+            word(text.substr(0, blank), 0);
         word(text, EndsLine);
     }
 
     void run(const ToldRun& told, unsigned flags) {
-        number(flags | (told.shipped.empty() ? 0U : kIsShipped) | (told.leftAt ? kIsLeft : 0U) | told.branch * kBranchUnit);
+        number(flags | (told.shipped.empty() ? 0U : kIsShipped) | (told.leftAt ? kIsLeft : 0U) |
+               told.branch * kBranchUnit);
         if (told.shipped.empty()) bytes(told.text);
         else m_out += keyOfShipped(told.shipped);
         if (told.leftAt) number(static_cast<std::uint64_t>(*told.leftAt)), number(told.deeds.size());
-        for (const ToldRun::Deed& deed : told.deeds) way(deed.way), line(formatCommand(deed.command, told.script().scenario.ensemble.myIds));
+        for (const ToldRun::Deed& deed : told.deeds)
+            way(deed.way), line(formatCommand(deed.command, told.script().scenario.ensemble.myIds));
         way(told.cursor);
         m_out += static_cast<char>(told.fingerprint);
     }
@@ -133,7 +141,8 @@ private:
     std::string_view bytes() { return take(number(m_rest.size())); }
     ToldRun::Way way() {
         const std::uint64_t steps = number(2 * kMostSteps);
-        return {static_cast<std::int64_t>(steps / 2), usec(steps % 2 == 0 ? 0 : static_cast<std::int64_t>(number(script::kLongestTime.us)))};
+        return {static_cast<std::int64_t>(steps / 2),
+                usec(steps % 2 == 0 ? 0 : static_cast<std::int64_t>(number(script::kLongestTime.us)))};
     }
 
     std::string word(unsigned code) {
@@ -157,7 +166,8 @@ private:
     void file(ToldRun& told, bool isShipped) {
         if (isShipped) {
             const std::string_view key = take(3);
-            const auto found = std::ranges::find_if(m_shipped, [key](const ShippedScript& s) { return keyOfShipped(s.name) == key; });
+            const auto found =
+                std::ranges::find_if(m_shipped, [key](const ShippedScript& s) { return keyOfShipped(s.name) == key; });
             if (found == m_shipped.end()) throw Failure{say::momentOfUnknownLesson};
             told.shipped = found->name, told.text = found->text, told.file = found->script;
             return;

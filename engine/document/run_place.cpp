@@ -19,7 +19,9 @@ bool playToStep(PlayedRun& run, std::int64_t step, SimTime limit, const std::fun
 
 RunPlace placeOf(const PlayedRun& run) { return {run.lab.step(), run.lab.world().now()}; }
 
-bool goToStep(PlayedRun& run, std::int64_t step, const std::function<bool()>& givesUp) { return playToStep(run, step, kNever, givesUp); }
+bool goToStep(PlayedRun& run, std::int64_t step, const std::function<bool()>& givesUp) {
+    return playToStep(run, step, kNever, givesUp);
+}
 
 bool goTo(PlayedRun& run, RunPlace place, const std::function<bool()>& givesUp) {
     if (!playToStep(run, place.step, place.time, givesUp)) return false;

@@ -12,8 +12,8 @@ struct PlayedRun;
 
 RunPlace placeOf(const PlayedRun& run);
 
-/// Back, or on by its script and beyond that. What fails on the way is passed over, and a run that goes another way now stops at that time.
-/// `givesUp` is asked at every step; yes leaves the run where it is, and the result is false.
+/// Back, or on by its script and beyond that. What fails on the way is passed over, and a run that goes another way now
+/// stops at that time. `givesUp` is asked at every step; yes leaves the run where it is, and the result is false.
 bool goTo(PlayedRun& run, RunPlace place, const std::function<bool()>& givesUp = {});
 
 /// The same to right behind that step, whenever it is made.

@@ -11,10 +11,7 @@
 
 namespace zab::files::system {
 
-enum class Kind { Missing,
-                  Regular,
-                  Folder,
-                  Stream };  ///< Stream: a pipe, a socket or a device
+enum class Kind { Missing, Regular, Folder, Stream };  ///< Stream: a pipe, a socket or a device
 
 struct Status {
     Kind kind = Kind::Missing;

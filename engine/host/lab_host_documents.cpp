@@ -14,7 +14,8 @@ void LabHost::carryOutRequest(const OpenDocument& r) {
     m_playback.setAlignment(Alignment::Time);
     begin(r.run);
     lab().setCarrier({});  // nobody watches: the direct way is the quicker one
-    for (Notice& said : m_branches.playSaved(r.document, [this] { return interrupted(); })) notice(said.kind, std::move(said.text));
+    for (Notice& said : m_branches.playSaved(r.document, [this] { return interrupted(); }))
+        notice(said.kind, std::move(said.text));
     attach();
 }
 
@@ -22,7 +23,8 @@ void LabHost::carryOutRequest(const OpenMoment& r) {
     const ToldRun& first = r.moment.runs.at(0);
     m_loads = true;
     if (r.alone) m_branches.load(documentOf(*first.file, first.text));
-    else if (m_branches.empty() || !isSameScript(*m_branches.infos().front().script, *first.file)) m_branches.open(*first.file, first.text);
+    else if (m_branches.empty() || !isSameScript(*m_branches.infos().front().script, *first.file))
+        m_branches.open(*first.file, first.text);
     m_playback.setAlignment(Alignment::Time);
     begin(r.run);
     lab().setCarrier({});

@@ -38,7 +38,8 @@ void LabHost::carryOutRequest(const Align& r) {
 
 void LabHost::carryOutRequest(const ToParting&) {
     m_playback.pause();
-    if (const std::optional<Parting>& parting = m_branches.parting(); parting && m_branches.both()) m_branches.both()->seek({parting->time, parting->steps});
+    if (const std::optional<Parting>& parting = m_branches.parting(); parting && m_branches.both())
+        m_branches.both()->seek({parting->time, parting->steps});
 }
 
 void LabHost::carryOutRequest(const ToDifference&) {
@@ -64,7 +65,8 @@ void LabHost::addBeside(Batch& batch) {
     batch.beside = std::make_shared<Batch>(batchOf(m_beside.id, m_beside.run, m_beside.captioner));
     if (isAnother) batch.beside->first = 0;
     const auto [a, b] = std::minmax({m_branches.shownId(), m_beside.id});
-    batch.differences = batch.beside->differences = std::make_shared<const Differences>(differencesOf(m_branches.run(a).lab, m_branches.run(b).lab));
+    batch.differences = batch.beside->differences =
+        std::make_shared<const Differences>(differencesOf(m_branches.run(a).lab, m_branches.run(b).lab));
 }
 
 }  // namespace zab

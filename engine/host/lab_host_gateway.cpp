@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Real clients in the window. They cannot go back in time: while the run stands in its past they wait, and in another future they come anew.
-// Showing another run closes the gateway: a client that comes back by itself would take the lecturer out of the lesson.
+// Real clients in the window. They cannot go back in time: while the run stands in its past they wait, and in another
+// future they come anew. Showing another run closes the gateway: a client that comes back by itself would take the
+// lecturer out of the lesson.
 #include "engine/host/lab_host.h"
 #include "engine/serve/gateway.h"
 
@@ -23,7 +24,8 @@ void LabHost::openGateway(GatewayOptions options) {
         if (m_branches.shownId() != shown) attach();
         m_changed = true;
     };
-    m_gateway = std::make_unique<Gateway>(std::move(options), Gateway::Run{[this]() -> const World& { return lab().world(); }, execute, [] {}});
+    m_gateway = std::make_unique<Gateway>(
+        std::move(options), Gateway::Run{[this]() -> const World& { return lab().world(); }, execute, [] {}});
     if (Phrase why = m_gateway->open(lab().scenario().ensemble.serverCount()); !why.empty()) {
         m_gateway.reset();
         return notice(Notice::Kind::Refused, std::move(why));
@@ -47,7 +49,8 @@ void LabHost::tapClients() {
 }
 
 void LabHost::keepClientsAlive() {
-    if (m_gateway && !m_branches.both() && !player().isReplaying() && lab().step() >= m_toldStep) m_gateway->keepAlive([this](const Command& ping) { lab().execute(ping); });
+    if (m_gateway && !m_branches.both() && !player().isReplaying() && lab().step() >= m_toldStep)
+        m_gateway->keepAlive([this](const Command& ping) { lab().execute(ping); });
 }
 
 void LabHost::serveClients() {

@@ -11,14 +11,16 @@ constexpr std::size_t kAnswerBytes = 120;  // more than any stage has room for
 /// It ends soon after kAnswerBytes.
 std::string joinedWords(const auto& items, std::string_view between, const auto& wordOf) {
     std::string out;
-    for (auto item = items.begin(); item != items.end() && out.size() <= kAnswerBytes; ++item) out.append(item == items.begin() ? "" : between).append(wordOf(*item));
+    for (auto item = items.begin(); item != items.end() && out.size() <= kAnswerBytes; ++item)
+        out.append(item == items.begin() ? "" : between).append(wordOf(*item));
     return out;
 }
 
 std::string whatWasRead(OpCode op, const Reply& reply) {
     const auto ofPart = [](const Reply& part) {
         if (part.error != ErrorCode::Ok) return std::string(errorName(part.error));
-        return part.op == OpCode::GetData ? '"' + whatWasRead(part.op, part) + '"' : '[' + whatWasRead(part.op, part) + ']';
+        return part.op == OpCode::GetData ? '"' + whatWasRead(part.op, part) + '"'
+                                          : '[' + whatWasRead(part.op, part) + ']';
     };
     if (op == OpCode::MultiRead) return joinedWords(reply.parts, " | ", ofPart);
     if (reply.error != ErrorCode::Ok) return {};
@@ -26,7 +28,8 @@ std::string whatWasRead(OpCode op, const Reply& reply) {
         case OpCode::GetData: return reply.data.substr(0, kAnswerBytes + 1);
         case OpCode::GetAcl: return aclText(reply.acl);
         case OpCode::GetAllChildrenNumber: return std::to_string(reply.number);
-        case OpCode::WhoAmI: return joinedWords(reply.ids, ", ", [](const AuthId& id) { return id.scheme + ":" + id.id; });
+        case OpCode::WhoAmI:
+            return joinedWords(reply.ids, ", ", [](const AuthId& id) { return id.scheme + ":" + id.id; });
         default: return joinedWords(reply.children, ", ", [](const std::string& name) { return name; });
     }
 }

@@ -7,7 +7,8 @@
 
 namespace zab {
 
-/// `path`: of the call, unless the reply names one. Of what was read, the first 120 bytes; the cost does not grow with the reply.
+/// `path`: of the call, unless the reply names one. Of what was read, the first 120 bytes; the cost does not grow with
+/// the reply.
 AnswerView answerView(OpCode op, const std::string& path, const Reply& reply);
 
 }  // namespace zab

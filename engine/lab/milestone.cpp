@@ -26,9 +26,13 @@ News newsOf(const Event& e) {
         case LeaderEstablished:
         case QuorumLost:
         case SessionExpired: return News::Always;
-        case StateChanged: return e.args[0] == static_cast<std::int64_t>(ServerState::Looking) ? News::Once : News::Never;
-        case SyncPlanned: return e.args[0] != static_cast<std::int64_t>(SyncMode::Diff) || e.args[2] < e.args[4] ? News::Once : News::Never;  // it lacks something
-        case Violation:                                                                                                                       // one brings others after it
+        case StateChanged:
+            return e.args[0] == static_cast<std::int64_t>(ServerState::Looking) ? News::Once : News::Never;
+        case SyncPlanned:
+            return e.args[0] != static_cast<std::int64_t>(SyncMode::Diff) || e.args[2] < e.args[4]
+                       ? News::Once
+                       : News::Never;  // it lacks something
+        case Violation:                // one brings others after it
         case RoundJumped:
         case VoteChanged:
         case LeaderElected:
@@ -49,11 +53,15 @@ News newsOf(const Event& e) {
         case ProposalMade:
         case Committed: return News::OfAWrite;
         case ClientReply: return News::OfAnswers;
-        case ClientRequest: return isRealClient(e.actor.client()) && e.args[1] >= 0 ? News::Always : News::Never;  // it stands for a command
+        case ClientRequest:
+            return isRealClient(e.actor.client()) && e.args[1] >= 0 ? News::Always
+                                                                    : News::Never;  // it stands for a command
         default: break;
     }
     if (e.rule == RuleId::RequestFails) return News::OfAWrite;
-    if (e.rule == RuleId::ListProposed || e.rule == RuleId::ListInForce || e.rule == RuleId::LeaderHandsOver || e.rule == RuleId::ReadOnlyServes) return News::Once;
+    if (e.rule == RuleId::ListProposed || e.rule == RuleId::ListInForce || e.rule == RuleId::LeaderHandsOver ||
+        e.rule == RuleId::ReadOnlyServes)
+        return News::Once;
     return e.rule != RuleId::None && ruleInfo(e.rule).group >= RuleGroup::SwitchedOff ? News::Once : News::Never;
 }
 
@@ -61,12 +69,15 @@ News newsOf(const Event& e) {
 bool tellsAlready(const Event& earlier, const Event& e, News news) {
     const bool ofRecipe = earlier.kind >= EventKind::RecipeAsked && earlier.kind <= EventKind::RecipeLearned;
     if (news == News::OfAWrite && (ofRecipe || earlier.kind == EventKind::ClientConnecting)) return true;
-    if (news == News::OfAWrite && earlier.rule == RuleId::RequestFails) return true;  // its commit would pass for a success
+    if (news == News::OfAWrite && earlier.rule == RuleId::RequestFails)
+        return true;  // its commit would pass for a success
     if (news == News::OfAnswers && (ofRecipe || earlier.args[2] != e.args[2])) return ofRecipe;
-    if (e.kind == EventKind::StateChanged && earlier.time == e.time && earlier.kind == EventKind::ServerStarted) return true;
+    if (e.kind == EventKind::StateChanged && earlier.time == e.time && earlier.kind == EventKind::ServerStarted)
+        return true;
     const auto rank = [](const Event& vote) { return std::tuple(vote.args[2], vote.args[1], vote.args[0]); };
     if (e.kind == EventKind::VoteChanged && rank(earlier) < rank(e)) return false;  // a better candidate is news
-    const bool sameKind = earlier.kind == e.kind && newsOf(earlier) == news && (e.kind != EventKind::Decided || earlier.rule == e.rule);
+    const bool sameKind =
+        earlier.kind == e.kind && newsOf(earlier) == news && (e.kind != EventKind::Decided || earlier.rule == e.rule);
     return sameKind && (earlier.actor == e.actor || (news != News::OnceEach && news != News::OfAnswers));
 }
 

@@ -6,8 +6,9 @@
 
 namespace zab {
 
-/// True of a command, and of the first event of its kind since the last command or change of leader: the first vote that changes, not all
-/// twenty. It depends only on the events up to `id`, so steps forward and back rest at the same places. Looks at up to 4,096 events.
+/// True of a command, and of the first event of its kind since the last command or change of leader: the first vote
+/// that changes, not all twenty. It depends only on the events up to `id`, so steps forward and back rest at the same
+/// places. Looks at up to 4,096 events.
 bool isMilestone(const Trace& trace, EventId id);
 
 }  // namespace zab

@@ -21,7 +21,8 @@ std::optional<ProposalView> lastQuorumOf(const ServerView& leader, const Trace& 
     const EventId oldest = std::max(trace.firstKept(), trace.size() - kWindow);
     for (EventId id = trace.size() - 1; id >= oldest; --id) {
         const Event& e = trace.at(id);
-        const bool isFault = e.kind == EventKind::LinkCut || e.kind == EventKind::ServerCrashed || e.kind == EventKind::ServerFrozen;
+        const bool isFault =
+            e.kind == EventKind::LinkCut || e.kind == EventKind::ServerCrashed || e.kind == EventKind::ServerFrozen;
         // Lamps of before would be taken for a quorum of now, or give an answer away.
         if ((isFault || e.kind == EventKind::Ask) && p.reason == kNoEvent) return {};
         if (e.args[0] != p.zxid.value || e.actor != ActorId(leader.id)) continue;
@@ -73,7 +74,8 @@ void takeIntoLookup(LookupView& lookup, const Event& e, const Trace& trace) {
     const std::string& text = trace.text(e.text);
     if (e.kind == EventKind::LookupAnswered) {
         lookup.answered = true;
-        if (const std::size_t space = text.find(' '); space != std::string::npos) lookup.instances = text.substr(space + 1);
+        if (const std::size_t space = text.find(' '); space != std::string::npos)
+            lookup.instances = text.substr(space + 1);
     }
     if (e.kind == EventKind::LookupRefused) lookup.refused = true;
     if (e.kind == EventKind::InstanceCalled) lookup.called = e.rule == RuleId::InstanceAnswers ? text : std::string();
@@ -83,11 +85,13 @@ void takeIntoLookup(LookupView& lookup, const Event& e, const Trace& trace) {
 /// Of single lookups only: those that repeat are counted in the tables.
 void showRecentLookups(ClusterView& view, const World& world, const Trace& trace) {
     constexpr EventId kWindow = 5000;
-    std::map<std::pair<int, Registry>, std::pair<std::int64_t, LookupView>> newest;  // by client, with the lookup's number
-    LookupView* last = nullptr;                                                      // a call does not name its lookup, but comes right after an event that does
+    std::map<std::pair<int, Registry>, std::pair<std::int64_t, LookupView>>
+        newest;                  // by client, with the lookup's number
+    LookupView* last = nullptr;  // a call does not name its lookup, but comes right after an event that does
     for (EventId id = std::max(trace.firstKept(), trace.size() - kWindow); id < trace.size(); ++id) {
         const Event& e = trace.at(id);
-        if (e.kind == EventKind::LinkCut || e.kind == EventKind::ClientCut || e.kind == EventKind::ServiceEnded) {  // what was reached may be out of reach now
+        if (e.kind == EventKind::LinkCut || e.kind == EventKind::ClientCut ||
+            e.kind == EventKind::ServiceEnded) {  // what was reached may be out of reach now
             std::erase_if(newest, [](const auto& entry) { return entry.second.second.done; });
             last = nullptr;
         }
@@ -95,11 +99,13 @@ void showRecentLookups(ClusterView& view, const World& world, const Trace& trace
             if (const ServiceHost* host = world.service(e.peer.client()))
                 for (const auto& [path, instance] : host->provided)
                     if (last->instances.find(instance) != std::string::npos) last->called = instance;
-        if (e.kind < EventKind::LookupStarted || e.kind > EventKind::LookupDone || e.kind == EventKind::LookupJudged) continue;
+        if (e.kind < EventKind::LookupStarted || e.kind > EventKind::LookupDone || e.kind == EventKind::LookupJudged)
+            continue;
         last = nullptr;
         const ClientId client = e.actor.client();
         if (const ServiceHost* host = world.service(client); !host || !host->consumer.traffic().empty()) continue;
-        if (e.kind == EventKind::LookupStarted) newest[{client.value, static_cast<Registry>(e.args[1])}] = {e.args[0], LookupView()};
+        if (e.kind == EventKind::LookupStarted)
+            newest[{client.value, static_cast<Registry>(e.args[1])}] = {e.args[0], LookupView()};
         for (auto& [key, lookup] : newest)
             if (key.first == client.value && lookup.first == e.args[0]) last = &lookup.second;
         if (last) takeIntoLookup(*last, e, trace);
@@ -117,7 +123,8 @@ void showPast(ClusterView& view, const World& world, const Trace& trace) {
         if (server.state == ServerState::Leading && server.serving) server.decided = lastQuorumOf(server, trace);
         for (LogCell& cell : server.log) cell.voided = isVoidBySnap(cell.zxid, server, world, trace);
     }
-    if (std::ranges::any_of(view.clients, [&](const ClientView& c) { return world.service(c.id) != nullptr; })) showRecentLookups(view, world, trace);
+    if (std::ranges::any_of(view.clients, [&](const ClientView& c) { return world.service(c.id) != nullptr; }))
+        showRecentLookups(view, world, trace);
 }
 
 }  // namespace zab

@@ -15,7 +15,8 @@ std::vector<PlotSample> plotHistory(const Lab& lab, SimTime length) {
     std::vector<PlotSample> samples{past.view().sample};
     // Also before a pause: a plot holds a value until the next one.
     while (past.step() < lab.step() && past.stepInput())
-        if (past.step() % stride == 0 || past.nextDue() > past.world().now() + pause) samples.push_back(past.view().sample);
+        if (past.step() % stride == 0 || past.nextDue() > past.world().now() + pause)
+            samples.push_back(past.view().sample);
     samples.push_back(lab.view().sample);
     return samples;
 }

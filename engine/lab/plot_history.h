@@ -6,7 +6,8 @@
 
 namespace zab {
 
-/// Of the last `length` of virtual time, oldest first, the present last. Plays a copy again: at most 100,000 steps, so under heavy load it begins later.
+/// Of the last `length` of virtual time, oldest first, the present last. Plays a copy again: at most 100,000 steps, so
+/// under heavy load it begins later.
 std::vector<PlotSample> plotHistory(const Lab& lab, SimTime length);
 
 }  // namespace zab

@@ -30,24 +30,30 @@ const ContenderName* contenderNameOf(std::string_view znode) {
     constexpr std::size_t kDigits = 10;
     if (znode.size() <= kDigits || znode.find_last_not_of("0123456789") != znode.size() - kDigits - 1) return nullptr;
     znode.remove_suffix(kDigits);
-    const auto* found = std::ranges::find_if(kContenderNames, [znode](const ContenderName& name) { return znode.ends_with(name.text); });
+    const auto* found = std::ranges::find_if(kContenderNames,
+                                             [znode](const ContenderName& name) { return znode.ends_with(name.text); });
     return found == std::end(kContenderNames) ? nullptr : found;
 }
 
-RecipePartView realPart(const Client& client, const std::string& path, const std::string& znode, const ContenderName& name, Zxid token, bool isFirst) {
+RecipePartView realPart(const Client& client, const std::string& path, const std::string& znode,
+                        const ContenderName& name, Zxid token, bool isFirst) {
     RecipePartView part;
     part.client = client.id();
     part.role = std::string(recipeRoleName(name.role));
-    part.options.kind = name.kind, part.options.role = name.role, part.options.path = path, part.options.like = name.like;
-    part.state = !isFirst ? RecipeState::Waiting : client.state() == Client::State::Connected ? RecipeState::Holding
-                                                                                              : RecipeState::Unsure;
+    part.options.kind = name.kind, part.options.role = name.role, part.options.path = path,
+    part.options.like = name.like;
+    part.state = !isFirst                                     ? RecipeState::Waiting
+                 : client.state() == Client::State::Connected ? RecipeState::Holding
+                                                              : RecipeState::Unsure;
     part.znode = znode;
     part.number = sequenceNumber(znode);
     part.session = client.lastSession();
     part.token = token;
     const std::string siblings = joinPath(path, "");
     for (const ClientWatches::Map* watches : {&client.watches().exist(), &client.watches().data()})
-        if (const auto watch = watches->lower_bound(siblings); !isFirst && watch != watches->end() && watch->first.starts_with(siblings)) part.watches = watch->first;
+        if (const auto watch = watches->lower_bound(siblings);
+            !isFirst && watch != watches->end() && watch->first.starts_with(siblings))
+            part.watches = watch->first;
     return part;
 }
 
@@ -65,7 +71,8 @@ void addRealLine(RecipeView& recipe, const std::map<std::string, const Client*>&
         auto& line = ahead[name.line];
         const bool reads = name.role == RecipeRole::Read;
         if (const auto owner = owners.find(znode); owner != owners.end()) {
-            recipe.parts.push_back(realPart(*owner->second, recipe.path, znode, name, tree.find(znode)->czxid, reads ? !line.writer : !line.anybody));
+            recipe.parts.push_back(realPart(*owner->second, recipe.path, znode, name, tree.find(znode)->czxid,
+                                            reads ? !line.writer : !line.anybody));
             if (isOfRealOnes) recipe.kind = std::max(recipe.kind, name.kind);
         }
         line.anybody = true, line.writer = line.writer || !reads;

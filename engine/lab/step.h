@@ -8,12 +8,7 @@
 
 namespace zab {
 
-enum class StepSize : std::uint8_t { Event,
-                                     Packet,
-                                     VoteRound,
-                                     Phase,
-                                     Commit,
-                                     Milestone };
+enum class StepSize : std::uint8_t { Event, Packet, VoteRound, Phase, Commit, Milestone };
 
 /// A position that another run has as well: a time, and how many steps were made at that time. Captions do not count.
 struct Instant {

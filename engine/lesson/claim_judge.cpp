@@ -12,25 +12,35 @@ namespace {
 
 Phrase unlessClaim(bool holds, Phrase instead) { return holds ? Phrase() : std::move(instead); }
 
-Phrase claimedState(ServerId s, ServerState state, const Lab& lab) { return script::check(that::InState{{s}, state}, lab); }
+Phrase claimedState(ServerId s, ServerState state, const Lab& lab) {
+    return script::check(that::InState{{s}, state}, lab);
+}
 
 /// A leader has promised its epoch before it is the current one.
-Phrase claimedEpoch(const ServerView& s, Epoch epoch, const Lab& lab) { return s.acceptedEpoch == epoch ? Phrase() : script::check(that::HasEpoch{{s.id}, epoch}, lab); }
+Phrase claimedEpoch(const ServerView& s, Epoch epoch, const Lab& lab) {
+    return s.acceptedEpoch == epoch ? Phrase() : script::check(that::HasEpoch{{s.id}, epoch}, lab);
+}
 
 /// What came by a snapshot, or is in memory only, stands in no log.
 Phrase claimedTxn(const ServerView& s, Zxid zxid, const Lab& lab) {
-    const bool inTree = zxid <= s.diskSnapshot || (zxid <= s.lastProcessed && (zxid > s.diskLast || zxid < s.diskFirst));
+    const bool inTree =
+        zxid <= s.diskSnapshot || (zxid <= s.lastProcessed && (zxid > s.diskLast || zxid < s.diskFirst));
     return inTree ? Phrase() : script::check(that::Logged{{s.id}, zxid}, lab);
 }
 
 Phrase claimedLeader(const ServerView& s, ServerId leader, const Lab& lab) {
-    if (Phrase state = claimedState(s.id, s.observer ? ServerState::Observing : ServerState::Following, lab); !state.empty()) return state;
+    if (Phrase state = claimedState(s.id, s.observer ? ServerState::Observing : ServerState::Following, lab);
+        !state.empty())
+        return state;
     return unlessClaim(!leader || s.leader == leader, say::followsOther(s.id, s.leader));
 }
 
 Phrase claimedCut(ServerId s, ServerId from, const ClusterView& view) {
-    const auto isIt = [&](const LinkView& l) { return (l.a == s || l.b == s) && (!from || l.a == from || l.b == from) && (l.cutAB || l.cutBA); };
-    return unlessClaim(s != from && std::ranges::any_of(view.links, isIt), from ? say::linkIsWhole(s, from) : say::hasAllLinks(s));
+    const auto isIt = [&](const LinkView& l) {
+        return (l.a == s || l.b == s) && (!from || l.a == from || l.b == from) && (l.cutAB || l.cutBA);
+    };
+    return unlessClaim(s != from && std::ranges::any_of(view.links, isIt),
+                       from ? say::linkIsWhole(s, from) : say::hasAllLinks(s));
 }
 
 /// Among those that run, if any does.
@@ -44,12 +54,14 @@ Phrase claimedLargestId(ServerId s, const ClusterView& view) {
 
 }  // namespace
 
-ClaimJudge::ClaimJudge(const Scenario& scenario) : m_servers(scenario.ensemble.serverCount()), m_myIds(scenario.ensemble.myIds), m_counters{{0, 0}} {
+ClaimJudge::ClaimJudge(const Scenario& scenario)
+    : m_servers(scenario.ensemble.serverCount()), m_myIds(scenario.ensemble.myIds), m_counters{{0, 0}} {
     const auto add = [this](const std::vector<Zxid>& zxids) {
         for (const Zxid zxid : zxids) m_onDisks.insert(zxid), m_counters.emplace(zxid.epoch(), 0);
     };
     for (const auto& [server, disk] : scenario.disks) {
-        for (const auto& epoch : {disk.acceptedEpoch, disk.currentEpoch, disk.currentEpochTmp}) m_counters.emplace(epoch.value_or(0), 0);
+        for (const auto& epoch : {disk.acceptedEpoch, disk.currentEpoch, disk.currentEpochTmp})
+            m_counters.emplace(epoch.value_or(0), 0);
         for (const std::vector<Zxid>& file : disk.log) add(file);
         for (const DiskImage::Snapshot& snapshot : disk.snapshots) add(snapshot.txns), add({snapshot.zxid});
     }
@@ -81,7 +93,9 @@ void ClaimJudge::read(const Event& e) {
         case EventKind::ServerThawed:
         case EventKind::ServerServing: note(e.actor, {Fact::Returns}); break;
         case EventKind::LinkHealed: note(e.actor, {Fact::Returns}), note(e.peer, {Fact::Returns}); break;
-        case EventKind::LinkCut: note(e.actor, {Fact::LosesNetwork, Fact::Fails}), note(e.peer, {Fact::LosesNetwork, Fact::Fails}); break;
+        case EventKind::LinkCut:
+            note(e.actor, {Fact::LosesNetwork, Fact::Fails}), note(e.peer, {Fact::LosesNetwork, Fact::Fails});
+            break;
         case EventKind::ServerFrozen:
         case EventKind::ClientFrozen: note(e.actor, {Fact::Freezes, Fact::Fails}); break;
         case EventKind::ClientConnecting: note(e.actor, {Fact::Connects}); break;
@@ -94,8 +108,10 @@ void ClaimJudge::read(const Event& e) {
 }
 
 bool ClaimJudge::knows(const Mention& named) const {
-    if (named.kind == Mention::Kind::Server) return m_myIds.find(named.value) && m_myIds.find(named.value).value <= m_servers;
-    if (named.kind == Mention::Kind::Client) return m_clients.contains(ClientId{static_cast<std::int32_t>(named.value)});
+    if (named.kind == Mention::Kind::Server)
+        return m_myIds.find(named.value) && m_myIds.find(named.value).value <= m_servers;
+    if (named.kind == Mention::Kind::Client)
+        return m_clients.contains(ClientId{static_cast<std::int32_t>(named.value)});
     if (named.kind == Mention::Kind::Epoch) return m_counters.contains(named.value);
     const Zxid zxid{named.value};
     const auto epoch = m_counters.find(zxid.epoch());
@@ -126,12 +142,18 @@ Phrase ClaimJudge::againstServer(const Claim& claim, EventId since, const Lab& l
         case Fact::IsLooking: return claimedState(id, ServerState::Looking, lab);
         case Fact::IsObserving: return claimedState(id, ServerState::Observing, lab);
         case Fact::HasEpoch: return claimedEpoch(s, claim.number, lab);
-        case Fact::EndsAt: return unlessClaim(zxid == s.diskLast || zxid == s.lastLogged || zxid == s.lastProcessed, say::logEndsAt(id, std::max(s.diskLast, s.lastLogged)));
+        case Fact::EndsAt:
+            return unlessClaim(zxid == s.diskLast || zxid == s.lastLogged || zxid == s.lastProcessed,
+                               say::logEndsAt(id, std::max(s.diskLast, s.lastLogged)));
         case Fact::HasTxn: return claimedTxn(s, zxid, lab);
-        case Fact::HasApplied: return zxid <= s.lastProcessed ? Phrase() : script::check(that::HasZxid{{id}, zxid}, lab);
-        case Fact::HasZnode: return down.empty() || !s.serving ? Phrase() : script::check(that::HasZnode{{id}, claim.path, {}}, lab);
+        case Fact::HasApplied:
+            return zxid <= s.lastProcessed ? Phrase() : script::check(that::HasZxid{{id}, zxid}, lab);
+        case Fact::HasZnode:
+            return down.empty() || !s.serving ? Phrase() : script::check(that::HasZnode{{id}, claim.path, {}}, lab);
         case Fact::HasLargestId: return claimedLargestId(id, view);
-        case Fact::VotesFor: return unlessClaim(s.vote.leader == claim.other, s.vote.leader ? say::votesForOther(id, s.vote.leader) : say::is(id, say::down));
+        case Fact::VotesFor:
+            return unlessClaim(s.vote.leader == claim.other,
+                               s.vote.leader ? say::votesForOther(id, s.vote.leader) : say::is(id, say::down));
         case Fact::IsDown: return down;
         case Fact::IsUp: return unlessClaim(!down.empty(), say::is(id, say::down));
         case Fact::Serves: return unlessClaim(s.serving, say::servesNobody(id));
@@ -152,9 +174,12 @@ Phrase ClaimJudge::againstClient(const Claim& claim, const Lab& lab) const {
         case Fact::Crashes:
         case Fact::HasCrashed: return unlessClaim(!c->alive, say::hasNotCrashed(id));
         case Fact::IsFrozen: return script::check(that::Frozen{id}, lab);
-        case Fact::IsClientOf: return c->server == claim.other ? Phrase() : script::check(that::ConnectedTo{id, claim.other}, lab);
+        case Fact::IsClientOf:
+            return c->server == claim.other ? Phrase() : script::check(that::ConnectedTo{id, claim.other}, lab);
         case Fact::HasAnswer: return unlessClaim(c->done > 0, say::hasNoReply(id));
-        case Fact::HasRead: return unlessClaim(c->read.value == std::to_string(claim.number), c->read.op == OpCode::None ? say::hasNoReply(id) : say::hasReadOther(id, c->read.value));
+        case Fact::HasRead:
+            return unlessClaim(c->read.value == std::to_string(claim.number),
+                               c->read.op == OpCode::None ? say::hasNoReply(id) : say::hasReadOther(id, c->read.value));
         default: break;
     }
     Phrase instead = say::holdsNothing(id);
@@ -167,10 +192,14 @@ Phrase ClaimJudge::againstClient(const Claim& claim, const Lab& lab) const {
 }
 
 Phrase ClaimJudge::against(const Claim& claim, EventId since, const Lab& lab) const {
-    if (claim.fact == Claim::Fact::Exists) return unlessClaim(knows(claim.named), claim.due == Claim::Due::Ever ? say::neverInRun(claim.words) : say::notInRunYet(claim.words));
-    if (!claim.who.isClient() && !lab.scenario().ensemble.has(claim.who.server())) return {};  // its name is refuted, and that is enough
-    const bool clientCrashes = claim.who.isClient() && claim.fact == Claim::Fact::Crashes;     // no event tells of that
-    if (claim.fact >= Claim::Fact::Crashes && !clientCrashes) return unlessClaim(happened(claim.who, claim.fact, since), say::doesNotHappenTo(claim.who));
+    if (claim.fact == Claim::Fact::Exists)
+        return unlessClaim(knows(claim.named), claim.due == Claim::Due::Ever ? say::neverInRun(claim.words)
+                                                                             : say::notInRunYet(claim.words));
+    if (!claim.who.isClient() && !lab.scenario().ensemble.has(claim.who.server()))
+        return {};  // its name is refuted, and that is enough
+    const bool clientCrashes = claim.who.isClient() && claim.fact == Claim::Fact::Crashes;  // no event tells of that
+    if (claim.fact >= Claim::Fact::Crashes && !clientCrashes)
+        return unlessClaim(happened(claim.who, claim.fact, since), say::doesNotHappenTo(claim.who));
     return claim.who.isClient() ? againstClient(claim, lab) : againstServer(claim, since, lab);
 }
 

@@ -70,7 +70,8 @@ void classify(Word& word, const MyIds& myIds) {
     } else if (const auto number = numberOf(text)) {
         word.kind = Word::Kind::Number;
         word.value = *number;
-    } else if (const auto epoch = numberOf(takeUpTo(text, '.')), counter = numberOf(text); epoch && counter && *epoch <= INT32_MAX && *counter <= UINT32_MAX) {
+    } else if (const auto epoch = numberOf(takeUpTo(text, '.')), counter = numberOf(text);
+               epoch && counter && *epoch <= INT32_MAX && *counter <= UINT32_MAX) {
         word.kind = Word::Kind::Zxid;
         word.value = Zxid::make(*epoch, *counter).value;
     }
@@ -92,7 +93,9 @@ Words wordsOf(std::string_view text, const MyIds& myIds = {}) {
         if (!path) classify(words.back(), myIds);
     }
     for (std::size_t i = 1; i < words.size(); ++i)
-        if (words[i - 1].kind == Word::Kind::Zxid && isOneOf(words[i].text, "s|ms|µ|second|seconds|milliseconds|minutes|hours|ticks|times|mb|gb|kb|%|秒|毫|微|倍|个|分|小"))
+        if (words[i - 1].kind == Word::Kind::Zxid &&
+            isOneOf(words[i].text,
+                    "s|ms|µ|second|seconds|milliseconds|minutes|hours|ticks|times|mb|gb|kb|%|秒|毫|微|倍|个|分|小"))
             words[i - 1].kind = Word::Kind::Other;
     return words;
 }
@@ -102,11 +105,13 @@ std::optional<Mention> mentionAt(const Words& words, std::size_t i) {
     if (w.kind == Word::Kind::Server) return Mention{Mention::Kind::Server, w.value, w.at, w.end};
     if (w.kind == Word::Kind::Client) return Mention{Mention::Kind::Client, w.value, w.at, w.end};
     if (w.kind == Word::Kind::Zxid) return Mention{Mention::Kind::Zxid, w.value, w.at, w.end};
-    if (w.kind == Word::Kind::Number && i > 0 && words[i - 1].text == "epoch") return Mention{Mention::Kind::Epoch, w.value, w.at, w.end};
+    if (w.kind == Word::Kind::Number && i > 0 && words[i - 1].text == "epoch")
+        return Mention{Mention::Kind::Epoch, w.value, w.at, w.end};
     return std::nullopt;
 }
 
-// --- moods ------------------------------------------------------------------------------------------------------------
+// --- moods
+// ------------------------------------------------------------------------------------------------------------
 
 /// The words between two of these signs, around `i`.
 std::pair<std::size_t, std::size_t> stretchAround(const Words& words, std::size_t i, std::string_view signs) {
@@ -120,7 +125,9 @@ void weaken(Words& words, std::size_t first, std::size_t end, Mood mood) {
     for (std::size_t i = first; i < end; ++i) words[i].mood = std::max(words[i].mood, mood);
 }
 
-bool opensClause(const Words& words, std::size_t i) { return i == 0 || isOneOf(words[i - 1].text, ".|!|?|;|:|,|and|but|so"); }
+bool opensClause(const Words& words, std::size_t i) {
+    return i == 0 || isOneOf(words[i - 1].text, ".|!|?|;|:|,|and|but|so");
+}
 
 void findMoods(Words& words) {
     for (std::size_t i = 0; i < words.size(); ++i) {
@@ -128,24 +135,38 @@ void findMoods(Words& words) {
         const auto [sentence, sentenceEnd] = stretchAround(words, i, ".|!|?");
         const auto [clause, clauseEnd] = stretchAround(words, i, ".|!|?|;|:|,");
         const bool isBound = text == "as" && i + 1 < words.size() && isOneOf(words[i + 1].text, "soon|long|far");
-        if (text == "?" || isBound || isOneOf(text, "if|unless|would|could|might|may|should|whether|suppose|imagine|assume|otherwise|or|whenever|when|until|perhaps|maybe"))
-            weaken(words, text == "?" ? sentence : stretchAround(words, i, ".|!|?|;|:").first, sentenceEnd, Mood::Unreal);
-        if (opensClause(words, i) && isOneOf(text, "once|had|were|without|before|after|while|in|with") && (text != "in" || (i + 2 < words.size() && words[i + 2].text == "branch")))
+        if (text == "?" || isBound ||
+            isOneOf(
+                text,
+                "if|unless|would|could|might|may|should|whether|suppose|imagine|assume|otherwise|or|whenever|when|until|perhaps|maybe"))
+            weaken(words, text == "?" ? sentence : stretchAround(words, i, ".|!|?|;|:").first, sentenceEnd,
+                   Mood::Unreal);
+        if (opensClause(words, i) && isOneOf(text, "once|had|were|without|before|after|while|in|with") &&
+            (text != "in" || (i + 2 < words.size() && words[i + 2].text == "branch")))
             weaken(words, i, sentenceEnd, isOneOf(text, "before|after|while|with") ? Mood::Future : Mood::Unreal);
-        if (isOneOf(text, "believes|believe|believed|thinks|think|thought|says|say|said|tells|told|claims|hopes|expects|guess|seems|\"|“")) weaken(words, i + 1, sentenceEnd, Mood::Believed);
-        if (isOneOf(text, "will|soon|later") || (text == "next" && opensClause(words, i))) weaken(words, clause, sentenceEnd, Mood::Future), weaken(words, i, words.size(), Mood::Announced);
-        if (isOneOf(text, "now|then") && (opensClause(words, i) || words[i - 1].text == "from")) weaken(words, i, words.size(), Mood::Announced);
-        const bool negates = isOneOf(text, "not|no|never|nobody|nothing|none|neither|nor|without|cannot|instead"), states = isOneOf(text, "has|have|had|was|were");
+        if (isOneOf(
+                text,
+                "believes|believe|believed|thinks|think|thought|says|say|said|tells|told|claims|hopes|expects|guess|seems|\"|“"))
+            weaken(words, i + 1, sentenceEnd, Mood::Believed);
+        if (isOneOf(text, "will|soon|later") || (text == "next" && opensClause(words, i)))
+            weaken(words, clause, sentenceEnd, Mood::Future), weaken(words, i, words.size(), Mood::Announced);
+        if (isOneOf(text, "now|then") && (opensClause(words, i) || words[i - 1].text == "from"))
+            weaken(words, i, words.size(), Mood::Announced);
+        const bool negates = isOneOf(text, "not|no|never|nobody|nothing|none|neither|nor|without|cannot|instead"),
+                   states = isOneOf(text, "has|have|had|was|were");
         for (std::size_t k = clause; k < clauseEnd; ++k) words[k].negated |= negates, words[k].states |= states;
-        const bool isRelease = isOneOf(text, "zookeeper|release|version|curator|kazoo|since|before") || std::ranges::count(text, '.') > 1;
+        const bool isRelease =
+            isOneOf(text, "zookeeper|release|version|curator|kazoo|since|before") || std::ranges::count(text, '.') > 1;
         for (std::size_t k = sentence; isRelease && k < sentenceEnd; ++k) words[k].nearRelease = true;
     }
 }
 
-// --- forms ------------------------------------------------------------------------------------------------------------
+// --- forms
+// ------------------------------------------------------------------------------------------------------------
 
-/// S, C: servers or clients as the subject of a clause. W: one server that is spoken of, wherever it stands; I: "it" or "its" for the subject of the
-/// sentence. O: another server. Z, N, P: a zxid, a number, a path. $: the clause ends. A "?" behind words: they may be missing. The first that fits counts.
+/// S, C: servers or clients as the subject of a clause. W: one server that is spoken of, wherever it stands; I: "it" or
+/// "its" for the subject of the sentence. O: another server. Z, N, P: a zxid, a number, a path. $: the clause ends. A
+/// "?" behind words: they may be missing. The first that fits counts.
 struct Form {
     std::string_view pattern;
     Fact fact;
@@ -232,7 +253,8 @@ public:
             const bool optional = part.ends_with('?');
             part.remove_suffix(optional ? 1 : 0);
             const std::size_t before = m_at;
-            while (m_at > m_first && is("still|now|already|also|both|all|alone|just|again|only|finally|together")) ++m_at;
+            while (m_at > m_first && is("still|now|already|also|both|all|alone|just|again|only|finally|together"))
+                ++m_at;
             if (take(part)) continue;
             if (!optional) return {};
             m_at = before;
@@ -258,9 +280,10 @@ private:
         if (part == "S" || part == "C") return takeSubjects(part == "S" ? Word::Kind::Server : Word::Kind::Client);
         if (part == "I") return takePronoun();
         if (part == "$") return m_at == m_words.size() || is(".|!|;|:|,|and|but|too");
-        const Word::Kind kind = isOneOf(part, "W|O") ? Word::Kind::Server : part == "Z" ? Word::Kind::Zxid
-                                                                        : part == "N"   ? Word::Kind::Number
-                                                                                        : Word::Kind::Path;
+        const Word::Kind kind = isOneOf(part, "W|O") ? Word::Kind::Server
+                                : part == "Z"        ? Word::Kind::Zxid
+                                : part == "N"        ? Word::Kind::Number
+                                                     : Word::Kind::Path;
         if (isOneOf(part, "W|O|Z|N|P") ? !isKind(m_at, kind) : !is(part)) return false;
         if (part == "W") m_subjects = {actorAt(m_at)};
         if (part == "O") m_claim.other = actorAt(m_at).server();
@@ -274,8 +297,11 @@ private:
     bool takeSubjects(Word::Kind kind) {
         if (!isKind(m_at, kind)) return false;
         std::size_t front = m_at;
-        while (front > 0 && isOneOf(m_words[front - 1].text, "now|then|next|only|here|still|because|the|new|leader|client")) --front;
-        const bool continuesList = front == m_at && front >= 2 && isKind(front - 2, kind) && isOneOf(m_words[front - 1].text, ",|and");
+        while (front > 0 &&
+               isOneOf(m_words[front - 1].text, "now|then|next|only|here|still|because|the|new|leader|client"))
+            --front;
+        const bool continuesList =
+            front == m_at && front >= 2 && isKind(front - 2, kind) && isOneOf(m_words[front - 1].text, ",|and");
         if (!opensClause(m_words, front) || continuesList) return false;
         m_subjects = {actorAt(m_at++)};
         std::vector<ActorId> list = m_subjects;
@@ -294,7 +320,8 @@ private:
         std::size_t subject = stretchAround(m_words, m_at, ".|!|?").first;
         if (m_words[subject].text == "only") ++subject;
         for (std::size_t i = subject + 1; i < m_at; ++i)
-            if (isKind(i, Word::Kind::Server) || isKind(i, Word::Kind::Client) || m_words[i].text == "leader") return false;
+            if (isKind(i, Word::Kind::Server) || isKind(i, Word::Kind::Client) || m_words[i].text == "leader")
+                return false;
         if (!isKind(subject, Word::Kind::Server)) return false;
         m_subjects = {actorAt(subject)};
         ++m_at;
@@ -319,9 +346,11 @@ std::optional<Claim> existenceOf(const Mention& named, const Word& word) {
     const Epoch epoch = Zxid{named.value}.epoch();
     const bool mayBeNoZxid = named.kind == Mention::Kind::Zxid && (epoch == 0 || (epoch == 3 && word.nearRelease));
     if (!isActor && (word.negated || word.mood == Mood::Unreal || mayBeNoZxid)) return std::nullopt;
-    const Due due = word.negated || word.mood >= Mood::Future ? Due::Ever : word.states && word.mood == Mood::Plain && !isActor ? Due::Now
-                                                                                                                                : Due::Soon;
-    return Claim{Fact::Exists, named.kind == Mention::Kind::Client && !word.states ? Due::Ever : due, named.name(), named};
+    const Due due = word.negated || word.mood >= Mood::Future             ? Due::Ever
+                    : word.states && word.mood == Mood::Plain && !isActor ? Due::Now
+                                                                          : Due::Soon;
+    return Claim{Fact::Exists, named.kind == Mention::Kind::Client && !word.states ? Due::Ever : due, named.name(),
+                 named};
 }
 
 }  // namespace
@@ -329,9 +358,7 @@ std::optional<Claim> existenceOf(const Mention& named, const Word& word) {
 
 std::string Mention::name() const {
     if (kind == Kind::Zxid) return toString(Zxid{value});
-    return (kind == Kind::Server ? "S" : kind == Kind::Client ? "C"
-                                                              : "epoch ") +
-           std::to_string(value);
+    return (kind == Kind::Server ? "S" : kind == Kind::Client ? "C" : "epoch ") + std::to_string(value);
 }
 
 std::vector<Mention> mentionsIn(std::string_view text) {
@@ -347,7 +374,8 @@ std::vector<Mention> mentionsMissing(std::string_view text, std::string_view oth
     std::vector<Mention> missing;
     for (const Mention& named : mentionsIn(text)) {
         const std::string word = prose::wordsOf(text.substr(named.at, named.end - named.at)).front().text;
-        const bool isTold = std::ranges::any_of(missing, [&](const Mention& m) { return m.kind == named.kind && m.value == named.value; });
+        const bool isTold = std::ranges::any_of(
+            missing, [&](const Mention& m) { return m.kind == named.kind && m.value == named.value; });
         if (!isTold && std::ranges::count(theirs, word, &prose::Word::text) == 0) missing.push_back(named);
     }
     return missing;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a text of a lesson names, and what its English claims of the run. Only plain forms are understood: whatever is past, conditional, negated,
-// a belief or a question claims nothing, for a false alarm would teach an author to ignore the true ones.
+// What a text of a lesson names, and what its English claims of the run. Only plain forms are understood: whatever is
+// past, conditional, negated, a belief or a question claims nothing, for a false alarm would teach an author to ignore
+// the true ones.
 #pragma once
 
 #include "engine/base/my_ids.h"
@@ -26,9 +27,11 @@ struct Mention {
     std::string name() const;
 };
 
-/// In English or Chinese, in their order. "1.5 s" and "3.9.5" are no zxids; "3.9" may be a release, and counts as one. O(length).
+/// In English or Chinese, in their order. "1.5 s" and "3.9.5" are no zxids; "3.9" may be a release, and counts as one.
+/// O(length).
 std::vector<Mention> mentionsIn(std::string_view text);
-/// What `text` names and `other` does not, each once. An epoch counts as named where its number stands, for each language puts other words before it.
+/// What `text` names and `other` does not, each once. An epoch counts as named where its number stands, for each
+/// language puts other words before it.
 std::vector<Mention> mentionsMissing(std::string_view text, std::string_view other);
 
 struct Claim {

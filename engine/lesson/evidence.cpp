@@ -23,27 +23,35 @@ public:
         return std::move(m_found);
     }
 
-    void operator()(const that::Leads&) { atServers({script::leaderOf(m_lab.world())}, {K::LeaderElected, K::LeaderEstablished}); }
+    void operator()(const that::Leads&) {
+        atServers({script::leaderOf(m_lab.world())}, {K::LeaderElected, K::LeaderEstablished});
+    }
     void operator()(const that::NobodyLeads&) { atServers({}, {K::VoteTallied, K::QuorumLost}); }
     void operator()(const that::InState& c) { atServers(c.servers, {K::StateChanged}); }
     void operator()(const that::EpochRuns&) { atServers({script::leaderOf(m_lab.world())}, {K::EpochDecided}); }
     void operator()(const that::HasEpoch& c) { atServers(c.servers, {K::CurrentEpochWritten}); }
     void operator()(const that::HasZxid& c) { atServers(c.servers, {K::TxnApplied, K::TxnReplayed}, c.zxid); }
     void operator()(const that::Logged& c) {
-        const auto isOnDisk = [&](const Event& e) { return e.kind == K::FsyncDone && e.args[0] == c.zxid.value && std::ranges::count(c.servers, e.actor.server()) > 0; };
+        const auto isOnDisk = [&](const Event& e) {
+            return e.kind == K::FsyncDone && e.args[0] == c.zxid.value &&
+                   std::ranges::count(c.servers, e.actor.server()) > 0;
+        };
         const Event* written = note(isOnDisk);
         if (written) tell(written->id);  // also from before the question: that it was there then is the reason
         if (written) atServers(c.servers, {}, c.zxid);
         else atServers(c.servers, {K::LogAppended, K::LogTruncated}, c.zxid);
     }
     void operator()(const that::Acks& c) {
-        if (const Event* e = note([&](const Event& x) { return x.kind == K::AckCounted && x.args[0] == c.zxid.value; })) add({e->actor, c.zxid});
+        if (const Event* e = note([&](const Event& x) { return x.kind == K::AckCounted && x.args[0] == c.zxid.value; }))
+            add({e->actor, c.zxid});
     }
     void operator()(const that::Synchronized& c) {
         add({c.server});
         note([&](const Event& e) { return e.kind == K::SyncPlanned && e.peer == ActorId(c.server); });
     }
-    void operator()(const that::Down& c) { atServers(c.servers, {K::ServerCrashed, K::ServerRefused, K::ServerExited}); }
+    void operator()(const that::Down& c) {
+        atServers(c.servers, {K::ServerCrashed, K::ServerRefused, K::ServerExited});
+    }
     void operator()(const that::HasZnode& c) {
         if (c.wanted) atServers(c.servers, {K::TxnApplied, K::SnapshotLoaded}, {}, c.path);
         else atServers(c.servers, {K::TxnApplied, K::SnapshotLoaded, K::LogTruncated, K::AckCounted}, {}, c.path);
@@ -52,9 +60,14 @@ public:
     void operator()(const that::HasSession& c) {
         add({c.client});
         const auto& clients = m_lab.world().clients();
-        const SessionId session = c.client.value <= std::ssize(clients) ? clients[static_cast<std::size_t>(c.client.value - 1)]->client.lastSession() : SessionId();
-        const auto ends = [&](K kind) { return note([&](const Event& e) { return e.kind == kind && e.args[0] == session.value; }); };
-        if (c.wanted) note([&](const Event& e) { return e.kind == K::ClientConnected && e.actor == ActorId(c.client); });
+        const SessionId session = c.client.value <= std::ssize(clients)
+                                      ? clients[static_cast<std::size_t>(c.client.value - 1)]->client.lastSession()
+                                      : SessionId();
+        const auto ends = [&](K kind) {
+            return note([&](const Event& e) { return e.kind == kind && e.args[0] == session.value; });
+        };
+        if (c.wanted)
+            note([&](const Event& e) { return e.kind == K::ClientConnected && e.actor == ActorId(c.client); });
         else if (const Event* end = ends(K::SessionExpired)) tell(end->id);
         else ends(K::SessionClosed);
     }
@@ -62,12 +75,19 @@ public:
     void operator()(const that::Replied& c) { atClient(c.client, {K::ClientReply}); }
     void operator()(const that::Unanswered& c) { atClient(c.client, {K::ClientRequest}); }
     void operator()(const that::Notified& c) { atClient(c.client, {K::ClientWatchEvent}); }
-    void operator()(const that::CalledBack& c) { atClient(c.client, {K::CallbackStarted, K::ReplyCallbackStarted, K::ClientEventQueued}); }
-    void operator()(const that::ClientIs& c) { atClient(c.client, {K::ClientConnected, K::ClientDisconnected, K::ClientSessionExpired}); }
+    void operator()(const that::CalledBack& c) {
+        atClient(c.client, {K::CallbackStarted, K::ReplyCallbackStarted, K::ClientEventQueued});
+    }
+    void operator()(const that::ClientIs& c) {
+        atClient(c.client, {K::ClientConnected, K::ClientDisconnected, K::ClientSessionExpired});
+    }
     void operator()(const that::Frozen& c) { atClient(c.client, {K::ClientFrozen}); }
     void operator()(const that::ConnectedTo& c) { atClient(c.client, {K::ClientConnected}); }
     void operator()(const that::HasSeen& c) { atClient(c.client, {K::ClientReply}); }
-    void operator()(const that::InRecipe& c) { atClient(c.client, {K::RecipeWaits, K::RecipeAcquired, K::RecipeUnsure, K::RecipeReleased, K::RecipeLost, K::RecipeEnded}); }
+    void operator()(const that::InRecipe& c) {
+        atClient(c.client, {K::RecipeWaits, K::RecipeAcquired, K::RecipeUnsure, K::RecipeReleased, K::RecipeLost,
+                            K::RecipeEnded});
+    }
     void operator()(const that::Holds& c) {
         if (c.client) atClient(c.client, {K::RecipeAcquired});
     }
@@ -77,19 +97,25 @@ public:
         if (const Event* e = note([&](const Event& x) { return x.kind == kind; })) add({e->actor});
     }
     void operator()(const that::LookedUp& c) {
-        if (c.outcome == "found" || c.outcome == "retried" || c.outcome == "lost") return atClient(c.client, {K::InstanceCalled});
+        if (c.outcome == "found" || c.outcome == "retried" || c.outcome == "lost")
+            return atClient(c.client, {K::InstanceCalled});
         add({c.client});
         const auto isOfRegistry = [&](const Event& e) {
             const Event* started = m_lab.trace().find(e.cause);
             while (started && started->kind != K::LookupStarted) started = m_lab.trace().find(started->cause);
             return started && started->args[1] == static_cast<std::int64_t>(c.registry);
         };
-        note([&](const Event& e) { return e.actor == ActorId(c.client) && (e.kind == K::LookupAnswered || e.kind == K::LookupRefused) && isOfRegistry(e); });
+        note([&](const Event& e) {
+            return e.actor == ActorId(c.client) && (e.kind == K::LookupAnswered || e.kind == K::LookupRefused) &&
+                   isOfRegistry(e);
+        });
     }
     void operator()(const that::HasLease& c) { atServers(c.servers, {}); }
     void operator()(const that::PreservesItself& c) { atServers(c.servers, {}); }
     void operator()(const that::Decided& c) {
-        const auto isIt = [&](const Event& e) { return e.rule == c.rule && (c.at.empty() || std::ranges::count(c.at, e.actor.server()) > 0); };
+        const auto isIt = [&](const Event& e) {
+            return e.rule == c.rule && (c.at.empty() || std::ranges::count(c.at, e.actor.server()) > 0);
+        };
         if (const Event* e = note(isIt); e && m_decider == ActorId()) m_decider = e->actor;
     }
     void operator()(const that::Violated&) {
@@ -112,19 +138,26 @@ private:
     }
     void tell(EventId id) {
         constexpr std::size_t kLongestStory = 5;
-        if (m_found.story.size() < kLongestStory && std::ranges::count(m_found.story, id) == 0) m_found.story.push_back(id);
+        if (m_found.story.size() < kLongestStory && std::ranges::count(m_found.story, id) == 0)
+            m_found.story.push_back(id);
     }
 
     bool isAmongDeeds(EventId id) const {
         const Trace& trace = m_lab.trace();
-        return std::ranges::any_of(m_found.story, [&](EventId told) { return trace.at(told).kind == K::Command && std::ranges::count(deedsFrom(told, trace), id) > 0; });
+        return std::ranges::any_of(m_found.story, [&](EventId told) {
+            return trace.at(told).kind == K::Command && std::ranges::count(deedsFrom(told, trace), id) > 0;
+        });
     }
 
     void completeStory() {
         const Trace& trace = m_lab.trace();
-        const auto isTold = [&](const Event& e) { return std::ranges::any_of(m_found.story, [&](EventId id) { return trace.at(id).kind == e.kind && trace.at(id).rule == e.rule; }); };
+        const auto isTold = [&](const Event& e) {
+            return std::ranges::any_of(
+                m_found.story, [&](EventId id) { return trace.at(id).kind == e.kind && trace.at(id).rule == e.rule; });
+        };
         std::vector<EventId> deeds;  // the newest first
-        for (const Event* e = trace.lastMoment(K::Command, trace.size()); e && e->id >= m_since && trace.has(e->id); e = trace.lastMoment(K::Command, e->id)) {
+        for (const Event* e = trace.lastMoment(K::Command, trace.size()); e && e->id >= m_since && trace.has(e->id);
+             e = trace.lastMoment(K::Command, e->id)) {
             if (!deeds.empty() && deedsFrom(e->id, trace).size() > 1) deeds.pop_back();
             deeds.push_back(e->id);
         }
@@ -135,23 +168,33 @@ private:
         // A cut that was made before the question, and still holds, is a part of every answer.
         const Event* cut = trace.lastMoment(K::LinkCut, trace.size());
         const Event* cutting = cut ? trace.lastMoment(K::Command, cut->id) : nullptr;
-        for (const Event* e = cutting; e && trace.has(e->id) && std::ranges::count(deedsFrom(e->id, trace), cutting->id) > 0; e = trace.lastMoment(K::Command, e->id)) cutting = e;
-        if (cutting && trace.has(cutting->id) && !isAmongDeeds(cutting->id) && std::ranges::any_of(m_lab.view().links, [](const LinkView& l) { return l.cutAB || l.cutBA; })) m_found.story.push_back(cutting->id);
+        for (const Event* e = cutting;
+             e && trace.has(e->id) && std::ranges::count(deedsFrom(e->id, trace), cutting->id) > 0;
+             e = trace.lastMoment(K::Command, e->id))
+            cutting = e;
+        if (cutting && trace.has(cutting->id) && !isAmongDeeds(cutting->id) &&
+            std::ranges::any_of(m_lab.view().links, [](const LinkView& l) { return l.cutAB || l.cutBA; }))
+            m_found.story.push_back(cutting->id);
         for (const Event* e = trace.find(m_found.event); e && e->id >= m_since; e = trace.find(e->cause))
             if (isMilestone(trace, e->id) && !isLessonText(e->kind) && !isTold(*e) && !isAmongDeeds(e->id)) tell(e->id);
         std::ranges::sort(m_found.story);
     }
 
     void add(Evidence::Spot spot) {
-        if (spot.actor != ActorId() && std::ranges::count(m_found.spots, spot) == 0) m_found.spots.push_back(std::move(spot));
+        if (spot.actor != ActorId() && std::ranges::count(m_found.spots, spot) == 0)
+            m_found.spots.push_back(std::move(spot));
     }
-    void atServers(that::Servers servers, std::initializer_list<K> kinds, Zxid zxid = {}, const std::string& path = {}) {
+    void atServers(that::Servers servers, std::initializer_list<K> kinds, Zxid zxid = {},
+                   const std::string& path = {}) {
         const World& world = m_lab.world();
         const bool all = servers.empty();
         for (int i = 1; all && i <= world.config().serverCount(); ++i)
             if (world.host(ServerId{i}).life == Life::Up) servers.push_back(ServerId{i});
         for (const ServerId server : servers) add({server, zxid, path});
-        note([&](const Event& e) { return std::ranges::count(kinds, e.kind) > 0 && e.actor.isServer() && std::ranges::count(servers, e.actor.server()) > 0; });
+        note([&](const Event& e) {
+            return std::ranges::count(kinds, e.kind) > 0 && e.actor.isServer() &&
+                   std::ranges::count(servers, e.actor.server()) > 0;
+        });
     }
     void atClient(ClientId client, std::initializer_list<K> kinds) {
         add({client});
@@ -161,14 +204,16 @@ private:
     const Lab& m_lab;
     EventId m_since;
     Evidence m_found;
-    ActorId m_decider;  ///< where a rule has decided is often not what it has decided about: ringed only if nothing else is
+    ActorId
+        m_decider;  ///< where a rule has decided is often not what it has decided about: ringed only if nothing else is
 };
 
 }  // namespace
 
 std::vector<EventId> deedsFrom(EventId first, const Trace& trace) {
     std::vector<EventId> deeds{first};
-    for (EventId id = first + 1; trace.has(id) && trace.at(id).time == trace.at(first).time && !isLessonText(trace.at(id).kind); ++id)
+    for (EventId id = first + 1;
+         trace.has(id) && trace.at(id).time == trace.at(first).time && !isLessonText(trace.at(id).kind); ++id)
         if (trace.at(id).kind == EventKind::Command) deeds.push_back(id);
     return deeds;
 }

@@ -15,8 +15,8 @@
 namespace zab {
 namespace {
 
-/// ZabLab wrote it. Its captions and `try` lines were written for the lesson, which it may have left at any point, and its commands have fixed
-/// times instead of goals. So only its expectations and answers are checked.
+/// ZabLab wrote it. Its captions and `try` lines were written for the lesson, which it may have left at any point, and
+/// its commands have fixed times instead of goals. So only its expectations and answers are checked.
 bool isRecording(const Script& script) { return script.version > 0; }
 
 /// What a person gets to see of a statement.
@@ -31,24 +31,29 @@ std::vector<std::string> shownTextsOf(const Statement& statement) {
     return texts;
 }
 
-/// Options, beliefs, hints and notes speak of what is not so, too: only who they name has to exist. A line `try` may add servers.
+/// Options, beliefs, hints and notes speak of what is not so, too: only who they name has to exist. A line `try` may
+/// add servers.
 std::vector<Claim> claimsOfStatement(const Statement& statement, const MyIds& myIds) {
     if (const Say* said = textOf(statement)) return claimsIn(said->text, myIds);
     std::vector<Claim> claims;
     if (cueOf<Try>(statement)) return claims;
     for (const std::string& text : shownTextsOf(statement))
         for (const Mention& named : mentionsIn(text))
-            if (named.kind == Mention::Kind::Server || named.kind == Mention::Kind::Client) claims.push_back({Claim::Fact::Exists, Claim::Due::Ever, named.name(), named});
+            if (named.kind == Mention::Kind::Server || named.kind == Mention::Kind::Client)
+                claims.push_back({Claim::Fact::Exists, Claim::Due::Ever, named.name(), named});
     return claims;
 }
 
 bool hasChineseLetters(std::string_view text) {
-    return std::ranges::any_of(text, [](unsigned char c) { return c >= 0xe4 && c <= 0xe9; });  // UTF-8 of U+4000 to U+9FFF begins so
+    return std::ranges::any_of(
+        text, [](unsigned char c) { return c >= 0xe4 && c <= 0xe9; });  // UTF-8 of U+4000 to U+9FFF begins so
 }
 
 /// "S3", "2.1" and "NONODE" are the same in both languages.
 bool hasEnglishWords(std::string_view text) {
-    return std::ranges::adjacent_find(text, [](char a, char b) { return b >= 'a' && b <= 'z' && (a | 0x20) >= 'a' && (a | 0x20) <= 'z'; }) != text.end();
+    return std::ranges::adjacent_find(text, [](char a, char b) {
+               return b >= 'a' && b <= 'z' && (a | 0x20) >= 'a' && (a | 0x20) <= 'z';
+           }) != text.end();
 }
 
 std::string beginningOf(const std::string& text) {
@@ -59,10 +64,13 @@ std::string beginningOf(const std::string& text) {
 
 class LessonChecker {
 public:
-    LessonChecker(const Script& script, std::string_view source) : m_file(script.file), m_branches(branchesOf(script)) { findTexts(source); }
+    LessonChecker(const Script& script, std::string_view source) : m_file(script.file), m_branches(branchesOf(script)) {
+        findTexts(source);
+    }
 
     LessonCheck check(const ChineseOf& chineseOf) {
-        for (const Script& branch : m_branches) play(m_runs.emplace_back(branch), m_judges.emplace_back(branch.scenario));
+        for (const Script& branch : m_branches)
+            play(m_runs.emplace_back(branch), m_judges.emplace_back(branch.scenario));
         for (std::size_t i = 0; i < m_branches.size(); ++i) addRefuted(m_branches[i], m_judges[i]);
         for (const Script& branch : m_branches) m_result.expectations += static_cast<int>(branch.comparisons.size());
         if (!m_result.isBadInput)
@@ -82,7 +90,8 @@ private:
             std::string_view rest = script::asUtf8(source, held);
             for (int line = 1; !rest.empty(); ++line)
                 for (const script::Token& token : script::takeLine(rest))
-                    if (token.kind == script::Token::Kind::String) m_places.emplace(token.text, std::pair(line, token.column));
+                    if (token.kind == script::Token::Kind::String)
+                        m_places.emplace(token.text, std::pair(line, token.column));
         } catch (const script::ParseFailure&) {
             return;  // what stands behind this line is told by its line alone
         }
@@ -90,7 +99,8 @@ private:
 
     void add(int line, const Phrase& text, const Script* branch = nullptr) {
         std::vector<LessonCheck::Finding>& all = m_result.findings;
-        auto same = std::ranges::find_if(all, [&](const LessonCheck::Finding& f) { return f.line == line && f.text == text; });
+        auto same =
+            std::ranges::find_if(all, [&](const LessonCheck::Finding& f) { return f.line == line && f.text == text; });
         if (same == all.end()) same = all.insert(same, {line, text, {}});
         if (branch && std::ranges::count(same->branches, branch->branch) == 0) same->branches.push_back(branch->branch);
     }
@@ -113,7 +123,9 @@ private:
             const Statement& statement = script.statements[at];
             if (questionLinesAt(script, at)) questions.push_back(questionAt(run));
             if (textOf(statement)) judge.nextText(lab);
-            const std::vector<Claim> claims = isRecording(script) ? std::vector<Claim>() : claimsOfStatement(statement, script.scenario.ensemble.myIds);
+            const std::vector<Claim> claims = isRecording(script)
+                                                  ? std::vector<Claim>()
+                                                  : claimsOfStatement(statement, script.scenario.ensemble.myIds);
             judge.hear(claims, at, lab);
             m_result.claims += static_cast<int>(claims.size());
             m_result.expectations += std::holds_alternative<Expect>(statement.what) ? 1 : 0;
@@ -130,25 +142,32 @@ private:
         const Script& script = run.player.script();
         const std::optional<QuestionLines> lines = questionLinesAt(script, question.askAt);
         ++m_result.questions;
-        if (!lines || !question.problem.empty()) return add(script.statements[question.askAt].line, question.problem, &script);
+        if (!lines || !question.problem.empty())
+            return add(script.statements[question.askAt].line, question.problem, &script);
         for (std::size_t i = 0; i < lines->choices.size() && !isRecording(script); ++i) {
             if (lines->choices[i].tries.empty()) continue;
             ++m_result.trials;
             const Statement& first = *lines->choices[i].tries.front();
             const std::variant<Script, Phrase> trial = trialOf(run, question, i, english);
-            if (const auto* why = std::get_if<Phrase>(&trial)) add(first.line, why->id == say::at.id ? *why : ScriptError{m_file, first.line, first.column, *why}.phrase(), &script);
+            if (const auto* why = std::get_if<Phrase>(&trial))
+                add(first.line,
+                    why->id == say::at.id ? *why : ScriptError{m_file, first.line, first.column, *why}.phrase(),
+                    &script);
         }
     }
 
     /// Branches stand side by side, so a text may name what only another one has.
     void addRefuted(const Script& branch, const ClaimJudge& judge) {
         for (const auto& [claim, at, seen] : judge.refuted()) {
-            const auto isElsewhere = [&judge, named = claim.named](const ClaimJudge& other) { return &other != &judge && other.knows(named) && !judge.knows(named); };
+            const auto isElsewhere = [&judge, named = claim.named](const ClaimJudge& other) {
+                return &other != &judge && other.knows(named) && !judge.knows(named);
+            };
             if (claim.fact == Claim::Fact::Exists && std::ranges::any_of(m_judges, isElsewhere)) continue;
             const Statement& statement = branch.statements[at];
             const std::vector<std::string> texts = shownTextsOf(statement);
             const bool inFirst = texts.front().find(claim.words) != std::string::npos;
-            addAtText(statement.line, inFirst ? texts.front() : texts.back(), say::claimIsFalse(claim.words, seen), &branch);
+            addAtText(statement.line, inFirst ? texts.front() : texts.back(), say::claimIsFalse(claim.words, seen),
+                      &branch);
         }
     }
 
@@ -164,7 +183,8 @@ private:
         }
         texts.erase("");
         m_result.texts = static_cast<int>(texts.size());
-        for (const auto& [text, line] : texts) checkText(line, text, own.contains(text) ? cueOf<Translation>(*own[text])->chinese : chineseOf(text));
+        for (const auto& [text, line] : texts)
+            checkText(line, text, own.contains(text) ? cueOf<Translation>(*own[text])->chinese : chineseOf(text));
         for (const auto& [text, statement] : own)
             if (!texts.contains(text)) addAtText(statement->line, text, say::translatesNothing(beginningOf(text)));
     }
@@ -175,8 +195,10 @@ private:
             else if (hasEnglishWords(text)) addAtText(line, text, say::lacksChinese(beginningOf(text)));
             return;
         }
-        for (const Mention& named : mentionsMissing(text, chinese)) addAtText(line, text, say::onlyEnglishNames(named.name(), script::quoted(chinese)));
-        for (const Mention& named : mentionsMissing(chinese, text)) addAtText(line, text, say::onlyChineseNames(named.name(), script::quoted(chinese)));
+        for (const Mention& named : mentionsMissing(text, chinese))
+            addAtText(line, text, say::onlyEnglishNames(named.name(), script::quoted(chinese)));
+        for (const Mention& named : mentionsMissing(chinese, text))
+            addAtText(line, text, say::onlyChineseNames(named.name(), script::quoted(chinese)));
     }
 
     std::string m_file;
@@ -189,6 +211,8 @@ private:
 
 }  // namespace
 
-LessonCheck checkLesson(const Script& script, std::string_view source, const ChineseOf& chineseOf) { return LessonChecker(script, source).check(chineseOf); }
+LessonCheck checkLesson(const Script& script, std::string_view source, const ChineseOf& chineseOf) {
+    return LessonChecker(script, source).check(chineseOf);
+}
 
 }  // namespace zab

@@ -45,7 +45,8 @@ std::variant<std::size_t, Phrase> optionThatHolds(const QuestionLines& lines, co
         if (conditions.all.empty()) {
             otherwise = i;
         } else if (Phrase instead = script::check(conditions, lab, since); !instead.empty()) {
-            seen = seen.empty() ? say::optionInstead(named(i), instead) : say::twoChanges(seen, say::optionInstead(named(i), instead));
+            seen = seen.empty() ? say::optionInstead(named(i), instead)
+                                : say::twoChanges(seen, say::optionInstead(named(i), instead));
         } else if (const auto other = std::exchange(holds, i)) {
             return say::optionsHoldTogether(named(*other), named(i));
         }

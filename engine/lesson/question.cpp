@@ -37,7 +37,8 @@ Phrase problemWithSeeds(const PlayedRun& run, const QuestionLines& lines, std::s
         const auto answer = answerOf(other, lines);
         if (const auto* why = std::get_if<Phrase>(&answer)) return say::withAnotherSeed(seed, *why);
         if (const std::size_t holds = std::get<std::size_t>(answer); holds != right)
-            return say::withAnotherSeed(seed, say::otherOptionHolds(script::quoted(lines.choices[holds].option->text), script::quoted(lines.choices[right].option->text)));
+            return say::withAnotherSeed(seed, say::otherOptionHolds(script::quoted(lines.choices[holds].option->text),
+                                                                    script::quoted(lines.choices[right].option->text)));
     }
     return {};
 }
@@ -65,7 +66,8 @@ Question questionAt(const PlayedRun& run, int otherSeeds) {
     question.text = textOf(ask)->text;
     question.hint = lines->hint;
     question.reveal = textOf(script.statements[lines->revealAt])->text;
-    for (const QuestionLines::Choice& choice : lines->choices) question.choices.push_back({choice.option->text, choice.option->belief, !choice.tries.empty()});
+    for (const QuestionLines::Choice& choice : lines->choices)
+        question.choices.push_back({choice.option->text, choice.option->belief, !choice.tries.empty()});
     question.askAt = lines->askAt;
     question.revealAt = lines->revealAt;
     question.askedStep = run.lab.step() + 1;

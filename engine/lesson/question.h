@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A question with options, and the answer that the run gives. No file says which option is right: a silent copy plays on and finds out.
+// A question with options, and the answer that the run gives. No file says which option is right: a silent copy plays
+// on and finds out.
 #pragma once
 
 #include "engine/base/phrase.h"
@@ -32,16 +33,19 @@ struct Question {
     // As the run has them.
     Phrase problem;  ///< with file and line: why no class may see the options. Then nothing below counts
     std::size_t right = 0;
-    Evidence evidence;                                   ///< at the reveal
-    std::int64_t askedStep = 0, revealedStep = 0;        ///< the run has made so many steps while each of the two texts is shown
-    std::int64_t inputs = 0, pings = 0, milestones = 0;  ///< steps between them: what a class sees, pings and timers, and where play rests
+    Evidence evidence;  ///< at the reveal
+    std::int64_t askedStep = 0,
+                 revealedStep = 0;  ///< the run has made so many steps while each of the two texts is shown
+    std::int64_t inputs = 0, pings = 0,
+                 milestones = 0;  ///< steps between them: what a class sees, pings and timers, and where play rests
     bool operator==(const Question&) const = default;
 };
 
-/// Of a run whose next statement is an `ask` with options, and a reveal behind it. Plays 1 + `otherSeeds` copies to the reveal.
-/// A saved run has its moments fixed, and is played once.
+/// Of a run whose next statement is an `ask` with options, and a reveal behind it. Plays 1 + `otherSeeds` copies to the
+/// reveal. A saved run has its moments fixed, and is played once.
 Question questionAt(const PlayedRun& run, int otherSeeds = Question::kOtherSeeds);
-/// All that the script still asks with options and reveals, up to its first line that fails. `givesUp` is asked at every step; yes ends the list.
+/// All that the script still asks with options and reveals, up to its first line that fails. `givesUp` is asked at
+/// every step; yes ends the list.
 std::vector<Question> questionsAhead(const PlayedRun& run, const std::function<bool()>& givesUp = {});
 
 }  // namespace zab

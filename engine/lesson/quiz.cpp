@@ -14,12 +14,14 @@
 namespace zab {
 namespace {
 
-constexpr std::array kQuizKinds{quiz::election, quiz::openProposal, quiz::staleRead, quiz::start, quiz::write, quiz::newcomer,
-                                quiz::sync, quiz::lockHeir, quiz::herd, quiz::leaderCrash, quiz::ephemeral, quiz::watch,
-                                quiz::partition, quiz::slowDisks, quiz::nextZxid, quiz::readAfterCut, quiz::crashes, quiz::applied};
+constexpr std::array kQuizKinds{
+    quiz::election,  quiz::openProposal, quiz::staleRead, quiz::start,        quiz::write,     quiz::newcomer,
+    quiz::sync,      quiz::lockHeir,     quiz::herd,      quiz::leaderCrash,  quiz::ephemeral, quiz::watch,
+    quiz::partition, quiz::slowDisks,    quiz::nextZxid,  quiz::readAfterCut, quiz::crashes,   quiz::applied};
 static_assert(kQuizKinds.size() == static_cast<std::size_t>(QuizKind::Count_));
 
-/// Of the answers that may be offered, the one that holds where the rehearsal has ended; nullptr unless there is exactly one.
+/// Of the answers that may be offered, the one that holds where the rehearsal has ended; nullptr unless there is
+/// exactly one.
 const quiz::Answer* quizAnswerThatHolds(const std::vector<quiz::Answer>& answers, const Lab& lab, EventId since) {
     const quiz::Answer *holds = nullptr, *otherwise = nullptr;
     for (const quiz::Answer& answer : answers) {
@@ -27,16 +29,19 @@ const quiz::Answer* quizAnswerThatHolds(const std::vector<quiz::Answer>& answers
             otherwise = &answer;
             continue;
         }
-        const auto parsed = parseLine(lab.scenario().ensemble.myIds.inLines(quiz::lineOf("expect", answer.holds)), lab.scenario());
+        const auto parsed =
+            parseLine(lab.scenario().ensemble.myIds.inLines(quiz::lineOf("expect", answer.holds)), lab.scenario());
         const auto* statement = std::get_if<Statement>(&parsed);
         if (!statement) return nullptr;
-        if (script::check(std::get<Expect>(statement->what), lab, since).empty() && std::exchange(holds, &answer)) return nullptr;
+        if (script::check(std::get<Expect>(statement->what), lab, since).empty() && std::exchange(holds, &answer))
+            return nullptr;
     }
     return holds ? holds : otherwise;
 }
 
 /// The right one, and the most tempting of the others.
-std::vector<const quiz::Answer*> quizOptions(const quiz::Draft& draft, const quiz::Answer& right, quiz::Rehearsal& rehearsal) {
+std::vector<const quiz::Answer*> quizOptions(const quiz::Draft& draft, const quiz::Answer& right,
+                                             quiz::Rehearsal& rehearsal) {
     std::vector<const quiz::Answer*> options;
     std::size_t wrong = 0;
     for (const quiz::Answer& answer : draft.answers)
@@ -46,11 +51,13 @@ std::vector<const quiz::Answer*> quizOptions(const quiz::Draft& draft, const qui
 }
 
 /// The question as a person would write it into a file; nothing if a text is too long.
-std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answer& right, quiz::Rehearsal& rehearsal, const Wording& wording) {
+std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answer& right, quiz::Rehearsal& rehearsal,
+                                     const Wording& wording) {
     bool fits = true;
     const auto text = [&](const Phrase& phrase, std::size_t longest = QuizAttempt::kLongestSentence) {
         const std::string words = wording(rehearsal.config().myIds.in(phrase));
-        const auto characters = std::ranges::count_if(words, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; });
+        const auto characters =
+            std::ranges::count_if(words, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; });
         fits = fits && static_cast<std::size_t>(characters) <= longest;
         return script::quoted(words);
     };
@@ -60,19 +67,27 @@ std::optional<std::string> quizLines(const quiz::Draft& draft, const quiz::Answe
         if (option != &right) lines.append(" believes ").append(text(option->belief));
         lines.append(" holds ").append(option->holds);
     }
-    lines.append("\nhint ").append(text(draft.hint)).append("\n").append(rehearsal.lines()).append("reveal ").append(text(right.reason));
+    lines.append("\nhint ")
+        .append(text(draft.hint))
+        .append("\n")
+        .append(rehearsal.lines())
+        .append("reveal ")
+        .append(text(right.reason));
     if (!right.because.empty()) lines.append("\nbecause ").append(right.because);
     return fits ? std::optional(lines) : std::nullopt;
 }
 
 /// Through the parser, so that a saved run has the very same. Empty where the draft makes no question.
-std::vector<Statement> quizStatements(quiz::Draft draft, quiz::Rehearsal& rehearsal, EventId since, const Wording& wording) {
+std::vector<Statement> quizStatements(quiz::Draft draft, quiz::Rehearsal& rehearsal, EventId since,
+                                      const Wording& wording) {
     std::vector<quiz::Answer> distinct;
     for (quiz::Answer& answer : draft.answers)
-        if (std::ranges::count(distinct, answer.holds, &quiz::Answer::holds) == 0) distinct.push_back(std::move(answer));
+        if (std::ranges::count(distinct, answer.holds, &quiz::Answer::holds) == 0)
+            distinct.push_back(std::move(answer));
     draft.answers = std::move(distinct);
     const quiz::Answer* right = quizAnswerThatHolds(draft.answers, rehearsal.lab(), since);
-    const std::optional<std::string> lines = right && !right->reason.empty() ? quizLines(draft, *right, rehearsal, wording) : std::nullopt;
+    const std::optional<std::string> lines =
+        right && !right->reason.empty() ? quizLines(draft, *right, rehearsal, wording) : std::nullopt;
     if (!lines) return {};
     const std::string servers = quiz::namesOf(quiz::serversWhere(rehearsal.world(), [](ServerId) { return true; }));
     auto parsed = parseScript(rehearsal.config().myIds.inLines(quiz::lineOf("servers", servers) + "\n" + *lines), {});
@@ -114,7 +129,8 @@ std::variant<std::vector<Statement>, Phrase> Quizmaster::ask(const PlayedRun& ru
     here.player.goOnWith({});
     const std::uint64_t inputs = here.lab.world().events();
     if (std::exchange(m_inputs, inputs) != inputs)
-        for (const QuizKind fleeting : {QuizKind::Election, QuizKind::OpenProposal, QuizKind::StaleRead}) m_askedAt.at(static_cast<std::size_t>(fleeting)) = 0;
+        for (const QuizKind fleeting : {QuizKind::Election, QuizKind::OpenProposal, QuizKind::StaleRead})
+            m_askedAt.at(static_cast<std::size_t>(fleeting)) = 0;
     std::array<std::size_t, kQuizKinds.size()> order{};
     std::iota(order.begin(), order.end(), 0);
     std::ranges::stable_sort(order, {}, [this](std::size_t kind) { return m_askedAt.at(kind); });

@@ -10,12 +10,16 @@ namespace zab::quiz {
 namespace {
 
 /// Long enough for servers that have not noticed a cut yet.
-SimTime timeToSettle(const EnsembleConfig& config) { return sec((config.syncTimeout() + config.tickTime * 2).us / sec(1).us + 1); }
+SimTime timeToSettle(const EnsembleConfig& config) {
+    return sec((config.syncTimeout() + config.tickTime * 2).us / sec(1).us + 1);
+}
 
 bool mayLead(const EnsembleConfig& config, ServerId s) { return config.isVoter(s) && config.member(s).weight > 0; }
 
 bool somebodyIsCrowned(const World& w) {
-    return script::leaderOf(w) || !serversWhere(w, [&](ServerId s) { return runs(w, s) && replicaOf(w, s).state() == ServerState::Leading; }).empty();
+    return script::leaderOf(w) || !serversWhere(w, [&](ServerId s) {
+                                       return runs(w, s) && replicaOf(w, s).state() == ServerState::Leading;
+                                   }).empty();
 }
 
 ServerSet setOf(const Servers& servers) {
@@ -26,32 +30,39 @@ ServerSet setOf(const Servers& servers) {
 
 /// What a server has said for itself when it began its newest round.
 Vote ownVoteOf(const Rehearsal& r, ServerId s) {
-    if (const Event* e = r.newest([&](const Event& x) { return x.rule == RuleId::RoundBegins && x.actor == ActorId(s); })) return {s, Zxid{e->args[2]}, e->args[3]};
+    if (const Event* e =
+            r.newest([&](const Event& x) { return x.rule == RuleId::RoundBegins && x.actor == ActorId(s); }))
+        return {s, Zxid{e->args[2]}, e->args[3]};
     const Replica& replica = replicaOf(r.before(), s);
     if (const auto* looking = std::get_if<Looking>(&replica.role())) return looking->initial;
     return {s, replica.lastProcessed(), replica.disk().currentEpoch.value_or(0)};
 }
 
-/// A write or a synchronization that ends between the question and the election changes a vote behind the back of the class.
+/// A write or a synchronization that ends between the question and the election changes a vote behind the back of the
+/// class.
 bool votesAsItWasSeen(const Rehearsal& r, ServerId s) {
     if (!runs(r.before(), s) || !mayLead(r.config(), s)) return true;
     const Replica& seen = replicaOf(r.before(), s);
     const Vote vote = ownVoteOf(r, s);
-    return vote.peerEpoch == seen.disk().currentEpoch.value_or(0) && (vote.zxid == seen.lastProcessed() || vote.zxid == seen.disk().last());
+    return vote.peerEpoch == seen.disk().currentEpoch.value_or(0) &&
+           (vote.zxid == seen.lastProcessed() || vote.zxid == seen.disk().last());
 }
 
-/// Against the largest id of those that follow it now, if that is larger, else against the best of them. Empty if it has won by being early.
+/// Against the largest id of those that follow it now, if that is larger, else against the best of them. Empty if it
+/// has won by being early.
 Phrase whyElected(const Rehearsal& r, ServerId winner, ServerId& rival) {
     const World& w = r.world();
     const Vote won = ownVoteOf(r, winner);
     Servers betterButCut;
     Vote lost;
-    for (const ServerId s : serversWhere(w, [&](ServerId t) { return t != winner && runs(w, t) && mayLead(r.config(), t); })) {
+    for (const ServerId s :
+         serversWhere(w, [&](ServerId t) { return t != winner && runs(w, t) && mayLead(r.config(), t); })) {
         const Vote vote = ownVoteOf(r, s);
         if (compareVotes(r.config(), vote, won).firstWins) {
             if (!isCut(w, s, winner)) return {};
             betterButCut.push_back(s);
-        } else if (replicaOf(w, s).leader() == winner && (!lost.leader || s > winner || compareVotes(r.config(), vote, lost).firstWins)) {
+        } else if (replicaOf(w, s).leader() == winner &&
+                   (!lost.leader || s > winner || compareVotes(r.config(), vote, lost).firstWins)) {
             lost = vote;
         }
     }
@@ -59,7 +70,9 @@ Phrase whyElected(const Rehearsal& r, ServerId winner, ServerId& rival) {
     if (!rival) return {};
     Phrase why;
     switch (compareVotes(r.config(), won, lost).rule) {
-        case RuleId::VoteHigherEpochWins: why = say::quizWinsByEpoch(winner, rival, won.peerEpoch, lost.peerEpoch); break;
+        case RuleId::VoteHigherEpochWins:
+            why = say::quizWinsByEpoch(winner, rival, won.peerEpoch, lost.peerEpoch);
+            break;
         case RuleId::VoteNewerZxidWins: why = say::quizWinsByZxid(winner, rival, won.zxid, lost.zxid); break;
         case RuleId::VoteHigherIdWins: why = say::quizWinsById(winner, rival, won.peerEpoch, won.zxid); break;
         case RuleId::WithoutVoteOrder: why = say::quizWinsWithoutOrder(winner, rival); break;
@@ -78,7 +91,8 @@ ServerId aheadBy(const Servers& servers, Measure measure) {
 Servers votingFor(const World& w, ServerId candidate) {
     return serversWhere(w, [&](ServerId s) {
         const auto* looking = std::get_if<Looking>(&replicaOf(w, s).role());
-        return runs(w, s) && w.config().isVoter(s) && (looking ? looking->proposal.leader : replicaOf(w, s).leader()) == candidate;
+        return runs(w, s) && w.config().isVoter(s) &&
+               (looking ? looking->proposal.leader : replicaOf(w, s).leader()) == candidate;
     });
 }
 
@@ -92,14 +106,19 @@ std::vector<std::pair<ServerId, Phrase>> wronglyElected(const World& w, const Se
         for (const LogFile& file : replicaOf(w, s).disk().log.files()) count += file.readable();
         return count;
     };
-    const auto history = [&](ServerId s) { return std::pair(replicaOf(w, s).disk().currentEpoch, replicaOf(w, s).disk().last()); };
-    return {{w.config().variants.holds(Seal::VoteOrder) ? ServerId() : aheadBy(able, history), say::quizBeliefOrderHolds},
-            {able.back(), say::quizBeliefLargestId},
-            {running.back(), say::quizBeliefAnybodyLeads},
-            {aheadBy(able, records), say::quizBeliefLongestLog},
-            {aheadBy(able, [&](ServerId s) { return runs(w, s) ? replicaOf(w, s).round() : 0; }), say::quizBeliefNewestRound},
-            {somebodyIsCrowned(w) ? ServerId() : aheadBy(able, [&](ServerId s) { return votingFor(w, s).size(); }), say::quizBeliefMostVotes},
-            {able.front(), say::quizBeliefFirstInList}};
+    const auto history = [&](ServerId s) {
+        return std::pair(replicaOf(w, s).disk().currentEpoch, replicaOf(w, s).disk().last());
+    };
+    return {
+        {w.config().variants.holds(Seal::VoteOrder) ? ServerId() : aheadBy(able, history), say::quizBeliefOrderHolds},
+        {able.back(), say::quizBeliefLargestId},
+        {running.back(), say::quizBeliefAnybodyLeads},
+        {aheadBy(able, records), say::quizBeliefLongestLog},
+        {aheadBy(able, [&](ServerId s) { return runs(w, s) ? replicaOf(w, s).round() : 0; }),
+         say::quizBeliefNewestRound},
+        {somebodyIsCrowned(w) ? ServerId() : aheadBy(able, [&](ServerId s) { return votingFor(w, s).size(); }),
+         say::quizBeliefMostVotes},
+        {able.front(), say::quizBeliefFirstInList}};
 }
 
 /// Plays until somebody leads, or for long.
@@ -109,20 +128,28 @@ std::optional<Draft> whoLeads(Rehearsal& r, Phrase ask) {
     if (r.failed()) return std::nullopt;
     const Servers running = serversWhere(w, [&](ServerId s) { return runs(w, s); });
     const ServerId winner = script::leaderOf(w);
-    if (winner && !std::ranges::all_of(running, [&](ServerId s) { return votesAsItWasSeen(r, s); })) return std::nullopt;
+    if (winner && !std::ranges::all_of(running, [&](ServerId s) { return votesAsItWasSeen(r, s); }))
+        return std::nullopt;
     Draft draft{std::move(ask), say::quizHintVotes, {}};
     if (winner) {
         ServerId rival;
         Phrase why = whyElected(r, winner, rival);
-        draft.answers.push_back({winner, lineOf("leader", winner), {}, std::move(why), lineOf("leader", winner, "and", rival, "FOLLOWING")});
+        draft.answers.push_back({winner,
+                                 lineOf("leader", winner),
+                                 {},
+                                 std::move(why),
+                                 lineOf("leader", winner, "and", rival, "FOLLOWING")});
     }
     for (auto& [server, belief] : wronglyElected(r.before(), running)) {
         const bool isFavourite = draft.answers.empty();
-        if (server) draft.answers.push_back({server, lineOf("leader", server), isFavourite ? say::quizBeliefLiving : std::move(belief)});
+        if (server)
+            draft.answers.push_back(
+                {server, lineOf("leader", server), isFavourite ? say::quizBeliefLiving : std::move(belief)});
     }
     const bool allRun = std::ssize(running) == r.config().serverCount();
     const Phrase stuck = allRun ? say::quizBeliefTie : say::quizBeliefNeedsAll;
-    draft.answers.push_back({say::quizNoServer, "no leader", soleLeader(r.before()) ? say::quizBeliefWaitsForLeader : stuck, whyNoQuorum(w)});
+    draft.answers.push_back({say::quizNoServer, "no leader",
+                             soleLeader(r.before()) ? say::quizBeliefWaitsForLeader : stuck, whyNoQuorum(w)});
     return draft;
 }
 
@@ -136,7 +163,8 @@ Servers othersInAnyOrder(Rehearsal& r, ServerId leader) {
 Phrase whyTwoLead(const World& w, ServerId old, ServerId other) {
     const auto* still = std::get_if<Leading>(&replicaOf(w, old).role());
     if (!still || !still->established || whyQuorum(w, other).empty()) return {};
-    if (whyQuorum(w, old).empty()) return w.config().variants.holds(Seal::LeaderNeedsQuorum) ? Phrase() : say::quizNeverStepsDown(other, old);
+    if (whyQuorum(w, old).empty())
+        return w.config().variants.holds(Seal::LeaderNeedsQuorum) ? Phrase() : say::quizNeverStepsDown(other, old);
     return w.config().variants.holds(Seal::QuorumMajority) ? Phrase() : say::quizHalfIsEnough(old, other);
 }
 
@@ -144,7 +172,9 @@ Phrase whyTwoLead(const World& w, ServerId old, ServerId other) {
 
 std::optional<Draft> election(Rehearsal& r) {
     const World& w = r.before();
-    const Servers looking = serversWhere(w, [&](ServerId s) { return runs(w, s) && r.config().isVoter(s) && replicaOf(w, s).state() == ServerState::Looking; });
+    const Servers looking = serversWhere(w, [&](ServerId s) {
+        return runs(w, s) && r.config().isVoter(s) && replicaOf(w, s).state() == ServerState::Looking;
+    });
     if (somebodyIsCrowned(w) || looking.size() < 2) return std::nullopt;
     std::optional<Draft> draft = whoLeads(r, say::quizAskElection);
     const ServerId winner = script::leaderOf(r.world());
@@ -194,7 +224,8 @@ std::optional<Draft> crashes(Rehearsal& r) {
     const std::string down = lineOf("down", namesOf(victims));
     return Draft{say::quizAskCrashes(listOf(victims), secondsOf(wait)),
                  say::quizHintQuorum,
-                 {{say::quizYes, "leader", say::quizBeliefLiving, now ? whyQuorum(w, now) : Phrase(), lineOf("leader and", down)},
+                 {{say::quizYes, "leader", say::quizBeliefLiving, now ? whyQuorum(w, now) : Phrase(),
+                   lineOf("leader and", down)},
                   {say::quizNo, "no leader", say::quizBeliefNeedsAll, whyNoQuorum(w), lineOf("no leader and", down)}},
                  true};
 }
@@ -210,7 +241,8 @@ std::optional<Draft> partition(Rehearsal& r) {
     std::ranges::sort(side);
     const World& w = r.world();
     const Servers rest = serversWhere(w, [&](ServerId s) { return !setOf(side).has(s); });
-    if (std::ranges::none_of(rest, [&](ServerId s) { return runs(w, s) && r.config().isVoter(s); })) return std::nullopt;
+    if (std::ranges::none_of(rest, [&](ServerId s) { return runs(w, s) && r.config().isVoter(s); }))
+        return std::nullopt;
     const SimTime wait = timeToSettle(r.config());
     r.act(lineOf("partition", namesOf(side), "|", namesOf(rest)));
     r.act(lineOf("run", script::timeText(wait)));
@@ -218,28 +250,38 @@ std::optional<Draft> partition(Rehearsal& r) {
     const bool isOpposite = now && !setOf(side).has(now) && !whyQuorum(w, now).empty();
     return Draft{say::quizAskPartition(listOf(side), secondsOf(wait)),
                  say::quizHintQuorum,
-                 {{say::quizLeadsAsBefore(leader), lineOf("leader", leader), say::quizBeliefLeadsUntilCrash, soleLeader(w) ? whyQuorum(w, leader) : Phrase()},
-                  {say::quizOtherSideLeads, lineOf("leader and", leader, "LOOKING"), say::quizBeliefLosersElect, isOpposite ? say::quizStepsDown(leader, whyQuorum(w, now)) : Phrase()},
-                  {say::quizBothSidesLead, "otherwise", say::quizBeliefEachSide, isOpposite ? whyTwoLead(w, leader, now) : Phrase(), lineOf(leader, now, "LEADING")},
+                 {{say::quizLeadsAsBefore(leader), lineOf("leader", leader), say::quizBeliefLeadsUntilCrash,
+                   soleLeader(w) ? whyQuorum(w, leader) : Phrase()},
+                  {say::quizOtherSideLeads, lineOf("leader and", leader, "LOOKING"), say::quizBeliefLosersElect,
+                   isOpposite ? say::quizStepsDown(leader, whyQuorum(w, now)) : Phrase()},
+                  {say::quizBothSidesLead, "otherwise", say::quizBeliefEachSide,
+                   isOpposite ? whyTwoLead(w, leader, now) : Phrase(), lineOf(leader, now, "LEADING")},
                   {say::quizNobody, "no leader", say::quizBeliefPartitionStops, whyNoQuorum(w)}}};
 }
 
 std::optional<Draft> newcomer(Rehearsal& r) {
     const World& w = r.before();
     const ServerId leader = soleLeader(w);
-    const Servers larger = serversWhere(w, [&](ServerId s) { return leader && s > leader && w.host(s).life == Life::Down && mayLead(r.config(), s); });
+    const Servers larger = serversWhere(
+        w, [&](ServerId s) { return leader && s > leader && w.host(s).life == Life::Down && mayLead(r.config(), s); });
     if (larger.empty()) return std::nullopt;
     const ServerId joins = larger.back();
     const Epoch epoch = std::get<Leading>(replicaOf(w, leader).role()).epoch;
     r.act(lineOf("start", joins));
     if (!r.waitFor(lineOf(joins, "FOLLOWING"), Rehearsal::kPatience)) return std::nullopt;
-    const bool isAlone = !r.newest([&](const Event& e) { return e.kind == EventKind::RoundStarted && e.actor != ActorId(joins); });
-    const bool hasJoined = isAlone && replicaOf(r.world(), joins).leader() == leader && !whyQuorum(r.world(), leader).empty();
+    const bool isAlone =
+        !r.newest([&](const Event& e) { return e.kind == EventKind::RoundStarted && e.actor != ActorId(joins); });
+    const bool hasJoined =
+        isAlone && replicaOf(r.world(), joins).leader() == leader && !whyQuorum(r.world(), leader).empty();
     return Draft{say::quizAskNewcomer(joins, leader),
                  say::quizHintNewcomer,
                  {{say::quizTakesOver(joins, leader), lineOf("leader", joins), say::quizBeliefLargestId},
-                  {say::quizJustFollows(joins, leader), lineOf(joins, "FOLLOWING and leader", leader, "and epoch", epoch), {}, hasJoined ? say::quizJoins(joins, leader) : Phrase()},
-                  {say::quizElectedAgain(leader), lineOf("leader", leader, "and epoch", epoch + 1), say::quizBeliefNewElection}}};
+                  {say::quizJustFollows(joins, leader),
+                   lineOf(joins, "FOLLOWING and leader", leader, "and epoch", epoch),
+                   {},
+                   hasJoined ? say::quizJoins(joins, leader) : Phrase()},
+                  {say::quizElectedAgain(leader), lineOf("leader", leader, "and epoch", epoch + 1),
+                   say::quizBeliefNewElection}}};
 }
 
 }  // namespace zab::quiz

@@ -13,7 +13,8 @@ namespace {
 /// The running voters that a server reaches both ways, itself included.
 ServerSet votersAround(const World& world, ServerId server) {
     ServerSet voters;
-    for (const ServerId s : serversWhere(world, [&](ServerId t) { return runs(world, t) && !isCut(world, server, t); })) voters.add(s);
+    for (const ServerId s : serversWhere(world, [&](ServerId t) { return runs(world, t) && !isCut(world, server, t); }))
+        voters.add(s);
     return votersOf(world.config(), voters);
 }
 
@@ -36,7 +37,8 @@ std::int64_t weightOfStep(const World& world) {
 
 }  // namespace
 
-Rehearsal::Rehearsal(const Lab& lab, std::uint64_t variation) : m_before(lab), m_lab(lab), m_random(variation), m_stepWeight(weightOfStep(lab.world())) {}
+Rehearsal::Rehearsal(const Lab& lab, std::uint64_t variation)
+    : m_before(lab), m_lab(lab), m_random(variation), m_stepWeight(weightOfStep(lab.world())) {}
 
 bool Rehearsal::hasStepsLeft() {
     m_failed = m_failed || steps() >= QuizAttempt::kMostSteps || m_lab.isFull();
@@ -89,7 +91,13 @@ bool Rehearsal::waitFor(const std::function<std::string()>& goalNow, SimTime wit
 
 bool Rehearsal::waitForReply(ClientId client, SimTime within) {
     m_failed = m_failed || !script::waitsForReply(world(), client);
-    return waitFor([&] { return script::waitsForReply(world(), client) ? std::string() : lineOf(client, "reply", errorName(clientOf(world(), client).lastReply().error)); }, within);
+    return waitFor(
+        [&] {
+            return script::waitsForReply(world(), client)
+                       ? std::string()
+                       : lineOf(client, "reply", errorName(clientOf(world(), client).lastReply().error));
+        },
+        within);
 }
 
 const Event* Rehearsal::newest(const std::function<bool(const Event&)>& isIt) const {
@@ -101,13 +109,16 @@ const Event* Rehearsal::newest(const std::function<bool(const Event&)>& isIt) co
 
 bool Rehearsal::wasForwarded(ClientId client) const {
     const SessionId session = clientOf(world(), client).session();
-    return newest([&](const Event& e) { return e.kind == EventKind::RequestForwarded && e.args[0] == session.value; }) != nullptr;
+    return newest([&](const Event& e) {
+               return e.kind == EventKind::RequestForwarded && e.args[0] == session.value;
+           }) != nullptr;
 }
 
 ClientId Rehearsal::idleClient(const Servers& at) const {
     for (const auto& host : world().clients()) {
         const Client& c = host->client;
-        const bool isFree = c.outstanding() == 0 && c.load().outstanding == 0 && !host->frozen && host->cutUp == 0 && host->cutDown == 0;
+        const bool isFree = c.outstanding() == 0 && c.load().outstanding == 0 && !host->frozen && host->cutUp == 0 &&
+                            host->cutDown == 0;
         if (isFree && c.state() == Client::State::Connected && std::ranges::count(at, c.server()) > 0) return c.id();
     }
     return {};
@@ -123,15 +134,20 @@ ClientId Rehearsal::someClient(const Servers& at) {
 }
 
 Phrase Rehearsal::told(Phrase ask) const {
-    for (auto it = m_newClients.rbegin(); it != m_newClients.rend(); ++it) ask = say::quizConnectsFirst(it->first, it->second, ask);
+    for (auto it = m_newClients.rbegin(); it != m_newClients.rend(); ++it)
+        ask = say::quizConnectsFirst(it->first, it->second, ask);
     return ask;
 }
 
 const Replica& replicaOf(const World& world, ServerId server) { return world.host(server).server.replica(); }
 const DataTree& treeOf(const World& world, ServerId server) { return world.host(server).server.tree(); }
-const Client& clientOf(const World& world, ClientId client) { return world.clients()[static_cast<std::size_t>(client.value - 1)]->client; }
+const Client& clientOf(const World& world, ClientId client) {
+    return world.clients()[static_cast<std::size_t>(client.value - 1)]->client;
+}
 bool runs(const World& world, ServerId server) { return world.host(server).life == Life::Up; }
-bool isCut(const World& world, ServerId a, ServerId b) { return a != b && (world.line(a, b).cut || world.line(b, a).cut); }
+bool isCut(const World& world, ServerId a, ServerId b) {
+    return a != b && (world.line(a, b).cut || world.line(b, a).cut);
+}
 
 Servers serversWhere(const World& world, const std::function<bool(ServerId)>& isIt) {
     Servers found;
@@ -142,13 +158,15 @@ Servers serversWhere(const World& world, const std::function<bool(ServerId)>& is
 
 ServerId soleLeader(const World& world) {
     const ServerId leader = script::leaderOf(world);
-    const Servers crowned = serversWhere(world, [&](ServerId s) { return runs(world, s) && replicaOf(world, s).state() == ServerState::Leading; });
+    const Servers crowned = serversWhere(
+        world, [&](ServerId s) { return runs(world, s) && replicaOf(world, s).state() == ServerState::Leading; });
     return crowned == Servers{leader} ? leader : ServerId();
 }
 
 Servers servingWith(const World& world, ServerId leader) {
     Servers serving = serversWhere(world, [&](ServerId s) {
-        return s != leader && runs(world, s) && replicaOf(world, s).serving() && replicaOf(world, s).leader() == leader && !isCut(world, s, leader);
+        return s != leader && runs(world, s) && replicaOf(world, s).serving() &&
+               replicaOf(world, s).leader() == leader && !isCut(world, s, leader);
     });
     serving.push_back(leader);
     return serving;
@@ -158,7 +176,8 @@ std::string freshPath(const World& world) {
     for (int n = 1;; ++n) {
         std::string path = "/new";
         if (n > 1) path += std::to_string(n);
-        if (serversWhere(world, [&](ServerId s) { return treeOf(world, s).find(path) != nullptr; }).empty()) return path;
+        if (serversWhere(world, [&](ServerId s) { return treeOf(world, s).find(path) != nullptr; }).empty())
+            return path;
     }
 }
 
@@ -166,7 +185,9 @@ Phrase whyQuorum(const World& world, ServerId server) {
     const EnsembleConfig& config = world.config();
     const ServerSet voters = votersAround(world, server);
     if (!allCountAlike(world) || !isQuorum(config, voters)) return {};
-    return countsByGroups(config) ? say::quizGroupsLeft(server) : say::quizQuorumLeft(server, voters.count(), config.voterCount(), quorumSize(config));
+    return countsByGroups(config)
+               ? say::quizGroupsLeft(server)
+               : say::quizQuorumLeft(server, voters.count(), config.voterCount(), quorumSize(config));
 }
 
 Phrase whyNoQuorum(const World& world) {
@@ -178,7 +199,8 @@ Phrase whyNoQuorum(const World& world) {
         most = std::max(most, voters.count());
     }
     if (!allCountAlike(world)) return {};
-    return countsByGroups(config) ? say::quizNoGroupsLeft : say::quizNoQuorumLeft(most, config.voterCount(), quorumSize(config));
+    return countsByGroups(config) ? say::quizNoGroupsLeft
+                                  : say::quizNoQuorumLeft(most, config.voterCount(), quorumSize(config));
 }
 
 std::string namesOf(const Servers& servers) {
@@ -193,7 +215,8 @@ Phrase listOf(const Servers& servers) {
     std::size_t done = 1;
     for (; servers.size() - done > 2; done += 2) list = say::quizChain(list, servers[done], servers[done + 1]);
     if (done == servers.size()) return list;
-    return done + 1 == servers.size() ? say::quizTwo(list, servers.back()) : say::quizThree(list, servers[done], servers.back());
+    return done + 1 == servers.size() ? say::quizTwo(list, servers.back())
+                                      : say::quizThree(list, servers[done], servers.back());
 }
 
 std::string secondsOf(SimTime time) {

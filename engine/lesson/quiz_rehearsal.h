@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the kinds of questions work with: a copy of the run on which they try what they will ask, and the draft that they make of it.
+// What the kinds of questions work with: a copy of the run on which they try what they will ask, and the draft that
+// they make of it.
 #pragma once
 
 #include "engine/base/phrases.h"
@@ -17,9 +18,10 @@ using Servers = std::vector<ServerId>;
 /// An option. Whether it is the right one is for the run to say: then its reason is revealed, else its belief.
 struct Answer {
     Phrase text;
-    std::string holds;      ///< the words of `expect`, or "otherwise"
-    Phrase belief;          ///< none: nobody would choose it by mistake, so it is offered only where it is right
-    Phrase reason{};        ///< none unless it was checked against the rehearsal: then there is no question where this option is right
+    std::string holds;  ///< the words of `expect`, or "otherwise"
+    Phrase belief;      ///< none: nobody would choose it by mistake, so it is offered only where it is right
+    Phrase reason{};  ///< none unless it was checked against the rehearsal: then there is no question where this option
+                      ///< is right
     std::string because{};  ///< none: as `holds`
 };
 
@@ -29,10 +31,12 @@ struct Draft {
     bool keepsOrder = false;      ///< as yes and no do; else they are shuffled
 };
 
-/// Does things to a copy and writes them down as lines. Once something cannot be done, or the steps are used up, it does nothing more.
+/// Does things to a copy and writes them down as lines. Once something cannot be done, or the steps are used up, it
+/// does nothing more.
 class Rehearsal {
 public:
-    /// For what has to be done before the answer comes, where the question does not say how soon: a lost packet must not spoil it.
+    /// For what has to be done before the answer comes, where the question does not say how soon: a lost packet must
+    /// not spoil it.
     static constexpr SimTime kPatience = sec(10);
 
     /// `lab` outlives it, and has nothing undone ahead.
@@ -57,13 +61,15 @@ public:
     void act(const std::string& line);
     /// `run until goal`; false if it does not come, and then the line is a `run` for that long.
     bool waitFor(const std::string& goal, SimTime within);
-    /// The same where the goal is known only once it has come: `goalNow` is asked after every step, and is empty until then.
+    /// The same where the goal is known only once it has come: `goalNow` is asked after every step, and is empty until
+    /// then.
     bool waitFor(const std::function<std::string()>& goalNow, SimTime within);
     /// Until all its calls are answered, in whatever way.
     bool waitForReply(ClientId client, SimTime within);
     /// The newest such event of the rehearsal; nullptr if there is none. O(its events).
     const Event* newest(const std::function<bool(const Event&)>& isIt) const;
-    /// A call of the client has reached its server, which has passed it on. One that stands beside another server may be cut off before that.
+    /// A call of the client has reached its server, which has passed it on. One that stands beside another server may
+    /// be cut off before that.
     bool wasForwarded(ClientId client) const;
 
     /// A connected client with nothing to do, at one of these servers; 0 if there is none.

@@ -18,26 +18,34 @@ ServerId afterCrashOf(Rehearsal& r, ServerId leader) {
 }
 
 /// Lets the client create the znode. The answers are yes and no, with the reasons that ACKs give.
-std::optional<Draft> writeInTime(Rehearsal& r, ClientId client, const std::string& path, Phrase ask, bool disksAreSlow) {
+std::optional<Draft> writeInTime(Rehearsal& r, ClientId client, const std::string& path, Phrase ask,
+                                 bool disksAreSlow) {
     const World& w = r.world();
     const ServerId server = clientOf(w, client).server(), leader = replicaOf(w, server).leader();
     // Whether a packet is lost within that second, nobody can tell.
-    if (!leader || !serversWhere(w, [&](ServerId s) { return s != leader && w.line(s, leader).lossPpm > 0; }).empty()) return std::nullopt;
+    if (!leader || !serversWhere(w, [&](ServerId s) { return s != leader && w.line(s, leader).lossPpm > 0; }).empty())
+        return std::nullopt;
     const SessionId session = clientOf(w, client).session();
     const std::string done = lineOf(client, "reply OK", script::quoted(path));
     r.act(lineOf(client, "create", path));
     r.waitFor(done, sec(1));
     Answer yes{say::quizYes, done, say::quizBeliefLeaderIsEnough}, no{say::quizNo, "otherwise", say::quizBeliefAllAck};
-    const Event* made = r.newest([&](const Event& e) { return e.kind == EventKind::ProposalMade && e.args[3] == session.value; });
-    const Event* counted = made ? r.newest([&](const Event& e) { return e.kind == EventKind::AckCounted && e.args[0] == made->args[0]; }) : nullptr;
+    const Event* made =
+        r.newest([&](const Event& e) { return e.kind == EventKind::ProposalMade && e.args[3] == session.value; });
+    const Event* counted =
+        made ? r.newest([&](const Event& e) { return e.kind == EventKind::AckCounted && e.args[0] == made->args[0]; })
+             : nullptr;
     const Zxid zxid{made ? made->args[0] : 0};
-    const std::int64_t acks = counted ? counted->args[1] : 0, needed = counted ? counted->args[2] : quorumSize(w.configOf(leader));
+    const std::int64_t acks = counted ? counted->args[1] : 0,
+                       needed = counted ? counted->args[2] : quorumSize(w.configOf(leader));
     if (made && acks >= needed) {
-        if (acks < w.configOf(leader).voterCount()) yes.reason = say::quizCommittedBy(zxid, acks, w.configOf(leader).voterCount());
+        if (acks < w.configOf(leader).voterCount())
+            yes.reason = say::quizCommittedBy(zxid, acks, w.configOf(leader).voterCount());
         if (w.host(leader).dataLogDir.fsync >= sec(1)) no.belief = say::quizBeliefLeadersDisk;
     } else if (made && replicaOf(w, leader).serving() && replicaOf(w, leader).state() == ServerState::Leading) {
         const bool waitsForDisks = disksAreSlow && r.config().variants.holds(Seal::FsyncBeforeAck);
-        no.reason = waitsForDisks ? say::quizAcksWaitForDisks(zxid, acks, needed) : say::quizAcksMissing(zxid, acks, needed);
+        no.reason =
+            waitsForDisks ? say::quizAcksWaitForDisks(zxid, acks, needed) : say::quizAcksMissing(zxid, acks, needed);
     } else if (server != leader && w.line(server, leader).cut && r.wasForwarded(client)) {
         no.reason = say::quizCannotForward(server, leader);
         yes.belief = say::quizBeliefOwnServerWrites;
@@ -62,8 +70,10 @@ Phrase whySynchronizedSo(const Event& planned, RuleId rule) {
             if (mode != SyncMode::Diff) return {};
             return upTo > last ? say::quizSyncDiff(planned.peer, last, upTo) : say::quizSyncEqual(planned.peer, last);
         case RuleId::SyncTruncAboveMax:
-        case RuleId::SyncTruncThenDiff: return mode == SyncMode::Trunc ? say::quizSyncTrunc(planned.peer, last, upTo) : Phrase();
-        case RuleId::SyncCannotTruncAcrossEpochs: return mode == SyncMode::Snap ? say::quizSyncAcrossEpochs(planned.peer, last) : Phrase();
+        case RuleId::SyncTruncThenDiff:
+            return mode == SyncMode::Trunc ? say::quizSyncTrunc(planned.peer, last, upTo) : Phrase();
+        case RuleId::SyncCannotTruncAcrossEpochs:
+            return mode == SyncMode::Snap ? say::quizSyncAcrossEpochs(planned.peer, last) : Phrase();
         case RuleId::SyncDiskLogUnusable:
         case RuleId::SyncSnap: return mode == SyncMode::Snap ? say::quizSyncSnap(planned.peer, last) : Phrase();
         default: return {};
@@ -76,7 +86,8 @@ std::optional<Draft> openProposal(Rehearsal& r) {
     const ServerId leader = soleLeader(r.before());
     const Variants& variants = r.config().variants;
     // Without these two the log of the next leader is not the history of all.
-    if (!leader || !variants.holds(Seal::TruncateSurplus) || !variants.holds(Seal::SyncBeforeServe)) return std::nullopt;
+    if (!leader || !variants.holds(Seal::TruncateSurplus) || !variants.holds(Seal::SyncBeforeServe))
+        return std::nullopt;
     const auto& open = std::get<Leading>(replicaOf(r.before(), leader).role()).outstanding;
     if (open.empty()) return std::nullopt;
     const Zxid zxid = (r.draw(2) == 0 ? open.front() : open.back()).txn->zxid;
@@ -85,8 +96,10 @@ std::optional<Draft> openProposal(Rehearsal& r) {
     const bool isApplied = r.world().host(next).server.applied() >= zxid;
     return Draft{say::quizAskOpenProposal(zxid, leader),
                  say::quizHintOpenProposal,
-                 {{say::quizIsKept, lineOf(next, "logged", zxid, "and leader", next), say::quizBeliefAlwaysKept, isApplied ? say::quizNewLeaderHasIt(next, zxid) : Phrase()},
-                  {say::quizIsDropped, lineOf(next, "not logged", zxid, "and leader", next), say::quizBeliefAlwaysLost, say::quizNewLeaderLacksIt(next, zxid)}}};
+                 {{say::quizIsKept, lineOf(next, "logged", zxid, "and leader", next), say::quizBeliefAlwaysKept,
+                   isApplied ? say::quizNewLeaderHasIt(next, zxid) : Phrase()},
+                  {say::quizIsDropped, lineOf(next, "not logged", zxid, "and leader", next), say::quizBeliefAlwaysLost,
+                   say::quizNewLeaderLacksIt(next, zxid)}}};
 }
 
 std::optional<Draft> nextZxid(Rehearsal& r) {
@@ -100,13 +113,17 @@ std::optional<Draft> nextZxid(Rehearsal& r) {
     r.act(lineOf(client, "connect", next));
     if (!r.waitFor("commit", Rehearsal::kPatience)) return std::nullopt;
     const Zxid first = replicaOf(r.world(), next).lastProcessed();
-    const auto answer = [&](Zxid zxid, Phrase belief) { return Answer{zxid, lineOf(next, "zxid", zxid), std::move(belief)}; };
+    const auto answer = [&](Zxid zxid, Phrase belief) {
+        return Answer{zxid, lineOf(next, "zxid", zxid), std::move(belief)};
+    };
     Answer right = answer(first, {});
     if (first == Zxid::make(epoch, 1) && epoch > last.epoch()) right.reason = say::quizNewEpoch(next, epoch);
     return Draft{say::quizAskNextZxid(leader, last, client),
                  say::quizHintNextZxid,
-                 {right, answer(last.next(), say::quizBeliefCountsOn), answer(Zxid::make(last.epoch() + 1, 1), say::quizBeliefEpochPlusOne),
-                  answer(Zxid::make(epoch, last.counter() + 1), say::quizBeliefCounterStays), answer(Zxid::make(epoch, 0), say::quizBeliefCounterZero)}};
+                 {right, answer(last.next(), say::quizBeliefCountsOn),
+                  answer(Zxid::make(last.epoch() + 1, 1), say::quizBeliefEpochPlusOne),
+                  answer(Zxid::make(epoch, last.counter() + 1), say::quizBeliefCounterStays),
+                  answer(Zxid::make(epoch, 0), say::quizBeliefCounterZero)}};
 }
 
 std::optional<Draft> write(Rehearsal& r) {
@@ -114,9 +131,12 @@ std::optional<Draft> write(Rehearsal& r) {
     const ServerId leader = script::leaderOf(w);
     if (!leader || !runs(w, leader)) return std::nullopt;
     const Servers well = servingWith(w, leader);
-    const auto isInTrouble = [&](ServerId s) { return !runs(w, s) || isCut(w, s, leader) || w.host(s).dataLogDir.fsync >= sec(1); };
+    const auto isInTrouble = [&](ServerId s) {
+        return !runs(w, s) || isCut(w, s, leader) || w.host(s).dataLogDir.fsync >= sec(1);
+    };
     // Where all is well, nobody doubts it.
-    if (serversWhere(w, [&](ServerId s) { return r.config().isVoter(s) && isInTrouble(s); }).empty()) return std::nullopt;
+    if (serversWhere(w, [&](ServerId s) { return r.config().isVoter(s) && isInTrouble(s); }).empty())
+        return std::nullopt;
     const Servers serving = serversWhere(w, [&](ServerId s) { return runs(w, s) && replicaOf(w, s).serving(); });
     ClientId client = serving.empty() ? ClientId() : r.idleClient({serving[r.draw(serving.size())]});
     if (!client) client = r.someClient(well);
@@ -159,7 +179,10 @@ std::optional<Draft> applied(Rehearsal& r) {
     const Servers others = serversWhere(w, [&](ServerId s) { return s != leader && runs(w, s); });
     return Draft{say::quizAskApplied(client, path),
                  say::quizHintApplied,
-                 {{say::quizOnlyLeaders, lineOf("znode", path, "on", leader, "and no znode", path, "on", namesOf(others)), {}, say::quizCommitTravels(leader, path)},
+                 {{say::quizOnlyLeaders,
+                   lineOf("znode", path, "on", leader, "and no znode", path, "on", namesOf(others)),
+                   {},
+                   say::quizCommitTravels(leader, path)},
                   {say::quizThoseOfQuorum, "otherwise", say::quizBeliefAckIsApplied},
                   {say::quizAllTrees, lineOf("znode", path), say::quizBeliefAppliedEverywhere}}};
 }
@@ -167,9 +190,12 @@ std::optional<Draft> applied(Rehearsal& r) {
 std::optional<Draft> sync(Rehearsal& r) {
     const World& w = r.before();
     const ServerId leader = soleLeader(w);
-    if (!leader || !r.config().variants.holds(Seal::SyncBeforeServe) || !r.config().variants.holds(Seal::TruncateSurplus)) return std::nullopt;
+    if (!leader || !r.config().variants.holds(Seal::SyncBeforeServe) ||
+        !r.config().variants.holds(Seal::TruncateSurplus))
+        return std::nullopt;
     const Servers away = serversWhere(w, [&](ServerId s) {
-        return isCut(w, s, leader) ? runs(w, s) && replicaOf(w, s).state() == ServerState::Looking : w.host(s).life == Life::Down;
+        return isCut(w, s, leader) ? runs(w, s) && replicaOf(w, s).state() == ServerState::Looking
+                                   : w.host(s).life == Life::Down;
     });
     if (away.empty()) return std::nullopt;
     const ServerId back = away[r.draw(away.size())];
@@ -179,9 +205,12 @@ std::optional<Draft> sync(Rehearsal& r) {
     const auto goalNow = [&] {
         for (; next < trace.size(); ++next)
             if (trace.at(next).kind == EventKind::SyncPlanned && trace.at(next).peer == ActorId(back)) planned = next;
-        return planned == kNoEvent ? std::string() : lineOf("sync", back, syncName(static_cast<SyncMode>(trace.at(planned).args[0])));
+        return planned == kNoEvent ? std::string()
+                                   : lineOf("sync", back, syncName(static_cast<SyncMode>(trace.at(planned).args[0])));
     };
-    if (!r.waitFor(goalNow, kLongestChange) || trace.at(planned).actor != ActorId(leader) || soleLeader(r.world()) != leader) return std::nullopt;
+    if (!r.waitFor(goalNow, kLongestChange) || trace.at(planned).actor != ActorId(leader) ||
+        soleLeader(r.world()) != leader)
+        return std::nullopt;
     const Phrase why = whySynchronizedSo(trace.at(planned), trace.at(planned - 1).rule);
     return Draft{runs(w, back) ? say::quizAskSyncAfterHeal(back, leader) : say::quizAskSyncAfterStart(back, leader),
                  say::quizHintSync,

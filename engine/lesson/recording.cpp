@@ -39,7 +39,9 @@ Pasts pastsOf(const Scenario& scenario, const Trace& trace) {
 
 Choice choiceOf(const Option& option, const std::string& source) {
     const std::string_view word = " holds ";
-    const std::size_t behindTexts = script::quoted(option.text).size() + (option.belief.empty() ? 0 : script::quoted(option.belief).size() + std::string_view(" believes ").size());
+    const std::size_t behindTexts =
+        script::quoted(option.text).size() +
+        (option.belief.empty() ? 0 : script::quoted(option.belief).size() + std::string_view(" believes ").size());
     const std::size_t at = script::lowered(source).find(word, behindTexts + std::string_view("option ").size());
     return {option.text, at == std::string::npos ? std::string() : source.substr(at + word.size()), option.belief};
 }
@@ -48,8 +50,10 @@ void takeRemark(Entry& entry, const Statement& statement) {
     if (const auto* option = cueOf<Option>(statement)) entry.choices.push_back(choiceOf(*option, statement.source));
     if (cueOf<Try>(statement) && !entry.choices.empty()) entry.choices.back().tries.push_back(statement.source);
     if (const auto* hint = cueOf<Hint>(statement)) entry.hint = hint->text;
-    if (const auto* note = cueOf<LecturerNote>(statement)) entry.note.append(entry.note.empty() ? "" : " ").append(note->text);
-    if (const auto* expect = std::get_if<Expect>(&statement.what); expect && expect->explains) entry.because = statement.source;
+    if (const auto* note = cueOf<LecturerNote>(statement))
+        entry.note.append(entry.note.empty() ? "" : " ").append(note->text);
+    if (const auto* expect = std::get_if<Expect>(&statement.what); expect && expect->explains)
+        entry.because = statement.source;
 }
 
 /// The log has the texts, and only the script what stands beside them.
@@ -61,7 +65,8 @@ void takeRemarks(Tape& tape, const ScriptPlayer& player) {
         if (const auto* translation = cueOf<Translation>(statement)) {
             tape.translations.push_back(*translation);
         } else if (const Say* text = textOf(statement)) {
-            const bool isLogged = next < tape.texts.size() && tape.texts[next].text == text->text;  // else the script has stepped back over it
+            const bool isLogged = next < tape.texts.size() &&
+                                  tape.texts[next].text == text->text;  // else the script has stepped back over it
             spoken = isLogged ? &tape.texts[next++] : nullptr;
         } else if (spoken) {
             takeRemark(*spoken, statement);
@@ -91,9 +96,11 @@ Moment momentOf(const Scenario& scenario, const Trace& trace, std::int64_t step,
 }
 
 std::size_t placeFor(const std::vector<Entry>& entries, const Entry& entry) {
-    const auto [first, last] = std::equal_range(entries.begin(), entries.end(), entry, [](const Entry& a, const Entry& b) { return a.at.steps < b.at.steps; });
+    const auto [first, last] = std::equal_range(entries.begin(), entries.end(), entry,
+                                                [](const Entry& a, const Entry& b) { return a.at.steps < b.at.steps; });
     const auto isQuestion = [](const Entry& e) { return e.kind == Say::Kind::Question; };
-    const auto before = std::find_if(std::make_reverse_iterator(first), entries.rend(), [](const Entry& e) { return e.kind != Say::Kind::Sentence; });
+    const auto before = std::find_if(std::make_reverse_iterator(first), entries.rend(),
+                                     [](const Entry& e) { return e.kind != Say::Kind::Sentence; });
     auto place = last;
     if (entry.kind == Say::Kind::Sentence) place = std::find_if(first, last, isQuestion);
     if (entry.kind == Say::Kind::Reveal && before != entries.rend() && isQuestion(*before)) place = first;

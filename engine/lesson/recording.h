@@ -46,7 +46,8 @@ struct Entry {
     bool operator==(const Entry&) const = default;
 };
 
-/// Where a new entry belongs among these, which are in the order of the run. At one moment an answer comes first, and a question last.
+/// Where a new entry belongs among these, which are in the order of the run. At one moment an answer comes first, and a
+/// question last.
 std::size_t placeFor(const std::vector<Entry>& entries, const Entry& entry);
 
 /// A run, taken apart.
@@ -71,7 +72,8 @@ struct Tape {
 /// Asked at every step of a play; yes ends it, and the result means nothing.
 using GivesUp = std::function<bool()>;
 
-/// Plays a document (ScriptPlayer::document, or any script) to its end. Else why not: it cannot be read, or has more than two million steps.
+/// Plays a document (ScriptPlayer::document, or any script) to its end. Else why not: it cannot be read, or has more
+/// than two million steps.
 std::variant<Tape, Phrase> tapeOf(const std::string& document, const GivesUp& givesUp = {});
 
 /// Something that a question can be about.
@@ -87,7 +89,8 @@ struct Outcome {
 struct Verdict {
     Phrase problem;                    ///< for its author: why the class will not see it as it is meant
     std::optional<std::size_t> right;  ///< of a question with options and without a problem
-    std::vector<Outcome> outcomes;     ///< of a question, at its answer; without one, at the next question or the end of the run
+    std::vector<Outcome>
+        outcomes;  ///< of a question, at its answer; without one, at the next question or the end of the run
 };
 
 struct Lesson {
@@ -95,8 +98,9 @@ struct Lesson {
     std::vector<Verdict> verdicts;  ///< one for each entry
 };
 
-/// `entries` are in the order of the run. Played, the lesson does the same as the run, and shows each text at the state at which it was written.
-/// Costs about six plays of the run, and 21 of the way from each question to its answer.
-Lesson lessonOf(const Tape& tape, const std::string& title, const std::vector<Entry>& entries, const Wording& wording, const GivesUp& givesUp = {});
+/// `entries` are in the order of the run. Played, the lesson does the same as the run, and shows each text at the state
+/// at which it was written. Costs about six plays of the run, and 21 of the way from each question to its answer.
+Lesson lessonOf(const Tape& tape, const std::string& title, const std::vector<Entry>& entries, const Wording& wording,
+                const GivesUp& givesUp = {});
 
 }  // namespace zab::recording

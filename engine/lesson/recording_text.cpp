@@ -17,7 +17,8 @@ namespace {
 
 std::vector<std::string> linesIn(const std::string& text) {
     std::vector<std::string> lines;
-    for (std::size_t at = 0, end = 0; (end = text.find('\n', at)) != std::string::npos; at = end + 1) lines.push_back(text.substr(at, end + 1 - at));
+    for (std::size_t at = 0, end = 0; (end = text.find('\n', at)) != std::string::npos; at = end + 1)
+        lines.push_back(text.substr(at, end + 1 - at));
     return lines;
 }
 
@@ -33,7 +34,10 @@ std::string setupOf(const Tape& tape, const std::string& title) {
     Scenario scenario = tape.scenario;
     std::vector<std::string>& shown = scenario.shown.paths;
     for (const Tape::Deed& deed : tape.deeds)
-        if (const Request* write = writeOf(deed.command); write && tape.scenario.shown.paths.empty() && shown.size() < kMostShown && std::ranges::count(shown, write->path()) == 0) shown.push_back(write->path());
+        if (const Request* write = writeOf(deed.command); write && tape.scenario.shown.paths.empty() &&
+                                                          shown.size() < kMostShown &&
+                                                          std::ranges::count(shown, write->path()) == 0)
+            shown.push_back(write->path());
     const std::vector<std::string> usual = linesIn(formatScript(Scenario(), {}, {}));
     std::string out;
     for (const std::string& line : linesIn(formatScript(scenario, {}, title)))
@@ -43,7 +47,9 @@ std::string setupOf(const Tape& tape, const std::string& title) {
 
 bool isBlank(const std::string& text) { return text.find_first_not_of(" \t\r\n") == std::string::npos; }
 
-std::string lineIf(const char* word, const std::string& text) { return isBlank(text) ? std::string() : word + script::quoted(text) + "\n"; }
+std::string lineIf(const char* word, const std::string& text) {
+    return isBlank(text) ? std::string() : word + script::quoted(text) + "\n";
+}
 
 std::string optionLines(const std::vector<Choice>& choices) {
     std::string out;
@@ -51,7 +57,12 @@ std::string optionLines(const std::vector<Choice>& choices) {
         std::string holds = choice.holds;
         std::ranges::replace_if(
             holds, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
-        out.append("option ").append(script::quoted(choice.text)).append(isBlank(choice.belief) ? "" : " believes " + script::quoted(choice.belief)).append(" holds ").append(holds).append("\n");
+        out.append("option ")
+            .append(script::quoted(choice.text))
+            .append(isBlank(choice.belief) ? "" : " believes " + script::quoted(choice.belief))
+            .append(" holds ")
+            .append(holds)
+            .append("\n");
         for (const std::string& line : choice.tries) out.append(line).append("\n");
     }
     return out;
@@ -59,13 +70,16 @@ std::string optionLines(const std::vector<Choice>& choices) {
 
 std::string entryLines(const Entry& entry, Say::Kind kind, bool withOptions) {
     const std::string options = optionLines(entry.choices);
-    return formatCommand(Say{entry.text, kind}) + "\n" + (withOptions ? options : asComment(options)) + (kind == Say::Kind::Question ? lineIf("hint ", entry.hint) : "") +
-           (kind == Say::Kind::Reveal && !entry.because.empty() ? entry.because + "\n" : "") + lineIf("note ", entry.note);
+    return formatCommand(Say{entry.text, kind}) + "\n" + (withOptions ? options : asComment(options)) +
+           (kind == Say::Kind::Question ? lineIf("hint ", entry.hint) : "") +
+           (kind == Say::Kind::Reveal && !entry.because.empty() ? entry.because + "\n" : "") +
+           lineIf("note ", entry.note);
 }
 
 /// Why the lines of these options would not be read.
 Phrase problemOfChoices(const std::vector<Choice>& choices, const Scenario& scenario) {
-    if (!choices.empty() && (choices.size() < Option::kLeast || choices.size() > Option::kMost)) return say::draftOptionCount(Option::kLeast, Option::kMost);
+    if (!choices.empty() && (choices.size() < Option::kLeast || choices.size() > Option::kMost))
+        return say::draftOptionCount(Option::kLeast, Option::kMost);
     std::vector<Expect> conditions;
     for (std::size_t i = 0; i < choices.size(); ++i) {
         if (isBlank(choices[i].text)) return say::draftOptionIsEmpty(i + 1);
@@ -74,7 +88,8 @@ Phrase problemOfChoices(const std::vector<Choice>& choices, const Scenario& scen
         if (const auto* why = std::get_if<Phrase>(&condition)) return say::draftBadCondition(choices[i].text, *why);
         conditions.push_back(std::move(std::get<Expect>(condition)));
         for (std::size_t j = 0; j < i; ++j)
-            if (choices[j].text == choices[i].text || conditions[j] == conditions[i]) return say::draftSameOptions(j + 1, i + 1);
+            if (choices[j].text == choices[i].text || conditions[j] == conditions[i])
+                return say::draftSameOptions(j + 1, i + 1);
     }
     return {};
 }
@@ -91,7 +106,14 @@ Phrase forTheAuthor(Phrase why) {
 class LessonWriter {
 public:
     LessonWriter(const Tape& tape, const std::vector<Entry>& entries, const Wording& wording, const GivesUp& givesUp)
-        : m_tape(tape), m_entries(entries), m_wording(wording), m_givesUp(givesUp), m_lab(tape.scenario), m_claims(tape.scenario), m_verdicts(entries.size()), m_isPaired(entries.size()) {
+        : m_tape(tape),
+          m_entries(entries),
+          m_wording(wording),
+          m_givesUp(givesUp),
+          m_lab(tape.scenario),
+          m_claims(tape.scenario),
+          m_verdicts(entries.size()),
+          m_isPaired(entries.size()) {
         m_lab.keepNewest();
     }
 
@@ -114,7 +136,10 @@ public:
 
 private:
     bool givesUp() const { return m_givesUp && m_givesUp(); }
-    bool hasOptions(std::size_t i) const { return m_isPaired[i] && !m_entries[i].choices.empty() && problemOfChoices(m_entries[i].choices, m_tape.scenario).empty(); }
+    bool hasOptions(std::size_t i) const {
+        return m_isPaired[i] && !m_entries[i].choices.empty() &&
+               problemOfChoices(m_entries[i].choices, m_tape.scenario).empty();
+    }
 
     /// An answer belongs to the newest question before it. Finds all problems that need no play.
     void pairUp() {
@@ -136,7 +161,8 @@ private:
             if (problem.empty() && isBlank(entry.text)) problem = say::draftHasNoWords;
         }
         for (std::size_t i = 0; i < m_entries.size(); ++i)
-            if (!m_isPaired[i] && !m_entries[i].choices.empty() && m_verdicts[i].problem.empty()) m_verdicts[i].problem = say::draftHasNoAnswer;
+            if (!m_isPaired[i] && !m_entries[i].choices.empty() && m_verdicts[i].problem.empty())
+                m_verdicts[i].problem = say::draftHasNoAnswer;
     }
 
     void addDeedsBefore(std::int64_t steps) {
@@ -148,7 +174,8 @@ private:
             ZAB_CHECK(m_lab.execute(deed.command, line).empty());
             m_claims.look(m_lab);
             const auto* start = std::get_if<StartServers>(&deed.command);
-            const bool startsAll = start && std::ssize(start->servers) == m_tape.scenario.ensemble.serverCount() && std::ranges::is_sorted(start->servers, {}, &ServerId::value);
+            const bool startsAll = start && std::ssize(start->servers) == m_tape.scenario.ensemble.serverCount() &&
+                                   std::ranges::is_sorted(start->servers, {}, &ServerId::value);
             m_text.append(startsAll ? "start all" : line).append("\n");
         }
     }
@@ -158,9 +185,12 @@ private:
         addDeedsBefore(entry.at.steps);
         Moment at = entry.at;
         const bool asks = entry.kind == Say::Kind::Question;
-        // Between two steps only the clock moves. It must not pass a deed, and the deed that a question is about comes right behind it.
+        // Between two steps only the clock moves. It must not pass a deed, and the deed that a question is about comes
+        // right behind it.
         if (m_deed < m_tape.deeds.size())
-            if (const Moment& next = m_tape.deeds[m_deed].at; next.steps == at.steps && (asks || next.time <= at.time + usec(1))) at.time = next.time;
+            if (const Moment& next = m_tape.deeds[m_deed].at;
+                next.steps == at.steps && (asks || next.time <= at.time + usec(1)))
+                at.time = next.time;
         m_text += waitUntil(m_lab, at, m_givesUp);
         if (givesUp()) return;
         if (entry.kind != Say::Kind::Sentence) closeQuestion();
@@ -169,8 +199,10 @@ private:
         m_claims.nextText(m_lab);
         m_claims.hear(claimsIn(entry.text, m_tape.scenario.ensemble.myIds), i, m_lab);
         Entry told = entry;
-        if (!holdsNow(told.because)) told.because.clear();  // the answer was moved, and a false expectation would stop the class
-        const std::string lines = entryLines(told, asks || m_isPaired[i] ? entry.kind : Say::Kind::Sentence, hasOptions(i));
+        if (!holdsNow(told.because))
+            told.because.clear();  // the answer was moved, and a false expectation would stop the class
+        const std::string lines =
+            entryLines(told, asks || m_isPaired[i] ? entry.kind : Say::Kind::Sentence, hasOptions(i));
         m_text += (asks && !m_text.ends_with("\n\n") ? "\n" : "") + lines + (asks ? "" : "\n");
     }
 
@@ -189,7 +221,12 @@ private:
     void addRest() {
         std::string translations, elsewhere;
         for (const Translation& t : m_tape.translations)
-            if (m_text.find(script::quoted(t.english)) != std::string::npos) translations.append("translate ").append(script::quoted(t.english)).append(" ").append(script::quoted(t.chinese)).append("\n");
+            if (m_text.find(script::quoted(t.english)) != std::string::npos)
+                translations.append("translate ")
+                    .append(script::quoted(t.english))
+                    .append(" ")
+                    .append(script::quoted(t.chinese))
+                    .append("\n");
         for (const Entry& entry : m_entries)
             if (!m_tape.passes(entry.at)) elsewhere += entryLines(entry, entry.kind, true);
         m_text += translations + (elsewhere.empty() ? "" : asComment(m_wording(say::draftLeftOut) + "\n" + elsewhere));
@@ -214,7 +251,8 @@ private:
     /// What is only announced may still be done: the author is in the middle of the work.
     void judgeClaims() {
         for (const auto& [claim, entry, seen] : m_claims.refuted())
-            if (claim.due == Claim::Due::Now && m_verdicts[entry].problem.empty()) m_verdicts[entry].problem = say::claimIsFalse(claim.words, seen);
+            if (claim.due == Claim::Due::Now && m_verdicts[entry].problem.empty())
+                m_verdicts[entry].problem = say::claimIsFalse(claim.words, seen);
     }
 
     const Tape& m_tape;
@@ -233,7 +271,8 @@ private:
 
 }  // namespace
 
-Lesson lessonOf(const Tape& tape, const std::string& title, const std::vector<Entry>& entries, const Wording& wording, const GivesUp& givesUp) {
+Lesson lessonOf(const Tape& tape, const std::string& title, const std::vector<Entry>& entries, const Wording& wording,
+                const GivesUp& givesUp) {
     return LessonWriter(tape, entries, wording, givesUp).write(title);
 }
 

@@ -24,24 +24,30 @@ std::vector<WaitGoal> goalsBetween(const Lab& from, const Lab& to) {
     constexpr std::size_t kMostGoals = 24;
     const ServerId before = script::leaderOf(from.world()), after = script::leaderOf(to.world());
     std::vector<WaitGoal> goals{{"leader", true}};
-    if (before && after && before != after) goals.push_back({"leader " + to.scenario().ensemble.myIds.name(after), true});
+    if (before && after && before != after)
+        goals.push_back({"leader " + to.scenario().ensemble.myIds.name(after), true});
     if (!after) goals.push_back({"no leader", true});
     goals.push_back({"quiet", true});
     for (const auto& host : to.world().clients()) {
         const ClientId client = host->client.id();
         const std::string name = toString(ActorId(client));
         if (goals.size() >= kMostGoals) break;
-        if (script::waitsForReply(from.world(), client)) goals.push_back({std::string(name).append(" reply ").append(errorName(host->client.lastReply().error))});
-        if (before && after && script::knowsSession(from.world(), before, client) && !script::knowsSession(to.world(), after, client)) goals.push_back({"no session " + name, true});
+        if (script::waitsForReply(from.world(), client))
+            goals.push_back({std::string(name).append(" reply ").append(errorName(host->client.lastReply().error))});
+        if (before && after && script::knowsSession(from.world(), before, client) &&
+            !script::knowsSession(to.world(), after, client))
+            goals.push_back({"no session " + name, true});
     }
     goals.push_back({"commit"});
     goals.push_back({"rule FencingRejects"});  // no reply tells of it
-    for (const Phase phase : {Phase::Discovery, Phase::Synchronization}) goals.push_back({"phase " + std::string(phaseName(phase))});
+    for (const Phase phase : {Phase::Discovery, Phase::Synchronization})
+        goals.push_back({"phase " + std::string(phaseName(phase))});
     return goals;
 }
 
 /// The step at which each of them ends; -1 if it does not up to `last`, or holds already.
-std::vector<std::int64_t> endsOfGoals(const std::vector<WaitGoal>& goals, Lab lab, std::int64_t last, const GivesUp& givesUp) {
+std::vector<std::int64_t> endsOfGoals(const std::vector<WaitGoal>& goals, Lab lab, std::int64_t last,
+                                      const GivesUp& givesUp) {
     std::vector<std::int64_t> ends(goals.size(), -1);
     std::vector<std::pair<std::size_t, script::Until>> open;
     for (std::size_t i = 0; i < goals.size(); ++i) {
@@ -49,7 +55,8 @@ std::vector<std::int64_t> endsOfGoals(const std::vector<WaitGoal>& goals, Lab la
         script::Until until(std::get<RunUntil>(std::get<Statement>(parsed).what), lab);
         if (!until.reached(lab)) open.emplace_back(i, std::move(until));
     }
-    while (!open.empty() && lab.step() < last && !(givesUp && givesUp()) && lab.stepInput(open.front().second.limit())) {
+    while (!open.empty() && lab.step() < last && !(givesUp && givesUp()) &&
+           lab.stepInput(open.front().second.limit())) {
         for (auto& [i, until] : open)
             if (until.reached(lab)) ends[i] = lab.step();
         std::erase_if(open, [&](const auto& goal) { return ends[goal.first] >= 0; });
@@ -69,8 +76,10 @@ std::string durationWords(SimTime time) {
 std::string timesUntil(const Lab& lab, const Lab& there) {
     Lab probe = there;
     const SimTime end = there.world().now(), begin = lab.world().now();
-    if (probe.nextDue() > end) return there.step() > lab.step() || end > begin ? "run " + durationWords(end - begin) + "\n" : std::string();
-    // Something is due at this very microsecond, and a time would let it come. What arrives at a frozen server is a step without an event.
+    if (probe.nextDue() > end)
+        return there.step() > lab.step() || end > begin ? "run " + durationWords(end - begin) + "\n" : std::string();
+    // Something is due at this very microsecond, and a time would let it come. What arrives at a frozen server is a
+    // step without an event.
     const EventId events = there.trace().size() - lab.trace().size();
     std::string lines = events > 0 ? "run " + std::to_string(events) + " events\n" : std::string();
     const SimTime rest = end - (events > 0 ? there.trace().at(there.trace().size() - 1).time : begin);

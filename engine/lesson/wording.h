@@ -9,7 +9,8 @@
 
 namespace zab {
 
-/// `english` is one. It may be called in any thread. say::lessonText has a text of a lesson as its part, say::lineInWords a line of the language.
+/// `english` is one. It may be called in any thread. say::lessonText has a text of a lesson as its part,
+/// say::lineInWords a line of the language.
 using Wording = std::function<std::string(const Phrase&)>;
 
 }  // namespace zab

@@ -15,21 +15,28 @@
 namespace zab {
 namespace {
 
-bool isPlainDisk(const DiskImage& disk) { return !disk.currentEpochTmp && disk.snapshots.empty() && disk.emptySnapshot && disk.log.size() <= 1 && !disk.torn && !disk.damaged; }
+bool isPlainDisk(const DiskImage& disk) {
+    return !disk.currentEpochTmp && disk.snapshots.empty() && disk.emptySnapshot && disk.log.size() <= 1 &&
+           !disk.torn && !disk.damaged;
+}
 
 /// What the document of this scenario has, and that of a usual one has not.
 std::vector<std::string> unusualSetup(Scenario scenario) {
     Scenario usual;
     usual.ensemble.members = scenario.ensemble.members, usual.ensemble.myIds = scenario.ensemble.myIds;
     for (MemberConfig& member : usual.ensemble.members) member.weight = 1, member.group = 0;
-    usual.ensemble.tickTime = scenario.ensemble.tickTime, usual.ensemble.initLimit = scenario.ensemble.initLimit, usual.ensemble.syncLimit = scenario.ensemble.syncLimit;
+    usual.ensemble.tickTime = scenario.ensemble.tickTime, usual.ensemble.initLimit = scenario.ensemble.initLimit,
+    usual.ensemble.syncLimit = scenario.ensemble.syncLimit;
     usual.network.latency = scenario.network.latency, usual.network.jitter = scenario.network.jitter;
-    usual.disk = scenario.disk, usual.seed = scenario.seed, usual.clientTimeout = scenario.clientTimeout, usual.shown = scenario.shown, usual.explore = scenario.explore;
+    usual.disk = scenario.disk, usual.seed = scenario.seed, usual.clientTimeout = scenario.clientTimeout,
+    usual.shown = scenario.shown, usual.explore = scenario.explore;
     std::erase_if(scenario.disks, [](const auto& disk) { return isPlainDisk(disk.second); });
     const std::string known = formatScript(usual, {}, {}), own = formatScript(scenario, {}, {});
     std::vector<std::string> lines;
     for (std::size_t at = 0, end = 0; (end = own.find('\n', at)) != std::string::npos; at = end + 1)
-        if (const std::string line = own.substr(at, end - at + 1); known.find(line) == std::string::npos && !line.starts_with("without ")) lines.push_back(own.substr(at, end - at));
+        if (const std::string line = own.substr(at, end - at + 1);
+            known.find(line) == std::string::npos && !line.starts_with("without "))
+            lines.push_back(own.substr(at, end - at));
     return lines;
 }
 
@@ -47,7 +54,9 @@ std::optional<std::size_t> answerAt(const Script& script, std::size_t askAt) {
 
 /// A script that steps back is told as the run that it leaves.
 Script straightened(const Script& script, const std::function<bool()>& givesUp) {
-    const auto stepsBack = [](const Statement& s) { return std::holds_alternative<StepBy>(s.what) && std::get<StepBy>(s.what).back; };
+    const auto stepsBack = [](const Statement& s) {
+        return std::holds_alternative<StepBy>(s.what) && std::get<StepBy>(s.what).back;
+    };
     if (std::ranges::none_of(script.statements, stepsBack)) return script;
     PlayedRun run(script);
     while (!run.player.atEnd() && run.lab.step() < Worksheet::kMostSteps && !(givesUp && givesUp()))
@@ -68,7 +77,8 @@ public:
             if (m_sheet.isCut) break;
             if (!player.isOnItsWay()) readStatement(player.beat());
             const EventId first = lab.trace().size();
-            if (player.next() == Unit::Failed && (m_sheet.problem.empty() || player.isBadInput())) m_sheet.problem = player.problem(), m_sheet.isBadInput = player.isBadInput();
+            if (player.next() == Unit::Failed && (m_sheet.problem.empty() || player.isBadInput()))
+                m_sheet.problem = player.problem(), m_sheet.isBadInput = player.isBadInput();
             lab.anyEvent(std::min(first, lab.trace().size()), [this](const Event& e) { return read(e), false; });
         }
         m_sheet.end = lab.world().now();
@@ -97,7 +107,9 @@ private:
     bool isAsking() const { return m_answerAt && m_run.player.beat() <= *m_answerAt; }
     Worksheet::Write& writeAt(std::size_t item) { return std::get<Worksheet::Write>(m_sheet.items[item]); }
     void add(Worksheet::Item item, int lines) {
-        if (isAsking() || !(std::holds_alternative<Worksheet::Deed>(item) || std::holds_alternative<Worksheet::NewPage>(item))) m_needed = m_sheet.items.size() + 1;
+        if (isAsking() ||
+            !(std::holds_alternative<Worksheet::Deed>(item) || std::holds_alternative<Worksheet::NewPage>(item)))
+            m_needed = m_sheet.items.size() + 1;
         m_sheet.items.push_back(std::move(item));
         m_lines += lines;
     }
@@ -118,15 +130,20 @@ private:
         asked.question.text = text->text;
         if (m_answerAt) asked.question.reveal = textOf(script.statements[*m_answerAt])->text;
         const auto optionTells = [this](const Question::Choice& choice) { return givesAway(choice.text); };
-        if (m_pageAsks || givesAway(asked.context) || givesAway(text->text) || std::ranges::any_of(asked.question.choices, optionTells)) turnPage();
+        if (m_pageAsks || givesAway(asked.context) || givesAway(text->text) ||
+            std::ranges::any_of(asked.question.choices, optionTells))
+            turnPage();
         const int lines = 6 + static_cast<int>(asked.question.choices.size());
         add(std::move(asked), lines);
         m_pageAsks = true;
     }
 
-    /// It names a leader, an epoch or a zxid that is a blank on this page. Steps name the losers as well, so a server says nothing there.
+    /// It names a leader, an epoch or a zxid that is a blank on this page. Steps name the losers as well, so a server
+    /// says nothing there.
     bool givesAway(const std::string& text, bool butServers = false) const {
-        return std::ranges::any_of(mentionsIn(text), [&](const Mention& m) { return !(butServers && m.kind == Mention::Kind::Server) && m_blanks.contains({m.kind, m.value}); });
+        return std::ranges::any_of(mentionsIn(text), [&](const Mention& m) {
+            return !(butServers && m.kind == Mention::Kind::Server) && m_blanks.contains({m.kind, m.value});
+        });
     }
 
     void turnPage() {
@@ -155,7 +172,9 @@ private:
             case EventKind::ServerExited:
             case EventKind::ServerCrashed: m_lookers.erase(at); break;
             case EventKind::SessionOpened: m_clients[e.args[0]] = e.peer.client(); break;
-            case EventKind::RequestReceived: m_request = {e.args[0], e.args[1], static_cast<OpCode>(e.args[2]), m_run.lab.trace().text(e.text)}; break;
+            case EventKind::RequestReceived:
+                m_request = {e.args[0], e.args[1], static_cast<OpCode>(e.args[2]), m_run.lab.trace().text(e.text)};
+                break;
             case EventKind::ProposalMade: readProposal(e); break;
             case EventKind::AckCounted:
             case EventKind::Committed: readAck(e); break;
@@ -189,10 +208,14 @@ private:
             if (looker.choice != leader || looker.began > own->second.decided) continue;  // it has only joined
             election.voters.push_back(looker.voter);
             promised = std::max(promised, looker.voter.acceptedEpoch);
-            if (id != leader && compareVotes(m_run.lab.world().configOf(leader), voteOf(looker.voter), voteOf(own->second.voter)).firstWins) election.leaderFollows = false;
+            if (id != leader &&
+                compareVotes(m_run.lab.world().configOf(leader), voteOf(looker.voter), voteOf(own->second.voter))
+                    .firstWins)
+                election.leaderFollows = false;
         }
         election.epochFollows = election.epoch == promised + 1;
-        m_blanks.insert({{Mention::Kind::Server, m_sheet.scenario.ensemble.myIds.of(leader)}, {Mention::Kind::Epoch, election.epoch}});
+        m_blanks.insert({{Mention::Kind::Server, m_sheet.scenario.ensemble.myIds.of(leader)},
+                         {Mention::Kind::Epoch, election.epoch}});
         m_reigns[leader] = {election.number, Zxid::make(election.epoch, 0)};
         m_writesInRow = 0;
         const int lines = 5 + static_cast<int>(election.voters.size());
@@ -214,14 +237,16 @@ private:
             ++writeAt(m_sheet.items.size() - 1).untold;
             return;
         }
-        if (e.args[4] != 0 && m_request.session == session && m_request.xid == e.args[4]) write.op = m_request.op, write.path = m_request.path;
-        else if (e.args[4] == 0) write.op = session == 0 ? OpCode::DeleteContainer : isNew ? OpCode::CreateSession
-                                                                                           : OpCode::CloseSession;
+        if (e.args[4] != 0 && m_request.session == session && m_request.xid == e.args[4])
+            write.op = m_request.op, write.path = m_request.path;
+        else if (e.args[4] == 0)
+            write.op = session == 0 ? OpCode::DeleteContainer : isNew ? OpCode::CreateSession : OpCode::CloseSession;
         write.expires = e.args[4] == 0 && write.op == OpCode::CloseSession;
         write.number = ++m_writes;
         const ServerSet reachable = reachableBy(e.actor.server());
         write.needed = quorumSize(m_run.lab.world().configOf(e.actor.server()), reachable);
-        if (const auto same = m_open.find({write.zxid, e.actor.server()}); same != m_open.end()) settle(same->second, false);
+        if (const auto same = m_open.find({write.zxid, e.actor.server()}); same != m_open.end())
+            settle(same->second, false);
         m_open[{write.zxid, e.actor.server()}] = {m_sheet.items.size(), reachable.count()};
         m_sessionOfWrite[m_sheet.items.size()] = session;
         m_blanks.insert({Mention::Kind::Zxid, write.zxid.value});
@@ -235,7 +260,8 @@ private:
         for (const ServerView& s : view.servers)
             if (!s.observer && s.life == ServerLife::Up) set.add(s.id);
         for (const LinkView& link : view.links)
-            if ((link.cutAB || link.cutBA) && (link.a == leader || link.b == leader)) set.remove(link.a == leader ? link.b : link.a);
+            if ((link.cutAB || link.cutBA) && (link.a == leader || link.b == leader))
+                set.remove(link.a == leader ? link.b : link.a);
         return set;
     }
 
@@ -253,8 +279,10 @@ private:
     /// `isOver`: no more ACKs will be counted for it in this run.
     void settle(const OpenWrite& open, bool isOver) {
         Worksheet::Write& write = writeAt(open.item);
-        const bool byWeight = m_sheet.scenario.ensemble.members.front().group != 0;  // then it matters whose ACK comes first
-        write.countFollows = isOver && !byWeight && write.counted == std::min(open.reachable, write.needed) && (!open.disturbed || !write.committed);
+        const bool byWeight =
+            m_sheet.scenario.ensemble.members.front().group != 0;  // then it matters whose ACK comes first
+        write.countFollows = isOver && !byWeight && write.counted == std::min(open.reachable, write.needed) &&
+                             (!open.disturbed || !write.committed);
     }
 
     PlayedRun m_run;
@@ -262,12 +290,13 @@ private:
     int m_lines = 0, m_elections = 0, m_writes = 0, m_questions = 0;
     std::int64_t m_writesInRow = 0;
     std::size_t m_needed = 0;  ///< items up to the last that has to do with a blank
-    bool m_pageAsks = false;   ///< then it takes only the steps of that question: whatever comes of them tells something of its answer
+    bool m_pageAsks =
+        false;  ///< then it takes only the steps of that question: whatever comes of them tells something of its answer
     std::string m_context;
     std::optional<std::size_t> m_answerAt;
     std::set<std::pair<Mention::Kind, std::int64_t>> m_blanks;  ///< of this page
-    std::map<ServerId, Looker> m_lookers;                       ///< voters that have looked for a leader, and do not serve yet
-    std::map<std::pair<Zxid, ServerId>, OpenWrite> m_open;      ///< two leaders may give out one zxid
+    std::map<ServerId, Looker> m_lookers;  ///< voters that have looked for a leader, and do not serve yet
+    std::map<std::pair<Zxid, ServerId>, OpenWrite> m_open;  ///< two leaders may give out one zxid
     std::map<ServerId, Reign> m_reigns;
     /// The newest that a server has received: a leader proposes in the same step.
     struct {

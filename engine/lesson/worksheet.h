@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A run as a page to be filled in: what is done, in order, and what comes of it. Data with all answers; ui/text/worksheet_html.h leaves them out.
+// A run as a page to be filled in: what is done, in order, and what comes of it. Data with all answers;
+// ui/text/worksheet_html.h leaves them out.
 #pragma once
 
 #include "engine/lesson/question.h"
@@ -45,9 +46,10 @@ struct Worksheet {
         std::int64_t needed = 0, counted = 0;  ///< ACKs; none is counted after the commit
         bool committed = false;
         bool zxidFollows = false, countFollows = false;  ///< from what stands on the page before it
-        std::int64_t untold = 0;                         ///< more than 0: this stands for so many, and has nothing else but a time
+        std::int64_t untold = 0;  ///< more than 0: this stands for so many, and has nothing else but a time
     };
-    /// Without options, or with broken ones, it has only text and reveal; that is the next sentence where the lesson has no line `reveal`.
+    /// Without options, or with broken ones, it has only text and reveal; that is the next sentence where the lesson
+    /// has no line `reveal`.
     struct Asked {
         int number = 0;       ///< from 1
         std::string context;  ///< the sentence right before it, unless that answers another question
@@ -59,9 +61,11 @@ struct Worksheet {
 
     std::string file, title, branch;
     Scenario scenario;
-    std::vector<std::string> unusual;  ///< lines of the set-up for what is not as usual, other than servers, timing, rules and plain disks
+    std::vector<std::string>
+        unusual;  ///< lines of the set-up for what is not as usual, other than servers, timing, rules and plain disks
     std::vector<Item> items;
-    bool skipsDeliveries = false;  ///< lines `deliver` name the leader and its epoch, so they stand only where a question is about them
+    bool skipsDeliveries =
+        false;  ///< lines `deliver` name the leader and its epoch, so they stand only where a question is about them
     SimTime end;
     bool isCut = false;       ///< the run goes on behind `end`
     Phrase problem;           ///< the first line that has failed, or a broken question; with its place
@@ -72,7 +76,8 @@ struct Worksheet {
     static constexpr int kMostWritesInRow = 6;
 };
 
-/// Plays the script, without its other branches, until the page is full. `givesUp` is asked at every step; yes cuts the page there.
+/// Plays the script, without its other branches, until the page is full. `givesUp` is asked at every step; yes cuts the
+/// page there.
 Worksheet worksheetOf(const Script& script, const std::function<bool()>& givesUp = {});
 
 }  // namespace zab

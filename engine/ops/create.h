@@ -45,8 +45,8 @@ struct Create {
     Acl acl = {};
     CreateMode mode = CreateMode::Persistent;
     std::int64_t ttlMs = -1;
-    /// As if so many children had been created there before; -1: as it was. No client of ZooKeeper can say that: it stands for the years that
-    /// such a counter takes.
+    /// As if so many children had been created there before; -1: as it was. No client of ZooKeeper can say that: it
+    /// stands for the years that such a counter takes.
     std::int32_t after = -1;
     bool operator==(const Create&) const = default;
 
@@ -76,7 +76,14 @@ struct Create {
         if (!parent) return ErrorCode::NoNode;
         if (!p.may(*parent, AclEntry::kCreate)) return ErrorCode::NoAuth;
         const std::int32_t before = after >= 0 ? std::max(parent->cversion, after) : parent->cversion;
-        CreateTxn txn{op, name(before), data, isNull, *settled, isEphemeral(mode) && op != OpCode::CreateContainer, nextVersion(before), hasTtl(mode) ? ttlMs : 0};
+        CreateTxn txn{op,
+                      name(before),
+                      data,
+                      isNull,
+                      *settled,
+                      isEphemeral(mode) && op != OpCode::CreateContainer,
+                      nextVersion(before),
+                      hasTtl(mode) ? ttlMs : 0};
         if (!isValidPath(txn.path)) return ErrorCode::BadArguments;
         const PathRef ref(txn.path);
         if (p.futureOf(ref)) return ErrorCode::NodeExists;

@@ -52,7 +52,9 @@ struct Multi {
     bool operator==(const Multi&) const = default;
 
     static bool isRead(OpCode part) { return part == OpCode::GetData || part == OpCode::GetChildren; }
-    static bool isChange(OpCode part) { return isCreate(part) || part == OpCode::Delete || part == OpCode::SetData || part == OpCode::Check; }
+    static bool isChange(OpCode part) {
+        return isCreate(part) || part == OpCode::Delete || part == OpCode::SetData || part == OpCode::Check;
+    }
 
     static void fields(const Multi& r, JuteWriter& out) {
         for (const Request& part : r.parts) out(MultiHeader{part.op(), false}, part);
@@ -61,7 +63,8 @@ struct Multi {
     static void fields(Multi& r, JuteReader& in) {
         MultiHeader header;
         for (in(header); in.isGood() && !header.isEnd; in(header)) {
-            if (r.op == OpCode::Multi ? isChange(header.op) : isRead(header.op)) r.parts.push_back(Request::read(header.op, in));
+            if (r.op == OpCode::Multi ? isChange(header.op) : isRead(header.op))
+                r.parts.push_back(Request::read(header.op, in));
             else in.fail();
         }
     }

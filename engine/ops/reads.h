@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a server answers from its own tree (§5.5). A read takes almost any path: one that is malformed is merely not there.
+// What a server answers from its own tree (§5.5). A read takes almost any path: one that is malformed is merely not
+// there.
 #pragma once
 
 #include "engine/ops/child_order.h"
@@ -30,9 +31,11 @@ struct Exists {
     Reply answer(Answering& a) const {
         if (path.find('\0') != std::string::npos) return ErrorCode::BadArguments;
         const bool asksNoAcl = a.config.variants.has(Defect::Zk2590);
-        Reply reply = readZnode(a, path, asksNoAcl ? 0 : AclEntry::kRead, [&](Reply&, std::string_view, const Znode& node) {
-            if (asksNoAcl && !allows(node.acl, AclEntry::kRead, a.ids())) a.decided(RuleId::ExistsAsksNoAcl, {a.session.value});
-        });
+        Reply reply =
+            readZnode(a, path, asksNoAcl ? 0 : AclEntry::kRead, [&](Reply&, std::string_view, const Znode& node) {
+                if (asksNoAcl && !allows(node.acl, AclEntry::kRead, a.ids()))
+                    a.decided(RuleId::ExistsAsksNoAcl, {a.session.value});
+            });
         if (watch && reply.error != ErrorCode::NoAuth) a.leaveWatch(WatchKind::Data, path, op);  // found or not
         return reply;
     }
@@ -79,9 +82,10 @@ struct GetAcl {
 
     static void fields(auto& r, auto& io) { io(r.path); }
     Reply answer(Answering& a) const {
-        return readZnode(a, path, AclEntry::kRead | AclEntry::kAdmin, [&](Reply& reply, std::string_view, const Znode& node) {
-            reply.acl = allows(node.acl, AclEntry::kAdmin, a.ids()) ? node.acl : maskedAcl(node.acl);
-        });
+        return readZnode(a, path, AclEntry::kRead | AclEntry::kAdmin,
+                         [&](Reply& reply, std::string_view, const Znode& node) {
+                             reply.acl = allows(node.acl, AclEntry::kAdmin, a.ids()) ? node.acl : maskedAcl(node.acl);
+                         });
     }
 };
 

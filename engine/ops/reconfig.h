@@ -27,14 +27,18 @@ struct ReconfigTxn {
 
 struct Reconfig {
     OpCode op = OpCode::Reconfig;
-    std::string joining = {}, leaving = {}, members = {};  ///< with commas or lines between; a whole new list counts before the two others
-    std::int64_t fromVersion = -1;                         ///< expected; -1: any
-    /// No client of ZooKeeper can say that: in place of lines stand "4" and "5:observer", with the addresses that the lab gives its servers.
+    std::string joining = {}, leaving = {},
+                members = {};       ///< with commas or lines between; a whole new list counts before the two others
+    std::int64_t fromVersion = -1;  ///< expected; -1: any
+    /// No client of ZooKeeper can say that: in place of lines stand "4" and "5:observer", with the addresses that the
+    /// lab gives its servers.
     bool byNumbers = false;
     bool isIncremental = true;  ///< `members` is null; an empty one is a list without voters
     bool operator==(const Reconfig&) const = default;
 
-    static void fields(auto& r, auto& io) { io(orEmpty(r.joining), orEmpty(r.leaving), nullable(r.members, r.isIncremental), r.fromVersion); }
+    static void fields(auto& r, auto& io) {
+        io(orEmpty(r.joining), orEmpty(r.leaving), nullable(r.members, r.isIncremental), r.fromVersion);
+    }
     static std::vector<std::string_view> items(std::string_view text) {
         std::vector<std::string_view> all;
         for (const std::string_view line : splitAt('\n', text))
@@ -43,10 +47,14 @@ struct Reconfig {
         return all;
     }
     bool join(Membership& list, std::string_view item, const EnsembleConfig& config) const {
-        if (!isIncremental && (item.starts_with("version=") || item.starts_with('#'))) return true;              // a whole list is a file of properties
-        if (!byNumbers) return (!isIncremental || item.find(';') != std::string_view::npos) && list.read(item);  // a joiner needs its client port
+        if (!isIncremental && (item.starts_with("version=") || item.starts_with('#')))
+            return true;  // a whole list is a file of properties
+        if (!byNumbers)
+            return (!isIncremental || item.find(';') != std::string_view::npos) &&
+                   list.read(item);  // a joiner needs its client port
         const ServerId id{static_cast<std::int32_t>(wholeNumber(item.substr(0, item.find(':'))).value_or(0))};
-        list.members.try_emplace(config.myIds.of(id), Membership::usualLine(config, id, false)).first->second.observer = item.ends_with(":observer");
+        list.members.try_emplace(config.myIds.of(id), Membership::usualLine(config, id, false)).first->second.observer =
+            item.ends_with(":observer");
         return true;
     }
     /// The lab's servers stay on their ports: a list that named others would send clients to where nobody listens.
@@ -55,8 +63,11 @@ struct Reconfig {
             const auto was = present.members.find(config.myIds.of(m.id)), is = next.members.find(config.myIds.of(m.id));
             if (is == next.members.end()) return false;
             const MemberLine& line = is->second;
-            if (config.clientPort != 0 && !line.forClients.empty() && !line.forClients.ends_with(":" + std::to_string(config.clientPort + m.id.value - 1))) return true;
-            return was != present.members.end() && (was->second.quorumPort != line.quorumPort || was->second.electionPort != line.electionPort);
+            if (config.clientPort != 0 && !line.forClients.empty() &&
+                !line.forClients.ends_with(":" + std::to_string(config.clientPort + m.id.value - 1)))
+                return true;
+            return was != present.members.end() &&
+                   (was->second.quorumPort != line.quorumPort || was->second.electionPort != line.electionPort);
         });
     }
     /// Nothing: BADARGUMENTS. A voter has to be one of the lab's servers, and there is no reconfig of groups.
@@ -64,15 +75,19 @@ struct Reconfig {
         Membership list = present;
         if (!isIncremental) list.members.clear();
         for (const std::string_view id : items(isIncremental ? leaving : std::string_view())) {
-            const std::optional<std::int64_t> number = wholeNumber(id.substr(0, id.find_last_not_of(' ') + 1).substr(id.find_first_not_of(' ')));
+            const std::optional<std::int64_t> number =
+                wholeNumber(id.substr(0, id.find_last_not_of(' ') + 1).substr(id.find_first_not_of(' ')));
             if (!number) return std::nullopt;
             list.members.erase(byNumbers ? config.myIds.of(ServerId{static_cast<std::int32_t>(*number)}) : *number);
         }
         for (const std::string_view item : items(isIncremental ? joining : members))
             if (list.members.size() > 255 || !join(list, item, config)) return std::nullopt;
-        const std::int64_t voters = std::ranges::count_if(list.members, [](const auto& m) { return !m.second.observer; });
+        const std::int64_t voters =
+            std::ranges::count_if(list.members, [](const auto& m) { return !m.second.observer; });
         const bool hasGroups = std::ranges::any_of(config.members, [](const MemberConfig& m) { return m.group != 0; });
-        if (hasGroups || movesPort(present, list, config) || voters != list.in(config).voterCount() || voters < (config.standaloneEnabled ? 2 : 1)) return std::nullopt;
+        if (hasGroups || movesPort(present, list, config) || voters != list.in(config).voterCount() ||
+            voters < (config.standaloneEnabled ? 2 : 1))
+            return std::nullopt;
         return list;
     }
     TxnBody prepare(Preparing& p) const {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is refused: a request that cannot be read, one that nobody knows, and the transaction of a write that has failed.
+// What is refused: a request that cannot be read, one that nobody knows, and the transaction of a write that has
+// failed.
 #pragma once
 
 #include "engine/ops/stages.h"

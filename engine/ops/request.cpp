@@ -29,9 +29,12 @@ constexpr bool servesRoute(Route route) {
     return route == Route::AtOnce || requires(const R& r, Answering& a) { r.answer(a); };
 }
 template <class T>
-constexpr bool kApplies = requires(const T& t, Applying& a) { t.apply(a); };
-#define ZAB_OP(id, code, name, route, reply, Record, Txn)                                                                         \
-    static_assert(OpCode::id == OpCode::CreateSession || servesRoute<ops::Record>(Route::route), name ": prepare() or answer()"); \
+constexpr bool kApplies = requires(const T& t, Applying& a) {
+    t.apply(a);
+};
+#define ZAB_OP(id, code, name, route, reply, Record, Txn)                                        \
+    static_assert(OpCode::id == OpCode::CreateSession || servesRoute<ops::Record>(Route::route), \
+                  name ": prepare() or answer()");                                               \
     static_assert(Route::route != Route::Write || kApplies<ops::Txn>, name ": apply()");
 #include "engine/wire/ops_list.h"
 #undef ZAB_OP
@@ -59,7 +62,9 @@ void AnyRecord::fields(const AnyRecord& r, JuteWriter& out) {
     if (r.m_held) r.m_held->write(out);
 }
 
-bool AnyRecord::operator==(const AnyRecord& other) const { return m_held == other.m_held || (m_held && other.m_held && m_held->equals(*other.m_held)); }
+bool AnyRecord::operator==(const AnyRecord& other) const {
+    return m_held == other.m_held || (m_held && other.m_held && m_held->equals(*other.m_held));
+}
 
 TxnBody::TxnBody(ErrorCode error) : TxnBody(ops::ErrorTxn{.error = error}) {}
 
@@ -89,12 +94,15 @@ Request::Request(OpCode op, std::string path, bool watch, std::string data) {
         if constexpr (requires { record.path; }) record.path = std::move(path);
         if constexpr (requires { record.watch; }) record.watch = watch;
         if constexpr (requires { record.data; }) record.data = std::move(data);
-        if constexpr (requires { record.mode = CreateMode::Container; }) record.mode = op == OpCode::CreateContainer ? CreateMode::Container : CreateMode::Persistent;
+        if constexpr (requires { record.mode = CreateMode::Container; })
+            record.mode = op == OpCode::CreateContainer ? CreateMode::Container : CreateMode::Persistent;
         return record;
     });
 }
 
-Request createRequest(std::string path, CreateMode mode, std::string data) { return ops::Create{.op = createOp(mode), .path = std::move(path), .data = std::move(data), .mode = mode}; }
+Request createRequest(std::string path, CreateMode mode, std::string data) {
+    return ops::Create{.op = createOp(mode), .path = std::move(path), .data = std::move(data), .mode = mode};
+}
 
 CreateMode Request::mode() const {
     const auto* create = isCreate(op()) ? as<ops::Create>() : nullptr;

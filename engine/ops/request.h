@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a client asks of a server, and what the leader makes of it: each is one of the records of this folder (engine/wire/ops_list.h).
+// What a client asks of a server, and what the leader makes of it: each is one of the records of this folder
+// (engine/wire/ops_list.h).
 //
 // A record is a plain value with `op`, its `fields` for the codec, and what applies to it of:
 //     TxnBody prepare(Preparing&) const    a write: its checks at the leader, in ZooKeeper's order (§5.3)
@@ -59,7 +60,8 @@ protected:
     std::shared_ptr<const Held> m_held;
 };
 
-/// What a transaction does to the tree, after the leader has settled every question. Always idempotent: names, versions and paths are final.
+/// What a transaction does to the tree, after the leader has settled every question. Always idempotent: names, versions
+/// and paths are final.
 class TxnBody : public AnyRecord {
 public:
     template <OpRecord R>

@@ -40,11 +40,12 @@ struct CloseSessionTxn {
     static void fields(CloseSessionTxn& r, JuteReader& in) {
         if (!in.rest().empty()) in(r.paths);  // before 3.6 it had no body
     }
-    /// The listed paths first, whoever owns them by now: over a fuzzy snapshot they may belong to a later life, whose creation is still to be
-    /// replayed. Then what the list does not name.
+    /// The listed paths first, whoever owns them by now: over a fuzzy snapshot they may belong to a later life, whose
+    /// creation is still to be replayed. Then what the list does not name.
     Reply apply(Applying& a) const {
         for (const std::string& path : paths) a.tree.remove(a.stamp.zxid, path, a.changes);
-        for (const std::string& path : a.tree.ephemeralsOf(a.stamp.session)) a.tree.remove(a.stamp.zxid, path, a.changes);
+        for (const std::string& path : a.tree.ephemeralsOf(a.stamp.session))
+            a.tree.remove(a.stamp.zxid, path, a.changes);
         a.tree.forgetSession(a.stamp.session);
         return {};
     }
@@ -58,8 +59,8 @@ struct CloseSession {
     TxnBody prepare(Preparing& p) const {
         const std::set<std::string> paths = p.prep.ephemeralsOf(p.tree, p.stamp.session);
         for (const std::string& path : paths) {
-            // As in ZooKeeper the parent's shadow keeps its number of children here: until this transaction is applied, a delete of the parent
-            // is refused with NOTEMPTY.
+            // As in ZooKeeper the parent's shadow keeps its number of children here: until this transaction is applied,
+            // a delete of the parent is refused with NOTEMPTY.
             const PathRef parentRef(parentPath(path));
             Prep::Future parent = p.futureOf(parentRef);
             if (parent) parent->pzxid = p.stamp.zxid;

@@ -15,7 +15,9 @@ struct SetDataTxn {
     std::int32_t version = 0;  ///< afterwards
     /// Not in the log: the leader computes them once for all servers. None in a transaction that was read from a file.
     std::optional<DataTree::Hashes> hashes = {};
-    bool operator==(const SetDataTxn& o) const { return op == o.op && path == o.path && data == o.data && isNull == o.isNull && version == o.version; }
+    bool operator==(const SetDataTxn& o) const {
+        return op == o.op && path == o.path && data == o.data && isNull == o.isNull && version == o.version;
+    }
 
     static void fields(auto& r, auto& io) { io(r.path, nullable(r.data, r.isNull), r.version); }
     /// It has passed its checks.
@@ -27,7 +29,9 @@ struct SetDataTxn {
         node.noteContent(contentCrc, data.size());
         p.change(PathRef(path, rank), std::move(node));
     }
-    Reply apply(Applying& a) const { return a.withStat(a.tree.setData(a.stamp, path, data, isNull, version, a.changes, hashes)); }
+    Reply apply(Applying& a) const {
+        return a.withStat(a.tree.setData(a.stamp, path, data, isNull, version, a.changes, hashes));
+    }
 };
 
 struct SetData {

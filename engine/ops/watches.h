@@ -17,13 +17,15 @@ struct AddWatch {
     Reply answer(Answering& a) const {
         if (mode != WatchMode::Persistent && mode != WatchMode::PersistentRecursive) return ErrorCode::MarshallingError;
         a.watches.addPersistent(path, a.session, mode, a.watchModes());
-        a.decided(mode == WatchMode::PersistentRecursive ? RuleId::WatchAddedRecursive : RuleId::WatchAddedPersistent, {a.session.value});
+        a.decided(mode == WatchMode::PersistentRecursive ? RuleId::WatchAddedRecursive : RuleId::WatchAddedPersistent,
+                  {a.session.value});
         a.noteWatch(path, op);
         return {};
     }
 };
 
-/// checkWatches as well: one of the client's watchers goes, and others may be left there, so the server keeps its watch.
+/// checkWatches as well: one of the client's watchers goes, and others may be left there, so the server keeps its
+/// watch.
 struct RemoveWatches {
     OpCode op = OpCode::RemoveWatches;
     std::string path = {};
@@ -82,8 +84,11 @@ struct SetWatches {
         return ErrorCode::MarshallingError;
     }
     Reply setAgain(Answering& a) const {
-        std::int64_t fired = 0, set = std::ssize(lists.persistent) + std::ssize(lists.recursive);  // these never fire here
-        forEachOneShot([&](const std::string& path, WatchKind kind, OpCode) { ++(missedEvent(a.tree, kind, path, lists.relative) ? fired : set); });
+        std::int64_t fired = 0,
+                     set = std::ssize(lists.persistent) + std::ssize(lists.recursive);  // these never fire here
+        forEachOneShot([&](const std::string& path, WatchKind kind, OpCode) {
+            ++(missedEvent(a.tree, kind, path, lists.relative) ? fired : set);
+        });
         a.decided(RuleId::WatchesSetAgain, {lists.relative.value, fired, set});
         forEachOneShot([&](const std::string& path, WatchKind kind, OpCode call) {
             if (const auto missed = missedEvent(a.tree, kind, path, lists.relative)) a.notify(*missed, path);

@@ -44,7 +44,8 @@ const DataTree* newestTreeOf(const World& world) {
     return newest ? &newest->tree() : nullptr;
 }
 
-/// A path that one lacks, or at which their data differ; "" if there is none. Times and zxids are never the same in two runs, and the list of servers is not the clients' work.
+/// A path that one lacks, or at which their data differ; "" if there is none. Times and zxids are never the same in two
+/// runs, and the list of servers is not the clients' work.
 std::string pathThatDiffers(const DataTree& a, const DataTree& b) {
     for (std::vector<std::string> open{"/"}; !open.empty();) {
         std::string path = std::move(open.back());
@@ -86,9 +87,10 @@ ComparedValue comparedValue(ComparedBy subject, const Lab& lab) {
 }
 
 Phrase compareValues(ComparedAs relation, const ComparedValue& a, const ComparedValue& b) {
-    const ComparedAs is = a.number == b.number ? ComparedAs::Same : relation == ComparedAs::Other ? relation
-                                                                : a.number > b.number             ? ComparedAs::More
-                                                                                                  : ComparedAs::Less;
+    const ComparedAs is = a.number == b.number            ? ComparedAs::Same
+                          : relation == ComparedAs::Other ? relation
+                          : a.number > b.number           ? ComparedAs::More
+                                                          : ComparedAs::Less;
     return a.number && b.number && is == relation ? Phrase() : say::hereAndThere(a.words, b.words);
 }
 
@@ -117,8 +119,10 @@ constexpr ComparingWords kComparingWords[] = {
 
 bool script::isComparison(const LineReader& line) {
     if (!line.isWord("expect")) return false;
-    if (line.isWord("same", 1)) return line.isWord("as", 3) || line.isWord("than", 3);  // "expect same trees" is about the servers of one run
-    return std::ranges::any_of(kComparingWords, [&](const ComparingWords& words) { return line.isWord(words.first, 1); });
+    if (line.isWord("same", 1))
+        return line.isWord("as", 3) || line.isWord("than", 3);  // "expect same trees" is about the servers of one run
+    return std::ranges::any_of(kComparingWords,
+                               [&](const ComparingWords& words) { return line.isWord(words.first, 1); });
 }
 
 BranchComparison script::parseComparison(LineReader& line, const std::set<std::string>& others) {
@@ -142,8 +146,9 @@ BranchComparison script::parseComparison(LineReader& line, const std::set<std::s
 }
 
 Phrase judge(const BranchComparison& c, const Lab& own, const Lab& other, const std::string& file) {
-    const Phrase seen = c.subject == ComparedBy::Tree ? compareTrees(c.relation, own.world(), other.world())
-                                                      : compareValues(c.relation, comparedValue(c.subject, own), comparedValue(c.subject, other));
+    const Phrase seen = c.subject == ComparedBy::Tree
+                            ? compareTrees(c.relation, own.world(), other.world())
+                            : compareValues(c.relation, comparedValue(c.subject, own), comparedValue(c.subject, other));
     return seen.empty() ? seen : ScriptError{file, c.line, c.column, say::doesNotHold(c.source, seen)}.phrase();
 }
 

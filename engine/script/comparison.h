@@ -12,15 +12,8 @@ namespace zab {
 class Lab;
 
 struct BranchComparison {
-    enum class Subject : std::uint8_t { Leader,
-                                        Tree,
-                                        Packets,
-                                        Commits,
-                                        CommitTime } subject = Subject::Leader;
-    enum class Relation : std::uint8_t { Same,
-                                         Other,
-                                         More,
-                                         Less } relation = Relation::Same;
+    enum class Subject : std::uint8_t { Leader, Tree, Packets, Commits, CommitTime } subject = Subject::Leader;
+    enum class Relation : std::uint8_t { Same, Other, More, Less } relation = Relation::Same;
     std::string other;  ///< the name of that branch
     std::string source;
     int line = 0, column = 1;

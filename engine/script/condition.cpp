@@ -9,7 +9,8 @@ ZAB_DEFINE_OUT_OF_LINE(Expect);
 bool Expect::operator==(const Expect& other) const = default;
 
 bool isHappening(const Condition& c) {
-    return std::get_if<that::Notified>(&c) || std::get_if<that::CalledBack>(&c) || std::get_if<that::Decided>(&c) || std::get_if<that::Synchronized>(&c);
+    return std::get_if<that::Notified>(&c) || std::get_if<that::CalledBack>(&c) || std::get_if<that::Decided>(&c) ||
+           std::get_if<that::Synchronized>(&c);
 }
 
 bool isAbsence(const Condition& condition) {

@@ -202,10 +202,12 @@ struct Violated {
 
 }  // namespace that
 
-using Condition = std::variant<that::Leads, that::NobodyLeads, that::InState, that::EpochRuns, that::HasEpoch, that::HasZxid, that::Logged, that::Acks,
-                               that::Synchronized, that::Down, that::HasZnode, that::HasChildren, that::HasSession, that::SameTrees, that::Replied, that::Unanswered,
-                               that::Notified, that::CalledBack, that::ClientIs, that::Frozen, that::ConnectedTo, that::HasSeen, that::InRecipe, that::Holds,
-                               that::Knows, that::Tally, that::LookedUp, that::HasLease, that::PreservesItself, that::Decided, that::Violated>;
+using Condition = std::variant<that::Leads, that::NobodyLeads, that::InState, that::EpochRuns, that::HasEpoch,
+                               that::HasZxid, that::Logged, that::Acks, that::Synchronized, that::Down, that::HasZnode,
+                               that::HasChildren, that::HasSession, that::SameTrees, that::Replied, that::Unanswered,
+                               that::Notified, that::CalledBack, that::ClientIs, that::Frozen, that::ConnectedTo,
+                               that::HasSeen, that::InRecipe, that::Holds, that::Knows, that::Tally, that::LookedUp,
+                               that::HasLease, that::PreservesItself, that::Decided, that::Violated>;
 
 /// Conditions joined by "and". To copy, to compare and to destroy them is compiled once, as for a Command.
 struct Expect {

@@ -22,7 +22,8 @@ Until::Way outcomeOf(const RunUntil& goal, Lab ahead) {
 std::optional<std::uint64_t> packetLike(const InputName& name, std::uint64_t number, const World& world) {
     std::optional<std::uint64_t> found;
     world.pending().forEach([&](const PendingInput& in) {
-        if (found != number && fits(name, in) && (!found || in.sequence == number || in.sequence < *found)) found = in.sequence;
+        if (found != number && fits(name, in) && (!found || in.sequence == number || in.sequence < *found))
+            found = in.sequence;
     });
     return found;
 }
@@ -33,7 +34,8 @@ FittedGoal fittedGoal(const RunUntil& goal, const Lab& lab) {
     const Until::Way way = outcomeOf(goal, lab);
     if (way == Until::Way::Reached) return {goal, false};
     const bool isMissed = way == Until::Way::Missed;
-    if (const auto* leads = goal.expect.all.size() == 1 ? std::get_if<that::Leads>(goal.expect.all.data()) : nullptr; leads && leads->server && !leaderOf(lab.world())) {
+    if (const auto* leads = goal.expect.all.size() == 1 ? std::get_if<that::Leads>(goal.expect.all.data()) : nullptr;
+        leads && leads->server && !leaderOf(lab.world())) {
         RunUntil any = goal;
         any.expect = Expect(that::Leads{});
         if (outcomeOf(any, lab) == Until::Way::Reached) return {any, isMissed};
@@ -55,7 +57,8 @@ Phrase carryOutFitted(const Statement& statement, Lab& lab) {
     Command command = std::get<Command>(statement.what);
     const World& world = lab.world();
     const auto runs = [&](ServerId s) { return world.host(s).life == Life::Up || world.host(s).life == Life::Frozen; };
-    if (auto* start = std::get_if<StartServers>(&command); start && !std::ranges::all_of(start->servers, runs)) std::erase_if(start->servers, runs);
+    if (auto* start = std::get_if<StartServers>(&command); start && !std::ranges::all_of(start->servers, runs))
+        std::erase_if(start->servers, runs);
     if (std::uint64_t* number = packetNumberOf(command); number && statement.packet) {
         const auto found = packetLike(*statement.packet, *number, world);
         if (!found) return say::noSuchInput(*statement.packet);

@@ -12,7 +12,8 @@ Option parseOption(LineReader& line) {
     if (line.peek().text.find_first_not_of(' ') == std::string::npos) line.failExpected(say::inQuotes(say::anAnswer));
     Option option{line.string(say::anAnswer), {}, {}};
     if (line.acceptWord("believes")) option.belief = line.string(say::aSentence);
-    if (!line.acceptWord("holds")) line.failExpected(option.belief.empty() ? say::oneOfWords("believes", "holds") : Phrase("holds"));
+    if (!line.acceptWord("holds"))
+        line.failExpected(option.belief.empty() ? say::oneOfWords("believes", "holds") : Phrase("holds"));
     if (!line.acceptWord("otherwise")) option.holds = parseExpect(line);
     return option;
 }
@@ -49,9 +50,11 @@ public:
         const auto* expect = std::get_if<Expect>(&s.what);
         if (text) takeText(s, *text);
         else if (const auto* option = cueOf<Option>(s)) takeOption(s, *option);
-        else if (cueOf<Try>(s) && (m_place != Place::AtQuestion || m_options.empty())) fail(s, say::followsLine("try", "option"));
+        else if (cueOf<Try>(s) && (m_place != Place::AtQuestion || m_options.empty()))
+            fail(s, say::followsLine("try", "option"));
         else if (cueOf<Hint>(s) && m_place != Place::AtQuestion) fail(s, say::followsLine("hint", "ask"));
-        else if (expect && expect->explains && m_place != Place::AtReveal) fail(s, say::followsLine("because", "reveal"));
+        else if (expect && expect->explains && m_place != Place::AtReveal)
+            fail(s, say::followsLine("because", "reveal"));
         if (!text && !isRemark(s)) m_place = Place::Elsewhere;
     }
     void end() const {
@@ -64,14 +67,17 @@ private:
         AtQuestion,
         AtReveal,
     };
-    [[noreturn]] static void fail(const Statement& s, Phrase why) { throw ParseFailure{s.column, std::move(why), s.line}; }
+    [[noreturn]] static void fail(const Statement& s, Phrase why) {
+        throw ParseFailure{s.column, std::move(why), s.line};
+    }
 
     void takeText(const Statement& s, const Say& text) {
         m_place = Place::Elsewhere;
         if (text.kind == Say::Kind::Sentence) return;
         if (text.asks()) end();
         else if (!m_ask) fail(s, say::revealNeedsQuestion);
-        else if (!m_options.empty() && m_options.size() < Option::kLeast) fail(*m_ask, say::optionsFromTo(Option::kLeast, Option::kMost));
+        else if (!m_options.empty() && m_options.size() < Option::kLeast)
+            fail(*m_ask, say::optionsFromTo(Option::kLeast, Option::kMost));
         m_place = text.asks() ? Place::AtQuestion : Place::AtReveal;
         m_ask = text.asks() ? &s : nullptr;
         m_options.clear();
@@ -79,7 +85,9 @@ private:
     void takeOption(const Statement& s, const Option& option) {
         if (m_place != Place::AtQuestion) fail(s, say::followsLine("option", "ask"));
         if (m_options.size() == Option::kMost) fail(s, say::optionsFromTo(Option::kLeast, Option::kMost));
-        if (std::ranges::any_of(m_options, [&](const Option* o) { return o->text == option.text || o->holds == option.holds; })) fail(s, say::optionStandsAlready);
+        if (std::ranges::any_of(m_options,
+                                [&](const Option* o) { return o->text == option.text || o->holds == option.holds; }))
+            fail(s, say::optionStandsAlready);
         m_options.push_back(&option);
     }
 

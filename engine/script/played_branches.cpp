@@ -9,7 +9,8 @@ std::vector<BranchFailure> failedComparisons(const std::deque<PlayedRun>& runs) 
         for (const BranchComparison& comparison : own.player.script().comparisons)
             for (const PlayedRun& other : runs) {
                 if (other.player.script().branch != comparison.other) continue;
-                if (Phrase why = judge(comparison, own.lab, other.lab, own.player.script().file); !why.empty()) failed.push_back({std::move(why), own.player.script().branch});
+                if (Phrase why = judge(comparison, own.lab, other.lab, own.player.script().file); !why.empty())
+                    failed.push_back({std::move(why), own.player.script().branch});
             }
     return failed;
 }

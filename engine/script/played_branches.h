@@ -19,7 +19,7 @@ std::vector<BranchFailure> failedComparisons(const std::deque<PlayedRun>& runs);
 
 struct BranchResults {
     std::map<std::string, std::pair<std::int64_t, SimTime>> ends;  ///< step and time, by the name of the branch
-    std::vector<BranchFailure> failures;                           ///< the first line of each that fails, or else the comparisons
+    std::vector<BranchFailure> failures;  ///< the first line of each that fails, or else the comparisons
 };
 /// Plays each branch alone, as `zab run` does.
 BranchResults resultsOf(Script file);

@@ -8,7 +8,8 @@
 
 namespace zab {
 
-/// A copy is a branch: it has the same past and the same statements to come, and goes on by itself. It costs what a copy of the Lab costs.
+/// A copy is a branch: it has the same past and the same statements to come, and goes on by itself. It costs what a
+/// copy of the Lab costs.
 struct PlayedRun {
     explicit PlayedRun(Script script) : lab(script.scenario), player(std::move(script), lab) {}
     PlayedRun(const PlayedRun& other) : lab(other.lab), player(other.player, lab) {}

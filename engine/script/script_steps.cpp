@@ -8,7 +8,8 @@
 namespace zab {
 namespace {
 
-/// A step that finds nothing of its kind stops after this much virtual time, so that one press of a key never runs away.
+/// A step that finds nothing of its kind stops after this much virtual time, so that one press of a key never runs
+/// away.
 constexpr SimTime kLongestStep = sec(30);
 /// So long a silence is worth a look whether anything comes at all.
 constexpr SimTime kSilence = msec(20);
@@ -19,7 +20,8 @@ bool endsPlay(Unit unit) { return unit == Unit::Ended || unit == Unit::Failed ||
 bool isAttempt(const Event& e) {
     using enum EventKind;
     constexpr std::array kAttempts{Decided, Ignored, ClientConnecting, ClientRefused, VoteRecorded, VoteTallied};
-    return isNoise(e) || (e.kind >= PacketSent && e.kind <= ConnectionClosed) || std::ranges::count(kAttempts, e.kind) > 0;
+    return isNoise(e) || (e.kind >= PacketSent && e.kind <= ConnectionClosed) ||
+           std::ranges::count(kAttempts, e.kind) > 0;
 }
 
 /// But pings, and for a step of a human size vain attempts. Eureka's decisions change its tables.
@@ -36,7 +38,8 @@ bool nothingComes(Lab ahead, StepSize size) {
 
 const LoggedCommand* ScriptPlayer::commandAt(std::int64_t step) const {
     const auto& all = m_lab->commands();
-    const auto at = std::partition_point(all.begin(), all.end(), [step](const LoggedCommand& c) { return c.step < step; });
+    const auto at =
+        std::partition_point(all.begin(), all.end(), [step](const LoggedCommand& c) { return c.step < step; });
     return at != all.end() && at->step == step ? &*at : nullptr;
 }
 
@@ -127,13 +130,16 @@ bool ScriptPlayer::stepBack(StepSize size) {
 /// The step at which the last text before that step stands on the screen; 0 if there is none.
 std::int64_t ScriptPlayer::textBefore(std::int64_t step) const {
     const auto& all = m_lab->commands();
-    const auto text = std::find_if(all.rbegin(), all.rend(), [step](const LoggedCommand& c) { return c.step + 1 < step && std::holds_alternative<Say>(c.command); });
+    const auto text = std::find_if(all.rbegin(), all.rend(), [step](const LoggedCommand& c) {
+        return c.step + 1 < step && std::holds_alternative<Say>(c.command);
+    });
     return text == all.rend() ? 0 : text->step + 1;
 }
 
 Unit ScriptPlayer::nextBeat() {
     if (isReplaying()) {
-        const auto mark = std::find_if(m_marks.begin(), m_marks.end(), [this](const Mark& m) { return m.step >= m_lab->step() && m.says; });
+        const auto mark = std::find_if(m_marks.begin(), m_marks.end(),
+                                       [this](const Mark& m) { return m.step >= m_lab->step() && m.says; });
         replayTo(mark == m_marks.end() ? m_frontier : mark->step + 1);
         if (mark != m_marks.end()) return atQuestion() ? Unit::Ask : Unit::Say;
         if (atEnd()) return Unit::Ended;

@@ -104,7 +104,8 @@ bool ZooCfg::apply(const ZooLine& line) {
         std::string value = plain.value_or(setting->isLoose() ? std::string(setting->fallback()) : line.bareValue());
         if (line.is("maxClientCnxns") && javaLong(value).value_or(0) < 0) value = "0";  // both mean no limit
         if (line.is("forceSync") && value != "yes" && value != "no") {
-            warn(line, line.valueColumn, say::settingFallsBack(nameOf({Token::Kind::Word, value}), setting->key, "yes"));
+            warn(line, line.valueColumn,
+                 say::settingFallsBack(nameOf({Token::Kind::Word, value}), setting->key, "yes"));
             value = "yes";
         }
         const bool differs = !sameWord(value, setting->byDefault);

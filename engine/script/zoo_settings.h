@@ -22,13 +22,7 @@ struct ZooSetting {
     };
     /// QuorumPeerConfig refuses a bad Role, Int or Bool. The Loose ones are system properties, which fall back
     /// silently.
-    enum class Type : std::uint8_t { Text,
-                                     Role,
-                                     Int,
-                                     Bool,
-                                     LooseInt,
-                                     LooseBool,
-                                     LooseDecimal };
+    enum class Type : std::uint8_t { Text, Role, Int, Bool, LooseInt, LooseBool, LooseDecimal };
 
     std::string_view key;  ///< with '*' at its end: every key that begins like that
     Use use = Use::Machine;

@@ -19,7 +19,8 @@ public:
     /// The next whole frame, until the next call. A length below 0 or above `longest` closes the connection.
     std::optional<std::string_view> peekFrame(std::int32_t longest);
     void dropFrame();
-    /// Takes out the pings among the frames that wait, and answers them. O(bytes that wait), of which it reads a megabyte at most.
+    /// Takes out the pings among the frames that wait, and answers them. O(bytes that wait), of which it reads a
+    /// megabyte at most.
     void answerWaitingPings(PortFacts& port, std::int64_t nowMs);
 
     void noteHandshake(const std::optional<bool>& readOnly, bool isNewSession, std::int64_t nowMs);

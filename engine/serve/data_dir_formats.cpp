@@ -93,7 +93,8 @@ public:
         const LogRecordHead head = peekHead();
         if (head.length < 0 || head.length > m_longest || isCompleteRecord(head)) refuse(end);
         const std::size_t endOfData = skipToEndOfData();
-        if (endOfData > end + LogRecordHead::kSize + static_cast<std::size_t>(head.length) + kMostAfterHole) refuse(end);
+        if (endOfData > end + LogRecordHead::kSize + static_cast<std::size_t>(head.length) + kMostAfterHole)
+            refuse(end);
         if (endOfData > end) content.tornAt = end;
         return content;
     }

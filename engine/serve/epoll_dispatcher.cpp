@@ -35,7 +35,8 @@ public:
         std::array<epoll_event, 256> ready;
         const int count = epoll_wait(m_epoll, ready.data(), ready.size(), mayWait ? untilNextTimerMs() : 0);
         m_sleeps = false;
-        for (int i = 0; i < count; ++i) activate(ready[static_cast<std::size_t>(i)].data.fd, ready[static_cast<std::size_t>(i)].events);
+        for (int i = 0; i < count; ++i)
+            activate(ready[static_cast<std::size_t>(i)].data.fd, ready[static_cast<std::size_t>(i)].events);
         for (const int file : std::set<int>(m_files)) activate(file, EPOLLIN);
         return fireTimers() || count > 0;
     }
@@ -47,7 +48,9 @@ public:
     void registerSocketNotifier(QSocketNotifier* notifier) override { set(*notifier, notifier); }
     void unregisterSocketNotifier(QSocketNotifier* notifier) override { set(*notifier, nullptr); }
 
-    void registerTimer(int id, qint64 intervalMs, Qt::TimerType type, QObject* object) override { m_timers[id] = {object, intervalMs, type, QDeadlineTimer(intervalMs, Qt::PreciseTimer)}; }
+    void registerTimer(int id, qint64 intervalMs, Qt::TimerType type, QObject* object) override {
+        m_timers[id] = {object, intervalMs, type, QDeadlineTimer(intervalMs, Qt::PreciseTimer)};
+    }
     bool unregisterTimer(int id) override { return m_timers.erase(id) > 0; }
     bool unregisterTimers(QObject* object) override {
         return std::erase_if(m_timers, [object](const auto& one) { return one.second.object == object; }) > 0;
@@ -58,7 +61,9 @@ public:
             if (timer.object == object) its.emplace_back(id, static_cast<int>(timer.intervalMs), timer.type);
         return its;
     }
-    int remainingTime(int id) override { return m_timers.contains(id) ? static_cast<int>(m_timers[id].due.remainingTime()) : -1; }
+    int remainingTime(int id) override {
+        return m_timers.contains(id) ? static_cast<int>(m_timers[id].due.remainingTime()) : -1;
+    }
 
 private:
     struct Timer {
@@ -85,7 +90,8 @@ private:
         const int descriptor = static_cast<int>(which.socket());
         Watched& watched = of(descriptor);
         watched.notifiers[which.type()] = notifier;
-        watched.wanted = notifier ? watched.wanted | kEventsOfType[which.type()] : watched.wanted & ~kEventsOfType[which.type()];
+        watched.wanted =
+            notifier ? watched.wanted | kEventsOfType[which.type()] : watched.wanted & ~kEventsOfType[which.type()];
         if (watched.wanted != 0) return m_changed.push_back(descriptor);
         if (watched.told != 0) watch(EPOLL_CTL_DEL, descriptor, 0);  // now, for it may be closed next
         watched = {}, m_files.erase(descriptor);
@@ -95,7 +101,8 @@ private:
         for (const int descriptor : m_changed) {
             Watched& watched = of(descriptor);
             if (watched.wanted == watched.told) continue;
-            if (!watch(watched.told == 0 ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, descriptor, watched.wanted)) m_files.insert(descriptor);
+            if (!watch(watched.told == 0 ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, descriptor, watched.wanted))
+                m_files.insert(descriptor);
             watched.told = watched.wanted;
         }
         m_changed.clear();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Qt's event loop asks the kernel about every socket at each turn: with 1,000 idle sessions that takes a third of a core. This one is told which are ready.
+// Qt's event loop asks the kernel about every socket at each turn: with 1,000 idle sessions that takes a third of a
+// core. This one is told which are ready.
 #pragma once
 
 namespace zab {

@@ -24,8 +24,14 @@ constexpr std::string_view kNotServing = "This ZooKeeper instance is not current
 
 class FourLetters {
 public:
-    FourLetters(const World& world, const GatewayOptions& options, PortFacts& port, const std::vector<SocketFacts*>& sockets)
-        : m_world(world), m_config(world.configOf(port.server)), m_server(world.host(port.server).server), m_options(options), m_port(port), m_sockets(sockets) {}
+    FourLetters(const World& world, const GatewayOptions& options, PortFacts& port,
+                const std::vector<SocketFacts*>& sockets)
+        : m_world(world),
+          m_config(world.configOf(port.server)),
+          m_server(world.host(port.server).server),
+          m_options(options),
+          m_port(port),
+          m_sockets(sockets) {}
 
     struct Word {
         std::string_view name;
@@ -75,11 +81,16 @@ private:
         return text;
     }
     static std::string date(std::int64_t ms) {
-        return QDateTime::fromMSecsSinceEpoch(ms).toUTC().toString(QStringLiteral("ddd MMM dd HH:mm:ss t yyyy")).toStdString();
+        return QDateTime::fromMSecsSinceEpoch(ms)
+            .toUTC()
+            .toString(QStringLiteral("ddd MMM dd HH:mm:ss t yyyy"))
+            .toStdString();
     }
     std::string version() const { return versionText(m_config.variants.answersAsIn); }
     bool isInQuorum() const { return !m_config.standalone() && !m_server.isReadOnly(); }
-    const Leading* leading() const { return m_config.standalone() ? nullptr : std::get_if<Leading>(&m_server.replica().role()); }
+    const Leading* leading() const {
+        return m_config.standalone() ? nullptr : std::get_if<Leading>(&m_server.replica().role());
+    }
     std::string_view mode() const {
         if (m_server.isReadOnly()) return "read-only";
         if (m_config.standalone()) return "standalone";
@@ -87,7 +98,10 @@ private:
         return m_server.replica().isObserver() ? "observer" : "follower";
     }
     std::size_t znodes() const { return m_server.tree().size() + 1; }  // ZooKeeper keeps the root under two names
-    std::string folder() const { return m_options.dataDir.empty() ? std::string() : m_options.dataDir + "/" + m_config.myIds.name(m_port.server) + "/version-2"; }
+    std::string folder() const {
+        return m_options.dataDir.empty() ? std::string()
+                                         : m_options.dataDir + "/" + m_config.myIds.name(m_port.server) + "/version-2";
+    }
     /// Without real files a server has two simulated folders, which a script can fill and wipe separately.
     std::string folderName(std::string_view simulated) const {
         if (!folder().empty()) return QDir(QString::fromStdString(folder())).absolutePath().toStdString();
@@ -100,7 +114,8 @@ private:
     }
     std::int64_t folderBytes() const {
         std::int64_t bytes = 0;
-        for (const QFileInfo& file : QDir(QString::fromStdString(folder())).entryInfoList(QDir::Files)) bytes += file.size();
+        for (const QFileInfo& file : QDir(QString::fromStdString(folder())).entryInfoList(QDir::Files))
+            bytes += file.size();
         return bytes;
     }
     // With real files, both are one folder.
@@ -131,7 +146,18 @@ private:
     /// As FinalRequestProcessor calls the last operation.
     static std::string_view shortName(OpCode op) {
         using enum OpCode;
-        static const std::map<OpCode, std::string_view> names{{CreateSession, "SESS"}, {CloseSession, "CLOS"}, {Delete, "DELE"}, {Exists, "EXIS"}, {GetData, "GETD"}, {SetData, "SETD"}, {GetAcl, "GETA"}, {SetAcl, "SETA"}, {GetChildren, "GETC"}, {GetChildren2, "GETC"}, {Sync, "SYNC"}, {Ping, "PING"}, {Multi, "MULT"}, {MultiRead, "MLTR"}, {Reconfig, "RECO"}, {CheckWatches, "CHKW"}, {RemoveWatches, "REMW"}, {SetWatches, "SETW"}, {SetWatches2, "STW2"}, {AddWatch, "ADDW"}, {GetEphemerals, "GETE"}, {GetAllChildrenNumber, "GETACN"}, {WhoAmI, "HOMI"}};
+        static const std::map<OpCode, std::string_view> names{{CreateSession, "SESS"}, {CloseSession, "CLOS"},
+                                                              {Delete, "DELE"},        {Exists, "EXIS"},
+                                                              {GetData, "GETD"},       {SetData, "SETD"},
+                                                              {GetAcl, "GETA"},        {SetAcl, "SETA"},
+                                                              {GetChildren, "GETC"},   {GetChildren2, "GETC"},
+                                                              {Sync, "SYNC"},          {Ping, "PING"},
+                                                              {Multi, "MULT"},         {MultiRead, "MLTR"},
+                                                              {Reconfig, "RECO"},      {CheckWatches, "CHKW"},
+                                                              {RemoveWatches, "REMW"}, {SetWatches, "SETW"},
+                                                              {SetWatches2, "STW2"},   {AddWatch, "ADDW"},
+                                                              {GetEphemerals, "GETE"}, {GetAllChildrenNumber, "GETACN"},
+                                                              {WhoAmI, "HOMI"}};
         const auto found = names.find(op);
         if (found != names.end()) return found->second;
         return isCreate(op) ? "CREA" : "NA";
@@ -139,12 +165,16 @@ private:
     void connections(bool inFull) {
         for (const SocketFacts* s : m_sockets) {
             const Traffic& t = s->traffic;
-            m_out << " /" << s->address << "[" << (s->isRead ? 1 : 0) << "](queued=" << s->queued << ",recved=" << t.received << ",sent=" << t.sent;
+            m_out << " /" << s->address << "[" << (s->isRead ? 1 : 0) << "](queued=" << s->queued
+                  << ",recved=" << t.received << ",sent=" << t.sent;
             if (inFull && s->session) {
-                m_out << ",sid=" << hex(s->session.value) << ",lop=" << (s->lastOp ? shortName(*s->lastOp) : "null") << ",est=" << s->establishedMs << ",to=" << s->timeoutMs;
+                m_out << ",sid=" << hex(s->session.value) << ",lop=" << (s->lastOp ? shortName(*s->lastOp) : "null")
+                      << ",est=" << s->establishedMs << ",to=" << s->timeoutMs;
                 if (s->lastXid >= 0) m_out << ",lcxid=" << hex(s->lastXid);
                 const std::int64_t leastMs = s->wasReset ? t.leastMs : 0;  // ZooKeeper's minimum begins at 0 until crst
-                m_out << ",lzxid=" << hex(s->lastZxid.value) << ",lresp=" << s->repliedMs << ",llat=" << t.lastMs << ",minlat=" << leastMs << ",avglat=" << t.sumMs / std::max<std::int64_t>(t.replies, 1) << ",maxlat=" << t.mostMs;
+                m_out << ",lzxid=" << hex(s->lastZxid.value) << ",lresp=" << s->repliedMs << ",llat=" << t.lastMs
+                      << ",minlat=" << leastMs << ",avglat=" << t.sumMs / std::max<std::int64_t>(t.replies, 1)
+                      << ",maxlat=" << t.mostMs;
             }
             m_out << ")\n";
         }
@@ -155,8 +185,10 @@ private:
         m_out << "Zookeeper version: " << version() << '\n';
         if (m_server.isReadOnly()) m_out << "READ-ONLY mode; serving only read-only clients\n";
         if (withClients) m_out << "Clients:\n", connections(false);
-        m_out << "Latency min/avg/max: " << t.leastMs << '/' << average(t) << '/' << t.mostMs << "\nReceived: " << t.received << "\nSent: " << t.sent << "\nConnections: " << m_sockets.size();
-        m_out << "\nOutstanding: " << m_server.inProcess() << "\nZxid: " << hex(m_server.applied().value) << "\nMode: " << mode() << "\nNode count: " << znodes() << '\n';
+        m_out << "Latency min/avg/max: " << t.leastMs << '/' << average(t) << '/' << t.mostMs
+              << "\nReceived: " << t.received << "\nSent: " << t.sent << "\nConnections: " << m_sockets.size();
+        m_out << "\nOutstanding: " << m_server.inProcess() << "\nZxid: " << hex(m_server.applied().value)
+              << "\nMode: " << mode() << "\nNode count: " << znodes() << '\n';
         if (!leading()) return;
         const auto [last, least, most] = m_port.stats.proposals;
         m_out << "Proposal sizes last/min/max: " << last << '/' << least << '/' << most << '\n';
@@ -198,31 +230,42 @@ private:
     /// There is no JVM, and who runs the lab is no business of whoever reaches its port.
     void envi() {
         m_out << "Environment:\nzookeeper.version=" << version() << "\nhost.name=localhost\n";
-        for (const char* key : {"java.version", "java.vendor", "java.home", "java.class.path", "java.library.path", "java.io.tmpdir", "java.compiler"}) m_out << key << "=<NA>\n";
-        m_out << "os.name=" << QSysInfo::kernelType().toStdString() << "\nos.arch=" << QSysInfo::currentCpuArchitecture().toStdString() << '\n';
-        for (const char* key : {"os.version", "user.name", "user.home", "user.dir", "os.memory.free", "os.memory.max", "os.memory.total"}) m_out << key << "=<NA>\n";
+        for (const char* key : {"java.version", "java.vendor", "java.home", "java.class.path", "java.library.path",
+                                "java.io.tmpdir", "java.compiler"})
+            m_out << key << "=<NA>\n";
+        m_out << "os.name=" << QSysInfo::kernelType().toStdString()
+              << "\nos.arch=" << QSysInfo::currentCpuArchitecture().toStdString() << '\n';
+        for (const char* key :
+             {"os.version", "user.name", "user.home", "user.dir", "os.memory.free", "os.memory.max", "os.memory.total"})
+            m_out << key << "=<NA>\n";
     }
     void conf() {
         const std::int64_t self = m_config.standalone() ? 0 : m_config.myIds.of(m_port.server);
         const auto [dataBytes, dataLogBytes] = shownSizes();
         m_out << "clientPort=" << m_port.port << "\nsecureClientPort=-1\ndataDir=" << folderName("dataDir");
-        m_out << "\ndataDirSize=" << dataBytes << "\ndataLogDir=" << folderName("dataLogDir") << "\ndataLogSize=" << dataLogBytes;
-        m_out << "\ntickTime=" << m_config.tickTime.us / 1000 << "\nmaxClientCnxns=" << m_options.maxClientCnxns << "\nminSessionTimeout=" << m_config.minSession().us / 1000;
-        m_out << "\nmaxSessionTimeout=" << m_config.maxSession().us / 1000 << "\nclientPortListenBacklog=-1\nserverId=" << self << '\n';
+        m_out << "\ndataDirSize=" << dataBytes << "\ndataLogDir=" << folderName("dataLogDir")
+              << "\ndataLogSize=" << dataLogBytes;
+        m_out << "\ntickTime=" << m_config.tickTime.us / 1000 << "\nmaxClientCnxns=" << m_options.maxClientCnxns
+              << "\nminSessionTimeout=" << m_config.minSession().us / 1000;
+        m_out << "\nmaxSessionTimeout=" << m_config.maxSession().us / 1000
+              << "\nclientPortListenBacklog=-1\nserverId=" << self << '\n';
         if (m_config.standalone()) return;
         const Membership list = membership();
-        const MemberLine line = list.members.contains(self) ? list.members.at(self) : Membership::usualLine(m_config, m_port.server, false);
+        const MemberLine line =
+            list.members.contains(self) ? list.members.at(self) : Membership::usualLine(m_config, m_port.server, false);
         m_out << "initLimit=" << m_config.initLimit << "\nsyncLimit=" << m_config.syncLimit << "\nelectionAlg=3";
         m_out << "\nelectionPort=" << line.electionPort << "\nquorumPort=" << line.quorumPort;
         m_out << "\npeerType=" << m_server.replica().isObserver() << '\n';
-        if (isInQuorum()) m_out << "membership: \n"
-                                << m_server.tree().find(kConfigPath)->data;
+        if (isInQuorum()) m_out << "membership: \n" << m_server.tree().find(kConfigPath)->data;
     }
     Membership membership() const {
         const MembershipRef& active = m_server.replica().disk().activeList;
         return active ? *active : Membership::of(m_config);
     }
-    void wchs() { m_out << watchesBySession().size() << " connections watching " << m_server.watches().dataWatches().size() << " paths\nTotal watches:" << count(m_server.watches().dataWatches()) << '\n'; }
+    void wchs() {
+        m_out << watchesBySession().size() << " connections watching " << m_server.watches().dataWatches().size()
+              << " paths\nTotal watches:" << count(m_server.watches().dataWatches()) << '\n';
+    }
     void wchc() {
         for (const auto& [session, paths] : watchesBySession()) {
             m_out << hex(session.value) << '\n';
@@ -256,7 +299,8 @@ private:
         std::map<SessionId, std::vector<std::string>> owned;
         for (const auto& [session, timeoutMs] : sessions) {
             if (!tracks) m_out << hex(session.value) << '\t' << timeoutMs << "ms\n";
-            if (std::vector<std::string> paths = m_server.tree().ephemeralsOf(session); !paths.empty()) owned[session] = std::move(paths);
+            if (std::vector<std::string> paths = m_server.tree().ephemeralsOf(session); !paths.empty())
+                owned[session] = std::move(paths);
         }
         m_out << "ephemeral nodes dump:\nSessions with Ephemerals (" << owned.size() << "):\n";
         for (const auto& [session, paths] : owned) {
@@ -290,8 +334,13 @@ private:
         const DataTree& tree = m_server.tree();
         figure("version", version());
         figure("server_state", mode());
-        if (isInQuorum()) figure("peer_state", (QString::fromUtf8(stateName(m_server.replica().state()).data()) + " - " + QString::fromUtf8(phaseName(m_server.replica().phase()).data())).toLower().toStdString());
-        if (isInQuorum() && m_server.replica().isObserver()) figure("observer_master_id", m_config.myIds.of(m_server.replica().leader()));
+        if (isInQuorum())
+            figure("peer_state", (QString::fromUtf8(stateName(m_server.replica().state()).data()) + " - " +
+                                  QString::fromUtf8(phaseName(m_server.replica().phase()).data()))
+                                     .toLower()
+                                     .toStdString());
+        if (isInQuorum() && m_server.replica().isObserver())
+            figure("observer_master_id", m_config.myIds.of(m_server.replica().leader()));
         figure("avg_latency", average(t));
         figure("max_latency", t.mostMs);
         figure("min_latency", t.leastMs);
@@ -310,23 +359,33 @@ private:
         figure("connection_request_count", m_port.stats.connectRequests);
         figure("connection_revalidate_count", m_port.stats.revalidations);
         figure("connection_rejected", m_port.stats.rejectedConnections);
-        if (isInQuorum()) figure("quorum_size", std::ranges::count_if(membership().members, [](const auto& m) { return !m.second.observer; }));
-        if (hasExtraFigures()) figure("digest", tree.digest()), figure("fsync_threshold_exceed_count", m_port.stats.slowFsyncs);
+        if (isInQuorum())
+            figure("quorum_size",
+                   std::ranges::count_if(membership().members, [](const auto& m) { return !m.second.observer; }));
+        if (hasExtraFigures())
+            figure("digest", tree.digest()), figure("fsync_threshold_exceed_count", m_port.stats.slowFsyncs);
 #ifdef Q_OS_UNIX
         rlimit files{};
         getrlimit(RLIMIT_NOFILE, &files);
-        figure("open_file_descriptor_count", QDir(QStringLiteral("/dev/fd"), {}, QDir::NoSort, QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot).count());
+        figure("open_file_descriptor_count",
+               QDir(QStringLiteral("/dev/fd"), {}, QDir::NoSort, QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot)
+                   .count());
         figure("max_file_descriptor_count", files.rlim_cur);
 #endif
         if (const Leading* l = leading()) leaderFigures(*l);
     }
     /// Those that a read-only server has opened by itself.
     std::int64_t localSessions() const {
-        const auto isLocal = [this](const SocketFacts* s) { return s->session && !m_server.tree().sessionTimeout(s->session); };
+        const auto isLocal = [this](const SocketFacts* s) {
+            return s->session && !m_server.tree().sessionTimeout(s->session);
+        };
         return m_server.isReadOnly() ? std::ranges::count_if(m_sockets, isLocal) : 0;
     }
     void leaderFigures(const Leading& l) {
-        const auto synced = [&l](bool observers) { return std::ranges::count_if(l.learners, [observers](const Learner& one) { return one.forwarding && one.observer == observers; }); };
+        const auto synced = [&l](bool observers) {
+            return std::ranges::count_if(
+                l.learners, [observers](const Learner& one) { return one.forwarding && one.observer == observers; });
+        };
         const auto isNonVoting = [this, list = membership()](const Learner& one) {
             return one.forwarding && !one.observer && !list.isVoter(m_config.myIds.of(one.id));
         };

@@ -15,7 +15,8 @@
 namespace zab {
 namespace {
 
-// A client is not read from while it has so much open, or so much that it does not take. So memory is bounded, whatever it sends.
+// A client is not read from while it has so much open, or so much that it does not take. So memory is bounded, whatever
+// it sends.
 constexpr std::int64_t kMostQueued = 256, kMostUnsent = std::int64_t{1} << 20, kFewBytes = kMostUnsent / 16;
 constexpr std::int64_t kMostHeldForAll = std::int64_t{256} << 20;  // beyond it the largest holder is cut off
 constexpr int kFramesToSettle = 16, kFramesInTurn = 256;
@@ -24,8 +25,12 @@ constexpr std::int64_t kLongestStallMs = 20'000;  // ZooKeeper closes such a con
 constexpr int kSweepMs = 250, kListenBacklog = 4096;
 
 std::size_t realIndexOf(ClientId client) { return static_cast<std::size_t>(client.value - kMostOwnClients - 1); }
-bool isBurden(const ClientSocket& socket) { return !socket.client || socket.isEnding() || socket.heldBytes() > kFewBytes; }
-std::string hostOfSocket(const ClientSocket& socket) { return socket.facts.address.substr(0, socket.facts.address.rfind(':')); }
+bool isBurden(const ClientSocket& socket) {
+    return !socket.client || socket.isEnding() || socket.heldBytes() > kFewBytes;
+}
+std::string hostOfSocket(const ClientSocket& socket) {
+    return socket.facts.address.substr(0, socket.facts.address.rfind(':'));
+}
 
 /// Hands out descriptors instead of QTcpSockets.
 class Listener final : public QTcpServer {
@@ -57,21 +62,32 @@ Phrase Gateway::open(int servers) {
         port.listener->setListenBacklogSize(kListenBacklog);
     }
     for (int tries = m_options.firstPort == 0 ? 100 : 1;;) {
-        const int first = m_options.firstPort != 0 ? m_options.firstPort : QRandomGenerator::global()->bounded(10000, 30000);  // below those that a system gives to clients
+        const int first = m_options.firstPort != 0 ? m_options.firstPort
+                                                   : QRandomGenerator::global()->bounded(
+                                                         10000, 30000);  // below those that a system gives to clients
         for (Port& port : m_ports) port.listener->close(), port.port = first + port.server.value - 1;
         const auto taken = std::ranges::find_if(m_ports, [this](Port& port) { return !listen(port); });
-        if (taken != m_ports.end() && --tries == 0) return say::cannotListen(m_options.address + ":" + std::to_string(taken->port), taken->listener->errorString().toStdString());
+        if (taken != m_ports.end() && --tries == 0)
+            return say::cannotListen(m_options.address + ":" + std::to_string(taken->port),
+                                     taken->listener->errorString().toStdString());
         if (taken != m_ports.end()) continue;
         m_options.firstPort = first;
         return {};
     }
 }
 
-bool Gateway::listen(Port& port) { return port.port <= UINT16_MAX && port.listener->listen(QHostAddress(QString::fromStdString(m_options.address)), static_cast<quint16>(port.port)); }
+bool Gateway::listen(Port& port) {
+    return port.port <= UINT16_MAX && port.listener->listen(QHostAddress(QString::fromStdString(m_options.address)),
+                                                            static_cast<quint16>(port.port));
+}
 
 GatewayState Gateway::state() const {
     GatewayState state{m_options, {}, static_cast<int>(m_sockets.size()), m_hasLeftTheirFuture};
-    for (const Port& port : m_ports) state.connectString.append(state.connectString.empty() ? "" : ",").append(m_options.address).append(":").append(std::to_string(port.port));
+    for (const Port& port : m_ports)
+        state.connectString.append(state.connectString.empty() ? "" : ",")
+            .append(m_options.address)
+            .append(":")
+            .append(std::to_string(port.port));
     return state;
 }
 
@@ -117,7 +133,8 @@ void Gateway::touch(ClientSocket& socket) {
 
 bool Gateway::isLinked(ClientId client, ConnectionId connection) const {
     const auto& all = m_run.world().clients();
-    const Client* c = client && client.value <= std::ssize(all) ? &all[static_cast<std::size_t>(client.value - 1)]->client : nullptr;
+    const Client* c =
+        client && client.value <= std::ssize(all) ? &all[static_cast<std::size_t>(client.value - 1)]->client : nullptr;
     return c && c->isLinked() && c->connection() == connection;
 }
 
@@ -138,7 +155,8 @@ bool Gateway::read(ClientSocket& socket, bool mayExecute) {
         if (m_run.world().host(socket.server).life == Life::Frozen) return socket.stream.isReset();
         tellWord(socket);
     }
-    for (int frames = 1; const auto frame = socket.peekFrame(m_run.world().configOf(socket.server).maxBuffer); ++frames) {
+    for (int frames = 1; const auto frame = socket.peekFrame(m_run.world().configOf(socket.server).maxBuffer);
+         ++frames) {
         if (!answersPing(socket, *frame, mayExecute)) {
             if (!mayExecute && m_options.answersPings && socket.facts.session && socket.unsentBytes() <= kMostUnsent)
                 socket.answerWaitingPings(portOf(socket.server), QDateTime::currentMSecsSinceEpoch());
@@ -175,7 +193,9 @@ void Gateway::tellWord(ClientSocket& socket) {
 ClientId Gateway::numberFor(SessionId session) const {
     const World& world = m_run.world();
     const auto lives = [&world](SessionId one) {
-        return std::ranges::any_of(world.config().members, [&](const MemberConfig& m) { return world.host(m.id).server.tree().sessionTimeout(one).has_value(); });
+        return std::ranges::any_of(world.config().members, [&](const MemberConfig& m) {
+            return world.host(m.id).server.tree().sessionTimeout(one).has_value();
+        });
     };
     ClientId unused, deserted;
     for (int i = 0; i < m_options.mostClients && (session || !unused); ++i) {
@@ -206,7 +226,8 @@ void Gateway::greet(ClientSocket& socket, std::string_view frame) {
     ServerStats& stats = portOf(socket.server).stats;
     ++stats.connectRequests;
     stats.revalidations += h->session ? 1 : 0;
-    m_run.execute(RealOpen{client, socket.server, socket.facts.address, h->timeoutMs, h->session, h->lastZxidSeen, h->session && h->password != passwordOf(h->session), h->readOnly.value_or(false)});
+    m_run.execute(RealOpen{client, socket.server, socket.facts.address, h->timeoutMs, h->session, h->lastZxidSeen,
+                           h->session && h->password != passwordOf(h->session), h->readOnly.value_or(false)});
     socket.client = client;
     socket.connection = m_run.world().clients()[static_cast<std::size_t>(client.value - 1)]->client.connection();
     socket.noteHandshake(h->readOnly, !h->session, QDateTime::currentMSecsSinceEpoch());
@@ -228,7 +249,8 @@ void Gateway::request(ClientSocket& socket, std::string_view frame) {
     m_run.execute(RealSend{socket.client, xid, Request::read(op, in)});
 }
 
-// The lab hears of as many as it would at its own pace, or its session would expire there. A server that stands still or is cut off answers none.
+// The lab hears of as many as it would at its own pace, or its session would expire there. A server that stands still
+// or is cut off answers none.
 bool Gateway::answersPing(ClientSocket& socket, std::string_view frame, bool mayExecute) {
     if (!m_options.answersPings || !socket.facts.session || frame != juteOf(kPingXid, OpCode::Ping)) return false;
     const World& world = m_run.world();
@@ -251,14 +273,16 @@ void Gateway::pingIfDue(ClientSocket& socket, const std::function<void(const Com
 
 void Gateway::keepAlive(const std::function<void(const Command&)>& execute) {
     for (const auto& [key, socket] : m_sockets)
-        if (m_options.answersPings && socket->facts.session && !socket->isEnding() && isLinked(socket->client, socket->connection))
+        if (m_options.answersPings && socket->facts.session && !socket->isEnding() &&
+            isLinked(socket->client, socket->connection))
             pingIfDue(*socket, execute);
 }
 
 bool Gateway::isAnybodyGreeting() const {
     return std::ranges::any_of(m_sockets, [this](const auto& one) {
         const Host& host = m_run.world().host(one.second->server);
-        return one.second->awaitsGreeting() && isLinked(one.second->client, one.second->connection) && host.life == Life::Up && host.server.serves();
+        return one.second->awaitsGreeting() && isLinked(one.second->client, one.second->connection) &&
+               host.life == Life::Up && host.server.serves();
     });
 }
 
@@ -314,7 +338,8 @@ void Gateway::dropClients() {
     while (!m_sockets.empty()) remove(*m_sockets.begin()->second);
     m_gone.clear();
     const auto& clients = m_run.world().clients();
-    for (std::size_t i = kMostOwnClients; i < clients.size(); ++i) m_gone.emplace_back(clients[i]->client.id(), clients[i]->client.connection());  // of the run's own past
+    for (std::size_t i = kMostOwnClients; i < clients.size(); ++i)
+        m_gone.emplace_back(clients[i]->client.id(), clients[i]->client.connection());  // of the run's own past
 }
 
 void Gateway::sweep() {
@@ -328,12 +353,15 @@ void Gateway::sweep() {
                                                  : !socket.client && nowMs - socket.facts.establishedMs > kHandshakeMs;
         if (isOverdue) remove(socket);
         else if (!isBurden(socket)) m_burdens.erase(&socket);
-        else if (const std::int64_t bytes = socket.heldBytes(); bytes > kFewBytes) holders.emplace_back(bytes, &socket), held += bytes;
+        else if (const std::int64_t bytes = socket.heldBytes(); bytes > kFewBytes)
+            holders.emplace_back(bytes, &socket), held += bytes;
     }
     std::ranges::sort(holders, {}, &std::pair<std::int64_t, ClientSocket*>::first);
-    for (const std::int64_t most = kMostHeldForAll + m_run.world().config().maxBuffer; held > most; holders.pop_back()) held -= holders.back().first, remove(*holders.back().second);
+    for (const std::int64_t most = kMostHeldForAll + m_run.world().config().maxBuffer; held > most; holders.pop_back())
+        held -= holders.back().first, remove(*holders.back().second);
     for (Port& port : m_ports)
-        if (port.listener->isListening()) port.listener->resumeAccepting();  // it pauses when there are no file descriptors left
+        if (port.listener->isListening())
+            port.listener->resumeAccepting();  // it pauses when there are no file descriptors left
     if (m_gone.size() > before || !m_ready.empty()) emit arrived();
 }
 

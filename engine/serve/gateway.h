@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The door for real clients: a port for each server. What they send becomes commands, and what the lab sends them becomes bytes. It decides only what is a socket's matter.
+// The door for real clients: a port for each server. What they send becomes commands, and what the lab sends them
+// becomes bytes. It decides only what is a socket's matter.
 #pragma once
 
 #include "engine/base/phrase.h"
@@ -20,7 +21,8 @@ namespace zab {
 
 struct PendingInput;
 
-/// Lives in its host's thread. On arrived() the host calls feed(), lets the lab run with deliver() as its tap, and then flush().
+/// Lives in its host's thread. On arrived() the host calls feed(), lets the lab run with deliver() as its tap, and then
+/// flush().
 class Gateway : public QObject {
     Q_OBJECT
 public:
@@ -41,12 +43,15 @@ public:
     /// Why a person may not give this command: it would speak for a client that is connected. Empty if they may.
     Phrase refusal(const Command& command) const;
 
-    /// What has arrived. `mayExecute` false: the run stands in its past, so all waits but pings that the gateway answers.
+    /// What has arrived. `mayExecute` false: the run stands in its past, so all waits but pings that the gateway
+    /// answers.
     void feed(bool mayExecute = true);
     void deliver(const PendingInput& packet);
-    /// Sends what was delivered, and, unless the run stands in its past, opens and closes ports as servers have started and ended.
+    /// Sends what was delivered, and, unless the run stands in its past, opens and closes ports as servers have started
+    /// and ended.
     void flush(bool isPresent = true);
-    /// For a run that goes on faster than the clients ping, as in a step: pings in their place, if it answers their pings. O(sockets).
+    /// For a run that goes on faster than the clients ping, as in a step: pings in their place, if it answers their
+    /// pings. O(sockets).
     void keepAlive(const std::function<void(const Command&)>& execute);
     /// A server that serves has not answered a greeting yet: clients wait only seconds for that. O(sockets).
     bool isAnybodyGreeting() const;
@@ -80,7 +85,8 @@ private:
     void greet(ClientSocket& socket, std::string_view frame);
     void request(ClientSocket& socket, std::string_view frame);
     bool answersPing(ClientSocket& socket, std::string_view frame, bool mayExecute);
-    void pingIfDue(ClientSocket& socket, const std::function<void(const Command&)>& execute);  ///< in the client's place
+    void pingIfDue(ClientSocket& socket,
+                   const std::function<void(const Command&)>& execute);  ///< in the client's place
     void tellWord(ClientSocket& socket);
     ClientSocket* socketOf(ClientId client) const;
     ClientId numberFor(SessionId session) const;

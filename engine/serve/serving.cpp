@@ -19,19 +19,23 @@ namespace {
 
 /// Sockets, input and signals get their turn whatever the lab has to do: a load of its own never ends.
 constexpr std::chrono::milliseconds kLongestTurn{20};
-/// So long after a command the record says how far the run has come: that of a killed process goes on behind its last request.
+/// So long after a command the record says how far the run has come: that of a killed process goes on behind its last
+/// request.
 constexpr std::chrono::milliseconds kRecordLag{50};
 
 bool beginsByStarting(const Script& script) {
     for (const Statement& statement : script.statements)
-        if (const auto* command = std::get_if<Command>(&statement.what); command && !textOf(statement)) return std::holds_alternative<StartServers>(*command);
+        if (const auto* command = std::get_if<Command>(&statement.what); command && !textOf(statement))
+            return std::holds_alternative<StartServers>(*command);
     return false;
 }
 
 }  // namespace
 
 Serving::Serving(ServingOptions options)
-    : m_options(std::move(options)), m_gateway(m_options.gateway, {[this]() -> const World& { return world(); }, [this](const Command& c) { m_lab->execute(c); }, [this] { settle(); }}) {
+    : m_options(std::move(options)),
+      m_gateway(m_options.gateway, {[this]() -> const World& { return world(); },
+                                    [this](const Command& c) { m_lab->execute(c); }, [this] { settle(); }}) {
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &Serving::pump);
@@ -50,12 +54,17 @@ Phrase Serving::start() {
     Scenario& scenario = m_options.script.scenario;
     const int servers = scenario.ensemble.serverCount();
     if (Phrase why = m_gateway.open(servers); !why.empty()) return why;
-    if (m_options.gateway.address == GatewayOptions().address) scenario.ensemble.clientPort = m_gateway.state().options.firstPort;
+    if (m_options.gateway.address == GatewayOptions().address)
+        scenario.ensemble.clientPort = m_gateway.state().options.firstPort;
     const DataDir::Options storing{m_options.forceSync, m_options.trustsEmptySnapshot};
     if (!m_options.gateway.dataDir.empty()) m_dataDir = std::make_unique<DataDir>(m_options.gateway.dataDir, storing);
-    if (Phrase why = m_dataDir ? m_dataDir->open(scenario.ensemble, scenario.files) : Phrase(); !why.empty()) return why;
-    if (!m_options.record.isEmpty() && !scenario.files.empty()) return say::recordNeedsEmptyFolder(m_options.gateway.dataDir);
-    if (scenario.ensemble.clockStartMs == 0) scenario.ensemble.clockStartMs = QDateTime::currentMSecsSinceEpoch() - scenario.ensemble.finalizeWait.us / 1000;  // the first election is skipped
+    if (Phrase why = m_dataDir ? m_dataDir->open(scenario.ensemble, scenario.files) : Phrase(); !why.empty())
+        return why;
+    if (!m_options.record.isEmpty() && !scenario.files.empty())
+        return say::recordNeedsEmptyFolder(m_options.gateway.dataDir);
+    if (scenario.ensemble.clockStartMs == 0)
+        scenario.ensemble.clockStartMs = QDateTime::currentMSecsSinceEpoch() -
+                                         scenario.ensemble.finalizeWait.us / 1000;  // the first election is skipped
     if (Phrase why = m_options.record.isEmpty() ? Phrase() : beginRecord(scenario); !why.empty()) return why;
     for (const Phrase& warning : m_dataDir ? m_dataDir->warnings() : std::vector<Phrase>()) emit warns(warning);
     m_lab = std::make_unique<Lab>(scenario, false);
@@ -227,24 +236,33 @@ ServerId Serving::leader() const {
     for (const MemberConfig& m : world().config().members) {
         const Host& host = world().host(m.id);
         const Replica& replica = host.server.replica();
-        const bool leads = (host.life == Life::Up || host.life == Life::Frozen) && replica.serving() && replica.state() == ServerState::Leading;
+        const bool leads = (host.life == Life::Up || host.life == Life::Frozen) && replica.serving() &&
+                           replica.state() == ServerState::Leading;
         if (leads && (!newest || replica.disk().currentEpoch > newest->disk().currentEpoch)) newest = &replica;
     }
     return newest ? newest->self() : ServerId();
 }
 
 bool Serving::isServing() const {
-    const auto isOnItsWay = [this](const MemberConfig& m) { return world().host(m.id).life == Life::Up && !world().host(m.id).server.replica().serving(); };
-    return leader() && (std::ranges::none_of(world().config().members, isOnItsWay) || world().now() > world().config().finalizeWait + sec(2));
+    const auto isOnItsWay = [this](const MemberConfig& m) {
+        return world().host(m.id).life == Life::Up && !world().host(m.id).server.replica().serving();
+    };
+    return leader() && (std::ranges::none_of(world().config().members, isOnItsWay) ||
+                        world().now() > world().config().finalizeWait + sec(2));
 }
 
 /// Never a timer by which somebody is found silent: real clients need their time.
 bool Serving::skipsNext() {
     const PendingInput* next = m_lab->peek();
-    if (!next || (m_hasServed && !m_options.skipsWaits) || (playsScript() && m_player->nextDue() < next->due)) return false;
+    if (!next || (m_hasServed && !m_options.skipsWaits) || (playsScript() && m_player->nextDue() < next->due))
+        return false;
     if (!m_hasServed && !m_options.skipsWaits && isServing()) return false;
     if (!m_hasServed && m_waitsForLeader) return next->due < sec(2);
-    const auto isWait = [this](const PendingInput& in) { return !world().isVoid(in) && (in.kind != InputKind::Timer || in.timer == TimerKind::FinalizeWait || in.timer == TimerKind::ConnectRetry || in.timer == TimerKind::Prepare || in.timer == TimerKind::Final); };
+    const auto isWait = [this](const PendingInput& in) {
+        return !world().isVoid(in) &&
+               (in.kind != InputKind::Timer || in.timer == TimerKind::FinalizeWait ||
+                in.timer == TimerKind::ConnectRetry || in.timer == TimerKind::Prepare || in.timer == TimerKind::Final);
+    };
     return world().pending().find(isWait) != nullptr;
 }
 
@@ -298,16 +316,19 @@ void Serving::keepFiles() {
 
 void Serving::recordMoment() {
     pump();
-    if (m_record.isOpen()) recordCommands({script::momentText(world().now(), m_lab->step(), markOf(world())) + " run 0s\n"});
+    if (m_record.isOpen())
+        recordCommands({script::momentText(world().now(), m_lab->step(), markOf(world())) + " run 0s\n"});
 }
 
 int Serving::uncheckedLine() const {
     if (!m_player) return 0;
     const std::vector<Statement>& statements = m_player->script().statements;
     const std::size_t next = m_player->beat();
-    for (std::size_t i = next > 0 && !m_player->atEnd() ? next - 1 : next; i < statements.size(); ++i) {  // a `run until` that has begun is still open
+    for (std::size_t i = next > 0 && !m_player->atEnd() ? next - 1 : next; i < statements.size();
+         ++i) {  // a `run until` that has begun is still open
         const auto* run = std::get_if<RunUntil>(&statements[i].what);
-        if ((run && !run->goal.empty()) || (i >= next && std::holds_alternative<Expect>(statements[i].what))) return statements[i].line;
+        if ((run && !run->goal.empty()) || (i >= next && std::holds_alternative<Expect>(statements[i].what)))
+            return statements[i].line;
     }
     return 0;
 }

@@ -14,7 +14,8 @@
 namespace zab {
 
 struct ServingOptions {
-    Script script;  ///< its scenario, and what happens by itself; all servers start first unless it begins by starting some
+    Script script;  ///< its scenario, and what happens by itself; all servers start first unless it begins by starting
+                    ///< some
     GatewayOptions gateway;
     bool skipsWaits = false;  ///< packets, disks and the wait at the end of an election take no time on the wall
     bool forceSync = true;

@@ -12,7 +12,8 @@ TreePayload::TreePayload(TxnBody b, std::optional<std::uint64_t> ofTree) : body(
     JuteWriter out(bytes);
     out(body);
     m_digest = mixHash(hashBytes(bytes), static_cast<std::uint64_t>(body.op()));
-    m_bytes = static_cast<std::int32_t>(juteSize(LogRecord(), TxnHeader()) + bytes.size() + (treeDigest ? juteSize(TxnDigest()) : 0));
+    m_bytes = static_cast<std::int32_t>(juteSize(LogRecord(), TxnHeader()) + bytes.size() +
+                                        (treeDigest ? juteSize(TxnDigest()) : 0));
 }
 
 MembershipRef TreePayload::membership() const {
@@ -50,7 +51,8 @@ TxnRef txnOfLogEntry(std::string_view entry) {
     TxnDigest digest;
     in(digest);
     const bool hasDigest = in.isGood() && digest.version == TxnDigest().version;
-    return makeTxn({header.zxid, header.session, header.timeMs}, header.xid, std::move(body), hasDigest ? std::optional(digest.tree) : std::nullopt);
+    return makeTxn({header.zxid, header.session, header.timeMs}, header.xid, std::move(body),
+                   hasDigest ? std::optional(digest.tree) : std::nullopt);
 }
 
 }  // namespace zab

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The queues before the first and the last processor (§4). One that takes no time has none: it works in the step that brings the request.
+// The queues before the first and the last processor (§4). One that takes no time has none: it works in the step that
+// brings the request.
 #include "engine/server/server_step.h"
 
 #include <algorithm>
@@ -20,7 +21,8 @@ void Server::Step::toPrepare(Submitted s) {
 void Server::Step::prepareDone() {
     std::list<Submitted>& queue = m_s.m_submitted;
     for (bool isFirst = true; !queue.empty() && leading(); isFirst = false) {
-        if (!isFirst && needsCommit(queue.front().request.call->request.op()) && m_s.timeOf(Processor::Prepare).us > 0) return m_out.timer(TimerKind::Prepare, m_now + m_s.timeOf(Processor::Prepare));
+        if (!isFirst && needsCommit(queue.front().request.call->request.op()) && m_s.timeOf(Processor::Prepare).us > 0)
+            return m_out.timer(TimerKind::Prepare, m_now + m_s.timeOf(Processor::Prepare));
         Submitted s = std::move(queue.front());
         queue.pop_front();
         m_s.m_inProcess -= s.request.connection != 0;
@@ -30,7 +32,11 @@ void Server::Step::prepareDone() {
 
 void Server::Step::prepared(Submitted s) {
     const OpCode op = s.request.call->request.op();
-    if (op == OpCode::Sync && s.owner != self()) m_s.m_replica.answerSync(s.owner, Forwarded{MessageType::Sync, std::make_shared<ForwardedCall>(s.request.session, s.request.call, s.ids)}, m_out);
+    if (op == OpCode::Sync && s.owner != self())
+        m_s.m_replica.answerSync(
+            s.owner,
+            Forwarded{MessageType::Sync, std::make_shared<ForwardedCall>(s.request.session, s.request.call, s.ids)},
+            m_out);
     else if (goesToLeader(op) && op != OpCode::Sync) propose(std::move(s.request), s.owner, s.ids);
     else if (Connection* c = askedBy(s.request)) read(*c, std::move(s.request.call));
 }
@@ -50,7 +56,8 @@ void Server::Step::toFinal(Committed c) {
 void Server::Step::finalDone() {
     std::list<Committed>& queue = m_s.m_committed;
     for (bool isFirst = true; !queue.empty(); isFirst = false) {
-        if (!isFirst && std::holds_alternative<output::Apply>(queue.front()) && m_s.timeOf(Processor::Final).us > 0) return m_out.timer(TimerKind::Final, m_now + m_s.timeOf(Processor::Final));
+        if (!isFirst && std::holds_alternative<output::Apply>(queue.front()) && m_s.timeOf(Processor::Final).us > 0)
+            return m_out.timer(TimerKind::Final, m_now + m_s.timeOf(Processor::Final));
         const Committed c = std::move(queue.front());
         queue.pop_front();
         finish(c);
@@ -59,7 +66,8 @@ void Server::Step::finalDone() {
     }
 }
 
-// Between two commits all reads are answered that wait for no write of their own session. CommitProcessor.run may let fewer pass (LANGUAGE.md).
+// Between two commits all reads are answered that wait for no write of their own session. CommitProcessor.run may let
+// fewer pass (LANGUAGE.md).
 void Server::Step::releaseAll() {
     std::vector<SessionId> sessions;
     for (const auto& [session, requests] : m_s.m_pending) sessions.push_back(session);
@@ -71,7 +79,8 @@ void Server::Step::finish(const Committed& c) {
     else apply(std::get<output::Apply>(c));
 }
 
-// What was committed is in the log, and a server that ends its role reads on in it (ZKDatabase.fastForwardDataBase). Nobody is told.
+// What was committed is in the log, and a server that ends its role reads on in it (ZKDatabase.fastForwardDataBase).
+// Nobody is told.
 void Server::Step::endProcessors() {
     if (m_s.m_submitted.empty() && m_s.m_committed.empty()) return;
     m_s.m_submitted.clear();
@@ -88,14 +97,18 @@ DataTree Server::committedTree() const {
     DataTree tree = m_tree;
     TreeChanges nobodyWatches;
     for (const Committed& c : m_committed)
-        if (const auto* commit = std::get_if<output::Apply>(&c)) applyTo(tree, {commit->txn->zxid, commit->txn->session, commit->txn->timeMs}, bodyOf(*commit->txn), nobodyWatches);
+        if (const auto* commit = std::get_if<output::Apply>(&c))
+            applyTo(tree, {commit->txn->zxid, commit->txn->session, commit->txn->timeMs}, bodyOf(*commit->txn),
+                    nobodyWatches);
     return tree;
 }
 
 std::int64_t Server::unsharedEntries() const {
-    std::int64_t entries = m_unread + std::ssize(m_submitted) + std::ssize(m_committed) + std::ssize(m_replica.syncQueue());
+    std::int64_t entries =
+        m_unread + std::ssize(m_submitted) + std::ssize(m_committed) + std::ssize(m_replica.syncQueue());
     for (const auto& [session, requests] : m_pending) entries += std::ssize(requests);
-    return entries + std::ssize(m_watches.dataWatches()) + std::ssize(m_watches.childWatches()) + std::ssize(m_emptyContainers);
+    return entries + std::ssize(m_watches.dataWatches()) + std::ssize(m_watches.childWatches()) +
+           std::ssize(m_emptyContainers);
 }
 
 Server::Queues Server::queues(std::size_t most) const {
@@ -107,10 +120,12 @@ Server::Queues Server::queues(std::size_t most) const {
     for (const auto& [session, requests] : m_pending)
         for (const Waiting& w : requests) add(q.commit, w.call->request.op(), w.call->request.path());
     for (const Committed& c : m_committed) {
-        if (const auto* commit = std::get_if<output::Apply>(&c)) add(q.final, bodyOf(*commit->txn).op(), bodyOf(*commit->txn).path());
+        if (const auto* commit = std::get_if<output::Apply>(&c))
+            add(q.final, bodyOf(*commit->txn).op(), bodyOf(*commit->txn).path());
         else add(q.final, OpCode::Sync, {});
     }
-    q.throttled = static_cast<std::size_t>(std::ranges::count_if(m_connections, [](const auto& c) { return c.second.paused; }));
+    q.throttled =
+        static_cast<std::size_t>(std::ranges::count_if(m_connections, [](const auto& c) { return c.second.paused; }));
     return q;
 }
 

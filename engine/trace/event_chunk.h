@@ -26,7 +26,8 @@ public:
     /// It is nobody else's any more, and will be written anew.
     void reuse() { delete m_index.exchange(nullptr); }
 
-    /// Places in this chunk, ascending. Only for a full one: it is sorted when somebody asks for the first time (0.2 ms), from any thread.
+    /// Places in this chunk, ascending. Only for a full one: it is sorted when somebody asks for the first time (0.2
+    /// ms), from any thread.
     std::span<const std::uint16_t> causedBy(EventId cause) const;
     std::span<const std::uint16_t> ofActor(ActorId actor) const;
 

@@ -11,7 +11,11 @@
 namespace zab {
 namespace {
 
-constexpr std::pair<char, std::int32_t> kPermissionLetters[] = {{'c', AclEntry::kCreate}, {'d', AclEntry::kDelete}, {'r', AclEntry::kRead}, {'w', AclEntry::kWrite}, {'a', AclEntry::kAdmin}};
+constexpr std::pair<char, std::int32_t> kPermissionLetters[] = {{'c', AclEntry::kCreate},
+                                                                {'d', AclEntry::kDelete},
+                                                                {'r', AclEntry::kRead},
+                                                                {'w', AclEntry::kWrite},
+                                                                {'a', AclEntry::kAdmin}};
 
 struct IpRange {
     std::uint32_t address = 0, mask = 0;
@@ -43,16 +47,21 @@ bool isMeant(const AuthId& entry, const AuthId& asker) {
 
 bool isWellFormed(const AuthId& who) {
     if (who.scheme == "ip") return ipRangeOf(who.id).has_value();
-    const std::string_view id = std::string_view(who.id).substr(0, who.id.find_last_not_of(':') + 1);  // Java's split drops empty ends
+    const std::string_view id =
+        std::string_view(who.id).substr(0, who.id.find_last_not_of(':') + 1);  // Java's split drops empty ends
     return isAnyone(who) || (who.scheme == "digest" && std::ranges::count(id, ':') == 1);
 }
 
 }  // namespace
 
 bool allows(const Acl& acl, std::int32_t permissions, const AuthIds& ids) {
-    if (acl.isOpen() || acl.entries().empty() || std::ranges::count(ids, std::string_view("super"), &AuthId::scheme) > 0) return true;
+    if (acl.isOpen() || acl.entries().empty() ||
+        std::ranges::count(ids, std::string_view("super"), &AuthId::scheme) > 0)
+        return true;
     return std::ranges::any_of(acl.entries(), [&](const AclEntry& entry) {
-        return (entry.permissions & permissions) != 0 && (isAnyone(entry.who) || std::ranges::any_of(ids, [&](const AuthId& id) { return isMeant(entry.who, id); }));
+        return (entry.permissions & permissions) != 0 &&
+               (isAnyone(entry.who) ||
+                std::ranges::any_of(ids, [&](const AuthId& id) { return isMeant(entry.who, id); }));
     });
 }
 
@@ -78,7 +87,9 @@ Acl maskedAcl(const Acl& acl) {
     return Acl(std::move(entries));
 }
 
-std::string digestIdOf(std::string_view credentials) { return std::string(credentials.substr(0, credentials.find(':'))) + ':' + sha1InBase64(credentials); }
+std::string digestIdOf(std::string_view credentials) {
+    return std::string(credentials.substr(0, credentials.find(':'))) + ':' + sha1InBase64(credentials);
+}
 
 std::string userOf(const AuthId& who) { return who.scheme == "digest" ? who.id.substr(0, who.id.find(':')) : who.id; }
 

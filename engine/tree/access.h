@@ -11,7 +11,8 @@ namespace zab {
 /// One of the `permissions` is enough. O(entries * ids).
 bool allows(const Acl& acl, std::int32_t permissions, const AuthIds& ids);
 
-/// What is stored for the list that somebody with these ids asks for: each entry once, and `auth` spelt out. Nothing: INVALIDACL. O(entries log entries).
+/// What is stored for the list that somebody with these ids asks for: each entry once, and `auth` spelt out. Nothing:
+/// INVALIDACL. O(entries log entries).
 std::optional<Acl> settledAcl(const Acl& asked, const AuthIds& ids);
 
 /// What somebody sees of it who may not change it: no hash of a password.

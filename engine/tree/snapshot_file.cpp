@@ -135,9 +135,13 @@ std::optional<DataTree> DataTree::fromSnapshot(std::string_view bytes) {
 }
 
 std::int64_t DataTree::approximateBytes() const {
-    static const auto ofZnode = static_cast<std::int64_t>(juteSize(std::string(), std::string(), kOpenAclKey, ZnodeHead()));
+    static const auto ofZnode =
+        static_cast<std::int64_t>(juteSize(std::string(), std::string(), kOpenAclKey, ZnodeHead()));
     static const auto ofSession = static_cast<std::int64_t>(juteSize(StoredSession()));
-    const auto growing = [](const DataTree& t) { return ofZnode * static_cast<std::int64_t>(t.size()) + t.m_contentBytes + ofSession * static_cast<std::int64_t>(t.m_sessions.size()); };
+    const auto growing = [](const DataTree& t) {
+        return ofZnode * static_cast<std::int64_t>(t.size()) + t.m_contentBytes +
+               ofSession * static_cast<std::int64_t>(t.m_sessions.size());
+    };
     static const std::int64_t frame = std::ssize(DataTree().toSnapshot({})) - growing(DataTree());
     return frame + growing(*this);
 }

@@ -9,7 +9,8 @@ namespace zab {
 /// The checksum with which a znode's digest begins. O(data).
 std::uint32_t contentCrcOf(std::string_view path, std::string_view data);
 
-/// A znode but for its data: all that the leader's checks ask of it. The stat is the persisted one, whose cversion counts creates only.
+/// A znode but for its data: all that the leader's checks ask of it. The stat is the persisted one, whose cversion
+/// counts creates only.
 struct ZnodeHead {
     Zxid czxid, mzxid, pzxid;
     std::int64_t ctime = 0, mtime = 0;
@@ -23,12 +24,16 @@ struct ZnodeHead {
     bool isEphemeral() const { return isSession(ephemeralOwner); }
     std::int64_t ttlMs() const { return ttlOf(ephemeralOwner); }  ///< 0: it has none
     /// O(data).
-    void noteContent(std::string_view path, std::string_view data) { noteContent(contentCrcOf(path, data), data.size()); }
+    void noteContent(std::string_view path, std::string_view data) {
+        noteContent(contentCrcOf(path, data), data.size());
+    }
     void noteContent(std::uint32_t crc, std::size_t length);
     /// DigestCalculator; 0 for what stands below /zookeeper. O(1).
     std::uint32_t digest(std::string_view path) const;
     /// StatPersisted
-    static void fields(auto& r, auto& io) { io(r.czxid, r.mzxid, r.ctime, r.mtime, r.version, r.cversion, r.aversion, r.ephemeralOwner, r.pzxid); }
+    static void fields(auto& r, auto& io) {
+        io(r.czxid, r.mzxid, r.ctime, r.mtime, r.version, r.cversion, r.aversion, r.ephemeralOwner, r.pzxid);
+    }
 };
 
 struct Znode : ZnodeHead {
@@ -47,6 +52,8 @@ struct Stamp {
 ZnodeHead newZnode(const Stamp& stamp, SessionId owner, Acl acl);
 
 /// Versions are Java ints: the one after the greatest is the least.
-constexpr std::int32_t nextVersion(std::int32_t v) { return static_cast<std::int32_t>(static_cast<std::uint32_t>(v) + 1U); }
+constexpr std::int32_t nextVersion(std::int32_t v) {
+    return static_cast<std::int32_t>(static_cast<std::uint32_t>(v) + 1U);
+}
 
 }  // namespace zab

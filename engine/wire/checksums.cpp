@@ -10,14 +10,20 @@
 namespace zab {
 namespace {
 
-const std::uint8_t* unsignedBytes(std::string_view bytes) { return reinterpret_cast<const std::uint8_t*>(bytes.data()); }
+const std::uint8_t* unsignedBytes(std::string_view bytes) {
+    return reinterpret_cast<const std::uint8_t*>(bytes.data());
+}
 
 }  // namespace
 
 // To libdeflate a null pointer asks for the first value.
-std::uint32_t crc32Of(std::string_view bytes, std::uint32_t before) { return bytes.empty() ? before : libdeflate_crc32(before, bytes.data(), bytes.size()); }
+std::uint32_t crc32Of(std::string_view bytes, std::uint32_t before) {
+    return bytes.empty() ? before : libdeflate_crc32(before, bytes.data(), bytes.size());
+}
 
-std::uint32_t adler32Of(std::string_view bytes, std::uint32_t before) { return bytes.empty() ? before : libdeflate_adler32(before, bytes.data(), bytes.size()); }
+std::uint32_t adler32Of(std::string_view bytes, std::uint32_t before) {
+    return bytes.empty() ? before : libdeflate_adler32(before, bytes.data(), bytes.size());
+}
 
 std::string sha1InBase64(std::string_view bytes) {
     sha1_ctx state{};

@@ -90,13 +90,15 @@ std::string passwordOf(SessionId session) {
 void writeReply(std::string& out, std::int32_t xid, OpCode op, const Reply& reply) {
     writeFrame(out, [&](JuteWriter& body) {
         body(xid, reply.zxid, reply.error);
-        if (reply.error == ErrorCode::Ok || op == OpCode::MultiRead) writeReplyBody(body, op, reply);  // that one is begun before it can fail
+        if (reply.error == ErrorCode::Ok || op == OpCode::MultiRead)
+            writeReplyBody(body, op, reply);  // that one is begun before it can fail
     });
 }
 
 void writeNotification(std::string& out, WatchEventType type, std::string_view path) {
     constexpr std::int32_t kSyncConnected = 3;
-    writeFrame(out, [&](JuteWriter& body) { body(kNotificationXid, Zxid{-1}, ErrorCode::Ok, type, kSyncConnected, path); });
+    writeFrame(out,
+               [&](JuteWriter& body) { body(kNotificationXid, Zxid{-1}, ErrorCode::Ok, type, kSyncConnected, path); });
 }
 
 }  // namespace zab

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The frames between a client and its server (§8.2 to §8.4), but for the bodies of requests: those are read by their records in engine/ops.
-// Whatever writes here appends one frame, with its length in front.
+// The frames between a client and its server (§8.2 to §8.4), but for the bodies of requests: those are read by their
+// records in engine/ops. Whatever writes here appends one frame, with its length in front.
 #pragma once
 
 #include "engine/wire/records.h"
@@ -19,7 +19,8 @@ struct Handshake {
 };
 /// Nothing where the bytes are no such record.
 std::optional<Handshake> readHandshake(std::string_view frame);
-/// Without a session it says that the one that was asked for has expired. `readOnly`: nothing for a client that has not said.
+/// Without a session it says that the one that was asked for has expired. `readOnly`: nothing for a client that has not
+/// said.
 void writeConnected(std::string& out, std::int32_t timeoutMs, SessionId session, std::optional<bool> readOnly);
 /// 16 bytes that any server can compute (§6.2).
 std::string passwordOf(SessionId session);

@@ -26,15 +26,17 @@ enum class Route : std::uint8_t {
 
 struct OpInfo {
     /// What a reply holds, in the order of the wire.
-    enum Holds : unsigned { kNothing = 0,
-                            kPath = 1,
-                            kData = 2,
-                            kAcl = 4,
-                            kNames = 8,
-                            kNumber = 16,
-                            kStat = 32,
-                            kIds = 64,
-                            kParts = 128 };
+    enum Holds : unsigned {
+        kNothing = 0,
+        kPath = 1,
+        kData = 2,
+        kAcl = 4,
+        kNames = 8,
+        kNumber = 16,
+        kStat = 32,
+        kIds = 64,
+        kParts = 128
+    };
     std::string_view name = "?";
     Route route = Route::AtOnce;
     unsigned reply = kNothing;
@@ -45,7 +47,9 @@ std::span<const OpCode> allOps();
 inline std::string_view opName(OpCode op) { return opInfo(op).name; }
 inline bool isWrite(OpCode op) { return opInfo(op).route == Route::Write; }
 inline bool isForwarded(OpCode op) { return opInfo(op).route >= Route::Leader; }
-constexpr bool isCreate(OpCode op) { return op == OpCode::Create || op == OpCode::Create2 || op == OpCode::CreateContainer || op == OpCode::CreateTtl; }
+constexpr bool isCreate(OpCode op) {
+    return op == OpCode::Create || op == OpCode::Create2 || op == OpCode::CreateContainer || op == OpCode::CreateTtl;
+}
 constexpr bool isGetChildren(OpCode op) { return op == OpCode::GetChildren || op == OpCode::GetChildren2; }
 
 enum class ErrorCode : std::int32_t {
@@ -90,7 +94,10 @@ enum class CreateMode : std::int32_t {
     SequentialTtl = 6,
 };
 constexpr bool isEphemeral(CreateMode m) { return m == CreateMode::Ephemeral || m == CreateMode::EphemeralSequential; }
-constexpr bool isSequential(CreateMode m) { return m == CreateMode::PersistentSequential || m == CreateMode::EphemeralSequential || m == CreateMode::SequentialTtl; }
+constexpr bool isSequential(CreateMode m) {
+    return m == CreateMode::PersistentSequential || m == CreateMode::EphemeralSequential ||
+           m == CreateMode::SequentialTtl;
+}
 constexpr bool hasTtl(CreateMode m) { return m == CreateMode::Ttl || m == CreateMode::SequentialTtl; }
 /// Containers and znodes with a time to live have op codes of their own (ZooKeeper.create).
 constexpr OpCode createOp(CreateMode m) {
@@ -103,7 +110,9 @@ constexpr SessionId kContainerOwner{INT64_MIN};
 constexpr std::int64_t kLongestTtlMs = (std::int64_t{1} << 40) - 1, kTtlMark = -(std::int64_t{1} << 56);
 constexpr SessionId ttlOwner(std::int64_t ttlMs) { return {kTtlMark | (ttlMs & kLongestTtlMs)}; }
 /// In ms; 0: it has none.
-constexpr std::int64_t ttlOf(SessionId owner) { return (owner.value & ~kLongestTtlMs) == kTtlMark ? owner.value & kLongestTtlMs : 0; }
+constexpr std::int64_t ttlOf(SessionId owner) {
+    return (owner.value & ~kLongestTtlMs) == kTtlMark ? owner.value & kLongestTtlMs : 0;
+}
 constexpr bool isSession(SessionId owner) { return owner && owner != kContainerOwner && ttlOf(owner) == 0; }
 
 /// The last three are made by the client itself when it takes watches back.
@@ -119,14 +128,11 @@ enum class WatchEventType : std::int32_t {
 };
 std::string_view watchEventName(WatchEventType t);  ///< "NodeCreated"; None is a change of the client's state
 
-/// What a watch is at the server: one for each connection and path (WatcherMode, §7.1). AddWatch takes one of the first two.
-enum class WatchMode : std::int32_t { Persistent = 0,
-                                      PersistentRecursive = 1,
-                                      Standard = 2 };
+/// What a watch is at the server: one for each connection and path (WatcherMode, §7.1). AddWatch takes one of the first
+/// two.
+enum class WatchMode : std::int32_t { Persistent = 0, PersistentRecursive = 1, Standard = 2 };
 /// Which watches RemoveWatches takes back and CheckWatches asks for (Watcher.WatcherType).
-enum class WatcherType : std::int32_t { Children = 1,
-                                        Data = 2,
-                                        Any = 3 };
+enum class WatcherType : std::int32_t { Children = 1, Data = 2, Any = 3 };
 
 /// Numbers that no call of an application has (§7.4).
 constexpr std::int32_t kNotificationXid = -1, kPingXid = -2, kAuthXid = -4;

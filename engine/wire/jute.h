@@ -19,7 +19,9 @@ struct Nullable {
     Flag& isNull;
 };
 template <class String, class Flag>
-Nullable<String, Flag> nullable(String& text, Flag& isNull) { return {text, isNull}; }
+Nullable<String, Flag> nullable(String& text, Flag& isNull) {
+    return {text, isNull};
+}
 
 /// One that means the same null as empty.
 template <class String>
@@ -27,7 +29,9 @@ struct OrEmpty {
     String& text;
 };
 template <class String>
-OrEmpty<String> orEmpty(String& text) { return {text}; }
+OrEmpty<String> orEmpty(String& text) {
+    return {text};
+}
 
 /// Written without a loop, so that compilers make one instruction of it.
 template <class T>
@@ -45,7 +49,9 @@ public:
     explicit JuteWriter(std::string& out) : m_out(&out) {}  ///< appends
 
     template <class... Fields>
-    void operator()(const Fields&... fields) { (put(fields), ...); }
+    void operator()(const Fields&... fields) {
+        (put(fields), ...);
+    }
     void raw(std::string_view bytes) {
         m_size += bytes.size();
         if (m_out) m_out->append(bytes);
@@ -74,22 +80,29 @@ private:
         for (const T& one : all) put(one);
     }
     template <class String, class Flag>
-    void put(const Nullable<String, Flag>& v) { v.isNull ? put(std::int32_t{-1}) : put(v.text); }
+    void put(const Nullable<String, Flag>& v) {
+        v.isNull ? put(std::int32_t{-1}) : put(v.text);
+    }
     template <class String>
-    void put(const OrEmpty<String>& v) { put(v.text); }
+    void put(const OrEmpty<String>& v) {
+        put(v.text);
+    }
 
     std::string* m_out = nullptr;
     std::size_t m_size = 0;
 };
 
-/// Never throws, and allocates in proportion to the bytes that are there. Behind the first fault all fields are 0 or empty.
+/// Never throws, and allocates in proportion to the bytes that are there. Behind the first fault all fields are 0 or
+/// empty.
 class JuteReader {
 public:
     static constexpr bool kReads = true;
     explicit JuteReader(std::string_view bytes) : m_rest(bytes) {}
 
     template <class... Fields>
-    void operator()(Fields&&... fields) { (get(fields), ...); }
+    void operator()(Fields&&... fields) {
+        (get(fields), ...);
+    }
     std::string_view raw(std::size_t size) {
         if (size > m_rest.size()) fail();
         const std::string_view taken = m_rest.substr(0, size);

@@ -18,12 +18,7 @@ struct AuthId {
 using AuthIds = std::vector<AuthId>;
 
 struct AclEntry {
-    enum Permission : std::int32_t { kRead = 1,
-                                     kWrite = 2,
-                                     kCreate = 4,
-                                     kDelete = 8,
-                                     kAdmin = 16,
-                                     kAll = 31 };
+    enum Permission : std::int32_t { kRead = 1, kWrite = 2, kCreate = 4, kDelete = 8, kAdmin = 16, kAll = 31 };
     std::int32_t permissions = kAll;
     AuthId who;
     bool operator==(const AclEntry&) const = default;
@@ -53,7 +48,10 @@ struct Stat {
     SessionId ephemeralOwner;
     std::int32_t dataLength = 0, numChildren = 0;
     bool operator==(const Stat&) const = default;
-    static void fields(auto& r, auto& io) { io(r.czxid, r.mzxid, r.ctime, r.mtime, r.version, r.cversion, r.aversion, r.ephemeralOwner, r.dataLength, r.numChildren, r.pzxid); }
+    static void fields(auto& r, auto& io) {
+        io(r.czxid, r.mzxid, r.ctime, r.mtime, r.version, r.cversion, r.aversion, r.ephemeralOwner, r.dataLength,
+           r.numChildren, r.pzxid);
+    }
 };
 
 /// What SetWatches carries: the client's watches by kind, and the last zxid that it has seen (§7.3).

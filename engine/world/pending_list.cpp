@@ -10,11 +10,13 @@ bool isHttp(const PendingInput& in) { return std::holds_alternative<HttpPacket>(
 
 bool asksHttp(const PendingInput& in) {
     const MessageType type = messageType(in.message);
-    return isHttp(in) && type != MessageType::EurekaResponse && type != MessageType::ServiceAnswer && type != MessageType::HttpReset && type != MessageType::Connect;
+    return isHttp(in) && type != MessageType::EurekaResponse && type != MessageType::ServiceAnswer &&
+           type != MessageType::HttpReset && type != MessageType::Connect;
 }
 
 bool opensConnection(const PendingInput& in) {
-    return asksHttp(in) || std::holds_alternative<FollowerInfo>(in.message) || messageType(in.message) == MessageType::ClientConnect;
+    return asksHttp(in) || std::holds_alternative<FollowerInfo>(in.message) ||
+           messageType(in.message) == MessageType::ClientConnect;
 }
 
 bool sameConnection(const PendingInput& a, const PendingInput& b) {
@@ -41,7 +43,8 @@ void PendingList::push(PendingInput&& in) {
     std::push_heap(m_heap.begin(), m_heap.end(), later());
 }
 
-// The same steps as std::pop_heap in libstdc++, but the child is chosen without a branch: which one is earlier cannot be predicted.
+// The same steps as std::pop_heap in libstdc++, but the child is chosen without a branch: which one is earlier cannot
+// be predicted.
 PendingInput PendingList::pop() {
     const Later isLater = later();
     const std::uint32_t slot = m_heap.front().slot;
@@ -59,7 +62,8 @@ PendingInput PendingList::pop() {
             heap[hole] = heap[size - 1];
             hole = size - 1;
         }
-        for (; hole > 0 && isLater(heap[(hole - 1) / 2], last); hole = (hole - 1) / 2) heap[hole] = heap[(hole - 1) / 2];
+        for (; hole > 0 && isLater(heap[(hole - 1) / 2], last); hole = (hole - 1) / 2)
+            heap[hole] = heap[(hole - 1) / 2];
         heap[hole] = last;
     }
     m_free.push_back(slot);

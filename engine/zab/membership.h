@@ -22,14 +22,15 @@ struct MemberLine {
 
 struct Membership {
     std::map<std::int64_t, MemberLine> members;  ///< by myid
-    Zxid version;                                ///< of the transaction that has made it; 0: as in the files of the beginning
+    Zxid version;  ///< of the transaction that has made it; 0: as in the files of the beginning
 
     bool isVoter(std::int64_t id) const { return members.contains(id) && !members.at(id).observer; }
     /// As it stands in /zookeeper/config.
     std::string text() const;
     /// That zoo.cfg with this list. Whom the lab does not have it leaves out.
     EnsembleConfig in(EnsembleConfig config) const;
-    /// Takes in one line, in the place of an older one of that server. False: it is none, or has the address of another.
+    /// Takes in one line, in the place of an older one of that server. False: it is none, or has the address of
+    /// another.
     bool read(std::string_view line);
 
     static Membership of(const EnsembleConfig& config);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a replica hands to the server above it. It calls nobody: these stand among its effects, and the server takes each in at its place.
+// What a replica hands to the server above it. It calls nobody: these stand among its effects, and the server takes
+// each in at its place.
 #pragma once
 
 #include "engine/zab/message.h"
@@ -9,7 +10,8 @@
 namespace zab {
 namespace output {
 
-/// The next transaction. `serving`: it is committed, and whoever waits or watches hears of it; else it comes from the log or from synchronization.
+/// The next transaction. `serving`: it is committed, and whoever waits or watches hears of it; else it comes from the
+/// log or from synchronization.
 struct Apply {
     TxnRef txn;
     bool serving = false;
@@ -46,6 +48,7 @@ struct Pinged {
 
 }  // namespace output
 
-using Output = std::variant<output::Apply, output::Restore, output::Picture, output::StartServing, output::StopServing, output::Looks, output::Carried, output::Pinged>;
+using Output = std::variant<output::Apply, output::Restore, output::Picture, output::StartServing, output::StopServing,
+                            output::Looks, output::Carried, output::Pinged>;
 
 }  // namespace zab

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reconfiguration (§3.11): while a new list is proposed, both lists need their quorum; its commit puts it in force and names the next leader.
+// Reconfiguration (§3.11): while a new list is proposed, both lists need their quorum; its commit puts it in force and
+// names the next leader.
 #include "engine/zab/replica_step.h"
 
 #include <utility>
@@ -9,7 +10,9 @@ namespace {
 
 Zxid versionOfList(const MembershipRef& list) { return list ? list->version : Zxid(); }
 
-std::shared_ptr<const EnsembleConfig> configWith(const MembershipRef& list, const EnsembleConfig& config) { return list ? std::make_shared<const EnsembleConfig>(list->in(config)) : nullptr; }
+std::shared_ptr<const EnsembleConfig> configWith(const MembershipRef& list, const EnsembleConfig& config) {
+    return list ? std::make_shared<const EnsembleConfig>(list->in(config)) : nullptr;
+}
 
 }  // namespace
 
@@ -18,7 +21,9 @@ void Replica::readLists(const EnsembleConfig& config) {
     m_next = configWith(m_disk.lastSeenList, config);
 }
 
-bool Replica::votesInEither(const Step& s, ServerId server) const { return s.config.isVoter(server) || (m_next && m_next->isVoter(server)); }
+bool Replica::votesInEither(const Step& s, ServerId server) const {
+    return s.config.isVoter(server) || (m_next && m_next->isVoter(server));
+}
 
 // SyncedLearnerTracker.hasAllQuorums
 bool Replica::bothQuorums(Step& s, ServerSet set) {
@@ -46,11 +51,14 @@ void Replica::activate(Step& s, MembershipRef list) {
     m_former = std::exchange(m_active, configWith(list, s.config));
     m_disk.activeList = std::move(list);
     seeList(s, m_disk.lastSeenList);
-    if (m_active->members != s.config.members) s.out.decided(RuleId::ListInForce, {m_disk.activeList->version.value, m_active->voterCount(), quorumSize(*m_active)});
+    if (m_active->members != s.config.members)
+        s.out.decided(RuleId::ListInForce,
+                      {m_disk.activeList->version.value, m_active->voterCount(), quorumSize(*m_active)});
 }
 
 bool Replica::activateAsLearner(Step& s, MembershipRef list, ServerId designated) {
-    if (versionOfList(list) <= versionOfList(m_disk.activeList) || !std::holds_alternative<Learning>(m_role)) return false;
+    if (versionOfList(list) <= versionOfList(m_disk.activeList) || !std::holds_alternative<Learning>(m_role))
+        return false;
     activate(s, std::move(list));
     const ServerId present = leader();
     const bool leaderChanges = designated ? designated != present : !m_active->isVoter(present);
@@ -64,7 +72,8 @@ bool Replica::activateAsLearner(Step& s, MembershipRef list, ServerId designated
 
 // FastLeaderElection.Messenger.WorkerReceiver: only who is looking takes a list from a vote.
 bool Replica::learnsList(Step& s, ServerId from, const Notification& n) {
-    if (versionOfList(n.active) <= versionOfList(m_disk.activeList) || !std::holds_alternative<Looking>(m_role)) return false;
+    if (versionOfList(n.active) <= versionOfList(m_disk.activeList) || !std::holds_alternative<Looking>(m_role))
+        return false;
     activate(s, n.active);
     if (m_active->members == s.config.members) return false;
     s.out.decided(RuleId::ListFromVote, {n.active->version.value}, from);
@@ -74,7 +83,8 @@ bool Replica::learnsList(Step& s, ServerId from, const Notification& n) {
     return true;
 }
 
-// Leader.getDesignatedLeader: itself, or else a voter of the new list that has acknowledged the longest row of what is outstanding.
+// Leader.getDesignatedLeader: itself, or else a voter of the new list that has acknowledged the longest row of what is
+// outstanding.
 ServerId Replica::activateAsLeader(Step& s, ServerSet acks) {
     auto& l = std::get<Leading>(m_role);
     activate(s, m_disk.lastSeenList);
@@ -91,7 +101,9 @@ ServerId Replica::activateAsLeader(Step& s, ServerSet acks) {
         candidates = further;
     }
     m_designated = {};
-    candidates.forEach([this](ServerId id) { m_designated = m_designated ? m_designated : id; });  // the first of a HashSet: the lowest
+    candidates.forEach([this](ServerId id) {
+        m_designated = m_designated ? m_designated : id;
+    });  // the first of a HashSet: the lowest
     l.mayCommit = false;
     s.out.decided(RuleId::LeaderHandsOver, {m_designated.value}, m_designated);
     return m_designated;
@@ -102,7 +114,8 @@ void Replica::commitWhatWaited(Step& s) {
     auto& l = std::get<Leading>(m_role);
     while (l.mayCommit && !l.outstanding.empty() && hasQuorums(s, l.outstanding.front())) {
         const Outstanding& o = l.outstanding.front();
-        s.out.note(EventKind::Committed, ackOperands(o.txn->zxid, s.config, o.other.get(), o.acks), m_self, o.other ? RuleId::TwoQuorumsCommit : RuleId::AckQuorumCommits);
+        s.out.note(EventKind::Committed, ackOperands(o.txn->zxid, s.config, o.other.get(), o.acks), m_self,
+                   o.other ? RuleId::TwoQuorumsCommit : RuleId::AckQuorumCommits);
         commit(s, 0);
     }
 }

@@ -36,7 +36,8 @@ private slots:
         };
         QVERIFY(text("share/mime/packages/zablab.xml").contains("type=\"application/x-zablab\""));
         QVERIFY(text("share/applications/zablab.desktop").contains("MimeType=application/x-zablab;"));
-        for (const char* name : {"share/man/man1/zab.1.gz", "share/man/man1/zablab.1.gz", "share/icons/hicolor/scalable/apps/zablab.svg"})
+        for (const char* name :
+             {"share/man/man1/zab.1.gz", "share/man/man1/zablab.1.gz", "share/icons/hicolor/scalable/apps/zablab.svg"})
             QVERIFY2(!text(name).isEmpty(), name);
     }
 #endif

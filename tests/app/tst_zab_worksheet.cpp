@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Worksheets: every blank follows from the page, the page holds no answer, the key has them all, and zab writes both without a display.
+// Worksheets: every blank follows from the page, the page holds no answer, the key has them all, and zab writes both
+// without a display.
 #include "engine/script/played_run.h"
 #include "tests/app/zab_process.h"
 #include "tests/engine/script_of.h"
@@ -51,16 +52,20 @@ private slots:
     void theSheetHasNoAnswerAndTheKeyHasAll() {
         const Worksheet sheet = worksheetOf(scriptOf(kLesson));
         const QString blanks = worksheetHtml(sheet, SheetSide::Blanks), key = worksheetHtml(sheet, SheetSide::Key);
-        for (const char* answer : {"S1, 6, 6.3", "S2, 0, 0.0", "S3, 7, 7.2", ">7<", ">8<", ">7.1<", "7.2", "☒", "Ids decide.", "The newest log wins.", "class=\"answer\""})
+        for (const char* answer : {"S1, 6, 6.3", "S2, 0, 0.0", "S3, 7, 7.2", ">7<", ">8<", ">7.1<", "7.2", "☒",
+                                   "Ids decide.", "The newest log wins.", "class=\"answer\""})
             QVERIFY2(key.contains(answer) && !blanks.contains(answer), answer);
-        for (const char* given : {"Name:", "6.1 to 6.3", "☐", "The last", "<i>z2</i>", "We crash S1.", "&lt;b&gt;Mine&lt;/b&gt; &amp; %1", "&lt;img"}) QVERIFY2(blanks.contains(given), given);
+        for (const char* given : {"Name:", "6.1 to 6.3", "☐", "The last", "<i>z2</i>", "We crash S1.",
+                                  "&lt;b&gt;Mine&lt;/b&gt; &amp; %1", "&lt;img"})
+            QVERIFY2(blanks.contains(given), given);
         for (const char* never : {"<img", "<b>Mine", "Look at the logs"}) QVERIFY2(!blanks.contains(never), never);
     }
 
     void aSavedRunGivesTheSamePage() {
         PlayedRun run(scriptOf(kLesson));
         QVERIFY(run.player.play());
-        QCOMPARE(worksheetHtml(worksheetOf(scriptOf(run.player.document())), SheetSide::Key), worksheetHtml(worksheetOf(scriptOf(kLesson)), SheetSide::Key));
+        QCOMPARE(worksheetHtml(worksheetOf(scriptOf(run.player.document())), SheetSide::Key),
+                 worksheetHtml(worksheetOf(scriptOf(kLesson)), SheetSide::Key));
     }
 
     /// As a student does it, by the rules of the textbook and without the engine.
@@ -73,7 +78,8 @@ private slots:
             std::map<int, Zxid> last;  // by election
             for (const Worksheet::Item& item : sheet.items) {
                 if (const auto* e = std::get_if<Worksheet::Election>(&item)) {
-                    const auto best = std::ranges::max(e->voters, {}, [](const auto& v) { return std::tuple(v.epoch, v.zxid, v.id); });
+                    const auto best = std::ranges::max(e->voters, {},
+                                                       [](const auto& v) { return std::tuple(v.epoch, v.zxid, v.id); });
                     QCOMPARE(e->leaderFollows, best.id == e->leader);
                     QVERIFY(listChanges || std::ssize(e->voters) * 2 > sheet.scenario.ensemble.voterCount());
                     last[e->number] = Zxid::make(e->epoch, 0);
@@ -88,24 +94,35 @@ private slots:
                 }
             }
         }
-        QVERIFY2(blanks > 50 && given * 10 < blanks, qPrintable(QStringLiteral("%1 blanks, %2 given").arg(blanks).arg(given)));
+        QVERIFY2(blanks > 50 && given * 10 < blanks,
+                 qPrintable(QStringLiteral("%1 blanks, %2 given").arg(blanks).arg(given)));
     }
 
     void acksAreAskedOnlyWhereThePageDecidesThem() {
         const std::string before = "servers 5\nstart all\nrun until quiet\nC1 connect S5\nrun until quiet\n";
-        const auto lastWrite = [&](const std::string& lines) { return itemsOf<Worksheet::Write>(worksheetOf(scriptOf(before + lines))).back(); };
+        const auto lastWrite = [&](const std::string& lines) {
+            return itemsOf<Worksheet::Write>(worksheetOf(scriptOf(before + lines))).back();
+        };
         const Worksheet::Write minority = lastWrite("partition S4 S5 | S1 S2 S3\nC1 create /a\nrun 1s\n");
-        QVERIFY(minority.countFollows && minority.counted == 2 && minority.needed == 3 && !minority.committed && minority.path == "/a" && minority.client == ClientId{1});
+        QVERIFY(minority.countFollows && minority.counted == 2 && minority.needed == 3 && !minority.committed &&
+                minority.path == "/a" && minority.client == ClientId{1});
         QVERIFY(!lastWrite("C1 create /a\nrun 4ms\ncrash S5\nrun 10ms\n").countFollows);
     }
 
     void whatGivesABlankAwayComesOnTheNextPage() {
-        const auto turns = [](const std::string& question) { return itemsOf<Worksheet::NewPage>(worksheetOf(scriptOf("servers 3\nstart all\nrun until quiet\nask \"" + question + "\"\n"))).size(); };
+        const auto turns = [](const std::string& question) {
+            return itemsOf<Worksheet::NewPage>(
+                       worksheetOf(scriptOf("servers 3\nstart all\nrun until quiet\nask \"" + question + "\"\n")))
+                .size();
+        };
         QCOMPARE(turns("Next the leader S3 crashes. And then?"), 1U);
         QCOMPARE(turns("What comes after epoch 1?"), 1U);
         QCOMPARE(turns("What if S1 crashes?"), 0U);
-        const QString byHand = worksheetHtml(worksheetOf(scriptOf(contentOf(ZAB_SOURCE_DIR "/tests/engine/script/format-1/chaos-7.lab").toStdString())), SheetSide::Blanks);
-        QVERIFY(byHand.contains("Election 2") && byHand.contains("which packet comes next") && !byHand.contains("NEWLEADER"));
+        const QString byHand = worksheetHtml(
+            worksheetOf(scriptOf(contentOf(ZAB_SOURCE_DIR "/tests/engine/script/format-1/chaos-7.lab").toStdString())),
+            SheetSide::Blanks);
+        QVERIFY(byHand.contains("Election 2") && byHand.contains("which packet comes next") &&
+                !byHand.contains("NEWLEADER"));
     }
 
     void nothingThatComesOfAQuestionStandsOnItsPage() {
@@ -120,17 +137,20 @@ private slots:
     }
 
     void longRunsAreCutAndSaySo() {
-        std::string text = "servers 3\nstart all\nrun until quiet\nC1 connect S1\nC1 load total 100\nrun until quiet\nC1 create /x\nrun until quiet\n";
+        std::string text =
+            "servers 3\nstart all\nrun until quiet\nC1 connect S1\nC1 load total 100\nrun until quiet\nC1 create /x\nrun until quiet\n";
         for (int i = 0; i < 200; ++i) text += "crash S3\nrun 1s\nstart S3\nrun 1s\n";
         const Worksheet sheet = worksheetOf(scriptOf(text));
         QVERIFY(sheet.isCut && sheet.items.size() < Worksheet::kMostLines);
-        QVERIFY(std::ranges::any_of(itemsOf<Worksheet::Write>(sheet), [](const Worksheet::Write& w) { return w.untold > 90; }));
+        QVERIFY(std::ranges::any_of(itemsOf<Worksheet::Write>(sheet),
+                                    [](const Worksheet::Write& w) { return w.untold > 90; }));
         QVERIFY(worksheetHtml(sheet, SheetSide::Blanks).contains("The run goes on."));
         QVERIFY(worksheetOf(scriptOf(kLesson), [] { return true; }).isCut);
     }
 
     void whatTheScriptTakesBackIsNotOnThePage() {
-        const Worksheet sheet = worksheetOf(scriptOf("servers 3\nstart all\nrun until leader\nstep back phase 3\ncrash S3\nrun 30s\n"));
+        const Worksheet sheet =
+            worksheetOf(scriptOf("servers 3\nstart all\nrun until leader\nstep back phase 3\ncrash S3\nrun 30s\n"));
         QCOMPARE(itemsOf<Worksheet::Election>(sheet).size(), 1U);
         QCOMPARE(itemsOf<Worksheet::Election>(sheet).front().leader, ServerId{2});
     }
@@ -138,9 +158,11 @@ private slots:
     void zabWritesBothFormsInBothLanguages() {
         const QString file = fileWith(m_dir, kLesson), html = m_dir.filePath("a.html"), pdf = m_dir.filePath("a.pdf");
         QCOMPARE(callZab({"worksheet", file, "--out", html, "--lang", "en"}, "zh_CN.UTF-8").code, 0);
-        QVERIFY(contentOf(html).contains("The first") && contentOf(html).contains("Name:") && !contentOf(html).contains("Ids decide"));
+        QVERIFY(contentOf(html).contains("The first") && contentOf(html).contains("Name:") &&
+                !contentOf(html).contains("Ids decide"));
         QCOMPARE(callZab({"worksheet", file, "--out", html, "--key", "--lang", "zh_CN"}).code, 0);
-        QVERIFY(contentOf(html).contains("第一台") && contentOf(html).contains("最终选票") && contentOf(html).contains("Ids decide"));
+        QVERIFY(contentOf(html).contains("第一台") && contentOf(html).contains("最终选票") &&
+                contentOf(html).contains("Ids decide"));
         const Called r = callZab({"worksheet", file, "--out", pdf, "--lang", "zh_CN"});
         QVERIFY2(r.code == 0 && r.err.isEmpty(), qPrintable(r.err));
         const QByteArray bytes = contentOf(pdf);
@@ -150,12 +172,22 @@ private slots:
 
     void badInputIsOneSentenceAndNoFile() {
         const QString file = fileWith(m_dir, kLesson), out = m_dir.filePath("never.pdf");
-        for (const QStringList& words : {QStringList{}, {file}, {file, "--out", "a.doc"}, {file, "--out", out, "--lang", "de"}, {file, "--out", out, "--branch", "2"}, {file, file, "--out", out}, {file, "--out", m_dir.filePath("no/folder.pdf")}, {fileWith(m_dir, "servers 3\ncrash S1\n", "bad.lab"), "--out", out}}) {
+        for (const QStringList& words : {QStringList{},
+                                         {file},
+                                         {file, "--out", "a.doc"},
+                                         {file, "--out", out, "--lang", "de"},
+                                         {file, "--out", out, "--branch", "2"},
+                                         {file, file, "--out", out},
+                                         {file, "--out", m_dir.filePath("no/folder.pdf")},
+                                         {fileWith(m_dir, "servers 3\ncrash S1\n", "bad.lab"), "--out", out}}) {
             const Called r = callZab(QStringList{"worksheet"} + words);
             QVERIFY2(r.code == 2 && r.err.count('\n') == 1 && !QFile::exists(out), qPrintable(words.join(' ') + r.err));
         }
-        const Called broken = callZab({"worksheet", fileWith(m_dir, QByteArray(kLesson).replace("holds leader S1", "holds leader S2")), "--out", m_dir.filePath("b.html")});
-        QVERIFY(broken.code == 1 && broken.err.contains(":4:1: ") && !contentOf(m_dir.filePath("b.html")).contains("☐"));
+        const Called broken =
+            callZab({"worksheet", fileWith(m_dir, QByteArray(kLesson).replace("holds leader S1", "holds leader S2")),
+                     "--out", m_dir.filePath("b.html")});
+        QVERIFY(broken.code == 1 && broken.err.contains(":4:1: ") &&
+                !contentOf(m_dir.filePath("b.html")).contains("☐"));
     }
 
 private:

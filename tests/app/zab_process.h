@@ -21,12 +21,15 @@ inline Called callZab(const QStringList& words, const QString& locale = QStringL
     process.setProcessEnvironment(environment);
     process.start(QStringLiteral(ZAB_BINARY_DIR "/zab"), words);
     if (!process.waitForFinished(600'000) || process.exitStatus() != QProcess::NormalExit) return {};
-    return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()), QString::fromUtf8(process.readAllStandardError())};
+    return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()),
+            QString::fromUtf8(process.readAllStandardError())};
 }
 
-inline QString fileWith(const QTemporaryDir& folder, const QByteArray& content, const QString& name = QStringLiteral("own.lab")) {
+inline QString fileWith(const QTemporaryDir& folder, const QByteArray& content,
+                        const QString& name = QStringLiteral("own.lab")) {
     QFile file(folder.filePath(name));
-    if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size()) qFatal("the test cannot write its file");
+    if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size())
+        qFatal("the test cannot write its file");
     return file.fileName();
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One input for an ensemble: libFuzzer calls this, and corpus_main.cpp. The bytes are taken for frames of a client. Every request can be
-// recorded as a line and read again as the same, and an ensemble that is sent them all stays safe.
+// One input for an ensemble: libFuzzer calls this, and corpus_main.cpp. The bytes are taken for frames of a client.
+// Every request can be recorded as a line and read again as the same, and an ensemble that is sent them all stays safe.
 #include "engine/lab/lab.h"
 #include "engine/script/script.h"
 #include "tests/fuzz/requests.h"
@@ -18,7 +18,8 @@ void settle(Lab& lab, SimTime length) {
 
 const Lab& servingLab() {
     static const Lab ready = [] {
-        const char* const setUp = "servers 3\nset extendedTypesEnabled yes\nset enforceQuota yes\nset reconfigEnabled yes\nset superDigest \"super:D/InIHSb7yEEbrWz8b9l71RjZJU=\"";
+        const char* const setUp =
+            "servers 3\nset extendedTypesEnabled yes\nset enforceQuota yes\nset reconfigEnabled yes\nset superDigest \"super:D/InIHSb7yEEbrWz8b9l71RjZJU=\"";
         Lab lab(std::get<Script>(parseScript(setUp, "fuzz.lab")).scenario, false);
         lab.execute(StartServers{{{1}, {2}, {3}}});
         settle(lab, sec(1));
@@ -50,7 +51,8 @@ void play(const std::vector<Command>& commands) {
     settle(lab, msec(500));
     demand(lab.checker().violations().empty(), "a client has broken a promise of the ensemble", lines);
     const Server& server = lab.world().host({3}).server;
-    const std::optional<DataTree> again = DataTree::fromSnapshot(server.tree().toSnapshot(server.replica().lastProcessed()));
+    const std::optional<DataTree> again =
+        DataTree::fromSnapshot(server.tree().toSnapshot(server.replica().lastProcessed()));
     demand(again && again->digest() == server.tree().digest(), "the tree changes in a snapshot", lines);
 }
 

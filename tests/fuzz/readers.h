@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Each reader takes whatever bytes there are, and aborts where ZabLab mishandles them. libFuzzer calls them, and so does
-// corpus_main.cpp.
+// Each reader takes whatever bytes there are, and aborts where ZabLab mishandles them. libFuzzer calls them, and so
+// does corpus_main.cpp.
 #pragma once
 
 #include <cstdio>

@@ -62,7 +62,8 @@ struct Journal::Files {
     /// `writer`: which one it is; 0 for the program itself.
     void write(const char* ending, const std::string& text, int writer = 0) {
         const QMutexLocker guard(&mutex);
-        if (!lock || (writer != 0 && writer != writers) || (written[ending] == text && !failed.contains(ending))) return;
+        if (!lock || (writer != 0 && writer != writers) || (written[ending] == text && !failed.contains(ending)))
+            return;
         const std::error_code error = files::writeFile(stem.toStdString() + ending, text, {.syncs = false});
         if (!error) written[ending] = text, failed.erase(ending);
         else failed.insert(ending);
@@ -85,8 +86,11 @@ bool Journal::works() const { return m_files->lock && m_files->isWhole; }
 
 std::function<void(const std::string&)> Journal::writerFor(const QString& path, const QDateTime& knownAt) {
     const QMutexLocker guard(&m_files->mutex);
-    const std::string head = "# " + path.toUtf8().toPercentEncoding("/").toStdString() + " " + std::to_string(knownAt.toMSecsSinceEpoch()) + "\n";
-    return [files = m_files, head, writer = ++m_files->writers](const std::string& text) { files->write(kRunEnding, head + text, writer); };
+    const std::string head = "# " + path.toUtf8().toPercentEncoding("/").toStdString() + " " +
+                             std::to_string(knownAt.toMSecsSinceEpoch()) + "\n";
+    return [files = m_files, head, writer = ++m_files->writers](const std::string& text) {
+        files->write(kRunEnding, head + text, writer);
+    };
 }
 
 void Journal::setDraft(const std::string& lesson) { m_files->write(kDraftEnding, lesson); }
@@ -109,7 +113,9 @@ std::vector<Journal::Orphan> Journal::orphans(const std::string& draftName) cons
         if (!document) continue;  // perhaps a later release can read it
         addDraft(*document, readJournalFile(stem, kDraftEnding).toStdString(), draftName);
         const auto isWorth = [](const SavedFuture& future) { return future.info.hasWork() || future.played.step > 0; };
-        if (std::ranges::any_of(document->futures, isWorth)) found.push_back({std::move(*document), path, QDateTime::fromMSecsSinceEpoch(file.value(1).toLongLong()), stem, std::move(lock)});
+        if (std::ranges::any_of(document->futures, isWorth))
+            found.push_back({std::move(*document), path, QDateTime::fromMSecsSinceEpoch(file.value(1).toLongLong()),
+                             stem, std::move(lock)});
         else removeJournal(stem);
     }
     return found;

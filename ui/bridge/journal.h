@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is not saved yet, kept in a folder of the program's own, so that the next start finds it if this one does not end well.
+// What is not saved yet, kept in a folder of the program's own, so that the next start finds it if this one does not
+// end well.
 #pragma once
 
 #include "engine/document/document.h"
@@ -15,8 +16,9 @@ namespace files {
 class FileLock;
 }
 
-/// Each program has files of its own there, and a lock that says that it still runs. The whole document is written anew and renamed: so there is
-/// always a whole one. It is not synced: that would stall the engine, and is needless against the end of a program.
+/// Each program has files of its own there, and a lock that says that it still runs. The whole document is written anew
+/// and renamed: so there is always a whole one. It is not synced: that would stall the engine, and is needless against
+/// the end of a program.
 class Journal {
 public:
     /// What a program has left that runs no more. Nobody else is offered it while this lives.
@@ -40,8 +42,8 @@ public:
 
     /// False while the folder cannot be written, or has no room.
     bool works() const;
-    /// For KeepJournal, of the document of that file (empty: it has none): for any thread, and harmless when the journal is gone.
-    /// Earlier writers write no more, so that no document is ever found with the file of another.
+    /// For KeepJournal, of the document of that file (empty: it has none): for any thread, and harmless when the
+    /// journal is gone. Earlier writers write no more, so that no document is ever found with the file of another.
     std::function<void(const std::string&)> writerFor(const QString& path, const QDateTime& knownAt);
     /// Empty: there is none.
     void setDraft(const std::string& lesson);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The engine without a thread and without a window: it takes the window's requests, and has answered each when the call returns.
+// The engine without a thread and without a window: it takes the window's requests, and has answered each when the call
+// returns.
 #pragma once
 
 #include "engine/host/batch.h"

@@ -39,10 +39,12 @@ constexpr CourseIdea kCourseIdeas[] = {
 
 CourseLesson readCourseLesson(int number, const CourseIdea& idea) {
     const QDir folder(QStringLiteral(":/lessons"));
-    const QString name = folder.entryList({QString::asprintf("%02d-*.lab", number)}).constLast();  // the introduction shares a number with the first
+    const QString name = folder.entryList({QString::asprintf("%02d-*.lab", number)})
+                             .constLast();  // the introduction shares a number with the first
     CourseLesson lesson{number, idea.topic, idea.minutes, idea.words, folder.filePath(name), {}, {}};
     QFile file(lesson.path);
-    const Script script = std::get<Script>(parseScript(file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string(), name.toStdString()));
+    const Script script = std::get<Script>(
+        parseScript(file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string(), name.toStdString()));
     lesson.title = script.title;
     int texts = 0;
     for (std::size_t i = 0; i < script.statements.size(); ++i) {
@@ -57,14 +59,16 @@ CourseLesson readCourseLesson(int number, const CourseIdea& idea) {
 const std::vector<CourseLesson>& courseLessons() {
     static const std::vector<CourseLesson> all = [] {
         std::vector<CourseLesson> lessons;
-        for (const CourseIdea& idea : kCourseIdeas) lessons.push_back(readCourseLesson(static_cast<int>(lessons.size()) + 1, idea));
+        for (const CourseIdea& idea : kCourseIdeas)
+            lessons.push_back(readCourseLesson(static_cast<int>(lessons.size()) + 1, idea));
         return lessons;
     }();
     return all;
 }
 
 const CourseLesson* courseLessonOf(const std::string& file) {
-    const auto found = std::ranges::find(courseLessons(), QStringLiteral(":/lessons/") + QString::fromStdString(file), &CourseLesson::path);
+    const auto found = std::ranges::find(courseLessons(), QStringLiteral(":/lessons/") + QString::fromStdString(file),
+                                         &CourseLesson::path);
     return found == courseLessons().end() ? nullptr : &*found;
 }
 
@@ -83,9 +87,11 @@ const std::vector<const char*>& courseTopics() {
 
 const std::vector<Plan>& coursePlans() {
     static const Plan::Part opening{0, QT_TRANSLATE_NOOP("Course", "5 min to open: what is ZooKeeper for?")};
-    static const Plan::Part closing{0, QT_TRANSLATE_NOOP("Course", "5 min to close: each writes down the answer that surprised most")};
+    static const Plan::Part closing{
+        0, QT_TRANSLATE_NOOP("Course", "5 min to close: each writes down the answer that surprised most")};
     static const Plan::Part pause{0, QT_TRANSLATE_NOOP("Course", "5 min break: from the servers to the clients")};
-    static const Plan::Part wish{0, QT_TRANSLATE_NOOP("Course", "10 min for a question from the class: what if S2 had crashed instead?")};
+    static const Plan::Part wish{
+        0, QT_TRANSLATE_NOOP("Course", "10 min for a question from the class: what if S2 had crashed instead?")};
     // clang-format off
     static const std::vector<Plan> plans{
         {QT_TRANSLATE_NOOP("Course", "45 minutes: five lessons"), 45, {opening, {2}, {5}, {8}, {11}, {16}, closing}},

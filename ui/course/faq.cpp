@@ -67,20 +67,25 @@ QString faqVerdictHeading(UsualAnswer verdict) {
 }
 
 QString faqFurtherWords(const FaqEntry& entry) {
-    return QStringList{QString::fromUtf8(entry.keywords), faqWords(entry.answer), faqWords(entry.usual), faqTopicTitle(entry.topic), faqVerdictWord(entry.verdict)}.join(QLatin1Char('\n'));
+    return QStringList{QString::fromUtf8(entry.keywords), faqWords(entry.answer), faqWords(entry.usual),
+                       faqTopicTitle(entry.topic), faqVerdictWord(entry.verdict)}
+        .join(QLatin1Char('\n'));
 }
 
 namespace {
 
-/// For a whole question in other words: the entries that have at least half of its longer words, or of its pairs of Chinese characters; the best first.
+/// For a whole question in other words: the entries that have at least half of its longer words, or of its pairs of
+/// Chinese characters; the best first.
 std::vector<const FaqEntry*> faqNearest(const QString& typed) {
     constexpr std::size_t kMost = 5;
     static const QRegularExpression piece(QStringLiteral(R"((?|([a-z]{4,})|(?=(\p{Han}{2}))))"));
     QStringList pieces;
-    for (auto all = piece.globalMatch(typed.normalized(QString::NormalizationForm_KC).toCaseFolded()); all.hasNext();) pieces << all.next().captured(1);
+    for (auto all = piece.globalMatch(typed.normalized(QString::NormalizationForm_KC).toCaseFolded()); all.hasNext();)
+        pieces << all.next().captured(1);
     std::multimap<std::ptrdiff_t, const FaqEntry*, std::greater<>> ranked;
     for (const FaqEntry& entry : faqEntries()) {
-        const QString text = (faqWords(entry.question) + QLatin1Char('\n') + QString::fromUtf8(entry.keywords)).toCaseFolded();
+        const QString text =
+            (faqWords(entry.question) + QLatin1Char('\n') + QString::fromUtf8(entry.keywords)).toCaseFolded();
         const std::ptrdiff_t hits = std::ranges::count_if(pieces, [&](const QString& p) { return text.contains(p); });
         if (hits > 0 && 2 * hits >= pieces.size()) ranked.emplace(hits, &entry);
     }

@@ -13,21 +13,20 @@
 
 namespace zab {
 
-enum class FaqTopic : std::uint8_t { Election,
-                                     Writes,
-                                     Recovery,
-                                     Reads,
-                                     Sessions,
-                                     Watches,
-                                     Locks,
-                                     Operations,
-                                     Cap,
-                                     Count_ };
+enum class FaqTopic : std::uint8_t {
+    Election,
+    Writes,
+    Recovery,
+    Reads,
+    Sessions,
+    Watches,
+    Locks,
+    Operations,
+    Cap,
+    Count_
+};
 /// How a question is mostly answered. SomeSay: a wrong answer is heard beside right ones.
-enum class UsualAnswer : std::uint8_t { Unremarkable,
-                                        SomeSay,
-                                        HalfTrue,
-                                        Wrong };
+enum class UsualAnswer : std::uint8_t { Unremarkable, SomeSay, HalfTrue, Wrong };
 
 /// A text of a script, named so that it is found again when the texts are reworded.
 struct FaqMoment {
@@ -65,8 +64,8 @@ QString faqVerdictHeading(UsualAnswer verdict);
 /// All but its question that an entry is found by, in the present language.
 QString faqFurtherWords(const FaqEntry& entry);
 
-/// The entries that have all typed words, in either language: first those with them in the question, then in the keywords, then anywhere.
-/// Without words all entries, in their order. `language`: the present one, "en" or "zh_CN".
+/// The entries that have all typed words, in either language: first those with them in the question, then in the
+/// keywords, then anywhere. Without words all entries, in their order. `language`: the present one, "en" or "zh_CN".
 std::vector<const FaqEntry*> findFaq(const QString& typed, const QString& language);
 
 /// Texts of a script, counted from 1: so many times "next text" leads there from its beginning.

@@ -11,7 +11,8 @@ LectureCues lectureCuesAt(const Progress& progress) {
     if (!progress.branch.tells) return cues;
     int texts = 0;
     for (const Statement& statement : progress.branch.script->statements) {
-        if (const auto* note = cueOf<LecturerNote>(statement); note && texts == progress.beat) cues.notes << lessonText(note->text);
+        if (const auto* note = cueOf<LecturerNote>(statement); note && texts == progress.beat)
+            cues.notes << lessonText(note->text);
         const Say* text = textOf(statement);
         if (!text) continue;
         if (++texts == progress.beat + 1) cues.next = lessonText(text->text);

@@ -8,7 +8,8 @@
 
 namespace zab {
 
-Poll::Poll(LabClient& client, const TraceFeed& feed, QObject* parent) : QObject(parent), m_client(client), m_feed(feed) {
+Poll::Poll(LabClient& client, const TraceFeed& feed, QObject* parent)
+    : QObject(parent), m_client(client), m_feed(feed) {
     static_assert(kMostOptions == Option::kMost);
     connect(&feed, &TraceFeed::batchArrived, this, [this, &feed] { follow(feed.progress().asking); });
     connect(&client, &LabClient::runOpened, this, [this] { follow({}); });
@@ -24,13 +25,17 @@ void Poll::follow(const std::optional<Asking>& asking) {
         m_tally->round = ++m_rounds;
         const auto& kept = m_feed.progress().branch.votes;
         if (const auto saved = kept.find(asking->question->askedStep); saved != kept.end())
-            std::copy_n(saved->second.begin(), std::min(saved->second.size(), asking->question->choices.size()), m_tally->hands.begin());
+            std::copy_n(saved->second.begin(), std::min(saved->second.size(), asking->question->choices.size()),
+                        m_tally->hands.begin());
     }
     if (asking && asking->stage == Asking::Stage::Revealed) m_tally->revealed = true;
     emit changed();
 }
 
-int Poll::total() const { return std::accumulate(m_tally->hands.begin(), m_tally->hands.end(), 0) + std::accumulate(m_tally->phones.begin(), m_tally->phones.end(), 0); }
+int Poll::total() const {
+    return std::accumulate(m_tally->hands.begin(), m_tally->hands.end(), 0) +
+           std::accumulate(m_tally->phones.begin(), m_tally->phones.end(), 0);
+}
 
 void Poll::setHands(std::size_t option, int count) {
     count = std::clamp(count, 0, kMostHands);
@@ -40,7 +45,8 @@ void Poll::setHands(std::size_t option, int count) {
 }
 
 void Poll::setPhones(quint64 round, const std::vector<int>& counts) {
-    if (!question() || round != m_tally->round || isRevealed()) return;  // a tap of the last moment is told when the run has gone on
+    if (!question() || round != m_tally->round || isRevealed())
+        return;  // a tap of the last moment is told when the run has gone on
     std::copy_n(counts.begin(), std::min(counts.size(), question()->choices.size()), m_tally->phones.begin());
     noteVotes();
 }

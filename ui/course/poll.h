@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the class has answered, question by question. The numbers stay when the run goes back, and go when it starts over.
+// What the class has answered, question by question. The numbers stay when the run goes back, and go when it starts
+// over.
 #pragma once
 
 #include "engine/host/batch.h"

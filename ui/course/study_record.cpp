@@ -10,7 +10,10 @@ namespace {
 QString studyKey(const QString& name) { return QStringLiteral("answers/") + name; }
 
 QString studyKeyOf(const std::string& question, const char* field) {
-    return studyKey(QStringLiteral("%1/%2").arg(QLatin1String(QCryptographicHash::hash(QByteArray::fromStdString(question), QCryptographicHash::Sha1).left(6).toHex()), QLatin1String(field)));
+    return studyKey(QStringLiteral("%1/%2").arg(
+        QLatin1String(
+            QCryptographicHash::hash(QByteArray::fromStdString(question), QCryptographicHash::Sha1).left(6).toHex()),
+        QLatin1String(field)));
 }
 
 QString finishedKeyOf(const CourseLesson& lesson) { return studyKey(QStringLiteral("finished/%1").arg(lesson.number)); }
@@ -35,7 +38,8 @@ StudyRecord::Result StudyRecord::resultOf(const std::string& question) {
 }
 
 int StudyRecord::count(const CourseLesson& lesson, Result result) {
-    return static_cast<int>(std::ranges::count_if(lesson.questions, [result](const CourseLesson::Asked& q) { return resultOf(q.text) == result; }));
+    return static_cast<int>(std::ranges::count_if(
+        lesson.questions, [result](const CourseLesson::Asked& q) { return resultOf(q.text) == result; }));
 }
 
 std::vector<StudyRecord::Item> StudyRecord::wrong(QDate dueBy) {
@@ -47,7 +51,8 @@ std::vector<StudyRecord::Item> StudyRecord::wrong(QDate dueBy) {
     std::vector<Item> items;
     for (const CourseLesson& lesson : courseLessons())
         for (const CourseLesson::Asked& question : lesson.questions)
-            if (resultOf(question.text) == Result::Wrong && (!dueBy.isValid() || isDue(question.text))) items.push_back({&lesson, &question});
+            if (resultOf(question.text) == Result::Wrong && (!dueBy.isValid() || isDue(question.text)))
+                items.push_back({&lesson, &question});
     return items;
 }
 

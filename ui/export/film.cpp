@@ -21,7 +21,10 @@ constexpr int kFilmFrameMs = 80, kGlideFrames = 3;
 int holdOf(const Batch& still, const Batch* before) {
     constexpr int kMilestoneMs = 1040, kLongestMs = 8000, kFramesOfEnglishSign = 16;
     const QString words = sentenceOf(still) + noteOf(still);
-    if (isAtText(still) || !noteOf(still).isEmpty() || !before) return std::min(kLongestMs, kMilestoneMs + static_cast<int>(words.toUtf8().size()) * 10 / kFramesOfEnglishSign * kFilmFrameMs) + (still.progress.asks ? 4000 : 0);
+    if (isAtText(still) || !noteOf(still).isEmpty() || !before)
+        return std::min(kLongestMs, kMilestoneMs + static_cast<int>(words.toUtf8().size()) * 10 / kFramesOfEnglishSign *
+                                                       kFilmFrameMs) +
+               (still.progress.asks ? 4000 : 0);
     return sentenceOf(*before) == words ? kFilmFrameMs : kMilestoneMs;
 }
 
@@ -45,16 +48,22 @@ public:
         const QRect area = changedArea(picture);
         QImage indexed = inFewColors(picture.copy(area), kUnchanged);
         std::array<GifColorType, 256> colors{};
-        for (int i = 0; i < indexed.colorCount(); ++i) colors.at(static_cast<std::size_t>(i)) = {GifByteType(qRed(indexed.color(i))), GifByteType(qGreen(indexed.color(i))), GifByteType(qBlue(indexed.color(i)))};
+        for (int i = 0; i < indexed.colorCount(); ++i)
+            colors.at(static_cast<std::size_t>(i)) = {GifByteType(qRed(indexed.color(i))),
+                                                      GifByteType(qGreen(indexed.color(i))),
+                                                      GifByteType(qBlue(indexed.color(i)))};
         const ColorMapObject palette{256, 8, false, colors.data()};
         const GraphicsControlBlock control{DISPOSE_DO_NOT, false, milliseconds / 10, kUnchanged};
         std::array<GifByteType, 4> extension{};
         EGifGCBToExtension(&control, extension.data());
-        bool isGood = EGifPutExtension(m_file, GRAPHICS_EXT_FUNC_CODE, 4, extension.data()) == GIF_OK && EGifPutImageDesc(m_file, area.x(), area.y(), area.width(), area.height(), false, &palette) == GIF_OK;
+        bool isGood =
+            EGifPutExtension(m_file, GRAPHICS_EXT_FUNC_CODE, 4, extension.data()) == GIF_OK &&
+            EGifPutImageDesc(m_file, area.x(), area.y(), area.width(), area.height(), false, &palette) == GIF_OK;
         for (int y = 0; isGood && y < area.height(); ++y) {
             uchar* line = indexed.scanLine(y);
             for (int x = 0; !m_before.isNull() && x < area.width(); ++x)
-                if (rowOf(picture, area.y() + y)[area.x() + x] == rowOf(m_before, area.y() + y)[area.x() + x]) line[x] = kUnchanged;
+                if (rowOf(picture, area.y() + y)[area.x() + x] == rowOf(m_before, area.y() + y)[area.x() + x])
+                    line[x] = kUnchanged;
             isGood = EGifPutLine(m_file, line, area.width()) == GIF_OK;
         }
         m_before = picture;
@@ -71,7 +80,9 @@ private:
         static_cast<QByteArray*>(file->UserData)->append(reinterpret_cast<const char*>(bytes), count);
         return count;
     }
-    static const QRgb* rowOf(const QImage& picture, int y) { return reinterpret_cast<const QRgb*>(picture.constScanLine(y)); }
+    static const QRgb* rowOf(const QImage& picture, int y) {
+        return reinterpret_cast<const QRgb*>(picture.constScanLine(y));
+    }
 
     /// At least one pixel.
     QRect changedArea(const QImage& picture) const {
@@ -100,11 +111,14 @@ Film::Film(Reel& reel, Passage passage, Look look) : m_look(std::move(look)) {
     for (const StepSize size : {StepSize::Event, StepSize::Milestone}) {
         m_stills.clear();
         m_isWhole = stops.back().step == passage.to.step;
-        const std::size_t each = size == StepSize::Event ? kMostStills : std::max<std::size_t>(kMostStills / stops.size(), 40);
-        for (std::size_t i = 0; i < stops.size() && (size == StepSize::Milestone || (m_isWhole && m_stills.size() <= kMostStills)); ++i) {
+        const std::size_t each =
+            size == StepSize::Event ? kMostStills : std::max<std::size_t>(kMostStills / stops.size(), 40);
+        for (std::size_t i = 0;
+             i < stops.size() && (size == StepSize::Milestone || (m_isWhole && m_stills.size() <= kMostStills)); ++i) {
             m_stills.push_back(reel.goTo(stops[i]));
             if (i + 1 == stops.size()) continue;
-            for (Batch& still : reel.steps({stops[i], stops[i + 1]}, size, each, m_isWhole)) m_stills.push_back(std::move(still));
+            for (Batch& still : reel.steps({stops[i], stops[i + 1]}, size, each, m_isWhole))
+                m_stills.push_back(std::move(still));
         }
         if (m_isWhole && m_stills.size() <= kMostStills) break;
     }
@@ -124,13 +138,17 @@ bool Film::play(const Pulse& pulse, const std::function<bool(const QImage&, int)
         const Batch& still = m_stills[i];
         const bool isLast = i + 1 == m_stills.size();
         const std::int64_t wayUs = isLast ? 0 : (m_stills[i + 1].view->now - still.view->now).us;
-        const bool glides = wayUs > 0 && std::ranges::any_of(still.view->packets, [](const PacketView& p) { return !p.held && p.type != MessageType::Ping && p.type != MessageType::ClientPing; });
+        const bool glides = wayUs > 0 && std::ranges::any_of(still.view->packets, [](const PacketView& p) {
+                                return !p.held && p.type != MessageType::Ping && p.type != MessageType::ClientPing;
+                            });
         for (int frame = 0; frame <= (glides ? kGlideFrames : 0); ++frame) {
             Picture picture = stagePicture(still, m_look, still.view->now + usec(wayUs * frame / (kGlideFrames + 1)));
             picture.addBelow(recipePicture(still, m_look));
             picture.add(wordsPicture(still, m_look, 2), {0, m_wordsTop});
             picture.size = m_size;
-            if (!take(imageOf(picture, 1, painter), frame > 0 ? kFilmFrameMs : holdOf(still, i == 0 || isLast ? nullptr : &m_stills[i - 1]))) return false;
+            if (!take(imageOf(picture, 1, painter),
+                      frame > 0 ? kFilmFrameMs : holdOf(still, i == 0 || isLast ? nullptr : &m_stills[i - 1])))
+                return false;
         }
         if (!pulse(static_cast<double>(i + 1) / static_cast<double>(m_stills.size()))) return false;
     }
@@ -139,14 +157,17 @@ bool Film::play(const Pulse& pulse, const std::function<bool(const QImage&, int)
 
 Made Film::gif(const Pulse& pulse) const {
     GifWriter writer(m_size);
-    if (!play(pulse, [&](const QImage& picture, int milliseconds) { return writer.add(picture, milliseconds); })) return ExportText::tr("The GIF could not be made.");
+    if (!play(pulse, [&](const QImage& picture, int milliseconds) { return writer.add(picture, milliseconds); }))
+        return ExportText::tr("The GIF could not be made.");
     return writer.finish();
 }
 
 Made Film::webm(const Pulse& pulse) const {
     const QString program = QStandardPaths::findExecutable(QStringLiteral("ffmpeg"));
-    if (program.isEmpty()) return ExportText::tr("A WebM film needs the program ffmpeg, which is not installed. A GIF needs nothing.");
-    // Each picture is a file, and a list says how long it stays: a sentence of five seconds is then encoded once, not sixty times.
+    if (program.isEmpty())
+        return ExportText::tr("A WebM film needs the program ffmpeg, which is not installed. A GIF needs nothing.");
+    // Each picture is a file, and a list says how long it stays: a sentence of five seconds is then encoded once, not
+    // sixty times.
     const QTemporaryDir folder;
     const auto store = [&folder](const QByteArray& file, const QByteArray& bytes) {
         const std::string path = folder.filePath(QString::fromLatin1(file)).toStdString();
@@ -154,24 +175,34 @@ Made Film::webm(const Pulse& pulse) const {
     };
     QByteArray list = "ffconcat version 1.0\n", name;
     int count = 0;
-    const bool isPlayed = play([&](double part) { return pulse(part / 2); }, [&](const QImage& picture, int milliseconds) {
-        name = QByteArray::number(++count) + ".png";
-        list += "file " + name + "\nduration " + QByteArray::number(milliseconds / 1000.0) + '\n';
-        QBuffer png;
-        return picture.save(&png, "PNG", 85) && store(name, png.data()); });
+    const bool isPlayed =
+        play([&](double part) { return pulse(part / 2); },
+             [&](const QImage& picture, int milliseconds) {
+                 name = QByteArray::number(++count) + ".png";
+                 list += "file " + name + "\nduration " + QByteArray::number(milliseconds / 1000.0) + '\n';
+                 QBuffer png;
+                 return picture.save(&png, "PNG", 85) && store(name, png.data());
+             });
     QFile made(folder.filePath(QStringLiteral("film.webm")));
     list += "file " + name + '\n';  // else the last one would not stay
-    if (!isPlayed || !store("list", list)) return ExportText::tr("There is no room for the pictures of the film in the folder for temporary files.");
+    if (!isPlayed || !store("list", list))
+        return ExportText::tr("There is no room for the pictures of the film in the folder for temporary files.");
     QProcess ffmpeg;
     ffmpeg.setWorkingDirectory(folder.path());
-    ffmpeg.start(program, QProcess::splitCommand(u"-nostdin -v error -progress pipe:1 -f concat -i list -vsync vfr -c:v libvpx-vp9 -pix_fmt yuv420p -crf 32 -b:v 0 -g 60 -deadline good -cpu-used 5 -bitexact film.webm"));
+    ffmpeg.start(
+        program,
+        QProcess::splitCommand(
+            u"-nostdin -v error -progress pipe:1 -f concat -i list -vsync vfr -c:v libvpx-vp9 -pix_fmt yuv420p -crf 32 -b:v 0 -g 60 -deadline good -cpu-used 5 -bitexact film.webm"));
     for (double done = 0; ffmpeg.state() != QProcess::NotRunning; ffmpeg.waitForFinished(100)) {
         while (ffmpeg.canReadLine())
-            if (const QByteArray line = ffmpeg.readLine(); line.startsWith("frame=")) done = std::min(1.0, line.mid(6).trimmed().toDouble() / count);
+            if (const QByteArray line = ffmpeg.readLine(); line.startsWith("frame="))
+                done = std::min(1.0, line.mid(6).trimmed().toDouble() / count);
         if (!pulse(0.5 + done / 2)) ffmpeg.kill();
     }
-    if (ffmpeg.exitStatus() == QProcess::NormalExit && ffmpeg.exitCode() == 0 && made.open(QIODevice::ReadOnly)) return made.readAll();
-    return ExportText::tr("ffmpeg could not make the film: %1").arg(QString::fromLocal8Bit(ffmpeg.readAllStandardError()).simplified().left(200));
+    if (ffmpeg.exitStatus() == QProcess::NormalExit && ffmpeg.exitCode() == 0 && made.open(QIODevice::ReadOnly))
+        return made.readAll();
+    return ExportText::tr("ffmpeg could not make the film: %1")
+        .arg(QString::fromLocal8Bit(ffmpeg.readAllStandardError()).simplified().left(200));
 }
 
 }  // namespace zab

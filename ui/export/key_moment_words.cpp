@@ -19,22 +19,32 @@ struct KeyMomentText {
 };
 
 QString sentenceOfGap(const KeyMoment& gap) {
-    if (gap.leftOut == 0) return KeyMomentText::tr("… The run is very long: up to here, only commands and what happens to servers are listed.");
+    if (gap.leftOut == 0)
+        return KeyMomentText::tr(
+            "… The run is very long: up to here, only commands and what happens to servers are listed.");
     if (gap.errors == 0) return KeyMomentText::tr("… Key moments left out here: %1.").arg(gap.leftOut);
-    return KeyMomentText::tr("… Key moments left out here: %1. Errors among them: %2.").arg(gap.leftOut).arg(gap.errors);
+    return KeyMomentText::tr("… Key moments left out here: %1. Errors among them: %2.")
+        .arg(gap.leftOut)
+        .arg(gap.errors);
 }
 
 /// Empty where nothing was read.
 QString sentenceOfRead(const Event& e, const AnswerView& answer, const Trace& trace) {
-    const QString value = QString::fromStdString(answer.value).replace(QLatin1Char('\n'), QChar(0x21b5)) + (answer.isCut ? QStringLiteral("…") : QString()), path = QString::fromStdString(trace.text(e.text));
+    const QString value = QString::fromStdString(answer.value).replace(QLatin1Char('\n'), QChar(0x21b5)) +
+                          (answer.isCut ? QStringLiteral("…") : QString()),
+                  path = QString::fromStdString(trace.text(e.text));
     const QString op = operandText(e.args[2], OperandType::Op);
-    const QStringList words{actorText(e.actor), path, actorText(e.peer), value, answer.op == OpCode::MultiRead ? op : (op + QLatin1Char(' ') + path).trimmed()};
+    const QStringList words{actorText(e.actor), path, actorText(e.peer), value,
+                            answer.op == OpCode::MultiRead ? op : (op + QLatin1Char(' ') + path).trimmed()};
     if (e.kind == EventKind::RecipeLearned) return filled(KeyMomentText::tr("%1 now knows of %2: “%4”."), words);
     if (answer.error != ErrorCode::Ok && value.isEmpty()) return {};
     switch (answer.op) {
         case OpCode::GetData: return filled(KeyMomentText::tr("%1 has read %2 at %3: “%4”."), words);
         case OpCode::GetChildren:
-        case OpCode::GetChildren2: return filled(value.isEmpty() ? KeyMomentText::tr("%1 has listed %2 at %3: no children.") : KeyMomentText::tr("%1 has listed %2 at %3: %4."), words);
+        case OpCode::GetChildren2:
+            return filled(value.isEmpty() ? KeyMomentText::tr("%1 has listed %2 at %3: no children.")
+                                          : KeyMomentText::tr("%1 has listed %2 at %3: %4."),
+                          words);
         case OpCode::Exists: return filled(KeyMomentText::tr("%3 has told %1 that %2 exists."), words);
         case OpCode::GetEphemerals: return filled(KeyMomentText::tr("%1 has the answer to %5: [%4]."), words);
         default: return value.isEmpty() ? QString() : filled(KeyMomentText::tr("%1 has the answer to %5: %4."), words);
@@ -49,8 +59,12 @@ QString subjectOfWrite(const Event& write, const Trace& trace) {
         if (e.actor != write.actor) continue;
         if (e.kind == EventKind::ProposalMade && e.args[0] == write.args[0]) proposal = &e;
         if (!proposal) continue;
-        if (proposal->args[4] == 0) return proposal->args[3] != 0 ? KeyMomentText::tr("a session begins or ends") : QString();
-        if (e.kind == EventKind::RequestReceived && e.args[0] == proposal->args[3] && e.args[1] == proposal->args[4]) return (operandText(e.args[2], OperandType::Op) + QLatin1Char(' ') + shortNames(QString::fromStdString(trace.text(e.text)))).trimmed();
+        if (proposal->args[4] == 0)
+            return proposal->args[3] != 0 ? KeyMomentText::tr("a session begins or ends") : QString();
+        if (e.kind == EventKind::RequestReceived && e.args[0] == proposal->args[3] && e.args[1] == proposal->args[4])
+            return (operandText(e.args[2], OperandType::Op) + QLatin1Char(' ') +
+                    shortNames(QString::fromStdString(trace.text(e.text))))
+                .trimmed();
     }
     return {};
 }
@@ -61,8 +75,13 @@ QString sentenceOfGivingUp(const Event& command, const Trace& trace) {
     if (command.kind != EventKind::Command || line.find(" release ") == std::string::npos) return {};
     for (EventId id = command.id; id > command.id - kMostRead && trace.has(id); --id) {
         const Event& e = trace.at(id);
-        if ((e.kind != EventKind::RecipeAcquired && e.kind != EventKind::RecipeWaits) || line != toString(e.actor) + " release " + script::pathText(trace.text(e.text))) continue;
-        return e.kind == EventKind::RecipeWaits ? KeyMomentText::tr("%1 stops waiting for the lock %2.").arg(actorText(e.actor), QString::fromStdString(trace.text(e.text))) : QString();
+        if ((e.kind != EventKind::RecipeAcquired && e.kind != EventKind::RecipeWaits) ||
+            line != toString(e.actor) + " release " + script::pathText(trace.text(e.text)))
+            continue;
+        return e.kind == EventKind::RecipeWaits
+                   ? KeyMomentText::tr("%1 stops waiting for the lock %2.")
+                         .arg(actorText(e.actor), QString::fromStdString(trace.text(e.text)))
+                   : QString();
     }
     return {};
 }
@@ -70,9 +89,17 @@ QString sentenceOfGivingUp(const Event& command, const Trace& trace) {
 QString sentenceOfMoment(const KeyMoment& moment, const Trace& trace) {
     if (moment.weight == KeyMoment::Weight::Gap) return sentenceOfGap(moment);
     const Event& e = *trace.find(moment.events.front());
-    if (QString read = moment.answer.op == OpCode::None && moment.answer.value.empty() ? QString() : sentenceOfRead(e, moment.answer, trace); !read.isEmpty()) return read;
-    if (const QString subject = e.kind == EventKind::ProposalMade || e.kind == EventKind::Committed ? subjectOfWrite(e, trace) : QString(); !subject.isEmpty())
-        return filled(e.kind == EventKind::Committed ? KeyMomentText::tr("%1 has committed write %2: %3.") : KeyMomentText::tr("%1 has proposed write %2: %3."), {actorText(e.actor), operandText(e.args[0], OperandType::Zxid), subject});
+    if (QString read = moment.answer.op == OpCode::None && moment.answer.value.empty()
+                           ? QString()
+                           : sentenceOfRead(e, moment.answer, trace);
+        !read.isEmpty())
+        return read;
+    if (const QString subject =
+            e.kind == EventKind::ProposalMade || e.kind == EventKind::Committed ? subjectOfWrite(e, trace) : QString();
+        !subject.isEmpty())
+        return filled(e.kind == EventKind::Committed ? KeyMomentText::tr("%1 has committed write %2: %3.")
+                                                     : KeyMomentText::tr("%1 has proposed write %2: %3."),
+                      {actorText(e.actor), operandText(e.args[0], OperandType::Zxid), subject});
     if (QString givingUp = sentenceOfGivingUp(e, trace); !givingUp.isEmpty()) return givingUp;
     return moment.events.size() > 1 ? deedSentences(moment.events, trace) : milestoneSentence(e, trace);
 }
@@ -87,7 +114,8 @@ std::vector<ToldLine> linesOf(std::span<const KeyMoment> moments, const Trace& t
         const QString sentence = sentenceOfMoment(moment, trace);
         const SimTime time = trace.find(moment.events.back())->time;
         times = std::exchange(last, sentence) == sentence && lines.back().time == time ? times + 1 : 1;
-        if (times > 1) lines.back().sentence = filled(KeyMomentText::tr("%1 (%2 times)"), {sentence, QString::number(times)});
+        if (times > 1)
+            lines.back().sentence = filled(KeyMomentText::tr("%1 (%2 times)"), {sentence, QString::number(times)});
         else lines.push_back({time, sentence});
     }
     return lines;

@@ -15,7 +15,8 @@ struct ToldLine {
     QString sentence;
 };
 
-/// In the present language; the same sentence many times at one instant is one line. `trace` is one in which all have happened.
+/// In the present language; the same sentence many times at one instant is one line. `trace` is one in which all have
+/// happened.
 std::vector<ToldLine> linesOf(std::span<const KeyMoment> moments, const Trace& trace);
 
 }  // namespace zab

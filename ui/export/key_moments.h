@@ -32,13 +32,17 @@ struct OpenCalls {
     std::set<std::pair<std::int32_t, std::int64_t>> calls;  ///< client and xid
 };
 
-/// From event `first` on, in order: every command, every answer to a commanded call, and the milestones between them. O(events that `open` has not seen).
+/// From event `first` on, in order: every command, every answer to a commanded call, and the milestones between them.
+/// O(events that `open` has not seen).
 std::vector<KeyMoment> keyMomentsOf(const Trace& trace, EventId first, OpenCalls& open);
 
-/// Of more than `most`, the first and the last quarter of `most` stay, and between them the weightiest kinds, each whole or not at all. A gap stands for all others.
+/// Of more than `most`, the first and the last quarter of `most` stay, and between them the weightiest kinds, each
+/// whole or not at all. A gap stands for all others.
 std::vector<KeyMoment> shortened(std::vector<KeyMoment> moments, std::size_t most);
 
-/// Those `most` of `places` that deserve a picture, in order. Of the lightest weight that has any, they are spread evenly.
-std::vector<std::size_t> weightiest(const std::vector<KeyMoment>& moments, std::vector<std::size_t> places, std::size_t most);
+/// Those `most` of `places` that deserve a picture, in order. Of the lightest weight that has any, they are spread
+/// evenly.
+std::vector<std::size_t> weightiest(const std::vector<KeyMoment>& moments, std::vector<std::size_t> places,
+                                    std::size_t most);
 
 }  // namespace zab

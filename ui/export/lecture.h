@@ -46,11 +46,11 @@ struct Lecture {
 };
 
 /// What happens before the first text. In a lesson it only sets the stage.
-enum class Prelude : bool { InWords,
-                            WithSteps };
+enum class Prelude : bool { InWords, WithSteps };
 
-/// Of that passage of the shown future. Without one: every lesson of the document, and each future that is shown, is a branch of the file, has a name or has work in it, from where it begins.
-/// Lessons stand in the order in which they were given; what an earlier class has answered in the same lesson stands last.
+/// Of that passage of the shown future. Without one: every lesson of the document, and each future that is shown, is a
+/// branch of the file, has a name or has work in it, from where it begins. Lessons stand in the order in which they
+/// were given; what an earlier class has answered in the same lesson stands last.
 Lecture lectureOf(Reel& reel, std::optional<Passage> passage, Prelude prelude);
 
 /// Texts, questions with their answers and votes, notes, and the key moments between them, in the present language.
@@ -61,7 +61,8 @@ struct PageOptions {
     bool hasIndex = false;  ///< it is a page of the site
 };
 
-/// One HTML file that needs no other, in both languages and both themes. Pictures of steps, and never their words, are left out until it is below kLargestPage, if that helps.
+/// One HTML file that needs no other, in both languages and both themes. Pictures of steps, and never their words, are
+/// left out until it is below kLargestPage, if that helps.
 constexpr qsizetype kLargestPage = 1'900'000;
 QByteArray lecturePage(const Lecture& lecture, const PageOptions& options, Language& texts, const Pulse& pulse);
 

@@ -40,7 +40,8 @@ class Reel {
 public:
     static constexpr std::size_t kMostStops = 300, kMostMoments = 1000;
 
-    /// With OpenDocument or OpenMoment. `branches`: of its file. Side by side a branch goes on past its end, and unjudged.
+    /// With OpenDocument or OpenMoment. `branches`: of its file. Side by side a branch goes on past its end, and
+    /// unjudged.
     explicit Reel(const EngineRequest& opening, BranchResults branches = {});
 
     const Batch& now() const { return m_replay.now(); }
@@ -51,7 +52,8 @@ public:
 
     /// To the end of its script, or as far as it has been played if that is further.
     Passage whole();
-    /// The same from where it has left its parent, or from a mark of its own before that. A branch of the file ends with its script, or its last mark.
+    /// The same from where it has left its parent, or from a mark of its own before that. A branch of the file ends
+    /// with its script, or its last mark.
     Passage own();
     /// "start", "end", "here", "text3", "mark2", "step839", "4.2s"; else nothing, and one sentence why.
     std::optional<RunPlace> placeNamed(const QString& name, QString& problem);
@@ -60,7 +62,8 @@ public:
     std::vector<RunPlace> stops(Passage passage);
     /// Shortened to about kMostMoments, and reads with what was read.
     std::vector<KeyMoment> keyMoments(Passage passage);
-    /// Where steps of that size rest between its ends; of more than `most` so many, evenly, and then `isAll` becomes false.
+    /// Where steps of that size rest between its ends; of more than `most` so many, evenly, and then `isAll` becomes
+    /// false.
     std::vector<Batch> steps(Passage passage, StepSize size, std::size_t most, bool& isAll);
 
     /// What the run has had to say so far: a line that has failed, another way than when it was saved.

@@ -19,7 +19,8 @@ QString asMermaidText(const QString& text) {
     qsizetype filled = 0;
     for (const QChar c : text.simplified().left(400)) {
         const bool isWide = c.unicode() >= 0x2e80;
-        if (filled > kLine && (c == QLatin1Char(' ') || (isWide && c.isLetter()))) out += QLatin1String("<br/>"), filled = 0;
+        if (filled > kLine && (c == QLatin1Char(' ') || (isWide && c.isLetter())))
+            out += QLatin1String("<br/>"), filled = 0;
         filled += isWide ? 2 : 1;
         const bool isPlain = c.unicode() >= 0xa0 || c.isLetterOrNumber() || QStringView(u" .,/?!'=").contains(c);
         out += isPlain ? QString(c) : QStringLiteral("#%1;").arg(c.unicode());
@@ -37,16 +38,20 @@ EventId sendingOf(const Event& arrival, const Trace& trace) {
 /// "PROPOSAL 1.2", without whom it goes to.
 QString packetWords(const Event& e, const Trace& trace) {
     const EventId sent = sendingOf(e, trace);
-    return sent == kNoEvent ? messageText(e.message) : describe(trace.at(sent), trace).section(QStringLiteral(" → "), 0, -2);
+    return sent == kNoEvent ? messageText(e.message)
+                            : describe(trace.at(sent), trace).section(QStringLiteral(" → "), 0, -2);
 }
 
 bool isNoteworthy(const Event& e) {
-    return e.kind == EventKind::LeaderEstablished || e.kind == EventKind::Committed || e.kind == EventKind::QuorumLost || e.kind == EventKind::SessionExpired;
+    return e.kind == EventKind::LeaderEstablished || e.kind == EventKind::Committed ||
+           e.kind == EventKind::QuorumLost || e.kind == EventKind::SessionExpired;
 }
 
 /// Servers first, each kind by its numbers.
 struct InStageOrder {
-    bool operator()(ActorId a, ActorId b) const { return std::pair(a.isClient(), std::abs(a.value)) < std::pair(b.isClient(), std::abs(b.value)); }
+    bool operator()(ActorId a, ActorId b) const {
+        return std::pair(a.isClient(), std::abs(a.value)) < std::pair(b.isClient(), std::abs(b.value));
+    }
 };
 
 }  // namespace
@@ -60,19 +65,26 @@ QByteArray mermaidOf(const Trace& trace, EventId first, bool& isAll) {
     EventId id = std::max(first, trace.firstKept());
     for (; id < trace.size() && lines < kMostMermaidLines && body.size() < kMostLetters; ++id) {
         const Event& e = trace.at(id);
-        const bool arrives = e.kind == EventKind::PacketDelivered, isMessage = (arrives || e.kind == EventKind::PacketLost) && e.peer != ActorId();
+        const bool arrives = e.kind == EventKind::PacketDelivered,
+                   isMessage = (arrives || e.kind == EventKind::PacketLost) && e.peer != ActorId();
         const bool isOfAll = isLessonText(e.kind) || e.kind == EventKind::Command || e.kind == EventKind::Violation;
         if (isNoise(e) || !(isMessage || isOfAll || isNoteworthy(e))) continue;
         ++lines;
         if (!isOfAll) actors.insert({e.actor, isMessage ? e.peer : e.actor});
-        if (isMessage) body += QStringLiteral("    %1%2%3: %4\n").arg(actorText(arrives ? e.peer : e.actor), QLatin1String(arrives ? "->>" : "--x"), actorText(arrives ? e.actor : e.peer), asMermaidText(packetWords(e, trace)));
-        else body += QStringLiteral("    Note over %1: %2\n").arg(isOfAll ? everybody : actorText(e.actor), asMermaidText(milestoneSentence(e, trace)));
+        if (isMessage)
+            body += QStringLiteral("    %1%2%3: %4\n")
+                        .arg(actorText(arrives ? e.peer : e.actor), QLatin1String(arrives ? "->>" : "--x"),
+                             actorText(arrives ? e.actor : e.peer), asMermaidText(packetWords(e, trace)));
+        else
+            body += QStringLiteral("    Note over %1: %2\n")
+                        .arg(isOfAll ? everybody : actorText(e.actor), asMermaidText(milestoneSentence(e, trace)));
     }
     isAll = id >= trace.size() && first >= trace.firstKept();
     if (actors.empty()) actors.insert(ServerId{1});
     QString head = QStringLiteral("sequenceDiagram\n");
     for (const ActorId actor : actors) head += QStringLiteral("    participant %1\n").arg(actorText(actor));
-    return (head + body.replace(everybody, actorText(*actors.begin()) + QLatin1Char(',') + actorText(*actors.rbegin()))).toUtf8();
+    return (head + body.replace(everybody, actorText(*actors.begin()) + QLatin1Char(',') + actorText(*actors.rbegin())))
+        .toUtf8();
 }
 
 QByteArray shivizOf(const Trace& trace, EventId first) {
@@ -86,7 +98,8 @@ QByteArray shivizOf(const Trace& trace, EventId first) {
         if (e.actor == ActorId() || isNoise(e) || !(sends || arrives || importance(e) >= 58)) continue;
         Clock& clock = clocks[e.actor];
         ++clock[e.actor];
-        if (const auto sent = arrives ? onTheirWay.find(sendingOf(e, trace)) : onTheirWay.end(); sent != onTheirWay.end()) {
+        if (const auto sent = arrives ? onTheirWay.find(sendingOf(e, trace)) : onTheirWay.end();
+            sent != onTheirWay.end()) {
             for (const auto& [actor, count] : sent->second) clock[actor] = std::max(clock[actor], count);
             onTheirWay.erase(sent);
         }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The messages of a passage for other programs to draw. Pings and timers are left out, and no text of a user is anything but text there.
+// The messages of a passage for other programs to draw. Pings and timers are left out, and no text of a user is
+// anything but text there.
 #pragma once
 
 #include "ui/export/reel.h"
@@ -9,8 +10,8 @@ namespace zab {
 /// Mermaid refuses a diagram with more.
 constexpr int kMostMermaidLines = 450;
 
-/// A sequence diagram of the events from `first` on: each message where it arrives or is lost, with the texts, deeds and leaders as notes.
-/// `isAll` becomes false if the diagram ends before the trace does.
+/// A sequence diagram of the events from `first` on: each message where it arrives or is lost, with the texts, deeds
+/// and leaders as notes. `isAll` becomes false if the diagram ends before the trace does.
 QByteArray mermaidOf(const Trace& trace, EventId first, bool& isAll);
 
 /// A log with vector clocks, whose first line is the expression by which ShiViz reads it.

@@ -31,7 +31,8 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     options.decisions = stageDecisions(*still.view, still.trace, still.progress, stories, look.theme.projector());
     options.differences = still.differences;
     for (const ClientId client : options.opened) options.stories[client.value] = stories.of(client, still.trace);
-    if (const auto& asking = still.progress.asking; asking && asking->stage == Asking::Stage::Revealed) options.evidence = asking->question->evidence.spots;
+    if (const auto& asking = still.progress.asking; asking && asking->stage == Asking::Stage::Revealed)
+        options.evidence = asking->question->evidence.spots;
     if (!look.view) return options;
     options.hidePings = !look.view->pings;
     options.compactCards = look.view->compact.value_or(false);
@@ -45,7 +46,9 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
 Picture openedClientsPicture(const Batch& still, const Look& look, const StageOptions& options) {
     constexpr double kMargin = 8;
     const double width = look.size.width();
-    StageLayout layout = layoutStage(*still.view, look.onScreen(), QSizeF(3 * width, look.size.height() * static_cast<double>(options.opened.size())), options);
+    StageLayout layout =
+        layoutStage(*still.view, look.onScreen(),
+                    QSizeF(3 * width, look.size.height() * static_cast<double>(options.opened.size())), options);
     Picture picture{{width, 0}, look.theme.color(Ink::Surface)};
     for (OpenedPlace& place : layout.opened) {
         place.card = QRectF(kMargin, picture.size.height(), width - 2 * kMargin, place.card.height());
@@ -58,7 +61,8 @@ Picture openedClientsPicture(const Batch& still, const Look& look, const StageOp
 Picture oneStage(const Batch& still, const Look& look, QSizeF size, SimTime now) {
     StageOptions options = optionsOfStill(still, look);
     Picture below;
-    if (size.height() > size.width() && !options.opened.empty() && !still.differences) below = openedClientsPicture(still, look, options), options.opened.clear();
+    if (size.height() > size.width() && !options.opened.empty() && !still.differences)
+        below = openedClientsPicture(still, look, options), options.opened.clear();
     Theme theme = look.onScreen();
     const StageLayout layout = layoutFitting(*still.view, theme, size, options, look.screenHeight);
     Picture picture = pictureOf(buildStill(*still.view, layout, theme, now, options), theme);
@@ -70,19 +74,24 @@ Picture oneStage(const Batch& still, const Look& look, QSizeF size, SimTime now)
 class WordBand {
 public:
     WordBand(const Look& look, double width)
-        : m_theme(look.theme), m_pixels(std::max(qRound(width / 48), 13)), m_picture{{width, m_pixels / 2.0}, look.theme.color(Ink::Surface), {ShapeGroup()}} {}
+        : m_theme(look.theme),
+          m_pixels(std::max(qRound(width / 48), 13)),
+          m_picture{{width, m_pixels / 2.0}, look.theme.color(Ink::Surface), {ShapeGroup()}} {}
 
     void write(const QString& text, FontRole role, Ink ink, int mostLines) {
         const double room = m_picture.size.width() - 2 * m_pixels;
-        for (const QString& line : text.isEmpty() ? QStringList() : wrapText(role, m_pixels, text.simplified(), room, mostLines).lines) {
+        for (const QString& line :
+             text.isEmpty() ? QStringList() : wrapText(role, m_pixels, text.simplified(), room, mostLines).lines) {
             const QRectF box(m_pixels, m_picture.size.height(), room + 1, pitch());
-            ShapeBuilder(m_theme, 1).labelAt(m_picture.groups.front(), box, line, {role, m_theme.color(ink), m_picture.ground}, m_pixels);
+            ShapeBuilder(m_theme, 1)
+                .labelAt(m_picture.groups.front(), box, line, {role, m_theme.color(ink), m_picture.ground}, m_pixels);
             m_picture.size.rheight() += pitch();
         }
     }
 
     Picture take(int leastLines) {
-        m_picture.size.setHeight(std::ceil(std::max(m_picture.size.height(), m_pixels / 2.0 + leastLines * pitch()) + m_pixels / 2.0));
+        m_picture.size.setHeight(
+            std::ceil(std::max(m_picture.size.height(), m_pixels / 2.0 + leastLines * pitch()) + m_pixels / 2.0));
         return std::move(m_picture);
     }
 
@@ -97,7 +106,8 @@ private:
 }  // namespace
 
 Picture stagePicture(const Batch& still, const Look& look, SimTime now) {
-    Picture picture = still.beside ? Picture{look.size, look.theme.color(Ink::Surface)} : oneStage(still, look, look.size, now);
+    Picture picture =
+        still.beside ? Picture{look.size, look.theme.color(Ink::Surface)} : oneStage(still, look, look.size, now);
     picture.title = sentenceOf(still);
     if (!still.beside) return picture;
     const bool isUpright = look.size.height() > look.size.width();
@@ -105,11 +115,11 @@ Picture stagePicture(const Batch& still, const Look& look, SimTime now) {
     for (const Batch* each : {&still, static_cast<const Batch*>(still.beside.get())}) {
         const bool isB = each->progress.comparison && each->progress.branch.id > each->progress.comparison->beside;
         WordBand name(look, half.width());
-        name.write(QLatin1String(isB ? "B: " : "A: ") + branchName(each->progress.branch), FontRole::Strong, Ink::Accent, 1);
+        name.write(QLatin1String(isB ? "B: " : "A: ") + branchName(each->progress.branch), FontRole::Strong,
+                   Ink::Accent, 1);
         Picture side = name.take(1);
         side.addBelow(oneStage(*each, look, half - QSizeF(0, side.size.height()), now));
-        picture.add(side, !isB ? QPointF() : isUpright ? QPointF(0, half.height())
-                                                       : QPointF(half.width(), 0));
+        picture.add(side, !isB ? QPointF() : isUpright ? QPointF(0, half.height()) : QPointF(half.width(), 0));
     }
     return picture;
 }
@@ -120,7 +130,9 @@ Picture recipePicture(const Batch& still, const Look& look) {
     if (all.empty() || still.beside || still.view->cap.eureka) return none;
     const auto newestOf = [&](const RecipeView& recipe) {  // the last event about it
         EventId id = still.trace.size() - 1;
-        while (still.trace.has(id) && still.trace.size() - id < 5000 && still.trace.text(still.trace.at(id).text) != recipe.path) --id;
+        while (still.trace.has(id) && still.trace.size() - id < 5000 &&
+               still.trace.text(still.trace.at(id).text) != recipe.path)
+            --id;
         return id;
     };
     const RecipeView& recipe = *std::ranges::max_element(all, {}, newestOf);
@@ -152,13 +164,16 @@ Picture timelinePicture(const Batch& whole, const Batch& from, const Batch& to, 
     const auto spotOf = [](const Batch& still) { return RunSpot{still.trace.size(), still.view->now}; };
     TimelineOptions options;
     const double letters = std::max(12, look.onScreen().leastPixels());
-    options.size = QSizeF(look.size.width(), std::round(letters * (5.5 + (line.lanes() > 20 ? 1.6 : 4) * line.lanes())));
+    options.size =
+        QSizeF(look.size.width(), std::round(letters * (5.5 + (line.lanes() > 20 ? 1.6 : 4) * line.lanes())));
     const bool isPassage = placeOf(from) < placeOf(to);
-    const double first = isPassage ? line.placeOf(spotOf(from), options.measure) : 0, length = std::max(10.0, line.placeOf(spotOf(isPassage ? to : whole), options.measure) - first);
+    const double first = isPassage ? line.placeOf(spotOf(from), options.measure) : 0,
+                 length = std::max(10.0, line.placeOf(spotOf(isPassage ? to : whole), options.measure) - first);
     options.from = first - length / 50, options.span = length * 1.06;
     if (look.view && look.view->axis && !isPassage) {
         options.measure = static_cast<AxisMeasure>(look.view->axis->measure);
-        options.from = static_cast<double>(look.view->axis->from), options.span = std::max(10.0, static_cast<double>(look.view->axis->span));
+        options.from = static_cast<double>(look.view->axis->from),
+        options.span = std::max(10.0, static_cast<double>(look.view->axis->span));
     }
     options.cursor = spotOf(to);
     options.bookmarks = whole.progress.branch.bookmarks;
@@ -170,18 +185,19 @@ Picture timelinePicture(const Batch& whole, const Batch& from, const Batch& to, 
 
 Picture stripPicture(const std::vector<Batch>& stills, const Look& look) {
     constexpr double kGap = 16;
-    const std::size_t columns = stills.size() <= 3 ? stills.size() : stills.size() <= 4 ? 2
-                                                                                        : 3;
+    const std::size_t columns = stills.size() <= 3 ? stills.size() : stills.size() <= 4 ? 2 : 3;
     Picture strip{{0, 0}, look.theme.color(Ink::Surface), {}, branchName(stills.front().progress.branch)};
     double top = kGap;
     for (std::size_t i = 0; i < stills.size(); ++i) {
         Picture tile = stagePicture(stills[i], look, stills[i].view->now);
         tile.addBelow(recipePicture(stills[i], look));
         WordBand number(look, tile.size.width());
-        number.write(QStringLiteral("%1 · %2").arg(i + 1).arg(timeText(stills[i].view->now)), FontRole::Body, Ink::TextSoft, 1);
+        number.write(QStringLiteral("%1 · %2").arg(i + 1).arg(timeText(stills[i].view->now)), FontRole::Body,
+                     Ink::TextSoft, 1);
         tile.addBelow(number.take(1));
         tile.addBelow(wordsPicture(stills[i], look, 2));
-        ShapeBuilder(look.theme, 1).rect(tile.groups.emplace_back(), QRectF(QPointF(), tile.size), 10, {}, look.theme.color(Ink::LineStrong));
+        ShapeBuilder(look.theme, 1)
+            .rect(tile.groups.emplace_back(), QRectF(QPointF(), tile.size), 10, {}, look.theme.color(Ink::LineStrong));
         if (i > 0 && i % columns == 0) top = strip.size.height() + kGap;
         strip.add(tile, {kGap + static_cast<double>(i % columns) * (look.size.width() + kGap), top});
     }

@@ -17,13 +17,16 @@ struct Look {
     Theme onScreen() const { return theme.onScreen(screenHeight); }
 };
 
-/// As the window shows it; two futures side by side, or in an upright picture one above the other. Its packets are where they are at `now`.
+/// As the window shows it; two futures side by side, or in an upright picture one above the other. Its packets are
+/// where they are at `now`.
 Picture stagePicture(const Batch& still, const Look& look, SimTime now);
 
-/// Who waits for whom in the newest recipe, as wide as the stage; of no height if there is none, or if it is higher than the stage.
+/// Who waits for whom in the newest recipe, as wide as the stage; of no height if there is none, or if it is higher
+/// than the stage.
 Picture recipePicture(const Batch& still, const Look& look);
 
-/// The sentence of that moment, the options of its question and its note; as wide as the stage, and at least so many lines high.
+/// The sentence of that moment, the options of its question and its note; as wide as the stage, and at least so many
+/// lines high.
 Picture wordsPicture(const Batch& still, const Look& look, int leastLines);
 
 /// `whole`: the run at its end. As high as its lanes need.

@@ -15,7 +15,8 @@ class Language;
 /// Most of a picture is as in the one before, and the same in the other language.
 class PictureParts {
 public:
-    /// An <svg> of that class that shows `light` or `dark`, which differ in their colours and shadows only. Without `atOnce` the page's script fills it when it is shown.
+    /// An <svg> of that class that shows `light` or `dark`, which differ in their colours and shadows only. Without
+    /// `atOnce` the page's script fills it when it is shown.
     QString svg(const Picture& light, const Picture& dark, const QString& className, bool atOnce);
 
     /// All that the pictures so far refer to.
@@ -35,8 +36,10 @@ struct WebBody {
     QString main;  ///< markup
 };
 
-/// `body` is called once in each language, and `language` is in use again afterwards. `home`: the page has a link to the index.
-QByteArray webPage(const std::function<WebBody()>& body, const PictureParts& parts, const QString& language, bool home, Language& texts);
+/// `body` is called once in each language, and `language` is in use again afterwards. `home`: the page has a link to
+/// the index.
+QByteArray webPage(const std::function<WebBody()>& body, const PictureParts& parts, const QString& language, bool home,
+                   Language& texts);
 
 /// <tag attributes>text</tag>, where the text stays text.
 QString webElement(const char* tag, const QString& text, const QString& attributes = {});

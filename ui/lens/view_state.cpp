@@ -10,20 +10,23 @@ namespace zab {
 namespace {
 
 /// By Selection::Kind.
-constexpr std::array<std::string_view, 11> kSelectionWords{"none", "server", "client", "link", "packet", "proposal", "event", "znode", "recipe", "property", "variant"};
+constexpr std::array<std::string_view, 11> kSelectionWords{
+    "none", "server", "client", "link", "packet", "proposal", "event", "znode", "recipe", "property", "variant"};
 
 QByteArray asOneWord(const std::string& text) { return QByteArray::fromStdString(text).toPercentEncoding("/"); }
 
 class ViewReader {
 public:
-    ViewReader(const std::string& words, int servers) : m_words(QByteArray::fromStdString(words).split(' ')), m_servers(servers) {}
+    ViewReader(const std::string& words, int servers)
+        : m_words(QByteArray::fromStdString(words).split(' ')), m_servers(servers) {}
 
     ViewState read() {
         ViewState view;
         while (!m_words.isEmpty())
             if (const QByteArray word = take(); !readSelection(word, view.selection)) readOther(word, view);
         const Selection& s = view.selection;
-        const bool needsServer = s.kind == Selection::Kind::Server || s.kind == Selection::Kind::Link || s.kind == Selection::Kind::Proposal;
+        const bool needsServer =
+            s.kind == Selection::Kind::Server || s.kind == Selection::Kind::Link || s.kind == Selection::Kind::Proposal;
         if ((needsServer && !s.server) || (s.kind == Selection::Kind::Link && !s.other)) view.selection = {};
         view.moved.erase(0);
         std::erase(view.opened, ClientId());
@@ -45,7 +48,10 @@ private:
     double fraction() { return std::clamp(static_cast<double>(number()) / 1000, 0.0, 1.0); }
 
     bool readSelection(const QByteArray& word, Selection& s) {
-        if (word == "select") s.kind = static_cast<Selection::Kind>((std::ranges::find(kSelectionWords, take().toStdString()) - kSelectionWords.begin()) % std::ssize(kSelectionWords));
+        if (word == "select")
+            s.kind = static_cast<Selection::Kind>(
+                (std::ranges::find(kSelectionWords, take().toStdString()) - kSelectionWords.begin()) %
+                std::ssize(kSelectionWords));
         else if (word == "server") s.server = server();
         else if (word == "other") s.other = server();
         else if (word == "client") s.client = client();
@@ -66,7 +72,8 @@ private:
         if (word == "compact" || word == "detailed") view.compact = word == "compact";
         if (word == "details") view.details = true;
         if (word == "panel") view.panel = text();
-        if (word == "axis") view.axis = ViewState::Axis{static_cast<int>(std::clamp<std::int64_t>(number(), 0, 2)), number(), number()};
+        if (word == "axis")
+            view.axis = ViewState::Axis{static_cast<int>(std::clamp<std::int64_t>(number(), 0, 2)), number(), number()};
         if (word != "moved") return;
         const int who = server().value;
         view.moved[who] = QPointF{fraction(), fraction()};
@@ -94,7 +101,8 @@ std::string formatView(const ViewState& view) {
     add("tree", 'S' + number(view.treeServer.value));
     if (view.pings) words << "pings";
     for (const ClientId client : view.opened) add("open", 'C' + number(client.value));
-    for (const auto& [server, at] : view.moved) words << "moved" << 'S' + number(server) << number(qRound(at.x() * 1000)) << number(qRound(at.y() * 1000));
+    for (const auto& [server, at] : view.moved)
+        words << "moved" << 'S' + number(server) << number(qRound(at.x() * 1000)) << number(qRound(at.y() * 1000));
     if (!view.followed.empty()) add("follows", asOneWord(view.followed));
     if (!view.view.empty()) add("shows", asOneWord(view.view));
     if (view.compact) words << (*view.compact ? "compact" : "detailed");

@@ -17,9 +17,13 @@ std::vector<ComparedModel::Row> ComparedModel::rowsOf(const QAbstractItemModel& 
 
 void ComparedModel::compare(const QAbstractItemModel& a, const QAbstractItemModel& b, int keyColumns) {
     std::vector<Row> rows, ofB = rowsOf(b, keyColumns == 0);
-    const auto add = [&](const char* whose, const Row& row, const QStringList& others) { rows.push_back({QLatin1String(whose) + row.header, row.cells, others}); };
+    const auto add = [&](const char* whose, const Row& row, const QStringList& others) {
+        rows.push_back({QLatin1String(whose) + row.header, row.cells, others});
+    };
     for (const Row& row : rowsOf(a, keyColumns == 0)) {
-        const auto other = std::ranges::find_if(ofB, [&](const Row& r) { return r.header == row.header && r.cells.first(keyColumns) == row.cells.first(keyColumns); });
+        const auto other = std::ranges::find_if(ofB, [&](const Row& r) {
+            return r.header == row.header && r.cells.first(keyColumns) == row.cells.first(keyColumns);
+        });
         const QStringList others = other == ofB.end() ? QStringList() : other->cells;
         add(others == row.cells ? "A = B" : "A", row, others);
         if (other == ofB.end()) continue;

@@ -17,11 +17,16 @@ public:
     enum Role { DiffersRole = Qt::UserRole + 100 };
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// Copies their texts. Rows belong together by their first `keyColumns` cells; with 0, by their headers. O(cells + rows²).
+    /// Copies their texts. Rows belong together by their first `keyColumns` cells; with 0, by their headers. O(cells +
+    /// rows²).
     void compare(const QAbstractItemModel& a, const QAbstractItemModel& b, int keyColumns);
 
-    int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : static_cast<int>(m_rows.size()); }
-    int columnCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : static_cast<int>(m_titles.size()); }
+    int rowCount(const QModelIndex& parent = {}) const override {
+        return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+    }
+    int columnCount(const QModelIndex& parent = {}) const override {
+        return parent.isValid() ? 0 : static_cast<int>(m_titles.size());
+    }
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 

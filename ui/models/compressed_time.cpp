@@ -18,7 +18,8 @@ void CompressedTime::rewind(SimTime time) {
 }
 
 double CompressedTime::placeOf(SimTime time) const {
-    const auto next = std::partition_point(m_silences.begin(), m_silences.end(), [time](const Silence& s) { return s.from <= time; });
+    const auto next =
+        std::partition_point(m_silences.begin(), m_silences.end(), [time](const Silence& s) { return s.from <= time; });
     if (next == m_silences.begin()) return static_cast<double>(time.us);
     const Silence& s = *(next - 1);
     if (time >= s.to) return s.place + kWidth + static_cast<double>((time - s.to).us);
@@ -26,7 +27,8 @@ double CompressedTime::placeOf(SimTime time) const {
 }
 
 SimTime CompressedTime::timeAt(double place) const {
-    const auto next = std::partition_point(m_silences.begin(), m_silences.end(), [place](const Silence& s) { return s.place <= place; });
+    const auto next = std::partition_point(m_silences.begin(), m_silences.end(),
+                                           [place](const Silence& s) { return s.place <= place; });
     if (next == m_silences.begin()) return usec(std::llround(place));
     const Silence& s = *(next - 1);
     if (place >= s.place + kWidth) return s.to + usec(std::llround(place - s.place - kWidth));

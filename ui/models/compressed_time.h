@@ -9,7 +9,8 @@
 
 namespace zab {
 
-/// Places are microseconds, of which every silence takes kWidth however long it is. Both directions are O(log silences).
+/// Places are microseconds, of which every silence takes kWidth however long it is. Both directions are O(log
+/// silences).
 class CompressedTime {
 public:
     static constexpr double kWidth = 2000;

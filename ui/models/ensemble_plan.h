@@ -7,10 +7,7 @@
 namespace zab {
 
 struct EnsemblePlan {
-    enum class Disks { Empty,
-                       Equal,
-                       OneBehind,
-                       OneAhead };
+    enum class Disks { Empty, Equal, OneBehind, OneAhead };
     static constexpr int kKindsOfDisks = 4, kMostWrites = 6, kMostOwnClients = 20;
 
     int voters = 5, observers = 0, clients = 2;

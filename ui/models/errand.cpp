@@ -24,7 +24,8 @@ const Znode* znodeAtServer(const ClusterView& view, ServerId server, std::string
 }  // namespace
 
 const ClientView* clientIn(const ClusterView& view, ClientId client) {
-    const auto it = std::find_if(view.clients.begin(), view.clients.end(), [client](const ClientView& c) { return c.id == client; });
+    const auto it = std::find_if(view.clients.begin(), view.clients.end(),
+                                 [client](const ClientView& c) { return c.id == client; });
     return it == view.clients.end() ? nullptr : &*it;
 }
 
@@ -36,16 +37,21 @@ void Errand::follow(const Trace& trace, const ClusterView& view) {
     const Request& request = call->request;
     for (m_next = std::max(m_next, trace.firstKept()); m_next < trace.size(); ++m_next) {
         const Event& e = trace.at(m_next);
-        if (e.kind == EventKind::ClientWatchEvent && !m_notified && trace.text(e.text) == request.path()) m_notified = e;
+        if (e.kind == EventKind::ClientWatchEvent && !m_notified && trace.text(e.text) == request.path())
+            m_notified = e;
         if (m_reply || e.actor != ActorId(call->client)) continue;
-        if (!m_request && e.kind == EventKind::ClientRequest && e.args[2] == static_cast<std::int64_t>(request.op()) && trace.text(e.text) == request.path()) m_request = e;
+        if (!m_request && e.kind == EventKind::ClientRequest && e.args[2] == static_cast<std::int64_t>(request.op()) &&
+            trace.text(e.text) == request.path())
+            m_request = e;
         if (!m_request || e.kind != EventKind::ClientReply || e.args[1] != m_request->args[1]) continue;
         m_reply = e;
         m_path = trace.text(e.text);
-        // The trace holds no data. A znode that has not changed since the zxid of the reply holds what was read; so does a client that has made no call since.
+        // The trace holds no data. A znode that has not changed since the zxid of the reply holds what was read; so
+        // does a client that has made no call since.
         const Znode* znode = znodeAtServer(view, e.peer.server(), m_path);
         m_read = znode && znode->mzxid.value <= e.args[4] ? std::optional(znode->data) : std::nullopt;
-        if (const ClientView* c = clientIn(view, call->client); c && c->lastXid == e.args[1] && c->read.path == m_path) m_read = c->read.value;
+        if (const ClientView* c = clientIn(view, call->client); c && c->lastXid == e.args[1] && c->read.path == m_path)
+            m_read = c->read.value;
     }
 }
 
@@ -59,7 +65,8 @@ bool Errand::undo(EventId size) {
 const RecipeView* Errand::lockIn(const ClusterView& view) const {
     const auto* start = std::get_if<StartRecipe>(&m_command);
     const std::string& path = start ? start->options.path : std::get<LeaveRecipe>(m_command).path;
-    const auto it = std::find_if(view.recipes.begin(), view.recipes.end(), [&](const RecipeView& r) { return r.path == path; });
+    const auto it =
+        std::find_if(view.recipes.begin(), view.recipes.end(), [&](const RecipeView& r) { return r.path == path; });
     return it == view.recipes.end() ? nullptr : &*it;
 }
 
@@ -71,29 +78,37 @@ bool Errand::isAnswered(const ClusterView& view) const {
     }
     const RecipeView* lock = lockIn(view);
     if (!lock) return std::holds_alternative<LeaveRecipe>(m_command);
-    const auto any = [lock](RecipeState state) { return std::any_of(lock->parts.begin(), lock->parts.end(), [state](const RecipePartView& p) { return p.state == state; }); };
+    const auto any = [lock](RecipeState state) {
+        return std::any_of(lock->parts.begin(), lock->parts.end(),
+                           [state](const RecipePartView& p) { return p.state == state; });
+    };
     const auto* leave = std::get_if<LeaveRecipe>(&m_command);
     const ClientView* leaver = leave ? clientIn(view, leave->client) : nullptr;
-    return !(leaver && leaver->outstanding > 0) && !any(RecipeState::Starting) && (any(RecipeState::Holding) || !any(RecipeState::Waiting));
+    return !(leaver && leaver->outstanding > 0) && !any(RecipeState::Starting) &&
+           (any(RecipeState::Holding) || !any(RecipeState::Waiting));
 }
 
 QString Errand::words(const ClusterView& view) const {
     if (const auto* call = std::get_if<ClientCall>(&m_command)) {
         if (!m_notified) return callWords(*call);
-        return tr("%1 The watch of %2 fired: %3.").arg(callWords(*call), actorText(m_notified->actor), operandText(m_notified->args[1], OperandType::Watch));
+        return tr("%1 The watch of %2 fired: %3.")
+            .arg(callWords(*call), actorText(m_notified->actor), operandText(m_notified->args[1], OperandType::Watch));
     }
     const auto* connect = std::get_if<ConnectClient>(&m_command);
     if (!connect) return lockWords(view);
     const ClientView* client = clientIn(view, connect->client);
     if (!client || !client->connected) return tr("%1 is not connected.").arg(actorText(connect->client));
-    if (client->server == connect->server) return tr("%1 is connected to %2.").arg(actorText(client->id), actorText(client->server));
-    return tr("%1 is connected to %2 instead of %3.").arg(actorText(client->id), actorText(client->server), actorText(connect->server));
+    if (client->server == connect->server)
+        return tr("%1 is connected to %2.").arg(actorText(client->id), actorText(client->server));
+    return tr("%1 is connected to %2 instead of %3.")
+        .arg(actorText(client->id), actorText(client->server), actorText(connect->server));
 }
 
 QString Errand::lockWords(const ClusterView& view) const {
     const RecipeView* lock = lockIn(view);
     if (!lock) return tr("No client has the lock.");
-    const auto holders = std::count_if(lock->parts.begin(), lock->parts.end(), [](const RecipePartView& p) { return p.state == RecipeState::Holding; });
+    const auto holders = std::count_if(lock->parts.begin(), lock->parts.end(),
+                                       [](const RecipePartView& p) { return p.state == RecipeState::Holding; });
     if (holders != 1) return tr("The lock %1: %2.").arg(briefData(lock->path), recipeSummary(*lock));
     const auto who = [lock](std::initializer_list<RecipeState> states) {
         QStringList names;
@@ -105,13 +120,18 @@ QString Errand::lockWords(const ClusterView& view) const {
         .arg(briefData(lock->path), who({RecipeState::Holding}), who({RecipeState::Starting, RecipeState::Waiting}));
 }
 
-/// In all of its sentences %1 is the client, %2 the path, %3 the server, %4 the data, %5 the operation and %6 the error.
+/// In all of its sentences %1 is the client, %2 the path, %3 the server, %4 the data, %5 the operation and %6 the
+/// error.
 QString Errand::callWords(const ClientCall& call) const {
     const Request& request = call.request;
     QString pattern = tr("%1 has no answer yet to %5 %2.");
-    if (m_reply) pattern = error() == ErrorCode::Ok || (request.watch() && error() == ErrorCode::NoNode) ? successWords(request) : failureWords(request);
-    return filled(pattern, {actorText(call.client), briefData(m_reply ? m_path : request.path()), m_reply ? actorText(m_reply->peer) : QString(),
-                            briefData(request.op() == OpCode::GetData ? m_read.value_or("") : request.data()), operandText(static_cast<std::int64_t>(request.op()), OperandType::Op),
+    if (m_reply)
+        pattern = error() == ErrorCode::Ok || (request.watch() && error() == ErrorCode::NoNode) ? successWords(request)
+                                                                                                : failureWords(request);
+    return filled(pattern, {actorText(call.client), briefData(m_reply ? m_path : request.path()),
+                            m_reply ? actorText(m_reply->peer) : QString(),
+                            briefData(request.op() == OpCode::GetData ? m_read.value_or("") : request.data()),
+                            operandText(static_cast<std::int64_t>(request.op()), OperandType::Op),
                             m_reply ? operandText(m_reply->args[3], OperandType::Error) : QString()});
 }
 
@@ -120,7 +140,9 @@ QString Errand::successWords(const Request& request) const {
         case OpCode::Create: return tr("%1 created %2 with “%4” through %3.");
         case OpCode::SetData: return tr("%1 wrote “%4” to %2 through %3.");
         case OpCode::Delete: return tr("%1 deleted %2 through %3.");
-        case OpCode::Exists: return error() == ErrorCode::Ok ? tr("%1 set a watch for the next change of %2.") : tr("%1 set a watch for the creation of %2.");
+        case OpCode::Exists:
+            return error() == ErrorCode::Ok ? tr("%1 set a watch for the next change of %2.")
+                                            : tr("%1 set a watch for the creation of %2.");
         case OpCode::GetData:
             if (!m_read) return tr("%1 read %2 at %3. The znode has changed since then.");
             return m_read->empty() ? tr("%1 read %2 at %3: no data.") : tr("%1 read %2 at %3: “%4”.");
@@ -130,14 +152,20 @@ QString Errand::successWords(const Request& request) const {
 
 QString Errand::failureWords(const Request& request) const {
     switch (error()) {
-        case ErrorCode::NoNode: return request.op() == OpCode::Create ? tr("%3 told %1 that the parent of %2 does not exist (%6).") : tr("%3 told %1 that %2 does not exist (%6).");
+        case ErrorCode::NoNode:
+            return request.op() == OpCode::Create ? tr("%3 told %1 that the parent of %2 does not exist (%6).")
+                                                  : tr("%3 told %1 that %2 does not exist (%6).");
         case ErrorCode::NodeExists: return tr("%3 told %1 that %2 already exists (%6).");
         case ErrorCode::NotEmpty: return tr("%1 could not delete %2: delete its children first (%6).");
-        case ErrorCode::NoChildrenForEphemerals: return tr("%1 could not create %2: an ephemeral znode cannot have children (%6).");
+        case ErrorCode::NoChildrenForEphemerals:
+            return tr("%1 could not create %2: an ephemeral znode cannot have children (%6).");
         case ErrorCode::SessionExpired: return tr("The session of %1 has ended: connect the client again (%6).");
         case ErrorCode::ConnectionLoss:
-            return isWrite(request.op()) ? tr("%1 lost its connection and cannot know whether %2 was changed (%6).") : tr("%1 lost its connection before an answer came (%6).");
-        default: return isSpecialPath(request.path()) ? tr("%2 belongs to ZooKeeper itself: %5 was refused (%6).") : tr("%1's request %5 %2 was refused (%6).");
+            return isWrite(request.op()) ? tr("%1 lost its connection and cannot know whether %2 was changed (%6).")
+                                         : tr("%1 lost its connection before an answer came (%6).");
+        default:
+            return isSpecialPath(request.path()) ? tr("%2 belongs to ZooKeeper itself: %5 was refused (%6).")
+                                                 : tr("%1's request %5 %2 was refused (%6).");
     }
 }
 
@@ -146,7 +174,8 @@ std::vector<Command> Errand::remedy(const ClusterView& view) const {
     ClientCall call = std::get<ClientCall>(m_command);
     if (call.request.op() != OpCode::SetData && call.request.op() != OpCode::Create) return {};
     std::vector<Command> calls;
-    if (call.request.op() == OpCode::SetData) call.request = createRequest(call.request.path(), CreateMode::Persistent, call.request.data());
+    if (call.request.op() == OpCode::SetData)
+        call.request = createRequest(call.request.path(), CreateMode::Persistent, call.request.data());
     while (call.request.path().size() > 1 && !znodeAtServer(view, m_reply->peer.server(), call.request.path())) {
         calls.insert(calls.begin(), call);
         call.request = createRequest(std::string(parentPath(call.request.path())));

@@ -55,7 +55,8 @@ std::vector<EventId> storyOf(EventId last, const Trace& trace) {
 
 /// The command that this event follows from; kNoEvent if it follows from a timeout or a ping.
 EventId commandBehind(EventId id, const Trace& trace) {
-    for (int links = 0; links < kMaxSearched && trace.has(id) && !isNoise(trace.at(id)); ++links, id = trace.at(id).cause)
+    for (int links = 0; links < kMaxSearched && trace.has(id) && !isNoise(trace.at(id));
+         ++links, id = trace.at(id).cause)
         if (trace.at(id).kind == EventKind::Command) return id;
     return kNoEvent;
 }
@@ -65,7 +66,9 @@ EventId commandBehind(EventId id, const Trace& trace) {
 std::vector<EventId> storyOfState(const ServerView& server, const Trace& trace) {
     using enum EventKind;
     std::vector<EventId> story;
-    const auto has = [&](EventKind kind) { return std::ranges::any_of(story, [&](EventId id) { return trace.at(id).kind == kind; }); };
+    const auto has = [&](EventKind kind) {
+        return std::ranges::any_of(story, [&](EventId id) { return trace.at(id).kind == kind; });
+    };
     EventId id = trace.lastOf(server.id, trace.size());
     for (int searched = 0; id != kNoEvent && searched < kMaxSearched; ++searched, id = trace.lastOf(server.id, id)) {
         const Event& e = trace.at(id);
@@ -98,9 +101,11 @@ QString nextFor(ActorId actor, const ClusterView& view) {
         if (packet && pending.due >= packet->due) break;
         if (pending.actor != actor) continue;
         const QString wait = durationText(pending.due - view.now);
-        if (pending.what == PendingView::What::Disk) return Explanation::tr("Its disk finishes writing in %1.").arg(wait);
+        if (pending.what == PendingView::What::Disk)
+            return Explanation::tr("Its disk finishes writing in %1.").arg(wait);
         if (pending.what == PendingView::What::Timer && pending.detail == static_cast<int>(TimerKind::FinalizeWait))
-            return Explanation::tr("It accepts the result of the election in %1, unless a better vote arrives.").arg(wait);
+            return Explanation::tr("It accepts the result of the election in %1, unless a better vote arrives.")
+                .arg(wait);
     }
     if (!packet) return {};
     return filled(Explanation::tr("%1 from %2 arrives in %3."),
@@ -113,11 +118,14 @@ Explanation explainServer(const ServerView& server, const Trace& trace, const Cl
     std::vector<EventId> story = storyOfState(server, trace);
     if (server.life != ServerLife::Up) {
         const bool isFrozen = server.life == ServerLife::Frozen;
-        said.question = (isFrozen ? Explanation::tr("Why is %1 frozen?") : Explanation::tr("Why is %1 down?")).arg(name);
-        said.next = isFrozen ? Explanation::tr("It does nothing until it is thawed.") : Explanation::tr("It stays down until it is started.");
+        said.question =
+            (isFrozen ? Explanation::tr("Why is %1 frozen?") : Explanation::tr("Why is %1 down?")).arg(name);
+        said.next = isFrozen ? Explanation::tr("It does nothing until it is thawed.")
+                             : Explanation::tr("It stays down until it is started.");
     } else if (!server.outstanding.empty()) {
         const ProposalView& oldest = server.outstanding.front();
-        said.question = Explanation::tr("Why is %1 not committed yet?").arg(operandText(oldest.zxid.value, OperandType::Zxid));
+        said.question =
+            Explanation::tr("Why is %1 not committed yet?").arg(operandText(oldest.zxid.value, OperandType::Zxid));
         story = trace.has(oldest.reason) ? storyOf(oldest.reason, trace) : std::vector<EventId>();
     } else {
         said.question = Explanation::tr("Why is %1 %2?").arg(name, QString::fromUtf8(stateName(server.state)));
@@ -129,12 +137,15 @@ Explanation explainServer(const ServerView& server, const Trace& trace, const Cl
 
 }  // namespace
 
-Explanation explain(const Selection& selection, const Inspection& inspection, const Trace& trace, const ClusterView& view) {
+Explanation explain(const Selection& selection, const Inspection& inspection, const Trace& trace,
+                    const ClusterView& view) {
     const auto server = std::ranges::find(view.servers, selection.server, &ServerView::id);
-    if (selection.kind == Selection::Kind::Server && server != view.servers.end()) return explainServer(*server, trace, view);
+    if (selection.kind == Selection::Kind::Server && server != view.servers.end())
+        return explainServer(*server, trace, view);
     Explanation said;
     said.question = Explanation::tr("Why did this happen?");
-    const bool speaksForItself = selection.kind == Selection::Kind::Property || selection.kind == Selection::Kind::Variant ||
+    const bool speaksForItself = selection.kind == Selection::Kind::Property ||
+                                 selection.kind == Selection::Kind::Variant ||
                                  selection.kind == Selection::Kind::RecipePart || !trace.has(inspection.event);
     if (!speaksForItself) said.steps = stepsOf(storyOf(inspection.event, trace), trace);
     else if (!inspection.why.isEmpty()) said.steps.push_back({kNoEvent, inspection.why});

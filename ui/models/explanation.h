@@ -25,7 +25,8 @@ struct Explanation {
 };
 
 /// `inspection` is that of `selection`.
-Explanation explain(const Selection& selection, const Inspection& inspection, const Trace& trace, const ClusterView& view);
+Explanation explain(const Selection& selection, const Inspection& inspection, const Trace& trace,
+                    const ClusterView& view);
 /// The events that led to the answer of a question.
 Explanation explainAnswer(const std::vector<EventId>& story, const Trace& trace);
 

@@ -8,7 +8,9 @@ namespace zab {
 void FutureTrack::read(const Trace& trace, int texts) {
     const auto takeMomentsUpTo = [&](EventId end) {
         const auto& all = trace.moments();
-        for (std::size_t i = all.partitionPoint([this](const Event& e) { return e.id < m_next; }); i < all.end() && all[i].id < end; ++i) take(all[i], texts);
+        for (std::size_t i = all.partitionPoint([this](const Event& e) { return e.id < m_next; });
+             i < all.end() && all[i].id < end; ++i)
+            take(all[i], texts);
     };
     takeMomentsUpTo(trace.firstKept());
     for (EventId id = std::max(m_next, trace.firstKept()); id < trace.known(); ++id) take(trace.at(id), texts);
@@ -28,7 +30,8 @@ void FutureTrack::take(const Event& e, int texts) {
     constexpr std::size_t kMostEnds = 2000;
     m_next = e.id + 1;
     if (isNoise(e)) return;
-    if (e.time - m_lastHeard > kSilence && m_silences.size() < kMostEnds) m_silences.insert(m_silences.end(), {m_lastHeard, e.time});
+    if (e.time - m_lastHeard > kSilence && m_silences.size() < kMostEnds)
+        m_silences.insert(m_silences.end(), {m_lastHeard, e.time});
     m_lastHeard = e.time;
     switch (e.kind) {
         case EventKind::StateChanged:
@@ -63,13 +66,16 @@ void FutureTrack::take(const Event& e, int texts) {
 }
 
 void FutureTrack::setBand(SimTime from) {
-    const auto anyIs = [this](ServerState state) { return std::ranges::any_of(m_running, [state](const auto& server) { return server.second == state; }); };
+    const auto anyIs = [this](ServerState state) {
+        return std::ranges::any_of(m_running, [state](const auto& server) { return server.second == state; });
+    };
     Band band{from, Band::Kind::NoLeader, m_leaders};
     if (!m_leaders.empty()) band.kind = Band::Kind::Led;
     else if (anyIs(ServerState::Leading)) band.kind = Band::Kind::Recovery;
     else if (anyIs(ServerState::Looking)) band.kind = Band::Kind::Election;
     if (m_bands.back().from == from) m_bands.pop_back();
-    if (m_bands.empty() || m_bands.back().kind != band.kind || m_bands.back().leaders != band.leaders) m_bands.push_back(std::move(band));
+    if (m_bands.empty() || m_bands.back().kind != band.kind || m_bands.back().leaders != band.leaders)
+        m_bands.push_back(std::move(band));
 }
 
 }  // namespace zab

@@ -13,17 +13,14 @@ class FutureTrack {
 public:
     /// It lasts until the next one begins.
     struct Band {
-        enum class Kind : std::uint8_t { NoLeader,
-                                         Election,
-                                         Recovery,
-                                         Led };
+        enum class Kind : std::uint8_t { NoLeader, Election, Recovery, Led };
         SimTime from;
         Kind kind = Kind::NoLeader;
         std::map<ActorId, Epoch> leaders;  ///< Led: all that were established and have not stepped down
     };
 
-    /// Takes in what is new, also what lies ahead of the present moment; of what has left memory the moments. O(new events).
-    /// It has to be the same future each time. `texts`: so many its lesson has.
+    /// Takes in what is new, also what lies ahead of the present moment; of what has left memory the moments. O(new
+    /// events). It has to be the same future each time. `texts`: so many its lesson has.
     void read(const Trace& trace, int texts);
 
     /// Without what comes after that moment; for looking at, not for reading on.

@@ -18,7 +18,7 @@ namespace zab {
 namespace {
 
 constexpr EventId kNarrated = 20000;
-constexpr SimTime kNews = msec(100);   ///< a key moment is fresh for this long
+constexpr SimTime kNews = msec(100);  ///< a key moment is fresh for this long
 
 // clang-format off
 int importanceOfKind(const Event& e) {
@@ -47,7 +47,8 @@ int importanceOfKind(const Event& e) {
 }
 // clang-format on
 
-/// The best of the newest moment from `first` on that has an event of any worth. A command begins a new moment even if the clock stands.
+/// The best of the newest moment from `first` on that has an event of any worth. A command begins a new moment even if
+/// the clock stands.
 template <class Worth>
 const Event* bestOfNewest(const Trace& trace, EventId first, Worth worthOf) {
     const Event* found = nullptr;
@@ -55,7 +56,8 @@ const Event* bestOfNewest(const Trace& trace, EventId first, Worth worthOf) {
     for (EventId id = trace.size() - 1; id >= first && (!found || trace.at(id).time == found->time); --id) {
         const Event& e = trace.at(id);
         const int worth = worthOf(e);
-        const bool earlierFall = worth == best && e.kind == EventKind::Violation;  // of several that fall at once, the first
+        const bool earlierFall =
+            worth == best && e.kind == EventKind::Violation;  // of several that fall at once, the first
         if (worth > best || earlierFall) found = &e, best = worth;
         if (e.kind == EventKind::Command) break;
     }
@@ -101,13 +103,16 @@ QString stepCaptionOf(const TraceFeed& feed, bool stepsFinely) {
     return headlineOf(n, feed);
 }
 
-QString headlineOf(const Narration& n, const TraceFeed& feed) { return headlineOf(n, feed.trace(), feed.view()->now, feed.progress()); }
+QString headlineOf(const Narration& n, const TraceFeed& feed) {
+    return headlineOf(n, feed.trace(), feed.view()->now, feed.progress());
+}
 
 QString headlineOf(const Narration& n, const Trace& trace, SimTime now, const Progress& progress) {
     const bool inLesson = progress.branch.tells;
     // A comparison takes the lesson along, also past questions that nobody has seen: their answers are not told.
     const bool isPassed = n.text && progress.comparison && !progress.asks && n.text->time < now;
-    if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison))) return narrate(*n.text, trace);
+    if (n.text && !isPassed && (inLesson || (n.text->id + 1 == trace.size() && !progress.comparison)))
+        return narrate(*n.text, trace);
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
     if (progress.comparison) return twinHeadline(trace, now, progress.caption);
     if (progress.caption && !(inLesson && (n.milestone || n.question))) return captionText(*progress.caption);

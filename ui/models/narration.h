@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which events the words under the stage tell. It depends on nothing but the trace, so that a step back tells what was told before.
+// Which events the words under the stage tell. It depends on nothing but the trace, so that a step back tells what was
+// told before.
 #pragma once
 
 #include "engine/trace/trace.h"

@@ -7,7 +7,8 @@ namespace {
 /// Votes and pings carry a zxid too, but are not about that write.
 Zxid writeBehind(const Event& e) {
     using M = MessageType;
-    const bool ofWrite = e.message == M::None || e.message == M::Proposal || e.message == M::Ack || e.message == M::Commit || e.message == M::Inform;
+    const bool ofWrite = e.message == M::None || e.message == M::Proposal || e.message == M::Ack ||
+                         e.message == M::Commit || e.message == M::Inform;
     const std::span<const Operand> operands = operandsOf(e);
     return ofWrite && e.rule == RuleId{} && !operands.empty() && operands[0].name == "zxid" ? Zxid{e.args[0]} : Zxid();
 }

@@ -8,15 +8,19 @@
 namespace zab {
 namespace {
 
-bool takesPart(const RecipePartView& part) { return part.state != RecipeState::Done && part.state != RecipeState::Lost; }
+bool takesPart(const RecipePartView& part) {
+    return part.state != RecipeState::Done && part.state != RecipeState::Lost;
+}
 
 const RecipeView* lastLock(const ClusterView& view) {
-    const auto found = std::find_if(view.recipes.rbegin(), view.recipes.rend(), [](const RecipeView& r) { return r.kind == RecipeKind::Lock; });
+    const auto found = std::find_if(view.recipes.rbegin(), view.recipes.rend(),
+                                    [](const RecipeView& r) { return r.kind == RecipeKind::Lock; });
     return found == view.recipes.rend() ? nullptr : &*found;
 }
 
 bool isUsable(const ClientView& client, const ClusterView& view) {
-    const bool isServed = client.connected && view.servers.at(static_cast<std::size_t>(client.server.value - 1)).serving;
+    const bool isServed =
+        client.connected && view.servers.at(static_cast<std::size_t>(client.server.value - 1)).serving;
     return isServed && client.alive && !isRealClient(client.id) && !client.frozen && client.cutFrom.empty();
 }
 
@@ -34,7 +38,8 @@ ConnectClient RequestPlanner::connectNew(ServerId server) {
     const auto cost = [this](const ServerView& s) {
         const auto isHere = [&s](const Command& c) { return std::get<ConnectClient>(c).server == s.id; };
         const bool works = s.life == ServerLife::Up && s.serving;
-        return std::tuple(!works, s.leader != m_view.leader, s.id == m_view.leader, s.sessions + std::ranges::count_if(m_connects, isHere));
+        return std::tuple(!works, s.leader != m_view.leader, s.id == m_view.leader,
+                          s.sessions + std::ranges::count_if(m_connects, isHere));
     };
     if (!server) server = std::ranges::min_element(m_view.servers, {}, cost)->id;
     const ConnectClient connect{{newClient(m_view).value + static_cast<int>(m_connects.size())}, server, {}};
@@ -46,9 +51,13 @@ ClientId RequestPlanner::client(const std::vector<ClientId>& taken, bool follows
     const ActorId at = followsSelection ? m_at : ActorId();
     const auto isFree = [&taken](ClientId id) { return std::ranges::count(taken, id) == 0; };
     if (at.isClient() && !isRealClient(at.client()) && isFree(at.client())) return at.client();
-    const bool serves = at.isServer() && m_view.servers.at(static_cast<std::size_t>(at.value - 1)).life == ServerLife::Up;
+    const bool serves =
+        at.isServer() && m_view.servers.at(static_cast<std::size_t>(at.value - 1)).life == ServerLife::Up;
     for (const ClientView& c : m_view.clients) {
-        const bool isAtRightServer = serves ? c.server == at.server() : isUsable(c, m_view) && m_view.servers.at(static_cast<std::size_t>(c.server.value - 1)).leader == m_view.leader;
+        const bool isAtRightServer =
+            serves ? c.server == at.server()
+                   : isUsable(c, m_view) &&
+                         m_view.servers.at(static_cast<std::size_t>(c.server.value - 1)).leader == m_view.leader;
         if (isUsable(c, m_view) && isFree(c.id) && isAtRightServer) return c.id;
     }
     return connectNew(serves ? at.server() : ServerId()).client;
@@ -68,7 +77,8 @@ void RequestPlanner::ensure(ClientId by, std::string_view path, const std::strin
 RequestPlan RequestPlanner::write(const std::string& path, const std::string& data) {
     const ClientId by = client({}, true);
     ensure(by, parentPath(path), {});
-    const Request request = tree().find(path) ? Request(OpCode::SetData, path, false, data) : createRequest(path, CreateMode::Persistent, data);
+    const Request request = tree().find(path) ? Request(OpCode::SetData, path, false, data)
+                                              : createRequest(path, CreateMode::Persistent, data);
     return {{m_connects, m_creates}, ClientCall{by, request}};
 }
 

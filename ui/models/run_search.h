@@ -26,7 +26,8 @@ public:
         QString text;
     };
 
-    /// A znode is found on the server whose tree `lens` shows, else on any other; pings and timers only if it shows them.
+    /// A znode is found on the server whose tree `lens` shows, else on any other; pings and timers only if it shows
+    /// them.
     RunSearch(SearchWords words, Trace trace, std::shared_ptr<const ClusterView> view, const Lens& lens);
 
     /// What it finds until then.
@@ -47,7 +48,7 @@ private:
     std::vector<std::pair<const ServerView*, std::string>> m_paths;  ///< still to be visited, from the back
     std::set<std::string> m_znodes;                                  ///< found
     EventId m_before;                                                ///< events before this one are still to be read
-    std::size_t m_moments;                                           ///< likewise of the moments, which outlive the other events
+    std::size_t m_moments;  ///< likewise of the moments, which outlive the other events
     int m_events = 0;
     QHash<std::uint64_t, bool> m_forms;  ///< events that differ only in their numbers are put into words once
 };

@@ -10,14 +10,18 @@ namespace zab {
 
 bool Timeline::goesOnIn(const Trace& trace) const {
     const EventId last = m_trace.size() - 1;
-    return m_trace.has(last) && trace.firstKept() >= m_trace.firstKept() && trace.firstKept() <= last && last < trace.known() && trace.at(last) == m_trace.at(last);
+    return m_trace.has(last) && trace.firstKept() >= m_trace.firstKept() && trace.firstKept() <= last &&
+           last < trace.known() && trace.at(last) == m_trace.at(last);
 }
 
-/// The same history, of which another stretch is in memory. Every command is a moment, so another history has other moments.
+/// The same history, of which another stretch is in memory. Every command is a moment, so another history has other
+/// moments.
 bool Timeline::isToldAlready(const Trace& trace, SimTime played) const {
     const auto &before = m_trace.moments(), &now = trace.moments();
     const std::size_t count = before.end();
-    if (count == 0 || now.end() < count || !(now[count - 1] == before[count - 1]) || (now.end() > count && now[count].id < m_told.events)) return false;
+    if (count == 0 || now.end() < count || !(now[count - 1] == before[count - 1]) ||
+        (now.end() > count && now[count].id < m_told.events))
+        return false;
     return played >= m_told.time && trace.firstKept() >= m_toldFrom && trace.firstKept() <= m_told.events;
 }
 
@@ -54,12 +58,14 @@ void Timeline::follow(const Trace& trace, const ClusterView& view, SimTime playe
     // After a jump far back, only the moments are left of what came later.
     m_end.events = std::max(m_end.events, m_trace.size());
     const auto& moments = m_trace.moments();
-    for (std::size_t i = moments.partitionPoint([this](const Event& e) { return e.id < m_told.events; }); i < moments.end(); ++i) {
+    for (std::size_t i = moments.partitionPoint([this](const Event& e) { return e.id < m_told.events; });
+         i < moments.end(); ++i) {
         takeMark(moments[i]);
         m_compressed.pass(moments[i].time);
         m_end.events = moments[i].id + 1;
     }
-    m_end.time = std::max({played, view.now, m_compressed.last(), m_trace.has(m_trace.size() - 1) ? m_trace.at(m_trace.size() - 1).time : SimTime()});
+    m_end.time = std::max({played, view.now, m_compressed.last(),
+                           m_trace.has(m_trace.size() - 1) ? m_trace.at(m_trace.size() - 1).time : SimTime()});
     if (m_end.events > m_told.events) m_compressed.pass(m_end.time);
     m_compressed.note(m_end.time);
 }
@@ -82,14 +88,17 @@ void Timeline::learnFrom(const ClusterView& view) {
     if (m_trace.firstKept() == 0) return;
     const auto learn = [&](ActorId actor, LaneBand::State state, ServerId server) {
         std::vector<LaneBand>& all = m_bands[actor];
-        auto band = std::partition_point(all.begin(), all.end(), [&](const LaneBand& b) { return b.from.events <= view.events; });
-        while (band != all.begin() && (--band)->state == LaneBand::State::Unknown && band->from.events > m_trace.firstKept()) {
+        auto band = std::partition_point(all.begin(), all.end(),
+                                         [&](const LaneBand& b) { return b.from.events <= view.events; });
+        while (band != all.begin() && (--band)->state == LaneBand::State::Unknown &&
+               band->from.events > m_trace.firstKept()) {
             band->state = state;
             band->server = server;
         }
     };
     for (const ServerView& s : view.servers) learn(s.id, static_cast<LaneBand::State>(s.state), {});
-    for (const ClientView& c : view.clients) learn(c.id, c.connected ? LaneBand::State::Connected : LaneBand::State::Unconnected, c.server);
+    for (const ClientView& c : view.clients)
+        learn(c.id, c.connected ? LaneBand::State::Connected : LaneBand::State::Unconnected, c.server);
 }
 
 void Timeline::take(const Event& e) {
@@ -113,7 +122,8 @@ const Stroke* Timeline::strokeOf(const Event& e) const {
 
 void Timeline::takeStroke(const Event& e) {
     const bool ends = e.kind == EventKind::PacketDelivered || e.kind == EventKind::PacketLost;
-    if (!ends && e.kind != EventKind::PacketSent && e.kind != EventKind::TimerFired && e.kind != EventKind::FsyncDone) return;
+    if (!ends && e.kind != EventKind::PacketSent && e.kind != EventKind::TimerFired && e.kind != EventKind::FsyncDone)
+        return;
     Strokes& strokes = m_strokes[static_cast<std::size_t>(trafficOf(e))];
     if (ends) {
         const Stroke* sent = strokeOf(e);
@@ -128,7 +138,9 @@ void Timeline::takeState(const Event& e) {
     using K = EventKind;
     using S = LaneBand::State;
     const auto become = [&](S state) {
-        setBand(e.actor, {{}, state, state == S::Connected ? e.peer.server() : ServerId(), false, lastBand(e.actor).cutOff}, RunSpot::after(e));
+        setBand(e.actor,
+                {{}, state, state == S::Connected ? e.peer.server() : ServerId(), false, lastBand(e.actor).cutOff},
+                RunSpot::after(e));
     };
     const auto turn = [&](bool LaneBand::*flag, bool on) {
         LaneBand band = lastBand(e.actor);
@@ -146,10 +158,13 @@ void Timeline::takeState(const Event& e) {
         case K::ClientDisconnected:
         case K::ClientRefused: return become(S::Unconnected);
         case K::ClientReply:  // a real client has no Disconnect behind it
-            if (e.args[2] == static_cast<std::int64_t>(OpCode::CloseSession) && isRealClient(e.actor.client())) become(S::Unconnected);
+            if (e.args[2] == static_cast<std::int64_t>(OpCode::CloseSession) && isRealClient(e.actor.client()))
+                become(S::Unconnected);
             return;
         case K::PacketSent:  // all that tells of a client that closes or crashes
-            if (e.message == MessageType::Disconnect && e.actor.isClient() && ActorId(lastBand(e.actor).server) == e.peer) become(S::Unconnected);
+            if (e.message == MessageType::Disconnect && e.actor.isClient() &&
+                ActorId(lastBand(e.actor).server) == e.peer)
+                become(S::Unconnected);
             return;
         case K::ClientSessionExpired: return become(S::Expired);
         case K::ServerFrozen:
@@ -200,7 +215,9 @@ void Timeline::takeMark(const Event& e) {
 
 LaneBand Timeline::lastBand(ActorId actor) const {
     const std::span<const LaneBand> all = bands(actor);
-    return all.empty() ? LaneBand{{}, actor.isServer() ? LaneBand::State::Down : LaneBand::State::Unconnected, {}, false, false} : all.back();
+    return all.empty()
+               ? LaneBand{{}, actor.isServer() ? LaneBand::State::Down : LaneBand::State::Unconnected, {}, false, false}
+               : all.back();
 }
 
 void Timeline::setBand(ActorId actor, LaneBand band, RunSpot from) {
@@ -218,7 +235,8 @@ std::span<const LaneBand> Timeline::bands(ActorId actor) const {
 
 RunSpot Timeline::keptFrom() const {
     if (m_trace.firstKept() == 0) return {};
-    return m_trace.has(m_trace.firstKept()) ? RunSpot::after(m_trace.at(m_trace.firstKept())) : RunSpot{m_trace.size(), m_lastHeard};
+    return m_trace.has(m_trace.firstKept()) ? RunSpot::after(m_trace.at(m_trace.firstKept()))
+                                            : RunSpot{m_trace.size(), m_lastHeard};
 }
 
 RunSpot Timeline::keptTo() const {
@@ -229,7 +247,8 @@ RunSpot Timeline::keptTo() const {
 EventId Timeline::neighbour(EventId event, bool forward, TrafficSet shown) const {
     EventId best = kNoEvent;
     const auto look = [&](const auto& all, auto idOf) {
-        const auto next = std::partition_point(all.begin(), all.end(), [&](const auto& one) { return idOf(one) < event + (forward ? 1 : 0); });
+        const auto next = std::partition_point(all.begin(), all.end(),
+                                               [&](const auto& one) { return idOf(one) < event + (forward ? 1 : 0); });
         if (next == (forward ? all.end() : all.begin())) return;
         const EventId id = idOf(forward ? *next : *(next - 1));
         if (best == kNoEvent || (id < best) == forward) best = id;
@@ -250,7 +269,9 @@ RunSpot Timeline::spotAt(double place, AxisMeasure measure) const {
     if (place < 0) return {};
     if (place >= placeOf(m_end, measure)) return m_end;
     const auto lastMark = [&] {
-        const auto next = std::partition_point(m_marks.begin(), m_marks.end(), [&](const Mark& m) { return placeOf(RunSpot::after(m.event), measure) <= place; });
+        const auto next = std::partition_point(m_marks.begin(), m_marks.end(), [&](const Mark& m) {
+            return placeOf(RunSpot::after(m.event), measure) <= place;
+        });
         return next == m_marks.begin() ? RunSpot() : RunSpot::after((next - 1)->event);
     };
     if (measure == AxisMeasure::Events) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A whole run, also what lies after the moment of the stage, arranged for drawing: states, packets, rare events, and three ways to measure.
+// A whole run, also what lies after the moment of the stage, arranged for drawing: states, packets, rare events, and
+// three ways to measure.
 #pragma once
 
 #include "engine/lab/cluster_view.h"
@@ -13,9 +14,7 @@
 namespace zab {
 
 /// What a place on the axis counts: microseconds, events, or microseconds without the silences.
-enum class AxisMeasure : std::uint8_t { Time,
-                                        Events,
-                                        Compressed };
+enum class AxisMeasure : std::uint8_t { Time, Events, Compressed };
 
 /// A moment of a run: so many events have happened, and it is that late.
 struct RunSpot {
@@ -28,15 +27,17 @@ struct RunSpot {
 /// What a server or a client is, until its next band begins.
 struct LaneBand {
     /// The first four as ServerState. Unknown: the events that would tell have left memory.
-    enum class State : std::uint8_t { Looking,
-                                      Following,
-                                      Leading,
-                                      Observing,
-                                      Down,
-                                      Connected,
-                                      Unconnected,
-                                      Expired,
-                                      Unknown };
+    enum class State : std::uint8_t {
+        Looking,
+        Following,
+        Leading,
+        Observing,
+        Down,
+        Connected,
+        Unconnected,
+        Expired,
+        Unknown
+    };
     RunSpot from;
     State state = State::Down;
     ServerId server;  ///< Connected: to which
@@ -53,10 +54,14 @@ public:
         int beat = 0;  ///< texts of the lesson up to it, itself included
     };
 
-    /// Takes in all that the trace knows; `played`: how far the run has come. O(new events) where it is the same history, else O(kept events).
+    /// Takes in all that the trace knows; `played`: how far the run has come. O(new events) where it is the same
+    /// history, else O(kept events).
     void follow(const Trace& trace, const ClusterView& view, SimTime played);
     /// Clients that are still to come have their lanes from the start, so that no lane moves.
-    void expectClients(int last) { last > kMostOwnClients ? m_real = std::max(m_real, last - kMostOwnClients) : m_clients = std::max(m_clients, last); }
+    void expectClients(int last) {
+        last > kMostOwnClients ? m_real = std::max(m_real, last - kMostOwnClients)
+                               : m_clients = std::max(m_clients, last);
+    }
 
     /// All known events have happened in it.
     const Trace& trace() const { return m_trace; }
@@ -69,8 +74,16 @@ public:
 
     int lanes() const { return m_servers + m_clients + m_real; }
     /// The real clients stand right behind those of the lab that there are.
-    ActorId actorOf(int lane) const { return lane < m_servers ? ActorId(ServerId{lane + 1}) : ActorId(ClientId{lane - m_servers + 1 + (lane < m_servers + m_clients ? 0 : kMostOwnClients - m_clients)}); }
-    int laneOfRank(int rank) const { return rank > kClientRanks ? m_servers + rank - kClientRanks - 1 - (rank > kClientRanks + kMostOwnClients ? kMostOwnClients - m_clients : 0) : rank - 1; }
+    ActorId actorOf(int lane) const {
+        return lane < m_servers ? ActorId(ServerId{lane + 1})
+                                : ActorId(ClientId{lane - m_servers + 1 +
+                                                   (lane < m_servers + m_clients ? 0 : kMostOwnClients - m_clients)});
+    }
+    int laneOfRank(int rank) const {
+        return rank > kClientRanks ? m_servers + rank - kClientRanks - 1 -
+                                         (rank > kClientRanks + kMostOwnClients ? kMostOwnClients - m_clients : 0)
+                                   : rank - 1;
+    }
     int laneOf(ActorId actor) const { return laneOfRank(laneRank(actor)); }
     /// Oldest first; none before the first thing that happens to it.
     std::span<const LaneBand> bands(ActorId actor) const;
@@ -78,12 +91,14 @@ public:
     const Strokes& strokes(std::size_t traffic) const { return m_strokes[traffic]; }
     /// The stroke that the event begins or ends, or nullptr.
     const Stroke* strokeOf(const Event& e) const;
-    /// The time line as a list: the next or the previous event that begins a stroke of these kinds, a band or a mark. kNoEvent at its ends.
+    /// The time line as a list: the next or the previous event that begins a stroke of these kinds, a band or a mark.
+    /// kNoEvent at its ends.
     EventId neighbour(EventId event, bool forward, TrafficSet shown) const;
 
     const CompressedTime& compressed() const { return m_compressed; }
     double placeOf(RunSpot spot, AxisMeasure measure) const;
-    /// After all that happens up to that place, within the run. Where events have left memory, it counts to the last mark. O(log events).
+    /// After all that happens up to that place, within the run. Where events have left memory, it counts to the last
+    /// mark. O(log events).
     RunSpot spotAt(double place, AxisMeasure measure) const;
 
 private:

@@ -39,10 +39,13 @@ void Strokes::forgetBefore(EventId first) {
 
 std::size_t Strokes::before(EventId event) const {
     const auto earlier = [event](const Stroke& s) { return s.begin < event; };
-    const auto blocks = static_cast<std::size_t>(std::partition_point(m_blocks.begin(), m_blocks.end(), earlier) - m_blocks.begin());
+    const auto blocks =
+        static_cast<std::size_t>(std::partition_point(m_blocks.begin(), m_blocks.end(), earlier) - m_blocks.begin());
     if (blocks == 0) return 0;
     const Stroke* all = m_all.data();
-    return static_cast<std::size_t>(std::partition_point(all + (blocks - 1) * kBlock, all + std::min(blocks * kBlock, m_all.size()), earlier) - all);
+    return static_cast<std::size_t>(
+        std::partition_point(all + (blocks - 1) * kBlock, all + std::min(blocks * kBlock, m_all.size()), earlier) -
+        all);
 }
 
 const Stroke* Strokes::find(EventId begin) const {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The packets, timers and fsyncs of a run in flat arrays, one for each kind, so that a kind that is hidden costs nothing.
+// The packets, timers and fsyncs of a run in flat arrays, one for each kind, so that a kind that is hidden costs
+// nothing.
 #pragma once
 
 #include "engine/base/event.h"
@@ -12,16 +13,7 @@
 namespace zab {
 
 /// What a chip of the time line shows or hides.
-enum class Traffic : std::uint8_t { Votes,
-                                    Sync,
-                                    Proposals,
-                                    Acks,
-                                    Commits,
-                                    Clients,
-                                    Connections,
-                                    Disk,
-                                    Pings,
-                                    Timers };
+enum class Traffic : std::uint8_t { Votes, Sync, Proposals, Acks, Commits, Clients, Connections, Disk, Pings, Timers };
 constexpr std::size_t kTrafficKinds = 10;
 using TrafficSet = std::bitset<kTrafficKinds>;
 /// Of an event about a packet, a timer or an fsync.

@@ -13,26 +13,36 @@ std::size_t twinSideOf(const TraceFeed& feed) {
     return progress.comparison && progress.comparison->beside < progress.branch.id ? 1 : 0;
 }
 
-const TraceFeed& twinAt(const TraceFeed& shown, std::size_t side) { return side == twinSideOf(shown) ? shown : shown.beside(); }
+const TraceFeed& twinAt(const TraceFeed& shown, std::size_t side) {
+    return side == twinSideOf(shown) ? shown : shown.beside();
+}
 
-QString TwinWords::of(std::size_t side, const QString& words) { return words.isEmpty() ? words : tr("%1: %2").arg(letter(side), words); }
+QString TwinWords::of(std::size_t side, const QString& words) {
+    return words.isEmpty() ? words : tr("%1: %2").arg(letter(side), words);
+}
 
-std::vector<DifferenceWords> TwinWords::differences(const TraceFeed& shown) { return shown.differences() ? differenceWords(*shown.differences()) : std::vector<DifferenceWords>(); }
+std::vector<DifferenceWords> TwinWords::differences(const TraceFeed& shown) {
+    return shown.differences() ? differenceWords(*shown.differences()) : std::vector<DifferenceWords>();
+}
 
 QString TwinWords::summary(const TraceFeed& shown, const std::vector<DifferenceWords>& differences) {
     constexpr std::size_t kMostTold = 4;
     QStringList told;
-    for (const DifferenceWords& d : std::span(differences).first(std::min(kMostTold, differences.size()))) told << tr("%1 (A: %2; B: %3)").arg(d.subject, d.a, d.b);
+    for (const DifferenceWords& d : std::span(differences).first(std::min(kMostTold, differences.size())))
+        told << tr("%1 (A: %2; B: %3)").arg(d.subject, d.a, d.b);
     if (!told.isEmpty()) return tr("Differs now: %1").arg(listText(told));
     const std::optional<Parting> parting = shown.progress().comparison.value_or(SideBySide()).parting;
     if (!parting) return tr("Both futures are equal here.");
-    if (parting->time < shown.view()->now) return tr("Both futures are equal here. They parted at %1.").arg(timeText(parting->time));
+    if (parting->time < shown.view()->now)
+        return tr("Both futures are equal here. They parted at %1.").arg(timeText(parting->time));
     return tr("Both futures are equal here. They part at %1.").arg(timeText(parting->time));
 }
 
 QString TwinWords::clocks(const TraceFeed& shown) {
     const SimTime a = twinAt(shown, 0).view()->now, b = twinAt(shown, 1).view()->now;
-    const QString when = a == b ? tr("at the same time") : tr("%1 is later by %2").arg(letter(a > b ? 0 : 1), durationText(std::max(a - b, b - a)));
+    const QString when = a == b
+                             ? tr("at the same time")
+                             : tr("%1 is later by %2").arg(letter(a > b ? 0 : 1), durationText(std::max(a - b, b - a)));
     switch (shown.progress().comparison.value_or(SideBySide()).meeting.value_or(EventKind::Count_)) {
         case EventKind::LeaderEstablished: return tr("Both have a leader: %1.").arg(when);
         case EventKind::Committed: return tr("Both have committed a write: %1.").arg(when);
@@ -46,11 +56,14 @@ QString TwinWords::clocks(const TraceFeed& shown) {
 }
 
 QStringList TwinWords::spoken(const TraceFeed& shown) {
-    QStringList lines{tr("Two futures. A: %1. B: %2.").arg(branchName(twinAt(shown, 0).progress().branch), branchName(twinAt(shown, 1).progress().branch)),
-                      tr("You act in %1.").arg(letter(twinSideOf(shown))), clocks(shown)};
+    QStringList lines{
+        tr("Two futures. A: %1. B: %2.")
+            .arg(branchName(twinAt(shown, 0).progress().branch), branchName(twinAt(shown, 1).progress().branch)),
+        tr("You act in %1.").arg(letter(twinSideOf(shown))), clocks(shown)};
     for (std::size_t side = 0; side < 2; ++side) {
         const TraceFeed& feed = twinAt(shown, side);
-        if (feed.progress().asks || !twinAt(shown, 1 - side).progress().asks) lines << of(side, headlineOf(narrationOf(feed.trace()), feed));
+        if (feed.progress().asks || !twinAt(shown, 1 - side).progress().asks)
+            lines << of(side, headlineOf(narrationOf(feed.trace()), feed));
     }
     return lines << summary(shown, differences(shown));
 }

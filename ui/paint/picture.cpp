@@ -21,7 +21,8 @@ void Picture::add(const Picture& part, QPointF at) {
 
 Picture pictureOf(StageScene scene, const Theme& theme) {
     Picture picture{scene.size, theme.color(Ink::Surface), std::move(scene.still)};
-    for (std::vector<ShapeGroup>* above : {&scene.packets, &scene.bubbles}) std::ranges::move(*above, std::back_inserter(picture.groups));
+    for (std::vector<ShapeGroup>* above : {&scene.packets, &scene.bubbles})
+        std::ranges::move(*above, std::back_inserter(picture.groups));
     return picture;
 }
 
@@ -41,7 +42,8 @@ QByteArray pdfOf(const Picture& picture) {
     QBuffer bytes;
     bytes.open(QIODevice::WriteOnly);
     QPdfWriter pdf(&bytes);
-    pdf.setPageLayout(QPageLayout(QPageSize(picture.size / kPixelsPerInch, QPageSize::Inch, {}, QPageSize::ExactMatch), QPageLayout::Portrait, {}));
+    pdf.setPageLayout(QPageLayout(QPageSize(picture.size / kPixelsPerInch, QPageSize::Inch, {}, QPageSize::ExactMatch),
+                                  QPageLayout::Portrait, {}));
     pdf.setResolution(kPixelsPerInch);
     pdf.setTitle(picture.title);
     pdf.setCreator(QStringLiteral("ZabLab"));

@@ -25,7 +25,8 @@ QList<QLineF> hatchLines(const Shape& rect) {
     const QRectF& r = rect.rect;
     QList<QLineF> lines;
     for (int i = 0; i * rect.hatchStep < r.width() + r.height(); ++i) {
-        const double x = r.left() - r.height() + i * rect.hatchStep, from = std::max(0.0, r.left() - x), to = std::min(r.height(), r.right() - x);
+        const double x = r.left() - r.height() + i * rect.hatchStep, from = std::max(0.0, r.left() - x),
+                     to = std::min(r.height(), r.right() - x);
         QPointF a(x + from, r.bottom() - from), b(x + to, r.bottom() - to);
         const QPointF step(0.5, -0.5);
         while (a.x() < b.x() && !isInsideOf(rect, a)) a += step;

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shapes as SVG. Qt's generator knows only a painter: it would write a bitmap for each icon, no width for a text, and one theme.
+// Shapes as SVG. Qt's generator knows only a painter: it would write a bitmap for each icon, no width for a text, and
+// one theme.
 #pragma once
 
 #include "ui/paint/picture.h"
 
 namespace zab {
 
-/// One element, with its look apart: a file has that in attributes, which slide programs read; a web page in classes, which have two themes.
+/// One element, with its look apart: a file has that in attributes, which slide programs read; a web page in classes,
+/// which have two themes.
 struct SvgElement {
     const char* tag = "";
     QString geometry;  ///< attributes, each with a blank before it

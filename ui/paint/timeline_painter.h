@@ -6,7 +6,8 @@
 
 namespace zab {
 
-/// A line costs by its length: where all together are long they become thin, and then lose their smoothing. One that is lit never does.
+/// A line costs by its length: where all together are long they become thin, and then lose their smoothing. One that is
+/// lit never does.
 void paintTimeline(QPainter& painter, StagePainter& shapes, const StageScene& scene);
 
 }  // namespace zab

@@ -32,14 +32,19 @@ constexpr int kPhoneShutBothWays = 2;  // SHUT_RDWR, and Windows' SD_BOTH
 int phoneConnectionsAllowed(int wanted) {
 #ifdef Q_OS_UNIX
     rlimit files{};
-    if (getrlimit(RLIMIT_NOFILE, &files) == 0 && files.rlim_cur < 1024) return std::min(wanted, int(files.rlim_cur) / 2);
+    if (getrlimit(RLIMIT_NOFILE, &files) == 0 && files.rlim_cur < 1024)
+        return std::min(wanted, int(files.rlim_cur) / 2);
 #endif
     return wanted;
 }
 
 PhoneRequest phoneRequestOf(MHD_Connection* connection, const char* method, const char* path) {
-    const auto header = [&](const char* name) { return MHD_lookup_connection_value(connection, MHD_HEADER_KIND, name); };
-    const auto argument = [&](const char* name) { return QByteArray(MHD_lookup_connection_value(connection, MHD_GET_ARGUMENT_KIND, name)); };
+    const auto header = [&](const char* name) {
+        return MHD_lookup_connection_value(connection, MHD_HEADER_KIND, name);
+    };
+    const auto argument = [&](const char* name) {
+        return QByteArray(MHD_lookup_connection_value(connection, MHD_GET_ARGUMENT_KIND, name));
+    };
     const char* const origin = header("Origin");
     const char* const length = header("Content-Length");
     return {.method = method,
@@ -57,7 +62,8 @@ MHD_Result sendToPhone(MHD_Connection* connection, const PhoneReply& reply) {
     // All who fetch a picture share its bytes.
     auto* body = new QByteArray(reply.body);
     const auto release = [](void* held) { delete static_cast<QByteArray*>(held); };
-    MHD_Response* response = MHD_create_response_from_buffer_with_free_callback_cls(body->size(), const_cast<char*>(body->constData()), release, body);
+    MHD_Response* response = MHD_create_response_from_buffer_with_free_callback_cls(
+        body->size(), const_cast<char*>(body->constData()), release, body);
     if (!response) {
         delete body;
         return MHD_NO;
@@ -68,9 +74,10 @@ MHD_Result sendToPhone(MHD_Connection* connection, const PhoneReply& reply) {
     MHD_add_response_header(response, "X-Content-Type-Options", "nosniff");
     MHD_add_response_header(response, "Referrer-Policy", "same-origin");
     MHD_add_response_header(response, "Cross-Origin-Resource-Policy", "same-origin");
-    MHD_add_response_header(response, "Content-Security-Policy",
-                            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
-                            "base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
+    MHD_add_response_header(
+        response, "Content-Security-Policy",
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+        "base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
     if (!reply.location.isEmpty()) MHD_add_response_header(response, "Location", reply.location.constData());
     const MHD_Result result = MHD_queue_response(connection, reply.status, response);
     MHD_destroy_response(response);
@@ -102,18 +109,21 @@ struct PhoneServer::Private {
         return lines.erase(line);
     }
 
-    /// Of the address with most connections the oldest goes, and one that says nothing before one that is being answered.
+    /// Of the address with most connections the oldest goes, and one that says nothing before one that is being
+    /// answered.
     void makeRoom() {
         std::map<quint32, int> held;
         for (const auto& line : lines) ++held[line.second.peer];
         const auto rank = [&](const Line& line) { return std::tuple(-held[line.peer], line.asked, line.since); };
-        end(std::min_element(lines.begin(), lines.end(), [&](const auto& a, const auto& b) { return rank(a.second) < rank(b.second); }));
+        end(std::min_element(lines.begin(), lines.end(),
+                             [&](const auto& a, const auto& b) { return rank(a.second) < rank(b.second); }));
     }
 
     /// The library's own timeout begins anew with every byte.
     void endOverdue(PhoneClock::time_point now) {
         for (auto line = lines.begin(); line != lines.end();)
-            line = now - line->second.since > (line->second.asked ? limits.whole : limits.request) ? end(line) : std::next(line);
+            line = now - line->second.since > (line->second.asked ? limits.whole : limits.request) ? end(line)
+                                                                                                   : std::next(line);
     }
 
     static void onConnection(void* self, MHD_Connection* connection, void**, MHD_ConnectionNotificationCode what) {
@@ -123,17 +133,21 @@ struct PhoneServer::Private {
             return;
         }
         if (!server.lines.empty() && std::ssize(server.lines) >= server.limits.connections) server.makeRoom();
-        const auto* peer = reinterpret_cast<const sockaddr_in*>(MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS)->client_addr);
-        server.lines[connection] = {MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd, peer->sin_addr.s_addr, PhoneClock::now()};
+        const auto* peer = reinterpret_cast<const sockaddr_in*>(
+            MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS)->client_addr);
+        server.lines[connection] = {MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd,
+                                    peer->sin_addr.s_addr, PhoneClock::now()};
     }
 
     /// Answers as soon as the headers are there: no body is ever read.
-    static MHD_Result onRequest(void* self, MHD_Connection* connection, const char* path, const char* method, const char*, const char*, std::size_t*, void**) {
+    static MHD_Result onRequest(void* self, MHD_Connection* connection, const char* path, const char* method,
+                                const char*, const char*, std::size_t*, void**) {
         Private& server = *static_cast<Private*>(self);
         const auto line = server.lines.find(connection);
         if (line == server.lines.end()) return MHD_NO;
         line->second.asked = true;
-        return sendToPhone(connection, server.site->answer(phoneRequestOf(connection, method, path), PhoneClock::now()));
+        return sendToPhone(connection,
+                           server.site->answer(phoneRequestOf(connection, method, path), PhoneClock::now()));
     }
 };
 
@@ -150,13 +164,11 @@ std::unique_ptr<PhoneServer> PhoneServer::listen(const QHostAddress& address, co
         place.sin_family = AF_INET;
         place.sin_port = qToBigEndian(quint16(port));
         place.sin_addr.s_addr = qToBigEndian(address.toIPv4Address());
-        own.daemon = MHD_start_daemon(MHD_USE_AUTO, quint16(port), nullptr, nullptr, &Private::onRequest, &own,
-                                      MHD_OPTION_SOCK_ADDR, &place,
-                                      MHD_OPTION_NOTIFY_CONNECTION, &Private::onConnection, &own,
-                                      MHD_OPTION_CONNECTION_LIMIT, unsigned(own.limits.connections + kPhoneSpareConnections),
-                                      MHD_OPTION_CONNECTION_MEMORY_LIMIT, kPhoneRequestBytes,
-                                      MHD_OPTION_LISTEN_BACKLOG_SIZE, 1024U,
-                                      MHD_OPTION_END);
+        own.daemon = MHD_start_daemon(
+            MHD_USE_AUTO, quint16(port), nullptr, nullptr, &Private::onRequest, &own, MHD_OPTION_SOCK_ADDR, &place,
+            MHD_OPTION_NOTIFY_CONNECTION, &Private::onConnection, &own, MHD_OPTION_CONNECTION_LIMIT,
+            unsigned(own.limits.connections + kPhoneSpareConnections), MHD_OPTION_CONNECTION_MEMORY_LIMIT,
+            kPhoneRequestBytes, MHD_OPTION_LISTEN_BACKLOG_SIZE, 1024U, MHD_OPTION_END);
         if (!own.daemon) continue;
         own.site = std::make_unique<PhoneSite>(QStringLiteral("%1:%2").arg(address.toString()).arg(port).toLatin1());
         own.thread.reset(QThread::create(&PhoneServer::serve, server.get()));

@@ -15,13 +15,14 @@ namespace zab {
 
 struct PhoneLimits {
     int firstPort = 8421;
-    int ports = 20;                            ///< so many are tried, one after the other
-    int connections = 700;                     ///< one more ends an old one; fewer where the process has under 1024 descriptors
+    int ports = 20;         ///< so many are tried, one after the other
+    int connections = 700;  ///< one more ends an old one; fewer where the process has under 1024 descriptors
     std::chrono::milliseconds request{5'000};  ///< from connecting to the end of the request, however it trickles
     std::chrono::milliseconds whole{20'000};   ///< from connecting to the end of the reply
 };
 
-/// Listens from listen() until it is destroyed. A connection carries one request, so that a phone holds no descriptor between two.
+/// Listens from listen() until it is destroyed. A connection carries one request, so that a phone holds no descriptor
+/// between two.
 class PhoneServer : public QObject {
     Q_OBJECT
 

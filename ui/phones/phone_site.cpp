@@ -28,11 +28,18 @@ QByteArray phoneFile(const char* name) {
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-bool isRevealedToPhones(const PhoneQuestion& question) { return question.right >= 0 && question.right < question.options.size(); }
-bool takesPhoneVotes(const PhoneQuestion& question) { return question.id != 0 && question.open && !isRevealedToPhones(question); }
+bool isRevealedToPhones(const PhoneQuestion& question) {
+    return question.right >= 0 && question.right < question.options.size();
+}
+bool takesPhoneVotes(const PhoneQuestion& question) {
+    return question.id != 0 && question.open && !isRevealedToPhones(question);
+}
 
 QJsonObject phoneJsonOf(const PhoneQuestion& question, int round) {
-    QJsonObject json{{"round", round}, {"text", question.text}, {"options", QJsonArray::fromStringList(question.options)}, {"open", takesPhoneVotes(question)}};
+    QJsonObject json{{"round", round},
+                     {"text", question.text},
+                     {"options", QJsonArray::fromStringList(question.options)},
+                     {"open", takesPhoneVotes(question)}};
     if (isRevealedToPhones(question)) {
         json["right"] = question.right;
         json["why"] = question.why;
@@ -42,7 +49,12 @@ QJsonObject phoneJsonOf(const PhoneQuestion& question, int round) {
 
 }  // namespace
 
-PhoneSite::PhoneSite(QByteArray host) : m_host(std::move(host)), m_root('/' + phoneWord(kPhoneWordLength) + '/'), m_secret(phoneWord(kPhoneSecretLength)) { show({}); }
+PhoneSite::PhoneSite(QByteArray host)
+    : m_host(std::move(host)),
+      m_root('/' + phoneWord(kPhoneWordLength) + '/'),
+      m_secret(phoneWord(kPhoneSecretLength)) {
+    show({});
+}
 
 QString PhoneSite::url() const { return QString::fromLatin1("http://" + m_host + m_root); }
 
@@ -72,7 +84,8 @@ void PhoneSite::show(const PhoneContent& content) {
     const QString language = QString(content.language).replace('_', '-');
     // What the page has to say before it has heard anything else.
     static const QString form = QString::fromUtf8(phoneFile("page.html"));
-    const QString page = form.arg(language.toHtmlEscaped(), texts["lost"].toString().toHtmlEscaped(), texts["noScript"].toString().toHtmlEscaped());
+    const QString page = form.arg(language.toHtmlEscaped(), texts["lost"].toString().toHtmlEscaped(),
+                                  texts["noScript"].toString().toHtmlEscaped());
 
     const std::scoped_lock lock(m_mutex);
     if (m_version > 0 && content == m_content) return;
@@ -106,12 +119,14 @@ void PhoneSite::showPicture(const QByteArray& png) {
 std::chrono::milliseconds PhoneSite::picturePause() {
     constexpr qint64 kBytesPerMs = 5000;
     const std::scoped_lock lock(m_mutex);
-    return std::chrono::milliseconds(std::clamp<qint64>(m_picture.size() * std::ssize(m_heard) / kBytesPerMs, 1000, 4000));
+    return std::chrono::milliseconds(
+        std::clamp<qint64>(m_picture.size() * std::ssize(m_heard) / kBytesPerMs, 1000, 4000));
 }
 
 QByteArray PhoneSite::ticketOf(quint64 page) const {
     const QByteArray name = QByteArray::number(page, 16).rightJustified(kPhoneTicketHalf, '0');
-    return name + QMessageAuthenticationCode::hash(name, m_secret, QCryptographicHash::Sha256).toHex().left(kPhoneTicketHalf);
+    return name +
+           QMessageAuthenticationCode::hash(name, m_secret, QCryptographicHash::Sha256).toHex().left(kPhoneTicketHalf);
 }
 
 std::optional<quint64> PhoneSite::pageOf(const QByteArray& ticket) const {
@@ -121,14 +136,17 @@ std::optional<quint64> PhoneSite::pageOf(const QByteArray& ticket) const {
 
 PhoneReply PhoneSite::answer(const PhoneRequest& request, Time now) {
     // A page from elsewhere may send a browser here, under its own name or with its own origin.
-    if (request.host != m_host || (request.origin && *request.origin != "http://" + m_host)) return {403, "Forbidden\n"};
+    if (request.host != m_host || (request.origin && *request.origin != "http://" + m_host))
+        return {403, "Forbidden\n"};
     if (request.hasBody) return {413, "Too large\n"};
     if (request.method != "GET" && request.method != "POST") return {405, "Method not allowed\n"};
-    if (request.path == m_root.chopped(1)) return {.status = 303, .body = {}, .location = m_root};  // typed without its last stroke
+    if (request.path == m_root.chopped(1))
+        return {.status = 303, .body = {}, .location = m_root};  // typed without its last stroke
     if (!request.path.startsWith(m_root)) return {404, "Not found\n"};
     const QByteArray name = request.path.mid(m_root.size());
     const bool posted = name == "ticket" || name == "vote";
-    if (!posted && !name.isEmpty() && name != "page.css" && name != "page.js" && name != "picture" && name != "state") return {404, "Not found\n"};
+    if (!posted && !name.isEmpty() && name != "page.css" && name != "page.js" && name != "picture" && name != "state")
+        return {404, "Not found\n"};
     if (posted != (request.method == "POST")) return {405, "Method not allowed\n"};
 
     static const QByteArray style = phoneFile("page.css"), script = phoneFile("page.js");
@@ -145,9 +163,11 @@ PhoneReply PhoneSite::answer(const PhoneRequest& request, Time now) {
 PhoneReply PhoneSite::answerPage(const PhoneRequest& request, bool votes, Time now) {
     const std::optional<quint64> page = pageOf(request.ticket);
     if (!page) return {403, "Unknown ticket\n"};
-    if ((m_heard.size() < kMostPages || m_heard.contains(*page)) && m_heard.insert_or_assign(*page, now).second) ++m_revision;
+    if ((m_heard.size() < kMostPages || m_heard.contains(*page)) && m_heard.insert_or_assign(*page, now).second)
+        ++m_revision;
     if (votes) {
-        if (!takesPhoneVotes(m_content.question) || request.round != QByteArray::number(m_round)) return {409, "Voting is closed\n"};
+        if (!takesPhoneVotes(m_content.question) || request.round != QByteArray::number(m_round))
+            return {409, "Voting is closed\n"};
         bool isNumber = false;
         const int option = request.option.toInt(&isNumber);
         if (!isNumber || option < 0 || option >= m_content.question.options.size()) return {400, "No such option\n"};
@@ -156,7 +176,8 @@ PhoneReply PhoneSite::answerPage(const PhoneRequest& request, bool votes, Time n
         ++m_revision;
     }
     const auto mine = m_votes.find(*page);
-    QByteArray state = "{\"version\":" + QByteArray::number(m_version) + ",\"picture\":" + QByteArray::number(m_content.blank ? 0 : m_pictureVersion) +
+    QByteArray state = "{\"version\":" + QByteArray::number(m_version) +
+                       ",\"picture\":" + QByteArray::number(m_content.blank ? 0 : m_pictureVersion) +
                        ",\"mine\":" + QByteArray::number(mine == m_votes.end() ? -1 : mine->second);
     if (request.seen.toInt() != m_version) state += ",\"shown\":" + m_shown;
     return {200, state + '}', "application/json"};
@@ -165,7 +186,8 @@ PhoneReply PhoneSite::answerPage(const PhoneRequest& request, bool votes, Time n
 PhoneTally PhoneSite::tally(Time now) {
     const std::scoped_lock lock(m_mutex);
     std::erase_if(m_heard, [&](const auto& page) { return now - page.second > kSilence; });
-    PhoneTally tally{m_content.question.id, std::vector<int>(m_content.question.options.size()), int(m_heard.size()), m_revision};
+    PhoneTally tally{m_content.question.id, std::vector<int>(m_content.question.options.size()), int(m_heard.size()),
+                     m_revision};
     for (const auto& vote : m_votes) ++tally.counts[vote.second];
     return tally;
 }

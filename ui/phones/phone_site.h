@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a phone can ask for and what it gets: the page, the picture, a ticket, the question, a vote. Knows no socket and no clock.
+// What a phone can ask for and what it gets: the page, the picture, a ticket, the question, a vote. Knows no socket and
+// no clock.
 #pragma once
 
 #include "ui/phones/phone_question.h"
@@ -29,7 +30,8 @@ struct PhoneTally {
     quint64 question = 0;
     std::vector<int> counts;  ///< one for each option
     int phones = 0;           ///< pages that have been heard of lately
-    quint64 revision = 0;     ///< grows with every vote and every page that comes: tells of a change that has been undone since
+    quint64 revision =
+        0;  ///< grows with every vote and every page that comes: tells of a change that has been undone since
     bool operator==(const PhoneTally&) const = default;
 };
 
@@ -47,7 +49,8 @@ struct PhoneReply {
     QByteArray location = {};
 };
 
-/// Below /word/: GET the page, page.css, page.js, picture, state; POST ticket, vote. Every function may be called from any thread.
+/// Below /word/: GET the page, page.css, page.js, picture, state; POST ticket, vote. Every function may be called from
+/// any thread.
 class PhoneSite {
     Q_DECLARE_TR_FUNCTIONS(zab::PhoneSite)
 
@@ -55,7 +58,8 @@ public:
     using Time = std::chrono::steady_clock::time_point;
     /// No more pages are counted, and no more votes kept. A ticket alone takes no memory: it carries its own signature.
     static constexpr std::size_t kMostPages = 5000;
-    /// A page asks once a second. One that has been silent for so long is closed, or its phone is locked; its vote stays.
+    /// A page asks once a second. One that has been silent for so long is closed, or its phone is locked; its vote
+    /// stays.
     static constexpr std::chrono::seconds kSilence{8};
 
     /// `host`: address and port, as a browser names them. Word and signatures are new for each site.
@@ -64,8 +68,8 @@ public:
     QString url() const;
     void show(const PhoneContent& content);
     void showPicture(const QByteArray& png);
-    /// How long to wait between two pictures: a second, and up to four where all phones together would fetch more than 5 MB a second,
-    /// for the votes need the same wireless network.
+    /// How long to wait between two pictures: a second, and up to four where all phones together would fetch more than
+    /// 5 MB a second, for the votes need the same wireless network.
     std::chrono::milliseconds picturePause();
 
     /// A refusal is a status of 400 or more with a few words, and changes no vote. O(log pages).

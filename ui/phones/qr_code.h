@@ -7,7 +7,8 @@
 
 namespace zab {
 
-/// One pixel for each module, black on white, with the quiet zone of four modules. Null if the text is empty or too long for a code.
+/// One pixel for each module, black on white, with the quiet zone of four modules. Null if the text is empty or too
+/// long for a code.
 QImage qrCodeOf(const QString& text);
 
 }  // namespace zab

@@ -7,7 +7,8 @@
 
 namespace zab {
 
-/// At most 1280 pixels a side, in the 256 colours that it has most of: surfaces keep theirs, edges get the nearest. Empty for a null picture. O(pixels).
+/// At most 1280 pixels a side, in the 256 colours that it has most of: surfaces keep theirs, edges get the nearest.
+/// Empty for a null picture. O(pixels).
 QByteArray smallPng(const QImage& picture);
 
 }  // namespace zab

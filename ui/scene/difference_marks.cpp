@@ -10,7 +10,9 @@
 namespace zab {
 namespace {
 
-void moveLastShapeTo(ShapeGroup& g, std::size_t place) { std::rotate(g.shapes.begin() + static_cast<std::ptrdiff_t>(place), g.shapes.end() - 1, g.shapes.end()); }
+void moveLastShapeTo(ShapeGroup& g, std::size_t place) {
+    std::rotate(g.shapes.begin() + static_cast<std::ptrdiff_t>(place), g.shapes.end() - 1, g.shapes.end());
+}
 
 void tellDifference(ShapeGroup& g, const QString& lines) {
     if (lines.isEmpty()) return;
@@ -33,15 +35,20 @@ bool partOfCardDiffers(const HitTarget& t, const Differences& d) {
         case HitKind::Vote: return d.has({Aspect::Vote, t.server});
         case HitKind::Tally: return d.has({Aspect::Tally, t.server});
         case HitKind::Eureka: return d.has({Aspect::Eureka, t.server});
-        case HitKind::Proposal: return differs([&](const ServerView& s) { return std::pair(openAcks(s, t.zxid), t.zxid <= s.lastCommitted); });
+        case HitKind::Proposal:
+            return differs(
+                [&](const ServerView& s) { return std::pair(openAcks(s, t.zxid), t.zxid <= s.lastCommitted); });
         case HitKind::Barrier:
             return a->state == b->state && differs([&](const ServerView& s) {
-                       return std::array{std::ranges::count(s.epochReported, t.other), std::ranges::count(s.epochAcked, t.other), std::ranges::count(s.newLeaderAcked, t.other)};
+                       return std::array{std::ranges::count(s.epochReported, t.other),
+                                         std::ranges::count(s.epochAcked, t.other),
+                                         std::ranges::count(s.newLeaderAcked, t.other)};
                    });
         case HitKind::HeardLamp:
             return !d.has({Aspect::Role, t.server}) && differs([&](const ServerView& s) {
                 const auto heard = std::ranges::find(s.heard, t.other, &HeardVote::from);
-                return heard == s.heard.end() ? std::pair(ServerId(), Zxid()) : std::pair(heard->vote.leader, heard->vote.zxid);
+                return heard == s.heard.end() ? std::pair(ServerId(), Zxid())
+                                              : std::pair(heard->vote.leader, heard->vote.zxid);
             });
         case HitKind::Value:
             return hasProcess(*a) && hasProcess(*b) && differs([&](const ServerView& s) {
@@ -54,7 +61,8 @@ bool partOfCardDiffers(const HitTarget& t, const Differences& d) {
 
 bool clientDiffers(ClientId client, const Differences& d) {
     return std::ranges::any_of(d.entries, [&](const auto& e) {
-        return e.first.actor == ActorId(client) && (e.first.aspect <= Aspect::Cut || e.first.aspect == Aspect::RecipePart);
+        return e.first.actor == ActorId(client) &&
+               (e.first.aspect <= Aspect::Cut || e.first.aspect == Aspect::RecipePart);
     });
 }
 
@@ -82,7 +90,8 @@ void markGroup(ShapeGroup& g, const Differences& d, const StageLayout& layout, c
             break;
         default:
             if (!partOfCardDiffers(t, d)) return;
-            if (t.kind == HitKind::Value || t.kind == HitKind::Eureka) markLabels(g, 0, draw, t.kind == HitKind::Eureka ? 3 : 1);
+            if (t.kind == HitKind::Value || t.kind == HitKind::Eureka)
+                markLabels(g, 0, draw, t.kind == HitKind::Eureka ? 3 : 1);
             else markWithRing(g, g.bounds, 3, 2, draw);
     }
     sayItDiffers(g, draw);
@@ -97,7 +106,8 @@ void markLabels(ShapeGroup& g, std::size_t first, const ShapeBuilder& draw, int 
         label.color = draw.ink(Ink::Text);
         label.on = draw.ink(Ink::Highlight);
         QRectF box = label.rect;
-        const double width = textWidth(label.font, static_cast<int>(label.fontPixels), label.text), pad = 3 * draw.scale();
+        const double width = textWidth(label.font, static_cast<int>(label.fontPixels), label.text),
+                     pad = 3 * draw.scale();
         if (label.align & Qt::AlignRight) box.setLeft(box.right() - width);
         else box.setWidth(width);
         draw.rect(g, box.adjusted(-pad, 0, pad, 0), pad, draw.ink(Ink::Highlight), draw.ink(Ink::BubbleBorder));
@@ -107,7 +117,8 @@ void markLabels(ShapeGroup& g, std::size_t first, const ShapeBuilder& draw, int 
 
 void markWithRing(ShapeGroup& g, const QRectF& around, double radius, double width, const ShapeBuilder& draw) {
     const double s = draw.scale(), out = width * s;
-    draw.rect(g, around.adjusted(-out, -out, out, out), radius * s + out, draw.ink(Ink::Highlight), draw.ink(Ink::Looking), std::max(1.4, out * 0.35));
+    draw.rect(g, around.adjusted(-out, -out, out, out), radius * s + out, draw.ink(Ink::Highlight),
+              draw.ink(Ink::Looking), std::max(1.4, out * 0.35));
     moveLastShapeTo(g, 0);
 }
 
@@ -115,12 +126,14 @@ void sayItDiffers(ShapeGroup& g, const ShapeBuilder& draw) {
     if (draw.words()) tellDifference(g, StageText::tr("differs in the other future"));
 }
 
-void markDifferences(std::vector<ShapeGroup>& groups, const Differences& differences, const StageLayout& layout, const ShapeBuilder& draw) {
+void markDifferences(std::vector<ShapeGroup>& groups, const Differences& differences, const StageLayout& layout,
+                     const ShapeBuilder& draw) {
     for (ShapeGroup& g : groups) markGroup(g, differences, layout, draw);
     for (const CardPlace& place : layout.vacant) {
         ShapeGroup& g = groups.emplace_back();
         draw.rect(g, place.card, 8 * draw.scale(), draw.ink(Ink::Surface), draw.ink(Ink::LineStrong)).dash = {4, 4};
-        draw.label(g, place.card, StageText::tr("no %1 here").arg(serverWord(place.id)), {FontRole::Body, draw.ink(Ink::TextSoft), draw.ink(Ink::Surface), Qt::AlignCenter});
+        draw.label(g, place.card, StageText::tr("no %1 here").arg(serverWord(place.id)),
+                   {FontRole::Body, draw.ink(Ink::TextSoft), draw.ink(Ink::Surface), Qt::AlignCenter});
         markWithRing(g, place.card, 8, 7, draw);
     }
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Yellow means "differs now": a ring around what is in another state in the other future, a ground under a field that differs.
+// Yellow means "differs now": a ring around what is in another state in the other future, a ground under a field that
+// differs.
 #pragma once
 
 #include "engine/compare/difference.h"
@@ -15,7 +16,9 @@ void markWithRing(ShapeGroup& g, const QRectF& around, double radius, double wid
 /// Adds to the group's words that it differs.
 void sayItDiffers(ShapeGroup& g, const ShapeBuilder& draw);
 
-/// Marks all groups that differ as a whole, and adds the places of servers that only the other future has. A card marks its own fields.
-void markDifferences(std::vector<ShapeGroup>& groups, const Differences& differences, const StageLayout& layout, const ShapeBuilder& draw);
+/// Marks all groups that differ as a whole, and adds the places of servers that only the other future has. A card marks
+/// its own fields.
+void markDifferences(std::vector<ShapeGroup>& groups, const Differences& differences, const StageLayout& layout,
+                     const ShapeBuilder& draw);
 
 }  // namespace zab

@@ -7,7 +7,9 @@
 
 namespace zab {
 
-/// Around the log entry or the value that a spot names; where that is not in the picture, around its server. O(spots × groups).
-void markEvidence(std::vector<ShapeGroup>& groups, const std::vector<Evidence::Spot>& spots, const StageLayout& layout, const ShapeBuilder& draw);
+/// Around the log entry or the value that a spot names; where that is not in the picture, around its server. O(spots ×
+/// groups).
+void markEvidence(std::vector<ShapeGroup>& groups, const std::vector<Evidence::Spot>& spots, const StageLayout& layout,
+                  const ShapeBuilder& draw);
 
 }  // namespace zab

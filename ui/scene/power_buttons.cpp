@@ -12,7 +12,8 @@ QString powerButtonName(const QString& server, bool isRunning) {
 }
 
 // On the corner of the card, where it covers none of the card's text.
-void addPowerButtons(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout, const ShapeBuilder& draw) {
+void addPowerButtons(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout,
+                     const ShapeBuilder& draw) {
     for (const ServerView& server : view.servers) {
         const CardPlace* place = layout.card(server.id);
         if (!place) continue;

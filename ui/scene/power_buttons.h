@@ -7,7 +7,8 @@
 
 namespace zab {
 
-void addPowerButtons(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout, const ShapeBuilder& draw);
+void addPowerButtons(std::vector<ShapeGroup>& groups, const ClusterView& view, const StageLayout& layout,
+                     const ShapeBuilder& draw);
 
 /// "Crash S3" or "Restart S3".
 QString powerButtonName(const QString& server, bool isRunning);

@@ -22,12 +22,16 @@ constexpr EventId kStepEvents = 300;           ///< hardly any step has more
 
 /// Something reaches a server: a step of it begins.
 bool isInputOfServer(EventKind kind) {
-    return kind == EventKind::PacketDelivered || kind == EventKind::TimerFired || kind == EventKind::FsyncDone || kind == EventKind::ServerStarted || kind == EventKind::Command;
+    return kind == EventKind::PacketDelivered || kind == EventKind::TimerFired || kind == EventKind::FsyncDone ||
+           kind == EventKind::ServerStarted || kind == EventKind::Command;
 }
 
-/// A class reads one thing at a time: no callback for a change of state, and beside a lesson's text nothing older than it.
+/// A class reads one thing at a time: no callback for a change of state, and beside a lesson's text nothing older than
+/// it.
 bool distracts(const Event& decision, const Trace& trace) {
-    if (decision.kind == EventKind::CallbackStarted && decision.args[1] == static_cast<std::int64_t>(WatchEventType::None)) return true;
+    if (decision.kind == EventKind::CallbackStarted &&
+        decision.args[1] == static_cast<std::int64_t>(WatchEventType::None))
+        return true;
     const Event& newest = trace.at(trace.size() - 1);
     return newest.kind == EventKind::Say && decision.time < newest.time && !isOfVariant(decision.rule);
 }
@@ -39,8 +43,8 @@ EventId ifNews(EventId id, const ClusterView& view, const Trace& trace) {
 }
 
 EventId decisionOf(const ServerView& server, const ClusterView& view, const Trace& trace) {
-    // What a broken rule or a defect has decided stands until the next input of that server: what the same step decides after it is
-    // what the protocol does anyway, and would hide the one thing that the run is about.
+    // What a broken rule or a defect has decided stands until the next input of that server: what the same step decides
+    // after it is what the protocol does anyway, and would hide the one thing that the run is about.
     for (EventId id = trace.size() - 1; id >= trace.firstKept() && id > server.lastDecision - kStepEvents; --id) {
         const Event& e = trace.at(id);
         if (e.actor != ActorId(server.id)) continue;
@@ -52,15 +56,17 @@ EventId decisionOf(const ServerView& server, const ClusterView& view, const Trac
 
 }  // namespace
 
-std::vector<StageDecision> stageDecisions(const ClusterView& view, const Trace& trace, const Progress& progress, const ClientStories& stories, bool projector) {
+std::vector<StageDecision> stageDecisions(const ClusterView& view, const Trace& trace, const Progress& progress,
+                                          const ClientStories& stories, bool projector) {
     std::vector<EventId> news;
     for (const ServerView& s : view.servers)
         if (const EventId id = decisionOf(s, view, trace); id != kNoEvent) news.push_back(id);
     for (const ClientView& c : view.clients)
         if (const EventId id = ifNews(stories.lastDecision(c.id), view, trace); id != kNoEvent) news.push_back(id);
     const std::optional<Asking>& asking = progress.asking;
-    if (progress.asks || (asking && asking->stage == Asking::Stage::Revealed)) news.clear();  // nothing gives the answer away, or hides its rings
-    if (const Event* command = trace.lastMoment(EventKind::Command, trace.size()))            // it may have made them false
+    if (progress.asks || (asking && asking->stage == Asking::Stage::Revealed))
+        news.clear();  // nothing gives the answer away, or hides its rings
+    if (const Event* command = trace.lastMoment(EventKind::Command, trace.size()))  // it may have made them false
         std::erase_if(news, [&](EventId id) { return id < command->id && !isOfVariant(trace.at(id).rule); });
     if (projector) std::erase_if(news, [&](EventId id) { return distracts(trace.at(id), trace); });
     std::sort(news.rbegin(), news.rend());
@@ -70,8 +76,9 @@ std::vector<StageDecision> stageDecisions(const ClusterView& view, const Trace& 
         const Event& e = trace.at(id);
         const QString title = isOfEureka(e)                  ? deciderText(e)
                               : e.kind == EventKind::Decided ? StageText::tr("%1 decides").arg(actorText(e.actor))
-                              : e.kind == EventKind::Ignored ? StageText::tr("%1: ignored").arg(actorText(e.actor))
-                                                             : StageText::tr("%1: %2").arg(actorText(e.actor), kindName(e.kind));
+                              : e.kind == EventKind::Ignored
+                                  ? StageText::tr("%1: ignored").arg(actorText(e.actor))
+                                  : StageText::tr("%1: %2").arg(actorText(e.actor), kindName(e.kind));
         decisions.push_back({e.actor.server(), id, title, ruleSentence(e), e.actor.client()});
     }
     return decisions;
@@ -92,12 +99,16 @@ std::vector<StageVariant> stageVariants(const Scenario& scenario) {
     std::vector<StageVariant> shown;
     for (std::size_t i = 0; i < static_cast<std::size_t>(Seal::Count_); ++i) {
         const std::string name(sealInfo(static_cast<Seal>(i)).id);
-        if (!v.holds(static_cast<Seal>(i))) shown.push_back({name, StageText::tr("switched off: %1").arg(QString::fromStdString(name))});
+        if (!v.holds(static_cast<Seal>(i)))
+            shown.push_back({name, StageText::tr("switched off: %1").arg(QString::fromStdString(name))});
     }
     for (std::size_t i = 0; i < static_cast<std::size_t>(Defect::Count_); ++i) {
         const std::string name = toString(static_cast<Defect>(i));
         if (v.has(static_cast<Defect>(i)))
-            shown.push_back({name, v.release ? StageText::tr("as in %1: %2").arg(releaseText(*v.release), QString::fromStdString(name)) : QString::fromStdString(name)});
+            shown.push_back(
+                {name, v.release
+                           ? StageText::tr("as in %1: %2").arg(releaseText(*v.release), QString::fromStdString(name))
+                           : QString::fromStdString(name)});
     }
     return shown;
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the stage tells beside the view of a moment. Pure functions, so that the window and a picture in a file show the same.
+// What the stage tells beside the view of a moment. Pure functions, so that the window and a picture in a file show the
+// same.
 #pragma once
 
 #include "engine/host/batch.h"
@@ -12,7 +13,8 @@ namespace zab {
 struct Scenario;
 
 /// Those that are news, the newest first; none while a question stands or is answered.
-std::vector<StageDecision> stageDecisions(const ClusterView& view, const Trace& trace, const Progress& progress, const ClientStories& stories, bool projector);
+std::vector<StageDecision> stageDecisions(const ClusterView& view, const Trace& trace, const Progress& progress,
+                                          const ClientStories& stories, bool projector);
 /// See StageOptions, as for the next two.
 std::map<int, QString> stageReasons(const ClusterView& view, const Trace& trace);
 std::vector<StageVariant> stageVariants(const Scenario& scenario);

@@ -63,7 +63,8 @@ private:
     void findSilences();
     void drawSilences();
     void drawTraffic();
-    /// Those with more than `few` packets, and the cracks between them: stripes flicker, and cost twice what a surface costs.
+    /// Those with more than `few` packets, and the cracks between them: stripes flicker, and cost twice what a surface
+    /// costs.
     static void findDense(std::vector<Column>& columns, std::size_t few);
     void drawSurface(const std::vector<Column>& columns);
     QRectF surfaceOf(LaneReach reach, double left, double right) const;
@@ -79,7 +80,8 @@ private:
 
     ShapeGroup& group() { return m_scene.still.emplace_back(); }
     ShapeGroup& thing(HitKind kind, const Event& e);
-    void write(ShapeGroup& g, const QRectF& box, const QString& text, Ink ink, Ink on, FontRole role = FontRole::SmallStrong) const;
+    void write(ShapeGroup& g, const QRectF& box, const QString& text, Ink ink, Ink on,
+               FontRole role = FontRole::SmallStrong) const;
     double widthOf(const QString& text) const;
     double xOf(RunSpot spot) const { return m_frame.xOf(m_line.placeOf(spot, m_options.measure)); }
     double xOf(const Event& e) const { return xOf(RunSpot::after(e)); }

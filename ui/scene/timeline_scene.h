@@ -16,7 +16,10 @@ struct TimelineOptions {
     QSizeF size;
     AxisMeasure measure = AxisMeasure::Compressed;
     double from = 0, span = 30'000;  ///< places of that measure at the left edge, and from there to the right one
-    TrafficSet shown = TrafficSet().set().reset(static_cast<std::size_t>(Traffic::Pings)).reset(static_cast<std::size_t>(Traffic::Timers));
+    TrafficSet shown = TrafficSet()
+                           .set()
+                           .reset(static_cast<std::size_t>(Traffic::Pings))
+                           .reset(static_cast<std::size_t>(Traffic::Timers));
     int firstLane = 0;
     RunSpot cursor;
     bool asks = false;                                 ///< at a question: nothing after the cursor is shown
@@ -44,7 +47,8 @@ struct TimelineFrame {
     int firstLane = 0, shownLanes = 0;
 };
 
-/// The overview's own axis: each stretch between two marks has room by its events, and a long one little more than a short one. O(marks) to make.
+/// The overview's own axis: each stretch between two marks has room by its events, and a long one little more than a
+/// short one. O(marks) to make.
 class OverviewScale {
 public:
     struct Knot {
@@ -63,8 +67,8 @@ private:
     std::vector<Knot> m_knots;
 };
 
-/// All groups are in `still`. Lines are HitKind::Packet, marks and flags Decision, bands Server or Client; each with its event.
-/// The number of shapes depends on the size of the picture, not on that of the run.
+/// All groups are in `still`. Lines are HitKind::Packet, marks and flags Decision, bands Server or Client; each with
+/// its event. The number of shapes depends on the size of the picture, not on that of the run.
 StageScene timelineScene(const Timeline& line, const TimelineOptions& options, const Theme& theme);
 /// A mark or a flag before the nearest line before a band; nullptr if there is none.
 const ShapeGroup* timelineThingAt(const StageScene& scene, QPointF point);

@@ -20,11 +20,13 @@ struct TwinTracks {
     std::optional<SimTime> parting;
 };
 
-/// Time as pixels. Waiting takes hardly more room than a burst of packets, and the common past leaves most of it to what differs.
+/// Time as pixels. Waiting takes hardly more room than a burst of packets, and the common past leaves most of it to
+/// what differs.
 class TwinScale {
 public:
     TwinScale() = default;
-    /// For a picture of that width with letters of so many pixels. O(n log n) in bands and marks; the questions are O(log n).
+    /// For a picture of that width with letters of so many pixels. O(n log n) in bands and marks; the questions are
+    /// O(log n).
     TwinScale(const TwinTracks& tracks, double width, int pixels);
     double xOf(SimTime time) const;
     SimTime timeAt(double x) const;
@@ -41,7 +43,9 @@ inline constexpr double kTwinAxisHeight = 5.8, kTwinRowHeight = 1.7;
 
 /// Bands have bounds and a tip. Marks have bounds, and in their target the side as `sequence` and the event.
 std::vector<ShapeGroup> twinAxisScene(const TwinTracks& tracks, const TwinScale& scale, const Theme& theme, int pixels);
-/// A heading, and as many of the first differences as have room, each with its server or client as its target. Empty if none has.
-std::vector<ShapeGroup> twinRowScene(const std::vector<DifferenceWords>& differences, double width, const Theme& theme, int pixels);
+/// A heading, and as many of the first differences as have room, each with its server or client as its target. Empty if
+/// none has.
+std::vector<ShapeGroup> twinRowScene(const std::vector<DifferenceWords>& differences, double width, const Theme& theme,
+                                     int pixels);
 
 }  // namespace zab

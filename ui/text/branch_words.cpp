@@ -40,7 +40,9 @@ QString branchName(const BranchInfo& branch) {
     const std::string& title = script.branch.empty() ? script.title : script.branch;
     QStringList words;
     if (branch.variation) words << BranchText::of(*branch.variation);
-    else if (branch.leftAt == kNoEvent) words << (title.empty() ? QString::fromStdString(script.file) : QCoreApplication::translate("Lesson", title.c_str()));
+    else if (branch.leftAt == kNoEvent)
+        words << (title.empty() ? QString::fromStdString(script.file)
+                                : QCoreApplication::translate("Lesson", title.c_str()));
     for (const BranchInfo::Deed& deed : branch.deeds) words << deedWords(deed.line);
     return words.isEmpty() ? BranchText::tr("Only time passes") : words.join(QStringLiteral(" · "));
 }
@@ -48,7 +50,8 @@ QString branchName(const BranchInfo& branch) {
 QString branchOrigin(const BranchInfo& branch) {
     if (branch.wasLesson) return BranchText::tr("An earlier lesson");
     if (branch.variation) return BranchText::tr("The same run with one change");
-    if (branch.leftAt != kNoEvent && branch.text > 0 && branch.parent <= BranchInfo::kLesson) return BranchText::tr("What if · after text %1").arg(branch.text);
+    if (branch.leftAt != kNoEvent && branch.text > 0 && branch.parent <= BranchInfo::kLesson)
+        return BranchText::tr("What if · after text %1").arg(branch.text);
     if (branch.leftAt != kNoEvent) return BranchText::tr("What if · from %1").arg(timeText(branch.leftTime));
     if (branch.script && !branch.script->branch.empty()) return BranchText::tr("A future from the file");
     return branch.id == BranchInfo::kLesson ? BranchText::tr("The lesson") : BranchText::tr("Your own ensemble");

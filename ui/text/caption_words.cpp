@@ -29,7 +29,9 @@ public:
     QString operator()(std::monostate) const { return {}; }
     QString operator()(int number) const { return QString::number(number); }
     QString operator()(ActorId actor) const { return QString::fromStdString(shownMyIds()->name(actor)); }
-    QString operator()(Caption::Voters voters) const { return (voters.areAll ? tr("%1 servers") : tr("%1 voters")).arg(voters.count); }
+    QString operator()(Caption::Voters voters) const {
+        return (voters.areAll ? tr("%1 servers") : tr("%1 voters")).arg(voters.count);
+    }
 
     /// The znode of a recipe has a name longer than a whole caption; both ends of it tell more than the middle.
     QString operator()(const std::string& text) const {
@@ -41,11 +43,13 @@ public:
 
     QString operator()(Caption::Servers servers) const {
         QStringList names;
-        for (std::uint32_t bits = servers.bits; bits != 0; bits &= bits - 1) names << (*this)(ServerId{std::countr_zero(bits)});
+        for (std::uint32_t bits = servers.bits; bits != 0; bits &= bits - 1)
+            names << (*this)(ServerId{std::countr_zero(bits)});
         switch (names.size()) {
             case 1: return names[0];
             case 2: return (servers.either ? tr("%1 or %2") : tr("%1 and %2")).arg(names[0], names[1]);
-            case 3: return (servers.either ? tr("%1, %2 or %3") : tr("%1, %2 and %3")).arg(names[0], names[1], names[2]);
+            case 3:
+                return (servers.either ? tr("%1, %2 or %3") : tr("%1, %2 and %3")).arg(names[0], names[1], names[2]);
             default: return (servers.either ? tr("one of %1 servers") : tr("%1 servers")).arg(names.size());
         }
     }
@@ -63,15 +67,21 @@ bool isCaptionOfOne(const Caption& caption) {
 
 QString captionText(const Caption& caption) {
     const CaptionSentence& forms = kCaptionSentences[static_cast<std::size_t>(caption.id)];
-    const QString sentence = QCoreApplication::translate("Caption", forms.ofOne && isCaptionOfOne(caption) ? forms.ofOne : forms.usual);
+    const QString sentence =
+        QCoreApplication::translate("Caption", forms.ofOne && isCaptionOfOne(caption) ? forms.ofOne : forms.usual);
     QString text;
     for (qsizetype i = 0; i < sentence.size(); ++i) {
         // Chinese has a blank after "S1", but none after a name that ends in a Chinese word.
         const auto isHan = [](QChar c) { return c.script() == QChar::Script_Han; };
-        if (sentence[i] == u'%') text += std::visit(CaptionName(), caption.names.at(static_cast<std::size_t>(sentence[++i].digitValue() - 1)));
-        else if (sentence[i] != u' ' || text.isEmpty() || !isHan(text.back()) || !isHan(sentence[i + 1])) text += sentence[i];
+        if (sentence[i] == u'%')
+            text +=
+                std::visit(CaptionName(), caption.names.at(static_cast<std::size_t>(sentence[++i].digitValue() - 1)));
+        else if (sentence[i] != u' ' || text.isEmpty() || !isHan(text.back()) || !isHan(sentence[i + 1]))
+            text += sentence[i];
     }
-    return caption.ruleOff.empty() ? text : CaptionName::tr("%1 Rule off: %2").arg(text, QString::fromStdString(caption.ruleOff));
+    return caption.ruleOff.empty()
+               ? text
+               : CaptionName::tr("%1 Rule off: %2").arg(text, QString::fromStdString(caption.ruleOff));
 }
 
 }  // namespace zab

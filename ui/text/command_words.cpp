@@ -28,7 +28,9 @@ QString names(const std::vector<ServerId>& servers) {
     return out.join(CommandText::tr(", ", "between the names of servers"));
 }
 
-QString names(ClientId first, ClientId last) { return last.value > first.value ? QStringLiteral("%1–%2").arg(actorText(first), actorText(last)) : actorText(first); }
+QString names(ClientId first, ClientId last) {
+    return last.value > first.value ? QStringLiteral("%1–%2").arg(actorText(first), actorText(last)) : actorText(first);
+}
 
 QString partText(DiskPart part) {
     const std::string_view name = diskPartName(part);
@@ -45,58 +47,90 @@ QString znodeOf(const Request& r) {
     QString words = QString::fromStdString(r.path());
     const auto* create = r.as<ops::Create>();
     if (create && !create->data.empty()) words += QStringLiteral(" = “%1”").arg(QString::fromStdString(create->data));
-    if (create && !create->acl.isOpen()) words += QStringLiteral(" (ACL %1)").arg(QString::fromStdString(aclText(create->acl)));
+    if (create && !create->acl.isOpen())
+        words += QStringLiteral(" (ACL %1)").arg(QString::fromStdString(aclText(create->acl)));
     return words;
 }
 
-QString partsOf(const Request& multi) { return QString::fromStdString(script::requestText(multi)).section(QLatin1Char(' '), 1); }
+QString partsOf(const Request& multi) {
+    return QString::fromStdString(script::requestText(multi)).section(QLatin1Char(' '), 1);
+}
 
 struct Sentence {
     // Servers
     QString operator()(const StartServers& c) const { return CommandText::tr("We start %1.").arg(names(c.servers)); }
     QString operator()(const CrashServer& c) const {
-        return (c.keepUnsynced ? CommandText::tr("We crash %1. What was written but not fsynced survives.") : CommandText::tr("We crash %1.")).arg(actorText(c.server));
+        return (c.keepUnsynced ? CommandText::tr("We crash %1. What was written but not fsynced survives.")
+                               : CommandText::tr("We crash %1."))
+            .arg(actorText(c.server));
     }
     QString operator()(const FreezeServer& c) const {
         return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.server));
     }
-    QString operator()(const ForceTimeout& c) const { return CommandText::tr("We force a timeout on %1.").arg(actorText(c.server)); }
+    QString operator()(const ForceTimeout& c) const {
+        return CommandText::tr("We force a timeout on %1.").arg(actorText(c.server));
+    }
     QString operator()(const SetFsync& c) const {
-        return (c.part == DiskPart::DataDir ? CommandText::tr("We change the disk of %1: an epoch file or a snapshot takes %2 now.") : CommandText::tr("We change the disk of %1: an fsync of the log takes %2 now."))
+        return (c.part == DiskPart::DataDir
+                    ? CommandText::tr("We change the disk of %1: an epoch file or a snapshot takes %2 now.")
+                    : CommandText::tr("We change the disk of %1: an fsync of the log takes %2 now."))
             .arg(c.server ? actorText(c.server) : CommandText::tr("every server"), durationText(c.latency));
     }
     QString operator()(const SetLying& c) const {
-        return (c.lies ? CommandText::tr("We make the disk of %1 lie: it reports each fsync as done but writes nothing.") : CommandText::tr("We make the disk of %1 honest again.")).arg(c.server ? actorText(c.server) : CommandText::tr("every server"));
+        return (c.lies
+                    ? CommandText::tr("We make the disk of %1 lie: it reports each fsync as done but writes nothing.")
+                    : CommandText::tr("We make the disk of %1 honest again."))
+            .arg(c.server ? actorText(c.server) : CommandText::tr("every server"));
     }
     QString operator()(const SetProcessorTime& c) const {
-        return (c.processor == Processor::Prepare ? CommandText::tr("From now on, %1 as the leader takes %2 to check each write.") : CommandText::tr("From now on, %1 takes %2 to apply each write.")).arg(actorText(c.server), durationText(c.time));
+        return (c.processor == Processor::Prepare
+                    ? CommandText::tr("From now on, %1 as the leader takes %2 to check each write.")
+                    : CommandText::tr("From now on, %1 takes %2 to apply each write."))
+            .arg(actorText(c.server), durationText(c.time));
     }
-    QString operator()(const SetClock& c) const { return CommandText::tr("The clock of %1 now runs at %2% of normal speed.").arg(actorText(c.server)).arg(c.percent); }
+    QString operator()(const SetClock& c) const {
+        return CommandText::tr("The clock of %1 now runs at %2% of normal speed.")
+            .arg(actorText(c.server))
+            .arg(c.percent);
+    }
     QString operator()(const WipeDisk& c) const {
         if (c.part == DiskPart::All) return CommandText::tr("We delete all files of %1.").arg(actorText(c.server));
-        return CommandText::tr("We delete the %2 of %1.", "%2 is dataDir or dataLogDir").arg(actorText(c.server), partText(c.part));
+        return CommandText::tr("We delete the %2 of %1.", "%2 is dataDir or dataLogDir")
+            .arg(actorText(c.server), partText(c.part));
     }
-    QString operator()(const CopyDisk& c) const { return CommandText::tr("We copy the files of %1.").arg(actorText(c.server)); }
+    QString operator()(const CopyDisk& c) const {
+        return CommandText::tr("We copy the files of %1.").arg(actorText(c.server));
+    }
     QString operator()(const RestoreDisk& c) const {
-        if (c.from == c.server) return CommandText::tr("We restore the files of %1 from their copy.").arg(actorText(c.server));
+        if (c.from == c.server)
+            return CommandText::tr("We restore the files of %1 from their copy.").arg(actorText(c.server));
         return CommandText::tr("We give %1 the copied files of %2.").arg(actorText(c.server), actorText(c.from));
     }
     QString operator()(const FillDisk& c) const {
-        if (c.part == DiskPart::All) return (c.full ? CommandText::tr("We fill the disk of %1.") : CommandText::tr("We make room on the disk of %1.")).arg(actorText(c.server));
-        return (c.full ? CommandText::tr("We fill the %2 of %1.", "%2 is dataDir or dataLogDir") : CommandText::tr("We make room in the %2 of %1.", "%2 is dataDir or dataLogDir"))
+        if (c.part == DiskPart::All)
+            return (c.full ? CommandText::tr("We fill the disk of %1.")
+                           : CommandText::tr("We make room on the disk of %1."))
+                .arg(actorText(c.server));
+        return (c.full ? CommandText::tr("We fill the %2 of %1.", "%2 is dataDir or dataLogDir")
+                       : CommandText::tr("We make room in the %2 of %1.", "%2 is dataDir or dataLogDir"))
             .arg(actorText(c.server), partText(c.part));
     }
     QString operator()(const ChangeZooCfg& c) const {
         if (c.voters.empty()) return CommandText::tr("We change the zoo.cfg of %1.").arg(names(c.servers));
-        return CommandText::tr("We change the zoo.cfg of %1. The voters in it: %2.").arg(names(c.servers), names(c.voters));
+        return CommandText::tr("We change the zoo.cfg of %1. The voters in it: %2.")
+            .arg(names(c.servers), names(c.voters));
     }
     // Links
     QString operator()(const CutLink& c) const {
         if (c.b == ActorId()) return CommandText::tr("We cut %1 off from all others.").arg(actorText(c.a));
-        return (c.oneWay ? CommandText::tr("We cut the link from %1 to %2, not the way back.") : CommandText::tr("We cut the link between %1 and %2.")).arg(actorText(c.a), actorText(c.b));
+        return (c.oneWay ? CommandText::tr("We cut the link from %1 to %2, not the way back.")
+                         : CommandText::tr("We cut the link between %1 and %2."))
+            .arg(actorText(c.a), actorText(c.b));
     }
     QString operator()(const HealLink& c) const {
-        return c.b != ActorId() ? CommandText::tr("We heal the link between %1 and %2.").arg(actorText(c.a), actorText(c.b)) : CommandText::tr("We heal all links of %1.").arg(actorText(c.a));
+        return c.b != ActorId()
+                   ? CommandText::tr("We heal the link between %1 and %2.").arg(actorText(c.a), actorText(c.b))
+                   : CommandText::tr("We heal all links of %1.").arg(actorText(c.a));
     }
     QString operator()(const HealAll&) const { return CommandText::tr("We heal all links."); }
     QString operator()(const Partition& c) const {
@@ -106,8 +140,10 @@ struct Sentence {
     }
     QString operator()(const SetLink& c) const {
         const auto percent = [](std::int64_t ppm) { return static_cast<double>(ppm) / 10000; };
-        QStringList said(c.b ? CommandText::tr("We change the link between %1 and %2: a packet takes %3.").arg(actorText(c.a), actorText(c.b), durationText(c.latency))
-                             : CommandText::tr("We change all links of %1: a packet takes %2.").arg(actorText(c.a), durationText(c.latency)));
+        QStringList said(c.b ? CommandText::tr("We change the link between %1 and %2: a packet takes %3.")
+                                   .arg(actorText(c.a), actorText(c.b), durationText(c.latency))
+                             : CommandText::tr("We change all links of %1: a packet takes %2.")
+                                   .arg(actorText(c.a), durationText(c.latency)));
         if (c.jitter.us > 0) said << CommandText::tr("Jitter: %1.").arg(durationText(c.jitter));
         if (c.lossPpm > 0) said << CommandText::tr("Loss: %1%.").arg(percent(c.lossPpm));
         if (c.duplicatePpm > 0) said << CommandText::tr("Votes that come twice: %1%.").arg(percent(c.duplicatePpm));
@@ -116,33 +152,61 @@ struct Sentence {
     // Packets
     QString operator()(const DropPacket&) const { return CommandText::tr("We drop a packet."); }
     QString operator()(const DuplicatePacket&) const { return CommandText::tr("We duplicate a packet."); }
-    QString operator()(const DelayPacket& c) const { return CommandText::tr("We delay a packet by %1.").arg(durationText(c.by)); }
+    QString operator()(const DelayPacket& c) const {
+        return CommandText::tr("We delay a packet by %1.").arg(durationText(c.by));
+    }
     QString operator()(const DeliverNext&) const { return CommandText::tr("We deliver a packet before all others."); }
     // Clients
     QString operator()(const ConnectClient& c) const {
-        return c.server ? CommandText::tr("We connect %1 to %2.").arg(names(c.client, c.last), actorText(c.server)) : CommandText::tr("We connect %1.").arg(names(c.client, c.last));
+        return c.server ? CommandText::tr("We connect %1 to %2.").arg(names(c.client, c.last), actorText(c.server))
+                        : CommandText::tr("We connect %1.").arg(names(c.client, c.last));
     }
-    QString operator()(const CloseClient& c) const { return CommandText::tr("We close the session of %1.").arg(names(c.client, c.last)); }
-    QString operator()(const CrashClient& c) const { return CommandText::tr("We crash %1.").arg(names(c.client, c.last)); }
-    QString operator()(const FreezeClient& c) const { return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.client)); }
+    QString operator()(const CloseClient& c) const {
+        return CommandText::tr("We close the session of %1.").arg(names(c.client, c.last));
+    }
+    QString operator()(const CrashClient& c) const {
+        return CommandText::tr("We crash %1.").arg(names(c.client, c.last));
+    }
+    QString operator()(const FreezeClient& c) const {
+        return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.client));
+    }
     QString operator()(const StartRecipe& c) const {
         const QStringList words{names(c.client, c.last), QString::fromStdString(c.options.path)};
-        if (c.options.role == RecipeRole::Provide) return filled(CommandText::tr("%1 registers as a provider of %2."), words);
+        if (c.options.role == RecipeRole::Provide)
+            return filled(CommandText::tr("%1 registers as a provider of %2."), words);
         if (c.options.kind == RecipeKind::Election) return filled(CommandText::tr("%1 joins the election %2."), words);
-        return c.options.kind == RecipeKind::Lock ? filled(CommandText::tr("%1 asks for the lock %2."), words) : QString();
+        return c.options.kind == RecipeKind::Lock ? filled(CommandText::tr("%1 asks for the lock %2."), words)
+                                                  : QString();
     }
     QString operator()(const LeaveRecipe& c) const {
-        return c.end == RecipeEnd::Release ? CommandText::tr("%1 releases the lock %2.").arg(names(c.client, c.last), QString::fromStdString(c.path)) : QString();
+        return c.end == RecipeEnd::Release ? CommandText::tr("%1 releases the lock %2.")
+                                                 .arg(names(c.client, c.last), QString::fromStdString(c.path))
+                                           : QString();
     }
-    QString operator()(const StandAt& c) const { return c.server ? CommandText::tr("We place %1 beside %2.").arg(actorText(c.client), actorText(c.server)) : QString(); }
-    QString operator()(const UseResource& c) const { return CommandText::tr("%1 wants to use what the lock %2 protects.").arg(names(c.client, c.last), QString::fromStdString(c.path)); }
-    QString operator()(const LookupService& c) const { return c.every.us == 0 ? QString() : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path)); }
+    QString operator()(const StandAt& c) const {
+        return c.server ? CommandText::tr("We place %1 beside %2.").arg(actorText(c.client), actorText(c.server))
+                        : QString();
+    }
+    QString operator()(const UseResource& c) const {
+        return CommandText::tr("%1 wants to use what the lock %2 protects.")
+            .arg(names(c.client, c.last), QString::fromStdString(c.path));
+    }
+    QString operator()(const LookupService& c) const {
+        return c.every.us == 0
+                   ? QString()
+                   : CommandText::tr("%1 looks up %2.").arg(actorText(c.client), QString::fromStdString(c.path));
+    }
     QString operator()(const ClientLoad& c) const {
         const QStringList words{actorText(c.client), QString::number(c.outstanding), QString::number(c.total)};
         if (c.outstanding == 0) return filled(CommandText::tr("%1 stops writing."), words);
-        return filled(c.total > 0 ? CommandText::tr("%1 starts writing: %2 at a time, %3 in all.") : CommandText::tr("%1 starts writing: %2 at a time, endlessly."), words);
+        return filled(c.total > 0 ? CommandText::tr("%1 starts writing: %2 at a time, %3 in all.")
+                                  : CommandText::tr("%1 starts writing: %2 at a time, endlessly."),
+                      words);
     }
-    QString operator()(const SetCallbackTime& c) const { return CommandText::tr("Each callback of %1 takes %2 from now on.").arg(actorText(c.client), durationText(c.takes)); }
+    QString operator()(const SetCallbackTime& c) const {
+        return CommandText::tr("Each callback of %1 takes %2 from now on.")
+            .arg(actorText(c.client), durationText(c.takes));
+    }
     static QStringList namesOfRanks(const std::string& numbers) {
         QStringList names = QString::fromStdString(numbers).split(QLatin1Char(','));
         for (QString& name : names) name = actorText(ServerId{name.toInt()});
@@ -150,58 +214,113 @@ struct Sentence {
     }
     static QString reconfigWords(const QString& who, const ops::Reconfig& r) {
         const auto servers = [](const std::string& numbers) { return listText(namesOfRanks(numbers)); };
-        if (!r.byNumbers || r.joining.empty() == r.leaving.empty() || r.joining.find(':') != std::string::npos) return {};
-        return r.leaving.empty() ? CommandText::tr("%1 asks to add %2 to the list of servers.").arg(who, servers(r.joining)) : CommandText::tr("%1 asks to take %2 off the list of servers.").arg(who, servers(r.leaving));
+        if (!r.byNumbers || r.joining.empty() == r.leaving.empty() || r.joining.find(':') != std::string::npos)
+            return {};
+        return r.leaving.empty()
+                   ? CommandText::tr("%1 asks to add %2 to the list of servers.").arg(who, servers(r.joining))
+                   : CommandText::tr("%1 asks to take %2 off the list of servers.").arg(who, servers(r.leaving));
     }
     QString operator()(const ClientCall& c) const {
         const Request& r = c.request;
-        const QStringList words{actorText(c.client), znodeOf(r), QString::fromStdString(r.data()), QString::number(expectedVersion(r)), operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
+        const QStringList words{actorText(c.client), znodeOf(r), QString::fromStdString(r.data()),
+                                QString::number(expectedVersion(r)),
+                                operandText(static_cast<std::int64_t>(r.op()), OperandType::Op)};
         switch (r.op()) {
             case OpCode::Create:
-                if (isSequential(r.mode())) return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral and sequential.") : CommandText::tr("%1 asks to create %2, sequential."), words);
-                return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral.") : CommandText::tr("%1 asks to create %2."), words);
-            case OpCode::SetData: return filled(expectedVersion(r) == -1 ? CommandText::tr("%1 asks to set %2 to “%3”.") : CommandText::tr("%1 asks to set %2 to “%3”, if its version is %4."), words);
-            case OpCode::Delete: return filled(expectedVersion(r) == -1 ? CommandText::tr("%1 asks to delete %2.") : CommandText::tr("%1 asks to delete %2, if its version is %4."), words);
-            case OpCode::GetData: return filled(r.watch() ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."), words);
-            case OpCode::Exists: return filled(r.watch() ? CommandText::tr("%1 asks whether %2 exists, and sets a watch.") : CommandText::tr("%1 asks whether %2 exists."), words);
+                if (isSequential(r.mode()))
+                    return filled(isEphemeral(r.mode())
+                                      ? CommandText::tr("%1 asks to create %2, ephemeral and sequential.")
+                                      : CommandText::tr("%1 asks to create %2, sequential."),
+                                  words);
+                return filled(isEphemeral(r.mode()) ? CommandText::tr("%1 asks to create %2, ephemeral.")
+                                                    : CommandText::tr("%1 asks to create %2."),
+                              words);
+            case OpCode::SetData:
+                return filled(expectedVersion(r) == -1
+                                  ? CommandText::tr("%1 asks to set %2 to “%3”.")
+                                  : CommandText::tr("%1 asks to set %2 to “%3”, if its version is %4."),
+                              words);
+            case OpCode::Delete:
+                return filled(expectedVersion(r) == -1 ? CommandText::tr("%1 asks to delete %2.")
+                                                       : CommandText::tr("%1 asks to delete %2, if its version is %4."),
+                              words);
+            case OpCode::GetData:
+                return filled(
+                    r.watch() ? CommandText::tr("%1 reads %2 and sets a watch.") : CommandText::tr("%1 reads %2."),
+                    words);
+            case OpCode::Exists:
+                return filled(r.watch() ? CommandText::tr("%1 asks whether %2 exists, and sets a watch.")
+                                        : CommandText::tr("%1 asks whether %2 exists."),
+                              words);
             case OpCode::Sync: return filled(CommandText::tr("%1 sends sync."), words);
             case OpCode::Auth: return filled(CommandText::tr("%1 says who it is."), words);
             case OpCode::Reconfig: return reconfigWords(words.front(), *r.as<ops::Reconfig>());
             case OpCode::GetChildren:
-            case OpCode::GetChildren2: return filled(r.watch() ? CommandText::tr("%1 lists the children of %2 and sets a watch.") : CommandText::tr("%1 lists the children of %2."), words);
+            case OpCode::GetChildren2:
+                return filled(r.watch() ? CommandText::tr("%1 lists the children of %2 and sets a watch.")
+                                        : CommandText::tr("%1 lists the children of %2."),
+                              words);
             case OpCode::AddWatch:
-                return filled(r.as<ops::AddWatch>()->mode == WatchMode::Persistent ? CommandText::tr("%1 sets a persistent watch on %2.") : CommandText::tr("%1 sets a persistent watch on %2 and all below it."), words);
-            case OpCode::Multi: return filled(CommandText::tr("%1 asks for all or nothing: %2."), {words.front(), partsOf(r)});
-            case OpCode::MultiRead: return filled(CommandText::tr("%1 reads in one multiRead: %2."), {words.front(), partsOf(r)});
-            default: return filled(r.path().empty() ? CommandText::tr("%1 calls %5.") : CommandText::tr("%1 calls %5 for %2."), words);
+                return filled(r.as<ops::AddWatch>()->mode == WatchMode::Persistent
+                                  ? CommandText::tr("%1 sets a persistent watch on %2.")
+                                  : CommandText::tr("%1 sets a persistent watch on %2 and all below it."),
+                              words);
+            case OpCode::Multi:
+                return filled(CommandText::tr("%1 asks for all or nothing: %2."), {words.front(), partsOf(r)});
+            case OpCode::MultiRead:
+                return filled(CommandText::tr("%1 reads in one multiRead: %2."), {words.front(), partsOf(r)});
+            default:
+                return filled(
+                    r.path().empty() ? CommandText::tr("%1 calls %5.") : CommandText::tr("%1 calls %5 for %2."), words);
         }
     }
     template <class Other>
-    QString operator()(const Other&) const { return {}; }
+    QString operator()(const Other&) const {
+        return {};
+    }
 };
 
 struct Deed {
-    static QString ends(ActorId a, ActorId b) { return b == ActorId() ? actorText(a) : QStringLiteral("%1–%2").arg(actorText(a), actorText(b)); }
+    static QString ends(ActorId a, ActorId b) {
+        return b == ActorId() ? actorText(a) : QStringLiteral("%1–%2").arg(actorText(a), actorText(b));
+    }
     QString operator()(const StartServers& c) const { return CommandText::tr("%1 started").arg(names(c.servers)); }
     QString operator()(const CrashServer& c) const { return CommandText::tr("%1 crashed").arg(actorText(c.server)); }
-    QString operator()(const CrashClient& c) const { return CommandText::tr("%1 crashed").arg(names(c.client, c.last)); }
-    QString operator()(const FreezeServer& c) const { return (c.frozen ? CommandText::tr("%1 frozen") : CommandText::tr("%1 thawed")).arg(actorText(c.server)); }
+    QString operator()(const CrashClient& c) const {
+        return CommandText::tr("%1 crashed").arg(names(c.client, c.last));
+    }
+    QString operator()(const FreezeServer& c) const {
+        return (c.frozen ? CommandText::tr("%1 frozen") : CommandText::tr("%1 thawed")).arg(actorText(c.server));
+    }
     QString operator()(const CutLink& c) const { return CommandText::tr("%1 cut off").arg(ends(c.a, c.b)); }
     QString operator()(const HealLink& c) const { return CommandText::tr("%1 healed").arg(ends(c.a, c.b)); }
-    QString operator()(const ConnectClient& c) const { return CommandText::tr("%1 connects").arg(names(c.client, c.last)); }
+    QString operator()(const ConnectClient& c) const {
+        return CommandText::tr("%1 connects").arg(names(c.client, c.last));
+    }
     QString operator()(const ClientCall& c) const {
         const OpCode op = c.request.op();
-        if (isCreate(op) || op == OpCode::SetData || op == OpCode::Delete || op == OpCode::Multi) return CommandText::tr("%1 writes").arg(actorText(c.client));
-        return op == OpCode::GetData || op == OpCode::Exists || isGetChildren(op) || op == OpCode::MultiRead ? CommandText::tr("%1 reads").arg(actorText(c.client)) : QString();
+        if (isCreate(op) || op == OpCode::SetData || op == OpCode::Delete || op == OpCode::Multi)
+            return CommandText::tr("%1 writes").arg(actorText(c.client));
+        return op == OpCode::GetData || op == OpCode::Exists || isGetChildren(op) || op == OpCode::MultiRead
+                   ? CommandText::tr("%1 reads").arg(actorText(c.client))
+                   : QString();
     }
-    QString operator()(const RealSend& c) const { return CommandText::tr("%1 sends %2").arg(actorText(c.client), operandText(static_cast<std::int64_t>(c.request.op()), OperandType::Op)); }
+    QString operator()(const RealSend& c) const {
+        return CommandText::tr("%1 sends %2")
+            .arg(actorText(c.client), operandText(static_cast<std::int64_t>(c.request.op()), OperandType::Op));
+    }
     QString operator()(const RealOpen& c) const { return CommandText::tr("%1 connects").arg(actorText(c.client)); }
     QString operator()(const RealHangUp& c) const { return CommandText::tr("%1 hangs up").arg(actorText(c.client)); }
-    QString operator()(const SetFsync& c) const { return c.server ? CommandText::tr("%1's disk: %2").arg(actorText(c.server), durationText(c.latency)) : QString(); }
+    QString operator()(const SetFsync& c) const {
+        return c.server ? CommandText::tr("%1's disk: %2").arg(actorText(c.server), durationText(c.latency))
+                        : QString();
+    }
     QString operator()(const HealAll&) const { return CommandText::tr("all links healed"); }
     QString operator()(const Partition&) const { return CommandText::tr("network partitioned"); }
     template <class Other>
-    QString operator()(const Other&) const { return {}; }
+    QString operator()(const Other&) const {
+        return {};
+    }
 };
 
 /// Whatever can be said to any ensemble with the ids of the shown one.
@@ -216,7 +335,8 @@ struct DoerOf {
     Doer operator()(const ClientCall&) const { return Doer::Caller; }
     template <class C>
     Doer operator()(const C&) const {
-        const bool isFate = std::is_same_v<C, CrashClient> || std::is_same_v<C, CloseClient> || std::is_same_v<C, FreezeClient> || std::is_same_v<C, StandAt>;
+        const bool isFate = std::is_same_v<C, CrashClient> || std::is_same_v<C, CloseClient> ||
+                            std::is_same_v<C, FreezeClient> || std::is_same_v<C, StandAt>;
         return requires(C c) { c.client; }
         &&!isFate ? Doer::Client : Doer::Lecturer;
     }
@@ -227,7 +347,8 @@ auto wordsOf(const std::string& line) {
     const auto parsed = parseLine(line, largest());
     const auto* statement = std::get_if<Statement>(&parsed);
     const auto* command = statement ? std::get_if<Command>(&statement->what) : nullptr;
-    return command ? std::visit(Words{}, static_cast<const AnyCommand&>(*command)) : std::invoke_result_t<Words, ClientCall>();
+    return command ? std::visit(Words{}, static_cast<const AnyCommand&>(*command))
+                   : std::invoke_result_t<Words, ClientCall>();
 }
 
 }  // namespace
@@ -238,7 +359,8 @@ QString commandSentence(const std::string& line) { return wordsOf<Sentence>(line
 
 QString lineWords(const std::string& line) {
     const QString plain = QString::fromStdString(line), words = wordsOf<Deed>(line);
-    if (line.starts_with("without ")) return CommandText::tr("the rule %1 is off").arg(plain.section(QLatin1Char(' '), 1));
+    if (line.starts_with("without "))
+        return CommandText::tr("the rule %1 is off").arg(plain.section(QLatin1Char(' '), 1));
     return words.isEmpty() ? plain : words;
 }
 

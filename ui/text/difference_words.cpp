@@ -19,19 +19,23 @@ class DifferenceText {
     Q_DECLARE_TR_FUNCTIONS(Difference)
 
 public:
-    DifferenceText(const Differences& all, const DifferenceKey& key, std::size_t side) : m_all(all), m_key(key), m_side(side), m_view(all.views[side]) {}
+    DifferenceText(const Differences& all, const DifferenceKey& key, std::size_t side)
+        : m_all(all), m_key(key), m_side(side), m_view(all.views[side]) {}
 
     /// The subject is without the actor.
     static DifferenceWords of(const Differences& all, const DifferenceKey& key) {
         const Said a = DifferenceText(all, key, 0).said(), b = DifferenceText(all, key, 1).said();
         const bool ofNobody = key.other != ActorId();
-        return {a.field, a.value, a.value == b.value ? tr("%1 (details differ)").arg(b.value) : b.value, ofNobody ? ActorId() : key.actor};
+        return {a.field, a.value, a.value == b.value ? tr("%1 (details differ)").arg(b.value) : b.value,
+                ofNobody ? ActorId() : key.actor};
     }
     static QString subject(const QStringList& actors, const QString& field) {
         if (actors.isEmpty()) return field;
         return field.isEmpty() ? few(actors) : tr("%1 at %2").arg(field, few(actors));
     }
-    static QString line(const DifferenceWords& w) { return tr("%1 differs: A %2, B %3").arg(w.subject.isEmpty() ? actorText(w.actor) : w.subject, w.a, w.b); }
+    static QString line(const DifferenceWords& w) {
+        return tr("%1 differs: A %2, B %3").arg(w.subject.isEmpty() ? actorText(w.actor) : w.subject, w.a, w.b);
+    }
 
 private:
     struct Said {
@@ -46,7 +50,8 @@ private:
     }
     static QString few(const QStringList& names, qsizetype most = 5) {
         if (names.isEmpty()) return tr("none");
-        return names.size() > most ? listText(names.mid(0, most)) + QStringLiteral(" +%1").arg(names.size() - most) : listText(names);
+        return names.size() > most ? listText(names.mid(0, most)) + QStringLiteral(" +%1").arg(names.size() - most)
+                                   : listText(names);
     }
     template <class List, class F>
     static QString each(const List& list, F word) {
@@ -66,13 +71,22 @@ private:
             case Aspect::RecipePart:
             case Aspect::Resource: return ofRecipe();
             case Aspect::Eureka: return {QStringLiteral("Eureka"), eureka()};
-            case Aspect::Cache: return {tr("Eureka cache"), exists() ? each(std::ranges::find(m_view.cap.clients, m_key.actor.client(), &CapClientView::id)->cache, text) : tr("none")};
+            case Aspect::Cache:
+                return {
+                    tr("Eureka cache"),
+                    exists()
+                        ? each(std::ranges::find(m_view.cap.clients, m_key.actor.client(), &CapClientView::id)->cache,
+                               text)
+                        : tr("none")};
             case Aspect::Packet: return {tr("packets that differ"), packets()};
             case Aspect::Timing: return {tr("timing"), nextDue()};
-            case Aspect::Inner: return {tr("details that are not drawn"), tr("differ from %1").arg(QLatin1Char(m_side == 0 ? 'B' : 'A'))};
+            case Aspect::Inner:
+                return {tr("details that are not drawn"),
+                        tr("differ from %1").arg(QLatin1Char(m_side == 0 ? 'B' : 'A'))};
             default: break;
         }
-        if (m_key.other.isServer()) return {tr("link %1–%2").arg(actorText(m_key.actor), actorText(m_key.other)), link()};
+        if (m_key.other.isServer())
+            return {tr("link %1–%2").arg(actorText(m_key.actor), actorText(m_key.other)), link()};
         if (const ServerView* s = serverIn(m_view, m_key.actor)) return ofServer(*s);
         if (const ClientView* c = clientIn(m_view, m_key.actor)) return ofClient(*c);
         return {{}, tr("does not exist")};
@@ -83,9 +97,10 @@ private:
         const WriteFate &fate = fates[m_side], &other = fates[1 - m_side];
         if (fate.wasCommitted) return tr("was committed; servers that have it now: %1").arg(fate.count);
         if (fate.stage == WriteFate::Stage::Absent) return tr("in no log");
-        const QString stage = fate.stage == WriteFate::Stage::Committed  ? tr("committed")
-                              : fate.stage == WriteFate::Stage::Proposed ? tr("ACKs: %1 so far, %2 needed").arg(fate.count).arg(fate.needed)
-                                                                         : tr("servers that have it: %1").arg(fate.count);
+        const QString stage = fate.stage == WriteFate::Stage::Committed ? tr("committed")
+                              : fate.stage == WriteFate::Stage::Proposed
+                                  ? tr("ACKs: %1 so far, %2 needed").arg(fate.count).arg(fate.needed)
+                                  : tr("servers that have it: %1").arg(fate.count);
         return other.what.empty() || other.what == fate.what ? stage : listText({beginning(fate.what), stage});
     }
 
@@ -113,27 +128,48 @@ private:
 
     Said ofServer(const ServerView& s) const {
         switch (m_key.aspect) {
-            case Aspect::Znode: return {shortNames(text(m_key.name)), exists() ? QStringLiteral("\"%1\"").arg(beginning(s.tree.find(m_key.name)->data)) : tr("does not exist")};
+            case Aspect::Znode:
+                return {shortNames(text(m_key.name)),
+                        exists() ? QStringLiteral("\"%1\"").arg(beginning(s.tree.find(m_key.name)->data))
+                                 : tr("does not exist")};
             case Aspect::Followed: return {tr("leader"), server(s.leader)};
             case Aspect::ServerEpoch:
-                return {tr("epoch"), s.acceptedEpoch == s.currentEpoch ? QString::number(s.currentEpoch) : QStringLiteral("%1 → %2").arg(s.currentEpoch).arg(s.acceptedEpoch)};
-            case Aspect::Phase: return {tr("phase"), text(s.phase == Phase::Synchronization && s.sync != SyncMode::None ? syncName(s.sync) : phaseName(s.phase))};
+                return {tr("epoch"), s.acceptedEpoch == s.currentEpoch
+                                         ? QString::number(s.currentEpoch)
+                                         : QStringLiteral("%1 → %2").arg(s.currentEpoch).arg(s.acceptedEpoch)};
+            case Aspect::Phase:
+                return {tr("phase"),
+                        text(s.phase == Phase::Synchronization && s.sync != SyncMode::None ? syncName(s.sync)
+                                                                                           : phaseName(s.phase))};
             case Aspect::Serving: return {tr("clients"), s.serving ? tr("are served") : tr("are not served")};
             case Aspect::Applied: return {QStringLiteral("zxid"), zxid(s.lastProcessed)};
             case Aspect::Committed: return {tr("last commit"), zxid(s.lastCommitted)};
             case Aspect::OnDisk: return {tr("last zxid on disk"), zxid(std::max(s.lastSynced, s.diskSnapshot))};
             case Aspect::LogCell: return {tr("write %1").arg(zxid(m_key.zxid)), cell(s)};
-            case Aspect::Vote: return {tr("vote"), !s.vote.leader ? server(s.vote.leader) : QStringLiteral("%1 · %2 · epoch %3").arg(server(s.vote.leader), zxid(s.vote.zxid)).arg(s.vote.peerEpoch)};
+            case Aspect::Vote:
+                return {tr("vote"), !s.vote.leader ? server(s.vote.leader)
+                                                   : QStringLiteral("%1 · %2 · epoch %3")
+                                                         .arg(server(s.vote.leader), zxid(s.vote.zxid))
+                                                         .arg(s.vote.peerEpoch)};
             case Aspect::Round: return {tr("round"), QString::number(s.round)};
             case Aspect::Tally: return {tr("tally"), tr("votes: %1 so far, %2 needed").arg(s.tally).arg(s.needed)};
             case Aspect::Barriers:
-                return {tr("learners"), tr("%1 reported, %2 promised, %3 synced").arg(s.epochReported.size()).arg(s.epochAcked.size()).arg(s.newLeaderAcked.size())};
+                return {tr("learners"), tr("%1 reported, %2 promised, %3 synced")
+                                            .arg(s.epochReported.size())
+                                            .arg(s.epochAcked.size())
+                                            .arg(s.newLeaderAcked.size())};
             case Aspect::Learners: return {tr("learners"), each(s.synced, server)};
             case Aspect::Proposals:
-                return {tr("ACKs"), each(s.outstanding, [](const ProposalView& p) { return QStringLiteral("%1 (%2)").arg(zxid(p.zxid), each(p.acks, server)); })};
+                return {tr("ACKs"), each(s.outstanding, [](const ProposalView& p) {
+                            return QStringLiteral("%1 (%2)").arg(zxid(p.zxid), each(p.acks, server));
+                        })};
             case Aspect::Sessions: return {tr("connected clients"), QString::number(s.sessions)};
-            case Aspect::Watches: return {tr("watches"), each(s.watches, [](const WatchView& w) { return shortNames(text(w.path)); })};
-            case Aspect::Disk: return {tr("disk"), s.dataDirFull || s.dataLogDirFull ? tr("full") : QStringLiteral("fsync ") + durationText(s.fsyncLatency)};
+            case Aspect::Watches:
+                return {tr("watches"), each(s.watches, [](const WatchView& w) { return shortNames(text(w.path)); })};
+            case Aspect::Disk:
+                return {tr("disk"), s.dataDirFull || s.dataLogDirFull
+                                        ? tr("full")
+                                        : QStringLiteral("fsync ") + durationText(s.fsyncLatency)};
             case Aspect::Tree: return {tr("znodes"), QString::number(s.tree.size())};
             default: return {{}, role(s)};
         }
@@ -153,7 +189,9 @@ private:
             case Aspect::Calls: return {tr("calls"), tr("%1 done, %2 open").arg(c.done).arg(c.outstanding)};
             case Aspect::Seen: return {QStringLiteral("zxid"), zxid(c.lastZxid)};
             case Aspect::Callbacks: return {tr("callbacks"), QString::number(c.waitingSize + (c.calling ? 1 : 0))};
-            case Aspect::ClientWatches: return {tr("watches"), each(c.watches, [](const ClientWatchView& w) { return shortNames(text(w.path)); })};
+            case Aspect::ClientWatches:
+                return {tr("watches"),
+                        each(c.watches, [](const ClientWatchView& w) { return shortNames(text(w.path)); })};
             default: break;
         }
         if (c.frozen) return {{}, tr("frozen")};
@@ -167,7 +205,8 @@ private:
         const RecipeView* found = recipeIn(m_view, m_key.name);
         const RecipeView& r = found ? *found : none;
         const QString path = text(m_key.name);
-        if (m_key.aspect == Aspect::Resource) return {tr("resource of %1").arg(path), tr("%1 accepted, %2 rejected").arg(r.accepted).arg(r.rejected)};
+        if (m_key.aspect == Aspect::Resource)
+            return {tr("resource of %1").arg(path), tr("%1 accepted, %2 rejected").arg(r.accepted).arg(r.rejected)};
         QStringList words;
         for (const RecipePartView& p : r.parts) {
             if (m_key.aspect == Aspect::Holder && p.state == RecipeState::Holding) words << actorText(p.client);
@@ -182,13 +221,17 @@ private:
     QString eureka() const {
         const CapServerView* s = eurekaAt(m_view.cap, m_key.actor.server());
         if (!s || !s->eureka) return s ? tr("down") : tr("does not exist");
-        const QString leases = s->leases.empty() ? leasesWord(0) : each(s->leases, [](const CapLeaseView& l) { return text(l.instance); });
+        const QString leases =
+            s->leases.empty() ? leasesWord(0) : each(s->leases, [](const CapLeaseView& l) { return text(l.instance); });
         return s->selfPreserving ? listText({leases, tr("self-preservation")}) : leases;
     }
 
     QString link() const {
-        const LinkView& l = *std::ranges::find_if(m_view.links, [this](const LinkView& x) { return x.a == m_key.actor.server() && x.b == m_key.other.server(); });
-        if (m_key.aspect == Aspect::Link) return tr("%1, loss %2%").arg(durationText(l.latency)).arg(static_cast<double>(l.lossPpm) / 1e4);
+        const LinkView& l = *std::ranges::find_if(m_view.links, [this](const LinkView& x) {
+            return x.a == m_key.actor.server() && x.b == m_key.other.server();
+        });
+        if (m_key.aspect == Aspect::Link)
+            return tr("%1, loss %2%").arg(durationText(l.latency)).arg(static_cast<double>(l.lossPpm) / 1e4);
         if (l.cutAB == l.cutBA) return l.cutAB ? tr("cut") : tr("not cut");
         return tr("cut towards %1").arg(server(l.cutAB ? l.b : l.a));
     }
@@ -198,15 +241,20 @@ private:
         QStringList names;
         for (const PacketView& p : m_view.packets) {
             if (!m_all.has({Aspect::Packet, p.from, p.to, p.zxid, std::string(messageName(p.type))})) continue;
-            names << (names.size() < 2 ? QStringLiteral("%1 %2→%3").arg(messageText(p.type), actorText(p.from), actorText(p.to)) : QString());
+            names << (names.size() < 2
+                          ? QStringLiteral("%1 %2→%3").arg(messageText(p.type), actorText(p.from), actorText(p.to))
+                          : QString());
         }
         return few(names, 2);
     }
 
     /// Of the first input that is not due at the same time in both.
     QString nextDue() const {
-        const auto own = std::ranges::mismatch(m_view.pending, m_all.views[1 - m_side].pending, {}, &PendingView::due, &PendingView::due).in1;
-        return own == m_view.pending.end() ? tr("not on the stage") : tr("%1 goes on at %2").arg(actorText(own->actor), timeText(own->due));
+        const auto own = std::ranges::mismatch(m_view.pending, m_all.views[1 - m_side].pending, {}, &PendingView::due,
+                                               &PendingView::due)
+                             .in1;
+        return own == m_view.pending.end() ? tr("not on the stage")
+                                           : tr("%1 goes on at %2").arg(actorText(own->actor), timeText(own->due));
     }
 
     const Differences& m_all;
@@ -215,9 +263,12 @@ private:
     const ClusterView& m_view;
 };
 
-/// It stands all the time, or by chance: a server that one future lacks, another server for a client, the uuid in a name.
+/// It stands all the time, or by chance: a server that one future lacks, another server for a client, the uuid in a
+/// name.
 bool isNoNews(const Differences& d, const DifferenceKey& key) {
-    const auto isConnected = [&](const ClusterView& view) { return clientIn(view, key.actor) && clientIn(view, key.actor)->connected; };
+    const auto isConnected = [&](const ClusterView& view) {
+        return clientIn(view, key.actor) && clientIn(view, key.actor)->connected;
+    };
     switch (key.aspect) {
         case Aspect::Role: return !serverIn(d.views[0], key.actor) || !serverIn(d.views[1], key.actor);
         case Aspect::Connection: return std::ranges::all_of(d.views, isConnected);
@@ -261,7 +312,8 @@ std::vector<DifferenceWords> differenceWords(const Differences& differences) {
 QString differenceLines(const Differences& differences, ActorId actor) {
     QStringList lines;
     for (const auto& [key, prints] : differences.entries)
-        if (key.actor == actor && key.other == ActorId()) lines << DifferenceText::line(DifferenceText::of(differences, key));
+        if (key.actor == actor && key.other == ActorId())
+            lines << DifferenceText::line(DifferenceText::of(differences, key));
     return lines.join(QLatin1Char('\n'));
 }
 

@@ -18,7 +18,8 @@ struct DifferenceWords {
     ActorId actor;  ///< whom it is about, of several the first; none: the ensemble
 };
 
-/// The most important first; empty exactly when the futures are equal. What several servers or clients have alike is said once.
+/// The most important first; empty exactly when the futures are equal. What several servers or clients have alike is
+/// said once.
 std::vector<DifferenceWords> differenceWords(const Differences& differences);
 /// All that differs of one server or client, a line each, for tooltips and screen readers; empty if nothing does.
 QString differenceLines(const Differences& differences, ActorId actor);

@@ -19,7 +19,8 @@ struct MilestoneText {
     Q_DECLARE_TR_FUNCTIONS(Milestone)
 
 public:
-    /// `goesOn`: what an event leaves behind is told only where it explains a later one. At the end it would answer the next question.
+    /// `goesOn`: what an event leaves behind is told only where it explains a later one. At the end it would answer the
+    /// next question.
     static QString inStory(const Event& e, const Trace& trace, bool goesOn);
     static QString ofServer(const Event& e);
     static QString ofLookup(const Event& e, const QString& text);
@@ -27,70 +28,114 @@ public:
 };
 
 QString MilestoneText::ofServer(const Event& e) {
-    const QString who = actorText(e.actor), server = operandText(e.args[0], OperandType::Server), zxid = operandText(e.args[0], OperandType::Zxid);
-    if (e.rule == RuleId::AuthRefused) return tr("%1 rejects the credentials of %2 and closes the connection.").arg(who, actorText(e.peer));
+    const QString who = actorText(e.actor), server = operandText(e.args[0], OperandType::Server),
+                  zxid = operandText(e.args[0], OperandType::Zxid);
+    if (e.rule == RuleId::AuthRefused)
+        return tr("%1 rejects the credentials of %2 and closes the connection.").arg(who, actorText(e.peer));
     switch (e.kind) {
         case EventKind::StateChanged:
-            if (e.args[0] == static_cast<std::int64_t>(ServerState::Looking)) return tr("%1 has begun to look for a leader.").arg(who);
-            return e.args[0] == static_cast<std::int64_t>(ServerState::Leading) ? tr("%1 has won the election.").arg(who) : tr("%1 has chosen %2 as its leader.").arg(who, operandText(e.args[1], OperandType::Server));
+            if (e.args[0] == static_cast<std::int64_t>(ServerState::Looking))
+                return tr("%1 has begun to look for a leader.").arg(who);
+            return e.args[0] == static_cast<std::int64_t>(ServerState::Leading)
+                       ? tr("%1 has won the election.").arg(who)
+                       : tr("%1 has chosen %2 as its leader.").arg(who, operandText(e.args[1], OperandType::Server));
         case EventKind::RoundJumped: return tr("%1 has jumped to election round %2.").arg(who).arg(e.args[0]);
         case EventKind::VoteChanged: return tr("%1 has changed its vote to %2.").arg(who, server);
-        case EventKind::LeaderElected: return who == server ? tr("%1 has won the election.").arg(who) : tr("%1 has chosen %2 as its leader.").arg(who, server);
-        case EventKind::SyncPlanned: return tr("%1 has begun to synchronize %2 using %3.").arg(who, actorText(e.peer), operandText(e.args[0], OperandType::SyncMode));
+        case EventKind::LeaderElected:
+            return who == server ? tr("%1 has won the election.").arg(who)
+                                 : tr("%1 has chosen %2 as its leader.").arg(who, server);
+        case EventKind::SyncPlanned:
+            return tr("%1 has begun to synchronize %2 using %3.")
+                .arg(who, actorText(e.peer), operandText(e.args[0], OperandType::SyncMode));
         case EventKind::LeaderEstablished: return tr("%1 has become the leader of epoch %2.").arg(who).arg(e.args[0]);
         case EventKind::QuorumLost: return tr("%1 has lost its quorum and steps down.").arg(who);
         case EventKind::ProposalMade: return tr("%1 has proposed write %2.").arg(who, zxid);
         case EventKind::Committed: return tr("%1 has committed write %2.").arg(who, zxid);
-        case EventKind::SessionExpired: return tr("%1 has heard nothing from %2 for too long, and wants to end that session.").arg(who, operandText(e.args[0], OperandType::Session));
+        case EventKind::SessionExpired:
+            return tr("%1 has heard nothing from %2 for too long, and wants to end that session.")
+                .arg(who, operandText(e.args[0], OperandType::Session));
         default: return {};
     }
 }
 
 QString MilestoneText::ofLookup(const Event& e, const QString& text) {
     const QStringList words = text.split(QLatin1Char(' '));  // the path, then the instances
-    const bool isOfEureka = e.kind == EventKind::LookupDone ? e.args[1] == static_cast<std::int64_t>(Registry::Eureka) : e.rule == RuleId::LookupFromClientCache;
-    const QString who = actorText(e.actor), registry = isOfEureka ? QStringLiteral("Eureka") : QStringLiteral("ZooKeeper");
+    const bool isOfEureka = e.kind == EventKind::LookupDone ? e.args[1] == static_cast<std::int64_t>(Registry::Eureka)
+                                                            : e.rule == RuleId::LookupFromClientCache;
+    const QString who = actorText(e.actor),
+                  registry = isOfEureka ? QStringLiteral("Eureka") : QStringLiteral("ZooKeeper");
     if (e.rule == RuleId::LookupFresh) return tr("The list of %1 is correct.").arg(who);
-    if (e.rule == RuleId::LookupStale) return tr("The list of %1 is out of date. Gone or out of reach: %2; missing: %3.").arg(who).arg(e.args[2]).arg(e.args[3]);
-    if (e.kind == EventKind::LookupDone) return (e.args[2] != 0 ? tr("%1 has reached an instance from the list of %2.") : tr("%1 has reached no instance from the list of %2.")).arg(who, registry);
-    if (e.rule == RuleId::LookupNotConnected) return tr("%1 gets no list of %2 from ZooKeeper: it has no connection, or no copy yet.").arg(who, words.front());
+    if (e.rule == RuleId::LookupStale)
+        return tr("The list of %1 is out of date. Gone or out of reach: %2; missing: %3.")
+            .arg(who)
+            .arg(e.args[2])
+            .arg(e.args[3]);
+    if (e.kind == EventKind::LookupDone)
+        return (e.args[2] != 0 ? tr("%1 has reached an instance from the list of %2.")
+                               : tr("%1 has reached no instance from the list of %2."))
+            .arg(who, registry);
+    if (e.rule == RuleId::LookupNotConnected)
+        return tr("%1 gets no list of %2 from ZooKeeper: it has no connection, or no copy yet.")
+            .arg(who, words.front());
     if (e.kind == EventKind::LookupRefused) return {};
-    if (e.rule != RuleId::LookupFromServer) return tr("%1 takes %2's list of %3 from its own copy: %4.").arg(who, registry, words.front(), words.size() > 1 ? listText(words.mid(1)) : tr("no instance"));
-    return words.size() > 1 ? tr("%2 has told %1 the instances of %3: %4.").arg(who, registry, words.front(), listText(words.mid(1))) : tr("%2 has told %1 that %3 has no instance.").arg(who, registry, words.front());
+    if (e.rule != RuleId::LookupFromServer)
+        return tr("%1 takes %2's list of %3 from its own copy: %4.")
+            .arg(who, registry, words.front(), words.size() > 1 ? listText(words.mid(1)) : tr("no instance"));
+    return words.size() > 1
+               ? tr("%2 has told %1 the instances of %3: %4.").arg(who, registry, words.front(), listText(words.mid(1)))
+               : tr("%2 has told %1 that %3 has no instance.").arg(who, registry, words.front());
 }
 
 QString MilestoneText::ofClient(const Event& e, const QString& path) {
     const auto error = static_cast<ErrorCode>(e.args[3]);
-    const bool isOfMany = e.args[2] == static_cast<std::int64_t>(OpCode::Multi) || e.args[2] == static_cast<std::int64_t>(OpCode::MultiRead);
-    const bool namesPath = !path.isEmpty() && (!isOfMany || (e.kind == EventKind::ClientReply && error != ErrorCode::Ok && error != ErrorCode::ConnectionLoss));  // that of the part that has failed
-    const QString who = actorText(e.actor), call = operandText(e.args[2], OperandType::Op) + (namesPath ? QLatin1Char(' ') + path : QString());
+    const bool isOfMany = e.args[2] == static_cast<std::int64_t>(OpCode::Multi) ||
+                          e.args[2] == static_cast<std::int64_t>(OpCode::MultiRead);
+    const bool namesPath =
+        !path.isEmpty() && (!isOfMany || (e.kind == EventKind::ClientReply && error != ErrorCode::Ok &&
+                                          error != ErrorCode::ConnectionLoss));  // that of the part that has failed
+    const QString who = actorText(e.actor),
+                  call = operandText(e.args[2], OperandType::Op) + (namesPath ? QLatin1Char(' ') + path : QString());
     if (e.rule == RuleId::ClientAuthFails) return tr("%1 got AUTHFAILED: all its further calls fail.").arg(who);
     switch (e.kind) {
         case EventKind::ClientConnected: return tr("%1 has connected to %2.").arg(who, actorText(e.peer));
         case EventKind::ClientRefused: return tr("%1 could not connect to %2.").arg(who, actorText(e.peer));
         case EventKind::ClientSessionExpired: return tr("%1 has learned that its session has expired.").arg(who);
-        case EventKind::ClientWatchEvent: return tr("A watch has notified %1: %2.").arg(who, (operandText(e.args[1], OperandType::Watch) + QLatin1Char(' ') + shortNames(path)).trimmed());
+        case EventKind::ClientWatchEvent:
+            return tr("A watch has notified %1: %2.")
+                .arg(who, (operandText(e.args[1], OperandType::Watch) + QLatin1Char(' ') + shortNames(path)).trimmed());
         case EventKind::RecipeAcquired:
             if (e.args[4] != 0) return tr("%1 is sure again that it holds %2.").arg(who, path);
             if (e.rule == RuleId::LockLowestHolds) return tr("%1 now has the lock %2.").arg(who, path);
             if (e.rule == RuleId::ElectionLowestLeads) return tr("%1 has won the election at %2.").arg(who, path);
             if (e.rule == RuleId::ServiceRegistered) return tr("%1 has registered at %2.").arg(who, path);
             return tr("%1 has got its turn at %2.").arg(who, path);
-        case EventKind::RecipeUnsure: return e.rule == RuleId::ListenerKeepsWhatItKnew ? tr("%1 is disconnected, and goes on with what it knew last of %2. That may have changed.").arg(who, path) : QString();
+        case EventKind::RecipeUnsure:
+            return e.rule == RuleId::ListenerKeepsWhatItKnew
+                       ? tr("%1 is disconnected, and goes on with what it knew last of %2. That may have changed.")
+                             .arg(who, path)
+                       : QString();
         case EventKind::RecipeWaits: return tr("%1 has to wait at %2.").arg(who, path);
         case EventKind::RecipeLost:
             if (e.rule == RuleId::RecipeCannotCreate) return {};
-            return (e.rule == RuleId::RecipeSessionOver ? tr("%1 has given up the session that it used for %2.") : tr("%1 has lost its place at %2.")).arg(who, path);
+            return (e.rule == RuleId::RecipeSessionOver ? tr("%1 has given up the session that it used for %2.")
+                                                        : tr("%1 has lost its place at %2."))
+                .arg(who, path);
         case EventKind::LookupAnswered:
         case EventKind::LookupRefused:
         case EventKind::LookupJudged:
         case EventKind::LookupDone: return ofLookup(e, path);
         case EventKind::ClientRequest: return tr("%1 has sent %2.").arg(who, call);
         case EventKind::ClientReply:
-            if (error == ErrorCode::ConnectionLoss) return tr("%1 got no answer to %2, only CONNECTIONLOSS.").arg(who, call);
-            if (e.args[2] == static_cast<std::int64_t>(OpCode::MultiRead) && (error == ErrorCode::NoNode || error == ErrorCode::NoAuth)) return tr("%1 has the answer to multiRead: its part for %2 has failed with %3.").arg(who, path, operandText(e.args[3], OperandType::Error));
-            if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::Sync)) return tr("The sync of %1 has come back.").arg(who);
-            if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::GetData)) return tr("%1 has read %2 at %3.").arg(who, path, actorText(e.peer));
+            if (error == ErrorCode::ConnectionLoss)
+                return tr("%1 got no answer to %2, only CONNECTIONLOSS.").arg(who, call);
+            if (e.args[2] == static_cast<std::int64_t>(OpCode::MultiRead) &&
+                (error == ErrorCode::NoNode || error == ErrorCode::NoAuth))
+                return tr("%1 has the answer to multiRead: its part for %2 has failed with %3.")
+                    .arg(who, path, operandText(e.args[3], OperandType::Error));
+            if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::Sync))
+                return tr("The sync of %1 has come back.").arg(who);
+            if (e.args[3] == 0 && e.args[2] == static_cast<std::int64_t>(OpCode::GetData))
+                return tr("%1 has read %2 at %3.").arg(who, path, actorText(e.peer));
             return tr("%1 has the answer to %2: %3.").arg(who, call, operandText(e.args[3], OperandType::Error));
         default: return {};
     }
@@ -99,18 +144,33 @@ QString MilestoneText::ofClient(const Event& e, const QString& path) {
 QString MilestoneText::inStory(const Event& e, const Trace& trace, bool goesOn) {
     const QString who = actorText(e.actor), session = operandText(e.args[0], OperandType::Session);
     if (e.kind == EventKind::Command) return deedSentences(deedsFrom(e.id, trace), trace);
-    if (e.kind == EventKind::TxnApplied) return tr("%1 has applied its log up to %2.").arg(who, operandText(e.args[0], OperandType::Zxid));  // a refused write is among it
+    if (e.kind == EventKind::TxnApplied)
+        return tr("%1 has applied its log up to %2.")
+            .arg(who, operandText(e.args[0], OperandType::Zxid));  // a refused write is among it
     if (e.kind == EventKind::ClientConnected && !goesOn) return milestoneSentence(e, trace);
-    if (e.kind == EventKind::ClientConnected) return tr("%1 has connected to %2. Its session ends after %3 of silence.").arg(who, actorText(e.peer), durationText(msec(e.args[2])));
-    if (e.rule == RuleId::WatchTriggered && !goesOn) return tr("%1 notifies %2: %3.").arg(who, session, operandText(e.args[1], OperandType::Watch));
-    if (e.rule == RuleId::WatchTriggered) return tr("%1 notifies %2: %3. That watch is used up.").arg(who, session, operandText(e.args[1], OperandType::Watch));
-    if (e.kind == EventKind::SessionExpired) return tr("%1 has heard nothing from %2 for a whole timeout. It ends the session, and its ephemeral znodes go.").arg(who, session);
-    if (e.rule == RuleId::VoteHigherEpochWins || e.rule == RuleId::VoteNewerZxidWins || e.rule == RuleId::VoteHigherIdWins) return tr("%1 compares two votes. %2").arg(who, ruleSentence(e));
-    if (e.rule == RuleId::LockReadsAgain) return tr("A notification is only a hint, so %1 reads the list of znodes again.").arg(who);
-    if (e.rule == RuleId::LookupNotConnected) return tr("%1 reaches no ZooKeeper server that serves, and gets no list.").arg(who);
+    if (e.kind == EventKind::ClientConnected)
+        return tr("%1 has connected to %2. Its session ends after %3 of silence.")
+            .arg(who, actorText(e.peer), durationText(msec(e.args[2])));
+    if (e.rule == RuleId::WatchTriggered && !goesOn)
+        return tr("%1 notifies %2: %3.").arg(who, session, operandText(e.args[1], OperandType::Watch));
+    if (e.rule == RuleId::WatchTriggered)
+        return tr("%1 notifies %2: %3. That watch is used up.")
+            .arg(who, session, operandText(e.args[1], OperandType::Watch));
+    if (e.kind == EventKind::SessionExpired)
+        return tr("%1 has heard nothing from %2 for a whole timeout. It ends the session, and its ephemeral znodes go.")
+            .arg(who, session);
+    if (e.rule == RuleId::VoteHigherEpochWins || e.rule == RuleId::VoteNewerZxidWins ||
+        e.rule == RuleId::VoteHigherIdWins)
+        return tr("%1 compares two votes. %2").arg(who, ruleSentence(e));
+    if (e.rule == RuleId::LockReadsAgain)
+        return tr("A notification is only a hint, so %1 reads the list of znodes again.").arg(who);
+    if (e.rule == RuleId::LookupNotConnected)
+        return tr("%1 reaches no ZooKeeper server that serves, and gets no list.").arg(who);
     const QStringList named = QString::fromStdString(trace.text(e.text)).split(QLatin1Char(' ')).mid(1);
-    if (e.rule == RuleId::LookupFromServer && !named.isEmpty()) return tr("ZooKeeper names to %1: %2.").arg(who, listText(named));
-    if (e.rule == RuleId::LookupFromClientCache && !named.isEmpty()) return tr("%1 takes Eureka's list from its own copy: %2.").arg(who, listText(named));
+    if (e.rule == RuleId::LookupFromServer && !named.isEmpty())
+        return tr("ZooKeeper names to %1: %2.").arg(who, listText(named));
+    if (e.rule == RuleId::LookupFromClientCache && !named.isEmpty())
+        return tr("%1 takes Eureka's list from its own copy: %2.").arg(who, listText(named));
     return e.rule == RuleId::None ? milestoneSentence(e, trace) : narrate(e, trace);
 }
 
@@ -118,7 +178,8 @@ QString MilestoneText::inStory(const Event& e, const Trace& trace, bool goesOn) 
 QString withClientsForSessions(QString sentence, EventId before, const Trace& trace) {
     constexpr EventId kMostRead = 100'000;
     for (EventId id = before; sentence.contains(QLatin1String("0x")) && trace.has(id) && id > before - kMostRead; --id)
-        if (const Event& e = trace.at(id); e.kind == EventKind::ClientConnected) sentence.replace(operandText(e.args[0], OperandType::Session), actorText(e.actor));
+        if (const Event& e = trace.at(id); e.kind == EventKind::ClientConnected)
+            sentence.replace(operandText(e.args[0], OperandType::Session), actorText(e.actor));
     return sentence;
 }
 
@@ -136,12 +197,16 @@ QString deedSentences(const std::vector<EventId>& deeds, const Trace& trace) {
         if (crashed.size() > 1) sentences.last() = narrate(deed, trace).replace(server, listText(crashed));
         else sentences << narrate(deed, trace);
     }
-    if (sentences.size() > kMostTold) sentences = sentences.mid(0, kMostTold / 2) + QStringList(QStringLiteral("…")) + sentences.mid(sentences.size() - kMostTold / 2);
+    if (sentences.size() > kMostTold)
+        sentences = sentences.mid(0, kMostTold / 2) + QStringList(QStringLiteral("…")) +
+                    sentences.mid(sentences.size() - kMostTold / 2);
     return sentences.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。"));
 }
 
 QString milestoneSentence(const Event& event, const Trace& trace) {
-    const QString sentence = event.actor.isServer() ? MilestoneText::ofServer(event) : MilestoneText::ofClient(event, QString::fromStdString(trace.text(event.text)));
+    const QString sentence = event.actor.isServer()
+                                 ? MilestoneText::ofServer(event)
+                                 : MilestoneText::ofClient(event, QString::fromStdString(trace.text(event.text)));
     if (event.kind == EventKind::SessionExpired) return withClientsForSessions(sentence, event.id, trace);
     return sentence.isEmpty() ? narrate(event, trace) : sentence;
 }
@@ -152,10 +217,13 @@ QStringList storySentences(const std::vector<EventId>& story, const Trace& trace
     for (const EventId id : story) {
         const Event* e = trace.find(id);
         if (!e) break;
-        const Event *deed = trace.lastMoment(EventKind::Command, id), *asked = trace.lastMoment(EventKind::Ask, story.back());
+        const Event *deed = trace.lastMoment(EventKind::Command, id),
+                    *asked = trace.lastMoment(EventKind::Ask, story.back());
         const bool isAfterGap = deed && asked && deed->id > std::max(asked->id, toldUpTo);
         toldUpTo = e->kind == EventKind::Command ? deedsFrom(id, trace).back() : std::max(toldUpTo, id);
-        sentences << (isAfterGap ? QStringLiteral("… ") : QString()) + withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace, id != story.back())), id, trace);
+        sentences << (isAfterGap ? QStringLiteral("… ") : QString()) +
+                         withClientsForSessions(shortNames(MilestoneText::inStory(*e, trace, id != story.back())), id,
+                                                trace);
     }
     return sentences;
 }

@@ -44,8 +44,8 @@ protected:
     }
 
 private:
-    /// Qt asks the translator first that was installed last, and Language installs its own anew at every change. It has set the locale by then,
-    /// which another thread must not read.
+    /// Qt asks the translator first that was installed last, and Language installs its own anew at every change. It has
+    /// set the locale by then, which another thread must not read.
     void goFirst() {
         m_isChinese = QLocale().language() == QLocale::Chinese;
         m_isMoving = true;
@@ -62,7 +62,8 @@ private:
 
 void gatherOwnTexts(const Script& script, OwnTexts& texts) {
     for (const Statement& statement : script.statements)
-        if (const auto* line = cueOf<Translation>(statement); line && !line->chinese.empty()) texts.insert(QByteArray::fromStdString(line->english), QString::fromStdString(line->chinese));
+        if (const auto* line = cueOf<Translation>(statement); line && !line->chinese.empty())
+            texts.insert(QByteArray::fromStdString(line->english), QString::fromStdString(line->chinese));
 }
 
 /// There is no translator before the first file that needs one.

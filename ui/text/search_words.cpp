@@ -19,7 +19,8 @@ QStringList fixedPieces(QString text) {
     return text.remove(mnemonic).toCaseFolded().split(placeholder, Qt::SkipEmptyParts);
 }
 
-/// QTranslator neither lists its texts nor translates backwards. A .qm file is a magic number and tagged blocks; one of them holds the tagged fields of all messages.
+/// QTranslator neither lists its texts nor translates backwards. A .qm file is a magic number and tagged blocks; one of
+/// them holds the tagged fields of all messages.
 std::vector<BothLanguages> readBothLanguages() {
     constexpr quint8 kMagicBytes = 16, kMessages = 0x69, kEnd = 1, kTranslation = 3, kSource = 6;
     QFile file(QStringLiteral(":/i18n/zablab_zh_CN.qm"));
@@ -62,11 +63,15 @@ SearchWords::SearchWords(const QString& typed, const QString& language) {
     const std::size_t shown = language == QLatin1String("en") ? 0 : 1;
     // A Chinese keyboard may give wide letters and blanks, and no blank in "leader选举".
     static const QRegularExpression gap(QStringLiteral(R"( |(?<=\w)(?=\p{Han})|(?<=\p{Han})(?=\w))"));
-    for (const QString& word : typed.normalized(QString::NormalizationForm_KC).toCaseFolded().simplified().split(gap, Qt::SkipEmptyParts)) {
+    for (const QString& word :
+         typed.normalized(QString::NormalizationForm_KC).toCaseFolded().simplified().split(gap, Qt::SkipEmptyParts)) {
         m_words.push_back({word, {}});
-        const auto has = [&](const QStringList& pieces) { return std::any_of(pieces.begin(), pieces.end(), [&](const QString& p) { return hasWordStart(p, word); }); };
+        const auto has = [&](const QStringList& pieces) {
+            return std::any_of(pieces.begin(), pieces.end(), [&](const QString& p) { return hasWordStart(p, word); });
+        };
         for (const BothLanguages& text : texts)
-            if (has(text[1 - shown]) && !has(text[shown]) && tellsTextsApart(text[shown])) m_words.back().phrases.push_back(text[shown]);
+            if (has(text[1 - shown]) && !has(text[shown]) && tellsTextsApart(text[shown]))
+                m_words.back().phrases.push_back(text[shown]);
     }
 }
 
@@ -74,7 +79,9 @@ bool SearchWords::areIn(const QString& text) const {
     const QString folded = text.toCaseFolded();
     const auto has = [&](const QString& piece) { return hasWordStart(folded, piece); };
     const auto hasPhrase = [&](const QStringList& pieces) { return std::all_of(pieces.begin(), pieces.end(), has); };
-    return std::all_of(m_words.begin(), m_words.end(), [&](const Word& w) { return has(w.typed) || std::any_of(w.phrases.begin(), w.phrases.end(), hasPhrase); });
+    return std::all_of(m_words.begin(), m_words.end(), [&](const Word& w) {
+        return has(w.typed) || std::any_of(w.phrases.begin(), w.phrases.end(), hasPhrase);
+    });
 }
 
 SearchWords SearchWords::withoutNumbers() const {

@@ -9,7 +9,8 @@
 namespace zab {
 
 QString writeWholeFile(const QString& path, const QByteArray& bytes) {
-    if (const QFileInfo there(path); there.exists() && !there.isFile() && !there.isDir()) return QCoreApplication::translate("File", "It is not a regular file");
+    if (const QFileInfo there(path); there.exists() && !there.isFile() && !there.isDir())
+        return QCoreApplication::translate("File", "It is not a regular file");
     const std::string_view content(bytes.constData(), static_cast<std::size_t>(bytes.size()));
     const std::error_code error = files::writeFile(path.toStdString(), content);
     return error ? QString::fromLocal8Bit(error.message().c_str()) : QString();

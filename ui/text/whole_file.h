@@ -6,7 +6,8 @@
 
 namespace zab {
 
-/// Empty if it is written; else why not, in a few words. What is there and no regular file (a pipe, a device) is never replaced.
+/// Empty if it is written; else why not, in a few words. What is there and no regular file (a pipe, a device) is never
+/// replaced.
 QString writeWholeFile(const QString& path, const QByteArray& bytes);
 
 }  // namespace zab

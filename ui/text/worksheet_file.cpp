@@ -17,7 +17,8 @@
 namespace zab {
 namespace {
 
-/// QTextDocument does not know "break-inside: avoid". A table of more than half a page may be split, or much paper would stay empty.
+/// QTextDocument does not know "break-inside: avoid". A table of more than half a page may be split, or much paper
+/// would stay empty.
 void keepTablesWhole(QTextDocument& document) {
     const qreal page = document.pageSize().height();
     for (QTextFrame* table : document.rootFrame()->childFrames()) {
@@ -34,7 +35,8 @@ QByteArray worksheetPdf(const QString& html, const QString& title) {
     QBuffer bytes;
     bytes.open(QIODevice::WriteOnly);
     QPdfWriter pdf(&bytes);
-    pdf.setPageLayout(QPageLayout(QPageSize(QPageSize::A4), QPageLayout::Portrait, QMarginsF(18, 15, 18, 10), QPageLayout::Millimeter));
+    pdf.setPageLayout(QPageLayout(QPageSize(QPageSize::A4), QPageLayout::Portrait, QMarginsF(18, 15, 18, 10),
+                                  QPageLayout::Millimeter));
     pdf.setResolution(kDotsPerInch);
     pdf.setTitle(title);
     pdf.setCreator(QStringLiteral("ZabLab"));
@@ -61,8 +63,10 @@ QByteArray worksheetPdf(const QString& html, const QString& title) {
         painter.setClipRect(context.clip.adjusted(-4, 0, 4, 0));
         document.documentLayout()->draw(&painter, context);
         painter.restore();
-        painter.drawText(footer, Qt::AlignLeft | Qt::AlignBottom, painter.fontMetrics().elidedText(title.simplified(), Qt::ElideRight, pdf.width() * 9 / 10));
-        painter.drawText(footer, Qt::AlignRight | Qt::AlignBottom, QStringLiteral("%1 / %2").arg(i + 1).arg(document.pageCount()));
+        painter.drawText(footer, Qt::AlignLeft | Qt::AlignBottom,
+                         painter.fontMetrics().elidedText(title.simplified(), Qt::ElideRight, pdf.width() * 9 / 10));
+        painter.drawText(footer, Qt::AlignRight | Qt::AlignBottom,
+                         QStringLiteral("%1 / %2").arg(i + 1).arg(document.pageCount()));
     }
     painter.end();
     return bytes.data();
@@ -70,11 +74,15 @@ QByteArray worksheetPdf(const QString& html, const QString& title) {
 
 }  // namespace
 
-bool isWorksheetName(const QString& path) { return QStringList{"pdf", "html", "htm"}.contains(QFileInfo(path).suffix(), Qt::CaseInsensitive); }
+bool isWorksheetName(const QString& path) {
+    return QStringList{"pdf", "html", "htm"}.contains(QFileInfo(path).suffix(), Qt::CaseInsensitive);
+}
 
 QString writeWorksheet(const Worksheet& sheet, SheetSide side, const QString& path) {
     const QString html = worksheetHtml(sheet, side);
-    const QByteArray bytes = path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive) ? worksheetPdf(html, worksheetTitle(sheet, side)) : html.toUtf8();
+    const QByteArray bytes = path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)
+                                 ? worksheetPdf(html, worksheetTitle(sheet, side))
+                                 : html.toUtf8();
     return writeWholeFile(path, bytes);
 }
 

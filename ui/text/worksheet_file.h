@@ -8,8 +8,8 @@ namespace zab {
 
 /// It ends in .pdf, .html or .htm.
 bool isWorksheetName(const QString& path);
-/// In the language of the moment, as its name says. Empty = written; else the system's reason, and a file that was there is as it was.
-/// A PDF needs a QGuiApplication.
+/// In the language of the moment, as its name says. Empty = written; else the system's reason, and a file that was
+/// there is as it was. A PDF needs a QGuiApplication.
 QString writeWorksheet(const Worksheet& sheet, SheetSide side, const QString& path);
 
 }  // namespace zab

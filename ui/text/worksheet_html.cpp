@@ -47,12 +47,18 @@ class SheetPage {
 public:
     SheetPage(const Worksheet& sheet, SheetSide side) : m_sheet(sheet), m_isKey(side == SheetSide::Key) {}
 
-    QString name() const { return m_sheet.title.empty() ? QFileInfo(QString::fromStdString(m_sheet.file)).completeBaseName() : lessonText(m_sheet.title); }
+    QString name() const {
+        return m_sheet.title.empty() ? QFileInfo(QString::fromStdString(m_sheet.file)).completeBaseName()
+                                     : lessonText(m_sheet.title);
+    }
     QString title() const { return (m_isKey ? tr("Key: %1") : tr("Worksheet: %1")).arg(name()); }
 
     QString html() {
-        m_out = filled(QStringLiteral("<!DOCTYPE html>\n<html lang=\"%1\"><head><meta charset=\"utf-8\"><title>%2</title><style>%3</style><style media=\"all\">%4</style></head><body>\n"),
-                       {QLocale().language() == QLocale::Chinese ? QStringLiteral("zh-CN") : QStringLiteral("en"), asXmlText(title()), kSheetStyle, kBrowserStyle});
+        m_out = filled(
+            QStringLiteral(
+                "<!DOCTYPE html>\n<html lang=\"%1\"><head><meta charset=\"utf-8\"><title>%2</title><style>%3</style><style media=\"all\">%4</style></head><body>\n"),
+            {QLocale().language() == QLocale::Chinese ? QStringLiteral("zh-CN") : QStringLiteral("en"),
+             asXmlText(title()), kSheetStyle, kBrowserStyle});
         head();
         setup();
         steps();
@@ -63,36 +69,61 @@ private:
     // Whatever is passed around here is HTML; plain() and said() make it of a text.
     static QString plain(const QString& text) {
         constexpr qsizetype kLongest = 600;  // the data of one znode may have a megabyte
-        return asXmlText(text.size() > kLongest ? text.left(kLongest) + QChar(0x2026) : text).replace(QLatin1Char('\n'), QLatin1String("<br>"));
+        return asXmlText(text.size() > kLongest ? text.left(kLongest) + QChar(0x2026) : text)
+            .replace(QLatin1Char('\n'), QLatin1String("<br>"));
     }
     static QString said(const std::string& text) { return plain(lessonText(text)); }
-    static QString tag(const char* name, const QString& attributes, const QString& content) { return filled(QStringLiteral("<%1 %2>%3</%1>"), {name, attributes, content}); }
-    static QString span(const char* kind, const QString& content) { return tag("span", QStringLiteral("class=\"%1\"").arg(kind), content); }
-    static QString cell(const char* kind, const QString& content, const QString& more = {}) { return tag("td", QStringLiteral("class=\"%1\" %2").arg(kind, more), content.isEmpty() ? QStringLiteral("&nbsp;") : content); }
+    static QString tag(const char* name, const QString& attributes, const QString& content) {
+        return filled(QStringLiteral("<%1 %2>%3</%1>"), {name, attributes, content});
+    }
+    static QString span(const char* kind, const QString& content) {
+        return tag("span", QStringLiteral("class=\"%1\"").arg(kind), content);
+    }
+    static QString cell(const char* kind, const QString& content, const QString& more = {}) {
+        return tag("td", QStringLiteral("class=\"%1\" %2").arg(kind, more),
+                   content.isEmpty() ? QStringLiteral("&nbsp;") : content);
+    }
     static QString wide(int percent) { return QStringLiteral("width=\"%1%\"").arg(percent); }
     static QString across(int columns) { return QStringLiteral("colspan=\"%1\"").arg(columns); }
     static QString row(const QString& cells) { return QStringLiteral("<tr>%1</tr>\n").arg(cells); }
     static QString code(const std::string& line) { return span("code", plain(QString::fromStdString(line))); }
     static QString zxidWords(Zxid zxid) { return QString::fromStdString(toString(zxid)); }
-    static QString moment(SimTime time) { return QStringLiteral("%1.%2&nbsp;s").arg(time.us / 1'000'000).arg(time.us / 1000 % 1000, 3, 10, QLatin1Char('0')); }
-    static QString letter(char name, int number) { return QStringLiteral("<i>%1%2</i>").arg(QLatin1Char(name)).arg(number); }
+    static QString moment(SimTime time) {
+        return QStringLiteral("%1.%2&nbsp;s")
+            .arg(time.us / 1'000'000)
+            .arg(time.us / 1000 % 1000, 3, 10, QLatin1Char('0'));
+    }
+    static QString letter(char name, int number) {
+        return QStringLiteral("<i>%1%2</i>").arg(QLatin1Char(name)).arg(number);
+    }
     /// Chinese has no blank behind its full stop.
-    static QString inRow(const QStringList& sentences) { return sentences.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。")); }
+    static QString inRow(const QStringList& sentences) {
+        return sentences.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。"));
+    }
     static QString heads(std::initializer_list<std::pair<QString, int>> columns) {
         QString cells;
         for (const auto& [words, percent] : columns)
-            if (percent > 0) cells += tag("th", QStringLiteral("class=\"head\" align=\"left\" %1").arg(wide(percent)), words);
+            if (percent > 0)
+                cells += tag("th", QStringLiteral("class=\"head\" align=\"left\" %1").arg(wide(percent)), words);
         return row(cells);
     }
 
     QString answer(const QString& content) const { return m_isKey ? span("answer", content) : QString(); }
-    QString blank(bool follows, const QString& content) const { return follows ? answer(content) : tr("%1 (given)").arg(content); }
-    void paragraph(const QString& content, const char* kind = "") { m_out += tag("p", QStringLiteral("class=\"%1\"").arg(kind), content) + QLatin1Char('\n'); }
-    void table(const QString& rows) { m_out += tag("table", QStringLiteral("width=\"100%\" cellspacing=\"0\""), rows) + QLatin1Char('\n'); }
+    QString blank(bool follows, const QString& content) const {
+        return follows ? answer(content) : tr("%1 (given)").arg(content);
+    }
+    void paragraph(const QString& content, const char* kind = "") {
+        m_out += tag("p", QStringLiteral("class=\"%1\"").arg(kind), content) + QLatin1Char('\n');
+    }
+    void table(const QString& rows) {
+        m_out += tag("table", QStringLiteral("width=\"100%\" cellspacing=\"0\""), rows) + QLatin1Char('\n');
+    }
 
     void head() {
         if (m_isKey) paragraph(span("answer", tr("Key: not for the class")));
-        else table(row(cell("line", tr("Name:"), wide(62)) + cell("", {}, wide(4)) + cell("line", tr("Date:"), wide(34))));
+        else
+            table(
+                row(cell("line", tr("Name:"), wide(62)) + cell("", {}, wide(4)) + cell("line", tr("Date:"), wide(34))));
         m_out += tag("h1", {}, plain(name()));
         if (!m_sheet.branch.empty()) paragraph(tr("Branch: %1").arg(said(m_sheet.branch)));
     }
@@ -104,19 +135,30 @@ private:
         for (const MemberConfig& member : config.members)
             if (member.listed) (member.observer ? observers : voters) << actorText(member.id);
         m_out += tag("h2", {}, tr("Set-up"));
-        QStringList sentences{(config.standalone() ? tr("%1 runs standalone: it elects nobody, and its own ACK is enough.") : tr("Servers that vote: %1.")).arg(listText(voters))};
+        QStringList sentences{(config.standalone()
+                                   ? tr("%1 runs standalone: it elects nobody, and its own ACK is enough.")
+                                   : tr("Servers that vote: %1."))
+                                  .arg(listText(voters))};
         if (!observers.isEmpty()) sentences << tr("Observers: %1.").arg(listText(observers));
-        sentences << tr("At first all are down.") << (scenario.disks.empty() ? tr("Their disks are empty.") : tr("Their disks hold what this table says."));
+        sentences << tr("At first all are down.")
+                  << (scenario.disks.empty() ? tr("Their disks are empty.")
+                                             : tr("Their disks hold what this table says."));
         paragraph(inRow(sentences));
         if (!scenario.disks.empty()) disks();
         for (int i = 0; i < static_cast<int>(Seal::Count_); ++i)
-            if (const auto seal = static_cast<Seal>(i); !config.variants.holds(seal)) paragraph(tr("<b>This rule is off:</b> %1 <b>Instead:</b> %2").arg(plain(sealSentence(seal)), plain(sealBroken(seal))));
+            if (const auto seal = static_cast<Seal>(i); !config.variants.holds(seal))
+                paragraph(tr("<b>This rule is off:</b> %1 <b>Instead:</b> %2")
+                              .arg(plain(sealSentence(seal)), plain(sealBroken(seal))));
         QStringList unusual;
         for (const std::string& line : m_sheet.unusual) unusual << code(line);
         if (!unusual.isEmpty()) paragraph(tr("Not as usual: %1").arg(unusual.join(QStringLiteral("; "))));
-        paragraph(filled(tr("A packet takes %1, an fsync %2. initLimit: %3. syncLimit: %4. Session timeout, unless a step names another: %5. A zxid is written epoch.counter."),
-                         {durationText(scenario.network.latency), durationText(scenario.disk.fsync), durationText(config.initTimeout()), durationText(config.syncTimeout()), durationText(scenario.clientTimeout)}),
-                  "note");
+        paragraph(
+            filled(
+                tr("A packet takes %1, an fsync %2. initLimit: %3. syncLimit: %4. Session timeout, unless a step names another: %5. A zxid is written epoch.counter."),
+                {durationText(scenario.network.latency), durationText(scenario.disk.fsync),
+                 durationText(config.initTimeout()), durationText(config.syncTimeout()),
+                 durationText(scenario.clientTimeout)}),
+            "note");
     }
 
     static QString logWords(const DiskImage& disk) {
@@ -126,33 +168,46 @@ private:
                 if (!ranges.empty() && ranges.back().second.next() == zxid) ranges.back().second = zxid;
                 else ranges.emplace_back(zxid, zxid);
         QStringList words;
-        for (const auto& [first, last] : ranges) words << (first == last ? zxidWords(first) : tr("%1 to %2").arg(zxidWords(first), zxidWords(last)));
+        for (const auto& [first, last] : ranges)
+            words << (first == last ? zxidWords(first) : tr("%1 to %2").arg(zxidWords(first), zxidWords(last)));
         return words.isEmpty() ? tr("empty") : plain(listText(words));
     }
 
     void disks() {
-        QString rows = heads({{tr("Server"), 12}, {QStringLiteral("currentEpoch"), 16}, {QStringLiteral("acceptedEpoch"), 16}, {tr("Log"), 56}});
-        const auto epoch = [](const std::optional<Epoch>& e) { return cell("grid", e ? QString::number(*e) : QStringLiteral("–")); };
+        QString rows = heads({{tr("Server"), 12},
+                              {QStringLiteral("currentEpoch"), 16},
+                              {QStringLiteral("acceptedEpoch"), 16},
+                              {tr("Log"), 56}});
+        const auto epoch = [](const std::optional<Epoch>& e) {
+            return cell("grid", e ? QString::number(*e) : QStringLiteral("–"));
+        };
         for (const MemberConfig& member : m_sheet.scenario.ensemble.members) {
             const auto found = m_sheet.scenario.disks.find(member.id.value);
             const DiskImage disk = found == m_sheet.scenario.disks.end() ? DiskImage() : found->second;
-            rows += row(cell("grid", actorText(member.id)) + epoch(disk.currentEpoch) + epoch(disk.acceptedEpoch) + cell("grid", logWords(disk)));
+            rows += row(cell("grid", actorText(member.id)) + epoch(disk.currentEpoch) + epoch(disk.acceptedEpoch) +
+                        cell("grid", logWords(disk)));
         }
         table(rows);
     }
 
     template <class T>
     bool has() const {
-        return std::ranges::any_of(m_sheet.items, [](const Worksheet::Item& item) { return std::holds_alternative<T>(item); });
+        return std::ranges::any_of(m_sheet.items,
+                                   [](const Worksheet::Item& item) { return std::holds_alternative<T>(item); });
     }
 
     void steps() {
         m_out += tag("h2", {}, tr("What happens"));
         QStringList how{m_sheet.items.empty() ? tr("Nothing is done in this run.") : tr("Work from the top down.")};
-        if (has<Worksheet::Election>()) how << tr("Write a vote as server, epoch, zxid.") << tr("Where a table needs an earlier answer of yours, it has the letter of that blank, such as <i>e1</i>.");
-        if (has<Worksheet::Write>()) how << tr("A leader counts its own ACK, too, and counts none after the commit. A dash: timing decides, so leave it out.");
+        if (has<Worksheet::Election>())
+            how << tr("Write a vote as server, epoch, zxid.")
+                << tr("Where a table needs an earlier answer of yours, it has the letter of that blank, such as <i>e1</i>.");
+        if (has<Worksheet::Write>())
+            how << tr(
+                "A leader counts its own ACK, too, and counts none after the commit. A dash: timing decides, so leave it out.");
         if (has<Worksheet::Asked>()) how << tr("A question is about the steps that follow it.");
-        if (m_sheet.skipsDeliveries) how << tr("We also choose which packet comes next; not all of these steps are listed.");
+        if (m_sheet.skipsDeliveries)
+            how << tr("We also choose which packet comes next; not all of these steps are listed.");
         paragraph(inRow(how), "note");
         for (const Worksheet::Item& item : m_sheet.items) {
             if (item.index() != m_rowsOf) endRows();
@@ -160,7 +215,8 @@ private:
             std::visit([this](const auto& one) { add(one); }, item);
         }
         endRows();
-        if (m_sheet.isCut) paragraph(tr("The run goes on. To keep it short, this worksheet ends at %1.").arg(moment(m_sheet.end)));
+        if (m_sheet.isCut)
+            paragraph(tr("The run goes on. To keep it short, this worksheet ends at %1.").arg(moment(m_sheet.end)));
     }
 
     /// Deeds that follow each other share a table, and so do writes.
@@ -173,13 +229,22 @@ private:
         const auto parsed = parseLine(line, m_sheet.scenario);
         const auto* statement = std::get_if<Statement>(&parsed);
         const AnyCommand* command = statement ? std::get_if<Command>(&statement->what) : nullptr;
-        const QString who = QString::fromStdString(line).section(QLatin1Char(' '), 0, 0), rest = QString::fromStdString(line).section(QLatin1Char(' '), 1);
+        const QString who = QString::fromStdString(line).section(QLatin1Char(' '), 0, 0),
+                      rest = QString::fromStdString(line).section(QLatin1Char(' '), 1);
         if (const auto* c = std::get_if<ClientCall>(command))
-            return filled(tr("%1 calls %2 %3."), {actorText(c->client), operandText(static_cast<std::int64_t>(c->request.op()), OperandType::Op), QString::fromStdString(c->request.path())});
-        if (const auto* c = std::get_if<ClientLoad>(command)) return (c->outstanding > 0 ? tr("%1 begins to write again and again.") : tr("%1 stops writing.")).arg(actorText(c->client));
-        if (const auto* c = std::get_if<StartRecipe>(command)) return tr("%1 takes part in the recipe at %2.").arg(who, QString::fromStdString(c->options.path));
-        if (const auto* c = std::get_if<LeaveRecipe>(command)) return tr("%1 leaves the recipe at %2.").arg(who, QString::fromStdString(c->path));
-        if (const auto* c = std::get_if<PassTime>(command)) return tr("Nothing arrives during the next %1.").arg(durationText(c->time));
+            return filled(
+                tr("%1 calls %2 %3."),
+                {actorText(c->client), operandText(static_cast<std::int64_t>(c->request.op()), OperandType::Op),
+                 QString::fromStdString(c->request.path())});
+        if (const auto* c = std::get_if<ClientLoad>(command))
+            return (c->outstanding > 0 ? tr("%1 begins to write again and again.") : tr("%1 stops writing."))
+                .arg(actorText(c->client));
+        if (const auto* c = std::get_if<StartRecipe>(command))
+            return tr("%1 takes part in the recipe at %2.").arg(who, QString::fromStdString(c->options.path));
+        if (const auto* c = std::get_if<LeaveRecipe>(command))
+            return tr("%1 leaves the recipe at %2.").arg(who, QString::fromStdString(c->path));
+        if (const auto* c = std::get_if<PassTime>(command))
+            return tr("Nothing arrives during the next %1.").arg(durationText(c->time));
         if (std::get_if<DeliverInput>(command)) return tr("This comes next: %1.").arg(rest);
         if (std::get_if<DropInput>(command)) return tr("This packet is lost: %1.").arg(rest);
         return tr("We give the command on the right.");
@@ -188,36 +253,66 @@ private:
     void add(const Worksheet::Deed& deed) {
         const QString sentence = commandSentence(deed.line);
         const QString words = plain(sentence.isEmpty() ? rareDeedWords(deed.line) : sentence);
-        m_rows += row(cell("note", moment(deed.time), wide(11)) + cell("", words, wide(57)) + cell("", code(deed.line), wide(32)));
+        m_rows += row(cell("note", moment(deed.time), wide(11)) + cell("", words, wide(57)) +
+                      cell("", code(deed.line), wide(32)));
     }
 
     /// What was a blank before is not told again: it stands as its letter.
-    QString known(const QString& name, const QString& value) const { return name.isEmpty() ? value : name + answer(QStringLiteral(" = ") + value); }
-    QString epochLetter(Epoch epoch) const { return m_epochs.contains(epoch) ? letter('e', m_epochs.at(epoch)) : QString(); }
+    QString known(const QString& name, const QString& value) const {
+        return name.isEmpty() ? value : name + answer(QStringLiteral(" = ") + value);
+    }
+    QString epochLetter(Epoch epoch) const {
+        return m_epochs.contains(epoch) ? letter('e', m_epochs.at(epoch)) : QString();
+    }
     QString knownEpoch(Epoch epoch) const { return known(epochLetter(epoch), QString::number(epoch)); }
     QString knownZxid(Zxid zxid) const {
         const auto later = m_zxids.upper_bound(zxid);
         if (later == m_zxids.begin() || std::prev(later)->first.epoch() != zxid.epoch())
-            return known(m_epochs.contains(zxid.epoch()) ? QStringLiteral("%1.%2").arg(epochLetter(zxid.epoch())).arg(zxid.counter()) : QString(), zxidWords(zxid));
+            return known(m_epochs.contains(zxid.epoch())
+                             ? QStringLiteral("%1.%2").arg(epochLetter(zxid.epoch())).arg(zxid.counter())
+                             : QString(),
+                         zxidWords(zxid));
         const auto& [nearest, number] = *std::prev(later);
-        return known(nearest == zxid ? letter('z', number) : QStringLiteral("%1 + %2").arg(letter('z', number)).arg(zxid.value - nearest.value), zxidWords(zxid));
+        return known(nearest == zxid
+                         ? letter('z', number)
+                         : QStringLiteral("%1 + %2").arg(letter('z', number)).arg(zxid.value - nearest.value),
+                     zxidWords(zxid));
     }
 
     void add(const Worksheet::Election& election) {
         using Voter = Worksheet::Election::Voter;
-        const auto vote = [](const Voter& v) { return QStringLiteral("%1, %2, %3").arg(actorText(v.id)).arg(v.epoch).arg(zxidWords(v.zxid)); };
+        const auto vote = [](const Voter& v) {
+            return QStringLiteral("%1, %2, %3").arg(actorText(v.id)).arg(v.epoch).arg(zxidWords(v.zxid));
+        };
         const auto winner = std::ranges::find(election.voters, election.leader, &Voter::id);
-        const bool promises = std::ranges::any_of(election.voters, [](const Voter& v) { return v.acceptedEpoch != v.epoch; });
+        const bool promises =
+            std::ranges::any_of(election.voters, [](const Voter& v) { return v.acceptedEpoch != v.epoch; });
         const int columns = promises ? 6 : 5, votes = promises ? 22 : 29;
-        QString rows = row(cell("bar", tr("<b>Election %1</b>, over at %2. These servers take part.").arg(election.number).arg(moment(election.time)), across(columns)));
-        rows += heads({{tr("Server"), 11}, {tr("Epoch"), 14}, {QStringLiteral("acceptedEpoch"), promises ? 14 : 0}, {tr("Last zxid"), 17}, {tr("First vote"), votes}, {tr("Final vote"), votes}});
+        QString rows = row(cell("bar",
+                                tr("<b>Election %1</b>, over at %2. These servers take part.")
+                                    .arg(election.number)
+                                    .arg(moment(election.time)),
+                                across(columns)));
+        rows += heads({{tr("Server"), 11},
+                       {tr("Epoch"), 14},
+                       {QStringLiteral("acceptedEpoch"), promises ? 14 : 0},
+                       {tr("Last zxid"), 17},
+                       {tr("First vote"), votes},
+                       {tr("Final vote"), votes}});
         for (const Voter& v : election.voters)
-            rows += row(cell("grid", actorText(v.id)) + cell("grid", knownEpoch(v.epoch)) + (promises ? cell("grid", knownEpoch(v.acceptedEpoch)) : QString()) +
-                        cell("grid", knownZxid(v.zxid)) + cell("grid", answer(vote(v))) + cell("grid", answer(vote(*winner))));
+            rows += row(cell("grid", actorText(v.id)) + cell("grid", knownEpoch(v.epoch)) +
+                        (promises ? cell("grid", knownEpoch(v.acceptedEpoch)) : QString()) +
+                        cell("grid", knownZxid(v.zxid)) + cell("grid", answer(vote(v))) +
+                        cell("grid", answer(vote(*winner))));
         const QString epoch = blank(election.epochFollows, QString::number(election.epoch));
-        rows += row(cell("grid", tr("Leader: %1").arg(blank(election.leaderFollows, actorText(election.leader))), across(columns - 2)) +
+        rows += row(cell("grid", tr("Leader: %1").arg(blank(election.leaderFollows, actorText(election.leader))),
+                         across(columns - 2)) +
                     cell("grid", tr("New epoch: %1 = %2").arg(letter('e', election.number), epoch), across(2)));
-        if (!election.leaderFollows || !election.epochFollows) rows += row(cell("note", tr("What is given does not follow from this table: it was decided by which packets came in time."), across(columns)));
+        if (!election.leaderFollows || !election.epochFollows)
+            rows += row(
+                cell("note",
+                     tr("What is given does not follow from this table: it was decided by which packets came in time."),
+                     across(columns)));
         table(rows);
         if (election.epochFollows) m_epochs[election.epoch] = election.number;
     }
@@ -225,23 +320,37 @@ private:
     static QString writeWords(const Worksheet::Write& write) {
         const QString client = write.client ? actorText(write.client) : tr("a client");
         if (write.op == OpCode::CreateSession) return tr("A session is opened for %1").arg(client);
-        if (write.op == OpCode::CloseSession) return (write.expires ? tr("The session of %1 expires") : tr("The session of %1 is closed")).arg(client);
+        if (write.op == OpCode::CloseSession)
+            return (write.expires ? tr("The session of %1 expires") : tr("The session of %1 is closed")).arg(client);
         if (write.op == OpCode::DeleteContainer) return tr("An empty container is deleted");
         if (write.op == OpCode::None) return tr("A write of %1").arg(client);
-        return filled(tr("%1 %2, by %3"), {operandText(static_cast<std::int64_t>(write.op), OperandType::Op), plain(shortNames(QString::fromStdString(write.path))), client});
+        return filled(tr("%1 %2, by %3"), {operandText(static_cast<std::int64_t>(write.op), OperandType::Op),
+                                           plain(shortNames(QString::fromStdString(write.path))), client});
     }
 
     void add(const Worksheet::Write& write) {
-        if (m_rows.isEmpty()) m_rows = heads({{tr("Proposed at"), 12}, {tr("Transaction"), 39}, {QStringLiteral("zxid"), 19}, {tr("ACKs needed"), 14}, {tr("ACKs counted"), 16}});
+        if (m_rows.isEmpty())
+            m_rows = heads({{tr("Proposed at"), 12},
+                            {tr("Transaction"), 39},
+                            {QStringLiteral("zxid"), 19},
+                            {tr("ACKs needed"), 14},
+                            {tr("ACKs counted"), 16}});
         if (write.untold > 0) {
-            m_rows += row(cell("grid", moment(write.time)) + cell("grid", tr("Further transactions, not listed here: %1").arg(write.untold), across(4)));
+            m_rows += row(cell("grid", moment(write.time)) +
+                          cell("grid", tr("Further transactions, not listed here: %1").arg(write.untold), across(4)));
             return;
         }
-        const QString words = write.olderElection > 0 ? tr("%1, at the leader of election %2").arg(writeWords(write), QString::number(write.olderElection)) : writeWords(write);
-        const QString counted = write.committed ? QString::number(write.counted) : tr("%1, no commit").arg(write.counted);
+        const QString words =
+            write.olderElection > 0
+                ? tr("%1, at the leader of election %2").arg(writeWords(write), QString::number(write.olderElection))
+                : writeWords(write);
+        const QString counted =
+            write.committed ? QString::number(write.counted) : tr("%1, no commit").arg(write.counted);
         const QString zxid = write.zxidFollows ? answer(zxidWords(write.zxid)) : blank(false, knownZxid(write.zxid));
-        m_rows += row(cell("grid", moment(write.time)) + cell("grid", words) + cell("grid", letter('z', write.number) + QStringLiteral(" = ") + zxid) +
-                      cell("grid", answer(QString::number(write.needed))) + cell("grid", (write.countFollows ? QString() : QStringLiteral("– ")) + answer(counted)));
+        m_rows += row(cell("grid", moment(write.time)) + cell("grid", words) +
+                      cell("grid", letter('z', write.number) + QStringLiteral(" = ") + zxid) +
+                      cell("grid", answer(QString::number(write.needed))) +
+                      cell("grid", (write.countFollows ? QString() : QStringLiteral("– ")) + answer(counted)));
         if (write.zxidFollows) m_zxids[write.zxid] = write.number;
     }
 
@@ -252,17 +361,23 @@ private:
         for (std::size_t i = 0; i < question.choices.size(); ++i) {
             const Question::Choice& choice = question.choices[i];
             const bool ticked = m_isKey && i == question.right;
-            QString words = QStringLiteral("%1&nbsp; %2").arg(ticked ? QStringLiteral("☒") : QStringLiteral("☐"), said(choice.text));
-            if (m_isKey && !choice.belief.empty()) words += span("note", QStringLiteral("&nbsp; — ") + tr("The belief behind it: %1").arg(said(choice.belief)));
+            QString words = QStringLiteral("%1&nbsp; %2")
+                                .arg(ticked ? QStringLiteral("☒") : QStringLiteral("☐"), said(choice.text));
+            if (m_isKey && !choice.belief.empty())
+                words +=
+                    span("note", QStringLiteral("&nbsp; — ") + tr("The belief behind it: %1").arg(said(choice.belief)));
             rows += row(cell("", ticked ? answer(words) : words));
         }
         const QString label = question.choices.empty() ? tr("Answer and reason: %1") : tr("Reason: %1");
-        rows += row(cell("line", label.arg(answer(question.reveal.empty() ? tr("The lesson gives none.") : said(question.reveal)))));
+        rows += row(cell(
+            "line", label.arg(answer(question.reveal.empty() ? tr("The lesson gives none.") : said(question.reveal)))));
         table(m_isKey ? rows : rows + row(cell("line", {})));
     }
 
     void add(const Worksheet::NewPage&) {
-        if (!m_isKey) m_out += tag("p", QStringLiteral("class=\"turn\" align=\"right\" style=\"page-break-after: always\""), tr("Fill in all that is above before you read on."));
+        if (!m_isKey)
+            m_out += tag("p", QStringLiteral("class=\"turn\" align=\"right\" style=\"page-break-after: always\""),
+                         tr("Fill in all that is above before you read on."));
     }
 
     const Worksheet& m_sheet;

@@ -40,16 +40,21 @@ QImage inFewColors(const QImage& full, int most) {
     std::vector<ColorShade*> used;
     for (ColorShade& shade : shades)
         if (shade.pixels > 0) used.push_back(&shade);
-    std::stable_sort(used.begin(), used.end(), [](const ColorShade* a, const ColorShade* b) { return a->pixels > b->pixels; });
+    std::stable_sort(used.begin(), used.end(),
+                     [](const ColorShade* a, const ColorShade* b) { return a->pixels > b->pixels; });
     QList<QRgb> colors;
     for (ColorShade* shade : used) {
         if (colors.size() < most) colors << shade->color;
-        const auto nearer = [&](QRgb a, QRgb b) { return shadeDistance(a, shade->color) < shadeDistance(b, shade->color); };
+        const auto nearer = [&](QRgb a, QRgb b) {
+            return shadeDistance(a, shade->color) < shadeDistance(b, shade->color);
+        };
         shade->index = uchar(std::min_element(colors.cbegin(), colors.cend(), nearer) - colors.cbegin());
     }
     QImage indexed(full.size(), QImage::Format_Indexed8);
     indexed.setColorTable(colors);
-    for (int y = 0; y < full.height(); ++y) std::transform(row(y), row(y) + width, indexed.scanLine(y), [&](QRgb color) { return shades[shadeOf(color)].index; });
+    for (int y = 0; y < full.height(); ++y)
+        std::transform(row(y), row(y) + width, indexed.scanLine(y),
+                       [&](QRgb color) { return shades[shadeOf(color)].index; });
     return indexed;
 }
 

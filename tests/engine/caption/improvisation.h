@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a lecturer might do to an ensemble, drawn from one seed, as lines of the .lab language. Some lines make no sense when their turn comes.
+// What a lecturer might do to an ensemble, drawn from one seed, as lines of the .lab language. Some lines make no sense
+// when their turn comes.
 #pragma once
 
 #include "engine/base/prng.h"
@@ -14,16 +15,21 @@ namespace zab::tests {
 
 class Improvisation {
 public:
-    explicit Improvisation(std::uint64_t seed) : m_random(seed), m_seed(seed), m_servers(3 + static_cast<int>(seed % 3)) {}
+    explicit Improvisation(std::uint64_t seed)
+        : m_random(seed), m_seed(seed), m_servers(3 + static_cast<int>(seed % 3)) {}
 
     /// The set-up, and a beginning that cannot fail.
     std::string opening() {
-        std::string text = "servers " + std::to_string(m_servers) + "\nseed " + std::to_string(m_seed) + "\nsession-timeout 6s\n";
+        std::string text =
+            "servers " + std::to_string(m_servers) + "\nseed " + std::to_string(m_seed) + "\nsession-timeout 6s\n";
         if (m_servers > 3) text += pick({"", "", "", "observers S1\n"});
         text += pick({"", "sync-limit 2\n"});
-        if (m_seed % 7 == 0) text += "without " + std::string(sealInfo(static_cast<Seal>(m_random.below(static_cast<int>(Seal::Count_)))).id) + "\n";
+        if (m_seed % 7 == 0)
+            text += "without " +
+                    std::string(sealInfo(static_cast<Seal>(m_random.below(static_cast<int>(Seal::Count_)))).id) + "\n";
         if (m_seed % 10 == 9) text += "eureka\nset eurekaFetch 2s\nset eurekaCache 2s\n";
-        text += pick({"start all\nrun 1s\nC1 connect S?\nC2 connect S?\nC3 at S2\nC3 connect S2\nC1 create /a\nrun 1s\nC2 get /a watch\n"});
+        text += pick(
+            {"start all\nrun 1s\nC1 connect S?\nC2 connect S?\nC3 at S2\nC3 connect S2\nC1 create /a\nrun 1s\nC2 get /a watch\n"});
         if (m_seed % 10 == 9) return text + "C1 provide /s \"a:80\"\nC3 lookup /s every 2s\nrun 6s\n";
         return text + pick({"", "C1 lock /l\nC2 lock /l\nrun 1s\n"});
     }
@@ -32,16 +38,25 @@ public:
     std::string act(ServerId leader) {
         m_leader = leader;
         switch (m_random.below(10)) {
-            case 0: return pick({"crash S?", "crash S!", "crash S! keep", "freeze S?", "freeze S!", "force timeout S?"});
+            case 0:
+                return pick({"crash S?", "crash S!", "crash S! keep", "freeze S?", "freeze S!", "force timeout S?"});
             case 1: return pick({"cut S?", "cut S!", "cut S!", "cut S?-S?", "cut S?-S!", "cut S?-S? one-way"});
-            case 2: return pick({"fsync S? 1s", "fsync S! 1s", "fsync all 5ms", "link S?-S! latency 300ms", "link S?-S? loss 20%", "C? callback 3s"});
-            case 3: return pick({"C? crash", "freeze C?", "thaw C?", "cut C?", "cut C?-S?", "C? connect S?", "C? connect S?", "C? close"});
+            case 2:
+                return pick({"fsync S? 1s", "fsync S! 1s", "fsync all 5ms", "link S?-S! latency 300ms",
+                             "link S?-S? loss 20%", "C? callback 3s"});
+            case 3:
+                return pick({"C? crash", "freeze C?", "thaw C?", "cut C?", "cut C?-S?", "C? connect S?",
+                             "C? connect S?", "C? close"});
             case 4:
             case 5: return pick({"start all", "start all", "heal all", "heal all", "thaw S?", "thaw S?"});
             case 6:
-                if (m_seed % 4 == 0) return pick({"fill S?", "free S?", "fsync S? lies", "fsync all lies", "wipe S?", "wipe S? dataDir", "crash S?", "zoo.cfg S3 voters S2 S3"});
+                if (m_seed % 4 == 0)
+                    return pick({"fill S?", "free S?", "fsync S? lies", "fsync all lies", "wipe S?", "wipe S? dataDir",
+                                 "crash S?", "zoo.cfg S3 voters S2 S3"});
                 [[fallthrough]];
-            default: return pick({"C? set /a \"x\"", "C? set /a \"y\" async", "C? create /e ephemeral", "C? create /n sequential", "C? get /a watch", "C? lock /l"});
+            default:
+                return pick({"C? set /a \"x\"", "C? set /a \"y\" async", "C? create /e ephemeral",
+                             "C? create /n sequential", "C? get /a watch", "C? lock /l"});
         }
     }
 

@@ -112,7 +112,8 @@ private slots:
         const SimTime before = a.world().now();
         branches.both()->stepForward(StepSize::Milestone, Alignment::Moment);
         QCOMPARE(branches.both()->meeting(), EventKind::LeaderEstablished);
-        QVERIFY(a.world().now() < sec(1) && b.world().now() > sec(10));  // a crash is noticed at once, a cut after syncLimit
+        QVERIFY(a.world().now() < sec(1) &&
+                b.world().now() > sec(10));  // a crash is noticed at once, a cut after syncLimit
         branches.both()->stepBack(StepSize::Milestone, Alignment::Moment);
         QVERIFY(a.world().now() == before && b.world().now() == before);
     }
@@ -122,11 +123,13 @@ private slots:
         int counted = 0;
         for (const QString folder : {"lessons/", "exhibits/"})
             for (const QString& name : QDir(ZAB_SOURCE_DIR "/resources/" + folder).entryList({"*.lab"}))
-                if (counted++ % 5 == 0 || qEnvironmentVariableIsSet("ZAB_ALL")) QTest::newRow(qPrintable(name)) << folder + name;
+                if (counted++ % 5 == 0 || qEnvironmentVariableIsSet("ZAB_ALL"))
+                    QTest::newRow(qPrintable(name)) << folder + name;
     }
     void noWayOfLookingChangesAHistory() {
         QFETCH(QString, name);
-        PlayedRun alone(shipped(name)), a(shipped(name)), b(scriptOf("servers 3\nrun 1ms\nstart all\nrun 300ms\ncrash S3\nrun 1s\nC1 connect S1\n"));
+        PlayedRun alone(shipped(name)), a(shipped(name)),
+            b(scriptOf("servers 3\nrun 1ms\nstart all\nrun 300ms\ncrash S3\nrun 1s\nC1 connect S1\n"));
         QVERIFY(!partingOf(alone, a, {}));
         QVERIFY(alone.player.play());
         LockStep both(a, b);

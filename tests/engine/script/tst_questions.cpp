@@ -14,11 +14,13 @@ class TestQuestions : public QObject {
 
 private slots:
     void aWriteIsLoggedThenOnDiskThenAcknowledged() {
-        QCOMPARE(problemOf(kServing + "fsync S1 S2 1s\nC1 create /a\nrun 100ms\n"
-                                      "expect S1 S2 S3 logged 1.2 and S3 fsynced 1.2 and S1 S2 not fsynced 1.2 and S1 not logged 1.3\n"
-                                      "expect acks 1.2 1 and C1 no reply\n"
-                                      "run until acks 1.2 2 and C1 reply OK\nexpect C1 reply OK after 1s within 1100ms\n"),
-                 "");
+        QCOMPARE(
+            problemOf(kServing +
+                      "fsync S1 S2 1s\nC1 create /a\nrun 100ms\n"
+                      "expect S1 S2 S3 logged 1.2 and S3 fsynced 1.2 and S1 S2 not fsynced 1.2 and S1 not logged 1.3\n"
+                      "expect acks 1.2 1 and C1 no reply\n"
+                      "run until acks 1.2 2 and C1 reply OK\nexpect C1 reply OK after 1s within 1100ms\n"),
+            "");
     }
 
     void whatDoesNotHoldSaysWhatDoes_data() {
@@ -42,26 +44,34 @@ private slots:
     void whatDoesNotHoldSaysWhatDoes() {
         QFETCH(QString, condition);
         QFETCH(QString, seen);
-        const QString problem = problemOf(kServing + "C1 create /a\nrun until quiet\nexpect " + condition.toStdString());
+        const QString problem =
+            problemOf(kServing + "C1 create /a\nrun until quiet\nexpect " + condition.toStdString());
         QVERIFY2(problem.contains(seen), qPrintable(problem));
     }
 
     void callbacksAreCountedFromWhereARunBegins() {
-        const std::string twice = "C1 set /a \"1\"\nC1 set /a \"2\"\nrun until C1 callback NodeDataChanged /a times 2\n";
-        const std::string watched = kServing + "C1 create /a\nC1 watch /a persistent\nrun until quiet\n" + twice + twice;
+        const std::string twice =
+            "C1 set /a \"1\"\nC1 set /a \"2\"\nrun until C1 callback NodeDataChanged /a times 2\n";
+        const std::string watched =
+            kServing + "C1 create /a\nC1 watch /a persistent\nrun until quiet\n" + twice + twice;
         QCOMPARE(problemOf(watched + "expect C1 callback NodeDataChanged /a times 4"), "");
         QVERIFY(problemOf(watched + "expect C1 callback NodeDataChanged /a times 3").contains("4 so far"));
     }
 
     void theRunSaysWhichOptionIsRight() {
         for (const auto& [crashed, right] : {std::pair("S3", 1U), std::pair("S1", 2U), std::pair("S2 S3", 0U)}) {
-            const Question q = questionOf(kServing + "ask \"Who?\"\noption \"Nobody\" holds otherwise\noption \"S2\" holds leader S2\noption \"S3\" holds leader S3\ncrash " + crashed + "\nrun 20s\nreveal \"So.\"");
+            const Question q = questionOf(
+                kServing +
+                "ask \"Who?\"\noption \"Nobody\" holds otherwise\noption \"S2\" holds leader S2\noption \"S3\" holds leader S3\ncrash " +
+                crashed + "\nrun 20s\nreveal \"So.\"");
             QVERIFY2(q.problem.empty() && q.right == right, crashed);
         }
     }
 
     void whatHappenedBeforeTheQuestionDoesNotCount() {
-        const Question q = questionOf(kServing + "ask \"Again?\"\noption \"Yes\" holds rule RoundBegins\noption \"No\" holds no rule RoundBegins\nrun 1s\nreveal \"No.\"");
+        const Question q = questionOf(
+            kServing +
+            "ask \"Again?\"\noption \"Yes\" holds rule RoundBegins\noption \"No\" holds no rule RoundBegins\nrun 1s\nreveal \"No.\"");
         QCOMPARE(q.right, 1U);
     }
 
@@ -74,8 +84,9 @@ private slots:
                              << "both hold";
         QTest::newRow("belief") << "option \"a\" believes \"x\" holds leader S3\noption \"b\" holds otherwise\n"
                                 << "wrong belief";
-        QTest::newRow("chance") << "option \"a\" holds C1 reply OK within 15ms\noption \"b\" holds otherwise\nfsync all 1ms jitter 20ms\nC1 create /a\nrun 1s\n"
-                                << "depends on chance";
+        QTest::newRow("chance")
+            << "option \"a\" holds C1 reply OK within 15ms\noption \"b\" holds otherwise\nfsync all 1ms jitter 20ms\nC1 create /a\nrun 1s\n"
+            << "depends on chance";
         QTest::newRow("fails") << "option \"a\" holds leader S3\noption \"b\" holds otherwise\nexpect leader S1\n"
                                << "does not hold";
         QTest::newRow("far") << "option \"a\" holds leader S3\noption \"b\" holds otherwise\nrun 24h\n"
@@ -84,7 +95,8 @@ private slots:
     void aBrokenQuestionSaysWhy() {
         QFETCH(QString, lines);
         QFETCH(QString, why);
-        const QString problem = QString::fromStdString(english(questionOf(kServing + "ask \"?\"\n" + lines.toStdString() + "reveal \".\"").problem));
+        const QString problem = QString::fromStdString(
+            english(questionOf(kServing + "ask \"?\"\n" + lines.toStdString() + "reveal \".\"").problem));
         QVERIFY2(problem.contains(":6:1: ") && problem.contains(why), qPrintable(problem));
     }
 
@@ -115,7 +127,8 @@ private slots:
     void theDecidingThingIsNamedByBecauseOrByTheRightOption() {
         const Question plain = questionOf(kCrash), explained = questionOf(kCrash + "because S1 S2 logged 1.1");
         QVERIFY((plain.evidence.spots == std::vector<Evidence::Spot>{{ServerId{2}}}));
-        QVERIFY((explained.evidence.spots == std::vector<Evidence::Spot>{{ServerId{1}, Zxid::make(1, 1)}, {ServerId{2}, Zxid::make(1, 1)}}));
+        QVERIFY((explained.evidence.spots ==
+                 std::vector<Evidence::Spot>{{ServerId{1}, Zxid::make(1, 1)}, {ServerId{2}, Zxid::make(1, 1)}}));
         PlayedRun run(scriptOf(kCrash));
         run.player.seek(plain.revealedStep);
         QCOMPARE(run.player.saysDone(), 2);
@@ -124,12 +137,14 @@ private slots:
 
     void aSavedRunAsksTheSameWhereverItWasSaved() {
         const Question first = questionOf(kCrash + "because S1 logged 1.1");
-        for (const std::int64_t step : {std::int64_t{3}, first.askedStep, first.askedStep + 5, first.revealedStep + 1}) {
+        for (const std::int64_t step :
+             {std::int64_t{3}, first.askedStep, first.askedStep + 5, first.revealedStep + 1}) {
             PlayedRun run(scriptOf(kCrash + "because S1 logged 1.1\nrun 1s"));
             run.player.seek(step);
             const Question again = questionOf(run.player.document());
             QVERIFY2(again.problem.empty(), english(again.problem).c_str());
-            QVERIFY(again.choices == first.choices && again.right == first.right && again.evidence == first.evidence && again.revealedStep == first.revealedStep);
+            QVERIFY(again.choices == first.choices && again.right == first.right && again.evidence == first.evidence &&
+                    again.revealedStep == first.revealedStep);
         }
     }
 
@@ -149,8 +164,10 @@ private slots:
     }
 
     void theLabMakesNoOptionRightByLettingTheQuestionsOwnCallsFail() {
-        PlayedRun run(scriptOf(kServing + "ask \"C1 creates /a and freezes. Is it there?\"\noption \"Yes\" holds znode /a on S3\noption \"No\" believes \"x\" holds otherwise\n"
-                                          "C1 create /a\nrun until C1 reply OK\nfreeze C1\nrun 1s\nreveal \"Yes.\"\n"));
+        PlayedRun run(scriptOf(
+            kServing +
+            "ask \"C1 creates /a and freezes. Is it there?\"\noption \"Yes\" holds znode /a on S3\noption \"No\" believes \"x\" holds otherwise\n"
+            "C1 create /a\nrun until C1 reply OK\nfreeze C1\nrun 1s\nreveal \"Yes.\"\n"));
         const Question q = questionsAhead(run).at(0);
         run.player.seek(q.revealedStep);
         QVERIFY(std::holds_alternative<Phrase>(trialOf(run, q, 1, english)));
@@ -164,7 +181,9 @@ private slots:
         run.player.seek(q.revealedStep);
         const auto made = trialOf(run, q, 1, english);
         const auto* why = std::get_if<Phrase>(&made);
-        QVERIFY2(why, why ? "" : textOf(*std::ranges::find_if(std::get<Script>(made).statements, textOf))->text.c_str());  // a slow disk or a lost order only delays the leader
+        QVERIFY2(why, why ? ""
+                          : textOf(*std::ranges::find_if(std::get<Script>(made).statements, textOf))
+                                ->text.c_str());  // a slow disk or a lost order only delays the leader
     }
 
     void aRunGoesOnWithAQuestionThatNoFileHas() {
@@ -177,13 +196,15 @@ private slots:
     }
 
 private:
-    inline static const std::string kServing = "servers 3\nstart all\nrun until quiet\nC1 connect S3\nrun until quiet\n";
-    inline static const std::string kCrash = kServing +
-                                             "ask \"Who?\"\noption \"S2\" holds leader S2\n"
-                                             "option \"S1\" believes \"x\" holds leader S1\ntry crash S2\ntry C1 create /a\ntry run 50ms\ntry start S2\n"
-                                             "option \"Nobody\" believes \"y\" holds no leader\n"
-                                             "option \"S3\" believes \"z\" holds leader S3\ntry run 1s\n"
-                                             "crash S3\nrun 15s\nreveal \"S2.\"\n";
+    inline static const std::string kServing =
+        "servers 3\nstart all\nrun until quiet\nC1 connect S3\nrun until quiet\n";
+    inline static const std::string kCrash =
+        kServing +
+        "ask \"Who?\"\noption \"S2\" holds leader S2\n"
+        "option \"S1\" believes \"x\" holds leader S1\ntry crash S2\ntry C1 create /a\ntry run 50ms\ntry start S2\n"
+        "option \"Nobody\" believes \"y\" holds no leader\n"
+        "option \"S3\" believes \"z\" holds leader S3\ntry run 1s\n"
+        "crash S3\nrun 15s\nreveal \"S2.\"\n";
 
     static QString problemOf(const std::string& text) {
         PlayedRun run(scriptOf(text));

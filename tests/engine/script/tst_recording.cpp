@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A run and texts at its moments become a lesson: what it looks like, that it plays the same, and what the run says of its questions.
+// A run and texts at its moments become a lesson: what it looks like, that it plays the same, and what the run says of
+// its questions.
 #include "engine/base/prng.h"
 #include "engine/lesson/recording.h"
 #include "engine/script/played_run.h"
@@ -31,7 +32,12 @@ struct Demonstration {
         }
     }
     Entry& add(Kind kind, std::string text, std::vector<Choice> choices = {}) {
-        return entries.emplace_back(Entry{kind, momentOf(run.lab.scenario(), run.lab.trace(), run.lab.step(), run.lab.world().now()), std::move(text), {}, std::move(choices)});
+        return entries.emplace_back(
+            Entry{kind,
+                  momentOf(run.lab.scenario(), run.lab.trace(), run.lab.step(), run.lab.world().now()),
+                  std::move(text),
+                  {},
+                  std::move(choices)});
     }
     Lesson lesson() const { return lessonOf(std::get<Tape>(tapeOf(run.player.document())), "T", entries, english); }
 
@@ -40,14 +46,17 @@ struct Demonstration {
     int refused = 0;
 };
 
-constexpr const char* kThree = "servers 3\nstart all\nrun until quiet\nsay \"Old\"\nC1 connect S1\nC2 connect S2\nrun until quiet\nC1 create /a \"x\"\nrun until quiet\n";
+constexpr const char* kThree =
+    "servers 3\nstart all\nrun until quiet\nsay \"Old\"\nC1 connect S1\nC2 connect S2\nrun until quiet\nC1 create /a \"x\"\nrun until quiet\n";
 
 /// All that has happened but texts and commands, without the numbers of events.
 std::uint64_t historyOf(const Lab& lab) {
     Digest digest;
     lab.anyEvent(0, [&](const Event& e) {
         if (isLessonText(e.kind) || e.kind == EventKind::Command) return false;
-        for (const std::int64_t value : {e.time.us, static_cast<std::int64_t>(e.kind), static_cast<std::int64_t>(e.rule), e.args[0], e.args[1]}) digest.add(value);
+        for (const std::int64_t value :
+             {e.time.us, static_cast<std::int64_t>(e.kind), static_cast<std::int64_t>(e.rule), e.args[0], e.args[1]})
+            digest.add(value);
         digest.add(std::string_view(toString(e.actor)));
         return false;
     });
@@ -56,10 +65,30 @@ std::uint64_t historyOf(const Lab& lab) {
 
 void improvise(Demonstration& d, Prng& dice) {
     const std::string s = "S" + std::to_string(1 + dice.below(3)), c = "C" + std::to_string(1 + dice.below(2));
-    const std::vector<std::string> lines{"crash " + s, "start " + s, "start " + s, "cut " + s, "heal all", "freeze " + s, "thaw " + s, c + " set /a \"y\"", c + " get /a watch", c + " lock /l", "pass 3ms",
-                                         "step event", "step packet 3", "step phase", "run until commit within 1s", "run until quiet", "run until leader within 3s", "run 7 events", "run 1234us", "run 2s", "deliver " + s + " fsync"};
+    const std::vector<std::string> lines{"crash " + s,
+                                         "start " + s,
+                                         "start " + s,
+                                         "cut " + s,
+                                         "heal all",
+                                         "freeze " + s,
+                                         "thaw " + s,
+                                         c + " set /a \"y\"",
+                                         c + " get /a watch",
+                                         c + " lock /l",
+                                         "pass 3ms",
+                                         "step event",
+                                         "step packet 3",
+                                         "step phase",
+                                         "run until commit within 1s",
+                                         "run until quiet",
+                                         "run until leader within 3s",
+                                         "run 7 events",
+                                         "run 1234us",
+                                         "run 2s",
+                                         "deliver " + s + " fsync"};
     d.type({lines[static_cast<std::size_t>(dice.below(std::ssize(lines)))]});
-    if (dice.below(8) == 0 && d.run.lab.nextDue() != kNever) d.run.lab.advanceTo(d.run.lab.nextDue());  // paused while something is due
+    if (dice.below(8) == 0 && d.run.lab.nextDue() != kNever)
+        d.run.lab.advanceTo(d.run.lab.nextDue());  // paused while something is due
 }
 
 /// "leader: S2", for what changes.
@@ -69,7 +98,9 @@ QStringList changesIn(Demonstration& d) {
     for (const recording::Outcome& outcome : outcomes) {
         d.entries.front().choices = outcome.choices;
         const Verdict verdict = outcome.changes ? d.lesson().verdicts.front() : Verdict();
-        if (outcome.changes) found << QString::fromStdString(outcome.key + ": " + (verdict.right ? outcome.choices[*verdict.right].text : english(verdict.problem)));
+        if (outcome.changes)
+            found << QString::fromStdString(
+                outcome.key + ": " + (verdict.right ? outcome.choices[*verdict.right].text : english(verdict.problem)));
     }
     return std::ranges::is_partitioned(outcomes, &recording::Outcome::changes) ? found : QStringList();
 }
@@ -81,19 +112,23 @@ class TestRecording : public QObject {
 
 private slots:
     void itIsWrittenAsAPersonWould() {
-        Demonstration d("servers 3\nseed 7\nlatency 2ms jitter 500us\nstart S1 S2 S3\nrun until quiet\nC1 connect S1\nrun until quiet\nrun 1500ms\n");
+        Demonstration d(
+            "servers 3\nseed 7\nlatency 2ms jitter 500us\nstart S1 S2 S3\nrun until quiet\nC1 connect S1\nrun until quiet\nrun 1500ms\n");
         d.type({"C1 create /a \"x\"", "step commit"});
         d.add(Kind::Sentence, "Committed.").note = "Point at S3.";
         d.type({"run until quiet"});
-        d.add(Kind::Question, "Who leads?", {{"S1", "leader S1", "The first id wins."}, {"S2", "leader S2"}, {"Nobody", "otherwise"}}).hint = "Compare.";
+        d.add(Kind::Question, "Who leads?",
+              {{"S1", "leader S1", "The first id wins."}, {"S2", "leader S2"}, {"Nobody", "otherwise"}})
+            .hint = "Compare.";
         d.type({"crash S3", "run until leader"});
         d.add(Kind::Reveal, "S2.");
         d.type({"run 5s"});
         const Lesson lesson = d.lesson();
-        QCOMPARE(QString::fromStdString(lesson.text),
-                 "title \"T\"\nservers 3\nseed 7\nshow /a\n\nstart all\nrun until quiet\nC1 connect S1\nrun until quiet\nrun 1.5s\nC1 create /a \"x\"\nrun until commit\n"
-                 "say \"Committed.\"\nnote \"Point at S3.\"\n\nrun until quiet\n\nask \"Who leads?\"\noption \"S1\" believes \"The first id wins.\" holds leader S1\noption \"S2\" holds leader S2\n"
-                 "option \"Nobody\" holds otherwise\nhint \"Compare.\"\ncrash S3\nrun until leader\nreveal \"S2.\"\n");
+        QCOMPARE(
+            QString::fromStdString(lesson.text),
+            "title \"T\"\nservers 3\nseed 7\nshow /a\n\nstart all\nrun until quiet\nC1 connect S1\nrun until quiet\nrun 1.5s\nC1 create /a \"x\"\nrun until commit\n"
+            "say \"Committed.\"\nnote \"Point at S3.\"\n\nrun until quiet\n\nask \"Who leads?\"\noption \"S1\" believes \"The first id wins.\" holds leader S1\noption \"S2\" holds leader S2\n"
+            "option \"Nobody\" holds otherwise\nhint \"Compare.\"\ncrash S3\nrun until leader\nreveal \"S2.\"\n");
         QCOMPARE(lesson.verdicts[1].right, std::optional<std::size_t>(1));
     }
 
@@ -101,7 +136,8 @@ private slots:
         std::string all;
         for (std::uint64_t seed = 1; seed <= (qEnvironmentVariableIsSet("ZAB_ALL") ? 500U : 60U); ++seed) {
             Prng dice(seed);
-            Demonstration d("seed " + std::to_string(seed) + (seed % 2 == 0 ? "\nlatency 1ms jitter 0ms\npacket-time 0us\n" : "\n") + kThree);
+            Demonstration d("seed " + std::to_string(seed) +
+                            (seed % 2 == 0 ? "\nlatency 1ms jitter 0ms\npacket-time 0us\n" : "\n") + kThree);
             std::vector<std::pair<std::uint64_t, SimTime>> written, shown;
             for (int i = 0; i < 25; ++i) {
                 improvise(d, dice);
@@ -121,7 +157,8 @@ private slots:
             QCOMPARE(played.player.script().version, 0);
             all += lesson.text;
         }
-        for (const char* form : {"until leader\n", "until no leader", "until quiet", " events\n", "pass 1us", "ms\n"}) QVERIFY2(all.find(form) != std::string::npos, form);
+        for (const char* form : {"until leader\n", "until no leader", "until quiet", " events\n", "pass 1us", "ms\n"})
+            QVERIFY2(all.find(form) != std::string::npos, form);
     }
 
     void theLessonsThatShipKeepTheirTextsAndTheirRuns() {
@@ -138,7 +175,8 @@ private slots:
             const auto isSame = [](Entry a, const Entry& b) { return a.at.time = b.at.time, a == b; };
             QVERIFY2(std::ranges::equal(again.texts, tape.texts, isSame), qPrintable(info.fileName()));
             for (std::size_t i = 0; i < tape.texts.size(); ++i)
-                QVERIFY2(tape.texts[i].choices.empty() || lesson.verdicts[i].right, (info.fileName().toStdString() + english(lesson.verdicts[i].problem)).c_str());
+                QVERIFY2(tape.texts[i].choices.empty() || lesson.verdicts[i].right,
+                         (info.fileName().toStdString() + english(lesson.verdicts[i].problem)).c_str());
         }
     }
 
@@ -151,7 +189,8 @@ private slots:
         d.add(Kind::Reveal, odd);
         const Tape tape = std::get<Tape>(tapeOf(d.lesson().text));
         QVERIFY(tape.texts.size() == 2 && tape.texts[0].choices == d.entries[0].choices && tape.deeds.size() == 5);
-        QVERIFY(tape.texts[0].text == odd && tape.texts[0].hint == odd && tape.texts[0].note == odd && tape.texts[1].text == odd);
+        QVERIFY(tape.texts[0].text == odd && tape.texts[0].hint == odd && tape.texts[0].note == odd &&
+                tape.texts[1].text == odd);
     }
 
     void aBrokenQuestionIsToldAndTheFileStillPlays_data() {
@@ -188,13 +227,16 @@ private slots:
         QFETCH(QString, second);
         QFETCH(QString, problem);
         Demonstration d(kThree);
-        d.add(Kind::Question, "?", {{"a", first.toStdString()}, {"b", second.toStdString(), problem == "wrong belief" ? "So." : ""}});
-        d.type({"C2 set /a \"y\"", "run until quiet", "crash S3", "run until leader", "run until quiet", "run 3s", "C1 set /a \"z\"", "run until quiet"});
+        d.add(Kind::Question, "?",
+              {{"a", first.toStdString()}, {"b", second.toStdString(), problem == "wrong belief" ? "So." : ""}});
+        d.type({"C2 set /a \"y\"", "run until quiet", "crash S3", "run until leader", "run until quiet", "run 3s",
+                "C1 set /a \"z\"", "run until quiet"});
         d.add(Kind::Reveal, "!").because = "because leader S3";  // from where it stood before
         const Lesson lesson = d.lesson();
         const std::string told = english(lesson.verdicts[0].problem);
         QVERIFY2(!lesson.verdicts[0].right && told.find(problem.toStdString()) != std::string::npos, told.c_str());
-        QVERIFY(PlayedRun(scriptOf(lesson.text)).player.play() && lesson.text.find("option \"a\"") != std::string::npos);
+        QVERIFY(PlayedRun(scriptOf(lesson.text)).player.play() &&
+                lesson.text.find("option \"a\"") != std::string::npos);
     }
 
     void questionsAndAnswersWithoutEachOther() {
@@ -203,11 +245,13 @@ private slots:
         d.add(Kind::Question, "Open end", {{"a", "leader"}, {"b", "no leader"}});
         d.type({"crash S3", "run until leader"});
         const Lesson lesson = d.lesson();
-        QVERIFY(english(lesson.verdicts[0].problem).starts_with("No question") && english(lesson.verdicts[1].problem).starts_with("No answer yet"));
+        QVERIFY(english(lesson.verdicts[0].problem).starts_with("No question") &&
+                english(lesson.verdicts[1].problem).starts_with("No answer yet"));
         QVERIFY(lesson.verdicts[1].outcomes.front().changes && lesson.text.find("say \"Alone\"") != std::string::npos);
         d.add(Kind::Question, "Next");
         const Entry answer{Kind::Reveal, d.entries.back().at, "S2"}, sentence{Kind::Sentence, d.entries[1].at, "So"};
-        QVERIFY(placeFor(d.entries, answer) == 2 && placeFor(d.entries, sentence) == 1 && placeFor(d.entries, d.entries.back()) == 3);
+        QVERIFY(placeFor(d.entries, answer) == 2 && placeFor(d.entries, sentence) == 1 &&
+                placeFor(d.entries, d.entries.back()) == 3);
     }
 
     void anotherFutureKeepsWhatCameBefore() {
@@ -219,8 +263,10 @@ private slots:
         d.run.player.seek(fork);
         d.type({"crash S2", "run 1s"});
         const Lesson lesson = d.lesson();
-        QVERIFY(lesson.verdicts[0].problem.empty() && english(lesson.verdicts[1].problem).starts_with("The run no longer"));
-        QVERIFY(lesson.text.find("\nsay \"Before\"") != std::string::npos && lesson.text.ends_with("\n# say \"After\"\n"));
+        QVERIFY(lesson.verdicts[0].problem.empty() &&
+                english(lesson.verdicts[1].problem).starts_with("The run no longer"));
+        QVERIFY(lesson.text.find("\nsay \"Before\"") != std::string::npos &&
+                lesson.text.ends_with("\n# say \"After\"\n"));
         const Tape tape = std::get<Tape>(tapeOf(d.run.player.document()));
         QCOMPARE(tape.stepOf(d.entries[0].at), fork);
         QVERIFY(!std::get<Tape>(tapeOf(std::string("seed 2\n") + kThree)).passes(d.entries[0].at));
@@ -233,14 +279,19 @@ private slots:
         QTest::newRow("election") << "run 1s"
                                   << "crash S3;run until leader" << QStringList{"leader: S2"};
         QTest::newRow("no quorum") << "run 1s"
-                                   << "cut S1;C1 set /a \"y\";run 1s" << QStringList{"reply C1: None: it is still waiting"};
+                                   << "cut S1;C1 set /a \"y\";run 1s"
+                                   << QStringList{"reply C1: None: it is still waiting"};
         QTest::newRow("watch") << "C2 get /a watch;run until quiet"
-                               << "C1 set /a \"y\";run 1s" << QStringList{"znode /a: It holds “y”", "reply C1: Success (OK)", "watch C2 /a: Yes, with NodeDataChanged"};
+                               << "C1 set /a \"y\";run 1s"
+                               << QStringList{"znode /a: It holds “y”", "reply C1: Success (OK)",
+                                              "watch C2 /a: Yes, with NodeDataChanged"};
         QTest::newRow("stale read") << "cut S1;C2 set /a \"y\";run 1s"
-                                    << "C1 get /a;C2 create /a;run 1s" << QStringList{"reply C1: The value “x”", "reply C2: The error NODEEXISTS"};
+                                    << "C1 get /a;C2 create /a;run 1s"
+                                    << QStringList{"reply C1: The value “x”", "reply C2: The error NODEEXISTS"};
         QTest::newRow("session") << "C1 lock /l;run 1s;C2 lock /l;C1 create \"/e f\" ephemeral;run 1s"
                                  << "C1 crash;run 20s"
-                                 << QStringList{"znode \"/e f\": No running server has it", "holder /l: C2", "session C1: No, it has ended"};
+                                 << QStringList{"znode \"/e f\": No running server has it", "holder /l: C2",
+                                                "session C1: No, it has ended"};
     }
     void outcomesAreAnsweredByTheRun() {
         QFETCH(QString, before);

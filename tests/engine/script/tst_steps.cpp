@@ -10,8 +10,10 @@ using zab::tests::scriptOf;
 
 namespace {
 
-constexpr StepSize kSizes[] = {StepSize::Event, StepSize::Packet, StepSize::VoteRound, StepSize::Phase, StepSize::Commit, StepSize::Milestone};
-constexpr const char* kQuestion = "servers 3\nstart all\nrun 1s\nask \"Who is next?\"\ncrash S3\nrun until leader\nsay \"S2\"\nrun until quiet\n";
+constexpr StepSize kSizes[] = {StepSize::Event, StepSize::Packet, StepSize::VoteRound,
+                               StepSize::Phase, StepSize::Commit, StepSize::Milestone};
+constexpr const char* kQuestion =
+    "servers 3\nstart all\nrun 1s\nask \"Who is next?\"\ncrash S3\nrun until leader\nsay \"S2\"\nrun until quiet\n";
 
 Script lesson(const QString& name) {
     QFile file(ZAB_SOURCE_DIR "/resources/lessons/" + name);
@@ -45,7 +47,8 @@ private slots:
         PlayedRun run(lesson("01-first-election.lab"));
         int presses = 0;
         const auto pressesUntil = [&](auto isThere) {
-            for (; presses < 99 && !isThere(run.lab.view().servers[4]); ++presses) run.player.stepForward(StepSize::Milestone);
+            for (; presses < 99 && !isThere(run.lab.view().servers[4]); ++presses)
+                run.player.stepForward(StepSize::Milestone);
             qInfo("%d presses", presses);
             return presses;
         };
@@ -56,7 +59,8 @@ private slots:
 
     void backIsTheWayThatForwardWas_data() {
         QTest::addColumn<QString>("name");
-        for (const QString& name : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryList({"*.lab"})) QTest::newRow(qPrintable(name)) << name;
+        for (const QString& name : QDir(ZAB_SOURCE_DIR "/resources/lessons").entryList({"*.lab"}))
+            QTest::newRow(qPrintable(name)) << name;
     }
     void backIsTheWayThatForwardWas() {
         QFETCH(QString, name);
@@ -86,9 +90,10 @@ private slots:
         QString shape;  // ? a question, . a sentence, - something happens
         for (const Statement& statement : script.statements) {
             const Say* text = textOf(statement);
-            if (text) QVERIFY2(text->text.size() <= (text->asks() ? 115U : 125U), text->text.c_str());  // more is not read from the last row
-            if (!isRemark(statement)) shape += !text ? '-' : text->asks() ? '?'
-                                                                          : '.';
+            if (text)
+                QVERIFY2(text->text.size() <= (text->asks() ? 115U : 125U),
+                         text->text.c_str());  // more is not read from the last row
+            if (!isRemark(statement)) shape += !text ? '-' : text->asks() ? '?' : '.';
         }
         QVERIFY2(shape.contains('?') && shape.endsWith('.'), qPrintable(shape));
         QCOMPARE(shape.count(QRegularExpression("\\?-+\\.")), shape.count('?'));

@@ -14,16 +14,20 @@ using zab::tests::scriptOf;
 namespace {
 
 using Kind = Variation::Kind;
-const std::string kThree = "servers 3\nstart all\nrun until leader S3\nsay \"S3 leads.\"\nC1 connect S3\nrun until quiet\n";
+const std::string kThree =
+    "servers 3\nstart all\nrun until leader S3\nsay \"S3 leads.\"\nC1 connect S3\nrun until quiet\n";
 
 Variation by(Kind kind, std::int64_t number = 0) { return {kind, number, Seal::FsyncBeforeAck, {3, 4, 11}}; }
-Script changed(const PlayedRun& run, Kind kind, std::int64_t number = 0) { return std::get<Script>(varied(run, by(kind, number))); }
+Script changed(const PlayedRun& run, Kind kind, std::int64_t number = 0) {
+    return std::get<Script>(varied(run, by(kind, number)));
+}
 
 void addShipped(const QStringList& folders) {
     QTest::addColumn<QByteArray>("text");
     for (const QString& folder : folders)
         for (const QFileInfo& info : QDir(ZAB_SOURCE_DIR "/resources/" + folder).entryInfoList({"*.lab"}))
-            if (QFile file(info.filePath()); file.open(QIODevice::ReadOnly)) QTest::newRow(qPrintable(info.fileName())) << file.readAll();
+            if (QFile file(info.filePath()); file.open(QIODevice::ReadOnly))
+                QTest::newRow(qPrintable(info.fileName())) << file.readAll();
 }
 
 bool isRetoldExactly(const PlayedRun& run) {
@@ -47,13 +51,17 @@ class TestVaried : public QObject {
     Q_OBJECT
 
 private slots:
-    void whatShipsIsVariedInEveryWay_data() { addShipped(qEnvironmentVariableIsSet("ZAB_ALL") ? QStringList{"lessons", "exhibits", "scenarios"} : QStringList{"lessons", "exhibits"}); }
+    void whatShipsIsVariedInEveryWay_data() {
+        addShipped(qEnvironmentVariableIsSet("ZAB_ALL") ? QStringList{"lessons", "exhibits", "scenarios"}
+                                                        : QStringList{"lessons", "exhibits"});
+    }
     void whatShipsIsVariedInEveryWay() {
         QFETCH(QByteArray, text);
         PlayedRun run(scriptOf(text.toStdString()));
         run.player.nextBeat();
         QVERIFY(isRetoldExactly(run));
-        for (const Variation& variation : {by(Kind::FaultLater, 2000), by(Kind::WithoutRule), by(Kind::AsIn), by(Kind::Servers, 2), by(Kind::Servers, 5), by(Kind::Seed, 777)}) {
+        for (const Variation& variation : {by(Kind::FaultLater, 2000), by(Kind::WithoutRule), by(Kind::AsIn),
+                                           by(Kind::Servers, 2), by(Kind::Servers, 5), by(Kind::Seed, 777)}) {
             const auto result = varied(run, variation);
             if (const auto* why = std::get_if<Phrase>(&result)) {
                 QVERIFY(variation.kind != Kind::Seed);
@@ -84,7 +92,8 @@ private slots:
         Script plain = exhibit.player.script();
         plain.scenario.ensemble.variants = {};
         const auto parting = partingOf(exhibit, sound, {});
-        QVERIFY(parting && parting->time <= exhibit.lab.trace().timeOfViolation(exhibit.lab.checker().violations().front().event));
+        QVERIFY(parting &&
+                parting->time <= exhibit.lab.trace().timeOfViolation(exhibit.lab.checker().violations().front().event));
         QVERIFY(parting == partingOf(exhibit, PlayedRun(plain), {}));
     }
 
@@ -101,7 +110,8 @@ private slots:
     }
 
     void savedRunsAndVariationsAreRunsLikeAnyOther() {
-        PlayedRun run(scriptOf(kThree + "C1 create /a\nstep packet 3\nstep back packet\ncrash S3\nrun until leader S2\n"));
+        PlayedRun run(
+            scriptOf(kThree + "C1 create /a\nstep packet 3\nstep back packet\ncrash S3\nrun until leader S2\n"));
         QVERIFY(run.player.play() && isRetoldExactly(run));
         QVERIFY(isRetoldExactly(PlayedRun(scriptOf(run.player.document()))));
         const PlayedRun five(changed(run, Kind::Servers, 5));
@@ -126,7 +136,10 @@ private slots:
         const Script five = changed(run, Kind::Servers, 5);
         const std::string lines = formatStatements(five.statements);
         QVERIFY2(lines.starts_with("start S1 S2 S3 S4 S5\nrun until leader S5\n"), lines.c_str());
-        QVERIFY2(lines.ends_with("partition S1 S3 | S2 S4 S5\ncrash S5\nstart S5\ncrash S1\ncrash S2\ncrash S5\ncrash S3\ncrash S4\n"), lines.c_str());
+        QVERIFY2(
+            lines.ends_with(
+                "partition S1 S3 | S2 S4 S5\ncrash S5\nstart S5\ncrash S1\ncrash S2\ncrash S5\ncrash S3\ncrash S4\n"),
+            lines.c_str());
         const std::vector<Phrase> notes{say::takesPartOf("S1", "S3"), say::leftOutWithServer("'partition S1 | S2 S3'")};
         QVERIFY(PlayedRun(changed(run, Kind::Servers, 1)).player.takeNotes() == notes);
     }
@@ -134,24 +147,31 @@ private slots:
     void aPacketIsFoundUnderAnotherNumber() {
         PlayedRun run(scriptOf(kThree + "C1 create /a\n"));
         QVERIFY(run.player.play());
-        const PendingInput* request = run.lab.world().pending().find([](const PendingInput& in) { return nameOf(in).message == MessageType::ClientRequest; });
+        const PendingInput* request = run.lab.world().pending().find(
+            [](const PendingInput& in) { return nameOf(in).message == MessageType::ClientRequest; });
         QVERIFY(request && run.player.execute(DropPacket{request->sequence}).empty());
         QVERIFY(isRetoldExactly(run));
         PlayedRun five(changed(run, Kind::Servers, 5));
         QVERIFY(five.player.play());
-        QVERIFY(five.lab.anyEvent(0, [](const Event& e) { return e.kind == EventKind::PacketLost && e.message == MessageType::ClientRequest; }));
+        QVERIFY(five.lab.anyEvent(0, [](const Event& e) {
+            return e.kind == EventKind::PacketLost && e.message == MessageType::ClientRequest;
+        }));
     }
 
     void whatDoesNotComeIsSaidOnceAndStallsNothing() {
-        const std::string write = "C1 create /a sequential\nrun until rule WithoutFsyncBeforeAck at S1\ndeliver ACK S1-S3\nrun until quiet\n";
-        PlayedRun sound(changed(PlayedRun(scriptOf("without fsync-before-ack\n" + kThree + write + write)), Kind::AllRules));
+        const std::string write =
+            "C1 create /a sequential\nrun until rule WithoutFsyncBeforeAck at S1\ndeliver ACK S1-S3\nrun until quiet\n";
+        PlayedRun sound(
+            changed(PlayedRun(scriptOf("without fsync-before-ack\n" + kThree + write + write)), Kind::AllRules));
         QVERIFY(sound.player.play() && sound.lab.world().now() < sec(1));
         QCOMPARE(sound.player.leftOut(), 2);
         QCOMPARE(sound.player.takeNotes().size(), 2U);
     }
 
     void oneSentenceSaysWhyNot() {
-        const auto why = [](const std::string& text, Kind kind, std::int64_t number) { return std::get<Phrase>(varied(PlayedRun(scriptOf(text)), by(kind, number))); };
+        const auto why = [](const std::string& text, Kind kind, std::int64_t number) {
+            return std::get<Phrase>(varied(PlayedRun(scriptOf(text)), by(kind, number)));
+        };
         QVERIFY(why(kThree, Kind::FaultLater, 2000) == say::noFaultToMove);
         QVERIFY(why(kThree, Kind::Seed, 1) == say::changesNothing);
         QVERIFY(why(kThree, Kind::Servers, 3) == say::changesNothing);

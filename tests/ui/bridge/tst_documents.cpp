@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whatever a lecturer does in whatever ships: its document opens as it was saved, and a copied moment is the same picture elsewhere.
+// Whatever a lecturer does in whatever ships: its document opens as it was saved, and a copied moment is the same
+// picture elsewhere.
 #include "engine/base/prng.h"
 #include "engine/document/document.h"
 #include "tests/engine/caption/improvisation.h"
@@ -18,7 +19,8 @@ namespace {
 /// A lecturer at work, drawn from one seed.
 class Demonstration : public Replay {
 public:
-    explicit Demonstration(std::uint64_t seed, const ShippedScript* lesson = nullptr) : m_random(seed), m_ideas(3 * seed) {
+    explicit Demonstration(std::uint64_t seed, const ShippedScript* lesson = nullptr)
+        : m_random(seed), m_ideas(3 * seed) {
         const ShippedScript& opened = lesson ? *lesson : shippedScripts()[seed % shippedScripts().size()];
         ask(OpenScript{1, *opened.script, opened.text});
         for (auto texts = m_random.below(6); texts > 0; --texts) ask(NextBeat{});
@@ -46,8 +48,10 @@ public:
                     if (m_random.below(3) == 0) ask(Compare{some});
                     break;
                 case 9: {
-                    const ShippedScript& next = shippedScripts()[static_cast<std::size_t>(m_random.below(std::ssize(shippedScripts())))];
-                    ask(m_random.below(2) == 0 ? EngineRequest(OpenScript{now().run + 1, *next.script, next.text}) : StartOver{now().run + 1});
+                    const ShippedScript& next =
+                        shippedScripts()[static_cast<std::size_t>(m_random.below(std::ssize(shippedScripts())))];
+                    ask(m_random.below(2) == 0 ? EngineRequest(OpenScript{now().run + 1, *next.script, next.text})
+                                               : StartOver{now().run + 1});
                     break;
                 }
                 case 10:
@@ -75,23 +79,33 @@ QString copiedMoment(Replay& engine) {
     return text;
 }
 
-QString stageIn(const Batch& still) { return QString::number(qHash(svgOf(pictureOf(buildStage(*still.view, Theme::light(), {1280, 720}, still.view->now, {}), Theme::light())))); }
+QString stageIn(const Batch& still) {
+    return QString::number(qHash(
+        svgOf(pictureOf(buildStage(*still.view, Theme::light(), {1280, 720}, still.view->now, {}), Theme::light()))));
+}
 
 /// The history, the sentence and the stage; of a future beside it the stage.
 QString seenIn(const Batch& still) {
     const QString sentence = headlineOf(narrationOf(still.trace), still.trace, still.view->now, still.progress);
-    const QString seen = QStringLiteral("step %1 at %2 us, trace %3, stage %4: %5").arg(still.view->step).arg(still.view->now.us).arg(still.trace.digest()).arg(stageIn(still), sentence);
+    const QString seen = QStringLiteral("step %1 at %2 us, trace %3, stage %4: %5")
+                             .arg(still.view->step)
+                             .arg(still.view->now.us)
+                             .arg(still.trace.digest())
+                             .arg(stageIn(still), sentence);
     return still.beside ? seen + " beside " + stageIn(*still.beside) : seen;
 }
 
 /// ZAB_SEED=N is that one alone, and ZAB_ALL=1 the full count.
 std::pair<std::uint64_t, std::uint64_t> seeds(std::uint64_t sample, std::uint64_t all) {
     const std::uint64_t one = qEnvironmentVariable("ZAB_SEED").toULongLong();
-    return one > 0 ? std::pair(one, one) : std::pair(std::uint64_t{1}, qEnvironmentVariableIsSet("ZAB_ALL") ? all : sample);
+    return one > 0 ? std::pair(one, one)
+                   : std::pair(std::uint64_t{1}, qEnvironmentVariableIsSet("ZAB_ALL") ? all : sample);
 }
 
 void expectSame(const QString& is, const QString& wanted, std::uint64_t seed) {
-    QVERIFY2(is == wanted, qPrintable(QStringLiteral("ZAB_SEED=%1 build/tests/tst_documents %2\n%3\ninstead of\n%4").arg(seed).arg(QTest::currentTestFunction(), is, wanted)));
+    QVERIFY2(is == wanted, qPrintable(QStringLiteral("ZAB_SEED=%1 build/tests/tst_documents %2\n%3\ninstead of\n%4")
+                                          .arg(seed)
+                                          .arg(QTest::currentTestFunction(), is, wanted)));
 }
 
 }  // namespace
@@ -110,15 +124,22 @@ private slots:
             Replay there;
             expectSame(seenIn(there.ask(OpenDocument{1, read})), seenIn(here.now()), seed);
             for (const Notice& notice : there.now().notices)
-                if (notice.kind == Notice::Kind::OtherWay) expectSame(QString::fromStdString(english(notice.text)), {}, seed);
+                if (notice.kind == Notice::Kind::OtherWay)
+                    expectSame(QString::fromStdString(english(notice.text)), {}, seed);
             const QRegularExpression howFar("\n(  played .*|.* run 0s)");  // a comparison may play it further
-            expectSame(QString::fromStdString(textOfDocument(there)).remove(howFar).simplified(), QString::fromStdString(text).remove(howFar).simplified(), seed);
+            expectSame(QString::fromStdString(textOfDocument(there)).remove(howFar).simplified(),
+                       QString::fromStdString(text).remove(howFar).simplified(), seed);
             here.ask(Compare{BranchInfo::kNone}), there.ask(Compare{BranchInfo::kNone});
             const std::vector<BranchInfo> ours = here.now().progress.branches, theirs = there.now().progress.branches;
             expectSame(QString::number(theirs.size()), QString::number(ours.size()), seed);
             for (std::size_t i = 0; i < std::min(ours.size(), theirs.size()); ++i) {
-                expectSame(theirs[i].bookmarks == ours[i].bookmarks && theirs[i].votes == ours[i].votes && theirs[i].note == ours[i].note ? "" : "other marks, votes or notes", {}, seed);
-                expectSame(seenIn(there.ask(ShowBranch{there.now().run + 1, theirs[i].id, false})), seenIn(here.ask(ShowBranch{here.now().run + 1, ours[i].id, false})), seed);
+                expectSame(theirs[i].bookmarks == ours[i].bookmarks && theirs[i].votes == ours[i].votes &&
+                                   theirs[i].note == ours[i].note
+                               ? ""
+                               : "other marks, votes or notes",
+                           {}, seed);
+                expectSame(seenIn(there.ask(ShowBranch{there.now().run + 1, theirs[i].id, false})),
+                           seenIn(here.ask(ShowBranch{here.now().run + 1, ours[i].id, false})), seed);
             }
         }
     }
@@ -139,15 +160,19 @@ private slots:
 
     void aMisspeltLineOfAHeadCostsThatLineAlone() {
         const std::string script = "\nservers 3\nstart all\nrun 1s\nend\n";
-        const Document read = std::get<Document>(parseDocument("version 3\nfuture 1\n  cursxr 0s after 0\n  bookmark 0s after 0\n  plaied 1s" + script, "typo.lab"));
+        const Document read = std::get<Document>(parseDocument(
+            "version 3\nfuture 1\n  cursxr 0s after 0\n  bookmark 0s after 0\n  plaied 1s" + script, "typo.lab"));
         QCOMPARE(read.damage->line, 3);
         QCOMPARE(read.futures.at(0).info.bookmarks.size(), 1U);
         QCOMPARE(read.futures.at(0).info.script->statements.size(), 2U);
         for (const std::string first : {"  seed 4", "\ttitle \"x\"", " tickTime=2000", "  # mine"}) {
-            const Document saved = std::get<Document>(parseDocument(formatDocument(std::get<Document>(parseDocument(first + "\n  servers 3\n", "own.lab"))), "saved.lab"));
+            const Document saved = std::get<Document>(parseDocument(
+                formatDocument(std::get<Document>(parseDocument(first + "\n  servers 3\n", "own.lab"))), "saved.lab"));
             QVERIFY2(!saved.damage && saved.futures.at(0).text.starts_with(first), first.c_str());
         }
-        QVERIFY(std::get<Document>(parseDocument("version 3\nfuture 1" + script + "crash S1\n", "more.lab")).damage->text().find("may follow") != std::string::npos);
+        QVERIFY(std::get<Document>(parseDocument("version 3\nfuture 1" + script + "crash S1\n", "more.lab"))
+                    .damage->text()
+                    .find("may follow") != std::string::npos);
     }
 
     void aFileInAnOddFormIsTheSameDocument() {
@@ -167,7 +192,9 @@ private slots:
         for (auto [seed, last] = seeds(100, 10'000); seed <= last && !QTest::currentTestFailed(); ++seed) {
             Demonstration here(seed);
             here.improvise(static_cast<int>(seed % 17));
-            expectSame(seenIn(Replay().ask(OpenMoment{1, std::get<SharedMoment>(readMoment(copiedMoment(here))), true})), seenIn(here.now()), seed);
+            expectSame(
+                seenIn(Replay().ask(OpenMoment{1, std::get<SharedMoment>(readMoment(copiedMoment(here))), true})),
+                seenIn(here.now()), seed);
         }
     }
 
@@ -177,9 +204,11 @@ private slots:
             if (!lesson.name.starts_with("lessons/")) continue;
             Demonstration here(1, &lesson);
             for (int round = 0; round < 2; ++round)
-                for (const char* line : {"crash S3", "C1 connect S1", "C1 create /app \"hello\"", "start S3", "cut S1", "C1 set /app \"v2\"", "heal all", "freeze S2", "C1 get /app watch", "thaw S2"})
+                for (const char* line : {"crash S3", "C1 connect S1", "C1 create /app \"hello\"", "start S3", "cut S1",
+                                         "C1 set /app \"v2\"", "heal all", "freeze S2", "C1 get /app watch", "thaw S2"})
                     here.run(line), here.run("run 2345ms");
-            QVERIFY2(copiedMoment(here).size() <= 300, qPrintable(QString::fromStdString(lesson.name) + ' ' + copiedMoment(here)));
+            QVERIFY2(copiedMoment(here).size() <= 300,
+                     qPrintable(QString::fromStdString(lesson.name) + ' ' + copiedMoment(here)));
         }
     }
 
@@ -188,10 +217,12 @@ private slots:
         here.improvise(16);
         const QString code = copiedMoment(here);
         const QString mail = "Look at this:\r\n" + code.left(20) + "\r\n" + code.mid(20) + "\r\n\r\nBest wishes";
-        QCOMPARE(seenIn(Replay().ask(OpenMoment{1, std::get<SharedMoment>(readMoment(mail)), true})), seenIn(here.now()));
+        QCOMPARE(seenIn(Replay().ask(OpenMoment{1, std::get<SharedMoment>(readMoment(mail)), true})),
+                 seenIn(here.now()));
         for (qsizetype at = 5; at < code.size() - 1; ++at) {
             QVERIFY(std::holds_alternative<Phrase>(readMoment(code.left(at))));
-            QVERIFY(std::holds_alternative<Phrase>(readMoment(QString(code).replace(at, 1, code[at] == 'A' ? 'B' : 'A'))));
+            QVERIFY(
+                std::holds_alternative<Phrase>(readMoment(QString(code).replace(at, 1, code[at] == 'A' ? 'B' : 'A'))));
         }
     }
 
@@ -206,7 +237,8 @@ private slots:
                 std::string bytes = whole;
                 bytes[static_cast<std::size_t>(random.below(std::ssize(bytes)))] = static_cast<char>(random.below(256));
                 const auto read = unpacked(bytes, shippedScripts());
-                QVERIFY(std::holds_alternative<Phrase>(read) || std::get<SharedMoment>(read).shown < std::get<SharedMoment>(read).runs.size());
+                QVERIFY(std::holds_alternative<Phrase>(read) ||
+                        std::get<SharedMoment>(read).shown < std::get<SharedMoment>(read).runs.size());
             }
         }
     }

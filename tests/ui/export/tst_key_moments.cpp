@@ -16,20 +16,24 @@ class TestKeyMoments : public QObject {
 
     static std::vector<KeyMoment> momentsOf(std::string_view letters) {
         std::vector<KeyMoment> moments;
-        for (const char letter : letters) moments.push_back({{std::ssize(moments)}, static_cast<KeyMoment::Weight>(kLetters.find(letter))});
+        for (const char letter : letters)
+            moments.push_back({{std::ssize(moments)}, static_cast<KeyMoment::Weight>(kLetters.find(letter))});
         return moments;
     }
     /// A gap as "(moments/errors)".
     static QString shortenedTo(std::size_t most, std::string_view letters) {
         QString out;
-        for (const KeyMoment& m : shortened(momentsOf(letters), most)) out += m.leftOut > 0 ? QStringLiteral("(%1/%2)").arg(m.leftOut).arg(m.errors) : QString(QChar(kLetters[static_cast<std::size_t>(m.weight)]));
+        for (const KeyMoment& m : shortened(momentsOf(letters), most))
+            out += m.leftOut > 0 ? QStringLiteral("(%1/%2)").arg(m.leftOut).arg(m.errors)
+                                 : QString(QChar(kLetters[static_cast<std::size_t>(m.weight)]));
         return out;
     }
     static QString picturesOf(std::size_t most, std::string_view letters) {
         std::vector<std::size_t> places(letters.size());
         std::iota(places.begin(), places.end(), 0);
         QString out(std::ssize(letters), '.');
-        for (const std::size_t place : weightiest(momentsOf(letters), places, most)) out[static_cast<qsizetype>(place)] = QChar(letters[place]);
+        for (const std::size_t place : weightiest(momentsOf(letters), places, most))
+            out[static_cast<qsizetype>(place)] = QChar(letters[place]);
         return out;
     }
 

@@ -27,7 +27,8 @@ void TestRefusals::areSaidWhole_data() {
     QTest::addColumn<RuleId>("rule");
     static const QRegularExpression ends(QStringLiteral("(?:exit\\([^;{]*|refuse\\()RuleId::(\\w+)"));
     QSet<QString> names;
-    for (QDirIterator it(QStringLiteral(ZAB_SOURCE_DIR "/engine/zab"), {QStringLiteral("*.cpp")}, QDir::Files); it.hasNext();) {
+    for (QDirIterator it(QStringLiteral(ZAB_SOURCE_DIR "/engine/zab"), {QStringLiteral("*.cpp")}, QDir::Files);
+         it.hasNext();) {
         QFile file(it.next());
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QString source = QString::fromUtf8(file.readAll());

@@ -23,7 +23,8 @@ using caption::kSituations;
 
 namespace {
 
-/// NAME.lab for each situation, NAME.MORE.lab for other sentences. The first line is the caption at the end, or where "# The proof" begins.
+/// NAME.lab for each situation, NAME.MORE.lab for other sentences. The first line is the caption at the end, or where
+/// "# The proof" begins.
 const QString kRuns = QStringLiteral(ZAB_SOURCE_DIR "/tests/engine/caption/runs/");
 
 std::string contentOf(const QString& path) {
@@ -47,7 +48,9 @@ struct Audience {
     void look(const Lab& lab, const QString& run) {
         const ClusterView view = lab.view();
         const caption::Facts facts(lab, view);
-        if (view.now > m_then) (std::ranges::any_of(m_before, [](const auto& said) { return said.has_value(); }) ? told : untold) += view.now - m_then;
+        if (view.now > m_then)
+            (std::ranges::any_of(m_before, [](const auto& said) { return said.has_value(); }) ? told : untold) +=
+                view.now - m_then;
         m_then = view.now;
         for (std::size_t i = 0; i < m_before.size(); ++i) {
             const caption::Said said = kSituations[i].of(facts);
@@ -58,13 +61,16 @@ struct Audience {
             const Judge judge(lab, *said);
             const char* fault = !judge.isTrue() ? "is false" : nullptr;
             if (!fault && isNew && !judge.comesTrue()) fault = "turns out false";
-            if (fault && !refuted.contains(said->id)) refuted[said->id] = QString("%1, step %2: '%3' %4").arg(run).arg(lab.step()).arg(captionText(*said), fault);
+            if (fault && !refuted.contains(said->id))
+                refuted[said->id] =
+                    QString("%1, step %2: '%3' %4").arg(run).arg(lab.step()).arg(captionText(*said), fault);
         }
     }
 
     void watchScript(OwnPlayer& player, const QString& run) {
         for (m_steps = 0; !player.atEnd(); glance(player.lab(), run))
-            if (player.next() == Unit::Failed) qFatal("%s: %s", qPrintable(run), qPrintable(engineSentence(player.problem())));
+            if (player.next() == Unit::Failed)
+                qFatal("%s: %s", qPrintable(run), qPrintable(engineSentence(player.problem())));
         look(player.lab(), run);
     }
 
@@ -90,7 +96,8 @@ private:
     /// Not after pings, and seldom where a load or a server that tries in vain does the same over and over.
     void glance(const Lab& lab, const QString& run) {
         bool matters = false;
-        for (EventId id = std::exchange(m_events, lab.trace().size()); id < m_events; ++id) matters = matters || !isNoise(lab.trace().at(id));
+        for (EventId id = std::exchange(m_events, lab.trace().size()); id < m_events; ++id)
+            matters = matters || !isNoise(lab.trace().at(id));
         if (matters && (++m_steps < kCloseSteps || m_steps % 50 == 0)) look(lab, run);
     }
 
@@ -140,7 +147,8 @@ private slots:
         OwnPlayer player(scriptOf(text.substr(0, text.find("# The proof"))));
         QVERIFY2(player.play(), qPrintable(engineSentence(player.problem())));
         const auto shown = Captioner().update(player.lab(), player.lab().view(), false, 0);
-        QCOMPARE(shown ? "# " + captionText(*shown) : QString(), QString::fromStdString(text.substr(0, text.find('\n'))));
+        QCOMPARE(shown ? "# " + captionText(*shown) : QString(),
+                 QString::fromStdString(text.substr(0, text.find('\n'))));
     }
 
     /// As a rule a sample; with ZAB_ALL=1 so many that every situation has to come about by chance as well.
@@ -151,10 +159,12 @@ private slots:
         QStringList missing;
         for (const auto& situation : kSituations)
             if (all && !audience.situations.contains(situation.name)) missing << QString::fromUtf8(situation.name);
-        qInfo("%zu situations by chance; %lld s with a caption, %lld s without", audience.situations.size(), audience.told.us / 1'000'000LL, audience.untold.us / 1'000'000LL);
+        qInfo("%zu situations by chance; %lld s with a caption, %lld s without", audience.situations.size(),
+              audience.told.us / 1'000'000LL, audience.untold.us / 1'000'000LL);
         if (audience.untold * 30 > audience.told) missing << "a caption for most of the time";
 
-        for (const QFileInfo& file : QDir(kRuns).entryInfoList({"*.lab"}) + QDir(ZAB_SOURCE_DIR "/resources/exhibits").entryInfoList({"rule-*.lab"})) {
+        for (const QFileInfo& file : QDir(kRuns).entryInfoList({"*.lab"}) +
+                                         QDir(ZAB_SOURCE_DIR "/resources/exhibits").entryInfoList({"rule-*.lab"})) {
             OwnPlayer player(scriptOf(contentOf(file.filePath())));
             audience.watchScript(player, file.fileName());
         }
@@ -168,7 +178,8 @@ private slots:
 
     void eachPropertyHasItsSentence() {
         for (int i = 0; i < static_cast<int>(Property::Count_); ++i) {
-            QCOMPARE(QString(kIds[i]).toLower(), QString::fromUtf8(propertyInfo(static_cast<Property>(i)).id).toLower());
+            QCOMPARE(QString(kIds[i]).toLower(),
+                     QString::fromUtf8(propertyInfo(static_cast<Property>(i)).id).toLower());
             QVERIFY(captionText({static_cast<CaptionId>(i)}).size() <= 60);
         }
     }
@@ -231,9 +242,12 @@ private slots:
     }
 
     void aPathStaysPlainAndShort() {
-        const auto text = [](const std::string& path) { return captionText(caption::tell(CaptionId::DeadClientZnode, ClientId{1}, path)); };
+        const auto text = [](const std::string& path) {
+            return captionText(caption::tell(CaptionId::DeadClientZnode, ClientId{1}, path));
+        };
         QCOMPARE(text("/%1<b>"), "C1 has crashed, but its znode /%1<b> is still there.");
-        QCOMPARE(text("/locks/a/_c_0123456789abcdef-lock-0000000007"), "C1 has crashed, but its znode /locks/a/_…0000000007 is still there.");
+        QCOMPARE(text("/locks/a/_c_0123456789abcdef-lock-0000000007"),
+                 "C1 has crashed, but its znode /locks/a/_…0000000007 is still there.");
     }
 
 private:
@@ -251,9 +265,12 @@ private:
         }
         Language chinese;
         chinese.use("zh_CN");
-        for (const auto& [id, said] : sentences) QVERIFY2(captionText({id, said.names}).endsWith("。"), qPrintable(captionText(said)));
-        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b11110})), "S5 被冻结了，4 台服务器还在跟随它。");
-        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b1110})), "S5 被冻结了，S1、S2 和 S3 还在跟随它。");
+        for (const auto& [id, said] : sentences)
+            QVERIFY2(captionText({id, said.names}).endsWith("。"), qPrintable(captionText(said)));
+        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b11110})),
+                 "S5 被冻结了，4 台服务器还在跟随它。");
+        QCOMPARE(captionText(caption::tell(CaptionId::FrozenFollowed, ServerId{5}, Caption::Servers{0b1110})),
+                 "S5 被冻结了，S1、S2 和 S3 还在跟随它。");
     }
 };
 

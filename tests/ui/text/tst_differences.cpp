@@ -36,43 +36,57 @@ class TestDifferences : public QObject {
 
 private slots:
     void textsClockAndConfigurationAreNoState() {
-        QCOMPARE(said(between(kServing + "C1 set /a \"2\"\nrun 2ms\n", kServing + "say \"Look.\"\nC1 set /a \"2\"\nrun 2ms\n")), QStringList());
+        QCOMPARE(said(between(kServing + "C1 set /a \"2\"\nrun 2ms\n",
+                              kServing + "say \"Look.\"\nC1 set /a \"2\"\nrun 2ms\n")),
+                 QStringList());
         QCOMPARE(said(between(kServing, kServing + "run 1us\n")), QStringList());
-        QCOMPARE(said(between("servers 3\nstart all\n", "servers 3\nwithout fsync-before-ack\nstart all\n")), QStringList());
+        QCOMPARE(said(between("servers 3\nstart all\n", "servers 3\nwithout fsync-before-ack\nstart all\n")),
+                 QStringList());
         QVERIFY(between("servers 3\n", "servers 3\nseed 9\n").empty());
-        QVERIFY(between("servers 3\nstart all\n", "servers 3\nseed 9\nstart all\n").has({Aspect::Timing}));  // the same votes, with other jitter
+        QVERIFY(between("servers 3\nstart all\n", "servers 3\nseed 9\nstart all\n")
+                    .has({Aspect::Timing}));  // the same votes, with other jitter
     }
 
     void theMostImportantComesFirst() {
         const QStringList lines = said(between(kServing + "run 3s\n", kServing + "crash S3\nrun 3s\n"));
-        QCOMPARE(lines.mid(0, 4), QStringList({"leader|S3|S2", "epoch|1|2", "S2|FOLLOWING|LEADING", "S3|LEADING|down"}));
+        QCOMPARE(lines.mid(0, 4),
+                 QStringList({"leader|S3|S2", "epoch|1|2", "S2|FOLLOWING|LEADING", "S3|LEADING|down"}));
     }
 
     void oneZxidMayBeTwoWrites() {
-        const QStringList lines = said(between(kServing + "C1 set /a \"x\"\nrun 1s\n", kServing + "C1 set /a \"y\"\nrun 1s\n"));
-        QCOMPARE(lines.mid(0, 2), QStringList({"write 1.3|setData /a x, committed|setData /a y, committed", "/a at S1, S2, S3|\"x\"|\"y\""}));
+        const QStringList lines =
+            said(between(kServing + "C1 set /a \"x\"\nrun 1s\n", kServing + "C1 set /a \"y\"\nrun 1s\n"));
+        QCOMPARE(lines.mid(0, 2), QStringList({"write 1.3|setData /a x, committed|setData /a y, committed",
+                                               "/a at S1, S2, S3|\"x\"|\"y\""}));
     }
 
     void anOldRecordOnADiskCounts() {
         std::string later;
         for (int i = 0; i < 20; ++i) later += "C1 set /a \"z\"\nrun 50ms\n";
         later += "crash S2\n";
-        QVERIFY(between(kServing + "C1 set /a \"x\"\n" + later, kServing + "C1 set /a \"y\"\n" + later).has({Aspect::Inner, ServerId{2}}));
+        QVERIFY(between(kServing + "C1 set /a \"x\"\n" + later, kServing + "C1 set /a \"y\"\n" + later)
+                    .has({Aspect::Inner, ServerId{2}}));
     }
 
     void aLargeTreeNamesItsNewestDifferences() {
         std::string many;
         for (int i = 0; i < 100; ++i) many += "C1 create /n sequential async\n";
-        const auto run = [&](const std::string& data) { return kServing + "C1 set /a " + data + "\n" + many + "C1 create /b " + data + "\nrun 2s\n"; };
+        const auto run = [&](const std::string& data) {
+            return kServing + "C1 set /a " + data + "\n" + many + "C1 create /b " + data + "\nrun 2s\n";
+        };
         const Differences d = between(run("\"x\""), run("\"y\""));
         QVERIFY(d.has({Aspect::Znode, ServerId{1}, {}, {}, "/b"}));
         QVERIFY(d.has({Aspect::Tree, ServerId{1}}));
     }
 
-    void aServerMayBeMissing() { QCOMPARE(said(between("servers 3\n", "servers 5\n")), QStringList{"S4, S5|does not exist|down"}); }
+    void aServerMayBeMissing() {
+        QCOMPARE(said(between("servers 3\n", "servers 5\n")), QStringList{"S4, S5|does not exist|down"});
+    }
 
     void pingsAreNoNews() {
-        const auto after = [](const std::string& more) { return between(kServing + more, kServing + "crash S2\n" + more); };
+        const auto after = [](const std::string& more) {
+            return between(kServing + more, kServing + "crash S2\n" + more);
+        };
         QVERIFY(hasNews(Differences(), after("")));
         QVERIFY(!hasNews(after("run 1s\n"), after("run 5s\n")));
         QVERIFY(hasNews(after("run 1s\n"), after("crash S3\nrun 1s\n")));
@@ -95,7 +109,8 @@ private slots:
             zab::tests::Improvisation lecturer(seed), another(seed + seed % 2);
             std::string a = lecturer.opening(), b = another.opening();
             for (int i = 0; i < 8; ++i) {
-                const std::string lines = (i % 2 ? lecturer : another).act({}) + "\nrun " + std::to_string(lecturer.pause().us + 1) + "us\n";
+                const std::string lines =
+                    (i % 2 ? lecturer : another).act({}) + "\nrun " + std::to_string(lecturer.pause().us + 1) + "us\n";
                 std::string& text = i % 2 ? a : b;
                 if (std::holds_alternative<Script>(parseScript(text + lines, "test.lab"))) text += lines;
             }
@@ -106,7 +121,8 @@ private slots:
             for (const auto& [key, prints] : there.entries) QVERIFY(back.has(key));
             QVERIFY(!hasNews(there, there));
             QCOMPARE(differenceWords(there).empty(), there.empty());
-            for (const DifferenceWords& w : differenceWords(there)) QVERIFY2(!w.subject.isEmpty() && !w.a.isEmpty() && w.a != w.b, qPrintable(w.subject));
+            for (const DifferenceWords& w : differenceWords(there))
+                QVERIFY2(!w.subject.isEmpty() && !w.a.isEmpty() && w.a != w.b, qPrintable(w.subject));
         }
     }
 };

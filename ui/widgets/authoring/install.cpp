@@ -12,7 +12,8 @@ namespace zab {
 namespace {
 
 void askAboutDraft(Shell& shell, LessonRecorder& recorder, const std::function<void()>& quit) {
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), LessonRecorder::tr("Your lesson is not saved yet. Save it now?"),
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"),
+                                LessonRecorder::tr("Your lesson is not saved yet. Save it now?"),
                                 QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &shell.window);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->button(QMessageBox::Discard)->setText(LessonRecorder::tr("Quit without saving it"));
@@ -28,13 +29,19 @@ void askAboutDraft(Shell& shell, LessonRecorder& recorder, const std::function<v
 
 void installAuthoring(Shell& shell) {
     auto* recorder = new LessonRecorder(shell.bench, shell.documents, shell.window);
-    shell.actions.add({.id = "lesson.record", .label = QT_TRANSLATE_NOOP("Shell", "Make a lesson of this run…"),
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Adds captions and questions to this run, and saves it as a lesson"), .keys = "Ctrl+Shift+N", .menu = {"tools", 20}},
-                      [&shell, recorder] {
-                          shell.mode.set(&WindowState::isHome, false);
-                          recorder->begin();
-                      });
-    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "F8, F9, Shift+F9"), QT_TRANSLATE_NOOP("Shell", "While making a lesson: add a caption, a question or its answer"));
+    shell.actions.add(
+        {.id = "lesson.record",
+         .label = QT_TRANSLATE_NOOP("Shell", "Make a lesson of this run…"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Adds captions and questions to this run, and saves it as a lesson"),
+         .keys = "Ctrl+Shift+N",
+         .menu = {"tools", 20}},
+        [&shell, recorder] {
+            shell.mode.set(&WindowState::isHome, false);
+            recorder->begin();
+        });
+    shell.actions.addKeyHelp(
+        QT_TRANSLATE_NOOP("Shell", "F8, F9, Shift+F9"),
+        QT_TRANSLATE_NOOP("Shell", "While making a lesson: add a caption, a question or its answer"));
     QObject::connect(recorder, &LessonRecorder::said, &shell.messages, &Messages::announce);
     shell.addQuitGuard([&shell, recorder](const std::function<void()>& quit) {
         if (recorder->hasUnsavedWork()) askAboutDraft(shell, *recorder, quit);

@@ -57,19 +57,42 @@ QLabel* recorderLabel(const char* name) {
 void showInLabel(QLabel& label, const QString& text, const QColor& color) {
     label.setText(text);
     label.setVisible(!text.isEmpty());
-    if (const QString sheet = QStringLiteral("color: %1").arg(color.name()); sheet != label.styleSheet()) label.setStyleSheet(sheet);
+    if (const QString sheet = QStringLiteral("color: %1").arg(color.name()); sheet != label.styleSheet())
+        label.setStyleSheet(sheet);
 }
 
-QString recorderClock(SimTime time) { return QStringLiteral("%1 s").arg(static_cast<double>(time.us) / 1e6, 0, 'f', 3); }
+QString recorderClock(SimTime time) {
+    return QStringLiteral("%1 s").arg(static_cast<double>(time.us) / 1e6, 0, 'f', 3);
+}
 
-QKeySequence addingKey(Say::Kind kind) { return kind == Say::Kind::Reveal ? QKeySequence(Qt::SHIFT | Qt::Key_F9) : QKeySequence(kind == Say::Kind::Question ? Qt::Key_F9 : Qt::Key_F8); }
+QKeySequence addingKey(Say::Kind kind) {
+    return kind == Say::Kind::Reveal ? QKeySequence(Qt::SHIFT | Qt::Key_F9)
+                                     : QKeySequence(kind == Say::Kind::Question ? Qt::Key_F9 : Qt::Key_F8);
+}
 
 bool needsAttention(const LessonDraft::Item& item) { return !item.verdict.problem.empty(); }
 
 }  // namespace
 
 LessonRecorder::LessonRecorder(const Workbench& bench, Documents& documents, QWidget& window)
-    : QWidget(&window, Qt::Tool), m_bench(bench), m_window(window), m_draft(bench, documents), m_title(new QLineEdit), m_list(new QListWidget), m_editor(new LessonEntryEditor(m_draft)), m_scroll(new QScrollArea), m_away(recorderLabel("away")), m_verdict(recorderLabel("verdict")), m_status(recorderLabel("status")), m_back(recorderButton("back")), m_move(recorderButton("move")), m_delete(recorderButton("delete")), m_undo(recorderButton("undo")), m_anew(recorderButton("anew")), m_try(recorderButton("try")), m_save(recorderButton("save")) {
+    : QWidget(&window, Qt::Tool),
+      m_bench(bench),
+      m_window(window),
+      m_draft(bench, documents),
+      m_title(new QLineEdit),
+      m_list(new QListWidget),
+      m_editor(new LessonEntryEditor(m_draft)),
+      m_scroll(new QScrollArea),
+      m_away(recorderLabel("away")),
+      m_verdict(recorderLabel("verdict")),
+      m_status(recorderLabel("status")),
+      m_back(recorderButton("back")),
+      m_move(recorderButton("move")),
+      m_delete(recorderButton("delete")),
+      m_undo(recorderButton("undo")),
+      m_anew(recorderButton("anew")),
+      m_try(recorderButton("try")),
+      m_save(recorderButton("save")) {
     makeParts();
     connectParts();
     applyTheme();
@@ -96,7 +119,8 @@ void LessonRecorder::makeParts() {
     const auto addRow = [column](std::initializer_list<QWidget*> parts) {
         auto* row = new QHBoxLayout;
         column->addLayout(row);
-        for (QWidget* part : parts) part ? row->addWidget(part, qobject_cast<QLabel*>(part) ? 1 : 0) : row->addStretch();
+        for (QWidget* part : parts)
+            part ? row->addWidget(part, qobject_cast<QLabel*>(part) ? 1 : 0) : row->addStretch();
     };
     addRow({m_title, m_anew});
     addRow({m_add[0], m_add[1], m_add[2]});
@@ -116,12 +140,17 @@ void LessonRecorder::connectParts() {
         m_path = path;
         const auto marked = std::ranges::count_if(m_draft.items(), needsAttention);
         const QString name = QFileInfo(path).fileName();
-        tell(marked == 0 ? tr("Saved as %1. Your class opens it with Ctrl+O.").arg(name) : filled(tr("Saved as %1. Texts that still need fixing (marked): %2."), {name, QString::number(marked)}), marked > 0);
+        tell(marked == 0 ? tr("Saved as %1. Your class opens it with Ctrl+O.").arg(name)
+                         : filled(tr("Saved as %1. Texts that still need fixing (marked): %2."),
+                                  {name, QString::number(marked)}),
+             marked > 0);
     });
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, &LessonRecorder::refreshStage);
     connect(&m_bench.appearance, &Appearance::themeChanged, this, &LessonRecorder::applyTheme);
-    connect(m_title, &QLineEdit::textEdited, this, [this](const QString& text) { m_draft.setTitle(text.toStdString()); });
-    connect(m_list, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* row) { select(row ? row->data(RecordedItem).toInt() : 0); });
+    connect(m_title, &QLineEdit::textEdited, this,
+            [this](const QString& text) { m_draft.setTitle(text.toStdString()); });
+    connect(m_list, &QListWidget::currentItemChanged, this,
+            [this](const QListWidgetItem* row) { select(row ? row->data(RecordedItem).toInt() : 0); });
     connect(m_list, &QListWidget::itemClicked, this, &LessonRecorder::goToRow);
     connect(m_list, &QListWidget::itemActivated, this, &LessonRecorder::goToRow);
     for (const Say::Kind kind : {Say::Kind::Sentence, Say::Kind::Question, Say::Kind::Reveal}) {
@@ -167,23 +196,28 @@ void LessonRecorder::placeBeside() {
     const int wide = std::max(minimumSizeHint().width(), 25 * line);
     const bool fitsRight = frame.right() + wide < screen.right();
     const bool fitsLeft = frame.left() - wide > screen.left();
-    const int left = fitsRight ? frame.right() + 1 : (fitsLeft ? frame.left() : std::min(frame.right(), screen.right())) - wide - 2;
+    const int left =
+        fitsRight ? frame.right() + 1 : (fitsLeft ? frame.left() : std::min(frame.right(), screen.right())) - wide - 2;
     const int top = std::max(screen.top(), frame.top()) + (fitsRight || fitsLeft ? 0 : caption);
     resize(wide, std::min(frame.bottom(), screen.bottom()) - top - caption - line / 2);
     move(left, top);
 }
 
-/// While it lies on the right edge of the window, all that is in the window moves aside: a server below it could not be crashed.
+/// While it lies on the right edge of the window, all that is in the window moves aside: a server below it could not be
+/// crashed.
 void LessonRecorder::makeRoom() {
     const QRect mine = frameGeometry(), its = m_window.geometry();
     const bool liesOnEdge = isVisible() && mine.intersects(its) && mine.right() + mine.width() / 4 > its.right();
     const int spare = its.width() / 2;
-    m_window.setContentsMargins(0, 0, liesOnEdge ? std::clamp(its.right() + 1 - mine.left(), 0, std::max(0, spare)) : 0, 0);
+    m_window.setContentsMargins(0, 0, liesOnEdge ? std::clamp(its.right() + 1 - mine.left(), 0, std::max(0, spare)) : 0,
+                                0);
 }
 
 bool LessonRecorder::eventFilter(QObject*, QEvent* event) {
     const QEvent::Type type = event->type();
-    if (type == QEvent::Close || type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show || type == QEvent::Hide) QTimer::singleShot(0, this, &LessonRecorder::makeRoom);
+    if (type == QEvent::Close || type == QEvent::Move || type == QEvent::Resize || type == QEvent::Show ||
+        type == QEvent::Hide)
+        QTimer::singleShot(0, this, &LessonRecorder::makeRoom);
     return false;
 }
 
@@ -193,7 +227,8 @@ std::string LessonRecorder::offeredText() const {
     return m_bench.feed.trace().size() > 0 ? headlineOf(told, m_bench.feed).toStdString() : std::string();
 }
 
-/// Words that were offered tell of their moment: unless somebody has changed them, they give way to those of the new one.
+/// Words that were offered tell of their moment: unless somebody has changed them, they give way to those of the new
+/// one.
 void LessonRecorder::moveHere() {
     const int id = m_selected;
     m_draft.moveHere(id);
@@ -234,7 +269,9 @@ void LessonRecorder::askToStartAnew() {
         m_draft.startAnew();
     };
     if (!hasUnsavedWork()) return startAnew();
-    auto* box = new QMessageBox(QMessageBox::Warning, windowTitle(), tr("This lesson has unsaved changes. Discard it and begin a new one?"), QMessageBox::Discard | QMessageBox::Cancel, this);
+    auto* box = new QMessageBox(QMessageBox::Warning, windowTitle(),
+                                tr("This lesson has unsaved changes. Discard it and begin a new one?"),
+                                QMessageBox::Discard | QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setDefaultButton(QMessageBox::Cancel);
     box->button(QMessageBox::Discard)->setText(tr("Discard the lesson"));
@@ -246,15 +283,21 @@ void LessonRecorder::saveByDialog() {
     static const QRegularExpression noPartOfName(QStringLiteral("[^\\p{L}\\p{N}]+"));
     constexpr qsizetype kLongestName = 60;
     comeForward();
-    const QString name = m_title->text().toLower().left(kLongestName).split(noPartOfName, Qt::SkipEmptyParts).join(QLatin1Char('-'));
-    const QString proposal = !m_path.isEmpty() ? m_path : (name.isEmpty() ? QStringLiteral("lesson") : name) + QStringLiteral(".lab");
-    askWhereToSave(*this, tr("Save lesson as"), proposal, QStringLiteral("lab"), [this](const QString& path) { m_draft.save(path); });
+    const QString name =
+        m_title->text().toLower().left(kLongestName).split(noPartOfName, Qt::SkipEmptyParts).join(QLatin1Char('-'));
+    const QString proposal =
+        !m_path.isEmpty() ? m_path : (name.isEmpty() ? QStringLiteral("lesson") : name) + QStringLiteral(".lab");
+    askWhereToSave(*this, tr("Save lesson as"), proposal, QStringLiteral("lab"),
+                   [this](const QString& path) { m_draft.save(path); });
 }
 
-void LessonRecorder::tell(const QString& sentence, bool isProblem) { showInLabel(*m_status, sentence, m_bench.appearance.theme().color(isProblem ? Ink::DownText : Ink::Text)); }
+void LessonRecorder::tell(const QString& sentence, bool isProblem) {
+    showInLabel(*m_status, sentence, m_bench.appearance.theme().color(isProblem ? Ink::DownText : Ink::Text));
+}
 
 void LessonRecorder::refresh() {
-    if (const QString title = QString::fromStdString(m_draft.title()); title != m_title->text()) m_title->setText(title), m_title->setCursorPosition(0);
+    if (const QString title = QString::fromStdString(m_draft.title()); title != m_title->text())
+        m_title->setText(title), m_title->setCursorPosition(0);
     if (m_draft.tape() && !m_draft.isSettled()) m_status->hide();  // it spoke of an earlier state
     setWindowModified(hasUnsavedWork());
     for (QWidget* part : std::initializer_list<QWidget*>{m_try, m_save}) part->setEnabled(m_draft.tape() != nullptr);
@@ -279,7 +322,8 @@ void LessonRecorder::refreshRows() {
     recording::Moment last;
     const auto addRow = [&](const recording::Moment& at, const QString& words, Ink ink, int id, qsizetype deed) {
         QListWidgetItem* row = rows < m_list->count() ? m_list->item(rows) : new QListWidgetItem(m_list);
-        if (at.steps != last.steps || at.time > last.time) last = at;  // between two steps, too, the clock does not go back
+        if (at.steps != last.steps || at.time > last.time)
+            last = at;  // between two steps, too, the clock does not go back
         row->setText(QStringLiteral("%1   %2").arg(recorderClock(last.time), words.simplified()));
         row->setForeground(theme.color(ink));
         row->setData(RecordedItem, id);
@@ -291,14 +335,17 @@ void LessonRecorder::refreshRows() {
     };
     qsizetype deed = 0;
     const auto addDeedsBefore = [&](std::int64_t steps) {
-        for (; deed < m_deedWords.size() && m_worded->deeds[static_cast<std::size_t>(deed)].at.steps < steps; ++deed) addRow(m_worded->deeds[static_cast<std::size_t>(deed)].at, m_deedWords[deed], Ink::TextSoft, 0, deed);
+        for (; deed < m_deedWords.size() && m_worded->deeds[static_cast<std::size_t>(deed)].at.steps < steps; ++deed)
+            addRow(m_worded->deeds[static_cast<std::size_t>(deed)].at, m_deedWords[deed], Ink::TextSoft, 0, deed);
     };
     for (const LessonDraft::Item& item : m_draft.items()) {
         addDeedsBefore(item.entry.at.steps);
-        const QString form = item.entry.kind == Say::Kind::Question ? tr("Question: %1") : item.entry.kind == Say::Kind::Reveal ? tr("Answer: %1")
-                                                                                                                                : tr("Sentence: %1");
+        const QString form = item.entry.kind == Say::Kind::Question ? tr("Question: %1")
+                             : item.entry.kind == Say::Kind::Reveal ? tr("Answer: %1")
+                                                                    : tr("Sentence: %1");
         const QString words = form.arg(QString::fromStdString(item.entry.text));
-        addRow(item.entry.at, needsAttention(item) ? QStringLiteral("\u26a0 ") + words : words, needsAttention(item) ? Ink::DownText : Ink::Text, item.id, 0);
+        addRow(item.entry.at, needsAttention(item) ? QStringLiteral("\u26a0 ") + words : words,
+               needsAttention(item) ? Ink::DownText : Ink::Text, item.id, 0);
     }
     addDeedsBefore(INT64_MAX);
     while (m_list->count() > rows) delete m_list->item(rows);
@@ -308,7 +355,8 @@ void LessonRecorder::refreshStage() {
     if (!isVisible()) return;
     using enum LessonDraft::Shown;
     const LessonDraft::Shown shown = m_draft.shown();
-    const QString away = shown == Trial ? tr("You are trying the lesson. Page Down goes on.") : tr("The stage is not showing this lesson's run.");
+    const QString away = shown == Trial ? tr("You are trying the lesson. Page Down goes on.")
+                                        : tr("The stage is not showing this lesson's run.");
     showInLabel(*m_away, shown == ItsRun ? QString() : away, m_bench.appearance.theme().color(Ink::Accent));
     m_back->setVisible(shown != ItsRun);
     m_anew->setEnabled(shown != Trial);
@@ -320,7 +368,10 @@ void LessonRecorder::refreshStage() {
     const recording::Moment now = m_draft.present();
     int before = 0;  // a text at this moment stands above it, a deed is still to come
     for (int i = 0; i < m_list->count(); ++i)
-        if (const QListWidgetItem* row = m_list->item(i); row != m_here && row->data(RecordedSteps).toLongLong() < now.steps + (row->data(RecordedItem).toInt() != 0 ? 1 : 0)) ++before;
+        if (const QListWidgetItem* row = m_list->item(i);
+            row != m_here &&
+            row->data(RecordedSteps).toLongLong() < now.steps + (row->data(RecordedItem).toInt() != 0 ? 1 : 0))
+            ++before;
     if (!m_here || m_list->row(m_here) != before) {
         const bool hasMoved = std::exchange(m_hereSteps, now.steps) != now.steps;
         delete m_here;
@@ -339,46 +390,65 @@ void LessonRecorder::refreshVerdict() {
     m_delete->setEnabled(item != nullptr);
     m_move->setEnabled(item && m_add[0]->isEnabled());
     // A question needs room, and without a text the list has it all.
-    const int share = !item ? 0 : item->entry.kind == Say::Kind::Question ? 4
-                                                                          : 1;
+    const int share = !item ? 0 : item->entry.kind == Say::Kind::Question ? 4 : 1;
     m_scroll->setVisible(share > 0);
     auto* column = static_cast<QVBoxLayout*>(layout());
-    if (column->stretch(column->indexOf(m_scroll)) != share) QTimer::singleShot(0, m_list, [this] { m_list->scrollTo(m_list->currentIndex()); });
+    if (column->stretch(column->indexOf(m_scroll)) != share)
+        QTimer::singleShot(0, m_list, [this] { m_list->scrollTo(m_list->currentIndex()); });
     column->setStretchFactor(m_list, 2);
     column->setStretchFactor(m_scroll, share);
-    if (item && item->entry.kind == Say::Kind::Reveal && !needsAttention(*item))  // what the run says is known from now on
+    if (item && item->entry.kind == Say::Kind::Reveal &&
+        !needsAttention(*item))  // what the run says is known from now on
         for (const LessonDraft::Item *earlier = items.data(), *answer = item; earlier != answer; ++earlier)
-            if (earlier->entry.kind == Say::Kind::Question && m_draft.tape() && m_draft.tape()->passes(earlier->entry.at)) item = earlier;
+            if (earlier->entry.kind == Say::Kind::Question && m_draft.tape() &&
+                m_draft.tape()->passes(earlier->entry.at))
+                item = earlier;
     const Theme& theme = m_bench.appearance.theme();
     const QString before = m_verdict->text();
-    if (!item) showInLabel(*m_verdict, tr("Go to a moment: drag the cursor of the time line, step, or click a row. Then add a text there."), theme.color(Ink::TextSoft));
-    else if (needsAttention(*item)) showInLabel(*m_verdict, engineSentence(item->verdict.problem), theme.color(Ink::DownText));
-    else if (const auto right = item->verdict.right) showInLabel(*m_verdict, tr("The run answers: “%1”. With other delays it does the same.").arg(QString::fromStdString(item->entry.choices.at(*right).text)), theme.color(Ink::Text));
+    if (!item)
+        showInLabel(
+            *m_verdict,
+            tr("Go to a moment: drag the cursor of the time line, step, or click a row. Then add a text there."),
+            theme.color(Ink::TextSoft));
+    else if (needsAttention(*item))
+        showInLabel(*m_verdict, engineSentence(item->verdict.problem), theme.color(Ink::DownText));
+    else if (const auto right = item->verdict.right)
+        showInLabel(*m_verdict,
+                    tr("The run answers: “%1”. With other delays it does the same.")
+                        .arg(QString::fromStdString(item->entry.choices.at(*right).text)),
+                    theme.color(Ink::Text));
     else m_verdict->hide();
     if (isVisible() && m_verdict->text() != before) emit said(m_verdict->text());
 }
 
 void LessonRecorder::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
-    setRoomFont(*this, theme, m_window,
-                QStringLiteral("QListWidget, QPlainTextEdit { border: 1px solid %1; border-radius: 7px; } QPlainTextEdit { background: %2; selection-background-color: %3; selection-color: %4; }"
-                               "QPlainTextEdit:focus { border-color: %3; } QPushButton#removeOption { padding: 4px 7px; } QPushButton#save:enabled { background: %5; color: %6; }")
-                    .arg(theme.color(Ink::Border).name(), theme.color(Ink::Raised).name(), theme.color(Ink::Accent).name(), theme.color(Ink::OnAccent).name(), theme.color(Ink::Text).name(), theme.color(Ink::Surface).name()));
+    setRoomFont(
+        *this, theme, m_window,
+        QStringLiteral(
+            "QListWidget, QPlainTextEdit { border: 1px solid %1; border-radius: 7px; } QPlainTextEdit { background: %2; selection-background-color: %3; selection-color: %4; }"
+            "QPlainTextEdit:focus { border-color: %3; } QPushButton#removeOption { padding: 4px 7px; } QPushButton#save:enabled { background: %5; color: %6; }")
+            .arg(theme.color(Ink::Border).name(), theme.color(Ink::Raised).name(), theme.color(Ink::Accent).name(),
+                 theme.color(Ink::OnAccent).name(), theme.color(Ink::Text).name(), theme.color(Ink::Surface).name()));
     refresh();
 }
 
 void LessonRecorder::retranslate() {
     const auto name = [](QPushButton* button, const QString& text, const QString& tip, const QKeySequence& key = {}) {
         button->setText(text);
-        button->setToolTip(key.isEmpty() ? tip : QStringLiteral("%1 (%2)").arg(tip, key.toString(QKeySequence::NativeText)));
+        button->setToolTip(key.isEmpty() ? tip
+                                         : QStringLiteral("%1 (%2)").arg(tip, key.toString(QKeySequence::NativeText)));
     };
     setWindowTitle(tr("Make a lesson") + QStringLiteral("[*]"));
     m_title->setPlaceholderText(tr("Title of the lesson"));
     m_title->setAccessibleName(m_title->placeholderText());
     m_list->setAccessibleName(tr("Texts and actions of the lesson. Enter goes to that moment"));
-    name(m_add[0], tr("Sentence here"), tr("The class reads it at the moment that the stage shows"), addingKey(Say::Kind::Sentence));
-    name(m_add[1], tr("Question here"), tr("The lesson stops at this moment, and the class predicts"), addingKey(Say::Kind::Question));
-    name(m_add[2], tr("Answer here"), tr("At this moment the run shows which option was right"), addingKey(Say::Kind::Reveal));
+    name(m_add[0], tr("Sentence here"), tr("The class reads it at the moment that the stage shows"),
+         addingKey(Say::Kind::Sentence));
+    name(m_add[1], tr("Question here"), tr("The lesson stops at this moment, and the class predicts"),
+         addingKey(Say::Kind::Question));
+    name(m_add[2], tr("Answer here"), tr("At this moment the run shows which option was right"),
+         addingKey(Say::Kind::Reveal));
     name(m_back, tr("Back to my run"), tr("Shows the run of this lesson as you have left it"));
     name(m_move, tr("Move here"), tr("Moves the selected text to the moment that the stage shows"));
     name(m_delete, tr("Delete"), tr("Deletes the selected text"));
@@ -390,16 +460,21 @@ void LessonRecorder::retranslate() {
     refresh();
 }
 
-/// The keys of the main window count in its tool windows as well. Here only a clicker's do, and Ctrl+S and Ctrl+Z are about the lesson, not the run.
+/// The keys of the main window count in its tool windows as well. Here only a clicker's do, and Ctrl+S and Ctrl+Z are
+/// about the lesson, not the run.
 bool LessonRecorder::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) retranslate();
-    if (event->type() == QEvent::Show || event->type() == QEvent::Hide) m_draft.setFollowing(event->type() == QEvent::Show);
+    if (event->type() == QEvent::Show || event->type() == QEvent::Hide)
+        m_draft.setFollowing(event->type() == QEvent::Show);
     if (event->type() == QEvent::Show) refreshStage();
     if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return QWidget::event(event);
     const auto* key = static_cast<QKeyEvent*>(event);
-    const bool saves = key->matches(QKeySequence::Save), undoes = key->matches(QKeySequence::Undo), isPlain = !key->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
+    const bool saves = key->matches(QKeySequence::Save), undoes = key->matches(QKeySequence::Undo),
+               isPlain = !key->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
     if (event->type() == QEvent::ShortcutOverride) {
-        event->setAccepted(saves || undoes || (isPlain && key->key() != Qt::Key_PageDown && key->key() != Qt::Key_PageUp && (key->key() < Qt::Key_F1 || key->key() > Qt::Key_F12)));
+        event->setAccepted(saves || undoes ||
+                           (isPlain && key->key() != Qt::Key_PageDown && key->key() != Qt::Key_PageUp &&
+                            (key->key() < Qt::Key_F1 || key->key() > Qt::Key_F12)));
         return event->isAccepted();
     }
     if (saves && m_save->isEnabled()) saveByDialog();

@@ -35,7 +35,6 @@ public:
     void saveByDialog();
     LessonDraft& draft() { return m_draft; }
 
-
 signals:
     /// For a screen reader.
     void said(const QString& words);

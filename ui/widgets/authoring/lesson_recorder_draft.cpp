@@ -22,7 +22,8 @@ constexpr const char* kDraftOnTrial = "draft/lesson.lab";
 /// Futures share the script of the run that they have left.
 bool isOfOneScript(const BranchInfo& a, const BranchInfo& b) {
     if (!a.script || !b.script || a.script == b.script) return a.script && b.script;
-    return a.script->file == b.script->file && a.script->scenario == b.script->scenario && std::ranges::equal(a.script->statements, b.script->statements, {}, &Statement::source, &Statement::source);
+    return a.script->file == b.script->file && a.script->scenario == b.script->scenario &&
+           std::ranges::equal(a.script->statements, b.script->statements, {}, &Statement::source, &Statement::source);
 }
 
 std::vector<recording::Entry> entriesOfItems(const std::vector<LessonDraft::Item>& items) {
@@ -45,8 +46,11 @@ recording::Entry inReadersLanguage(recording::Entry entry) {
 /// Options that nobody has reworded follow the run: a moved answer may have another leader. Their beliefs go with them.
 void refillOptions(LessonDraft::Item& item) {
     const auto now = std::ranges::find(item.verdict.outcomes, item.about.key, &recording::Outcome::key);
-    const auto isSame = [](const recording::Choice& a, const recording::Choice& b) { return a.text == b.text && a.holds == b.holds; };
-    if (now == item.verdict.outcomes.end() || !std::ranges::equal(item.entry.choices, item.about.choices, isSame)) return;
+    const auto isSame = [](const recording::Choice& a, const recording::Choice& b) {
+        return a.text == b.text && a.holds == b.holds;
+    };
+    if (now == item.verdict.outcomes.end() || !std::ranges::equal(item.entry.choices, item.about.choices, isSame))
+        return;
     std::vector<recording::Choice> choices = now->choices;
     for (const recording::Choice& old : item.entry.choices) {
         const auto same = std::ranges::find(choices, old.holds, &recording::Choice::holds);
@@ -59,7 +63,8 @@ void refillOptions(LessonDraft::Item& item) {
 }
 
 void fillOptions(LessonDraft::Item& item, recording::Outcome outcome) {
-    if (!outcome.key.empty() && (item.entry.text.empty() || item.entry.text == item.about.question)) item.entry.text = outcome.question;
+    if (!outcome.key.empty() && (item.entry.text.empty() || item.entry.text == item.about.question))
+        item.entry.text = outcome.question;
     item.entry.choices = outcome.choices;
     item.about = std::move(outcome);
     item.awaitsOptions = false;
@@ -67,7 +72,8 @@ void fillOptions(LessonDraft::Item& item, recording::Outcome outcome) {
 
 }  // namespace
 
-LessonDraft::LessonDraft(const Workbench& bench, Documents& documents, QObject* parent) : QObject(parent), m_bench(bench), m_documents(documents) {
+LessonDraft::LessonDraft(const Workbench& bench, Documents& documents, QObject* parent)
+    : QObject(parent), m_bench(bench), m_documents(documents) {
     constexpr int kTypingPauseMs = 120;
     m_pool.setMaxThreadCount(1);
     m_pause.setSingleShot(true);
@@ -83,7 +89,8 @@ LessonDraft::~LessonDraft() {
     m_pool.waitForDone();
 }
 
-void LessonDraft::inBackground(std::atomic<int>& turn, std::function<std::function<void()>(const recording::GivesUp&)> work) {
+void LessonDraft::inBackground(std::atomic<int>& turn,
+                               std::function<std::function<void()>(const recording::GivesUp&)> work) {
     const recording::GivesUp isStale = [&turn, mine = ++turn] { return turn != mine; };
     m_pool.start([this, isStale, work = std::move(work)] {
         std::function<void()> then;
@@ -99,7 +106,8 @@ void LessonDraft::inBackground(std::atomic<int>& turn, std::function<std::functi
     });
 }
 
-// --- following the run ------------------------------------------------------------------------------------------------
+// --- following the run
+// ------------------------------------------------------------------------------------------------
 
 void LessonDraft::setFollowing(bool on) {
     m_follows = on;
@@ -118,14 +126,16 @@ void LessonDraft::startAnew() {
 
 LessonDraft::Shown LessonDraft::shown() const {
     const BranchInfo& branch = m_bench.feed.progress().branch;
-    if (m_home.script && branch.script && branch.script->file == kDraftOnTrial && m_home.script->file != kDraftOnTrial) return Shown::Trial;
+    if (m_home.script && branch.script && branch.script->file == kDraftOnTrial && m_home.script->file != kDraftOnTrial)
+        return Shown::Trial;
     return m_edits == 0 || isOfOneScript(branch, m_home) ? Shown::ItsRun : Shown::AnotherRun;
 }
 
 recording::Moment LessonDraft::present() const {
     const TraceFeed& feed = m_bench.feed;
     const std::shared_ptr<const Script>& script = feed.progress().branch.script;
-    return script ? recording::momentOf(script->scenario, feed.trace(), feed.view()->step, feed.view()->now) : recording::Moment();
+    return script ? recording::momentOf(script->scenario, feed.trace(), feed.view()->step, feed.view()->now)
+                  : recording::Moment();
 }
 
 bool LessonDraft::isBehindTheRun() const {
@@ -138,7 +148,8 @@ bool LessonDraft::isSettled() const { return m_tape && !m_fetches && !m_reads &&
 
 void LessonDraft::onBatch() {
     if (m_bench.feed.waits()) return;
-    if (const auto wanted = std::exchange(m_goingTo, std::nullopt); wanted && m_bench.feed.view()->now < wanted->time) m_bench.client.ask(SeekToTime{wanted->time});
+    if (const auto wanted = std::exchange(m_goingTo, std::nullopt); wanted && m_bench.feed.view()->now < wanted->time)
+        m_bench.client.ask(SeekToTime{wanted->time});
     if (m_fetches || !isBehindTheRun()) return finishWishes();
     m_home = m_bench.feed.progress().branch;
     m_fetches = true;
@@ -147,7 +158,8 @@ void LessonDraft::onBatch() {
 }
 
 void LessonDraft::onNotice(const Notice& notice) {
-    if (notice.kind != Notice::Kind::Document || !std::exchange(m_fetches, false) || notice.text.text == m_document) return;
+    if (notice.kind != Notice::Kind::Document || !std::exchange(m_fetches, false) || notice.text.text == m_document)
+        return;
     m_document = notice.text.text;
     m_reads = true;
     inBackground(m_readTurn, [this, document = m_document](const recording::GivesUp& givesUp) {
@@ -169,10 +181,12 @@ void LessonDraft::takeTape(std::variant<recording::Tape, Phrase> read) {
     m_tape = std::make_shared<const recording::Tape>(std::move(std::get<recording::Tape>(read)));
     if (m_edits == 0) {
         static const Script ownEnsemble = EnsemblePlan().script();  // its texts tell the lecturer what to do
-        const bool isOwn = m_tape->title == ownEnsemble.title || (m_home.script && m_home.script->title == ownEnsemble.title);
+        const bool isOwn =
+            m_tape->title == ownEnsemble.title || (m_home.script && m_home.script->title == ownEnsemble.title);
         m_title = isOwn ? std::string() : lessonText(m_tape->title).toStdString();
         m_items.clear();
-        for (std::size_t i = 0; !isOwn && i < m_tape->texts.size(); ++i) m_items.push_back({++m_lastId, inReadersLanguage(m_tape->texts[i])});
+        for (std::size_t i = 0; !isOwn && i < m_tape->texts.size(); ++i)
+            m_items.push_back({++m_lastId, inReadersLanguage(m_tape->texts[i])});
     }
     review();
     emit changed();
@@ -182,8 +196,11 @@ void LessonDraft::review() {
     m_pause.stop();
     m_reviews = m_tape != nullptr;
     if (!m_tape) return;
-    inBackground(m_reviewTurn, [this, tape = m_tape, title = m_title, entries = entriesOfItems(m_items)](const recording::GivesUp& givesUp) {
-        return [this, lesson = recording::lessonOf(*tape, title, entries, inPresentLanguage, givesUp)] { takeLesson(lesson); };
+    inBackground(m_reviewTurn, [this, tape = m_tape, title = m_title,
+                                entries = entriesOfItems(m_items)](const recording::GivesUp& givesUp) {
+        return [this, lesson = recording::lessonOf(*tape, title, entries, inPresentLanguage, givesUp)] {
+            takeLesson(lesson);
+        };
     });
 }
 
@@ -195,7 +212,8 @@ void LessonDraft::takeLesson(recording::Lesson lesson) {
         if (item.awaitsOptions && !item.verdict.outcomes.empty()) {
             const bool isHers = !item.entry.text.empty() && item.entry.text != item.about.question;
             fillOptions(item, item.verdict.outcomes.front());
-            const auto next = std::find_if(reviewed.begin() + static_cast<std::ptrdiff_t>(i) + 1, reviewed.end(), [](const recording::Entry& e) { return e.kind != Say::Kind::Sentence; });
+            const auto next = std::find_if(reviewed.begin() + static_cast<std::ptrdiff_t>(i) + 1, reviewed.end(),
+                                           [](const recording::Entry& e) { return e.kind != Say::Kind::Sentence; });
             item.awaitsOptions = !isHers && next == reviewed.end();  // it may be asked before anything is done
         }
         refillOptions(item);
@@ -208,7 +226,8 @@ void LessonDraft::takeLesson(recording::Lesson lesson) {
     finishWishes();
 }
 
-// --- editing ----------------------------------------------------------------------------------------------------------
+// --- editing
+// ----------------------------------------------------------------------------------------------------------
 
 const LessonDraft::Item* LessonDraft::find(int id) const {
     const auto item = std::ranges::find(m_items, id, &Item::id);
@@ -293,12 +312,14 @@ int LessonDraft::undo() {
     return id;
 }
 
-// --- the stage and the file -------------------------------------------------------------------------------------------
+// --- the stage and the file
+// -------------------------------------------------------------------------------------------
 
 void LessonDraft::comeBack() {
     if (shown() == Shown::ItsRun) return;
     for (const BranchInfo& branch : m_bench.feed.progress().branches)
-        if (branch.id == m_home.id && isOfOneScript(branch, m_home)) return m_documents.show(branch, shown() == Shown::Trial);
+        if (branch.id == m_home.id && isOfOneScript(branch, m_home))
+            return m_documents.show(branch, shown() == Shown::Trial);
     auto parsed = parseScript(m_document, m_home.script->file);  // the lab has let it go since
     if (auto* script = std::get_if<Script>(&parsed)) {
         m_home.script = std::make_shared<const Script>(*script);
@@ -313,7 +334,10 @@ void LessonDraft::goTo(const recording::Moment& moment) {
     m_bench.client.seek(m_tape->stepOf(moment));
     // The clock follows, but stays before what is done at that very time.
     m_goingTo = moment;
-    if (std::ranges::any_of(m_tape->deeds, [&](const auto& deed) { return deed.at.steps == moment.steps && deed.at.time <= moment.time; })) m_goingTo->time = moment.time - usec(1);
+    if (std::ranges::any_of(m_tape->deeds, [&](const auto& deed) {
+            return deed.at.steps == moment.steps && deed.at.time <= moment.time;
+        }))
+        m_goingTo->time = moment.time - usec(1);
 }
 
 void LessonDraft::tryOut() {

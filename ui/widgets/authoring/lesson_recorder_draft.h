@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lesson that is being recorded: its texts, the run that it follows, and what that run says of them. Runs are played on a thread of its own.
+// The lesson that is being recorded: its texts, the run that it follows, and what that run says of them. Runs are
+// played on a thread of its own.
 #pragma once
 
 #include "engine/host/batch.h"
@@ -37,7 +38,8 @@ public:
     LessonDraft(const Workbench& bench, Documents& documents, QObject* parent = nullptr);
     ~LessonDraft() override;
 
-    /// While it follows, the shown future of its run is the one that the lesson plays. Until somebody writes, any shown run is, with its texts.
+    /// While it follows, the shown future of its run is the one that the lesson plays. Until somebody writes, any shown
+    /// run is, with its texts.
     void setFollowing(bool on);
     /// Forgets all, and takes the shown run.
     void startAnew();

@@ -31,7 +31,16 @@ void nameField(QLineEdit& field, const QString& placeholder, const QString& name
 }  // namespace
 
 LessonEntryEditor::LessonEntryEditor(LessonDraft& draft, QWidget* parent)
-    : QWidget(parent), m_draft(draft), m_text(new QPlainTextEdit), m_question(new QWidget), m_aboutLabel(new QLabel), m_about(new QComboBox), m_add(new QPushButton), m_expert(new QCheckBox), m_hint(new QLineEdit), m_note(new QLineEdit) {
+    : QWidget(parent),
+      m_draft(draft),
+      m_text(new QPlainTextEdit),
+      m_question(new QWidget),
+      m_aboutLabel(new QLabel),
+      m_about(new QComboBox),
+      m_add(new QPushButton),
+      m_expert(new QCheckBox),
+      m_hint(new QLineEdit),
+      m_note(new QLineEdit) {
     auto *column = new QVBoxLayout(this), *question = new QVBoxLayout(m_question);
     auto *about = new QHBoxLayout, *more = new QHBoxLayout;
     for (QBoxLayout* box : {column, question}) box->setContentsMargins({}), box->setSpacing(4);
@@ -63,10 +72,13 @@ LessonEntryEditor::LessonEntryEditor(LessonDraft& draft, QWidget* parent)
         m_shownText = m_text->toPlainText().toStdString();
         edit([this](recording::Entry& e) { e.text = m_shownText; });
     });
-    connect(m_hint, &QLineEdit::textEdited, this, [this](const QString& text) { edit([&](recording::Entry& e) { e.hint = text.toStdString(); }); });
-    connect(m_note, &QLineEdit::textEdited, this, [this](const QString& text) { edit([&](recording::Entry& e) { e.note = text.toStdString(); }); });
+    connect(m_hint, &QLineEdit::textEdited, this,
+            [this](const QString& text) { edit([&](recording::Entry& e) { e.hint = text.toStdString(); }); });
+    connect(m_note, &QLineEdit::textEdited, this,
+            [this](const QString& text) { edit([&](recording::Entry& e) { e.note = text.toStdString(); }); });
     connect(m_about, &QComboBox::activated, this, [this](int row) {
-        if (const QVariant key = m_about->itemData(row); key.isValid()) m_draft.askAbout(m_id, key.toString().toStdString());
+        if (const QVariant key = m_about->itemData(row); key.isValid())
+            m_draft.askAbout(m_id, key.toString().toStdString());
     });
     connect(m_add, &QPushButton::clicked, this, &LessonEntryEditor::addOption);
     connect(m_expert, &QCheckBox::toggled, this, &LessonEntryEditor::refresh);
@@ -75,7 +87,8 @@ LessonEntryEditor::LessonEntryEditor(LessonDraft& draft, QWidget* parent)
 }
 
 void LessonEntryEditor::makeRow(std::size_t i, QVBoxLayout& column) {
-    const OptionRow& row = m_rows[i] = {new QWidget, new QLabel, new QLineEdit, new QLineEdit, new QLineEdit, new QPushButton(QString(QChar(0x00d7)))};
+    const OptionRow& row = m_rows[i] = {new QWidget,   new QLabel,    new QLineEdit,
+                                        new QLineEdit, new QLineEdit, new QPushButton(QString(QChar(0x00d7)))};
     auto* grid = new QGridLayout(row.whole);
     grid->setContentsMargins({});
     grid->setSpacing(3);
@@ -89,12 +102,16 @@ void LessonEntryEditor::makeRow(std::size_t i, QVBoxLayout& column) {
     row.remove->setObjectName(QStringLiteral("removeOption"));
     const auto bind = [this, i](QLineEdit* field, const char* name, std::string recording::Choice::*part) {
         field->setObjectName(QLatin1String(name) + QString::number(i + 1));
-        connect(field, &QLineEdit::textEdited, this, [this, i, part](const QString& text) { edit([&](recording::Entry& e) { e.choices.at(i).*part = text.toStdString(); }); });
+        connect(field, &QLineEdit::textEdited, this, [this, i, part](const QString& text) {
+            edit([&](recording::Entry& e) { e.choices.at(i).*part = text.toStdString(); });
+        });
     };
     bind(row.text, "option", &recording::Choice::text);
     bind(row.belief, "belief", &recording::Choice::belief);
     bind(row.holds, "holds", &recording::Choice::holds);
-    connect(row.remove, &QPushButton::clicked, this, [this, i] { edit([i](recording::Entry& e) { e.choices.erase(e.choices.begin() + static_cast<std::ptrdiff_t>(i)); }); });
+    connect(row.remove, &QPushButton::clicked, this, [this, i] {
+        edit([i](recording::Entry& e) { e.choices.erase(e.choices.begin() + static_cast<std::ptrdiff_t>(i)); });
+    });
 }
 
 void LessonEntryEditor::edit(const std::function<void(recording::Entry&)>& how) {
@@ -109,7 +126,8 @@ void LessonEntryEditor::edit(const std::function<void(recording::Entry&)>& how) 
 void LessonEntryEditor::addOption() {
     std::size_t row = 0;
     edit([&](recording::Entry& e) {
-        const bool needsCondition = e.choices.empty() || std::ranges::count(e.choices, "otherwise", &recording::Choice::holds) > 0;
+        const bool needsCondition =
+            e.choices.empty() || std::ranges::count(e.choices, "otherwise", &recording::Choice::holds) > 0;
         if (needsCondition) m_expert->setChecked(true);
         row = e.choices.size();
         e.choices.push_back({{}, needsCondition ? "" : "otherwise"});
@@ -142,8 +160,9 @@ void LessonEntryEditor::refresh() {
         if (m_text->hasFocus()) m_text->selectAll();
     }
     const bool asks = entry.kind == Say::Kind::Question;
-    m_text->setPlaceholderText(asks ? tr("Your question to the class") : entry.kind == Say::Kind::Reveal ? tr("The answer and its reason, in one sentence")
-                                                                                                         : tr("What the class reads at this moment"));
+    m_text->setPlaceholderText(asks                              ? tr("Your question to the class")
+                               : entry.kind == Say::Kind::Reveal ? tr("The answer and its reason, in one sentence")
+                                                                 : tr("What the class reads at this moment"));
     m_text->setAccessibleName(m_text->placeholderText());
     m_text->setFixedHeight((asks ? 2 : 3) * m_text->fontMetrics().lineSpacing() + 16);
     m_question->setVisible(asks);
@@ -160,7 +179,8 @@ void LessonEntryEditor::refresh() {
         showInField(*row.belief, entry.choices[i].belief);
         showInField(*row.holds, entry.choices[i].holds);
         row.holds->setVisible(m_expert->isChecked());
-        row.belief->setPlaceholderText(item->verdict.right == i ? tr("Right in this run") : tr("Wrong belief behind it"));
+        row.belief->setPlaceholderText(item->verdict.right == i ? tr("Right in this run")
+                                                                : tr("Wrong belief behind it"));
     }
     m_add->setEnabled(entry.choices.size() < Option::kMost);
 }
@@ -171,13 +191,15 @@ void LessonEntryEditor::refreshAbout(const LessonDraft::Item& item) {
     for (const recording::Outcome& outcome : item.verdict.outcomes) {
         if (outcome.key == item.about.key) current = rows.size();
         const QString question = QString::fromStdString(outcome.question);
-        rows.append({outcome.changes ? question : tr("%1 (no change)").arg(question), QString::fromStdString(outcome.key)});
+        rows.append(
+            {outcome.changes ? question : tr("%1 (no change)").arg(question), QString::fromStdString(outcome.key)});
     }
     if (item.entry.choices.empty()) current = rows.size();
     rows.append({tr("An open question, without options"), QStringLiteral("-")});
     if (current < 0) current = rows.size(), rows.append({tr("The options below"), QVariant()});
     bool isSame = rows.size() == m_about->count();
-    for (int i = 0; isSame && i < rows.size(); ++i) isSame = rows[i] == std::pair(m_about->itemText(i), m_about->itemData(i));
+    for (int i = 0; isSame && i < rows.size(); ++i)
+        isSame = rows[i] == std::pair(m_about->itemText(i), m_about->itemData(i));
     if (!isSame) m_about->clear();  // an open list stays as it is
     for (int i = 0; !isSame && i < rows.size(); ++i) m_about->addItem(rows[i].first, rows[i].second);
     if (m_about->currentIndex() != current) m_about->setCurrentIndex(static_cast<int>(current));
@@ -192,8 +214,10 @@ void LessonEntryEditor::retranslate() {
     nameField(*m_note, tr("Note that only you see"), tr("Note that only you see"));
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         nameField(*m_rows[i].text, tr("Option %1").arg(i + 1), tr("Option %1").arg(i + 1));
-        nameField(*m_rows[i].belief, {}, tr("The wrong belief behind option %1. The class reads it at the answer").arg(i + 1));
-        nameField(*m_rows[i].holds, tr("Right if: leader S1, no znode /a, otherwise"), tr("What makes option %1 right, in the words of 'expect'").arg(i + 1));
+        nameField(*m_rows[i].belief, {},
+                  tr("The wrong belief behind option %1. The class reads it at the answer").arg(i + 1));
+        nameField(*m_rows[i].holds, tr("Right if: leader S1, no znode /a, otherwise"),
+                  tr("What makes option %1 right, in the words of 'expect'").arg(i + 1));
         m_rows[i].remove->setAccessibleName(tr("Remove option %1").arg(i + 1));
         m_rows[i].remove->setToolTip(m_rows[i].remove->accessibleName());
     }
@@ -212,7 +236,9 @@ bool LessonEntryEditor::eventFilter(QObject* watched, QEvent* event) {
         return true;
     }
     const auto* key = watched == m_text && event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event) : nullptr;
-    if (!key || (key->key() != Qt::Key_Return && key->key() != Qt::Key_Enter) || key->modifiers().testFlag(Qt::ShiftModifier)) return false;
+    if (!key || (key->key() != Qt::Key_Return && key->key() != Qt::Key_Enter) ||
+        key->modifiers().testFlag(Qt::ShiftModifier))
+        return false;
     focusNextChild();
     return true;
 }

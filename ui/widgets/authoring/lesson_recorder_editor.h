@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The fields of one text of a recorded lesson. Every key goes to the draft at once: there is nothing to confirm, and nothing to lose.
+// The fields of one text of a recorded lesson. Every key goes to the draft at once: there is nothing to confirm, and
+// nothing to lose.
 #pragma once
 
 #include "ui/widgets/authoring/lesson_recorder_draft.h"

@@ -26,7 +26,8 @@ Worksheet worksheetOfDocument(const std::string& document, const std::string& fi
     none.isBadInput = true;
     try {
         const auto parsed = parseScript(document, file);
-        if (const auto* script = std::get_if<Script>(&parsed)) return worksheetOf(*script, [] { return QThread::currentThread()->isInterruptionRequested(); });
+        if (const auto* script = std::get_if<Script>(&parsed))
+            return worksheetOf(*script, [] { return QThread::currentThread()->isInterruptionRequested(); });
         none.problem = std::get<ScriptError>(parsed).message;
     } catch (const BrokenPromise& e) {
         none.problem = e.what();
@@ -36,9 +37,14 @@ Worksheet worksheetOfDocument(const std::string& document, const std::string& fi
 
 }  // namespace
 
-WorksheetAction::WorksheetAction(Shell& shell) : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_window(shell.window) {
-    shell.actions.add({.id = "worksheet", .label = QT_TRANSLATE_NOOP("Shell", "Make a worksheet…"), .tip = QT_TRANSLATE_NOOP("Shell", "Writes this run as a page for students to fill in, and its key"),
-                       .menu = {"tools", 21}}, [this] { choose(); });
+WorksheetAction::WorksheetAction(Shell& shell)
+    : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_window(shell.window) {
+    shell.actions.add(
+        {.id = "worksheet",
+         .label = QT_TRANSLATE_NOOP("Shell", "Make a worksheet…"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Writes this run as a page for students to fill in, and its key"),
+         .menu = {"tools", 21}},
+        [this] { choose(); });
     connect(&m_bench.feed, &TraceFeed::noticed, this, &WorksheetAction::onNotice);
 }
 
@@ -48,7 +54,9 @@ WorksheetAction::~WorksheetAction() {
     m_thread->wait();
 }
 
-QString WorksheetAction::keyPathOf(const QString& path) { return QString(path).insert(path.lastIndexOf(QLatin1Char('.')), QLatin1String("-key")); }
+QString WorksheetAction::keyPathOf(const QString& path) {
+    return QString(path).insert(path.lastIndexOf(QLatin1Char('.')), QLatin1String("-key"));
+}
 
 void WorksheetAction::choose() {
     auto* dialog = new QFileDialog(&m_window, tr("Save the worksheet, and its key beside it"));
@@ -59,13 +67,16 @@ void WorksheetAction::choose() {
     dialog->setNameFilters(filters);
     dialog->selectFile(QFileInfo(QString::fromStdString(m_bench.client.script().file)).completeBaseName());
     connect(dialog, &QFileDialog::fileSelected, this, [this, dialog, filters](const QString& path) {
-        writeTo(isWorksheetName(path) ? path : path + QLatin1String(dialog->selectedNameFilter() == filters.last() ? ".html" : ".pdf"));
+        writeTo(isWorksheetName(path)
+                    ? path
+                    : path + QLatin1String(dialog->selectedNameFilter() == filters.last() ? ".html" : ".pdf"));
     });
     dialog->open();
 }
 
 void WorksheetAction::writeTo(const QString& path) {
-    if (!isWorksheetName(path)) return m_shell.messages.complain("worksheet", tr("The name of a worksheet ends in .pdf or .html."));
+    if (!isWorksheetName(path))
+        return m_shell.messages.complain("worksheet", tr("The name of a worksheet ends in .pdf or .html."));
     askToReplace(m_window, {path, keyPathOf(path)}, [this, path] { begin(path); });
 }
 
@@ -80,7 +91,8 @@ void WorksheetAction::begin(const QString& path) {
 void WorksheetAction::onNotice(const Notice& notice) {
     if (notice.kind != Notice::Kind::Document || m_path.isEmpty() || m_thread) return;
     const auto sheet = std::make_shared<Worksheet>();
-    m_thread.reset(QThread::create([sheet, document = notice.text.text, file = m_file] { *sheet = worksheetOfDocument(document, file); }));
+    m_thread.reset(QThread::create(
+        [sheet, document = notice.text.text, file = m_file] { *sheet = worksheetOfDocument(document, file); }));
     connect(m_thread.get(), &QThread::finished, this, [this, sheet] { finish(*sheet); });
     m_thread->start();
 }
@@ -93,10 +105,14 @@ void WorksheetAction::finish(const Worksheet& sheet) {
     const QString path = std::exchange(m_path, QString()), keyPath = keyPathOf(path);
     // The lines of the document are not those of the file, so no place is told.
     const QString flaw = engineSentence(sheet.problem.id == say::at.id ? sheet.problem.parts.back() : sheet.problem);
-    if (sheet.isBadInput) return m_shell.messages.complain("worksheet", tr("No worksheet can be made of this run: %1").arg(flaw));
+    if (sheet.isBadInput)
+        return m_shell.messages.complain("worksheet", tr("No worksheet can be made of this run: %1").arg(flaw));
     for (const auto& [side, file] : {std::pair(SheetSide::Blanks, path), std::pair(SheetSide::Key, keyPath)})
-        if (const QString reason = writeWorksheet(sheet, side, file); !reason.isEmpty()) return m_shell.messages.complain("worksheet", tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(file), reason));
-    const QString done = tr("The worksheet is in %1, its key in %2.").arg(QDir::toNativeSeparators(path), QFileInfo(keyPath).fileName());
+        if (const QString reason = writeWorksheet(sheet, side, file); !reason.isEmpty())
+            return m_shell.messages.complain(
+                "worksheet", tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(file), reason));
+    const QString done =
+        tr("The worksheet is in %1, its key in %2.").arg(QDir::toNativeSeparators(path), QFileInfo(keyPath).fileName());
     m_shell.messages.confirm(flaw.isEmpty() ? done : tr("%1 Check the key: %2").arg(done, flaw));
 }
 

@@ -27,8 +27,9 @@ public:
     /// Waits until a run that is being played for it has noticed that nobody wants it.
     ~WorksheetAction() override;
 
-    /// What the action does when the file is chosen: `path` ends in .pdf or .html, and the key gets keyPathOf(path). Asks first if either is there.
-    /// Returns at once: the run is played in a thread of its own, and the action is disabled until a message says how it went.
+    /// What the action does when the file is chosen: `path` ends in .pdf or .html, and the key gets keyPathOf(path).
+    /// Asks first if either is there. Returns at once: the run is played in a thread of its own, and the action is
+    /// disabled until a message says how it went.
     void writeTo(const QString& path);
     /// "a/b.pdf": "a/b-key.pdf".
     static QString keyPathOf(const QString& path);

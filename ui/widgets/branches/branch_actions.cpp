@@ -29,28 +29,61 @@ BranchActions::BranchActions(Shell& shell) : QObject(&shell), m_shell(shell) {
 void BranchActions::addWays() {
     Actions& actions = m_shell.actions;
     const auto hasOne = [this] { return hasSubject(); };
-    const auto hasLeftAnother = [this] { return m_shell.progress().branch.parent != BranchInfo::kNone && !m_shell.progress().comparison; };
+    const auto hasLeftAnother = [this] {
+        return m_shell.progress().branch.parent != BranchInfo::kNone && !m_shell.progress().comparison;
+    };
     const auto hasBranches = [this] { return m_shell.progress().branches.size() > 1; };
-    actions.add({.id = "branch.back",
-                 .label = [this] { return wayBack() == BranchInfo::kLesson ? tr("Back to lesson") : tr("Back to your run"); },
-                 .tip = QT_TRANSLATE_NOOP("Shell", "Goes back to exactly where you left. This branch stays."), .keys = "L", .menu = {"branches", 1},
-                 .button = {.bar = ButtonPlace::Bar::Top, .rank = 1, .isShown = [this, hasLeftAnother] {
-                                return hasLeftAnother() && (wayBack() != BranchInfo::kLesson || m_shell.progress().branch.parent == BranchInfo::kLesson);
-                            }, .floats = true},
-                 .isEnabled = hasOne},
-                [this] { showAlone(wayBack()); });
-    const auto isInLesson = [this] { return !m_shell.isOpening() && m_shell.progress().branch.id == BranchInfo::kLesson; };
-    actions.add({.id = "branch.last", .label = QT_TRANSLATE_NOOP("Shell", "Back to your last branch"), .keys = "Shift+L", .menu = {"branches", 2},
+    actions.add(
+        {.id = "branch.back",
+         .label = [this] { return wayBack() == BranchInfo::kLesson ? tr("Back to lesson") : tr("Back to your run"); },
+         .tip = QT_TRANSLATE_NOOP("Shell", "Goes back to exactly where you left. This branch stays."),
+         .keys = "L",
+         .menu = {"branches", 1},
+         .button = {.bar = ButtonPlace::Bar::Top,
+                    .rank = 1,
+                    .isShown =
+                        [this, hasLeftAnother] {
+                            return hasLeftAnother() && (wayBack() != BranchInfo::kLesson ||
+                                                        m_shell.progress().branch.parent == BranchInfo::kLesson);
+                        },
+                    .floats = true},
+         .isEnabled = hasOne},
+        [this] { showAlone(wayBack()); });
+    const auto isInLesson = [this] {
+        return !m_shell.isOpening() && m_shell.progress().branch.id == BranchInfo::kLesson;
+    };
+    actions.add({.id = "branch.last",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Back to your last branch"),
+                 .keys = "Shift+L",
+                 .menu = {"branches", 2},
                  .isEnabled = [isInLesson, hasBranches] { return isInLesson() && hasBranches(); }},
                 [this] { showAlone(lastOwn()); });
-    actions.addMenu({"branches.all", QT_TRANSLATE_NOOP("Shell", "Go to a branch"), {"branches", 3}, [this] { return entries(false); }, hasBranches});
-    actions.addMenu({"branches.before", QT_TRANSLATE_NOOP("Shell", "Go back to before an action"), {"branches", 4}, [this] { return actionEntries(); },
-                     [this] { return !m_shell.progress().branch.deeds.empty(); }, false});
+    actions.addMenu({"branches.all",
+                     QT_TRANSLATE_NOOP("Shell", "Go to a branch"),
+                     {"branches", 3},
+                     [this] { return entries(false); },
+                     hasBranches});
+    actions.addMenu({"branches.before",
+                     QT_TRANSLATE_NOOP("Shell", "Go back to before an action"),
+                     {"branches", 4},
+                     [this] { return actionEntries(); },
+                     [this] { return !m_shell.progress().branch.deeds.empty(); },
+                     false});
     actions.add({.id = "branch.pin",
-                 .label = [this] { return hasSubject() && find(subject())->kept ? tr("Rename this branch…") : tr("Pin this branch"); },
-                 .tip = QT_TRANSLATE_NOOP("Shell", "A pinned branch is never deleted automatically"), .keys = "K", .menu = {"branches", 10}, .isEnabled = hasOne},
+                 .label =
+                     [this] {
+                         return hasSubject() && find(subject())->kept ? tr("Rename this branch…")
+                                                                      : tr("Pin this branch");
+                     },
+                 .tip = QT_TRANSLATE_NOOP("Shell", "A pinned branch is never deleted automatically"),
+                 .keys = "K",
+                 .menu = {"branches", 10},
+                 .isEnabled = hasOne},
                 [this] { pinOrRename(); });
-    actions.add({.id = "branch.delete", .label = QT_TRANSLATE_NOOP("Shell", "Delete this branch"), .menu = {"branches", 11}, .isEnabled = hasOne},
+    actions.add({.id = "branch.delete",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Delete this branch"),
+                 .menu = {"branches", 11},
+                 .isEnabled = hasOne},
                 [this] { prune(subject()); });
 }
 
@@ -66,15 +99,30 @@ void BranchActions::addComparing() {
         const auto isChild = [](const BranchInfo& branch) { return branch.parent != BranchInfo::kNone; };
         return !m_shell.isOpening() && std::ranges::any_of(m_shell.progress().branches, isChild);
     };
-    actions.add({.id = "branch.compare", .label = [compares] { return compares() ? tr("Stop comparing") : tr("Compare"); },
-                 .tip = QT_TRANSLATE_NOOP("Shell", "Shows a branch side by side with the run that it has left"), .keys = "D", .menu = {"branches", 20},
-                 .button = {.bar = ButtonPlace::Bar::Top, .rank = 2,
-                            .isShown = [this, compares] { return compares() || m_shell.progress().branch.parent != BranchInfo::kNone; }},
+    actions.add({.id = "branch.compare",
+                 .label = [compares] { return compares() ? tr("Stop comparing") : tr("Compare"); },
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Shows a branch side by side with the run that it has left"),
+                 .keys = "D",
+                 .menu = {"branches", 20},
+                 .button = {.bar = ButtonPlace::Bar::Top,
+                            .rank = 2,
+                            .isShown =
+                                [this, compares] {
+                                    return compares() || m_shell.progress().branch.parent != BranchInfo::kNone;
+                                }},
                  .isEnabled = canCompare},
                 [this] { toggleComparison(); });
-    actions.add({.id = "branch.nextAsB", .label = QT_TRANSLATE_NOOP("Shell", "Compare with the next branch"), .keys = "N", .menu = {"branches", 21}, .isEnabled = hasAnyChild},
+    actions.add({.id = "branch.nextAsB",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Compare with the next branch"),
+                 .keys = "N",
+                 .menu = {"branches", 21},
+                 .isEnabled = hasAnyChild},
                 [this] { showNextAsB(); });
-    actions.addMenu({"branches.asB", QT_TRANSLATE_NOOP("Shell", "Compare with"), {"branches", 22}, [this] { return entries(true); }, hasAnyChild});
+    actions.addMenu({"branches.asB",
+                     QT_TRANSLATE_NOOP("Shell", "Compare with"),
+                     {"branches", 22},
+                     [this] { return entries(true); },
+                     hasAnyChild});
 }
 
 void BranchActions::follow() {
@@ -84,8 +132,10 @@ void BranchActions::follow() {
 
 QString BranchActions::title() const {
     const BranchInfo& branch = m_shell.progress().branch;
-    if (m_shell.progress().comparison) return tr("Comparing two branches · %1 is selected").arg(twinSideOf(m_shell.bench.feed) == 0 ? 'A' : 'B');
-    if (branch.leftAt != kNoEvent || branch.variation) return branch.tells ? branchName(branch) : tr("What if: %1").arg(branchName(branch));
+    if (m_shell.progress().comparison)
+        return tr("Comparing two branches · %1 is selected").arg(twinSideOf(m_shell.bench.feed) == 0 ? 'A' : 'B');
+    if (branch.leftAt != kNoEvent || branch.variation)
+        return branch.tells ? branchName(branch) : tr("What if: %1").arg(branchName(branch));
     const CourseLesson* lesson = branch.script ? courseLessonOf(branch.script->file) : nullptr;
     if (lesson) return tr("Lesson %1 · %2").arg(lesson->number).arg(m_shell.documents.title());
     return branch.kept ? branchName(branch) : m_shell.documents.title();
@@ -99,7 +149,8 @@ const BranchInfo* BranchActions::find(int id) const {
 
 int BranchActions::subject() const {
     const Progress& progress = m_shell.progress();
-    return progress.comparison && progress.branch.id == BranchInfo::kLesson ? progress.comparison->beside : progress.branch.id;
+    return progress.comparison && progress.branch.id == BranchInfo::kLesson ? progress.comparison->beside
+                                                                            : progress.branch.id;
 }
 
 bool BranchActions::hasSubject() const { return !m_shell.isOpening() && subject() != BranchInfo::kLesson; }
@@ -134,7 +185,8 @@ void BranchActions::toggleComparison() {
     if (progress.comparison) return m_shell.bench.client.ask(Compare{BranchInfo::kNone});
     int other = progress.branch.parent;
     for (const BranchInfo& b : progress.branches)
-        if (progress.branch.parent == BranchInfo::kNone && b.parent == progress.branch.id && other != m_lastOwn) other = b.id;
+        if (progress.branch.parent == BranchInfo::kNone && b.parent == progress.branch.id && other != m_lastOwn)
+            other = b.id;
     m_shell.bench.client.ask(Compare{other});
 }
 
@@ -193,7 +245,8 @@ void BranchActions::prune(int id) {
         else m_shell.bench.client.ask(PruneBranch{id});
     };
     if (!branch->kept) return drop();
-    auto* box = new QMessageBox(QMessageBox::Question, QStringLiteral("ZabLab"), tr("Delete the pinned branch “%1”?").arg(branchName(*branch)),
+    auto* box = new QMessageBox(QMessageBox::Question, QStringLiteral("ZabLab"),
+                                tr("Delete the pinned branch “%1”?").arg(branchName(*branch)),
                                 QMessageBox::Ok | QMessageBox::Cancel, &m_shell.window);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);

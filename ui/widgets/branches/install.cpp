@@ -17,7 +17,8 @@ namespace {
 std::vector<MenuEntry> variationEntries(Shell& shell) {
     using enum Variation::Kind;
     // The last of each line of releases, and those that still had a well-known bug.
-    constexpr Release kReleases[] = {{3, 3, 3}, {3, 4, 6}, {3, 4, 11}, {3, 4, 14}, {3, 5, 10}, {3, 6, 4}, {3, 7, 2}, {3, 8, 0}, {3, 8, 6}};
+    constexpr Release kReleases[] = {{3, 3, 3}, {3, 4, 6}, {3, 4, 11}, {3, 4, 14}, {3, 5, 10},
+                                     {3, 6, 4}, {3, 7, 2}, {3, 8, 0},  {3, 8, 6}};
     constexpr int kMaxOfferedServers = 9;
     const auto entry = [&shell](const QString& text, const Variation& variation) {
         return MenuEntry{text, [&shell, variation] { shell.bench.client.ask(Vary{variation}); }};
@@ -25,11 +26,16 @@ std::vector<MenuEntry> variationEntries(Shell& shell) {
     MenuEntry rules{BranchActions::tr("With a rule off")}, releases{BranchActions::tr("With the bugs of a release")},
         servers{BranchActions::tr("With another number of servers")};
     for (int i = 0; i < static_cast<int>(Seal::Count_); ++i)
-        rules.children.push_back(entry(QString::fromUtf8(sealInfo(static_cast<Seal>(i)).id), {WithoutRule, 0, static_cast<Seal>(i)}));
-    for (const Release& release : kReleases) releases.children.push_back(entry(releaseText(release), {AsIn, 0, {}, release}));
-    for (int count = 1; count <= kMaxOfferedServers; ++count) servers.children.push_back(entry(QString::number(count), {Servers, count}));
+        rules.children.push_back(
+            entry(QString::fromUtf8(sealInfo(static_cast<Seal>(i)).id), {WithoutRule, 0, static_cast<Seal>(i)}));
+    for (const Release& release : kReleases)
+        releases.children.push_back(entry(releaseText(release), {AsIn, 0, {}, release}));
+    for (int count = 1; count <= kMaxOfferedServers; ++count)
+        servers.children.push_back(entry(QString::number(count), {Servers, count}));
     std::uint64_t seed = shell.bench.client.scenario().seed % INT32_MAX + 1;
-    while (std::ranges::any_of(shell.progress().branches, [&seed](const BranchInfo& b) { return b.script->scenario.seed == seed; })) ++seed;
+    while (std::ranges::any_of(shell.progress().branches,
+                               [&seed](const BranchInfo& b) { return b.script->scenario.seed == seed; }))
+        ++seed;
     return {entry(BranchActions::tr("With the fault 2 ms later"), {FaultLater, msec(2).us}),
             entry(BranchActions::tr("Without fsync-before-ack"), {WithoutRule, 0, Seal::FsyncBeforeAck}),
             rules,
@@ -40,16 +46,27 @@ std::vector<MenuEntry> variationEntries(Shell& shell) {
 }
 
 void addAlignments(Shell& shell, const Predicate& compares) {
-    shell.actions.addMenu({"compare.alignment", QT_TRANSLATE_NOOP("Shell", "How both branches step"), {"compare", 20}, {}, compares});
+    shell.actions.addMenu(
+        {"compare.alignment", QT_TRANSLATE_NOOP("Shell", "How both branches step"), {"compare", 20}, {}, compares});
     const auto add = [&](const char* id, Text label, Text tip, Alignment alignment) {
-        const auto isChosen = [&shell, alignment] { return shell.progress().comparison.value_or(SideBySide()).alignment == alignment; };
-        shell.actions.add({.id = id, .label = std::move(label), .tip = std::move(tip), .menu = {"compare.alignment"},
-                           .isEnabled = compares, .isChecked = isChosen},
+        const auto isChosen = [&shell, alignment] {
+            return shell.progress().comparison.value_or(SideBySide()).alignment == alignment;
+        };
+        shell.actions.add({.id = id,
+                           .label = std::move(label),
+                           .tip = std::move(tip),
+                           .menu = {"compare.alignment"},
+                           .isEnabled = compares,
+                           .isChecked = isChosen},
                           [&shell, alignment] { shell.bench.client.ask(Align{alignment}); });
     };
-    add("compare.byTime", QT_TRANSLATE_NOOP("Shell", "Step by one clock"), QT_TRANSLATE_NOOP("Shell", "A step goes to the next event in either branch"), Alignment::Time);
-    add("compare.byEvent", QT_TRANSLATE_NOOP("Shell", "One step in each"), QT_TRANSLATE_NOOP("Shell", "Each branch takes its own step and has its own clock"), Alignment::Event);
-    add("compare.byMoment", QT_TRANSLATE_NOOP("Shell", "Step to matching moments"), QT_TRANSLATE_NOOP("Shell", "A step goes to the same kind of moment, such as a new leader or a commit"), Alignment::Moment);
+    add("compare.byTime", QT_TRANSLATE_NOOP("Shell", "Step by one clock"),
+        QT_TRANSLATE_NOOP("Shell", "A step goes to the next event in either branch"), Alignment::Time);
+    add("compare.byEvent", QT_TRANSLATE_NOOP("Shell", "One step in each"),
+        QT_TRANSLATE_NOOP("Shell", "Each branch takes its own step and has its own clock"), Alignment::Event);
+    add("compare.byMoment", QT_TRANSLATE_NOOP("Shell", "Step to matching moments"),
+        QT_TRANSLATE_NOOP("Shell", "A step goes to the same kind of moment, such as a new leader or a commit"),
+        Alignment::Moment);
 }
 
 void addComparison(Shell& shell) {
@@ -59,19 +76,36 @@ void addComparison(Shell& shell) {
     const Predicate canSwap = [&shell, compares] { return compares() && !shell.isOpening(); };
     const auto swap = [&shell] { shell.bench.client.swapShown(shell.bench.feed.beside().progress().branch); };
     actions.addMenu({"compare", QT_TRANSLATE_NOOP("Shell", "While comparing"), {"branches", 23}, {}, compares});
-    actions.add({.id = "compare.next", .label = QT_TRANSLATE_NOOP("Shell", "Next difference"), .tip = QT_TRANSLATE_NOOP("Shell", "Plays both branches until something new differs"),
-                 .keys = "Shift+Right", .menu = {"compare", 1}, .isEnabled = compares},
+    actions.add({.id = "compare.next",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Next difference"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Plays both branches until something new differs"),
+                 .keys = "Shift+Right",
+                 .menu = {"compare", 1},
+                 .isEnabled = compares},
                 [&client] { client.ask(ToDifference{}); });
-    actions.add({.id = "compare.first", .label = QT_TRANSLATE_NOOP("Shell", "First difference"), .tip = QT_TRANSLATE_NOOP("Shell", "Goes to the first event that is not the same in both branches"),
-                 .keys = "Shift+Left", .menu = {"compare", 2},
-                 .isEnabled = [&shell] { return shell.progress().comparison.value_or(SideBySide()).parting.has_value(); }},
-                [&client] { client.ask(ToParting{}); });
-    actions.add({.id = "compare.swap", .label = QT_TRANSLATE_NOOP("Shell", "Act in the other branch"), .tip = QT_TRANSLATE_NOOP("Shell", "Faults, requests and the panels belong to the branch with the frame"),
-                 .keys = "X", .menu = {"compare", 10}, .isEnabled = canSwap},
-                swap);
+    actions.add(
+        {.id = "compare.first",
+         .label = QT_TRANSLATE_NOOP("Shell", "First difference"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Goes to the first event that is not the same in both branches"),
+         .keys = "Shift+Left",
+         .menu = {"compare", 2},
+         .isEnabled = [&shell] { return shell.progress().comparison.value_or(SideBySide()).parting.has_value(); }},
+        [&client] { client.ask(ToParting{}); });
+    actions.add(
+        {.id = "compare.swap",
+         .label = QT_TRANSLATE_NOOP("Shell", "Act in the other branch"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Faults, requests and the panels belong to the branch with the frame"),
+         .keys = "X",
+         .menu = {"compare", 10},
+         .isEnabled = canSwap},
+        swap);
     const auto addOnly = [&](std::size_t side, const char* id, Text label, const char* key) {
-        actions.add({.id = id, .label = std::move(label), .tip = QT_TRANSLATE_NOOP("Shell", "Stops comparing. The other branch stays."), .keys = key,
-                     .menu = {"compare", 11}, .isEnabled = canSwap},
+        actions.add({.id = id,
+                     .label = std::move(label),
+                     .tip = QT_TRANSLATE_NOOP("Shell", "Stops comparing. The other branch stays."),
+                     .keys = key,
+                     .menu = {"compare", 11},
+                     .isEnabled = canSwap},
                     [&shell, side, swap] {
                         if (side != twinSideOf(shell.bench.feed)) swap();
                         shell.bench.client.ask(Compare{BranchInfo::kNone});
@@ -82,9 +116,17 @@ void addComparison(Shell& shell) {
     addAlignments(shell, compares);
 
     auto* panel = new TwinPanel(shell.bench, actions);
-    shell.addPanel({.id = "differences", .title = QT_TRANSLATE_NOOP("Shell", "Differences"), .rank = 7, .isAvailable = compares, .widget = panel});
-    actions.add({.id = "compare.all", .label = QT_TRANSLATE_NOOP("Shell", "All differences…"), .tip = QT_TRANSLATE_NOOP("Shell", "Lists everything that differs between the two branches now"),
-                 .keys = "Shift+D", .menu = {"compare", 3}, .isEnabled = compares},
+    shell.addPanel({.id = "differences",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Differences"),
+                    .rank = 7,
+                    .isAvailable = compares,
+                    .widget = panel});
+    actions.add({.id = "compare.all",
+                 .label = QT_TRANSLATE_NOOP("Shell", "All differences…"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Lists everything that differs between the two branches now"),
+                 .keys = "Shift+D",
+                 .menu = {"compare", 3},
+                 .isEnabled = compares},
                 [panel] { panel->openList(); });
 }
 
@@ -92,8 +134,14 @@ void addComparison(Shell& shell) {
 
 void installBranches(Shell& shell) {
     auto* branches = new BranchActions(shell);
-    shell.addPanel({.id = "future", .title = QT_TRANSLATE_NOOP("Shell", "Branches"), .rank = 6, .keys = "Alt+K", .widget = new FuturesPanel(shell.bench, *branches)});
-    shell.actions.addMenu({"branches.vary", QT_TRANSLATE_NOOP("Shell", "Repeat this run"), {"branches", 30}, [&shell] { return variationEntries(shell); }});
+    shell.addPanel({.id = "future",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Branches"),
+                    .rank = 6,
+                    .keys = "Alt+K",
+                    .widget = new FuturesPanel(shell.bench, *branches)});
+    shell.actions.addMenu({"branches.vary", QT_TRANSLATE_NOOP("Shell", "Repeat this run"), {"branches", 30}, [&shell] {
+                               return variationEntries(shell);
+                           }});
     addComparison(shell);
 }
 

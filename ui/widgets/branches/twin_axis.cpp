@@ -33,7 +33,8 @@ void TwinAxis::refresh() {
         m_dragged = false;
         return;
     }
-    const bool asks = !m_dragged && (m_bench.feed.progress().asks || m_bench.feed.beside().progress().asks);  // nothing gives the answer away
+    const bool asks = !m_dragged && (m_bench.feed.progress().asks ||
+                                     m_bench.feed.beside().progress().asks);  // nothing gives the answer away
     for (std::size_t i = 0; i < 2; ++i) {
         const TraceFeed& feed = twinAt(m_bench.feed, i);
         const BranchInfo& branch = feed.progress().branch;
@@ -45,7 +46,8 @@ void TwinAxis::refresh() {
         side.end = asks ? side.now : branch.end;
     }
     m_tracks.parting.reset();
-    if (comparison->parting && (!asks || comparison->parting->time <= m_tracks.sides[0].now)) m_tracks.parting = comparison->parting->time;
+    if (comparison->parting && (!asks || comparison->parting->time <= m_tracks.sides[0].now))
+        m_tracks.parting = comparison->parting->time;
     draw();
     if (m_wanted) seek(*m_wanted);
 }
@@ -61,12 +63,14 @@ void TwinAxis::seek(SimTime time) {
     if (m_bench.feed.waits()) return;
     m_wanted.reset();
     // The axis reaches to where they part, also before either has been played so far.
-    if (m_tracks.parting == time && time > std::max(m_tracks.sides[0].end, m_tracks.sides[1].end)) m_bench.client.ask(ToParting{});
+    if (m_tracks.parting == time && time > std::max(m_tracks.sides[0].end, m_tracks.sides[1].end))
+        m_bench.client.ask(ToParting{});
     else m_bench.client.ask(SeekToTime{time});
 }
 
 const ShapeGroup* TwinAxis::groupAt(QPointF at) const {
-    const auto found = std::find_if(m_scene.rbegin(), m_scene.rend(), [at](const ShapeGroup& g) { return g.bounds.contains(at); });
+    const auto found =
+        std::find_if(m_scene.rbegin(), m_scene.rend(), [at](const ShapeGroup& g) { return g.bounds.contains(at); });
     return found == m_scene.rend() ? nullptr : &*found;
 }
 
@@ -74,7 +78,8 @@ std::span<const Event> TwinAxis::marksOf(const ShapeGroup* group) const {
     if (!group || group->target.event == kNoEvent) return {};
     const std::vector<Event>& all = m_tracks.sides[group->target.sequence].track.marks();
     const bool isLast = group == &m_scene.back() || group[1].target.sequence != group->target.sequence;
-    return {std::ranges::find(all, group->target.event, &Event::id), isLast ? all.end() : std::ranges::find(all, group[1].target.event, &Event::id)};
+    return {std::ranges::find(all, group->target.event, &Event::id),
+            isLast ? all.end() : std::ranges::find(all, group[1].target.event, &Event::id)};
 }
 
 bool TwinAxis::event(QEvent* event) {
@@ -85,8 +90,12 @@ bool TwinAxis::event(QEvent* event) {
     QStringList lines;
     const ShapeGroup* group = groupAt(help->pos());
     for (const Event& mark : marksOf(group))
-        if (lines.size() <= kMostLines) lines << (lines.size() < kMostLines ? narrate(mark, twinAt(m_bench.feed, group->target.sequence).trace()) : QStringLiteral("…"));
-    if (lines.isEmpty()) lines << (group && !group->tip.isEmpty() ? group->tip : tr("Drag to move both futures. Long waits are drawn short"));
+        if (lines.size() <= kMostLines)
+            lines << (lines.size() < kMostLines ? narrate(mark, twinAt(m_bench.feed, group->target.sequence).trace())
+                                                : QStringLiteral("…"));
+    if (lines.isEmpty())
+        lines << (group && !group->tip.isEmpty() ? group->tip
+                                                 : tr("Drag to move both futures. Long waits are drawn short"));
     QToolTip::showText(help->globalPos(), lines.join(QLatin1Char('\n')), this);
     return true;
 }

@@ -44,8 +44,9 @@ private:
 
     Workbench m_bench;
     std::array<FutureTrack, 2> m_whole;
-    TwinTracks m_tracks;                                                   ///< what is shown of them
-    std::array<std::pair<int, std::shared_ptr<const Script>>, 2> m_whose;  ///< the branches that the tracks were read from
+    TwinTracks m_tracks;  ///< what is shown of them
+    std::array<std::pair<int, std::shared_ptr<const Script>>, 2>
+        m_whose;  ///< the branches that the tracks were read from
     TwinScale m_scale;
     std::vector<ShapeGroup> m_scene;
     StagePainter m_painter;

@@ -5,12 +5,12 @@
 #include "ui/lens/lens.h"
 #include "ui/models/twin_words.h"
 #include "ui/text/branch_words.h"
-#include "ui/widgets/controls/frame_button.h"
-#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/branches/twin_axis.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/shell/actions.h"
 
 #include <QBoxLayout>
 #include <QDialog>
@@ -57,7 +57,9 @@ protected:
 
 private:
     int pixels() const { return fontInfo().pixelSize() + (m_bench.appearance.projector() ? 0 : 1); }
-    std::vector<ShapeGroup> chips() const { return twinRowScene(m_differences, width(), m_bench.appearance.theme(), pixels()); }
+    std::vector<ShapeGroup> chips() const {
+        return twinRowScene(m_differences, width(), m_bench.appearance.theme(), pixels());
+    }
 
     Workbench m_bench;
     std::vector<DifferenceWords> m_differences;
@@ -65,7 +67,12 @@ private:
 };
 
 TwinPanel::TwinPanel(const Workbench& bench, Actions& actions)
-    : m_bench(bench), m_actions(actions), m_row(new Row(bench)), m_axis(new TwinAxis(bench)), m_all(new FrameButton), m_alignment(new FrameButton) {
+    : m_bench(bench),
+      m_actions(actions),
+      m_row(new Row(bench)),
+      m_axis(new TwinAxis(bench)),
+      m_all(new FrameButton),
+      m_alignment(new FrameButton) {
     auto* upper = new QHBoxLayout;
     upper->addWidget(m_row, 1);
     upper->addWidget(m_all);
@@ -126,13 +133,16 @@ void TwinPanel::openList() {
 }
 
 void TwinPanel::fillList() {
-    const auto nameOf = [this](std::size_t side) { return TwinWords::of(side, branchName(twinAt(m_bench.feed, side).progress().branch)); };
+    const auto nameOf = [this](std::size_t side) {
+        return TwinWords::of(side, branchName(twinAt(m_bench.feed, side).progress().branch));
+    };
     m_list->setAccessibleName(tr("Differs now"));
     m_list->window()->setWindowTitle(m_list->accessibleName());
     m_list->setHeaderLabels({m_list->accessibleName(), nameOf(0), nameOf(1)});
     int row = 0;
     for (const DifferenceWords& d : m_row->differences()) {  // the rows stay, and so does the reader's place
-        QTreeWidgetItem* item = row < m_list->topLevelItemCount() ? m_list->topLevelItem(row) : new QTreeWidgetItem(m_list.data());
+        QTreeWidgetItem* item =
+            row < m_list->topLevelItemCount() ? m_list->topLevelItem(row) : new QTreeWidgetItem(m_list.data());
         item->setText(0, d.subject);
         item->setText(1, d.a);
         item->setText(2, d.b);

@@ -41,13 +41,16 @@ void installClassroom(Shell& shell) {
     QObject::connect(&shell.actions.action("blank"), &QAction::toggled, phones, &PhoneRoom::setBlank);
 
     new PresenterScreens(shell, [&shell, &poll, phones] {
-        auto presenter = std::make_unique<PresenterWindow>(shell.bench, shell.window, shell.actions, poll, shell.part<PlanMenus>());
-        QObject::connect(phones, &PhoneRoom::phonesChanged, presenter.get(), [phones, own = presenter.get()] { own->setPhones(phones->phones()); });
+        auto presenter =
+            std::make_unique<PresenterWindow>(shell.bench, shell.window, shell.actions, poll, shell.part<PlanMenus>());
+        QObject::connect(phones, &PhoneRoom::phonesChanged, presenter.get(),
+                         [phones, own = presenter.get()] { own->setPhones(phones->phones()); });
         QObject::connect(presenter.get(), &PresenterWindow::said, &shell.messages, &Messages::announce);
         presenter->setPhones(phones->phones());
         return presenter;
     });
-    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Hold I"), QT_TRANSLATE_NOOP("Shell", "Show the answer and the notes in the presenter strip"));
+    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Hold I"),
+                             QT_TRANSLATE_NOOP("Shell", "Show the answer and the notes in the presenter strip"));
 }
 
 }  // namespace zab

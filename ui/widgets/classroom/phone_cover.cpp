@@ -27,7 +27,8 @@ void writeOnPhoneCover(QPainter& painter, const QRect& place, const QString& tex
 
 }  // namespace
 
-PhoneCover::PhoneCover(QWidget& window, QString url, bool loopback) : QWidget(&window), m_url(std::move(url)), m_code(qrCodeOf(m_url)), m_loopback(loopback) {
+PhoneCover::PhoneCover(QWidget& window, QString url, bool loopback)
+    : QWidget(&window), m_url(std::move(url)), m_code(qrCodeOf(m_url)), m_loopback(loopback) {
     setAttribute(Qt::WA_OpaquePaintEvent);
     setAttribute(Qt::WA_NoMousePropagation);
     hide();
@@ -47,7 +48,8 @@ void PhoneCover::setCovering(bool on) {
     show();
     raise();
     setFocus();
-    qApp->installEventFilter(this);  // the newest filter is asked first: before Keyboard, which gives a clicker's keys to the run
+    qApp->installEventFilter(
+        this);  // the newest filter is asked first: before Keyboard, which gives a clicker's keys to the run
 }
 
 void PhoneCover::setPhones(int phones) {
@@ -55,7 +57,10 @@ void PhoneCover::setPhones(int phones) {
     retranslate();
 }
 
-QString PhoneCover::heading() const { return m_loopback ? tr("This computer only: no phone can open this address") : tr("Scan to see the stage and to vote"); }
+QString PhoneCover::heading() const {
+    return m_loopback ? tr("This computer only: no phone can open this address")
+                      : tr("Scan to see the stage and to vote");
+}
 QString PhoneCover::count() const { return tr("Phones: %1").arg(m_phones); }
 
 void PhoneCover::retranslate() {
@@ -94,7 +99,8 @@ void PhoneCover::paintEvent(QPaintEvent*) {
     writeOnPhoneCover(painter, QRect(0, top - line, width(), line), heading(), QFont::Normal);
     writeOnPhoneCover(painter, QRect(0, bottom, width(), line * 5 / 4), m_url, QFont::DemiBold);
     writeOnPhoneCover(painter, QRect(0, bottom + line * 5 / 4, width(), line), count(), QFont::Normal);
-    writeOnPhoneCover(painter, QRect(width() * 2 / 3, height() - line * 3 / 4, width() / 3, line / 2), tr("Q hides and shows this code"), QFont::Normal);
+    writeOnPhoneCover(painter, QRect(width() * 2 / 3, height() - line * 3 / 4, width() / 3, line / 2),
+                      tr("Q hides and shows this code"), QFont::Normal);
 }
 
 void PhoneCover::mousePressEvent(QMouseEvent*) { setCovering(false); }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A white sheet over the window with the QR code, its address in letters and the number of phones. Black on white in every theme: cameras want it so.
+// A white sheet over the window with the QR code, its address in letters and the number of phones. Black on white in
+// every theme: cameras want it so.
 #pragma once
 
 #include <QImage>
@@ -15,7 +16,8 @@ public:
     /// `loopback`: the sheet says that no phone can open `url`.
     PhoneCover(QWidget& window, QString url, bool loopback);
 
-    /// While it covers, a click or any key without Ctrl, Alt or Meta takes it away and does nothing else: a clicker makes no step unseen.
+    /// While it covers, a click or any key without Ctrl, Alt or Meta takes it away and does nothing else: a clicker
+    /// makes no step unseen.
     void setCovering(bool on);
     void setPhones(int phones);
 

@@ -17,7 +17,12 @@ constexpr int kPhoneAddressRole = Qt::UserRole, kPhoneInterfaceRole = Qt::UserRo
 }  // namespace
 
 PhoneDialog::PhoneDialog(QWidget* parent)
-    : QDialog(parent), m_heading(new QLabel), m_list(new QListWidget), m_sentence(new QLabel), m_buttons(new QDialogButtonBox(QDialogButtonBox::Cancel)), m_start(m_buttons->addButton(QString(), QDialogButtonBox::AcceptRole)) {
+    : QDialog(parent),
+      m_heading(new QLabel),
+      m_list(new QListWidget),
+      m_sentence(new QLabel),
+      m_buttons(new QDialogButtonBox(QDialogButtonBox::Cancel)),
+      m_start(m_buttons->addButton(QString(), QDialogButtonBox::AcceptRole)) {
     m_start->setObjectName(QStringLiteral("phoneStart"));
     m_start->setDefault(true);
     const auto add = [this](const QHostAddress& address, const QString& name) {
@@ -29,7 +34,8 @@ PhoneDialog::PhoneDialog(QWidget* parent)
     for (const QNetworkInterface& card : QNetworkInterface::allInterfaces()) {
         if (!card.flags().testFlags(QNetworkInterface::IsUp | QNetworkInterface::IsRunning)) continue;
         for (const QNetworkAddressEntry& entry : card.addressEntries())
-            if (entry.ip().protocol() == QAbstractSocket::IPv4Protocol && !entry.ip().isLoopback()) add(entry.ip(), card.humanReadableName());
+            if (entry.ip().protocol() == QAbstractSocket::IPv4Protocol && !entry.ip().isLoopback())
+                add(entry.ip(), card.humanReadableName());
     }
     m_list->setCurrentRow(0);
     m_list->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
@@ -52,7 +58,9 @@ PhoneDialog::PhoneDialog(QWidget* parent)
     retranslate();
 }
 
-QHostAddress PhoneDialog::address() const { return QHostAddress(m_list->currentIndex().data(kPhoneAddressRole).toString()); }
+QHostAddress PhoneDialog::address() const {
+    return QHostAddress(m_list->currentIndex().data(kPhoneAddressRole).toString());
+}
 
 void PhoneDialog::sayFailed() {
     m_failed = true;
@@ -83,9 +91,17 @@ void PhoneDialog::retranslate() {
         item.setText(tr("%1: %2").arg(name, item.data(kPhoneAddressRole).toString()));
     }
     const QString where = address().toString();
-    if (m_failed) m_sentence->setText(tr("No port can be opened on %1: choose another address, or close the program that uses the ports.").arg(where));
-    else if (address().isLoopback()) m_sentence->setText(tr("Only a browser on this computer can see the stage, its sentence and the question, and vote; no phone can."));
-    else m_sentence->setText(tr("Anybody who can reach %1 and has the QR code can see the stage, its sentence and the question, unencrypted, and vote.").arg(where));
+    if (m_failed)
+        m_sentence->setText(
+            tr("No port can be opened on %1: choose another address, or close the program that uses the ports.")
+                .arg(where));
+    else if (address().isLoopback())
+        m_sentence->setText(tr(
+            "Only a browser on this computer can see the stage, its sentence and the question, and vote; no phone can."));
+    else
+        m_sentence->setText(
+            tr("Anybody who can reach %1 and has the QR code can see the stage, its sentence and the question, unencrypted, and vote.")
+                .arg(where));
     m_list->setAccessibleDescription(m_sentence->text());
 }
 

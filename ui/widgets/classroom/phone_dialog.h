@@ -16,7 +16,8 @@ class PhoneDialog : public QDialog {
     Q_OBJECT
 
 public:
-    /// Lists the IPv4 addresses of the interfaces that are up. It begins at "this computer only": Enter alone opens nothing to a network.
+    /// Lists the IPv4 addresses of the interfaces that are up. It begins at "this computer only": Enter alone opens
+    /// nothing to a network.
     explicit PhoneDialog(QWidget* parent);
 
     /// Nothing can listen on the chosen address: the dialog stays, for another one.

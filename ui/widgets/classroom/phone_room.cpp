@@ -19,15 +19,29 @@
 
 namespace zab {
 
-PhoneRoom::PhoneRoom(Shell& shell) : QObject(&shell), m_appearance(shell.bench.appearance), m_window(shell.window), m_picture(&shell.frame.viewArea()) {
+PhoneRoom::PhoneRoom(Shell& shell)
+    : QObject(&shell),
+      m_appearance(shell.bench.appearance),
+      m_window(shell.window),
+      m_picture(&shell.frame.viewArea()) {
     const Workbench& bench = shell.bench;
-    m_switch = shell.actions.add({.id = "phones", .label = QT_TRANSLATE_NOOP("Shell", "Let phones join…"), .tip = QT_TRANSLATE_NOOP("Shell", "The phones of the class show the view and vote. You choose the network first."),
-                                  .menu = {"tools", 3}, .isOnViewMenu = true}, {});
+    m_switch = shell.actions.add(
+        {.id = "phones",
+         .label = QT_TRANSLATE_NOOP("Shell", "Let phones join…"),
+         .tip = QT_TRANSLATE_NOOP("Shell",
+                                  "The phones of the class show the view and vote. You choose the network first."),
+         .menu = {"tools", 3},
+         .isOnViewMenu = true},
+        {});
     m_switch->setCheckable(true);
     connect(m_switch, &QAction::toggled, this, [this](bool on) { on ? askForAddress() : stop(); });
-    m_showCode = shell.actions.add({.id = "phones.code", .label = QT_TRANSLATE_NOOP("Shell", "Show the QR code"), .keys = "Q", .menu = {"tools", 4}}, [this] {
-        if (m_cover) m_cover->setCovering(m_cover->isHidden());
-    });
+    m_showCode = shell.actions.add({.id = "phones.code",
+                                    .label = QT_TRANSLATE_NOOP("Shell", "Show the QR code"),
+                                    .keys = "Q",
+                                    .menu = {"tools", 4}},
+                                   [this] {
+                                       if (m_cover) m_cover->setCovering(m_cover->isHidden());
+                                   });
     m_showCode->setEnabled(false);
     m_grabTimer.setSingleShot(true);
     connect(&m_grabTimer, &QTimer::timeout, this, &PhoneRoom::grab);
@@ -130,7 +144,8 @@ bool PhoneRoom::wantsPicture() const { return m_stale && m_server && m_picture &
 
 void PhoneRoom::grabSoon() {
     if (!wantsPicture() || m_grabTimer.isActive()) return;
-    m_grabTimer.start(m_sinceGrab.isValid() ? int(std::max<qint64>(0, m_server->picturePause().count() - m_sinceGrab.elapsed())) : 0);
+    m_grabTimer.start(
+        m_sinceGrab.isValid() ? int(std::max<qint64>(0, m_server->picturePause().count() - m_sinceGrab.elapsed())) : 0);
 }
 
 void PhoneRoom::grab() {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The phones of a class: they show the stage and the sentence, and vote. No socket exists until the lecturer has chosen an address.
+// The phones of a class: they show the stage and the sentence, and vote. No socket exists until the lecturer has chosen
+// an address.
 #pragma once
 
 #include "ui/phones/phone_question.h"
@@ -32,7 +33,6 @@ public:
     explicit PhoneRoom(Shell& shell);
     ~PhoneRoom() override;
 
-
     // These may be called while off, and with what is set already, which costs a comparison.
     void setQuestion(const PhoneQuestion& question);
     /// The large text below the stage, as plain text.
@@ -46,7 +46,8 @@ public:
     QString url() const;
 
 signals:
-    /// All votes so far, one count for each option. At most ten times a second, so the last ones may come just after the question was closed.
+    /// All votes so far, one count for each option. At most ten times a second, so the last ones may come just after
+    /// the question was closed.
     void voted(quint64 id, std::vector<int> counts);
     void phonesChanged();
 
@@ -71,7 +72,8 @@ private:
     QPointer<PhoneCover> m_cover;
     QPointer<PhoneDialog> m_dialog;
     std::unique_ptr<PhoneServer> m_server;
-    QAction *m_switch = nullptr, *m_showCode = nullptr;  ///< switching off and on again gives another address, and no votes
+    QAction *m_switch = nullptr,
+            *m_showCode = nullptr;  ///< switching off and on again gives another address, and no votes
     PhoneContent m_content;
     PhoneTally m_told;
     QTimer m_grabTimer;

@@ -22,20 +22,30 @@ void placeOn(QWidget& window, QScreen& screen, const QRect& place) {
 
 PresenterScreens::PresenterScreens(Shell& shell, std::function<std::unique_ptr<PresenterWindow>()> make)
     : QObject(&shell), m_shell(shell), m_make(std::move(make)) {
-    shell.actions.add({.id = "presenter", .label = QT_TRANSLATE_NOOP("Shell", "Presenter view"), .tip = QT_TRANSLATE_NOOP("Shell", "Shows notes, the right answer, votes and a clock on your own screen"),
-                       .keys = "F7", .menu = {"tools", 1}, .isChecked = [this] { return isOn(); }},
-                      [this] { setOn(!isOn()); });
-    shell.actions.add({.id = "presenter.swap", .label = QT_TRANSLATE_NOOP("Shell", "Swap the two screens"), .keys = "Shift+F7", .menu = {"tools", 2},
-                       .isEnabled = [&shell] { return shell.mode.state().presenter == WindowState::Presenter::OwnScreen; }},
-                      [this] {
-                          m_swapped = !m_swapped;
-                          arrange();
-                      });
+    shell.actions.add(
+        {.id = "presenter",
+         .label = QT_TRANSLATE_NOOP("Shell", "Presenter view"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Shows notes, the right answer, votes and a clock on your own screen"),
+         .keys = "F7",
+         .menu = {"tools", 1},
+         .isChecked = [this] { return isOn(); }},
+        [this] { setOn(!isOn()); });
+    shell.actions.add(
+        {.id = "presenter.swap",
+         .label = QT_TRANSLATE_NOOP("Shell", "Swap the two screens"),
+         .keys = "Shift+F7",
+         .menu = {"tools", 2},
+         .isEnabled = [&shell] { return shell.mode.state().presenter == WindowState::Presenter::OwnScreen; }},
+        [this] {
+            m_swapped = !m_swapped;
+            arrange();
+        });
     connect(&shell, &Shell::savingSettings, this, [this] {
         if (isOn()) setOn(false);
         setPresenting(false);
     });
-    for (const auto signal : {&QGuiApplication::screenAdded, &QGuiApplication::screenRemoved}) connect(qGuiApp, signal, this, [this] { QTimer::singleShot(0, this, &PresenterScreens::arrange); });
+    for (const auto signal : {&QGuiApplication::screenAdded, &QGuiApplication::screenRemoved})
+        connect(qGuiApp, signal, this, [this] { QTimer::singleShot(0, this, &PresenterScreens::arrange); });
 }
 
 PresenterScreens::~PresenterScreens() = default;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which window goes to which screen: the class's to the projector and the lecturer's to the own one; on one screen the lecturer's is a strip below the stage.
+// Which window goes to which screen: the class's to the projector and the lecturer's to the own one; on one screen the
+// lecturer's is a strip below the stage.
 #pragma once
 
 #include <QAction>
@@ -21,7 +22,6 @@ public:
     /// `make` is called when the lecturer's window is first wanted.
     PresenterScreens(Shell& shell, std::function<std::unique_ptr<PresenterWindow>()> make);
     ~PresenterScreens() override;
-
 
     /// Null until it was wanted.
     PresenterWindow* presenter() const { return m_presenter.get(); }

@@ -26,23 +26,29 @@ PresenterVotes::PresenterVotes(Poll& poll, QWidget& window) : m_poll(poll), m_he
         row.hands->setRange(0, Poll::kMostHands);
         row.hands->setFocusPolicy(Qt::StrongFocus);
         int column = 0;
-        for (QWidget* part : std::initializer_list<QWidget*>{row.text, row.bar, row.votes, row.hands}) grid->addWidget(part, i, column++);
+        for (QWidget* part : std::initializer_list<QWidget*>{row.text, row.bar, row.votes, row.hands})
+            grid->addWidget(part, i, column++);
         fields.push_back(row.hands);
     }
     column()->setSpacing(2);
     column()->addWidget(m_head);
     column()->addLayout(grid);
     column()->addStretch();
-    (new HandCount(poll, window, [&window] { window.setFocus(); }, std::move(fields)))->setParent(this);
+    (new HandCount(
+         poll, window, [&window] { window.setFocus(); }, std::move(fields)))
+        ->setParent(this);
 }
 
 void PresenterVotes::refresh(bool tellsRight, int phones) {
     const Question* question = m_poll.question();
-    m_head->setText((phones > 0 ? tr("Votes: %1 · phones: %2").arg(m_poll.total()).arg(phones) : tr("Votes: %1").arg(m_poll.total())) + tr(" · Enter counts hands, V votes again"));
+    m_head->setText((phones > 0 ? tr("Votes: %1 · phones: %2").arg(m_poll.total()).arg(phones)
+                                : tr("Votes: %1").arg(m_poll.total())) +
+                    tr(" · Enter counts hands, V votes again"));
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         const Row& row = m_rows[i];
         const bool there = question && i < question->choices.size();
-        for (QWidget* part : std::initializer_list<QWidget*>{row.text, row.bar, row.votes, row.hands}) part->setVisible(there);
+        for (QWidget* part : std::initializer_list<QWidget*>{row.text, row.bar, row.votes, row.hands})
+            part->setVisible(there);
         if (!there) continue;
         const QString text = tr("%1. %2").arg(i + 1).arg(lessonText(question->choices[i].text));
         row.text->setText(tellsRight && i == question->right ? QStringLiteral("\u2713 ") + text : text);

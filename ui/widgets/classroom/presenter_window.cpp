@@ -10,8 +10,8 @@
 #include "ui/widgets/classroom/presenter_votes.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/room_font.h"
-#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/questions/plan_menus.h"
+#include "ui/widgets/shell/actions.h"
 
 #include <QKeyEvent>
 #include <QScrollArea>
@@ -34,8 +34,20 @@ QToolButton* presenterButton(const char* name, QBoxLayout& row, int stretch = 0)
 
 }  // namespace
 
-PresenterWindow::PresenterWindow(const Workbench& bench, QWidget& classWindow, Actions& actions, Poll& poll, PlanMenus& plans)
-    : m_bench(bench), m_poll(poll), m_plans(plans), m_grid(new QGridLayout(this)), m_copy(new ClassCopy(classWindow)), m_votes(new PresenterVotes(poll, *this)), m_notes(makePart("notes")), m_answer(makePart("rightAnswer")), m_next(makePart("nextText")), m_head(makeHead()), m_buttons(makeButtons(actions)), m_column(new QWidget) {
+PresenterWindow::PresenterWindow(const Workbench& bench, QWidget& classWindow, Actions& actions, Poll& poll,
+                                 PlanMenus& plans)
+    : m_bench(bench),
+      m_poll(poll),
+      m_plans(plans),
+      m_grid(new QGridLayout(this)),
+      m_copy(new ClassCopy(classWindow)),
+      m_votes(new PresenterVotes(poll, *this)),
+      m_notes(makePart("notes")),
+      m_answer(makePart("rightAnswer")),
+      m_next(makePart("nextText")),
+      m_head(makeHead()),
+      m_buttons(makeButtons(actions)),
+      m_column(new QWidget) {
     setAttribute(Qt::WA_QuitOnClose, false);
     addActions(classWindow.actions());
     auto* column = new QVBoxLayout(m_column);
@@ -47,7 +59,8 @@ PresenterWindow::PresenterWindow(const Workbench& bench, QWidget& classWindow, A
     tick->start(1000);
     connect(tick, &QTimer::timeout, this, &PresenterWindow::showClocks);
     connect(&actions.action("blank"), &QAction::toggled, m_copy, &ClassCopy::setBlank);
-    connect(&actions.action("blank"), &QAction::toggled, this, [this](bool on) { m_blank->setProperty("blank", on), refresh(); });
+    connect(&actions.action("blank"), &QAction::toggled, this,
+            [this](bool on) { m_blank->setProperty("blank", on), refresh(); });
     connect(&bench.feed, &TraceFeed::progressChanged, this, &PresenterWindow::refresh);
     connect(&poll, &Poll::changed, this, &PresenterWindow::refresh);
     setFolded(false);
@@ -65,7 +78,8 @@ PresenterWindow::Part PresenterWindow::makePart(const char* name) {
     scroll->setWidgetResizable(true);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setFocusPolicy(Qt::TabFocus);
-    scroll->setStyleSheet(QStringLiteral("QScrollArea, QScrollArea > QWidget#qt_scrollarea_viewport { background: transparent; }"));
+    scroll->setStyleSheet(
+        QStringLiteral("QScrollArea, QScrollArea > QWidget#qt_scrollarea_viewport { background: transparent; }"));
     scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     part.card->column()->setSpacing(2);
     part.card->column()->addWidget(part.heading);
@@ -97,7 +111,8 @@ QWidget* PresenterWindow::makeHead() {
         emit m_peek->pressed();
     });
     m_letGo.setSingleShot(true);
-    m_letGo.setInterval(100);  // a key that repeats is let go and pressed again, and X does not always say that it repeats
+    m_letGo.setInterval(
+        100);  // a key that repeats is let go and pressed again, and X does not always say that it repeats
     connect(&m_letGo, &QTimer::timeout, this, [this] {
         qApp->removeEventFilter(this);
         m_peek->setDown(false);
@@ -120,7 +135,9 @@ QWidget* PresenterWindow::makeButtons(Actions& actions) {
     m_on = presenterButton("on", *row, 4);
     m_blank = presenterButton("blank", *row, 2);
     m_on->setProperty("plain", false);
-    for (const auto& [button, action] : {std::pair(m_reset, &actions.action("run.restart")), std::pair(m_back, &actions.action("run.back")), std::pair(m_on, &actions.action("run.next")), std::pair(m_blank, &actions.action("blank"))}) {
+    for (const auto& [button, action] :
+         {std::pair(m_reset, &actions.action("run.restart")), std::pair(m_back, &actions.action("run.back")),
+          std::pair(m_on, &actions.action("run.next")), std::pair(m_blank, &actions.action("blank"))}) {
         connect(button, &QToolButton::clicked, action, &QAction::trigger);
     }
     card->column()->setContentsMargins(4, 3, 4, 3);
@@ -135,12 +152,14 @@ void PresenterWindow::setFolded(bool folded) {
     auto* cards = static_cast<QBoxLayout*>(m_column->layout());
     cards->setDirection(folded ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     cards->removeWidget(m_next.card);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_head, m_copy, m_buttons, m_next.card, m_column}) m_grid->removeWidget(part);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_head, m_copy, m_buttons, m_next.card, m_column})
+        m_grid->removeWidget(part);
     m_grid->setContentsMargins(QMargins(1, 1, 1, 1) * (folded ? 0 : 10));
     m_grid->setSpacing(folded ? 4 : 10);
     m_grid->addWidget(m_copy, 1, 0);
     m_copy->setHidden(folded);
-    for (QToolButton* button : {m_reset, m_back, m_on, m_blank})  // in a window of its own no word moves a button; in the strip none is cut
+    for (QToolButton* button :
+         {m_reset, m_back, m_on, m_blank})  // in a window of its own no word moves a button; in the strip none is cut
         button->setSizePolicy(folded ? QSizePolicy::Minimum : QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_head->setSizePolicy(folded ? QSizePolicy::Ignored : QSizePolicy::Preferred, QSizePolicy::Preferred);
     if (folded) {
@@ -171,13 +190,17 @@ void PresenterWindow::refresh() {
     const LectureCues cues = lectureCuesAt(progress);
     setWindowTitle(tr("Presenter view"));
     setAccessibleName(windowTitle());
-    m_title->setText(progress.branch.tells ? tr("Text %1 of %2 · %3").arg(progress.beat).arg(progress.beats).arg(branchName(progress.branch)) : branchName(progress.branch));
+    m_title->setText(
+        progress.branch.tells
+            ? tr("Text %1 of %2 · %3").arg(progress.beat).arg(progress.beats).arg(branchName(progress.branch))
+            : branchName(progress.branch));
     QStringList notes = cues.notes;
     for (const Phrase& problem : progress.branch.broken) notes.prepend(placedSentence(problem));
     const bool hidesReveal = m_folded && !m_peek->isDown() && m_poll.question() && !m_poll.isRevealed();
     if (hidesReveal) notes = QStringList(tr("Hidden until the answer."));
     m_notes.heading->setText(tr("Notes"));
-    m_notes.text->setText(notes.isEmpty() ? tr("No notes for this text.") : notes.join(m_folded ? QStringLiteral("\n") : QStringLiteral("\n\n")));
+    m_notes.text->setText(notes.isEmpty() ? tr("No notes for this text.")
+                                          : notes.join(m_folded ? QStringLiteral("\n") : QStringLiteral("\n\n")));
     m_next.heading->setText(tr("Next text"));
     if (hidesReveal) m_next.text->setText(tr("Hidden until the answer."));
     else m_next.text->setText(cues.next.isEmpty() ? tr("None. Ctrl+Page Down opens the next lesson.") : cues.next);
@@ -185,8 +208,10 @@ void PresenterWindow::refresh() {
     m_back->setText(m_folded ? tr("Back") : tr("Back (←)"));
     m_on->setText(m_poll.isAtQuestion() && !m_folded ? tr("What happens (PgDn)") : tr("Next (PgDn)"));
     m_blank->setText(m_blank->property("blank").toBool() ? tr("Show (B)") : tr("Blank (B)"));
-    m_peek->setText(m_poll.question() && !m_poll.isRevealed() ? tr("Hold for the answer (I)") : tr("Hold for the notes (I)"));
-    for (const Part& part : {m_notes, m_next}) part.text->parentWidget()->parentWidget()->setAccessibleName(part.heading->text());
+    m_peek->setText(m_poll.question() && !m_poll.isRevealed() ? tr("Hold for the answer (I)")
+                                                              : tr("Hold for the notes (I)"));
+    for (const Part& part : {m_notes, m_next})
+        part.text->parentWidget()->parentWidget()->setAccessibleName(part.heading->text());
     m_peek->setVisible(m_folded);
     m_clock->setToolTip(tr("Starts the clock anew"));
     m_copy->setAccessibleName(tr("What the class sees"));
@@ -203,33 +228,45 @@ void PresenterWindow::showAnswer() {
     const Question* question = m_answer.card->isHidden() ? nullptr : m_poll.question();
     m_answer.heading->setText(tr("Right answer"));
     if (!question) return m_answer.text->clear();
-    m_answer.text->setText(tr("%1. %2").arg(question->right + 1).arg(lessonText(question->choices[question->right].text)) + QLatin1Char('\n') + lessonText(question->reveal));
+    m_answer.text->setText(
+        tr("%1. %2").arg(question->right + 1).arg(lessonText(question->choices[question->right].text)) +
+        QLatin1Char('\n') + lessonText(question->reveal));
 }
 
 /// They only tell: no colour, no blinking.
 void PresenterWindow::showClocks() {
     const int used = m_plans.secondsUsed(), left = m_plans.minutesPlanned() * 60 - used;
     const QString words = left >= 0 ? tr("%1 used · %2 left") : tr("%1 used · %2 over");
-    m_clock->setText(m_plans.minutesPlanned() == 0 ? tr("%1 used").arg(minutesAndSeconds(used)) : words.arg(minutesAndSeconds(used), minutesAndSeconds(std::abs(left))));
-    m_questionClock->setText(m_poll.question() ? tr("This question: %1").arg(minutesAndSeconds(m_sinceQuestion.elapsed() / 1000)) : QString());
+    m_clock->setText(m_plans.minutesPlanned() == 0
+                         ? tr("%1 used").arg(minutesAndSeconds(used))
+                         : words.arg(minutesAndSeconds(used), minutesAndSeconds(std::abs(left))));
+    m_questionClock->setText(m_poll.question()
+                                 ? tr("This question: %1").arg(minutesAndSeconds(m_sinceQuestion.elapsed() / 1000))
+                                 : QString());
     const int beside = std::max(width() / 2, m_buttons->minimumSizeHint().width());
-    int room = m_folded ? width() - beside - m_peek->sizeHint().width() - 60 : INT_MAX;  // a clock goes before a button is cut
-    for (QWidget* clock : std::initializer_list<QWidget*>{m_clock, m_questionClock}) clock->setVisible((room -= clock->sizeHint().width() + 12) >= 0);
+    int room =
+        m_folded ? width() - beside - m_peek->sizeHint().width() - 60 : INT_MAX;  // a clock goes before a button is cut
+    for (QWidget* clock : std::initializer_list<QWidget*>{m_clock, m_questionClock})
+        clock->setVisible((room -= clock->sizeHint().width() + 12) >= 0);
     m_title->setVisible(room >= 4 * fontMetrics().height());
 }
 
 /// It is read standing, from a step away. In a low window the strip is its buttons alone.
 void PresenterWindow::fitLetters() {
-    const QString sheet = m_folded ? QString() : QStringLiteral("* { font-size: %1px; } QLabel#rightAnswer { font-weight: 600; }").arg(std::clamp(height() / 42, 14, 30));
+    const QString sheet = m_folded ? QString()
+                                   : QStringLiteral("* { font-size: %1px; } QLabel#rightAnswer { font-weight: 600; }")
+                                         .arg(std::clamp(height() / 42, 14, 30));
     if (sheet != styleSheet()) setStyleSheet(sheet);
     const bool isLowStrip = m_folded && isLow(*window()), isOneRow = isLowStrip && !m_peek->isDown();
     m_column->setHidden(isOneRow);
     m_next.card->setHidden(isLowStrip && !m_answer.card->isHidden());
     const int lines = m_peek->isDown() && !isLowStrip ? 8 : 3;
     const int row = std::max(m_head->sizeHint().height(), m_buttons->sizeHint().height());
-    const int spare = window()->height() - window()->minimumSizeHint().height() + minimumHeight();  // the window must not outgrow its screen
+    const int spare = window()->height() - window()->minimumSizeHint().height() +
+                      minimumHeight();  // the window must not outgrow its screen
     const int strip = isOneRow ? row : std::clamp(spare, row, row + lines * fontMetrics().lineSpacing() + 40);
-    for (QToolButton* button : {m_reset, m_blank}) button->setHidden(m_folded && width() < 40 * fontMetrics().height());  // they have keys
+    for (QToolButton* button : {m_reset, m_blank})
+        button->setHidden(m_folded && width() < 40 * fontMetrics().height());  // they have keys
     setMinimumHeight(m_folded ? strip : 0);
     setMaximumHeight(m_folded ? strip : QWIDGETSIZE_MAX);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The lecturer's own screen: what the class sees, and all that it must not see yet. Unfolded it is no part of the class's window, not even its child.
+// The lecturer's own screen: what the class sees, and all that it must not see yet. Unfolded it is no part of the
+// class's window, not even its child.
 #pragma once
 
 #include "ui/widgets/shell/workbench.h"
@@ -28,7 +29,8 @@ public:
     /// It has all the keys of `classWindow`.
     PresenterWindow(const Workbench& bench, QWidget& classWindow, Actions& actions, Poll& poll, PlanMenus& plans);
 
-    /// A strip has neither a copy of the class's window nor the votes, which stand right above it, and tells the right answer only while a button or I is down: the class may see that screen too.
+    /// A strip has neither a copy of the class's window nor the votes, which stand right above it, and tells the right
+    /// answer only while a button or I is down: the class may see that screen too.
     void setFolded(bool folded);
     bool isFolded() const { return m_folded; }
     void setPhones(int phones);

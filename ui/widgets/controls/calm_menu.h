@@ -31,7 +31,9 @@ protected:
     }
 
 private:
-    bool look(const QMouseEvent* event) { return m_moved = m_moved || (event->globalPosition().toPoint() - m_openedAt).manhattanLength() > 8; }
+    bool look(const QMouseEvent* event) {
+        return m_moved = m_moved || (event->globalPosition().toPoint() - m_openedAt).manhattanLength() > 8;
+    }
 
     QPoint m_openedAt;
     bool m_moved = false;

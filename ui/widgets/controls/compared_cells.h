@@ -24,7 +24,8 @@ inline std::array<std::shared_ptr<const ClusterView>, 2> comparedViews(const Tra
 /// Yellow under the cells of a ComparedModel that differ: under a style sheet a view ignores Qt::BackgroundRole.
 class ComparedCells : public QStyledItemDelegate {
 public:
-    ComparedCells(const Appearance& appearance, QObject* parent) : QStyledItemDelegate(parent), m_appearance(appearance) {}
+    ComparedCells(const Appearance& appearance, QObject* parent)
+        : QStyledItemDelegate(parent), m_appearance(appearance) {}
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const QVariant differs = index.data(ComparedModel::DiffersRole);

@@ -21,7 +21,9 @@ namespace {
 /// Two colours, so that it is seen on a control of any colour.
 class FocusRing : public QFocusFrame {
 public:
-    FocusRing(QWidget& control, const Appearance& appearance) : QFocusFrame(&control), m_appearance(appearance) { setGeometry(control.rect()); }
+    FocusRing(QWidget& control, const Appearance& appearance) : QFocusFrame(&control), m_appearance(appearance) {
+        setGeometry(control.rect());
+    }
 
 protected:
     void paintEvent(QPaintEvent*) override {
@@ -39,7 +41,8 @@ private:
 
 /// A click leaves the keys with the run, and Tab leaves a table.
 void adoptControl(QWidget& control) {
-    if (qobject_cast<QAbstractButton*>(&control) && control.focusPolicy() != Qt::NoFocus) control.setFocusPolicy(Qt::TabFocus);
+    if (qobject_cast<QAbstractButton*>(&control) && control.focusPolicy() != Qt::NoFocus)
+        control.setFocusPolicy(Qt::TabFocus);
     if (auto* list = qobject_cast<QAbstractItemView*>(&control)) list->setTabKeyNavigation(false);
 }
 
@@ -49,7 +52,8 @@ std::optional<bool> keepsKey(const QWidget& control, int key) {
         case Qt::Key_PageDown:
         case Qt::Key_PageUp: return false;  // a clicker's
         case Qt::Key_Space:
-            if (control.inherits("QAbstractButton")) return !control.inherits("zab::OptionTile");  // the line below it says what Space does
+            if (control.inherits("QAbstractButton"))
+                return !control.inherits("zab::OptionTile");  // the line below it says what Space does
             [[fallthrough]];
         case Qt::Key_B:
         case Qt::Key_Period:
@@ -57,7 +61,8 @@ std::optional<bool> keepsKey(const QWidget& control, int key) {
             break;
         case Qt::Key_Left:
         case Qt::Key_Right:
-            if (control.inherits("QTreeView") || control.inherits("QTabBar") || control.inherits("QSlider")) return true;
+            if (control.inherits("QTreeView") || control.inherits("QTabBar") || control.inherits("QSlider"))
+                return true;
             break;
         case Qt::Key_Home:
             if (control.inherits("QAbstractItemView") || control.inherits("QSlider")) return true;
@@ -97,7 +102,8 @@ std::vector<QWidget*> Keyboard::controls() const {
     std::vector<QWidget*> seen;
     for (QWidget* at = m_window.nextInFocusChain(); at != &m_window; at = at->nextInFocusChain()) {
         const bool takesTab = (at->focusPolicy() & Qt::TabFocus) && !at->focusProxy() && at->isEnabled();
-        if ((takesTab || at == m_window.focusWidget()) && at->isVisible() && at->window() == &m_window && partOf(at)) seen.push_back(at);
+        if ((takesTab || at == m_window.focusWidget()) && at->isVisible() && at->window() == &m_window && partOf(at))
+            seen.push_back(at);
     }
     std::ranges::stable_sort(seen, {}, [this](QWidget* control) {
         const QPoint place = partOf(control)->mapTo(&m_window, QPoint());
@@ -133,24 +139,31 @@ void Keyboard::toNextPart(bool forward) {
 void Keyboard::enter(QWidget* part) {
     QList<QWidget*> inside = part->findChildren<QWidget*>();
     inside << part;
-    inside.removeIf([](const QWidget* w) { return !(w->focusPolicy() & Qt::TabFocus) || !w->isEnabled() || !w->isVisible(); });
+    inside.removeIf(
+        [](const QWidget* w) { return !(w->focusPolicy() & Qt::TabFocus) || !w->isEnabled() || !w->isVisible(); });
     if (inside.isEmpty()) return;
-    const auto smaller = [](const QWidget* a, const QWidget* b) { return a->width() * a->height() * 1.1 < b->width() * b->height(); };  // of options the first
+    const auto smaller = [](const QWidget* a, const QWidget* b) {
+        return a->width() * a->height() * 1.1 < b->width() * b->height();
+    };  // of options the first
     QWidget* control = *std::max_element(inside.begin(), inside.end(), smaller);
-    if (control->inherits("QAbstractButton") || control->inherits("QTabBar") || control->inherits("QSlider")) control = inside.front();
+    if (control->inherits("QAbstractButton") || control->inherits("QTabBar") || control->inherits("QSlider"))
+        control = inside.front();
     control->setFocus(Qt::ShortcutFocusReason);
 }
 
 void Keyboard::onFocusIn(QWidget& control, const QFocusEvent& event) {
     if (m_ring && m_ring->parentWidget() == &control) return;  // back from a menu or another window
     delete m_ring;
-    const bool byKey = event.reason() == Qt::TabFocusReason || event.reason() == Qt::BacktabFocusReason || event.reason() == Qt::ShortcutFocusReason;
+    const bool byKey = event.reason() == Qt::TabFocusReason || event.reason() == Qt::BacktabFocusReason ||
+                       event.reason() == Qt::ShortcutFocusReason;
     if (control.inherits("zab::StageView") || !(byKey || control.focusPolicy() == Qt::TabFocus)) return;
     m_ring = new FocusRing(control, m_appearance);
     m_ring->show();
     // The arrows begin at the rows that are seen, not at the first of a million.
-    if (auto* list = qobject_cast<QAbstractItemView*>(&control); list && list->selectionModel() && !list->currentIndex().isValid())
-        list->selectionModel()->setCurrentIndex(list->indexAt({1, list->viewport()->height() / 2}), QItemSelectionModel::NoUpdate);
+    if (auto* list = qobject_cast<QAbstractItemView*>(&control);
+        list && list->selectionModel() && !list->currentIndex().isValid())
+        list->selectionModel()->setCurrentIndex(list->indexAt({1, list->viewport()->height() / 2}),
+                                                QItemSelectionModel::NoUpdate);
 }
 
 bool Keyboard::eventFilter(QObject* watched, QEvent* event) {
@@ -165,7 +178,8 @@ bool Keyboard::eventFilter(QObject* watched, QEvent* event) {
             if (m_ring && m_ring->parentWidget() == &control) m_ring->resize(control.size());
             break;
         case QEvent::ShortcutOverride:
-            // After a file dialog that closed with its completions open, Qt 6.4 takes no window for active, and tells nobody of the focus.
+            // After a file dialog that closed with its completions open, Qt 6.4 takes no window for active, and tells
+            // nobody of the focus.
             if (!QApplication::activeWindow() && QGuiApplication::focusWindow() == m_window.windowHandle()) {
                 QT_IGNORE_DEPRECATIONS(QApplication::setActiveWindow(&m_window);)
             }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The rules of the keyboard, for every control of the window and its dialogs: what takes the focus, how that is seen, and
-// which keys a control may keep from the run. No control has to know them.
+// The rules of the keyboard, for every control of the window and its dialogs: what takes the focus, how that is seen,
+// and which keys a control may keep from the run. No control has to know them.
 #pragma once
 
 #include <QPointer>

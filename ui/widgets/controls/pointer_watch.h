@@ -15,14 +15,16 @@ namespace zab {
 /// Lives as long as the widget.
 class PointerWatch : public QObject {
 public:
-    PointerWatch(QWidget& widget, Lens& lens, std::function<Selection(QPoint)> thingAt) : QObject(&widget), m_lens(&lens), m_thingAt(std::move(thingAt)) {
+    PointerWatch(QWidget& widget, Lens& lens, std::function<Selection(QPoint)> thingAt)
+        : QObject(&widget), m_lens(&lens), m_thingAt(std::move(thingAt)) {
         widget.setMouseTracking(true);
         widget.installEventFilter(this);
     }
 
 protected:
     bool eventFilter(QObject*, QEvent* event) override {
-        if (m_lens && event->type() == QEvent::MouseMove) m_lens->pointAt(m_thingAt(static_cast<QMouseEvent*>(event)->pos()));
+        if (m_lens && event->type() == QEvent::MouseMove)
+            m_lens->pointAt(m_thingAt(static_cast<QMouseEvent*>(event)->pos()));
         if (m_lens && event->type() == QEvent::Leave) m_lens->pointAt({});
         return false;
     }

@@ -15,7 +15,8 @@ void paintPropertyMark(QPainter& painter, const QRectF& box, bool holds, const T
     painter.setBrush(theme.color(holds ? Ink::Leading : Ink::Down));
     if (holds) painter.drawEllipse(c, r * 0.86, r * 0.86);
     else painter.drawPolygon(QPolygonF{at(0, -1.1), at(1.1, 0), at(0, 1.1), at(-1.1, 0)});
-    painter.setPen(QPen(theme.color(holds ? Ink::OnLeading : Ink::OnDown), std::max(1.3, r * 0.22), Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setPen(QPen(theme.color(holds ? Ink::OnLeading : Ink::OnDown), std::max(1.3, r * 0.22), Qt::SolidLine,
+                        Qt::RoundCap, Qt::RoundJoin));
     if (holds) painter.drawPolyline(QPolygonF{at(-0.38, 0.04), at(-0.1, 0.32), at(0.42, -0.32)});
     else painter.drawLines({QLineF(at(-0.34, -0.34), at(0.34, 0.34)), QLineF(at(-0.34, 0.34), at(0.34, -0.34))});
     painter.restore();

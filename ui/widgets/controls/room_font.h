@@ -15,10 +15,12 @@ namespace zab {
 /// A small screen at a large scale or with large letters: whatever can give way to the stage does.
 inline bool isLow(const QWidget& window) { return window.height() < 46 * QFontInfo(QApplication::font()).pixelSize(); }
 
-/// In projector mode `part` and all in it get letters of a fortieth of the height of `window`. `sheet`: further style of its own.
+/// In projector mode `part` and all in it get letters of a fortieth of the height of `window`. `sheet`: further style
+/// of its own.
 inline void setRoomFont(QWidget& part, const Theme& theme, const QWidget& window, QString sheet = {}) {
     const int usual = QFontInfo(QApplication::font()).pixelSize();
-    sheet += QStringLiteral("* { font-size: %1px; }").arg(theme.projector() ? std::max(usual, (window.height() + 39) / 40) : usual);
+    sheet += QStringLiteral("* { font-size: %1px; }")
+                 .arg(theme.projector() ? std::max(usual, (window.height() + 39) / 40) : usual);
     if (sheet != part.styleSheet()) part.setStyleSheet(sheet);
 }
 

@@ -10,7 +10,8 @@
 
 namespace zab {
 
-void askWhereToSave(QWidget& window, const QString& title, const QString& proposal, const QString& ending, const std::function<void(const QString&)>& then) {
+void askWhereToSave(QWidget& window, const QString& title, const QString& proposal, const QString& ending,
+                    const std::function<void(const QString&)>& then) {
     auto* dialog = new QFileDialog(&window, title);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
@@ -30,8 +31,10 @@ void askToReplace(QWidget& window, const QStringList& paths, const std::function
     for (const QString& path : paths)
         if (QFileInfo::exists(path)) there << QFileInfo(path).fileName();
     if (there.isEmpty()) return then();
-    const QString question = QCoreApplication::translate("File", "This folder already has %1. Replace?").arg(listText(there));
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Yes | QMessageBox::Cancel, &window);
+    const QString question =
+        QCoreApplication::translate("File", "This folder already has %1. Replace?").arg(listText(there));
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question,
+                                QMessageBox::Yes | QMessageBox::Cancel, &window);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->button(QMessageBox::Yes)->setText(QCoreApplication::translate("File", "Replace"));

@@ -10,9 +10,10 @@ class QWidget;
 
 namespace zab {
 
-/// `proposal`: a name or a path. `then` gets a path with that ending ("lab"), also where the typed name has a dot of its own; a person has agreed if it replaces a file.
-/// Without an ending the name stays as it is typed.
-void askWhereToSave(QWidget& window, const QString& title, const QString& proposal, const QString& ending, const std::function<void(const QString&)>& then);
+/// `proposal`: a name or a path. `then` gets a path with that ending ("lab"), also where the typed name has a dot of
+/// its own; a person has agreed if it replaces a file. Without an ending the name stays as it is typed.
+void askWhereToSave(QWidget& window, const QString& title, const QString& proposal, const QString& ending,
+                    const std::function<void(const QString&)>& then);
 
 /// Calls `then` at once if none of these files is there.
 void askToReplace(QWidget& window, const QStringList& paths, const std::function<void()>& then);

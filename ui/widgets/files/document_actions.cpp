@@ -6,9 +6,9 @@
 #include "ui/text/branch_words.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/shell/shell.h"
 #include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/shell/documents.h"
+#include "ui/widgets/shell/shell.h"
 
 #include <QAbstractButton>
 #include <QAction>
@@ -21,9 +21,14 @@ namespace zab {
 DocumentActions::DocumentActions(Shell& shell)
     : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_documents(shell.documents), m_window(shell.window) {
     Actions& actions = shell.actions;
-    actions.add({.id = "file.new", .label = QT_TRANSLATE_NOOP("Shell", "New document"), .tip = QT_TRANSLATE_NOOP("Shell", "Closes the lesson and all branches"), .menu = {"file", 10}},
+    actions.add({.id = "file.new",
+                 .label = QT_TRANSLATE_NOOP("Shell", "New document"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Closes the lesson and all branches"),
+                 .menu = {"file", 10}},
                 [this] { m_documents.startAnew(); });
-    actions.add({.id = "file.open", .label = QT_TRANSLATE_NOOP("Shell", "Open…"), .keys = "Ctrl+O", .menu = {"file", 11}}, [this] { openByDialog(); });
+    actions.add(
+        {.id = "file.open", .label = QT_TRANSLATE_NOOP("Shell", "Open…"), .keys = "Ctrl+O", .menu = {"file", 11}},
+        [this] { openByDialog(); });
     actions.addMenu({"file.recent", QT_TRANSLATE_NOOP("Shell", "Open recent"), {"file", 12}, [this] {
                          std::vector<MenuEntry> entries;
                          for (const QString& path : m_documents.recentFiles())
@@ -31,18 +36,28 @@ DocumentActions::DocumentActions(Shell& shell)
                          if (entries.empty()) entries.push_back({tr("No recent files")});
                          return entries;
                      }});
-    actions.add({.id = "file.save", .label = QT_TRANSLATE_NOOP("Shell", "Save"), .tip = QT_TRANSLATE_NOOP("Shell", "Saves the lesson with all branches, bookmarks and votes as one .lab file"),
-                 .keys = "Ctrl+S", .menu = {"file", 20}},
-                [this] { saveThen(false, {}); });
-    actions.add({.id = "file.saveAs", .label = QT_TRANSLATE_NOOP("Shell", "Save as…"), .keys = "Ctrl+Shift+S", .menu = {"file", 21}}, [this] { saveThen(true, {}); });
+    actions.add(
+        {.id = "file.save",
+         .label = QT_TRANSLATE_NOOP("Shell", "Save"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Saves the lesson with all branches, bookmarks and votes as one .lab file"),
+         .keys = "Ctrl+S",
+         .menu = {"file", 20}},
+        [this] { saveThen(false, {}); });
+    actions.add({.id = "file.saveAs",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Save as…"),
+                 .keys = "Ctrl+Shift+S",
+                 .menu = {"file", 21}},
+                [this] { saveThen(true, {}); });
     connect(&m_bench.appearance, &Appearance::languageChanged, this, &DocumentActions::offerOrphan);
     m_documents.setGuard([this](const std::function<void()>& then) { askToSave(then); });
 }
 
 void DocumentActions::openByDialog() {
-    auto* dialog = new QFileDialog(&m_window, tr("Open a document, a lesson or a script"), QFileInfo(m_documents.recentFiles().value(0)).path());
+    auto* dialog = new QFileDialog(&m_window, tr("Open a document, a lesson or a script"),
+                                   QFileInfo(m_documents.recentFiles().value(0)).path());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setNameFilters({tr("ZabLab files (*.lab)"), tr("ZooKeeper configuration (*.cfg *.properties)"), tr("All files (*)")});
+    dialog->setNameFilters(
+        {tr("ZabLab files (*.lab)"), tr("ZooKeeper configuration (*.cfg *.properties)"), tr("All files (*)")});
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) { m_documents.open(path); });
     dialog->open();
@@ -50,15 +65,20 @@ void DocumentActions::openByDialog() {
 
 void DocumentActions::saveThen(bool asksForName, const std::function<void()>& then) {
     const QString path = m_documents.path();
-    if (!asksForName && !path.isEmpty()) return m_documents.hasChangedOnDisk() ? askToWriteOver(then) : m_documents.save(path, then);
+    if (!asksForName && !path.isEmpty())
+        return m_documents.hasChangedOnDisk() ? askToWriteOver(then) : m_documents.save(path, then);
     const QString name = tr("lecture-%1").arg(QDate::currentDate().toString(Qt::ISODate)) + QLatin1String(".lab");
-    const QString proposal = path.isEmpty() ? QDir(QFileInfo(m_documents.recentFiles().value(0)).path()).absoluteFilePath(name) : path;
-    askWhereToSave(m_window, tr("Save the lesson with its futures, notes and votes"), proposal, QStringLiteral("lab"), [this, then](const QString& chosen) { m_documents.save(chosen, then); });
+    const QString proposal =
+        path.isEmpty() ? QDir(QFileInfo(m_documents.recentFiles().value(0)).path()).absoluteFilePath(name) : path;
+    askWhereToSave(m_window, tr("Save the lesson with its futures, notes and votes"), proposal, QStringLiteral("lab"),
+                   [this, then](const QString& chosen) { m_documents.save(chosen, then); });
 }
 
 void DocumentActions::askToWriteOver(const std::function<void()>& then) {
-    const QString question = tr("Another program has changed %1. If you replace the file, those changes are lost.").arg(QFileInfo(m_documents.path()).fileName());
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Save | QMessageBox::Yes | QMessageBox::Cancel, &m_window);
+    const QString question = tr("Another program has changed %1. If you replace the file, those changes are lost.")
+                                 .arg(QFileInfo(m_documents.path()).fileName());
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question,
+                                QMessageBox::Save | QMessageBox::Yes | QMessageBox::Cancel, &m_window);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->button(QMessageBox::Save)->setText(tr("Save as…"));
@@ -74,8 +94,10 @@ void DocumentActions::askToWriteOver(const std::function<void()>& then) {
 
 void DocumentActions::askToSave(const std::function<void()>& then) {
     const QString name = QFileInfo(m_documents.path()).fileName();
-    const QString question = name.isEmpty() ? tr("Save your runs, notes and votes? They are not in any file yet.") : tr("Save the changes to %1?").arg(name);
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question, QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
+    const QString question = name.isEmpty() ? tr("Save your runs, notes and votes? They are not in any file yet.")
+                                            : tr("Save the changes to %1?").arg(name);
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question,
+                                QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->button(QMessageBox::Discard)->setText(tr("Do&n't save"));
@@ -90,11 +112,14 @@ void DocumentActions::askToSave(const std::function<void()>& then) {
 void DocumentActions::keepJournal(const QString& folder) {
     m_journal = std::make_unique<Journal>(folder);
     m_bench.client.post(KeepJournal{m_journal->writerFor(m_documents.path(), m_documents.knownAt())});
-    connect(&m_documents, &Documents::stateChanged, this, [this, file = std::pair(m_documents.path(), m_documents.knownAt())]() mutable {
-        const std::pair now(m_documents.path(), m_documents.knownAt());
-        if (std::exchange(file, now) == now) return;
-        QTimer::singleShot(0, this, [this, write = m_journal->writerFor(now.first, now.second)] { m_bench.client.post(KeepJournal{write}); });  // behind the request that opens it
-    });
+    connect(&m_documents, &Documents::stateChanged, this,
+            [this, file = std::pair(m_documents.path(), m_documents.knownAt())]() mutable {
+                const std::pair now(m_documents.path(), m_documents.knownAt());
+                if (std::exchange(file, now) == now) return;
+                QTimer::singleShot(0, this, [this, write = m_journal->writerFor(now.first, now.second)] {
+                    m_bench.client.post(KeepJournal{write});
+                });  // behind the request that opens it
+            });
     m_orphans = m_journal->orphans(tr("Your lesson in the making").toStdString());
     offerOrphan();
     connect(&m_bench.feed, &TraceFeed::batchArrived, this, [this, folder] { watchJournal(folder); });
@@ -104,7 +129,11 @@ void DocumentActions::keepJournal(const QString& folder) {
 void DocumentActions::watchJournal(const QString& folder) {
     const bool fails = !m_journal->works() && m_orphans.empty();  // an offer is not pushed aside
     if (!std::exchange(m_journalFails, fails) && fails)
-        m_shell.messages.post({"journal", tr("The folder %1 cannot be written. If ZabLab ends unexpectedly, what you have not saved is lost.").arg(QDir::toNativeSeparators(folder)), UserMessage::Level::Problem});
+        m_shell.messages.post(
+            {"journal",
+             tr("The folder %1 cannot be written. If ZabLab ends unexpectedly, what you have not saved is lost.")
+                 .arg(QDir::toNativeSeparators(folder)),
+             UserMessage::Level::Problem});
 }
 
 void DocumentActions::noteDraft(const std::string& lesson) {
@@ -114,7 +143,8 @@ void DocumentActions::noteDraft(const std::string& lesson) {
 void DocumentActions::offerOrphan() {
     if (m_orphans.empty()) return m_shell.messages.withdraw("recovery");
     const Journal::Orphan& orphan = m_orphans.front();
-    const QString name = orphan.path.isEmpty() ? branchName(orphan.document.futures.front().info) : QFileInfo(orphan.path).fileName();
+    const QString name =
+        orphan.path.isEmpty() ? branchName(orphan.document.futures.front().info) : QFileInfo(orphan.path).fileName();
     const QString when = QLocale().toString(orphan.writtenAt(), QStringLiteral("yyyy-MM-dd HH:mm"));
     const auto discard = [this] {
         m_orphans.front().discard();
@@ -122,7 +152,12 @@ void DocumentActions::offerOrphan() {
         offerOrphan();
     };
     const auto bringBack = [this] { m_documents.isModified() ? askToSave([this] { recover(); }) : recover(); };
-    m_shell.messages.post({.owner = "recovery", .text = filled(tr("ZabLab ended unexpectedly (%1). It has kept “%2” as you left it."), {when, name.left(100)}), .level = UserMessage::Level::Problem, .offers = {{tr("Recover"), bringBack}, {tr("Discard"), discard}}, .takesFocus = true});
+    m_shell.messages.post(
+        {.owner = "recovery",
+         .text = filled(tr("ZabLab ended unexpectedly (%1). It has kept “%2” as you left it."), {when, name.left(100)}),
+         .level = UserMessage::Level::Problem,
+         .offers = {{tr("Recover"), bringBack}, {tr("Discard"), discard}},
+         .takesFocus = true});
 }
 
 void DocumentActions::recover() {
@@ -133,7 +168,9 @@ void DocumentActions::recover() {
     const auto discard = [this, orphan](const QByteArray&) {
         if (m_journal->works()) orphan.discard();
     };
-    QTimer::singleShot(0, this, [this, discard] { m_documents.fetchText(discard); });  // by then this program's journal has it, if there is room
+    QTimer::singleShot(0, this, [this, discard] {
+        m_documents.fetchText(discard);
+    });  // by then this program's journal has it, if there is room
     offerOrphan();
 }
 

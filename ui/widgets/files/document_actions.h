@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// New, open, save and save as; the question before changes are lost; and the journal, with the offer of what it has kept.
+// New, open, save and save as; the question before changes are lost; and the journal, with the offer of what it has
+// kept.
 #pragma once
 
 #include "ui/bridge/journal.h"

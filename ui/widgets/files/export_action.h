@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// File > Export. The program zab does the work, on the text of the document: the window goes on meanwhile, and keeps its language while zab writes both.
+// File > Export. The program zab does the work, on the text of the document: the window goes on meanwhile, and keeps
+// its language while zab writes both.
 #pragma once
 
 #include "ui/widgets/files/export_dialog.h"
@@ -19,7 +20,6 @@ public:
     explicit ExportAction(Shell& shell);
     /// Ends an export that is not done; nothing is written then.
     ~ExportAction() override;
-
 
     void start(const ExportDialog::Choice& choice, const QString& path);
 

@@ -24,24 +24,55 @@ struct ExportKind {
 
 /// By ExportDialog::Choice::Kind.
 constexpr ExportKind kExportKinds[] = {
-    {QT_TRANSLATE_NOOP("zab::ExportDialog", "The lecture as a web page"), QT_TRANSLATE_NOOP("zab::ExportDialog", "One file for your class: every text with its stage, the questions, your futures, notes and votes. In both languages; it runs on a phone and needs no network."), "html"},
-    {QT_TRANSLATE_NOOP("zab::ExportDialog", "A picture of the stage"), QT_TRANSLATE_NOOP("zab::ExportDialog", "This moment as you see it. SVG and PDF stay sharp on a slide, and their text stays text."), "svg png pdf"},
-    {QT_TRANSLATE_NOOP("zab::ExportDialog", "A picture of the time line"), QT_TRANSLATE_NOOP("zab::ExportDialog", "The stretch that the time line shows now, with all its lanes."), "svg png pdf"},
-    {QT_TRANSLATE_NOOP("zab::ExportDialog", "A strip of several moments"), QT_TRANSLATE_NOOP("zab::ExportDialog", "The stage at each text and each mark of a passage, with its sentence. M marks a moment."), "pdf svg png", true},
-    {QT_TRANSLATE_NOOP("zab::ExportDialog", "A film"), QT_TRANSLATE_NOOP("zab::ExportDialog", "A passage in motion, with its sentences. WebM needs the program ffmpeg."), "gif webm", true},
-    {QT_TRANSLATE_NOOP("zab::ExportDialog", "The messages as a sequence"), QT_TRANSLATE_NOOP("zab::ExportDialog", "Who sends what to whom in a passage, for Mermaid or ShiViz to draw."), "mermaid shiviz", true},
-    {QT_TRANSLATE_NOOP("zab::ExportDialog", "The narration as text"), QT_TRANSLATE_NOOP("zab::ExportDialog", "Texts, key moments, answers, votes and notes of the lecture."), "markdown"},
-    {QT_TRANSLATE_NOOP("zab::ExportDialog", "All lessons as a web site"), QT_TRANSLATE_NOOP("zab::ExportDialog", "A folder for any web server: all lessons that come with ZabLab, and the questions that people ask."), "html"},
+    {QT_TRANSLATE_NOOP("zab::ExportDialog", "The lecture as a web page"),
+     QT_TRANSLATE_NOOP(
+         "zab::ExportDialog",
+         "One file for your class: every text with its stage, the questions, your futures, notes and votes. In both languages; it runs on a phone and needs no network."),
+     "html"},
+    {QT_TRANSLATE_NOOP("zab::ExportDialog", "A picture of the stage"),
+     QT_TRANSLATE_NOOP("zab::ExportDialog",
+                       "This moment as you see it. SVG and PDF stay sharp on a slide, and their text stays text."),
+     "svg png pdf"},
+    {QT_TRANSLATE_NOOP("zab::ExportDialog", "A picture of the time line"),
+     QT_TRANSLATE_NOOP("zab::ExportDialog", "The stretch that the time line shows now, with all its lanes."),
+     "svg png pdf"},
+    {QT_TRANSLATE_NOOP("zab::ExportDialog", "A strip of several moments"),
+     QT_TRANSLATE_NOOP("zab::ExportDialog",
+                       "The stage at each text and each mark of a passage, with its sentence. M marks a moment."),
+     "pdf svg png", true},
+    {QT_TRANSLATE_NOOP("zab::ExportDialog", "A film"),
+     QT_TRANSLATE_NOOP("zab::ExportDialog", "A passage in motion, with its sentences. WebM needs the program ffmpeg."),
+     "gif webm", true},
+    {QT_TRANSLATE_NOOP("zab::ExportDialog", "The messages as a sequence"),
+     QT_TRANSLATE_NOOP("zab::ExportDialog", "Who sends what to whom in a passage, for Mermaid or ShiViz to draw."),
+     "mermaid shiviz", true},
+    {QT_TRANSLATE_NOOP("zab::ExportDialog", "The narration as text"),
+     QT_TRANSLATE_NOOP("zab::ExportDialog", "Texts, key moments, answers, votes and notes of the lecture."),
+     "markdown"},
+    {QT_TRANSLATE_NOOP("zab::ExportDialog", "All lessons as a web site"),
+     QT_TRANSLATE_NOOP(
+         "zab::ExportDialog",
+         "A folder for any web server: all lessons that come with ZabLab, and the questions that people ask."),
+     "html"},
 };
 
 struct ExportFormat {
     const char *option, *name, *ending;
 };
-constexpr ExportFormat kExportFormats[] = {{"html", "HTML", "html"}, {"svg", "SVG", "svg"}, {"png", "PNG", "png"}, {"pdf", "PDF", "pdf"}, {"gif", "GIF", "gif"}, {"webm", "WebM", "webm"}, {"mermaid", "Mermaid", "mmd"}, {"shiviz", "ShiViz", "log"}, {"markdown", "Markdown", "md"}};
+constexpr ExportFormat kExportFormats[] = {
+    {"html", "HTML", "html"},      {"svg", "SVG", "svg"},       {"png", "PNG", "png"},
+    {"pdf", "PDF", "pdf"},         {"gif", "GIF", "gif"},       {"webm", "WebM", "webm"},
+    {"mermaid", "Mermaid", "mmd"}, {"shiviz", "ShiViz", "log"}, {"markdown", "Markdown", "md"}};
 
 }  // namespace
 
-ExportDialog::ExportDialog(const Progress& progress, QWidget& window) : QDialog(&window), m_kinds(new QListWidget), m_meaning(new QLabel), m_formats(new QComboBox), m_from(new QComboBox), m_to(new QComboBox) {
+ExportDialog::ExportDialog(const Progress& progress, QWidget& window)
+    : QDialog(&window),
+      m_kinds(new QListWidget),
+      m_meaning(new QLabel),
+      m_formats(new QComboBox),
+      m_from(new QComboBox),
+      m_to(new QComboBox) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Export"));
     for (const ExportKind& kind : kExportKinds) {
@@ -83,11 +114,14 @@ void ExportDialog::fillMoments(const Progress& progress) {
         for (const Statement& statement : progress.branch.script->statements)
             if (const Say* text = progress.branch.tells ? textOf(statement) : nullptr) {
                 ++texts;
-                box->addItem(tr("Text %1: %2").arg(texts).arg(lessonText(text->text).simplified().left(80)), QStringLiteral("text%1").arg(texts));
+                box->addItem(tr("Text %1: %2").arg(texts).arg(lessonText(text->text).simplified().left(80)),
+                             QStringLiteral("text%1").arg(texts));
             }
         for (const Bookmark& mark : progress.branch.bookmarks) {
             ++marks;
-            box->addItem(tr("Mark %1").arg(marks) + QLatin1Char(' ') + QString::fromStdString(mark.note).simplified().left(80), QStringLiteral("mark%1").arg(marks));
+            box->addItem(
+                tr("Mark %1").arg(marks) + QLatin1Char(' ') + QString::fromStdString(mark.note).simplified().left(80),
+                QStringLiteral("mark%1").arg(marks));
         }
         box->addItem(tr("The end"), QStringLiteral("end"));
     }
@@ -96,12 +130,19 @@ void ExportDialog::fillMoments(const Progress& progress) {
 
 void ExportDialog::showKind() {
     const ExportKind& kind = kExportKinds[std::max(0, m_kinds->currentRow())];
-    const bool isOfLecture = m_kinds->currentRow() == static_cast<int>(Choice::Kind::Lecture) || m_kinds->currentRow() == static_cast<int>(Choice::Kind::Narration);
-    m_meaning->setText(isOfLecture ? tr(kind.meaning) + QLatin1Char('\n') + tr("It also has the lessons that you opened earlier, if you voted or marked a moment (M) in them.") : tr(kind.meaning));
+    const bool isOfLecture = m_kinds->currentRow() == static_cast<int>(Choice::Kind::Lecture) ||
+                             m_kinds->currentRow() == static_cast<int>(Choice::Kind::Narration);
+    m_meaning->setText(
+        isOfLecture
+            ? tr(kind.meaning) + QLatin1Char('\n') +
+                  tr("It also has the lessons that you opened earlier, if you voted or marked a moment (M) in them.")
+            : tr(kind.meaning));
     m_formats->clear();
     for (const QByteArray& option : QByteArray(kind.formats).split(' ')) {
-        const auto* format = std::ranges::find_if(kExportFormats, [&](const ExportFormat& f) { return option == f.option; });
-        if (option != "webm" || !QStandardPaths::findExecutable(QStringLiteral("ffmpeg")).isEmpty()) m_formats->addItem(QLatin1String(format->name), static_cast<int>(format - kExportFormats));
+        const auto* format =
+            std::ranges::find_if(kExportFormats, [&](const ExportFormat& f) { return option == f.option; });
+        if (option != "webm" || !QStandardPaths::findExecutable(QStringLiteral("ffmpeg")).isEmpty())
+            m_formats->addItem(QLatin1String(format->name), static_cast<int>(format - kExportFormats));
     }
     m_formats->setEnabled(m_formats->count() > 1);
     for (QComboBox* box : {m_from, m_to}) box->setEnabled(kind.hasPassage);
@@ -109,8 +150,11 @@ void ExportDialog::showKind() {
 
 ExportDialog::Choice ExportDialog::choice() const {
     const ExportFormat& format = kExportFormats[m_formats->currentData().toInt()];
-    const QString passage = m_from->isEnabled() ? m_from->currentData().toString() + QLatin1String("..") + m_to->currentData().toString() : QString();
-    return {static_cast<Choice::Kind>(std::max(0, m_kinds->currentRow())), QLatin1String(format.option), QLatin1String(format.ending), passage};
+    const QString passage =
+        m_from->isEnabled() ? m_from->currentData().toString() + QLatin1String("..") + m_to->currentData().toString()
+                            : QString();
+    return {static_cast<Choice::Kind>(std::max(0, m_kinds->currentRow())), QLatin1String(format.option),
+            QLatin1String(format.ending), passage};
 }
 
 }  // namespace zab

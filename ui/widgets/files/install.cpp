@@ -28,7 +28,9 @@ void installFiles(Shell& shell) {
     auto* files = new DocumentActions(shell);
     new ExportAction(shell);
     new ShareCodes(shell);
-    QAction* quit = shell.actions.add({.id = "quit", .label = QT_TRANSLATE_NOOP("Shell", "Quit"), .keys = "Ctrl+Q", .menu = {"file", 40}}, [&shell] { shell.window.close(); });
+    QAction* quit = shell.actions.add(
+        {.id = "quit", .label = QT_TRANSLATE_NOOP("Shell", "Quit"), .keys = "Ctrl+Q", .menu = {"file", 40}},
+        [&shell] { shell.window.close(); });
     quit->setMenuRole(QAction::QuitRole);
     shell.addQuitGuard([&shell, files](const std::function<void()>& agreed) {
         if (shell.documents.isModified()) files->askToSave(agreed);
@@ -36,7 +38,8 @@ void installFiles(Shell& shell) {
     });
 
     const LessonDraft& draft = shell.part<LessonRecorder>().draft();
-    QObject::connect(&draft, &LessonDraft::changed, files, [files, &draft] { files->noteDraft(draft.hasUnsavedWork() ? draft.text() : std::string()); });
+    QObject::connect(&draft, &LessonDraft::changed, files,
+                     [files, &draft] { files->noteDraft(draft.hasUnsavedWork() ? draft.text() : std::string()); });
     QObject::connect(&shell.documents, &Documents::stateChanged, files, [&shell] { showWindowTitle(shell); });
     QObject::connect(&shell.documents, &Documents::opened, files, [&shell] { showWindowTitle(shell); });
     QObject::connect(&shell, &Shell::refreshed, files, [&shell] { showWindowTitle(shell); });

@@ -13,10 +13,17 @@
 namespace zab {
 
 ShareCodes::ShareCodes(Shell& shell) : QObject(&shell), m_shell(shell) {
-    shell.actions.add({.id = "share.copy", .label = QT_TRANSLATE_NOOP("Shell", "Copy a share code"), .tip = QT_TRANSLATE_NOOP("Shell", "Copies a short text that shows this point of the run in any ZabLab"),
-                       .keys = "Ctrl+C", .menu = {"file", 30}},
-                      [this] { copy(); });
-    shell.actions.add({.id = "share.paste", .label = QT_TRANSLATE_NOOP("Shell", "Paste a share code"), .keys = "Ctrl+V", .menu = {"file", 31}},
+    shell.actions.add(
+        {.id = "share.copy",
+         .label = QT_TRANSLATE_NOOP("Shell", "Copy a share code"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "Copies a short text that shows this point of the run in any ZabLab"),
+         .keys = "Ctrl+C",
+         .menu = {"file", 30}},
+        [this] { copy(); });
+    shell.actions.add({.id = "share.paste",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Paste a share code"),
+                       .keys = "Ctrl+V",
+                       .menu = {"file", 31}},
                       [this] { open(QGuiApplication::clipboard()->text()); });
     shell.window.setAcceptDrops(true);
     shell.window.installEventFilter(this);
@@ -26,9 +33,12 @@ void ShareCodes::copy() {
     const auto take = [this, view = formatView(m_shell.viewState())](SharedMoment moment) {
         moment.view = view;
         const QString code = momentText(moment);
-        if (code.isEmpty()) return m_shell.messages.complain("share", tr("This run is too long for a share code. Save it, and send the file."));
+        if (code.isEmpty())
+            return m_shell.messages.complain("share",
+                                             tr("This run is too long for a share code. Save it, and send the file."));
         QGuiApplication::clipboard()->setText(code);
-        m_shell.messages.confirm(tr("Share code copied: %1 characters. Ctrl+V opens it in any ZabLab.").arg(code.size()));
+        m_shell.messages.confirm(
+            tr("Share code copied: %1 characters. Ctrl+V opens it in any ZabLab.").arg(code.size()));
     };
     m_shell.bench.client.post(FetchMoment{shippedScripts(), take});
 }
@@ -39,8 +49,9 @@ bool ShareCodes::open(const QString& text) {
         m_shell.documents.open(std::move(*moment));
         return true;
     }
-    emit m_shell.documents.failed(hasMoment(text) ? engineSentence(std::get<Phrase>(read))
-                                                  : tr("That text has no share code. A share code begins with “zab1:”, and Ctrl+C copies one."));
+    emit m_shell.documents.failed(
+        hasMoment(text) ? engineSentence(std::get<Phrase>(read))
+                        : tr("That text has no share code. A share code begins with “zab1:”, and Ctrl+C copies one."));
     return false;
 }
 

@@ -28,7 +28,9 @@ const FaqEntry* faqEntryOf(const QTreeWidgetItem* row) {
     return index.isValid() ? &faqEntries()[index.toUInt()] : nullptr;
 }
 
-QColor faqVerdictColor(UsualAnswer verdict, const Theme& theme) { return theme.color(verdict == UsualAnswer::SomeSay ? Ink::TextSoft : Ink::DownText); }
+QColor faqVerdictColor(UsualAnswer verdict, const Theme& theme) {
+    return theme.color(verdict == UsualAnswer::SomeSay ? Ink::TextSoft : Ink::DownText);
+}
 
 QTreeWidgetItem* faqRow(const FaqEntry& entry, const Theme& theme) {
     auto* row = new QTreeWidgetItem(QStringList{faqWords(entry.question), faqVerdictWord(entry.verdict)});
@@ -50,10 +52,14 @@ QTreeWidgetItem* faqHeading(FaqTopic topic, const Theme& theme) {
 
 QString faqAnswerHtml(const FaqEntry& entry, const QString& run, const Theme& theme) {
     const auto words = [](const char* text) { return faqWords(text).toHtmlEscaped(); };
-    QString html = QStringLiteral("<p><big><b>%1</b></big></p><p><big>%2</big></p>").arg(words(entry.question), words(entry.answer));
+    QString html = QStringLiteral("<p><big><b>%1</b></big></p><p><big>%2</big></p>")
+                       .arg(words(entry.question), words(entry.answer));
     if (entry.verdict != UsualAnswer::Unremarkable)
-        html += QStringLiteral("<p><b style='color: %1'>%2</b><br>%3</p>").arg(theme.color(Ink::DownText).name(), faqVerdictHeading(entry.verdict).toHtmlEscaped(), words(entry.usual));
-    return html + QStringLiteral("<p style='color: %1'>%2</p>").arg(theme.color(Ink::TextSoft).name(), run.toHtmlEscaped());
+        html += QStringLiteral("<p><b style='color: %1'>%2</b><br>%3</p>")
+                    .arg(theme.color(Ink::DownText).name(), faqVerdictHeading(entry.verdict).toHtmlEscaped(),
+                         words(entry.usual));
+    return html +
+           QStringLiteral("<p style='color: %1'>%2</p>").arg(theme.color(Ink::TextSoft).name(), run.toHtmlEscaped());
 }
 
 }  // namespace
@@ -104,7 +110,8 @@ void FaqPage::build() {
 void FaqPage::connectParts() {
     connect(m_search, &QLineEdit::textChanged, this, [this] { fill(nullptr); });
     connect(m_topics, &QComboBox::currentIndexChanged, this, [this] { fill(m_chosen); });
-    connect(m_list, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem* row) { choose(faqEntryOf(row)); });
+    connect(m_list, &QTreeWidget::currentItemChanged, this,
+            [this](const QTreeWidgetItem* row) { choose(faqEntryOf(row)); });
     connect(m_list, &QTreeWidget::itemDoubleClicked, this, [this](const QTreeWidgetItem* row) {
         if (faqEntryOf(row)) openRun(m_place.answer);
     });
@@ -131,11 +138,13 @@ void FaqPage::dress() {
     const int topic = std::max(0, m_topics->currentIndex());
     m_topics->clear();
     m_topics->addItem(tr("All topics"));
-    for (int i = 0; i < static_cast<int>(FaqTopic::Count_); ++i) m_topics->addItem(faqTopicTitle(static_cast<FaqTopic>(i)));
+    for (int i = 0; i < static_cast<int>(FaqTopic::Count_); ++i)
+        m_topics->addItem(faqTopicTitle(static_cast<FaqTopic>(i)));
     m_topics->setCurrentIndex(topic);
 
     const Theme& theme = m_bench.appearance.theme();
-    const QString sheet = QStringLiteral("QTreeView::item { padding: 2px 8px; } QPushButton#show:enabled { background: %1; color: %2; font-weight: 600; }");
+    const QString sheet = QStringLiteral(
+        "QTreeView::item { padding: 2px 8px; } QPushButton#show:enabled { background: %1; color: %2; font-weight: 600; }");
     setRoomFont(*this, theme, m_window, sheet.arg(theme.color(Ink::Text).name(), theme.color(Ink::Surface).name()));
     fill(m_chosen);
 }
@@ -162,7 +171,8 @@ void FaqPage::fill(const FaqEntry* wanted) {
     const Theme& theme = m_bench.appearance.theme();
     std::vector<const FaqEntry*> found = findFaq(m_search->text(), m_bench.appearance.language());
     const bool nowhere = found.empty(), inOrder = m_search->text().trimmed().isEmpty();
-    if (const int topic = m_topics->currentIndex(); topic > 0) std::erase_if(found, [&](const FaqEntry* e) { return e->topic != static_cast<FaqTopic>(topic - 1); });
+    if (const int topic = m_topics->currentIndex(); topic > 0)
+        std::erase_if(found, [&](const FaqEntry* e) { return e->topic != static_cast<FaqTopic>(topic - 1); });
     m_list->clear();
     QTreeWidgetItem* current = nullptr;
     FaqTopic last = FaqTopic::Count_;
@@ -175,7 +185,8 @@ void FaqPage::fill(const FaqEntry* wanted) {
     }
     if (current) return m_list->setCurrentItem(current);
     choose(nullptr);
-    m_answer->setPlainText(nowhere ? tr("No question has all these words: try fewer, or others.") : tr("No question of this topic has all these words: choose “All topics”."));
+    m_answer->setPlainText(nowhere ? tr("No question has all these words: try fewer, or others.")
+                                   : tr("No question of this topic has all these words: choose “All topics”."));
 }
 
 void FaqPage::choose(const FaqEntry* entry) {
@@ -185,7 +196,8 @@ void FaqPage::choose(const FaqEntry* entry) {
     m_show->setEnabled(m_place.answer > 0);
     m_predict->setEnabled(m_place.question > 0);
     if (!entry) return m_answer->clear();
-    const QString run = script ? tr("Run: %1").arg(QCoreApplication::translate("Lesson", script->title.c_str())) : QString();
+    const QString run =
+        script ? tr("Run: %1").arg(QCoreApplication::translate("Lesson", script->title.c_str())) : QString();
     m_answer->setHtml(faqAnswerHtml(*entry, run, m_bench.appearance.theme()));
     m_answer->setAccessibleDescription(m_answer->toPlainText());
 }
@@ -193,7 +205,8 @@ void FaqPage::choose(const FaqEntry* entry) {
 void FaqPage::openRun(int text) {
     std::optional<Script> script = text > 0 ? faqScript(*m_chosen) : std::nullopt;
     if (!script) return;
-    // A student asks in the middle of a lesson, to which L leads back. Only a file with branches needs the place of the lesson.
+    // A student asks in the middle of a lesson, to which L leads back. Only a file with branches needs the place of the
+    // lesson.
     if (script->others.empty()) m_documents.openBeside(std::move(*script));
     else m_documents.open(m_chosen->path());
     for (int i = 0; i < text; ++i) m_bench.client.nextBeat();
@@ -217,7 +230,8 @@ void FaqPage::keyPressEvent(QKeyEvent* event) {
 /// The arrow keys move in the list while one types.
 bool FaqPage::eventFilter(QObject* watched, QEvent* event) {
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
-    if (key != Qt::Key_Up && key != Qt::Key_Down && key != Qt::Key_PageUp && key != Qt::Key_PageDown) return QWidget::eventFilter(watched, event);
+    if (key != Qt::Key_Up && key != Qt::Key_Down && key != Qt::Key_PageUp && key != Qt::Key_PageDown)
+        return QWidget::eventFilter(watched, event);
     QCoreApplication::sendEvent(m_list, event);
     return true;
 }

@@ -18,14 +18,14 @@ namespace zab {
 
 class Documents;
 
-/// A window of its own, which keeps its search and its question while it is closed. Enter opens the run at the answer, Shift+Enter at its question.
+/// A window of its own, which keeps its search and its question while it is closed. Enter opens the run at the answer,
+/// Shift+Enter at its question.
 class FaqPage : public QWidget {
     Q_OBJECT
 
 public:
     /// Becomes a child of `window`. The parts are made when the page is first opened.
     FaqPage(const Workbench& bench, Documents& documents, QWidget& window);
-
 
     /// With `entry`, one of faqEntries(), at that question; else as it was left.
     void open(const FaqEntry* entry = nullptr);

@@ -23,14 +23,16 @@ QString keysHtml(Actions& actions) {
     for (const Actions::KeyHelp& help : actions.keyHelp()) {
         if (std::exchange(section, help.section) != help.section)
             rows += QStringLiteral("<tr><td colspan='2'><h3>%1</h3></td></tr>").arg(section.toHtmlEscaped());
-        rows += QStringLiteral("<tr><td><b>%1</b></td><td>%2</td></tr>").arg(help.keys.toHtmlEscaped(), help.what.toHtmlEscaped());
+        rows += QStringLiteral("<tr><td><b>%1</b></td><td>%2</td></tr>")
+                    .arg(help.keys.toHtmlEscaped(), help.what.toHtmlEscaped());
     }
     return QStringLiteral("<table cellspacing='0' cellpadding='4'>%1</table>").arg(rows);
 }
 
 QString aboutHtml() {
     const Text purpose(QT_TRANSLATE_NOOP("Shell", "See how ZooKeeper works, one message at a time."));
-    const Text license(QT_TRANSLATE_NOOP("Shell", "Free software under the GNU General Public License, version 3 or later."));
+    const Text license(
+        QT_TRANSLATE_NOOP("Shell", "Free software under the GNU General Public License, version 3 or later."));
     return QStringLiteral("<h3>ZabLab %1</h3><p>%2</p><p>%3</p>")
         .arg(QCoreApplication::applicationVersion(), purpose().toHtmlEscaped(), license().toHtmlEscaped());
 }
@@ -49,7 +51,8 @@ void showHelpText(QWidget& window, const QString& title, const QString& html) {
     column->addWidget(text);
     column->addWidget(buttons);
     text->document()->setTextWidth(window.fontMetrics().averageCharWidth() * 80);
-    const QSize around(text->verticalScrollBar()->sizeHint().width() + 30, buttons->sizeHint().height() + 40), frame(16, 48);
+    const QSize around(text->verticalScrollBar()->sizeHint().width() + 30, buttons->sizeHint().height() + 40),
+        frame(16, 48);
     dialog->resize((text->document()->size().toSize() + around).boundedTo(window.screen()->availableSize() - frame));
     dialog->open();
     buttons->button(QDialogButtonBox::Close)->setDefault(true);
@@ -66,21 +69,40 @@ void openReference(Shell& shell, const QString& section) {
 void installHelp(Shell& shell) {
     Actions& actions = shell.actions;
     auto* faq = new FaqPage(shell.bench, shell.documents, shell.window);
-    actions.add({.id = "faq", .label = QT_TRANSLATE_NOOP("Shell", "Questions people ask"), .tip = QT_TRANSLATE_NOOP("Shell", "Questions from interviews and forums, each answered by a run"),
-                 .keys = "F4", .menu = {"lessons", 40}, .isOnViewMenu = true},
+    actions.add({.id = "faq",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Questions people ask"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Questions from interviews and forums, each answered by a run"),
+                 .keys = "F4",
+                 .menu = {"lessons", 40},
+                 .isOnViewMenu = true},
                 [faq] { faq->open(); });
-    actions.add({.id = "search", .label = QT_TRANSLATE_NOOP("Shell", "Search…"), .tip = QT_TRANSLATE_NOOP("Shell", "Finds lessons, questions, actions, servers, znodes and events"),
-                 .keys = "Ctrl+F", .menu = {"help", 1}, .isOnViewMenu = true},
+    actions.add({.id = "search",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Search…"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Finds lessons, questions, actions, servers, znodes and events"),
+                 .keys = "Ctrl+F",
+                 .menu = {"help", 1},
+                 .isOnViewMenu = true},
                 [&shell] { (new SearchDialog(shell))->open(); });
-    actions.add({.id = "help.reference", .label = QT_TRANSLATE_NOOP("Shell", "How ZooKeeper works"), .keys = "F3", .menu = {"help", 10}}, [&shell] { openReference(shell, {}); });
-    actions.add({.id = "help.legend", .label = QT_TRANSLATE_NOOP("Shell", "Legend"), .tip = QT_TRANSLATE_NOOP("Shell", "What the colors and symbols mean"), .keys = "F2", .menu = {"help", 11}},
+    actions.add({.id = "help.reference",
+                 .label = QT_TRANSLATE_NOOP("Shell", "How ZooKeeper works"),
+                 .keys = "F3",
+                 .menu = {"help", 10}},
+                [&shell] { openReference(shell, {}); });
+    actions.add({.id = "help.legend",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Legend"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "What the colors and symbols mean"),
+                 .keys = "F2",
+                 .menu = {"help", 11}},
                 [&shell] { (new LegendDialog(shell.bench.appearance.theme(), &shell.window))->open(); });
-    actions.add({.id = "help.keys", .label = QT_TRANSLATE_NOOP("Shell", "Keys"), .keys = "F1", .menu = {"help", 12}},
-                [&shell] { showHelpText(shell.window, shell.actions.action("help.keys").text(), keysHtml(shell.actions)); });
-    QAction* about = actions.add({.id = "help.about", .label = QT_TRANSLATE_NOOP("Shell", "About ZabLab"), .menu = {"help", 20}},
-                                 [&shell] { showHelpText(shell.window, shell.actions.action("help.about").text(), aboutHtml()); });
+    actions.add(
+        {.id = "help.keys", .label = QT_TRANSLATE_NOOP("Shell", "Keys"), .keys = "F1", .menu = {"help", 12}},
+        [&shell] { showHelpText(shell.window, shell.actions.action("help.keys").text(), keysHtml(shell.actions)); });
+    QAction* about =
+        actions.add({.id = "help.about", .label = QT_TRANSLATE_NOOP("Shell", "About ZabLab"), .menu = {"help", 20}},
+                    [&shell] { showHelpText(shell.window, shell.actions.action("help.about").text(), aboutHtml()); });
     about->setMenuRole(QAction::AboutRole);
-    QObject::connect(&shell.part<DetailsPanel>(), &DetailsPanel::sectionWanted, &shell, [&shell](const QString& section) { openReference(shell, section); });
+    QObject::connect(&shell.part<DetailsPanel>(), &DetailsPanel::sectionWanted, &shell,
+                     [&shell](const QString& section) { openReference(shell, section); });
 }
 
 }  // namespace zab

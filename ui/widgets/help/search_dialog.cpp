@@ -7,14 +7,13 @@
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
 #include "ui/widgets/help/faq_page.h"
-#include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 
 #include <QFileInfo>
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QMenu>
 #include <QPointer>
 #include <QRegularExpression>
@@ -25,7 +24,14 @@
 namespace zab {
 
 SearchDialog::SearchDialog(Shell& shell)
-    : QDialog(&shell.window), m_shell(shell), m_bench(shell.bench), m_documents(shell.documents), m_stage(shell.part<TwinStages>().stage()), m_input(new QLineEdit), m_list(new QTreeWidget), m_state(new QLabel) {
+    : QDialog(&shell.window),
+      m_shell(shell),
+      m_bench(shell.bench),
+      m_documents(shell.documents),
+      m_stage(shell.part<TwinStages>().stage()),
+      m_input(new QLineEdit),
+      m_list(new QTreeWidget),
+      m_state(new QLabel) {
     const QWidget& window = shell.window;
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Search"));
@@ -38,13 +44,18 @@ SearchDialog::SearchDialog(Shell& shell)
     addScripts(tr("Exhibit"), m_documents.rules());
     addScripts(tr("Exhibit"), m_documents.museum());
     if (auto* page = window.findChild<FaqPage*>())
-        for (const FaqEntry& asked : faqEntries()) m_entries.push_back({tr("Question"), faqWords(asked.question), {}, faqFurtherWords(asked), [page, entry = &asked] { page->open(entry); }});
+        for (const FaqEntry& asked : faqEntries())
+            m_entries.push_back(
+                {tr("Question"), faqWords(asked.question), {}, faqFurtherWords(asked), [page, entry = &asked] {
+                     page->open(entry);
+                 }});
     addCommands();
     search();
 }
 
 void SearchDialog::build() {
-    m_input->setPlaceholderText(tr("A lesson, scenario, exhibit, action, server, znode or event, in English or Chinese"));
+    m_input->setPlaceholderText(
+        tr("A lesson, scenario, exhibit, action, server, znode or event, in English or Chinese"));
     m_input->setAccessibleName(windowTitle());
     m_input->setMaxLength(200);
     m_input->installEventFilter(this);
@@ -70,12 +81,15 @@ void SearchDialog::addActors() {
     const auto add = [this](const QString& kind, ActorId actor, const QString& state, const Selection& what) {
         m_entries.push_back({kind, actorText(actor) + QLatin1Char(' ') + state, {}, {}, [this, what] { goTo(what); }});
     };
-    const QString roles[] = {QStringLiteral("LOOKING"), tr("follower (FOLLOWING)"), tr("leader (LEADING)"), tr("observer (OBSERVING)")};
+    const QString roles[] = {QStringLiteral("LOOKING"), tr("follower (FOLLOWING)"), tr("leader (LEADING)"),
+                             tr("observer (OBSERVING)")};
     for (const ServerView& s : m_bench.feed.view()->servers) {
         const QString halted = s.life == ServerLife::Frozen ? tr("frozen") : tr("not running");
-        add(tr("Server"), s.id, s.life == ServerLife::Up ? roles[static_cast<int>(s.state)] : halted, Selection::ofServer(s.id));
+        add(tr("Server"), s.id, s.life == ServerLife::Up ? roles[static_cast<int>(s.state)] : halted,
+            Selection::ofServer(s.id));
     }
-    for (const ClientView& c : m_bench.feed.view()->clients) add(tr("Client"), c.id, QString::fromStdString(c.state), Selection::ofClient(c.id));
+    for (const ClientView& c : m_bench.feed.view()->clients)
+        add(tr("Client"), c.id, QString::fromStdString(c.state), Selection::ofClient(c.id));
 }
 
 /// The entries that name their server: "Crash S3". Only on demand: drawing the icons of fifteen menus takes long.
@@ -92,7 +106,10 @@ void SearchDialog::addServerMenus() {
         const auto known = std::ssize(m_entries);
         for (QAction* action : menu->actions())
             if (action->text().contains(actorText(s.id)) && action->isEnabled() && !action->menu())
-                m_entries.push_back({tr("Action"), action->text().section(QLatin1Char('\t'), 0, 0), {}, action->statusTip(), [action] { action->trigger(); }});
+                m_entries.push_back(
+                    {tr("Action"), action->text().section(QLatin1Char('\t'), 0, 0), {}, action->statusTip(), [action] {
+                         action->trigger();
+                     }});
         // Before the menu bar, which lists futures by what was done in them: "freeze S1" means the deed.
         const auto firstAction = std::ranges::find(m_entries, tr("Action"), &Entry::kind);
         std::rotate(firstAction, m_entries.begin() + known, m_entries.end());
@@ -100,13 +117,17 @@ void SearchDialog::addServerMenus() {
 }
 
 void SearchDialog::addScripts(const QString& kind, const std::vector<Documents::Lesson>& scripts) {
-    const auto translated = [](const QString& text) { return QCoreApplication::translate("Lesson", text.toUtf8().constData()); };
+    const auto translated = [](const QString& text) {
+        return QCoreApplication::translate("Lesson", text.toUtf8().constData());
+    };
     for (const Documents::Lesson& script : scripts) {
         QStringList more{QFileInfo(script.path).completeBaseName()};
         if (script.topic < Documents::topics()) more << Documents::topicTitle(script.topic);
         for (const QString& text : script.texts) more << translated(text);
-        const auto number = &scripts == &m_documents.lessons() ? &script - scripts.data() : 0;  // the introduction has none
-        const QString title = number > 0 ? tr("%1. %2").arg(number).arg(translated(script.title)) : translated(script.title);
+        const auto number =
+            &scripts == &m_documents.lessons() ? &script - scripts.data() : 0;  // the introduction has none
+        const QString title =
+            number > 0 ? tr("%1. %2").arg(number).arg(translated(script.title)) : translated(script.title);
         const auto open = [this, number, isLesson = &scripts == &m_documents.lessons(), path = script.path] {
             if (isLesson) m_shell.actions.action("lesson." + std::to_string(number)).trigger();
             else m_documents.open(path);
@@ -116,7 +137,8 @@ void SearchDialog::addScripts(const QString& kind, const std::vector<Documents::
 }
 
 void SearchDialog::addCommands() {
-    for (const Actions::Command& command : m_shell.actions.commands()) m_entries.push_back({tr("Action"), command.path, command.keys, command.tip, command.run});
+    for (const Actions::Command& command : m_shell.actions.commands())
+        m_entries.push_back({tr("Action"), command.path, command.keys, command.tip, command.run});
 }
 
 void SearchDialog::search() {
@@ -139,16 +161,24 @@ void SearchDialog::search() {
 /// For half a frame: typing and the stage go on between two slices.
 void SearchDialog::searchRun() {
     constexpr int kSliceMs = 8;
-    for (const RunSearch::Hit& hit : m_run ? m_run->goOn(QDeadlineTimer(kSliceMs, Qt::PreciseTimer)) : std::vector<RunSearch::Hit>()) {
+    for (const RunSearch::Hit& hit :
+         m_run ? m_run->goOn(QDeadlineTimer(kSliceMs, Qt::PreciseTimer)) : std::vector<RunSearch::Hit>()) {
         const bool isZnode = hit.what.kind == Selection::Kind::Znode;
-        list({isZnode ? tr("Znode") : tr("Event"), hit.text.simplified(), {}, {}, [this, what = hit.what] { goTo(what); }}, isZnode);
+        list({isZnode ? tr("Znode") : tr("Event"),
+              hit.text.simplified(),
+              {},
+              {},
+              [this, what = hit.what] { goTo(what); }},
+             isZnode);
     }
     for (int row = 0; row < m_list->topLevelItemCount() && !m_list->currentItem(); ++row)
         if (m_takes[row]) m_list->setCurrentItem(m_list->topLevelItem(row), 1);
     if (m_run && !m_run->isDone()) return m_state->setText(tr("Searching older events…"));
     m_slices.stop();
     if (m_takes.empty()) m_state->setText(tr("Nothing was found. Try other words, or fewer."));
-    else if (m_run && m_run->isCut()) m_state->setText(tr("At most %1 znodes and the newest %1 events are listed. Add a word to find others.").arg(RunSearch::kMost));
+    else if (m_run && m_run->isCut())
+        m_state->setText(tr("At most %1 znodes and the newest %1 events are listed. Add a word to find others.")
+                             .arg(RunSearch::kMost));
     else m_state->setText(tr("↑ and ↓ choose, Enter opens, Esc closes."));
 }
 
@@ -176,7 +206,9 @@ void SearchDialog::goTo(const Selection& what) {
 
 bool SearchDialog::eventFilter(QObject* watched, QEvent* event) {
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
-    if (watched != m_input || (key != Qt::Key_Up && key != Qt::Key_Down && key != Qt::Key_PageUp && key != Qt::Key_PageDown)) return QDialog::eventFilter(watched, event);
+    if (watched != m_input ||
+        (key != Qt::Key_Up && key != Qt::Key_Down && key != Qt::Key_PageUp && key != Qt::Key_PageDown))
+        return QDialog::eventFilter(watched, event);
     QCoreApplication::sendEvent(m_list, event);
     return true;
 }

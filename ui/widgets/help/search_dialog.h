@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One search over lessons, scenarios, exhibits, actions, servers, clients, znodes and events. With nothing typed it lists the lessons.
+// One search over lessons, scenarios, exhibits, actions, servers, clients, znodes and events. With nothing typed it
+// lists the lessons.
 #pragma once
 
 #include "ui/models/run_search.h"

@@ -25,7 +25,9 @@ void HomeCard::setPicture(const QString& icon, Ink ink) {
     m_ink = ink;
 }
 
-QSize HomeCard::minimumSizeHint() const { return fontInfo().pixelSize() * (m_icon.isEmpty() ? QSize(16, 5) : QSize(8, 10)); }
+QSize HomeCard::minimumSizeHint() const {
+    return fontInfo().pixelSize() * (m_icon.isEmpty() ? QSize(16, 5) : QSize(8, 10));
+}
 
 void HomeCard::paintEvent(QPaintEvent*) {
     const Theme& theme = m_appearance.theme();
@@ -46,9 +48,11 @@ void HomeCard::paintEvent(QPaintEvent*) {
         painter.setBrush(tint);
         painter.drawRoundedRect(picture, 8, 8);
         const double side = std::min(picture.width(), picture.height()) / 2;
-        painter.drawPixmap(picture.center() - QPointF(side, side) / 2, iconPixmap(m_icon, theme.color(m_ink), side, devicePixelRatioF()));
+        painter.drawPixmap(picture.center() - QPointF(side, side) / 2,
+                           iconPixmap(m_icon, theme.color(m_ink), side, devicePixelRatioF()));
     }
-    const auto write = [&](const QString& line, FontRole role, int pixels, Ink ink, const QRect& box, Qt::Alignment edge) {
+    const auto write = [&](const QString& line, FontRole role, int pixels, Ink ink, const QRect& box,
+                           Qt::Alignment edge) {
         QFont font = theme.font(role);
         font.setPixelSize(pixels);
         painter.setFont(font);
@@ -56,8 +60,10 @@ void HomeCard::paintEvent(QPaintEvent*) {
         painter.drawText(box, static_cast<int>(edge) | Qt::TextWordWrap, line);
     };
     const int split = m_icon.isEmpty() ? words.center().y() : words.bottom() - em * 7 / 3;
-    write(text(), FontRole::Title, m_icon.isEmpty() ? em * 7 / 5 : em * 11 / 10, Ink::Text, QRect(words.topLeft(), QPoint(words.right(), split)), Qt::AlignBottom);
-    write(accessibleDescription(), FontRole::Body, em, Ink::TextSoft, QRect(QPoint(words.left(), split + em * 2 / 5), words.bottomRight()), Qt::AlignTop);
+    write(text(), FontRole::Title, m_icon.isEmpty() ? em * 7 / 5 : em * 11 / 10, Ink::Text,
+          QRect(words.topLeft(), QPoint(words.right(), split)), Qt::AlignBottom);
+    write(accessibleDescription(), FontRole::Body, em, Ink::TextSoft,
+          QRect(QPoint(words.left(), split + em * 2 / 5), words.bottomRight()), Qt::AlignTop);
 }
 
 }  // namespace zab

@@ -144,8 +144,8 @@ QLayout* HomePage::makeLessonsHead() {
 
 void HomePage::makeTopics() {
     constexpr std::pair<const char*, Ink> kPictures[] = {
-        {"vote", Ink::Looking}, {"queue", Ink::Following}, {"restart", Ink::Down},  {"tree", Ink::Observing},
-        {"client", Ink::OnClient}, {"key", Ink::Leading},    {"crown", Ink::Sync},
+        {"vote", Ink::Looking},    {"queue", Ink::Following}, {"restart", Ink::Down}, {"tree", Ink::Observing},
+        {"client", Ink::OnClient}, {"key", Ink::Leading},     {"crown", Ink::Sync},
     };
     m_topicGrid->setSpacing(14);
     for (int topic = 0; topic < std::ssize(courseTopics()); ++topic) {
@@ -154,7 +154,8 @@ void HomePage::makeTopics() {
         card->setObjectName(QStringLiteral("topic%1").arg(topic + 1));
         card->setPicture(QLatin1String(icon), ink);
         connect(card, &QAbstractButton::clicked, this, [this, card, topic] {
-            m_shell.actions.menu(LessonMenus::menuOfTopic(topic)).popup(card->mapToGlobal(QPoint(0, card->height() / 3)));
+            m_shell.actions.menu(LessonMenus::menuOfTopic(topic))
+                .popup(card->mapToGlobal(QPoint(0, card->height() / 3)));
         });
     }
     arrange();
@@ -162,10 +163,15 @@ void HomePage::makeTopics() {
 
 void HomePage::arrange() {
     const int em = m_shell.mode.layout().textPixels * 15 / 14;
-    const QString sheet = QStringLiteral("* { font-size: %1px; } QLabel#homeName { font-size: %2px; font-weight: 800; }"
-                                         "QLabel#homeHeading { font-size: %3px; font-weight: 700; } QLabel#homeStatus { font-size: %4px; }"
-                                         "zab--FrameButton#homeSearch { font-weight: 400; }")
-                              .arg(em).arg(em * 2).arg(em * 8 / 5).arg(em * 6 / 5);
+    const QString sheet =
+        QStringLiteral(
+            "* { font-size: %1px; } QLabel#homeName { font-size: %2px; font-weight: 800; }"
+            "QLabel#homeHeading { font-size: %3px; font-weight: 700; } QLabel#homeStatus { font-size: %4px; }"
+            "zab--FrameButton#homeSearch { font-weight: 400; }")
+            .arg(em)
+            .arg(em * 2)
+            .arg(em * 8 / 5)
+            .arg(em * 6 / 5);
     if (sheet != styleSheet()) setStyleSheet(sheet);
     const int all = static_cast<int>(m_topics.size());
     const int columns = m_shell.mode.state().size.width() >= all * 11 * em ? all : (all + 1) / 2;
@@ -198,36 +204,48 @@ void HomePage::refresh() {
 void HomePage::showLessons() {
     const auto doneText = [this](const std::function<bool(const CourseLesson&)>& counts) {
         const auto all = static_cast<int>(std::ranges::count_if(courseLessons(), counts));
-        const auto done = std::ranges::count_if(courseLessons(), [&](const CourseLesson& l) { return counts(l) && m_lessons.isFinished(l); });
-        return done == 0 ? tr("%1 lessons").arg(all) : (done == all ? tr("%1 of %2 done ✓") : tr("%1 of %2 done")).arg(done).arg(all);
+        const auto done = std::ranges::count_if(
+            courseLessons(), [&](const CourseLesson& l) { return counts(l) && m_lessons.isFinished(l); });
+        return done == 0 ? tr("%1 lessons").arg(all)
+                         : (done == all ? tr("%1 of %2 done ✓") : tr("%1 of %2 done")).arg(done).arg(all);
     };
     const CourseLesson* next = m_lessons.toContinue();
-    const bool hasBegun = std::ranges::any_of(courseLessons(), [this](const CourseLesson& l) { return m_lessons.isFinished(l); });
+    const bool hasBegun =
+        std::ranges::any_of(courseLessons(), [this](const CourseLesson& l) { return m_lessons.isFinished(l); });
     m_lessonsTitle->setText(tr("Lessons"));
     m_done->setText(hasBegun ? doneText([](const CourseLesson&) { return true; }) : QString());
     m_continue->setVisible(next != nullptr);
-    if (next) m_continue->setText((hasBegun || next->number > 1 ? tr("Continue with lesson %1") : tr("Start with lesson %1")).arg(next->number));
+    if (next)
+        m_continue->setText((hasBegun || next->number > 1 ? tr("Continue with lesson %1") : tr("Start with lesson %1"))
+                                .arg(next->number));
     const QAction& study = m_shell.actions.action("study");
     m_studies->setText(study.text());
     m_studies->setToolTip(study.toolTip());
     m_studies->setChecked(study.isChecked());
     for (std::size_t topic = 0; topic < m_topics.size(); ++topic)
-        m_topics[topic]->setTexts(courseText(courseTopics()[topic]),
-                                  doneText([topic](const CourseLesson& l) { return static_cast<std::size_t>(l.topic) == topic; }));
+        m_topics[topic]->setTexts(courseText(courseTopics()[topic]), doneText([topic](const CourseLesson& l) {
+                                      return static_cast<std::size_t>(l.topic) == topic;
+                                  }));
 }
 
 // The ensemble on Home moves into a new sandbox if the user has done something to it, or if there is no sandbox yet.
 void HomePage::openSandbox() {
     const std::vector<BranchInfo>& branches = m_shell.progress().branches;
-    const auto found = std::find_if(branches.rbegin(), branches.rend(), [](const BranchInfo& b) { return b.script->file == LiveEnsemble::kFile; });
+    const auto found = std::find_if(branches.rbegin(), branches.rend(),
+                                    [](const BranchInfo& b) { return b.script->file == LiveEnsemble::kFile; });
     const std::optional<BranchInfo> earlier = found == branches.rend() ? std::nullopt : std::optional(*found);
     if (!std::exchange(m_isTouched, false) && earlier) return m_shell.documents.show(*earlier);
     if (branches.empty()) m_shell.documents.openReadyLesson();  // a document always has a lesson
     m_shell.documents.openBeside(m_picture->takeEnsemble());
     m_shell.bench.client.playScript();
     if (!earlier) return;
-    const UserMessage::Offer back{tr("Go to the earlier one"), [this, branch = *earlier] { m_shell.documents.show(branch); }};
-    m_shell.messages.post({"sandbox", tr("This is a new sandbox with the servers from Home."), UserMessage::Level::Hint, UserMessage::Until::NextRequest, {back}});
+    const UserMessage::Offer back{tr("Go to the earlier one"),
+                                  [this, branch = *earlier] { m_shell.documents.show(branch); }};
+    m_shell.messages.post({"sandbox",
+                           tr("This is a new sandbox with the servers from Home."),
+                           UserMessage::Level::Hint,
+                           UserMessage::Until::NextRequest,
+                           {back}});
 }
 
 }  // namespace zab

@@ -9,12 +9,15 @@ namespace zab {
 void installHome(Shell& shell) {
     auto* page = new HomePage(shell);
     shell.frame.setHome(page);
-    shell.actions.add({.id = "home", .label = QT_TRANSLATE_NOOP("Shell", "Home"), .keys = "Alt+Home", .menu = {"file", 0}}, [&shell] {
-        shell.bench.client.post(Pause{});
-        shell.mode.set(&WindowState::presents, false);
-        shell.mode.set(&WindowState::isHome, true);
-    });
-    shell.actions.add({.id = "sandbox.open", .label = QT_TRANSLATE_NOOP("Shell", "Open sandbox"), .tip = QT_TRANSLATE_NOOP("Shell", "Five running servers to write to, crash and step through"),
+    shell.actions.add(
+        {.id = "home", .label = QT_TRANSLATE_NOOP("Shell", "Home"), .keys = "Alt+Home", .menu = {"file", 0}}, [&shell] {
+            shell.bench.client.post(Pause{});
+            shell.mode.set(&WindowState::presents, false);
+            shell.mode.set(&WindowState::isHome, true);
+        });
+    shell.actions.add({.id = "sandbox.open",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Open sandbox"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Five running servers to write to, crash and step through"),
                        .menu = {"file", 1}},
                       [page] { page->openSandbox(); });
 }

@@ -48,14 +48,21 @@ Script LivePicture::takeEnsemble() {
 QString LivePicture::status() const {
     const ClusterView& view = m_ensemble.view();
     const auto running = std::ranges::count(view.servers, ServerLife::Up, &ServerView::life);
-    if (running <= std::ssize(view.servers) / 2) return tr("Servers running: %1 of 5. A quorum needs 3, so turn some back on.").arg(running);
-    const auto isElected = [](const ServerView& s) { return s.life == ServerLife::Up && s.state == ServerState::Leading; };
-    if (const auto elected = std::ranges::find_if(view.servers, isElected); !view.leader && elected != view.servers.end())
+    if (running <= std::ssize(view.servers) / 2)
+        return tr("Servers running: %1 of 5. A quorum needs 3, so turn some back on.").arg(running);
+    const auto isElected = [](const ServerView& s) {
+        return s.life == ServerLife::Up && s.state == ServerState::Leading;
+    };
+    if (const auto elected = std::ranges::find_if(view.servers, isElected);
+        !view.leader && elected != view.servers.end())
         return tr("%1 has won the election and is synchronizing its followers.").arg(homeServerName(elected->id));
     if (!view.leader) return tr("There is no leader, so the servers are electing one.");
     if (running < std::ssize(view.servers))
-        return tr("%1 leads, with %2 of 5 servers running. Turn a server back on and watch it rejoin.").arg(homeServerName(view.leader)).arg(running);
-    return tr("Five servers are running, and %1 leads. Turn it off and watch the others elect a new leader.").arg(homeServerName(view.leader));
+        return tr("%1 leads, with %2 of 5 servers running. Turn a server back on and watch it rejoin.")
+            .arg(homeServerName(view.leader))
+            .arg(running);
+    return tr("Five servers are running, and %1 leads. Turn it off and watch the others elect a new leader.")
+        .arg(homeServerName(view.leader));
 }
 
 void LivePicture::showEvent(QShowEvent*) {
@@ -85,7 +92,8 @@ QRectF LivePicture::cardOf(ServerId server) const {
     QRectF card(0, 0, high * 2.45, high);
     const double angle = 2 * std::numbers::pi * server.value / static_cast<double>(m_buttons.size());
     const double lowest = std::cos(std::numbers::pi / 5), widest = std::sin(2 * std::numbers::pi / 5);
-    const double across = std::min(width() - card.width() - 4, 2.6 * card.width()) / 2 / widest, down = (height() - high - 4) / (1 + lowest);
+    const double across = std::min(width() - card.width() - 4, 2.6 * card.width()) / 2 / widest,
+                 down = (height() - high - 4) / (1 + lowest);
     card.moveCenter({width() / 2.0 + across * std::sin(angle), 2 + high / 2 + down * (1 - std::cos(angle))});
     return card;
 }
@@ -100,9 +108,11 @@ void LivePicture::showButtons() {
         button.setGeometry(qRound(card.right() - side * 1.2), qRound(card.center().y() - side / 2.0), side, side);
         button.setIcon(themedIcon(QStringLiteral("power"), theme, isUp ? Ink::Text : Ink::Surface));
         button.setIconSize(QSize(side, side) * 0.62);
-        button.setStyleSheet(QStringLiteral("QToolButton { background: %1; border: 1px solid %2; border-radius: %3px; } QToolButton:hover { border: 2px solid %4; }")
-                                 .arg(theme.color(isUp ? Ink::Surface : Ink::Text).name(), theme.color(Ink::LineStrong).name(),
-                                      QString::number(side / 2), theme.color(Ink::Accent).name()));
+        button.setStyleSheet(
+            QStringLiteral(
+                "QToolButton { background: %1; border: 1px solid %2; border-radius: %3px; } QToolButton:hover { border: 2px solid %4; }")
+                .arg(theme.color(isUp ? Ink::Surface : Ink::Text).name(), theme.color(Ink::LineStrong).name(),
+                     QString::number(side / 2), theme.color(Ink::Accent).name()));
         button.setAccessibleName(powerButtonName(homeServerName(server.id), isUp));
         button.setAccessibleDescription(stateWord(server));
         button.setToolTip(button.accessibleName());
@@ -121,11 +131,13 @@ void LivePicture::paintEvent(QPaintEvent*) {
     painter.setPen(Qt::NoPen);
     for (const PacketView& packet : view.packets) {
         if (packet.departs > view.now || packet.due <= packet.departs) continue;
-        const double way = static_cast<double>((view.now - packet.departs).us) / static_cast<double>((packet.due - packet.departs).us);
+        const double way =
+            static_cast<double>((view.now - packet.departs).us) / static_cast<double>((packet.due - packet.departs).us);
         const QRectF from = cardOf(packet.from.server());
         const ServerView& sender = view.servers.at(static_cast<std::size_t>(packet.from.value - 1));
         painter.setBrush(theme.server(sender.life, sender.state));
-        painter.drawEllipse(QLineF(from.center(), cardOf(packet.to.server()).center()).pointAt(way), from.height() / 7, from.height() / 7);
+        painter.drawEllipse(QLineF(from.center(), cardOf(packet.to.server()).center()).pointAt(way), from.height() / 7,
+                            from.height() / 7);
     }
     for (const ServerView& server : view.servers) paintCard(painter, server);
 }
@@ -145,14 +157,16 @@ void LivePicture::paintCard(QPainter& painter, const ServerView& server) const {
     const auto write = [&](const QString& text, double top, double size) {
         font.setPixelSize(std::max(1, qRound(size * unit)));
         painter.setFont(font);
-        painter.drawText(QRectF(card.left() + 2 * unit, card.top() + top * unit, card.width(), 1.25 * size * unit), Qt::AlignVCenter, text);
+        painter.drawText(QRectF(card.left() + 2 * unit, card.top() + top * unit, card.width(), 1.25 * size * unit),
+                         Qt::AlignVCenter, text);
     };
     painter.setPen(theme.color(Ink::Text));
     write(homeServerName(server.id), 0.9, 3.7);
     write(stateWord(server), 5.8, 2.4);
     if (server.life != ServerLife::Up || server.state != ServerState::Leading) return;
-    painter.drawPixmap(card.topLeft() + QPointF(8, 1.4) * unit,
-                       iconPixmap(QStringLiteral("crown"), theme.color(Ink::LeadingText), 3.6 * unit, devicePixelRatioF()));
+    painter.drawPixmap(
+        card.topLeft() + QPointF(8, 1.4) * unit,
+        iconPixmap(QStringLiteral("crown"), theme.color(Ink::LeadingText), 3.6 * unit, devicePixelRatioF()));
 }
 
 }  // namespace zab

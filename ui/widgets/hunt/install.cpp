@@ -20,8 +20,10 @@ HuntDialog& huntDialogOf(Shell& shell) {
     });
     QObject::connect(&dialog->client(), &HuntClient::ended, dialog, [&shell, dialog] {
         if (dialog->isVisible()) return;
-        const UserMessage::Offer show{HuntDialog::tr("Show the result"), [&shell] { shell.actions.action("hunt").trigger(); }};
-        shell.messages.post({.owner = "hunt", .text = dialog->endText(), .level = UserMessage::Level::Done, .offers = {show}});
+        const UserMessage::Offer show{HuntDialog::tr("Show the result"),
+                                      [&shell] { shell.actions.action("hunt").trigger(); }};
+        shell.messages.post(
+            {.owner = "hunt", .text = dialog->endText(), .level = UserMessage::Level::Done, .offers = {show}});
     });
     return *dialog;
 }
@@ -29,20 +31,24 @@ HuntDialog& huntDialogOf(Shell& shell) {
 }  // namespace
 
 void installHunt(Shell& shell) {
-    shell.actions.add({.id = "hunt", .label = QT_TRANSLATE_NOOP("Shell", "Look for a violation…"),
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Looks for a violated property in many random runs, or in every run of a small ensemble"),
-                       .keys = "Ctrl+Shift+F", .menu = {"tools", 32}},
-                      [&shell] {
-                          HuntDialog& dialog = huntDialogOf(shell);
-                          if (!dialog.client().isOn()) {
-                              dialog.setPresent(shell.bench.client.script(), shell.documents.title());
-                              dialog.setBroken(shell.bench.client.scenario().ensemble.variants.broken);
-                          }
-                          shell.messages.withdraw("hunt");
-                          dialog.show();
-                          dialog.raise();
-                          dialog.activateWindow();
-                      });
+    shell.actions.add(
+        {.id = "hunt",
+         .label = QT_TRANSLATE_NOOP("Shell", "Look for a violation…"),
+         .tip = QT_TRANSLATE_NOOP(
+             "Shell", "Looks for a violated property in many random runs, or in every run of a small ensemble"),
+         .keys = "Ctrl+Shift+F",
+         .menu = {"tools", 32}},
+        [&shell] {
+            HuntDialog& dialog = huntDialogOf(shell);
+            if (!dialog.client().isOn()) {
+                dialog.setPresent(shell.bench.client.script(), shell.documents.title());
+                dialog.setBroken(shell.bench.client.scenario().ensemble.variants.broken);
+            }
+            shell.messages.withdraw("hunt");
+            dialog.show();
+            dialog.raise();
+            dialog.activateWindow();
+        });
 }
 
 }  // namespace zab

@@ -50,7 +50,8 @@ QString eventListHtml(const QString& title, const std::vector<Inspection::Link>&
     QString html;
     for (const Inspection::Link& e : events) {
         const QString link = linkHtml(QStringLiteral("event:%1").arg(e.event), e.what);
-        html += paragraphHtml(QStringLiteral("<span class='soft'>%1</span> <b>%2</b> %3").arg(e.when.toHtmlEscaped(), e.who.toHtmlEscaped(), link));
+        html += paragraphHtml(QStringLiteral("<span class='soft'>%1</span> <b>%2</b> %3")
+                                  .arg(e.when.toHtmlEscaped(), e.who.toHtmlEscaped(), link));
     }
     return html.isEmpty() ? html : paragraphHtml(title.toHtmlEscaped(), "soft") + html;
 }
@@ -94,18 +95,23 @@ void DetailsPanel::refresh() {
     const ClusterView& view = *m_shell.bench.feed.view();
     const Progress& progress = m_shell.progress();
     Selection subject = m_shell.bench.lens.selection();
-    if (subject.kind == Selection::Kind::None && !progress.asks) subject = newestDecision(trace, m_shell.part<RunActions>().stepSize() < RunActions::Step::Beat);
+    if (subject.kind == Selection::Kind::None && !progress.asks)
+        subject = newestDecision(trace, m_shell.part<RunActions>().stepSize() < RunActions::Step::Beat);
     const QString before = m_inspection.badge + m_inspection.title;
     m_inspection = inspect(subject, trace, view);
     const std::optional<Asking>& asking = progress.asking;
-    const bool isAnswer = asking && asking->stage == Asking::Stage::Revealed && subject == Selection::ofEvent(asking->question->evidence.event);
-    m_explanation = isAnswer ? explainAnswer(asking->question->evidence.story, trace) : explain(subject, m_inspection, trace, view);
+    const bool isAnswer = asking && asking->stage == Asking::Stage::Revealed &&
+                          subject == Selection::ofEvent(asking->question->evidence.event);
+    m_explanation =
+        isAnswer ? explainAnswer(asking->question->evidence.story, trace) : explain(subject, m_inspection, trace, view);
     if (progress.asks) m_explanation.next.clear();  // it could give the answer away
 
     m_name->setText(m_inspection.isEmpty() ? tr("Details") : m_inspection.badge);
     m_title->setText(m_inspection.title);
     const int pixels = m_shell.mode.layout().textPixels;
-    if (const QString sheet = QStringLiteral("* { font-size: %1px; } QLabel#title { font-size: %2px; }").arg(pixels).arg(pixels * 3 / 2); sheet != styleSheet())
+    if (const QString sheet =
+            QStringLiteral("* { font-size: %1px; } QLabel#title { font-size: %2px; }").arg(pixels).arg(pixels * 3 / 2);
+        sheet != styleSheet())
         setStyleSheet(sheet);
     const QString page = html();
     if (std::exchange(m_html, page) == page) return;
@@ -118,34 +124,44 @@ void DetailsPanel::refresh() {
 
 QString DetailsPanel::html() const {
     const Theme& theme = m_shell.bench.appearance.theme();
-    QString page = QStringLiteral(
-                       "<style>a { color: %1; text-decoration: none; } .plain { color: %2; } .soft { color: %3; }"
-                       "p { margin: 4px 0; } p.heading { font-weight: 700; margin: 10px 0 6px 0; }"
-                       "p.fold { font-weight: 600; margin: 12px 0 4px 0; } td { padding: 0 10px 5px 0; }</style>")
-                       .arg(theme.color(Ink::Accent).name(), theme.color(Ink::Text).name(), theme.color(Ink::TextSoft).name());
+    QString page =
+        QStringLiteral(
+            "<style>a { color: %1; text-decoration: none; } .plain { color: %2; } .soft { color: %3; }"
+            "p { margin: 4px 0; } p.heading { font-weight: 700; margin: 10px 0 6px 0; }"
+            "p.fold { font-weight: 600; margin: 12px 0 4px 0; } td { padding: 0 10px 5px 0; }</style>")
+            .arg(theme.color(Ink::Accent).name(), theme.color(Ink::Text).name(), theme.color(Ink::TextSoft).name());
     if (m_inspection.isEmpty())
-        return page + paragraphHtml(tr("Click a server, a message or a znode to see why it is the way it is.").toHtmlEscaped(), "soft");
+        return page +
+               paragraphHtml(tr("Click a server, a message or a znode to see why it is the way it is.").toHtmlEscaped(),
+                             "soft");
     QString rows;
     int number = 0;
     for (const auto& [event, sentence] : m_explanation.steps) {
-        const QString text = event == kNoEvent ? sentence.toHtmlEscaped() : linkHtml(QStringLiteral("event:%1").arg(event), sentence, "plain");
-        const QString label = m_explanation.steps.size() > 1 ? QStringLiteral("<td class='soft'>%1</td>").arg(++number) : QString();
+        const QString text = event == kNoEvent ? sentence.toHtmlEscaped()
+                                               : linkHtml(QStringLiteral("event:%1").arg(event), sentence, "plain");
+        const QString label =
+            m_explanation.steps.size() > 1 ? QStringLiteral("<td class='soft'>%1</td>").arg(++number) : QString();
         rows += QStringLiteral("<tr>%1<td>%2</td></tr>").arg(label, text);
     }
     if (!rows.isEmpty())
-        page += paragraphHtml(m_explanation.question.toHtmlEscaped(), "heading") + QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
-    if (!demoOf(m_shell.bench.lens.selection()).isEmpty()) page += paragraphHtml(linkHtml(QStringLiteral("demo:"), tr("Open its demo at the violation")));
+        page += paragraphHtml(m_explanation.question.toHtmlEscaped(), "heading") +
+                QStringLiteral("<table cellspacing='0'>%1</table>").arg(rows);
+    if (!demoOf(m_shell.bench.lens.selection()).isEmpty())
+        page += paragraphHtml(linkHtml(QStringLiteral("demo:"), tr("Open its demo at the violation")));
     if (!m_explanation.next.isEmpty())
-        page += paragraphHtml(tr("What comes next").toHtmlEscaped(), "heading") + paragraphHtml(m_explanation.next.toHtmlEscaped());
+        page += paragraphHtml(tr("What comes next").toHtmlEscaped(), "heading") +
+                paragraphHtml(m_explanation.next.toHtmlEscaped());
     // Without a story, the state is all there is to see.
     page += rows.isEmpty() ? stateHtml() : fold("state", tr("State"), stateHtml());
-    return page + fold("events", tr("All events"), eventsHtml()) + fold("source", tr("In ZooKeeper's source"), sourceHtml());
+    return page + fold("events", tr("All events"), eventsHtml()) +
+           fold("source", tr("In ZooKeeper's source"), sourceHtml());
 }
 
 QString DetailsPanel::fold(const char* name, const QString& title, const QString& content) const {
     if (content.isEmpty()) return {};
     const bool isOpen = m_unfolded.contains(QLatin1String(name));
-    const QString link = linkHtml(QStringLiteral("fold:") + QLatin1String(name), QStringLiteral("%1  %2").arg(QChar(isOpen ? 0x25be : 0x25b8)).arg(title), "plain");
+    const QString link = linkHtml(QStringLiteral("fold:") + QLatin1String(name),
+                                  QStringLiteral("%1  %2").arg(QChar(isOpen ? 0x25be : 0x25b8)).arg(title), "plain");
     return paragraphHtml(link, "fold") + (isOpen ? content : QString());
 }
 
@@ -162,8 +178,9 @@ QString DetailsPanel::stateHtml() const {
 
 QString DetailsPanel::eventsHtml() const {
     if (m_inspection.event == kNoEvent) return {};
-    const QString where = m_inspection.time == kNever ? tr("Go to event %1").arg(m_inspection.event)
-                                                      : tr("Go to event %1, at %2").arg(m_inspection.event).arg(timeText(m_inspection.time));
+    const QString where = m_inspection.time == kNever
+                              ? tr("Go to event %1").arg(m_inspection.event)
+                              : tr("Go to event %1, at %2").arg(m_inspection.event).arg(timeText(m_inspection.time));
     return paragraphHtml(linkHtml(QStringLiteral("goto:%1").arg(m_inspection.event), where)) +
            eventListHtml(tr("Caused by"), m_inspection.causes) + eventListHtml(tr("Led to"), m_inspection.effects);
 }
@@ -175,10 +192,13 @@ QString DetailsPanel::sourceHtml() const {
         const QString rule = i.ofTheLab() ? tr("Rule %1 belongs to the simulator, not to ZooKeeper.").arg(i.rule)
                                           : tr("Rule %1, in %2: %3").arg(i.rule, i.program, i.source);
         page = paragraphHtml(i.why.toHtmlEscaped()) + paragraphHtml(rule.toHtmlEscaped(), "soft");
-        if (!i.operands.isEmpty()) page += paragraphHtml(i.operands.toHtmlEscaped().replace(QLatin1String("   "), QLatin1String("<br>")), "soft");
+        if (!i.operands.isEmpty())
+            page +=
+                paragraphHtml(i.operands.toHtmlEscaped().replace(QLatin1String("   "), QLatin1String("<br>")), "soft");
     }
     if (i.section.isEmpty()) return page;
-    return page + paragraphHtml(linkHtml(QStringLiteral("section:") + i.section, tr("How ZooKeeper works, §%1").arg(i.section)));
+    return page + paragraphHtml(
+                      linkHtml(QStringLiteral("section:") + i.section, tr("How ZooKeeper works, §%1").arg(i.section)));
 }
 
 void DetailsPanel::follow(const QUrl& link) {
@@ -187,8 +207,10 @@ void DetailsPanel::follow(const QUrl& link) {
     if (kind == QLatin1String("section")) emit sectionWanted(value);
     if (kind == QLatin1String("goto")) m_shell.bench.client.seekToEvent(value.toLongLong());
     if (kind == QLatin1String("event")) lens.select(Selection::ofEvent(value.toLongLong()));
-    if (kind == QLatin1String("also") && value.toUInt() < m_inspection.also.size()) lens.select(m_inspection.also[value.toUInt()].target);
-    if (kind == QLatin1String("demo") && m_shell.documents.open(demoOf(lens.selection()))) m_shell.documents.goToViolation();
+    if (kind == QLatin1String("also") && value.toUInt() < m_inspection.also.size())
+        lens.select(m_inspection.also[value.toUInt()].target);
+    if (kind == QLatin1String("demo") && m_shell.documents.open(demoOf(lens.selection())))
+        m_shell.documents.goToViolation();
     if (kind != QLatin1String("fold")) return;
     if (!m_unfolded.remove(value)) m_unfolded.insert(value);
     refresh();

@@ -17,16 +17,25 @@ namespace zab {
 namespace {
 
 void addDetails(Shell& shell) {
-    shell.addPanel({.id = "details", .title = QT_TRANSLATE_NOOP("Shell", "Details"), .area = PanelSpec::Area::Side, .keys = "Alt+W", .widget = new DetailsPanel(shell)});
+    shell.addPanel({.id = "details",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Details"),
+                    .area = PanelSpec::Area::Side,
+                    .keys = "Alt+W",
+                    .widget = new DetailsPanel(shell)});
     const auto isOpen = [&shell] { return shell.isShown("details"); };
     const auto setOpen = [&shell](bool open) {
         if (open) shell.show("details");
         else shell.hide("details");
     };
-    shell.actions.add({.id = "details", .label = QT_TRANSLATE_NOOP("Shell", "Details"), .tip = QT_TRANSLATE_NOOP("Shell", "Explains why the selected thing is the way it is"),
-                       .menu = {"view", 20}, .button = {ButtonPlace::Bar::Top, 20}, .isChecked = isOpen},
+    shell.actions.add({.id = "details",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Details"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Explains why the selected thing is the way it is"),
+                       .menu = {"view", 20},
+                       .button = {ButtonPlace::Bar::Top, 20},
+                       .isChecked = isOpen},
                       [isOpen, setOpen] { setOpen(!isOpen()); });
-    shell.addViewState([isOpen](ViewState& view) { view.details = isOpen(); }, [setOpen](const ViewState& view) { setOpen(view.details); });
+    shell.addViewState([isOpen](ViewState& view) { view.details = isOpen(); },
+                       [setOpen](const ViewState& view) { setOpen(view.details); });
 }
 
 /// The Overview draws its own banner for a violation. Every other view gets this message.
@@ -40,8 +49,10 @@ void alertOfViolations(Shell& shell) {
         shell.bench.lens.select(Selection::ofProperty(id));
         shell.show("details");
     };
-    shell.messages.post({.owner = "violation", .text = DetailsPanel::tr("Violated: %1").arg(listText(violated)),
-                         .level = UserMessage::Level::Problem, .offers = {{DetailsPanel::tr("Why?"), explain}}});
+    shell.messages.post({.owner = "violation",
+                         .text = DetailsPanel::tr("Violated: %1").arg(listText(violated)),
+                         .level = UserMessage::Level::Problem,
+                         .offers = {{DetailsPanel::tr("Why?"), explain}}});
 }
 
 /// A click on a row of this panel opens the details of that row.
@@ -59,16 +70,38 @@ void installInspect(Shell& shell) {
     const Workbench& bench = shell.bench;
     addDetails(shell);
     auto* tree = withDetails(shell, new TreePanel(bench));
-    QObject::connect(&shell, &Shell::refreshed, tree, [&shell, tree] { setTextPixels(*tree, shell.mode.layout().textPixels * 5 / 4); });
-    shell.addPanel({.id = "tree", .title = QT_TRANSLATE_NOOP("Shell", "Tree"), .area = PanelSpec::Area::View, .rank = 2, .keys = "Alt+T",
+    QObject::connect(&shell, &Shell::refreshed, tree,
+                     [&shell, tree] { setTextPixels(*tree, shell.mode.layout().textPixels * 5 / 4); });
+    shell.addPanel({.id = "tree",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Tree"),
+                    .area = PanelSpec::Area::View,
+                    .rank = 2,
+                    .keys = "Alt+T",
                     .widget = tree});
-    shell.addPanel({.id = "event", .title = QT_TRANSLATE_NOOP("Shell", "Events"), .rank = 2, .keys = "Alt+E", .widget = withDetails(shell, new EventPanel(bench))});
-    shell.addPanel({.id = "console", .title = QT_TRANSLATE_NOOP("Shell", "Console"), .rank = 3, .keys = "Alt+C", .widget = new ConsolePanel(bench)});
-    shell.addPanel({.id = "plot", .title = QT_TRANSLATE_NOOP("Shell", "Plots"), .rank = 4, .keys = "Alt+O", .widget = new PlotPanel(bench)});
+    shell.addPanel({.id = "event",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Events"),
+                    .rank = 2,
+                    .keys = "Alt+E",
+                    .widget = withDetails(shell, new EventPanel(bench))});
+    shell.addPanel({.id = "console",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Console"),
+                    .rank = 3,
+                    .keys = "Alt+C",
+                    .widget = new ConsolePanel(bench)});
+    shell.addPanel({.id = "plot",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Plots"),
+                    .rank = 4,
+                    .keys = "Alt+O",
+                    .widget = new PlotPanel(bench)});
     auto* properties = withDetails(shell, new PropertyPanel(bench));
     properties->addAction(&shell.actions.action("run.toViolation"));
-    shell.addPanel({.id = "property", .title = QT_TRANSLATE_NOOP("Shell", "Safety properties"), .rank = 5, .keys = "Alt+P", .widget = properties});
-    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Enter on a znode"), QT_TRANSLATE_NOOP("Shell", "Open its menu"));
+    shell.addPanel({.id = "property",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Safety properties"),
+                    .rank = 5,
+                    .keys = "Alt+P",
+                    .widget = properties});
+    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Enter on a znode"),
+                             QT_TRANSLATE_NOOP("Shell", "Open its menu"));
     QObject::connect(&shell, &Shell::refreshed, &shell, [&shell] { alertOfViolations(shell); });
 }
 

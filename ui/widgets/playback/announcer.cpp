@@ -24,7 +24,8 @@ QAccessibleInterface* accessOfAnnouncer(const QString&, QObject* object) {
 
 }  // namespace
 
-Announcer::Announcer(Shell& shell, const CaptionBar& captions) : QWidget(&shell.window), m_bench(shell.bench), m_captions(captions) {
+Announcer::Announcer(Shell& shell, const CaptionBar& captions)
+    : QWidget(&shell.window), m_bench(shell.bench), m_captions(captions) {
     const Workbench& bench = shell.bench;
     QAccessible::installFactory(accessOfAnnouncer);
     setFixedSize(1, 1);
@@ -63,14 +64,17 @@ void Announcer::tellNews() {
     QStringList news = newViolations();
     const int text = progress.beat + m_bench.feed.beside().progress().beat;
     if (!progress.playing || text != m_text) {
-        const QStringList headlines = progress.comparison ? TwinWords::spoken(m_bench.feed) << m_captions.caption() : QStringList(m_captions.caption());
+        const QStringList headlines = progress.comparison ? TwinWords::spoken(m_bench.feed) << m_captions.caption()
+                                                          : QStringList(m_captions.caption());
         for (const QString& line : headlines)
             if (!m_headlines.contains(line)) news << line;
         m_headlines = headlines;
     }
-    if (!progress.playing && !progress.asks && !progress.comparison && m_heard > 0) news << newDecision();  // nothing gives an answer away, and a run that has just been opened has no news
+    if (!progress.playing && !progress.asks && !progress.comparison && m_heard > 0)
+        news << newDecision();  // nothing gives an answer away, and a run that has just been opened has no news
     news.removeAll(QString());
-    if (news.isEmpty() && !progress.playing && trace.size() > m_heard) news << stepCaptionOf(m_bench.feed, true);  // no key is answered by silence
+    if (news.isEmpty() && !progress.playing && trace.size() > m_heard)
+        news << stepCaptionOf(m_bench.feed, true);  // no key is answered by silence
     m_heard = trace.size();
     m_text = text;
     news.removeDuplicates();
@@ -91,8 +95,10 @@ QStringList Announcer::newViolations() const {
 
 QString Announcer::newDecision() const {
     const Trace& trace = m_bench.feed.trace();
-    for (EventId id = trace.size() - 1; id >= std::max({m_heard, trace.firstKept(), trace.size() - kAnnouncedEvents}); --id)
-        if (const Event& e = trace.at(id); e.rule != RuleId::None && !isNoise(e)) return tr("%1: %2").arg(actorText(e.actor), ruleSentence(e));
+    for (EventId id = trace.size() - 1; id >= std::max({m_heard, trace.firstKept(), trace.size() - kAnnouncedEvents});
+         --id)
+        if (const Event& e = trace.at(id); e.rule != RuleId::None && !isNoise(e))
+            return tr("%1: %2").arg(actorText(e.actor), ruleSentence(e));
     return {};
 }
 

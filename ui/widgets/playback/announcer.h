@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tells a screen reader what the eye would catch, wherever the focus is: a violation, a new text, a decision, a refusal.
+// Tells a screen reader what the eye would catch, wherever the focus is: a violation, a new text, a decision, a
+// refusal.
 #pragma once
 
 #include "engine/base/types.h"

@@ -13,12 +13,26 @@ namespace zab {
 
 BookmarkActions::BookmarkActions(Shell& shell) : QObject(&shell), m_shell(shell) {
     Actions& actions = shell.actions;
-    actions.addMenu({"bookmarks", QT_TRANSLATE_NOOP("Shell", "Bookmarks"), {"simulate", 31}, [this] { return entries(); }});
-    const auto label = [this] { return present() && present()->note.empty() ? tr("Remove this bookmark") : tr("Add a bookmark"); };
+    actions.addMenu(
+        {"bookmarks", QT_TRANSLATE_NOOP("Shell", "Bookmarks"), {"simulate", 31}, [this] { return entries(); }});
+    const auto label = [this] {
+        return present() && present()->note.empty() ? tr("Remove this bookmark") : tr("Add a bookmark");
+    };
     actions.add({.id = "bookmark.toggle", .label = label, .keys = "M", .menu = {"bookmarks"}}, [this] { toggle(); });
-    actions.add({.id = "bookmark.note", .label = QT_TRANSLATE_NOOP("Shell", "Add a note…"), .keys = "Shift+M", .menu = {"bookmarks"}}, [this] { askForNote(); });
-    actions.add({.id = "bookmark.next", .label = QT_TRANSLATE_NOOP("Shell", "Next bookmark"), .keys = "J", .menu = {"bookmarks"}}, [this] { goToNeighbor(true); });
-    actions.add({.id = "bookmark.previous", .label = QT_TRANSLATE_NOOP("Shell", "Previous bookmark"), .keys = "Shift+J", .menu = {"bookmarks"}},
+    actions.add({.id = "bookmark.note",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Add a note…"),
+                 .keys = "Shift+M",
+                 .menu = {"bookmarks"}},
+                [this] { askForNote(); });
+    actions.add({.id = "bookmark.next",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Next bookmark"),
+                 .keys = "J",
+                 .menu = {"bookmarks"}},
+                [this] { goToNeighbor(true); });
+    actions.add({.id = "bookmark.previous",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Previous bookmark"),
+                 .keys = "Shift+J",
+                 .menu = {"bookmarks"}},
                 [this] { goToNeighbor(false); });
     connect(&shell, &Shell::refreshed, this, &BookmarkActions::showNote);
 }
@@ -28,7 +42,8 @@ const std::vector<Bookmark>& BookmarkActions::all() const { return m_shell.progr
 RunPlace BookmarkActions::here() const { return {m_shell.bench.feed.view()->step, m_shell.bench.feed.view()->now}; }
 
 const Bookmark* BookmarkActions::present() const {
-    const auto found = std::ranges::find_if(all(), [this](const Bookmark& each) { return each.at.step == here().step; });
+    const auto found =
+        std::ranges::find_if(all(), [this](const Bookmark& each) { return each.at.step == here().step; });
     return found == all().end() ? nullptr : &*found;
 }
 
@@ -41,7 +56,8 @@ void BookmarkActions::toggle() {
     if (there) client.post(DropBookmark{there->at.step});
     else if (isViewBehind) client.post(MarkHere{});
     else client.post(SetBookmark{{here(), {}}});
-    m_shell.messages.confirm(there ? tr("Bookmark removed.") : tr("Bookmark added. Shift+M adds a note, and J goes to the next bookmark."));
+    m_shell.messages.confirm(there ? tr("Bookmark removed.")
+                                   : tr("Bookmark added. Shift+M adds a note, and J goes to the next bookmark."));
 }
 
 void BookmarkActions::askForNote() {
@@ -63,7 +79,8 @@ void BookmarkActions::askForNote() {
 void BookmarkActions::goToNeighbor(bool forward) {
     if (all().empty()) return m_shell.messages.confirm(tr("This run has no bookmarks yet. M adds one."));
     const std::int64_t step = here().step;
-    const auto after = std::ranges::find_if(all(), [&](const Bookmark& each) { return each.at.step > step - (forward ? 0 : 1); });
+    const auto after =
+        std::ranges::find_if(all(), [&](const Bookmark& each) { return each.at.step > step - (forward ? 0 : 1); });
     const auto number = (after - all().begin() + (forward ? 0 : std::ssize(all()) - 1)) % std::ssize(all());
     m_shell.bench.client.ask(SeekToPlace{all()[static_cast<std::size_t>(number)].at});
     m_shell.messages.confirm(tr("Bookmark %1 of %2").arg(number + 1).arg(all().size()));
@@ -81,7 +98,8 @@ std::vector<MenuEntry> BookmarkActions::entries() const {
 
 void BookmarkActions::showNote() {
     constexpr qsizetype kLongestShown = 600;
-    const QString note = present() ? QString::fromStdString(present()->note).simplified().left(kLongestShown) : QString();
+    const QString note =
+        present() ? QString::fromStdString(present()->note).simplified().left(kLongestShown) : QString();
     m_shell.messages.post({"note", note.isEmpty() ? QString() : tr("Note: %1").arg(note)});
 }
 

@@ -26,7 +26,12 @@ QHBoxLayout* captionRow(QWidget* holder) {
 }  // namespace
 
 CaptionBar::CaptionBar(Shell& shell, const RunActions& run)
-    : m_shell(shell), m_run(run), m_caption(new QLabel), m_row(new QWidget), m_buttons(new QWidget), m_position(new QWidget) {
+    : m_shell(shell),
+      m_run(run),
+      m_caption(new QLabel),
+      m_row(new QWidget),
+      m_buttons(new QWidget),
+      m_position(new QWidget) {
     setObjectName(QStringLiteral("surface"));
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_caption->setObjectName(QStringLiteral("caption"));
@@ -75,7 +80,8 @@ QString CaptionBar::currentCaption() const {
 
 void CaptionBar::refresh() {
     const WindowLayout& layout = m_shell.mode.layout();
-    for (QWidget* part : std::initializer_list<QWidget*>{m_buttons, m_speed, m_drawer}) part->setVisible(layout.playButtons);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_buttons, m_speed, m_drawer})
+        part->setVisible(layout.playButtons);
     if (m_options && !layout.options) m_options->hide();
     m_position->setVisible(!layout.options);
     if (m_options && layout.options) m_options->show();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below the view: one caption, and the row with Back, Play, Next and the scrubber. Its height never depends on its text.
+// Below the view: one caption, and the row with Back, Play, Next and the scrubber. Its height never depends on its
+// text.
 #pragma once
 
 #include <QFrame>

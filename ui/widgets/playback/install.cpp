@@ -17,11 +17,17 @@ void addBusyMessage(Shell& shell) {
     constexpr int kPatienceMs = 300;
     LabClient& client = shell.bench.client;
     const auto isBusy = [&shell] { return shell.messages.find("busy") != nullptr; };
-    shell.actions.add({.id = "run.stop", .label = QT_TRANSLATE_NOOP("Shell", "Stop a long command"), .keys = "Esc", .isEnabled = isBusy},
+    shell.actions.add({.id = "run.stop",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Stop a long command"),
+                       .keys = "Esc",
+                       .isEnabled = isBusy},
                       [&client] { client.cancel(); });
     const auto say = [&shell, &client](const QString& goal) {
         const QString text = goal.isEmpty() ? RunActions::tr("Working…") : goal.left(80);
-        shell.messages.post({.owner = "busy", .text = text, .offers = {{RunActions::tr("Stop"), [&client] { client.cancel(); }}}, .percent = -1});
+        shell.messages.post({.owner = "busy",
+                             .text = text,
+                             .offers = {{RunActions::tr("Stop"), [&client] { client.cancel(); }}},
+                             .percent = -1});
     };
     auto* patience = new QTimer(&shell);
     patience->setSingleShot(true);

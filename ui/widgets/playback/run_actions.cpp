@@ -23,38 +23,64 @@ void RunActions::addSteps() {
         const std::optional<Asking>& asking = m_shell.progress().asking;
         return asking && asking->stage == Asking::Stage::Open;
     };
-    actions.add({.id = "run.play", .label = [this] { return m_shell.progress().playing ? tr("Pause") : tr("Play"); },
-                 .keys = "Space", .menu = {"simulate", 1}},
+    actions.add({.id = "run.play",
+                 .label = [this] { return m_shell.progress().playing ? tr("Pause") : tr("Play"); },
+                 .keys = "Space",
+                 .menu = {"simulate", 1}},
                 [this, &client] {
                     if (m_shell.progress().playing) client.pause();
-                    else if (m_mayContinue()) client.ask(Play{m_shell.mode.state().studies()});  // a student reads at their own pace
+                    else if (m_mayContinue())
+                        client.ask(Play{m_shell.mode.state().studies()});  // a student reads at their own pace
                 });
-    actions.add({.id = "run.next", .label = QT_TRANSLATE_NOOP("Shell", "Next"), .tip = QT_TRANSLATE_NOOP("Shell", "Takes one step. At a question, shows what happens."),
-                 .keys = "PgDown", .menu = {"simulate", 2},
-                 .button = {.label = [isAtQuestion] { return isAtQuestion() ? tr("Show me") : tr("Next"); }}, .repeats = true},
+    actions.add({.id = "run.next",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Next"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Takes one step. At a question, shows what happens."),
+                 .keys = "PgDown",
+                 .menu = {"simulate", 2},
+                 .button = {.label = [isAtQuestion] { return isAtQuestion() ? tr("Show me") : tr("Next"); }},
+                 .repeats = true},
                 [this, &client] {
                     if (m_mayContinue()) client.ask(GoOn{engineSize()});
                 });
-    actions.add({.id = "run.back", .label = QT_TRANSLATE_NOOP("Shell", "Back"), .tip = QT_TRANSLATE_NOOP("Shell", "Goes back one step"), .keys = "Left; PgUp; Ctrl+Z",
-                 .menu = {"simulate", 3}, .repeats = true},
+    actions.add({.id = "run.back",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Back"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Goes back one step"),
+                 .keys = "Left; PgUp; Ctrl+Z",
+                 .menu = {"simulate", 3},
+                 .repeats = true},
                 [this] { step(false); });
-    actions.add({.id = "run.restart", .label = QT_TRANSLATE_NOOP("Shell", "Start over"), .keys = "Home", .menu = {"simulate", 4}},
+    actions.add({.id = "run.restart",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Start over"),
+                 .keys = "Home",
+                 .menu = {"simulate", 4}},
                 [&client] { client.startOver(); });
-    actions.add({.id = "run.step", .label = QT_TRANSLATE_NOOP("Shell", "Take one step, also at a question"), .keys = "Right; Ctrl+Shift+Z; Ctrl+Y", .repeats = true},
+    actions.add({.id = "run.step",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Take one step, also at a question"),
+                 .keys = "Right; Ctrl+Shift+Z; Ctrl+Y",
+                 .repeats = true},
                 [this] { step(true); });
-    actions.add({.id = "run.toViolation", .label = QT_TRANSLATE_NOOP("Shell", "Go to the next violation"),
-                 .tip = QT_TRANSLATE_NOOP("Shell", "Skips ahead in the script to where a property is violated"), .keys = "Ctrl+G", .menu = {"tools", 33}},
+    actions.add({.id = "run.toViolation",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Go to the next violation"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Skips ahead in the script to where a property is violated"),
+                 .keys = "Ctrl+G",
+                 .menu = {"tools", 33}},
                 [&client] { client.toViolation(); });
 }
 
 void RunActions::addStepSizes() {
-    constexpr const char* kLabels[] = {QT_TRANSLATE_NOOP("Shell", "One event"), QT_TRANSLATE_NOOP("Shell", "One packet"), QT_TRANSLATE_NOOP("Shell", "One changed vote"), QT_TRANSLATE_NOOP("Shell", "One phase"), QT_TRANSLATE_NOOP("Shell", "One commit"),
-                                       QT_TRANSLATE_NOOP("Shell", "One caption of the lesson"), QT_TRANSLATE_NOOP("Shell", "One key moment")};
+    constexpr const char* kLabels[] = {
+        QT_TRANSLATE_NOOP("Shell", "One event"),        QT_TRANSLATE_NOOP("Shell", "One packet"),
+        QT_TRANSLATE_NOOP("Shell", "One changed vote"), QT_TRANSLATE_NOOP("Shell", "One phase"),
+        QT_TRANSLATE_NOOP("Shell", "One commit"),       QT_TRANSLATE_NOOP("Shell", "One caption of the lesson"),
+        QT_TRANSLATE_NOOP("Shell", "One key moment")};
     m_shell.actions.addMenu({"speed.step", QT_TRANSLATE_NOOP("Shell", "Step size"), {"speed", 0}});
     for (int i = 0; i < std::ssize(kLabels); ++i) {
         const auto size = static_cast<Step>(i);
-        m_shell.actions.add({.id = "step.size" + std::to_string(i + 1), .label = kLabels[i], .keys = "Alt+" + std::to_string(i + 1),
-                             .menu = {"speed.step"}, .isChecked = [this, size] { return m_size == size; }},
+        m_shell.actions.add({.id = "step.size" + std::to_string(i + 1),
+                             .label = kLabels[i],
+                             .keys = "Alt+" + std::to_string(i + 1),
+                             .menu = {"speed.step"},
+                             .isChecked = [this, size] { return m_size == size; }},
                             [this, size] { setStepSize(size); });
     }
 }
@@ -69,17 +95,33 @@ void RunActions::addSpeeds() {
     for (const auto& [label, factor] : {std::pair("0.5×", 0.5), {"1×", 1}, {"2×", 2}, {"4×", 4}, {"16×", 16}})
         addSpeed(label, label, {Pacing::Mode::Events, Pacing().rate * factor});
     addSpeed("full", QT_TRANSLATE_NOOP("Shell", "As fast as possible"), {.unlimited = true});
-    actions.add({.id = "speed.faster", .label = QT_TRANSLATE_NOOP("Shell", "Faster"), .keys = "+; =", .menu = {"speed", 20}, .repeats = true},
+    actions.add({.id = "speed.faster",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Faster"),
+                 .keys = "+; =",
+                 .menu = {"speed", 20},
+                 .repeats = true},
                 [this] { changeSpeed(std::sqrt(2.0)); });
-    actions.add({.id = "speed.slower", .label = QT_TRANSLATE_NOOP("Shell", "Slower"), .keys = "-", .menu = {"speed", 21}, .repeats = true},
+    actions.add({.id = "speed.slower",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Slower"),
+                 .keys = "-",
+                 .menu = {"speed", 21},
+                 .repeats = true},
                 [this] { changeSpeed(std::sqrt(0.5)); });
     const auto byTime = [this] { return m_pacing.mode == Pacing::Mode::VirtualTime; };
-    actions.add({.id = "speed.byTime", .label = QT_TRANSLATE_NOOP("Shell", "Keep time to scale"),
-                 .tip = QT_TRANSLATE_NOOP("Shell", "Plays a fixed amount of simulated time per second, instead of a fixed number of events"),
-                 .menu = {"speed", 30}, .isChecked = byTime},
-                [this, byTime] { setPacing(byTime() ? Pacing() : Pacing{Pacing::Mode::VirtualTime, 0.05}); });
-    actions.add({.id = "speed.readingPauses", .label = QT_TRANSLATE_NOOP("Shell", "Pause for reading"), .tip = QT_TRANSLATE_NOOP("Shell", "Play waits at each caption of the lesson"),
-                 .menu = {"speed", 31}, .isChecked = [this] { return m_readingPauses; }},
+    actions.add({.id = "speed.byTime",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Keep time to scale"),
+                 .tip = QT_TRANSLATE_NOOP(
+                     "Shell", "Plays a fixed amount of simulated time per second, instead of a fixed number of events"),
+                 .menu = {"speed", 30},
+                 .isChecked = byTime},
+                [this, byTime] {
+                    setPacing(byTime() ? Pacing() : Pacing{Pacing::Mode::VirtualTime, 0.05});
+                });
+    actions.add({.id = "speed.readingPauses",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Pause for reading"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Play waits at each caption of the lesson"),
+                 .menu = {"speed", 31},
+                 .isChecked = [this] { return m_readingPauses; }},
                 [this] { setReadingPauses(!m_readingPauses); });
 }
 

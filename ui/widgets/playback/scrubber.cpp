@@ -69,7 +69,8 @@ void Scrubber::followRun() {
 void Scrubber::listCaptions() {
     m_stops.assign(1, {});
     for (const Statement& statement : m_shell.progress().branch.script->statements)
-        if (const Say* caption = textOf(statement)) m_stops.push_back({{}, caption->asks() ? Ink::Following : Ink::LineStrong});
+        if (const Say* caption = textOf(statement))
+            m_stops.push_back({{}, caption->asks() ? Ink::Following : Ink::LineStrong});
 }
 
 // After a step back the trace no longer has the later moments, so those are kept from before.
@@ -78,7 +79,8 @@ void Scrubber::listMoments() {
     const SimTime now = m_shell.bench.feed.view()->now, end = std::max(now, m_shell.progress().branch.end);
     std::vector<Stop> stops;
     const auto& moments = trace.moments();
-    for (std::size_t i = moments.end(); i > moments.first() && moments.end() - i < 10 * kMaxMoments && stops.size() < kMaxMoments; --i) {
+    for (std::size_t i = moments.end();
+         i > moments.first() && moments.end() - i < 10 * kMaxMoments && stops.size() < kMaxMoments; --i) {
         const Event& e = moments[i - 1];
         const std::optional<Ink> ink = inkOfMoment(e.kind);
         if (!ink || e.id >= trace.size() || e.time == SimTime()) continue;
@@ -96,7 +98,8 @@ int Scrubber::valueAt(SimTime time) const {
     const auto after = std::ranges::upper_bound(m_stops, time, {}, &Stop::time);
     if (after == m_stops.end()) return maximum();
     const SimTime from = (after - 1)->time;
-    return static_cast<int>((after - 1 - m_stops.begin()) * kPerStop + (time - from).us * kPerStop / (after->time - from).us);
+    return static_cast<int>((after - 1 - m_stops.begin()) * kPerStop +
+                            (time - from).us * kPerStop / (after->time - from).us);
 }
 
 void Scrubber::seek(int value) {
@@ -118,7 +121,8 @@ double Scrubber::xOf(int value) const {
 
 int Scrubber::valueAtX(double x) const {
     constexpr double kSnapPixels = 8;
-    const int value = std::clamp(qRound((x - xOf(0)) / (xOf(std::max(1, maximum())) - xOf(0)) * maximum()), 0, maximum());
+    const int value =
+        std::clamp(qRound((x - xOf(0)) / (xOf(std::max(1, maximum())) - xOf(0)) * maximum()), 0, maximum());
     const int stop = (value + kPerStop / 2) / kPerStop * kPerStop;
     return isByCaptions() || std::abs(xOf(stop) - x) <= kSnapPixels ? stop : value;
 }
@@ -141,8 +145,10 @@ bool Scrubber::event(QEvent* event) {
     const int value = valueAtX(help->x()), index = value / kPerStop;
     const Trace& trace = m_shell.bench.feed.trace();
     const Stop& stop = m_stops.at(static_cast<std::size_t>(index));
-    QString tip = value % kPerStop == 0 ? timeText(stop.time) : tr("Now: %1").arg(timeText(m_shell.bench.feed.view()->now));
-    if (value % kPerStop == 0 && trace.has(stop.event)) tip += QLatin1Char('\n') + milestoneSentence(trace.at(stop.event), trace);
+    QString tip =
+        value % kPerStop == 0 ? timeText(stop.time) : tr("Now: %1").arg(timeText(m_shell.bench.feed.view()->now));
+    if (value % kPerStop == 0 && trace.has(stop.event))
+        tip += QLatin1Char('\n') + milestoneSentence(trace.at(stop.event), trace);
     if (isByCaptions()) tip = tr("Step %1 of %2").arg(index).arg(m_stops.size() - 1);
     QToolTip::showText(help->globalPos(), tip, this);
     return true;

@@ -9,7 +9,8 @@
 
 namespace zab {
 
-HandCount::HandCount(Poll& poll, QWidget& window, std::function<void()> focusView, std::vector<QSpinBox*> fields) : m_poll(poll), m_window(window), m_focusView(std::move(focusView)), m_fields(std::move(fields)) {
+HandCount::HandCount(Poll& poll, QWidget& window, std::function<void()> focusView, std::vector<QSpinBox*> fields)
+    : m_poll(poll), m_window(window), m_focusView(std::move(focusView)), m_fields(std::move(fields)) {
     window.installEventFilter(this);
     for (std::size_t i = 0; i < m_fields.size(); ++i) {
         m_fields[i]->installEventFilter(this);
@@ -51,7 +52,8 @@ bool HandCount::onKeyIn(std::size_t option, const QKeyEvent& key) {
         case Qt::Key_Escape: end(); return true;
         default: break;
     }
-    const QString narrow = key.text().normalized(QString::NormalizationForm_KC);  // a Chinese keyboard may give wide digits
+    const QString narrow =
+        key.text().normalized(QString::NormalizationForm_KC);  // a Chinese keyboard may give wide digits
     if (narrow == key.text()) return false;
     QKeyEvent plain(QEvent::KeyPress, narrow.front().unicode(), {}, narrow);
     return QCoreApplication::sendEvent(m_fields[option], &plain);
@@ -61,9 +63,11 @@ bool HandCount::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress) return false;
     const auto* key = static_cast<QKeyEvent*>(event);
     const bool enter = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter;
-    if (const auto field = std::ranges::find(m_fields, watched); field != m_fields.end()) return onKeyIn(static_cast<std::size_t>(field - m_fields.begin()), *key);
+    if (const auto field = std::ranges::find(m_fields, watched); field != m_fields.end())
+        return onKeyIn(static_cast<std::size_t>(field - m_fields.begin()), *key);
     const QWidget* focus = m_window.focusWidget();
-    const bool passedOn = focus && (focus->inherits("QLineEdit") || focus->inherits("QAbstractScrollArea") || focus->inherits("QAbstractSpinBox"));  // after they have acted on it
+    const bool passedOn = focus && (focus->inherits("QLineEdit") || focus->inherits("QAbstractScrollArea") ||
+                                    focus->inherits("QAbstractSpinBox"));  // after they have acted on it
     if (!enter || passedOn || !m_allowed || !m_poll.takesVotes()) return false;
     goTo(0);
     return true;

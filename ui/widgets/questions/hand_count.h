@@ -18,7 +18,8 @@ class HandCount : public QObject {
     Q_OBJECT
 
 public:
-    /// It begins at an Enter that nothing else in `window` has taken. `fields`: one for each option, which it keeps equal to the poll. `focusView` gives the keys back afterward.
+    /// It begins at an Enter that nothing else in `window` has taken. `fields`: one for each option, which it keeps
+    /// equal to the poll. `focusView` gives the keys back afterward.
     HandCount(Poll& poll, QWidget& window, std::function<void()> focusView, std::vector<QSpinBox*> fields);
 
     bool isCounting() const { return m_counting; }

@@ -37,13 +37,15 @@ std::vector<MenuEntry> scenarioEntries(Shell& shell) {
     for (int topic = 0; topic < Documents::topics(); ++topic) entries.push_back({Documents::topicTitle(topic)});
     for (const Documents::Lesson& scenario : documents.scenarios()) {
         const bool hasTopic = scenario.topic < Documents::topics();
-        (hasTopic ? entries[static_cast<std::size_t>(scenario.topic)].children : entries).push_back(entry(scenario, false));
+        (hasTopic ? entries[static_cast<std::size_t>(scenario.topic)].children : entries)
+            .push_back(entry(scenario, false));
     }
     MenuEntry rules{LessonMenus::tr("What each rule is good for")}, bugs{LessonMenus::tr("Real ZooKeeper bugs")};
     for (const Documents::Lesson& demo : documents.rules()) rules.children.push_back(entry(demo, true));
     for (const Documents::Lesson& demo : documents.museum()) {
         const QString bug = bugOf(demo.path);
-        if (!bug.isEmpty() && (bugs.children.empty() || bugs.children.back().text != bug)) bugs.children.push_back({bug});
+        if (!bug.isEmpty() && (bugs.children.empty() || bugs.children.back().text != bug))
+            bugs.children.push_back({bug});
         (bug.isEmpty() ? bugs : bugs.children.back()).children.push_back(entry(demo, true));
     }
     entries.insert(entries.end(), {rules, bugs});
@@ -60,8 +62,18 @@ void installQuestions(Shell& shell) {
     new PlanMenus(shell, *new LessonMenus(shell, *study), *study);
 
     // Search lists the scenarios on its own, with their captions.
-    shell.actions.addMenu({"scenarios", QT_TRANSLATE_NOOP("Shell", "Scenarios and bug demos"), {"lessons", 41}, [&shell] { return scenarioEntries(shell); }, {}, false});
-    shell.actions.add({.id = "demos.atViolation", .label = QT_TRANSLATE_NOOP("Shell", "Open demos at the violation"), .menu = {"scenarios"}}, {})->setCheckable(true);
+    shell.actions.addMenu({"scenarios",
+                           QT_TRANSLATE_NOOP("Shell", "Scenarios and bug demos"),
+                           {"lessons", 41},
+                           [&shell] { return scenarioEntries(shell); },
+                           {},
+                           false});
+    shell.actions
+        .add({.id = "demos.atViolation",
+              .label = QT_TRANSLATE_NOOP("Shell", "Open demos at the violation"),
+              .menu = {"scenarios"}},
+             {})
+        ->setCheckable(true);
 }
 
 }  // namespace zab

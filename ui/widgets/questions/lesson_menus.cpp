@@ -15,13 +15,21 @@ namespace zab {
 
 LessonMenus::LessonMenus(Shell& shell, StudyMode& study) : QObject(&shell), m_shell(shell), m_study(study) {
     addLessons();
-    shell.actions.add({.id = "lesson.next", .label = QT_TRANSLATE_NOOP("Shell", "Next lesson"), .keys = "Ctrl+PgDown", .menu = {"lessons", 20},
+    shell.actions.add({.id = "lesson.next",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Next lesson"),
+                       .keys = "Ctrl+PgDown",
+                       .menu = {"lessons", 20},
                        .isEnabled = [this] { return neighbor(1) >= 0; }},
                       [this] { open(neighbor(1)); });
-    shell.actions.add({.id = "lesson.previous", .label = QT_TRANSLATE_NOOP("Shell", "Previous lesson"), .keys = "Ctrl+PgUp", .menu = {"lessons", 21},
+    shell.actions.add({.id = "lesson.previous",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Previous lesson"),
+                       .keys = "Ctrl+PgUp",
+                       .menu = {"lessons", 21},
                        .isEnabled = [this] { return neighbor(-1) >= 0; }},
                       [this] { open(neighbor(-1)); });
-    shell.actions.add({.id = "study.progress", .label = QT_TRANSLATE_NOOP("Shell", "My progress…"), .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
+    shell.actions.add({.id = "study.progress",
+                       .label = QT_TRANSLATE_NOOP("Shell", "My progress…"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Shows which questions you got right and wrong"),
                        .menu = {"lessons", 31}},
                       [this] { (new StudyMap(m_shell.bench.appearance, m_study, m_shell.window))->open(); });
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
@@ -38,29 +46,42 @@ std::string LessonMenus::menuOfTopic(int topic) { return "lessons.topic" + std::
 
 void LessonMenus::addLessons() {
     Actions& actions = m_shell.actions;
-    actions.add({.id = "lesson.0", .label = QT_TRANSLATE_NOOP("Shell", "Take the tour"), .keys = "Ctrl+0", .menu = {"lessons", 1}}, [this] { open(0); });
+    actions.add({.id = "lesson.0",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Take the tour"),
+                 .keys = "Ctrl+0",
+                 .menu = {"lessons", 1}},
+                [this] { open(0); });
     for (int topic = 0; topic < std::ssize(courseTopics()); ++topic)
-        actions.addMenu({menuOfTopic(topic), [topic] { return courseText(courseTopics()[static_cast<std::size_t>(topic)]); }, {"lessons", 10}});
+        actions.addMenu({menuOfTopic(topic),
+                         [topic] { return courseText(courseTopics()[static_cast<std::size_t>(topic)]); },
+                         {"lessons", 10}});
     for (const CourseLesson& lesson : courseLessons()) {
         const auto label = [this, &lesson] {
-            return (isFinished(lesson) ? tr("%1. %2  ✓") : tr("%1. %2")).arg(lesson.number).arg(lessonText(lesson.title));
+            return (isFinished(lesson) ? tr("%1. %2  ✓") : tr("%1. %2"))
+                .arg(lesson.number)
+                .arg(lessonText(lesson.title));
         };
         const std::string number = std::to_string(lesson.number);
-        actions.add({.id = "lesson." + number, .label = label, .keys = lesson.number <= 9 ? "Ctrl+" + number : "",
-                     .menu = {menuOfTopic(lesson.topic)}, .isSearchable = false},
+        actions.add({.id = "lesson." + number,
+                     .label = label,
+                     .keys = lesson.number <= 9 ? "Ctrl+" + number : "",
+                     .menu = {menuOfTopic(lesson.topic)},
+                     .isSearchable = false},
                     [this, &lesson] { open(lesson.number); });
     }
 }
 
 void LessonMenus::open(int number) {
-    const bool opens = number == 0 ? m_shell.documents.openReadyLesson()
-                                   : m_shell.documents.open(courseLessons().at(static_cast<std::size_t>(number - 1)).path);
+    const bool opens = number == 0
+                           ? m_shell.documents.openReadyLesson()
+                           : m_shell.documents.open(courseLessons().at(static_cast<std::size_t>(number - 1)).path);
     if (opens) m_shell.bench.client.ask(SeekToCaption{1});
 }
 
 int LessonMenus::neighbor(int places) const {
     const auto last = std::ranges::find(m_order, m_last);
-    if (last == m_order.end()) return m_last + places <= std::ssize(courseLessons()) ? std::max(-1, m_last + places) : -1;
+    if (last == m_order.end())
+        return m_last + places <= std::ssize(courseLessons()) ? std::max(-1, m_last + places) : -1;
     const auto at = last - m_order.begin() + places;
     return at >= 0 && at < std::ssize(m_order) ? m_order[static_cast<std::size_t>(at)] : -1;
 }
@@ -75,7 +96,8 @@ void LessonMenus::readRecord() {
 const CourseLesson* LessonMenus::nextUnfinished(int after) const {
     const std::vector<CourseLesson>& all = courseLessons();
     for (std::size_t i = 0; i < all.size(); ++i)
-        if (const CourseLesson& lesson = all[(static_cast<std::size_t>(after) + i) % all.size()]; !isFinished(lesson)) return &lesson;
+        if (const CourseLesson& lesson = all[(static_cast<std::size_t>(after) + i) % all.size()]; !isFinished(lesson))
+            return &lesson;
     return nullptr;
 }
 
@@ -108,7 +130,8 @@ void LessonMenus::followRun() {
 
 UserMessage LessonMenus::endOfLesson(const CourseLesson* lesson) {
     UserMessage message{"lesson", tr("That is the end. Click a power button to try a fault of your own.")};
-    const bool isTour = m_last == 0 && m_shell.documents.name() == QFileInfo(m_shell.documents.lessons().front().path).fileName();
+    const bool isTour =
+        m_last == 0 && m_shell.documents.name() == QFileInfo(m_shell.documents.lessons().front().path).fileName();
     if (!lesson && !isTour) return message;
     int next = neighbor(1);
     if (m_study.isAlone()) {
@@ -117,8 +140,10 @@ UserMessage LessonMenus::endOfLesson(const CourseLesson* lesson) {
     }
     if (next > 0) message.offers.push_back({tr("Next: lesson %1").arg(next), [this, next] { open(next); }});
     if (!lesson || !m_study.isAlone()) return message;
-    message.text = tr("%1 You got %2 of %3 right.").arg(courseText(lesson->idea))
-                       .arg(StudyRecord::count(*lesson, StudyRecord::Result::Right)).arg(lesson->questions.size());
+    message.text = tr("%1 You got %2 of %3 right.")
+                       .arg(courseText(lesson->idea))
+                       .arg(StudyRecord::count(*lesson, StudyRecord::Result::Right))
+                       .arg(lesson->questions.size());
     offerRepeat(message, next > 0);
     return message;
 }
@@ -126,7 +151,9 @@ UserMessage LessonMenus::endOfLesson(const CourseLesson* lesson) {
 void LessonMenus::offerRepeat(UserMessage& message, bool onlyDue) {
     std::vector<StudyRecord::Item> missed = StudyRecord::wrong(onlyDue ? QDate::currentDate() : QDate());
     if (const std::optional<Asking>& asking = m_shell.progress().asking)  // its answer is on the screen
-        std::stable_partition(missed.begin(), missed.end(), [&](const StudyRecord::Item& item) { return item.question->text != asking->question->text; });
+        std::stable_partition(missed.begin(), missed.end(), [&](const StudyRecord::Item& item) {
+            return item.question->text != asking->question->text;
+        });
     if (missed.empty()) return;
     message.offers.push_back({tr("Repeat a question from lesson %1").arg(missed.front().lesson->number),
                               [this, item = missed.front()] { m_study.study(*item.lesson, item.question); }});

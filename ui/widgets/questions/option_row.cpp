@@ -27,7 +27,8 @@ OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMo
         OptionTile* tile = m_tiles.emplace_back(new OptionTile(shell.bench.appearance, number));
         row->addWidget(tile, 1);
         fields.push_back(&tile->hands());
-        connect(tile, &OptionTile::clicked, &shell.actions.action("question.option" + std::to_string(number)), &QAction::trigger);
+        connect(tile, &OptionTile::clicked, &shell.actions.action("question.option" + std::to_string(number)),
+                &QAction::trigger);
     }
     // Hint before the answer and Why? after it. It keeps its place while hidden, so that no option moves.
     QSizePolicy keepsPlace = m_help->sizePolicy();
@@ -35,11 +36,14 @@ OptionRow::OptionRow(Shell& shell, Poll& poll, QuestionActions& actions, StudyMo
     m_help->setSizePolicy(keepsPlace);
     m_help->setObjectName(QStringLiteral("questionHelp"));
     row->addWidget(m_help);
-    connect(m_help, &QToolButton::clicked, this, [this] { m_shell.actions.action(m_poll.isRevealed() ? "question.why" : "study.hint").trigger(); });
+    connect(m_help, &QToolButton::clicked, this,
+            [this] { m_shell.actions.action(m_poll.isRevealed() ? "question.why" : "study.hint").trigger(); });
 
-    m_count = new HandCount(poll, shell.window, [&shell] { shell.frame.focusView(); }, std::move(fields));
+    m_count = new HandCount(
+        poll, shell.window, [&shell] { shell.frame.focusView(); }, std::move(fields));
     m_count->setParent(this);
-    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Enter at a question"), QT_TRANSLATE_NOOP("Shell", "Count hands: type a number and press Enter for each option"));
+    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Enter at a question"),
+                             QT_TRANSLATE_NOOP("Shell", "Count hands: type a number and press Enter for each option"));
     connect(m_count, &HandCount::countingChanged, this, &OptionRow::refresh);
     connect(&shell, &Shell::refreshed, this, &OptionRow::refresh);
 }
@@ -65,7 +69,8 @@ void OptionRow::showTile(std::size_t option) {
         const Question::Choice& choice = question->choices[option];
         face.text = lessonText(choice.text);
         if (m_poll.isRevealed()) face.verdict = option == question->right ? Verdict::Right : Verdict::Wrong;
-        if (m_poll.isRevealed() && !choice.belief.empty()) face.belief = tr("Misconception: %1").arg(lessonText(choice.belief));
+        if (m_poll.isRevealed() && !choice.belief.empty())
+            face.belief = tr("Misconception: %1").arg(lessonText(choice.belief));
         // Before the answer only hands are shown, because the class has seen those anyway.
         face.votes = m_poll.isRevealed() ? m_poll.votes(option) : m_poll.hands(option);
         face.total = m_study.isAlone() ? 0 : m_poll.total() - (m_poll.isRevealed() ? 0 : phoneVotes());
@@ -101,7 +106,8 @@ void OptionRow::announce() {
     QStringList lines;
     for (const OptionTile* tile : m_tiles)
         if (!tile->isHidden())
-            lines << tile->accessibleName() + (m_poll.isRevealed() ? QStringLiteral("; ") + tile->accessibleDescription() : QString());
+            lines << tile->accessibleName() +
+                         (m_poll.isRevealed() ? QStringLiteral("; ") + tile->accessibleDescription() : QString());
     const QString options = lines.join(QLatin1Char('\n'));
     if (m_shell.bench.feed.waits() || m_shell.mode.layout().options == options.isEmpty()) return;
     if (std::exchange(m_announced, options) == options || options.isEmpty() || m_poll.isOnItsWay()) return;

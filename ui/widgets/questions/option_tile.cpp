@@ -10,7 +10,8 @@
 
 namespace zab {
 
-OptionTile::OptionTile(const Appearance& appearance, int number) : m_appearance(appearance), m_number(number), m_hands(new QSpinBox(this)) {
+OptionTile::OptionTile(const Appearance& appearance, int number)
+    : m_appearance(appearance), m_number(number), m_hands(new QSpinBox(this)) {
     setObjectName(QStringLiteral("option%1").arg(number));
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     setAttribute(Qt::WA_Hover);
@@ -25,7 +26,9 @@ void OptionTile::setFace(const Face& face) {
     m_face = face;
     QStringList state;
     if (face.verdict != None) state << (face.verdict == Right ? tr("right") : tr("wrong")) << face.belief;
-    if (face.total > 0) state << (face.verdict == None ? tr("Votes: %1").arg(face.votes) : tr("%1 of %2").arg(face.votes).arg(face.total));
+    if (face.total > 0)
+        state << (face.verdict == None ? tr("Votes: %1").arg(face.votes)
+                                       : tr("%1 of %2").arg(face.votes).arg(face.total));
     if (face.chosen) state << (face.chosen == 1 ? tr("your first choice") : tr("your second choice"));
     state.removeAll(QString());
     setAccessibleName(tr("%1. %2").arg(m_number).arg(face.text));
@@ -51,7 +54,9 @@ QRect OptionTile::votesBox() const {
     return {width() - wide - 4, height() / 6, wide, height() * 2 / 3};
 }
 
-QRect OptionTile::textBox() const { return {QPoint(keyBox().right() + height() / 5, 1), QPoint(votesBox().left(), height() - 2)}; }
+QRect OptionTile::textBox() const {
+    return {QPoint(keyBox().right() + height() / 5, 1), QPoint(votesBox().left(), height() - 2)};
+}
 
 int OptionTile::fittingPixels() const {
     const QRect room(0, 0, std::max(textBox().width(), 20), 10000);
@@ -79,9 +84,11 @@ void OptionTile::paintEvent(QPaintEvent*) {
     painter.setRenderHint(QPainter::Antialiasing);
     const double stroke = isRight || isMarked ? std::max(2.0, height() / 22.0) : 1;
     QPainterPath outline;
-    outline.addRoundedRect(QRectF(rect()).adjusted(stroke / 2, stroke / 2, -stroke / 2, -stroke / 2), height() / 5.0, height() / 5.0);
+    outline.addRoundedRect(QRectF(rect()).adjusted(stroke / 2, stroke / 2, -stroke / 2, -stroke / 2), height() / 5.0,
+                           height() / 5.0);
     painter.fillPath(outline, theme.color(Ink::Raised));
-    if (m_face.verdict != Face::Verdict::None && m_face.total > 0) {  // no bars before, so that nobody follows the crowd
+    if (m_face.verdict != Face::Verdict::None &&
+        m_face.total > 0) {  // no bars before, so that nobody follows the crowd
         QColor bar = theme.color(isRight ? Ink::Leading : Ink::TextSoft);
         bar.setAlpha(50);
         painter.setClipRect(QRect(0, 0, width() * m_face.votes / m_face.total, height()));
@@ -102,7 +109,8 @@ void OptionTile::paintEvent(QPaintEvent*) {
 // After the answer, the right option has a check mark for its number, and a student's wrong choice has a cross.
 void OptionTile::paintKey(QPainter& painter) const {
     const Theme& theme = m_appearance.theme();
-    const bool isRight = m_face.verdict == Face::Verdict::Right, isMistake = m_face.verdict == Face::Verdict::Wrong && m_face.chosen;
+    const bool isRight = m_face.verdict == Face::Verdict::Right,
+               isMistake = m_face.verdict == Face::Verdict::Wrong && m_face.chosen;
     const QRectF key = keyBox();
     const auto at = [&key](double x, double y) { return key.topLeft() + QPointF(x, y) * key.width(); };
     const Ink fill = isRight ? Ink::Leading : (isMistake ? Ink::Down : Ink::Surface);

@@ -12,10 +12,12 @@
 
 namespace zab {
 
-PlanMenus::PlanMenus(Shell& shell, LessonMenus& lessons, StudyMode& study) : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study) {
+PlanMenus::PlanMenus(Shell& shell, LessonMenus& lessons, StudyMode& study)
+    : QObject(&shell), m_shell(shell), m_lessons(lessons), m_study(study) {
     shell.actions.addMenu({"plans", QT_TRANSLATE_NOOP("Shell", "Lesson plans"), {"lessons", 32}, [this] {
                                std::vector<MenuEntry> plans;
-                               for (const Plan& plan : coursePlans()) plans.push_back({.text = courseText(plan.title), .children = entriesOf(plan)});
+                               for (const Plan& plan : coursePlans())
+                                   plans.push_back({.text = courseText(plan.title), .children = entriesOf(plan)});
                                return plans;
                            }});
     connect(&shell.documents, &Documents::opened, this, [this](const QString& name) {
@@ -37,8 +39,12 @@ std::vector<MenuEntry> PlanMenus::entriesOf(const Plan& plan) {
         }
         const CourseLesson& lesson = courseLessons().at(static_cast<std::size_t>(part.lesson - 1));
         std::vector<MenuEntry>& list = plan.minutes > 0 ? entries : entries.back().children;
-        if (part.words) list.push_back({courseText(part.words), [this, &lesson, task = courseText(part.words)] { copyForChanging(lesson, task); }});
-        else list.push_back({tr("%1. %2").arg(lesson.number).arg(lessonText(lesson.title)), [this, &plan, &lesson] { open(plan, lesson); }});
+        if (part.words)
+            list.push_back({courseText(part.words),
+                            [this, &lesson, task = courseText(part.words)] { copyForChanging(lesson, task); }});
+        else
+            list.push_back({tr("%1. %2").arg(lesson.number).arg(lessonText(lesson.title)),
+                            [this, &plan, &lesson] { open(plan, lesson); }});
     }
     if (&plan == m_plan) entries.push_back({tr("End this plan"), [this] { follow(nullptr); }});
     return entries;
@@ -63,12 +69,16 @@ void PlanMenus::copyForChanging(const CourseLesson& lesson, const QString& task)
     const auto write = [this, &lesson, task](const QString& path) {
         QFile from(lesson.path);
         const QString shown = QDir::toNativeSeparators(path);
-        const QString why = from.open(QIODevice::ReadOnly) ? writeWholeFile(path, "# " + task.toUtf8() + '\n' + from.readAll()) : from.errorString();
+        const QString why = from.open(QIODevice::ReadOnly)
+                                ? writeWholeFile(path, "# " + task.toUtf8() + '\n' + from.readAll())
+                                : from.errorString();
         if (!why.isEmpty()) return m_shell.messages.complain("plan", tr("%1 cannot be written: %2").arg(shown, why));
-        m_shell.messages.post({"plan", tr("Change %1 in a text editor, predict what happens, and open it with Ctrl+O.").arg(shown),
-                               UserMessage::Level::Done, UserMessage::Until::NextRun});
+        m_shell.messages.post(
+            {"plan", tr("Change %1 in a text editor, predict what happens, and open it with Ctrl+O.").arg(shown),
+             UserMessage::Level::Done, UserMessage::Until::NextRun});
     };
-    askWhereToSave(m_shell.window, tr("Save a copy of the lesson"), QFileInfo(lesson.path).fileName(), QStringLiteral("lab"), write);
+    askWhereToSave(m_shell.window, tr("Save a copy of the lesson"), QFileInfo(lesson.path).fileName(),
+                   QStringLiteral("lab"), write);
 }
 
 }  // namespace zab

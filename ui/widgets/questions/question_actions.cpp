@@ -12,18 +12,29 @@
 
 namespace zab {
 
-QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study) : QObject(&shell), m_shell(shell), m_poll(poll), m_study(study) {
+QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study)
+    : QObject(&shell), m_shell(shell), m_poll(poll), m_study(study) {
     Actions& actions = shell.actions;
     LabClient& client = shell.bench.client;
     // Only the engine's thread uses the quizmaster, and a request that is on its way keeps it alive.
-    actions.add({.id = "question.ask", .label = QT_TRANSLATE_NOOP("Shell", "Ask about this moment"),
-                 .tip = QT_TRANSLATE_NOOP("Shell", "Lets the class predict what happens next. Press again for another question."), .keys = "A; ?",
-                 .menu = {"tools", 10}, .isOnViewMenu = true},
-                [&client, master = std::make_shared<Quizmaster>()] {
-                    client.ask(BranchOff{[master](const PlayedRun& run) { return master->ask(run, inPresentLanguage); }});
-                });
-    actions.addMenu({"question", QT_TRANSLATE_NOOP("Shell", "This question"), {"tools", 11}, {}, [&poll] { return poll.question() != nullptr; }});
-    actions.add({.id = "question.why", .label = QT_TRANSLATE_NOOP("Shell", "Why is that the answer?"), .keys = "Y", .menu = {"question", 2},
+    actions.add(
+        {.id = "question.ask",
+         .label = QT_TRANSLATE_NOOP("Shell", "Ask about this moment"),
+         .tip =
+             QT_TRANSLATE_NOOP("Shell", "Lets the class predict what happens next. Press again for another question."),
+         .keys = "A; ?",
+         .menu = {"tools", 10},
+         .isOnViewMenu = true},
+        [&client, master = std::make_shared<Quizmaster>()] {
+            client.ask(BranchOff{[master](const PlayedRun& run) { return master->ask(run, inPresentLanguage); }});
+        });
+    actions.addMenu({"question", QT_TRANSLATE_NOOP("Shell", "This question"), {"tools", 11}, {}, [&poll] {
+                         return poll.question() != nullptr;
+                     }});
+    actions.add({.id = "question.why",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Why is that the answer?"),
+                 .keys = "Y",
+                 .menu = {"question", 2},
                  .isEnabled = [&poll] { return poll.isRevealed(); }},
                 [this] {
                     if (!isAtAnswer()) m_shell.bench.client.seek(m_poll.question()->revealedStep);
@@ -31,26 +42,43 @@ QuestionActions::QuestionActions(Shell& shell, Poll& poll, StudyMode& study) : Q
                     m_shell.show("details");
                     m_shell.part<Announcer>().explain(m_poll.question()->evidence.event);
                 });
-    actions.add({.id = "question.try", .label = QT_TRANSLATE_NOOP("Shell", "Try the wrong answer"), .tip = QT_TRANSLATE_NOOP("Shell", "Opens a branch in which that answer is right"),
-                 .keys = "T", .menu = {"question", 3}, .isEnabled = [this] { return optionToTry().has_value(); }},
-                [this, &client] { client.ask(TryOption{optionToTry().value_or(0), inPresentLanguage}); });
-    actions.add({.id = "question.again", .label = QT_TRANSLATE_NOOP("Shell", "Vote again"), .tip = QT_TRANSLATE_NOOP("Shell", "Goes back to the question, and forgets its votes and its answer"),
-                 .keys = "V", .menu = {"question", 4}, .isEnabled = [&poll] { return poll.question() != nullptr; }},
+    actions.add({.id = "question.try",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Try the wrong answer"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Opens a branch in which that answer is right"),
+                 .keys = "T",
+                 .menu = {"question", 3},
+                 .isEnabled = [this] { return optionToTry().has_value(); }},
+                [this, &client] {
+                    client.ask(TryOption{optionToTry().value_or(0), inPresentLanguage});
+                });
+    actions.add({.id = "question.again",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Vote again"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Goes back to the question, and forgets its votes and its answer"),
+                 .keys = "V",
+                 .menu = {"question", 4},
+                 .isEnabled = [&poll] { return poll.question() != nullptr; }},
                 [&client, &poll] {
                     client.seek(poll.question()->askedStep);
                     poll.voteAgain();
                 });
     for (std::size_t i = 0; i < Poll::kMostOptions; ++i) {
-        const auto isOffered = [&poll, i] { return (poll.takesVotes() || poll.isRevealed()) && i < poll.question()->choices.size(); };
-        actions.add({.id = "question.option" + std::to_string(i + 1), .label = [i] { return tr("Choose option %1").arg(i + 1); },
-                     .keys = std::to_string(i + 1), .isEnabled = isOffered, .isSearchable = false},
+        const auto isOffered = [&poll, i] {
+            return (poll.takesVotes() || poll.isRevealed()) && i < poll.question()->choices.size();
+        };
+        actions.add({.id = "question.option" + std::to_string(i + 1),
+                     .label = [i] { return tr("Choose option %1").arg(i + 1); },
+                     .keys = std::to_string(i + 1),
+                     .isEnabled = isOffered,
+                     .isSearchable = false},
                     [this, i] { choose(i); });
     }
     connect(&poll, &Poll::changed, this, &QuestionActions::followPoll);
     connect(&shell, &Shell::refreshed, this, &QuestionActions::showMessage);
 }
 
-bool QuestionActions::isAtAnswer() const { return m_poll.isRevealed() && !m_poll.isAtQuestion() && !m_poll.isOnItsWay(); }
+bool QuestionActions::isAtAnswer() const {
+    return m_poll.isRevealed() && !m_poll.isAtQuestion() && !m_poll.isOnItsWay();
+}
 
 void QuestionActions::choose(std::size_t option) {
     if (m_poll.isRevealed()) {
@@ -88,12 +116,14 @@ std::optional<std::size_t> QuestionActions::optionToTry() const {
 void QuestionActions::followPoll() {
     if (!m_poll.isRevealed()) m_clicked.reset();
     const bool rings = m_poll.isRevealed() && !m_poll.isOnItsWay();
-    m_shell.part<TwinStages>().stage().setEvidence(rings ? m_poll.question()->evidence.spots : std::vector<Evidence::Spot>());
+    m_shell.part<TwinStages>().stage().setEvidence(rings ? m_poll.question()->evidence.spots
+                                                         : std::vector<Evidence::Spot>());
     if (isAtAnswer() != m_reason.has_value()) {
         const EventId reason = isAtAnswer() ? m_poll.question()->evidence.event : m_reason.value_or(kNoEvent);
         const Selection event = Selection::ofEvent(reason);
         Lens& lens = m_shell.bench.lens;
-        if (reason != kNoEvent && lens.selection() == (isAtAnswer() ? Selection() : event)) lens.select(isAtAnswer() ? event : Selection());
+        if (reason != kNoEvent && lens.selection() == (isAtAnswer() ? Selection() : event))
+            lens.select(isAtAnswer() ? event : Selection());
         m_reason = isAtAnswer() ? std::optional(reason) : std::nullopt;
     }
     m_shell.refresh();
@@ -103,9 +133,11 @@ void QuestionActions::showMessage() {
     UserMessage message{"question", m_study.words()};
     if (const std::optional<std::size_t> option = isAtAnswer() ? discussedOption() : std::nullopt) {
         const Question::Choice& choice = m_poll.question()->choices[*option];
-        message.text = choice.belief.empty() ? tr("Option %1 is wrong.").arg(*option + 1)
-                                             : tr("Option %1 is a misconception: “%2”").arg(*option + 1).arg(lessonText(choice.belief));
-        if (m_poll.canBeTried(*option)) message.offers.push_back({tr("Try it"), [this] { m_shell.actions.action("question.try").trigger(); }});
+        message.text = choice.belief.empty()
+                           ? tr("Option %1 is wrong.").arg(*option + 1)
+                           : tr("Option %1 is a misconception: “%2”").arg(*option + 1).arg(lessonText(choice.belief));
+        if (m_poll.canBeTried(*option))
+            message.offers.push_back({tr("Try it"), [this] { m_shell.actions.action("question.try").trigger(); }});
     }
     m_shell.messages.post(std::move(message));
     if (m_poll.takesVotes() && !m_study.isAlone() && !m_shell.mode.state().presents) explainVoting();
@@ -116,7 +148,8 @@ void QuestionActions::showMessage() {
 void QuestionActions::explainVoting() {
     if (m_poll.total() > 0) return m_shell.messages.withdraw("voting");
     if (std::exchange(m_hasExplainedVoting, true)) return;
-    m_shell.messages.post({.owner = "voting", .text = tr("Click an option to count a vote, or press Enter to type in a show of hands."),
+    m_shell.messages.post({.owner = "voting",
+                           .text = tr("Click an option to count a vote, or press Enter to type in a show of hands."),
                            .until = UserMessage::Until::NextRequest,
                            .offers = {{tr("I am studying alone"), [this] { m_study.setOn(true); }}}});
 }

@@ -16,7 +16,10 @@ namespace zab {
 namespace {
 
 /// The idea is the answer to the lesson's questions.
-QString wordsOnTile(const CourseLesson& lesson) { return StudyRecord::count(lesson, StudyRecord::Result::NotAsked) > 0 ? lessonText(lesson.title) : courseText(lesson.idea); }
+QString wordsOnTile(const CourseLesson& lesson) {
+    return StudyRecord::count(lesson, StudyRecord::Result::NotAsked) > 0 ? lessonText(lesson.title)
+                                                                         : courseText(lesson.idea);
+}
 
 /// A lesson by its idea, with a sign for each of its questions: a tick, a cross, or an empty ring.
 class IdeaTile : public QAbstractButton {
@@ -26,8 +29,11 @@ public:
         setAttribute(Qt::WA_Hover);
         setToolTip(lessonText(lesson.title));
         const int line = fontMetrics().height(), wide = line * 11;
-        const auto heightOf = [&](const QString& words) { return fontMetrics().boundingRect(QRect(0, 0, wide - line, 10000), Qt::TextWordWrap, words).height(); };
-        setMinimumSize(wide, 2 * line + 2 + std::max(heightOf(courseText(lesson.idea)), heightOf(lessonText(lesson.title))));
+        const auto heightOf = [&](const QString& words) {
+            return fontMetrics().boundingRect(QRect(0, 0, wide - line, 10000), Qt::TextWordWrap, words).height();
+        };
+        setMinimumSize(wide,
+                       2 * line + 2 + std::max(heightOf(courseText(lesson.idea)), heightOf(lessonText(lesson.title))));
         setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
     }
 
@@ -39,13 +45,15 @@ protected:
         const bool known = StudyRecord::count(m_lesson, Right) == std::ssize(m_lesson.questions);
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(known ? QPen(theme.color(Ink::Leading), 2) : QPen(theme.color(underMouse() ? Ink::Text : Ink::LineStrong), 1));
+        painter.setPen(known ? QPen(theme.color(Ink::Leading), 2)
+                             : QPen(theme.color(underMouse() ? Ink::Text : Ink::LineStrong), 1));
         painter.setBrush(theme.color(Ink::Surface));
         painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 8, 8);
         painter.setPen(theme.color(Ink::Text));
         painter.drawText(rect().adjusted(pad, pad + line + 2, -pad, 0), Qt::TextWordWrap, wordsOnTile(m_lesson));
         painter.setPen(theme.color(Ink::TextSoft));
-        painter.drawText(QRect(pad, pad, width(), line), Qt::AlignVCenter, StudyMap::tr("Lesson %1").arg(m_lesson.number));
+        painter.drawText(QRect(pad, pad, width(), line), Qt::AlignVCenter,
+                         StudyMap::tr("Lesson %1").arg(m_lesson.number));
         QRectF sign(width() - pad - std::ssize(m_lesson.questions) * (line + 3), pad, line, line);
         for (const CourseLesson::Asked& question : m_lesson.questions) {
             const StudyRecord::Result result = StudyRecord::resultOf(question.text);
@@ -65,7 +73,8 @@ private:
 
 }  // namespace
 
-StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& window) : QDialog(&window), m_study(study), m_sum(new QLabel) {
+StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& window)
+    : QDialog(&window), m_study(study), m_sum(new QLabel) {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("My progress"));
     auto* scroll = new QScrollArea;
@@ -81,11 +90,13 @@ StudyMap::StudyMap(const Appearance& appearance, StudyMode& study, QWidget& wind
     m_erase->setAutoDefault(false);
     m_sum->setWordWrap(true);
     auto* column = new QVBoxLayout(this);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_sum, scroll, buttons}) column->addWidget(part, part == scroll ? 1 : 0);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_sum, scroll, buttons})
+        column->addWidget(part, part == scroll ? 1 : 0);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_again, &QPushButton::clicked, this, [this] {
         accept();
-        if (const auto wrong = StudyRecord::wrong(); !wrong.empty()) m_study.study(*wrong.front().lesson, wrong.front().question);
+        if (const auto wrong = StudyRecord::wrong(); !wrong.empty())
+            m_study.study(*wrong.front().lesson, wrong.front().question);
     });
     connect(m_erase, &QPushButton::clicked, this, [this] {
         StudyRecord::erase();
@@ -104,7 +115,9 @@ QWidget* StudyMap::makeMap(const Appearance& appearance) {
     std::vector<int> columns(courseTopics().size());
     for (const CourseLesson& lesson : courseLessons()) {
         int& column = columns.at(static_cast<std::size_t>(lesson.topic));
-        if (column == 0) grid->addWidget(new QLabel(courseText(courseTopics()[static_cast<std::size_t>(lesson.topic)])), lesson.topic, 0);
+        if (column == 0)
+            grid->addWidget(new QLabel(courseText(courseTopics()[static_cast<std::size_t>(lesson.topic)])),
+                            lesson.topic, 0);
         auto* tile = new IdeaTile(appearance, lesson);
         grid->addWidget(tile, lesson.topic, ++column);
         connect(tile, &QAbstractButton::clicked, this, [this, &lesson] {
@@ -117,10 +130,13 @@ QWidget* StudyMap::makeMap(const Appearance& appearance) {
 
 void StudyMap::showRecord() {
     using enum StudyRecord::Result;
-    const auto inWords = [](int right, int wrong, int open) { return tr("Right: %1. Wrong: %2. Not asked yet: %3.").arg(right).arg(wrong).arg(open); };
+    const auto inWords = [](int right, int wrong, int open) {
+        return tr("Right: %1. Wrong: %2. Not asked yet: %3.").arg(right).arg(wrong).arg(open);
+    };
     int right = 0, wrong = 0, open = 0;
     for (const CourseLesson& lesson : courseLessons()) {
-        const int r = StudyRecord::count(lesson, Right), w = StudyRecord::count(lesson, Wrong), o = StudyRecord::count(lesson, NotAsked);
+        const int r = StudyRecord::count(lesson, Right), w = StudyRecord::count(lesson, Wrong),
+                  o = StudyRecord::count(lesson, NotAsked);
         auto* tile = findChild<QAbstractButton*>(QStringLiteral("idea%1").arg(lesson.number));
         tile->setAccessibleName(tr("%1. %2").arg(lesson.number).arg(wordsOnTile(lesson)));
         tile->setAccessibleDescription(inWords(r, w, o));

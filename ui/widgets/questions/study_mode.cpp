@@ -13,17 +13,27 @@ namespace zab {
 
 StudyMode::StudyMode(Shell& shell, Poll& poll) : QObject(&shell), m_shell(shell), m_poll(poll) {
     const auto isOn = [&shell] { return shell.mode.state().wantsToStudy; };
-    shell.actions.add({.id = "study", .label = QT_TRANSLATE_NOOP("Shell", "Study alone"),
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Questions wait for your answer and give hints. Questions that you get wrong come back later."),
-                       .menu = {"lessons", 30}, .isChecked = isOn},
-                      [this, isOn] { setOn(!isOn()); });
+    shell.actions.add(
+        {.id = "study",
+         .label = QT_TRANSLATE_NOOP("Shell", "Study alone"),
+         .tip = QT_TRANSLATE_NOOP(
+             "Shell", "Questions wait for your answer and give hints. Questions that you get wrong come back later."),
+         .menu = {"lessons", 30},
+         .isChecked = isOn},
+        [this, isOn] { setOn(!isOn()); });
     const auto hasHint = [this] {
-        return isAlone() && m_poll.takesVotes() && !m_attempt.first && !m_attempt.hinted && !m_poll.question()->hint.empty();
+        return isAlone() && m_poll.takesVotes() && !m_attempt.first && !m_attempt.hinted &&
+               !m_poll.question()->hint.empty();
     };
-    shell.actions.add({.id = "study.hint", .label = QT_TRANSLATE_NOOP("Shell", "Hint"), .keys = "H", .menu = {"question", 1}, .isEnabled = hasHint}, [this] {
-        m_attempt.hinted = true;
-        m_shell.refresh();
-    });
+    shell.actions.add({.id = "study.hint",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Hint"),
+                       .keys = "H",
+                       .menu = {"question", 1},
+                       .isEnabled = hasHint},
+                      [this] {
+                          m_attempt.hinted = true;
+                          m_shell.refresh();
+                      });
     shell.part<RunActions>().setGate([this] { return mayContinue(); });
     connect(&poll, &Poll::changed, this, &StudyMode::followPoll);
     connect(&shell, &Shell::restoringSettings, this, [this, isOn] {
@@ -44,7 +54,9 @@ void StudyMode::followPoll() {
         m_attempt = {m_poll.round(), m_poll.question(), m_poll.question() != m_attempt.question};
 }
 
-std::optional<std::size_t> StudyMode::firstChoice() const { return isAlone() && m_poll.question() ? m_attempt.first : std::nullopt; }
+std::optional<std::size_t> StudyMode::firstChoice() const {
+    return isAlone() && m_poll.question() ? m_attempt.first : std::nullopt;
+}
 
 int StudyMode::choiceOf(std::size_t option) const {
     if (firstChoice() == option) return 1;

@@ -29,7 +29,8 @@ void showInRecipe(Shell& shell, RecipePanel& panel) {
     for (EventId id = trace.size() - 1; subject.kind == Selection::Kind::None && trace.has(id); --id)
         if (trace.at(id).rule != RuleId::None && !isNoise(trace.at(id))) subject = Selection::ofEvent(id);
     const std::vector<Selection> parts = partsBehind(subject, trace, *shell.bench.feed.view());
-    if (parts.empty()) return shell.messages.confirm(RecipePanel::tr("This is not part of a lock or of any other recipe."));
+    if (parts.empty())
+        return shell.messages.confirm(RecipePanel::tr("This is not part of a lock or of any other recipe."));
     shell.bench.lens.select(parts.front());
     shell.show("recipe");
     panel.canvas().setFocus();  // the arrow keys go from waiter to waiter
@@ -39,36 +40,59 @@ void addLocksView(Shell& shell) {
     auto* panel = new RecipePanel(shell.bench);
     const auto isNeeded = [&shell] {
         const bool hasEureka = shell.bench.client.scenario().eureka.on;  // its services are recipes too
-        const auto counts = [hasEureka](const RecipeView& recipe) { return !hasEureka || recipe.kind == RecipeKind::Lock; };
+        const auto counts = [hasEureka](const RecipeView& recipe) {
+            return !hasEureka || recipe.kind == RecipeKind::Lock;
+        };
         return std::ranges::any_of(shell.bench.feed.view()->recipes, counts);
     };
-    shell.addPanel({.id = "recipe", .title = QT_TRANSLATE_NOOP("Shell", "Locks"), .area = PanelSpec::Area::View, .rank = 3, .keys = "Alt+I",
-                    .isNeeded = isNeeded, .widget = panel});
-    shell.actions.add({.id = "recipe.start", .label = QT_TRANSLATE_NOOP("Shell", "Start a recipe…"),
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Starts clients in a recipe: a lock, an election, a barrier, a queue and so on"), .menu = {"tools", 30}},
+    shell.addPanel({.id = "recipe",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Locks"),
+                    .area = PanelSpec::Area::View,
+                    .rank = 3,
+                    .keys = "Alt+I",
+                    .isNeeded = isNeeded,
+                    .widget = panel});
+    shell.actions.add({.id = "recipe.start",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Start a recipe…"),
+                       .tip = QT_TRANSLATE_NOOP(
+                           "Shell", "Starts clients in a recipe: a lock, an election, a barrier, a queue and so on"),
+                       .menu = {"tools", 30}},
                       [&shell, panel] {
                           shell.show("recipe");
                           panel->openContest();
                       });
-    shell.actions.add({.id = "recipe.find", .label = QT_TRANSLATE_NOOP("Shell", "Show the selection in its recipe"),
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Goes from a packet, an ACK, a session or a znode to the waiting client that it belongs to"), .keys = "Ctrl+J"},
-                      [&shell, panel] { showInRecipe(shell, *panel); });
-    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Arrow keys in the Locks view"), QT_TRANSLATE_NOOP("Shell", "Go from waiter to waiter. Ctrl and the mouse wheel zoom."));
+    shell.actions.add(
+        {.id = "recipe.find",
+         .label = QT_TRANSLATE_NOOP("Shell", "Show the selection in its recipe"),
+         .tip = QT_TRANSLATE_NOOP(
+             "Shell", "Goes from a packet, an ACK, a session or a znode to the waiting client that it belongs to"),
+         .keys = "Ctrl+J"},
+        [&shell, panel] { showInRecipe(shell, *panel); });
+    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Arrow keys in the Locks view"),
+                             QT_TRANSLATE_NOOP("Shell", "Go from waiter to waiter. Ctrl and the mouse wheel zoom."));
     QObject::connect(panel, &RecipePanel::problem, &shell, [&shell](const QString& text) {
         shell.messages.post({"run", text, UserMessage::Level::Problem, UserMessage::Until::NextRequest});
     });
     QObject::connect(&shell.bench.lens, &Lens::changed, panel, [&shell](Lens::Changes what) {
-        if ((what & Lens::SelectionChange) && shell.bench.lens.selection().kind == Selection::Kind::RecipePart) shell.show("recipe");
+        if ((what & Lens::SelectionChange) && shell.bench.lens.selection().kind == Selection::Kind::RecipePart)
+            shell.show("recipe");
     });
-    QObject::connect(&shell.bench.feed, &TraceFeed::viewChanged, panel, [&shell, panel, count = std::size_t{0}]() mutable {
-        const std::vector<RecipeView>& recipes = shell.bench.feed.view()->recipes;
-        if (std::exchange(count, recipes.size()) != recipes.size()) panel->showRecipe(newestRecipe(shell.bench.client.script(), recipes));
-    });
+    QObject::connect(&shell.bench.feed, &TraceFeed::viewChanged, panel,
+                     [&shell, panel, count = std::size_t{0}]() mutable {
+                         const std::vector<RecipeView>& recipes = shell.bench.feed.view()->recipes;
+                         if (std::exchange(count, recipes.size()) != recipes.size())
+                             panel->showRecipe(newestRecipe(shell.bench.client.script(), recipes));
+                     });
 }
 
 void addCapView(Shell& shell) {
     auto* panel = new CapPanel(shell.bench);
-    shell.addPanel({.id = "cap", .title = QT_TRANSLATE_NOOP("Shell", "CAP"), .area = PanelSpec::Area::View, .rank = 4, .keys = "Alt+B", .widget = panel});
+    shell.addPanel({.id = "cap",
+                    .title = QT_TRANSLATE_NOOP("Shell", "CAP"),
+                    .area = PanelSpec::Area::View,
+                    .rank = 4,
+                    .keys = "Alt+B",
+                    .widget = panel});
     QObject::connect(panel, &CapPanel::scenarioWanted, &shell, [&shell](const QString& path) {
         if (shell.documents.open(path)) shell.show("cap");
     });

@@ -14,7 +14,8 @@
 
 namespace zab {
 
-RecipeFutures::RecipeFutures(const Workbench& bench, QWidget* parent) : QWidget(parent), m_bench(bench), m_table(new QTableView) {
+RecipeFutures::RecipeFutures(const Workbench& bench, QWidget* parent)
+    : QWidget(parent), m_bench(bench), m_table(new QTableView) {
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setHorizontalSpacing(16);
@@ -60,7 +61,8 @@ void RecipeFutures::showRecipe(const std::string& path, RecipePanel::Page page, 
     for (std::size_t side = 0; side < 2; ++side) {
         const RecipeView* recipe = recipeIn(*views[side], path);
         const QString name = QLatin1String(side == 0 ? "A" : "B");
-        m_titles[side]->setText(name + QStringLiteral(" · ") + (recipe ? recipeSummary(*recipe) : tr("no such recipe")));
+        m_titles[side]->setText(name + QStringLiteral(" · ") +
+                                (recipe ? recipeSummary(*recipe) : tr("no such recipe")));
         m_titles[side]->setFont(projectorFont(m_bench.appearance.theme(), *this));
         RecipeCanvas& picture = *m_pictures[side];
         picture.setAccessibleName(tr("Who waits for whom in %1").arg(name));

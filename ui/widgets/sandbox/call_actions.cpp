@@ -10,8 +10,8 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
-#include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/sandbox/call_dialog.h"
+#include "ui/widgets/sandbox/requests.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QMenu>
@@ -27,18 +27,28 @@ struct CallEntry {
     const char *icon, *key, *text, *atZnode;
 };
 constexpr CallEntry kCallEntries[] = {
-    {OpCode::Create, "duplicate", "", QT_TRANSLATE_NOOP("zab::CallActions", "Create…"), QT_TRANSLATE_NOOP("zab::CallActions", "Create a child of %1…")},
-    {OpCode::SetData, "disk", "W", QT_TRANSLATE_NOOP("zab::CallActions", "Write…"), QT_TRANSLATE_NOOP("zab::CallActions", "Write to %1…")},
-    {OpCode::GetData, "tree", "R", QT_TRANSLATE_NOOP("zab::CallActions", "Read…"), QT_TRANSLATE_NOOP("zab::CallActions", "Read %1")},
-    {OpCode::Exists, "observer", "", QT_TRANSLATE_NOOP("zab::CallActions", "Watch…"), QT_TRANSLATE_NOOP("zab::CallActions", "Watch %1")},
-    {OpCode::Delete, "drop", "", QT_TRANSLATE_NOOP("zab::CallActions", "Delete…"), QT_TRANSLATE_NOOP("zab::CallActions", "Delete %1")},
-    {OpCode::Sync, "deliver", "", QT_TRANSLATE_NOOP("zab::CallActions", "Sync…"), QT_TRANSLATE_NOOP("zab::CallActions", "Sync %1")},
+    {OpCode::Create, "duplicate", "", QT_TRANSLATE_NOOP("zab::CallActions", "Create…"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Create a child of %1…")},
+    {OpCode::SetData, "disk", "W", QT_TRANSLATE_NOOP("zab::CallActions", "Write…"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Write to %1…")},
+    {OpCode::GetData, "tree", "R", QT_TRANSLATE_NOOP("zab::CallActions", "Read…"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Read %1")},
+    {OpCode::Exists, "observer", "", QT_TRANSLATE_NOOP("zab::CallActions", "Watch…"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Watch %1")},
+    {OpCode::Delete, "drop", "", QT_TRANSLATE_NOOP("zab::CallActions", "Delete…"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Delete %1")},
+    {OpCode::Sync, "deliver", "", QT_TRANSLATE_NOOP("zab::CallActions", "Sync…"),
+     QT_TRANSLATE_NOOP("zab::CallActions", "Sync %1")},
 };
 
-QString pathInMenu(const std::string& path) { return shortNames(QString::fromStdString(path)).replace(QLatin1Char('&'), QLatin1String("&&")); }
+QString pathInMenu(const std::string& path) {
+    return shortNames(QString::fromStdString(path)).replace(QLatin1Char('&'), QLatin1String("&&"));
+}
 
 bool takesCalls(const ClusterView& view, ActorId actor) {
-    if (actor.isServer()) return view.servers[actor.value - 1].life == ServerLife::Up || view.servers[actor.value - 1].life == ServerLife::Frozen;
+    if (actor.isServer())
+        return view.servers[actor.value - 1].life == ServerLife::Up ||
+               view.servers[actor.value - 1].life == ServerLife::Frozen;
     const ClientView* client = clientIn(view, actor.client());
     return client && client->alive && !client->expired;
 }
@@ -46,17 +56,22 @@ bool takesCalls(const ClusterView& view, ActorId actor) {
 std::string freeChildOf(const DataTree& tree, std::string_view parent) {
     constexpr int kLetters = 26;
     for (int i = 0;; ++i) {
-        std::string path = joinPath(parent, i < kLetters ? std::string(1, static_cast<char>('a' + i)) : std::to_string(i));
+        std::string path =
+            joinPath(parent, i < kLetters ? std::string(1, static_cast<char>('a' + i)) : std::to_string(i));
         if (!tree.find(path)) return path;
     }
 }
 
 }  // namespace
 
-CallActions::CallActions(Shell& shell, Requests& requests) : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_requests(requests) {
+CallActions::CallActions(Shell& shell, Requests& requests)
+    : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_requests(requests) {
     const Workbench& bench = shell.bench;
     for (const CallEntry& entry : kCallEntries)
-        shell.actions.add({.id = "client." + std::string(opName(entry.op)), .label = [&entry] { return tr(entry.text); }, .keys = entry.key, .menu = {"client"}},
+        shell.actions.add({.id = "client." + std::string(opName(entry.op)),
+                           .label = [&entry] { return tr(entry.text); },
+                           .keys = entry.key,
+                           .menu = {"client"}},
                           [this, op = entry.op] { ask(selected(), op, op == OpCode::Delete ? "" : m_znode); });
     connect(&bench.lens, &Lens::changed, this, [this] {
         const Selection& s = m_bench.lens.selection();
@@ -89,32 +104,42 @@ void CallActions::fillFor(QMenu* menu, ActorId actor) {
     menu->addSeparator();
 }
 
-void CallActions::fillForZnode(QMenu* menu, const std::string& path) { addCalls(menu, m_bench.lens.treeServer(), path); }
+void CallActions::fillForZnode(QMenu* menu, const std::string& path) {
+    addCalls(menu, m_bench.lens.treeServer(), path);
+}
 
 void CallActions::fillForServer(QMenu* menu, ServerId server) {
     const auto add = [&](const char* icon, const QString& text, Qt::Key key, const auto& work) {
-        QAction* action = menu->addAction(themedIcon(QLatin1String(icon), m_bench.appearance.theme()), text + QLatin1Char('\t') + QChar(key), this, work);
-        connect(new QShortcut(key, menu), &QShortcut::activated, action, [menu, action] {  // the window's keys rest while a menu is open
-            menu->close();
-            action->trigger();
-        });
+        QAction* action = menu->addAction(themedIcon(QLatin1String(icon), m_bench.appearance.theme()),
+                                          text + QLatin1Char('\t') + QChar(key), this, work);
+        connect(new QShortcut(key, menu), &QShortcut::activated, action,
+                [menu, action] {  // the window's keys rest while a menu is open
+                    menu->close();
+                    action->trigger();
+                });
     };
-    add("client", tr("Connect a client here"), Qt::Key_C, [this, server] { m_requests.send({ConnectClient{newClient(), server, {}}}); });
-    add("disk", tr("Write through %1…").arg(actorText(server)), Qt::Key_W, [this, server] { ask(server, OpCode::SetData, {}); });
-    add("tree", tr("Read at %1…").arg(actorText(server)), Qt::Key_R, [this, server] { ask(server, OpCode::GetData, {}); });
+    add("client", tr("Connect a client here"), Qt::Key_C, [this, server] {
+        m_requests.send({ConnectClient{newClient(), server, {}}});
+    });
+    add("disk", tr("Write through %1…").arg(actorText(server)), Qt::Key_W,
+        [this, server] { ask(server, OpCode::SetData, {}); });
+    add("tree", tr("Read at %1…").arg(actorText(server)), Qt::Key_R,
+        [this, server] { ask(server, OpCode::GetData, {}); });
 }
 
 void CallActions::addCalls(QMenu* menu, ActorId actor, const std::string& znode) {
     for (const CallEntry& entry : kCallEntries) {
         const QString text = znode.empty() ? tr(entry.text) : tr(entry.atZnode).arg(pathInMenu(znode));
-        menu->addAction(themedIcon(QLatin1String(entry.icon), m_bench.appearance.theme()), text, this, [this, actor, op = entry.op, znode] { ask(actor, op, znode); });
+        menu->addAction(themedIcon(QLatin1String(entry.icon), m_bench.appearance.theme()), text, this,
+                        [this, actor, op = entry.op, znode] { ask(actor, op, znode); });
     }
 }
 
 /// The locks of the run, each in the manner of those who use it already; a new one if there is none.
 void CallActions::addLocks(QMenu* menu, ClientId client) {
     const auto add = [&](const QString& text, const Command& command) {
-        menu->addAction(themedIcon(QStringLiteral("key"), m_bench.appearance.theme()), text, this, [this, command] { m_requests.send({command}); });
+        menu->addAction(themedIcon(QStringLiteral("key"), m_bench.appearance.theme()), text, this,
+                        [this, command] { m_requests.send({command}); });
     };
     RecipeOptions options;
     for (const RecipeView& lock : m_bench.feed.view()->recipes) {
@@ -122,8 +147,12 @@ void CallActions::addLocks(QMenu* menu, ClientId client) {
         options.path = lock.path;
         options.naive = lock.naive;
         options.like = lock.parts.empty() ? RecipeLibrary::Curator : lock.parts.back().options.like;
-        const auto takesPart = [client](const RecipePartView& p) { return p.client == client && p.state != RecipeState::Done && p.state != RecipeState::Lost; };
-        if (std::any_of(lock.parts.begin(), lock.parts.end(), takesPart)) add(tr("Release the lock %1").arg(pathInMenu(lock.path)), LeaveRecipe{client, RecipeEnd::Release, lock.path});
+        const auto takesPart = [client](const RecipePartView& p) {
+            return p.client == client && p.state != RecipeState::Done && p.state != RecipeState::Lost;
+        };
+        if (std::any_of(lock.parts.begin(), lock.parts.end(), takesPart))
+            add(tr("Release the lock %1").arg(pathInMenu(lock.path)),
+                LeaveRecipe{client, RecipeEnd::Release, lock.path});
         else add(tr("Ask for the lock %1").arg(pathInMenu(lock.path)), StartRecipe{client, options});
     }
     if (!options.path.empty()) return;
@@ -142,7 +171,8 @@ ClientId CallActions::newClient() const { return RequestPlanner::newClient(*m_be
 ClientId CallActions::clientFor(ActorId actor) const {
     if (actor.isClient()) return actor.client();
     for (const ClientView& c : m_bench.feed.view()->clients)
-        if (c.connected && !isRealClient(c.id) && c.server == actor.server() && !c.frozen && c.cutFrom.empty()) return c.id;
+        if (c.connected && !isRealClient(c.id) && c.server == actor.server() && !c.frozen && c.cutFrom.empty())
+            return c.id;
     return newClient();
 }
 
@@ -155,10 +185,13 @@ void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {
     const bool writes = op == OpCode::Create || op == OpCode::SetData;
     if (!writes && !znode.empty()) return call(actor, Request(op, znode, op == OpCode::Exists));
     const std::string& there = znode.empty() ? m_path : znode;
-    auto* dialog = new CallDialog(clientFor(actor), op, op == OpCode::Create ? freeChildOf(tree, znode.empty() ? "/" : znode) : there, &m_shell.window);
+    auto* dialog =
+        new CallDialog(clientFor(actor), op,
+                       op == OpCode::Create ? freeChildOf(tree, znode.empty() ? "/" : znode) : there, &m_shell.window);
     dialog->offer(writes ? offeredValue() : std::string(), tree, m_shell.actions.action("client.plays"));
     setRoomFont(*dialog, m_bench.appearance.theme(), m_shell.window);
-    connect(dialog, &CallDialog::chosen, this, [this, actor](const ClientCall& chosen) { call(actor, chosen.request); });
+    connect(dialog, &CallDialog::chosen, this,
+            [this, actor](const ClientCall& chosen) { call(actor, chosen.request); });
     dialog->open();
 }
 

@@ -16,8 +16,13 @@ constexpr int kFormColumns = 10, kFormHalf = kFormColumns / 2, kDigitKeys = 9;
 /// A bar for the log of each voter, above two lines of text.
 class DisksButton : public QPushButton {
 public:
-    DisksButton(const EnsemblePlan& plan, EnsemblePlan::Disks disks, const Theme& theme) : m_plan(plan), m_disks(disks), m_theme(theme) { setProperty("picture", true); }
-    QSize sizeHint() const override { return {fontMetrics().height() * 7, QPushButton::sizeHint().height() + fontMetrics().height() * 7 / 4}; }
+    DisksButton(const EnsemblePlan& plan, EnsemblePlan::Disks disks, const Theme& theme)
+        : m_plan(plan), m_disks(disks), m_theme(theme) {
+        setProperty("picture", true);
+    }
+    QSize sizeHint() const override {
+        return {fontMetrics().height() * 7, QPushButton::sizeHint().height() + fontMetrics().height() * 7 / 4};
+    }
 
 protected:
     void paintEvent(QPaintEvent* event) override {
@@ -29,9 +34,13 @@ protected:
         painter.setPen(m_theme.color(Ink::LineStrong));
         const double line = fontMetrics().height(), pitch = std::min(line, (width() - line) / plan.voters);
         for (int s = 1; s <= plan.voters; ++s) {
-            const QRectF disk((width() - pitch * plan.voters) / 2 + pitch * (s - 0.85), line * 0.4, pitch * 0.7, line * 1.4);
-            const double empty = disk.height() * (EnsemblePlan::kMostWrites - plan.writesOf(s)) / EnsemblePlan::kMostWrites;
-            painter.fillRect(disk.adjusted(0, empty, 0, 0), m_theme.color(s == plan.odd && m_disks != EnsemblePlan::Disks::Equal ? Ink::Looking : Ink::LogCell));
+            const QRectF disk((width() - pitch * plan.voters) / 2 + pitch * (s - 0.85), line * 0.4, pitch * 0.7,
+                              line * 1.4);
+            const double empty =
+                disk.height() * (EnsemblePlan::kMostWrites - plan.writesOf(s)) / EnsemblePlan::kMostWrites;
+            painter.fillRect(
+                disk.adjusted(0, empty, 0, 0),
+                m_theme.color(s == plan.odd && m_disks != EnsemblePlan::Disks::Equal ? Ink::Looking : Ink::LogCell));
             painter.drawRoundedRect(disk, 2, 2);
         }
     }
@@ -44,11 +53,13 @@ private:
 
 }  // namespace
 
-EnsembleForm::EnsembleForm(EnsemblePlan& plan, const Theme& theme) : m_plan(plan), m_theme(theme), m_grid(new QGridLayout(this)) {
+EnsembleForm::EnsembleForm(EnsemblePlan& plan, const Theme& theme)
+    : m_plan(plan), m_theme(theme), m_grid(new QGridLayout(this)) {
     m_grid->setContentsMargins({});
     m_grid->setSpacing(5);
     for (int column = 0; column < kFormColumns; ++column) m_grid->setColumnStretch(column, 1);
-    addHeading(0, 0, kFormColumns, tr("New ensemble"), QKeySequence(Qt::CTRL | Qt::Key_N).toString(QKeySequence::NativeText));
+    addHeading(0, 0, kFormColumns, tr("New ensemble"),
+               QKeySequence(Qt::CTRL | Qt::Key_N).toString(QKeySequence::NativeText));
     addServers();
     const int row = m_grid->rowCount();
     addHeading(row, 0, kFormHalf, tr("Observers"), QChar(Qt::Key_O));
@@ -65,7 +76,8 @@ void EnsembleForm::follow(const std::function<void()>& show) {
     show();
 }
 
-QPushButton* EnsembleForm::choice(QPushButton* button, const QString& name, const Edit& edit, const std::function<bool()>& isChosen) {
+QPushButton* EnsembleForm::choice(QPushButton* button, const QString& name, const Edit& edit,
+                                  const std::function<bool()>& isChosen) {
     const auto result = [this, edit] {
         EnsemblePlan plan = m_plan;
         edit(plan);
@@ -78,7 +90,9 @@ QPushButton* EnsembleForm::choice(QPushButton* button, const QString& name, cons
         emit edited();
         update();
     });
-    follow([this, button, isChosen, result] { isChosen ? button->setChecked(isChosen()) : button->setEnabled(result() != m_plan); });
+    follow([this, button, isChosen, result] {
+        isChosen ? button->setChecked(isChosen()) : button->setEnabled(result() != m_plan);
+    });
     return button;
 }
 
@@ -97,12 +111,14 @@ void EnsembleForm::addServers() {
     const int row = m_grid->rowCount();
     for (int n = 1; n <= kDigitKeys; ++n) {
         const auto take = [n](EnsemblePlan& p) { p.voters = n; };
-        QPushButton* button = choice(new QPushButton(QString::number(n)), QStringLiteral("servers%1").arg(n), take, [this, n] { return m_plan.voters == n; });
+        QPushButton* button = choice(new QPushButton(QString::number(n)), QStringLiteral("servers%1").arg(n), take,
+                                     [this, n] { return m_plan.voters == n; });
         button->setAccessibleName(tr("Servers: %1").arg(n));
         m_grid->addWidget(button, row + (n - 1) / kFormHalf, (n - 1) % kFormHalf * 2, 1, 2);
     }
     const auto grow = [](EnsemblePlan& p) { p.voters = std::max(p.voters % kMaxServers, kDigitKeys) + 1; };
-    QPushButton* more = choice(new QPushButton, QStringLiteral("servers0"), grow, [this] { return m_plan.voters > kDigitKeys; });
+    QPushButton* more =
+        choice(new QPushButton, QStringLiteral("servers0"), grow, [this] { return m_plan.voters > kDigitKeys; });
     more->setToolTip(tr("One more server with each click, up to %1 (key 0)").arg(kMaxServers));
     more->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     m_grid->addWidget(more, row + 1, kFormColumns - 2, 1, 2);
@@ -114,13 +130,17 @@ void EnsembleForm::addServers() {
         more->setText(voters > kDigitKeys ? QString::number(voters) : tr("more"));
         if (voters == 1) quorum->setText(tr("Standalone: no failure is tolerated."));
         else if (voters == needed) quorum->setText(tr("Quorum = %1 of %1. Failures tolerated: 0").arg(voters));
-        else quorum->setText(tr("Quorum = %1 of %2. Failures tolerated: %3").arg(needed).arg(voters).arg(voters - needed));
+        else
+            quorum->setText(
+                tr("Quorum = %1 of %2. Failures tolerated: %3").arg(needed).arg(voters).arg(voters - needed));
     });
 }
 
 void EnsembleForm::addCounter(int row, int column, const QString& name, int EnsemblePlan::*number) {
-    QPushButton* fewer = choice(new QPushButton(QChar(0x2212)), name + QLatin1Char('-'), [number](EnsemblePlan& p) { --(p.*number); });
-    QPushButton* more = choice(new QPushButton(QChar(u'+')), name + QLatin1Char('+'), [number](EnsemblePlan& p) { ++(p.*number); });
+    QPushButton* fewer =
+        choice(new QPushButton(QChar(0x2212)), name + QLatin1Char('-'), [number](EnsemblePlan& p) { --(p.*number); });
+    QPushButton* more =
+        choice(new QPushButton(QChar(u'+')), name + QLatin1Char('+'), [number](EnsemblePlan& p) { ++(p.*number); });
     const bool ofClients = number == &EnsemblePlan::clients;
     fewer->setToolTip(ofClients ? tr("One client fewer (Shift+C)") : tr("One observer fewer (Shift+O)"));
     more->setToolTip(ofClients ? tr("One more client (C)") : tr("One more observer (O)"));
@@ -136,7 +156,8 @@ void EnsembleForm::addCounter(int row, int column, const QString& name, int Ense
 void EnsembleForm::addDisks() {
     addHeading(m_grid->rowCount(), 0, kFormColumns, tr("On the disks"), tr("D: the next"));
     const int row = m_grid->rowCount();
-    const QString texts[] = {tr("Empty\na first start"), tr("Equal\nfive writes each"), tr("One is behind\nS%1: −2 writes"), tr("One is ahead\nS%1: +1 write")};
+    const QString texts[] = {tr("Empty\na first start"), tr("Equal\nfive writes each"),
+                             tr("One is behind\nS%1: −2 writes"), tr("One is ahead\nS%1: +1 write")};
     for (int i = 0; i < EnsemblePlan::kKindsOfDisks; ++i) {
         const auto disks = static_cast<EnsemblePlan::Disks>(i);
         const bool hasOdd = disks >= EnsemblePlan::Disks::OneBehind;
@@ -144,7 +165,8 @@ void EnsembleForm::addDisks() {
             if (hasOdd && p.disks == disks) p.odd = p.odd % p.voters + 1;
             p.disks = disks;
         };
-        QPushButton* button = choice(new DisksButton(m_plan, disks, m_theme), QStringLiteral("disks%1").arg(i), take, [this, disks] { return m_plan.disks == disks; });
+        QPushButton* button = choice(new DisksButton(m_plan, disks, m_theme), QStringLiteral("disks%1").arg(i), take,
+                                     [this, disks] { return m_plan.disks == disks; });
         if (hasOdd) button->setToolTip(tr("Click again for the next server (Shift+D)"));
         follow([this, button, hasOdd, text = texts[i]] { button->setText(hasOdd ? text.arg(m_plan.odd) : text); });
         m_grid->addWidget(button, row + i / 2, i % 2 * kFormHalf, 1, kFormHalf);
@@ -157,7 +179,8 @@ void EnsembleForm::addBeginning() {
     for (const bool running : {true, false}) {
         auto* button = new QPushButton(running ? tr("running, ready for a write") : tr("paused, all servers down"));
         const auto take = [running](EnsemblePlan& p) { p.running = running; };
-        addRow(choice(button, QLatin1String(running ? "running" : "paused"), take, [this, running] { return m_plan.running == running; }));
+        addRow(choice(button, QLatin1String(running ? "running" : "paused"), take,
+                      [this, running] { return m_plan.running == running; }));
     }
     m_grid->setRowStretch(m_grid->rowCount(), 1);
     auto *use = new QPushButton(tr("Use it (Enter)")), *back = new QPushButton(tr("Back to where you were (Esc)"));
@@ -176,11 +199,15 @@ QPushButton* EnsembleForm::buttonFor(const QKeyEvent& key) const {
     switch (key.key()) {
         case Qt::Key_O: return named(QLatin1String(shift ? "observers-" : "observers+"));
         case Qt::Key_C: return named(QLatin1String(shift ? "clients-" : "clients+"));
-        case Qt::Key_D: return named(QStringLiteral("disks%1").arg((static_cast<int>(m_plan.disks) + (shift ? 0 : 1)) % EnsemblePlan::kKindsOfDisks));
+        case Qt::Key_D:
+            return named(QStringLiteral("disks%1").arg((static_cast<int>(m_plan.disks) + (shift ? 0 : 1)) %
+                                                       EnsemblePlan::kKindsOfDisks));
         case Qt::Key_P: return named(QLatin1String(m_plan.running ? "paused" : "running"));
         case Qt::Key_Escape: return named(QStringLiteral("back"));
         case Qt::Key_Enter:
-        case Qt::Key_Return: return isAncestorOf(window()->focusWidget()) ? qobject_cast<QPushButton*>(window()->focusWidget()) : named(QStringLiteral("use"));
+        case Qt::Key_Return:
+            return isAncestorOf(window()->focusWidget()) ? qobject_cast<QPushButton*>(window()->focusWidget())
+                                                         : named(QStringLiteral("use"));
         default: return named(QStringLiteral("servers%1").arg(key.key() - Qt::Key_0));
     }
 }

@@ -37,7 +37,8 @@ private:
     void addDisks();
     void addBeginning();
     void addHeading(int row, int column, int span, const QString& words, const QString& keys);
-    QPushButton* choice(QPushButton* button, const QString& name, const Edit& edit, const std::function<bool()>& isChosen = {});
+    QPushButton* choice(QPushButton* button, const QString& name, const Edit& edit,
+                        const std::function<bool()>& isChosen = {});
     /// Calls it now, and after each edit.
     void follow(const std::function<void()>& show);
 

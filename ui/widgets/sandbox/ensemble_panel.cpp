@@ -24,12 +24,14 @@ QString ensembleSheet(const Theme& theme) {
                "QPushButton { border: 2px solid %7; padding: 4px 0; } QPushButton:checked { background: %1; color: %2; border-color: %1; }"
                "QPushButton[picture=\"true\"] { text-align: bottom; } QPushButton[picture=\"true\"]:checked { background: %5; color: %3; }"
                "QPushButton#use { background: %3; color: %4; font-weight: 600; padding: 8px 0; }")
-        .arg(ink(Ink::Accent), ink(Ink::OnAccent), ink(Ink::Text), ink(Ink::Surface), ink(Ink::Raised), ink(Ink::LeadingText), ink(Ink::Border));
+        .arg(ink(Ink::Accent), ink(Ink::OnAccent), ink(Ink::Text), ink(Ink::Surface), ink(Ink::Raised),
+             ink(Ink::LeadingText), ink(Ink::Border));
 }
 
 }  // namespace
 
-EnsemblePanel::EnsemblePanel(Shell& shell) : m_bench(shell.bench), m_shell(shell), m_window(shell.window), m_scroll(new QScrollArea) {
+EnsemblePanel::EnsemblePanel(Shell& shell)
+    : m_bench(shell.bench), m_shell(shell), m_window(shell.window), m_scroll(new QScrollArea) {
     const Workbench& bench = shell.bench;
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
@@ -95,14 +97,18 @@ void EnsemblePanel::build() {
     focus->setFocus();
 }
 
-void EnsemblePanel::applyTheme() { setRoomFont(*this, m_bench.appearance.theme(), m_window, ensembleSheet(m_bench.appearance.theme())); }
+void EnsemblePanel::applyTheme() {
+    setRoomFont(*this, m_bench.appearance.theme(), m_window, ensembleSheet(m_bench.appearance.theme()));
+}
 
 /// Its keys count wherever the focus is in the window, except in a text field.
 bool EnsemblePanel::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress) return false;
     const auto* widget = qobject_cast<QWidget*>(watched);
     const QWidget* focus = m_window.focusWidget();
-    if (!widget || widget->window() != &m_window || QApplication::activePopupWidget() || (focus && focus->testAttribute(Qt::WA_InputMethodEnabled))) return false;
+    if (!widget || widget->window() != &m_window || QApplication::activePopupWidget() ||
+        (focus && focus->testAttribute(Qt::WA_InputMethodEnabled)))
+        return false;
     QPushButton* button = m_form->buttonFor(*static_cast<QKeyEvent*>(event));
     if (!button) return false;
     event->accept();

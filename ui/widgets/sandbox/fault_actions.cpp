@@ -16,7 +16,9 @@ namespace {
 
 bool isCutAnyWay(const LinkView& link) { return link.cutAB || link.cutBA; }
 
-Command toggleLink(const LinkView& link) { return isCutAnyWay(link) ? Command{HealLink{link.a, link.b}} : Command{CutLink{link.a, link.b, false}}; }
+Command toggleLink(const LinkView& link) {
+    return isCutAnyWay(link) ? Command{HealLink{link.a, link.b}} : Command{CutLink{link.a, link.b, false}};
+}
 
 }  // namespace
 
@@ -32,23 +34,42 @@ void FaultActions::addServerFaults() {
         spec.menu = {"faults", 0};
         m_shell.actions.add(std::move(spec), [this, mustRun, make] { onServer(mustRun, make); });
     };
-    add({"fault.crash", QT_TRANSLATE_NOOP("Shell", "Crash a server"), QT_TRANSLATE_NOOP("Shell", "Writes that were not fsynced are lost"), "Ctrl+K"}, true,
-        [](const ServerView& s) { return CrashServer{s.id, false}; });
-    add({"fault.crashKeep", QT_TRANSLATE_NOOP("Shell", "Crash a server, keep unsynced writes")}, true, [](const ServerView& s) { return CrashServer{s.id, true}; });
-    add({"fault.restart", QT_TRANSLATE_NOOP("Shell", "Restart a server"), QT_TRANSLATE_NOOP("Shell", "Starts it again from its disk"), "Ctrl+R"}, false,
-        [](const ServerView& s) { return StartServers{{s.id}}; });
-    add({"fault.freeze", QT_TRANSLATE_NOOP("Shell", "Freeze or thaw a server"), QT_TRANSLATE_NOOP("Shell", "Pauses it, like a long garbage collection")}, true,
-        [](const ServerView& s) { return FreezeServer{s.id, s.life != ServerLife::Frozen}; });
-    add({"fault.timeout", QT_TRANSLATE_NOOP("Shell", "Force a timeout"), QT_TRANSLATE_NOOP("Shell", "The server gives up on its leader and looks for one")}, true,
-        [](const ServerView& s) { return ForceTimeout{s.id}; });
+    add({"fault.crash", QT_TRANSLATE_NOOP("Shell", "Crash a server"),
+         QT_TRANSLATE_NOOP("Shell", "Writes that were not fsynced are lost"), "Ctrl+K"},
+        true, [](const ServerView& s) {
+            return CrashServer{s.id, false};
+        });
+    add({"fault.crashKeep", QT_TRANSLATE_NOOP("Shell", "Crash a server, keep unsynced writes")}, true,
+        [](const ServerView& s) {
+            return CrashServer{s.id, true};
+        });
+    add({"fault.restart", QT_TRANSLATE_NOOP("Shell", "Restart a server"),
+         QT_TRANSLATE_NOOP("Shell", "Starts it again from its disk"), "Ctrl+R"},
+        false, [](const ServerView& s) { return StartServers{{s.id}}; });
+    add({"fault.freeze", QT_TRANSLATE_NOOP("Shell", "Freeze or thaw a server"),
+         QT_TRANSLATE_NOOP("Shell", "Pauses it, like a long garbage collection")},
+        true, [](const ServerView& s) {
+            return FreezeServer{s.id, s.life != ServerLife::Frozen};
+        });
+    add({"fault.timeout", QT_TRANSLATE_NOOP("Shell", "Force a timeout"),
+         QT_TRANSLATE_NOOP("Shell", "The server gives up on its leader and looks for one")},
+        true, [](const ServerView& s) { return ForceTimeout{s.id}; });
 }
 
 void FaultActions::addLinkFaults() {
     Actions& actions = m_shell.actions;
     StageView& stage = m_shell.part<TwinStages>().stage();
-    actions.add({.id = "fault.cut", .label = QT_TRANSLATE_NOOP("Shell", "Cut or heal a link"), .keys = "Ctrl+L", .menu = {"faults", 10}}, [this] { cutLink(); });
-    actions.add({.id = "fault.partition", .label = QT_TRANSLATE_NOOP("Shell", "Partition"), .tip = QT_TRANSLATE_NOOP("Shell", "Then drag a line between the servers"), .keys = "Ctrl+P",
-                 .menu = {"faults", 11}, .button = {ButtonPlace::Bar::Strip, 10, {}, {kDefaultView}},
+    actions.add({.id = "fault.cut",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Cut or heal a link"),
+                 .keys = "Ctrl+L",
+                 .menu = {"faults", 10}},
+                [this] { cutLink(); });
+    actions.add({.id = "fault.partition",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Partition"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Then drag a line between the servers"),
+                 .keys = "Ctrl+P",
+                 .menu = {"faults", 11},
+                 .button = {ButtonPlace::Bar::Strip, 10, {}, {kDefaultView}},
                  .isChecked = [&stage] { return stage.partitionMode(); }},
                 [this, &stage] {
                     m_shell.show(kDefaultView);
@@ -63,22 +84,32 @@ void FaultActions::addLinkFaults() {
             stage.setPartitionMode(false);
             m_shell.actions.action("fault.sides").trigger();
         };
-        m_shell.messages.post({.owner = "partition", .text = on ? tr("Drag a line between the servers to split the network.") : QString(),
+        m_shell.messages.post({.owner = "partition",
+                               .text = on ? tr("Drag a line between the servers to split the network.") : QString(),
                                .offers = {{tr("Choose sides instead…"), choose}}});
         m_shell.actions.refresh();
     });
-    actions.add({.id = "fault.sides", .label = QT_TRANSLATE_NOOP("Shell", "Partition by sides…"), .keys = "Ctrl+Shift+P", .menu = {"faults", 12}}, [this] {
-        auto* dialog = new SidesDialog(static_cast<int>(m_shell.bench.feed.view()->servers.size()), &m_shell.window);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        connect(dialog, &SidesDialog::chosen, this, [this](const Partition& sides) { m_shell.bench.client.execute(sides); });
-        dialog->open();
-    });
+    actions.add({.id = "fault.sides",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Partition by sides…"),
+                 .keys = "Ctrl+Shift+P",
+                 .menu = {"faults", 12}},
+                [this] {
+                    auto* dialog =
+                        new SidesDialog(static_cast<int>(m_shell.bench.feed.view()->servers.size()), &m_shell.window);
+                    dialog->setAttribute(Qt::WA_DeleteOnClose);
+                    connect(dialog, &SidesDialog::chosen, this,
+                            [this](const Partition& sides) { m_shell.bench.client.execute(sides); });
+                    dialog->open();
+                });
     const auto isAnyCut = [this] {
         const ClusterView& view = *m_shell.bench.feed.view();
         return std::ranges::any_of(view.links, isCutAnyWay) ||
                std::ranges::any_of(view.clients, [](const ClientView& c) { return !c.cutFrom.empty(); });
     };
-    actions.add({.id = "fault.heal", .label = QT_TRANSLATE_NOOP("Shell", "Heal all links"), .keys = "Ctrl+H", .menu = {"faults", 13},
+    actions.add({.id = "fault.heal",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Heal all links"),
+                 .keys = "Ctrl+H",
+                 .menu = {"faults", 13},
                  .button = {ButtonPlace::Bar::Strip, 11, QT_TRANSLATE_NOOP("Shell", "Heal"), {}, isAnyCut}},
                 [this] { m_shell.bench.client.execute(HealAll{}); });
 }
@@ -88,12 +119,18 @@ void FaultActions::addPacketFaults() {
     const auto add = [&](ActionSpec spec, const std::function<Command(std::uint64_t)>& make) {
         spec.menu = {"faults", 20};
         spec.isEnabled = [&lens] { return lens.selection().kind == Selection::Kind::Packet; };
-        m_shell.actions.add(std::move(spec), [this, &lens, make] { m_shell.bench.client.execute(make(lens.selection().packet)); });
+        m_shell.actions.add(std::move(spec),
+                            [this, &lens, make] { m_shell.bench.client.execute(make(lens.selection().packet)); });
     };
-    add({"fault.drop", QT_TRANSLATE_NOOP("Shell", "Drop the selected packet"), {}, "Ctrl+D"}, [](std::uint64_t packet) { return DropPacket{packet}; });
-    add({"fault.delay", QT_TRANSLATE_NOOP("Shell", "Delay it by 100 ms")}, [](std::uint64_t packet) { return DelayPacket{packet, msec(100)}; });
-    add({"fault.duplicate", QT_TRANSLATE_NOOP("Shell", "Duplicate it")}, [](std::uint64_t packet) { return DuplicatePacket{packet}; });
-    add({"fault.deliver", QT_TRANSLATE_NOOP("Shell", "Deliver it first")}, [](std::uint64_t packet) { return DeliverNext{packet}; });
+    add({"fault.drop", QT_TRANSLATE_NOOP("Shell", "Drop the selected packet"), {}, "Ctrl+D"},
+        [](std::uint64_t packet) { return DropPacket{packet}; });
+    add({"fault.delay", QT_TRANSLATE_NOOP("Shell", "Delay it by 100 ms")}, [](std::uint64_t packet) {
+        return DelayPacket{packet, msec(100)};
+    });
+    add({"fault.duplicate", QT_TRANSLATE_NOOP("Shell", "Duplicate it")},
+        [](std::uint64_t packet) { return DuplicatePacket{packet}; });
+    add({"fault.deliver", QT_TRANSLATE_NOOP("Shell", "Deliver it first")},
+        [](std::uint64_t packet) { return DeliverNext{packet}; });
 }
 
 // After a key, the pointer may be anywhere, even on a screen that the class does not see.
@@ -112,7 +149,8 @@ void FaultActions::onServer(bool mustRun, const std::function<Command(const Serv
         if (selected == Selection::ofServer(server.id)) return client.execute(make(server));
         fitting.push_back(&server);
     }
-    if (fitting.empty()) return m_shell.messages.confirm(mustRun ? tr("No server is running.") : tr("All servers are running."));
+    if (fitting.empty())
+        return m_shell.messages.confirm(mustRun ? tr("No server is running.") : tr("All servers are running."));
     auto* menu = new QMenu(&m_shell.window);
     for (const ServerView* server : fitting)
         menu->addAction(actorText(server->id), this, [&client, command = make(*server)] { client.execute(command); });
@@ -141,7 +179,8 @@ void FaultActions::askForLink() {
         for (const LinkView& link : view.links) {
             if (link.a != server.id && link.b != server.id) continue;
             const QString other = actorText(link.a == server.id ? link.b : link.a);
-            add((isCutAnyWay(link) ? tr("Heal %1 – %2") : tr("Cut %1 – %2")).arg(actorText(server.id), other), toggleLink(link));
+            add((isCutAnyWay(link) ? tr("Heal %1 – %2") : tr("Cut %1 – %2")).arg(actorText(server.id), other),
+                toggleLink(link));
         }
     }
     popUp(menu);

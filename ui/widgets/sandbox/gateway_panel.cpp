@@ -38,7 +38,15 @@ QString addressForOthers() {
 }  // namespace
 
 GatewayPanel::GatewayPanel(Shell& shell)
-    : m_shell(shell), m_bench(shell.bench), m_title(new QLabel), m_state(new QLabel), m_rewound(new QLabel), m_address(new QLineEdit), m_copy(new QPushButton), m_pings(new QCheckBox), m_others(new QCheckBox) {
+    : m_shell(shell),
+      m_bench(shell.bench),
+      m_title(new QLabel),
+      m_state(new QLabel),
+      m_rewound(new QLabel),
+      m_address(new QLineEdit),
+      m_copy(new QPushButton),
+      m_pings(new QCheckBox),
+      m_others(new QCheckBox) {
     setObjectName(QStringLiteral("gateway"));
     const Workbench& bench = shell.bench;
     auto* rows = new QVBoxLayout(this);
@@ -62,20 +70,26 @@ GatewayPanel::GatewayPanel(Shell& shell)
     m_state->setWordWrap(true);
     m_pings->setChecked(true);
     const auto isOpen = [&shell] { return shell.progress().gateway.has_value(); };
-    shell.actions.add({.id = "gateway", .label = QT_TRANSLATE_NOOP("Shell", "Let real clients connect"),
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Each server listens on a port of this computer, for zkCli, kazoo, Curator or the C client"),
-                       .menu = {"tools", 40}, .isChecked = isOpen}, [this, isOpen] {
-        const bool on = !isOpen();
-        m_others->setChecked(false);
-        m_isOpening = on;
-        if (on) open(true), m_bench.client.ask(Play{});
-        else m_bench.client.post(SetGateway{});
-    });
+    shell.actions.add(
+        {.id = "gateway",
+         .label = QT_TRANSLATE_NOOP("Shell", "Let real clients connect"),
+         .tip = QT_TRANSLATE_NOOP(
+             "Shell", "Each server listens on a port of this computer, for zkCli, kazoo, Curator or the C client"),
+         .menu = {"tools", 40},
+         .isChecked = isOpen},
+        [this, isOpen] {
+            const bool on = !isOpen();
+            m_others->setChecked(false);
+            m_isOpening = on;
+            if (on) open(true), m_bench.client.ask(Play{});
+            else m_bench.client.post(SetGateway{});
+        });
     connect(m_pings, &QCheckBox::clicked, this, [this] { open(false); });
     connect(m_others, &QCheckBox::clicked, this, [this] { open(true); });
     connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_address->text()); });
     connect(&bench.feed, &TraceFeed::progressChanged, this, &GatewayPanel::follow);
-    connect(&bench.feed, &TraceFeed::traceCleared, this, [this] { m_isLeaving = m_shell.actions.action("gateway").isChecked(); });
+    connect(&bench.feed, &TraceFeed::traceCleared, this,
+            [this] { m_isLeaving = m_shell.actions.action("gateway").isChecked(); });
     connect(&bench.appearance, &Appearance::themeChanged, this, &GatewayPanel::follow);
     retranslate();
 }
@@ -83,7 +97,8 @@ GatewayPanel::GatewayPanel(Shell& shell)
 void GatewayPanel::open(bool anew) {
     const std::optional<GatewayState>& present = m_bench.feed.progress().gateway;
     GatewayOptions options;
-    options.firstPort = present ? present->options.firstPort : firstGatewayPort(m_firstPort, m_bench.client.scenario().ensemble.serverCount());
+    options.firstPort = present ? present->options.firstPort
+                                : firstGatewayPort(m_firstPort, m_bench.client.scenario().ensemble.serverCount());
     options.answersPings = m_pings->isChecked();
     if (m_others->isChecked()) options.address = "0.0.0.0";
     if (anew) m_bench.client.post(SetGateway{});
@@ -92,12 +107,16 @@ void GatewayPanel::open(bool anew) {
 
 void GatewayPanel::follow() {
     const Progress& progress = m_bench.feed.progress();
-    if (std::exchange(m_isLeaving, false) && !progress.gateway) m_shell.messages.complain("gateway", tr("Real clients are disconnected. To let them in again, choose Tools, Let real clients connect."));
+    if (std::exchange(m_isLeaving, false) && !progress.gateway)
+        m_shell.messages.complain(
+            "gateway",
+            tr("Real clients are disconnected. To let them in again, choose Tools, Let real clients connect."));
     if (!progress.gateway) return;
     if (std::exchange(m_isOpening, false)) {
         m_shell.messages.withdraw("gateway");
         m_shell.show("gateway");
-        m_shell.messages.announce(m_title->text() + QLatin1Char(' ') + QString::fromStdString(progress.gateway->connectString));
+        m_shell.messages.announce(m_title->text() + QLatin1Char(' ') +
+                                  QString::fromStdString(progress.gateway->connectString));
     }
     m_firstPort = progress.gateway->options.firstPort;
     setRoomFont(*m_address, m_bench.appearance.theme(), *window());  // the class types it
@@ -110,12 +129,16 @@ void GatewayPanel::follow() {
     if (address != m_address->text()) m_address->setText(address), m_address->home(false);
     QStringList state{tr("Connections: %1.").arg(progress.gateway->connections)};
     if (progress.gateway->isInPast) state += tr("You have stepped back: requests wait until the run has caught up.");
-    else if (progress.gateway->options.answersPings) state += progress.playing ? tr("Client pings are answered, however slow the lab is.") : tr("Paused: requests wait, but pings are answered.");
+    else if (progress.gateway->options.answersPings)
+        state += progress.playing ? tr("Client pings are answered, however slow the lab is.")
+                                  : tr("Paused: requests wait, but pings are answered.");
     else state += tr("In a pause clients disconnect; a step lets their sessions expire.");
     if (isForOthers) state += tr("Anybody on your network can read and change all znodes.");
     m_state->setText(state.join(QLatin1Char(' ')).replace(QStringLiteral("。 "), QStringLiteral("。")));
     // Beside the boxes, large letters would make it a tower.
-    m_bottom->setDirection(m_pings->sizeHint().width() + m_others->sizeHint().width() > width() / 2 ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_bottom->setDirection(m_pings->sizeHint().width() + m_others->sizeHint().width() > width() / 2
+                               ? QBoxLayout::TopToBottom
+                               : QBoxLayout::LeftToRight);
 }
 
 void GatewayPanel::resizeEvent(QResizeEvent* event) {
@@ -130,7 +153,8 @@ void GatewayPanel::changeEvent(QEvent* event) {
 
 void GatewayPanel::retranslate() {
     m_title->setText(tr("Real clients connect to"));
-    m_rewound->setText(tr("You have changed the past. What real clients were told after that moment has not happened in this future. Restart any client that the servers now refuse."));
+    m_rewound->setText(tr(
+        "You have changed the past. What real clients were told after that moment has not happened in this future. Restart any client that the servers now refuse."));
     m_copy->setText(tr("Copy"));
     m_pings->setText(tr("Answer client pings"));
     m_others->setText(tr("Allow other computers"));

@@ -25,20 +25,35 @@ void installSandbox(Shell& shell) {
     new FaultActions(shell);
 
     auto* ensemble = new EnsemblePanel(shell);
-    shell.addPanel({.id = "ensemble", .title = QT_TRANSLATE_NOOP("Shell", "New ensemble"), .area = PanelSpec::Area::Side, .widget = ensemble});
-    shell.actions.add({.id = "sandbox.setUp", .label = QT_TRANSLATE_NOOP("Shell", "New ensemble…"), .tip = QT_TRANSLATE_NOOP("Shell", "Chooses the servers and clients of a new sandbox"),
-                       .keys = "Ctrl+N", .menu = {"file", 2}, .button = {.label = QT_TRANSLATE_NOOP("Shell", "Set up…")}, .isOnViewMenu = true},
+    shell.addPanel({.id = "ensemble",
+                    .title = QT_TRANSLATE_NOOP("Shell", "New ensemble"),
+                    .area = PanelSpec::Area::Side,
+                    .widget = ensemble});
+    shell.actions.add({.id = "sandbox.setUp",
+                       .label = QT_TRANSLATE_NOOP("Shell", "New ensemble…"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Chooses the servers and clients of a new sandbox"),
+                       .keys = "Ctrl+N",
+                       .menu = {"file", 2},
+                       .button = {.label = QT_TRANSLATE_NOOP("Shell", "Set up…")},
+                       .isOnViewMenu = true},
                       [ensemble] { ensemble->begin(); });
-    shell.addPanel({.id = "gateway", .title = QT_TRANSLATE_NOOP("Shell", "Real clients"), .rank = 8,
-                    .isAvailable = [&shell] { return shell.progress().gateway.has_value(); }, .widget = new GatewayPanel(shell)});
-    shell.actions.add({.id = "sandbox.rules", .label = QT_TRANSLATE_NOOP("Shell", "New run with rules switched off…"), .menu = {"tools", 31}}, [&shell] {
-        auto* dialog = new SealDialog(shell.bench.client.script(), shell.documents.title(), &shell.window);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        QObject::connect(dialog, &SealDialog::chosen, &shell, [&shell](const SealPlan& plan) {
-            shell.documents.open(scriptWithout(plan, shell.bench.client.script()));
-        });
-        dialog->open();
-    });
+    shell.addPanel({.id = "gateway",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Real clients"),
+                    .rank = 8,
+                    .isAvailable = [&shell] { return shell.progress().gateway.has_value(); },
+                    .widget = new GatewayPanel(shell)});
+    shell.actions.add({.id = "sandbox.rules",
+                       .label = QT_TRANSLATE_NOOP("Shell", "New run with rules switched off…"),
+                       .menu = {"tools", 31}},
+                      [&shell] {
+                          auto* dialog =
+                              new SealDialog(shell.bench.client.script(), shell.documents.title(), &shell.window);
+                          dialog->setAttribute(Qt::WA_DeleteOnClose);
+                          QObject::connect(dialog, &SealDialog::chosen, &shell, [&shell](const SealPlan& plan) {
+                              shell.documents.open(scriptWithout(plan, shell.bench.client.script()));
+                          });
+                          dialog->open();
+                      });
 }
 
 }  // namespace zab

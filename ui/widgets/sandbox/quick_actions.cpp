@@ -16,42 +16,77 @@ ButtonPlace stripButton(int rank, std::vector<std::string> views = {kDefaultView
 
 }  // namespace
 
-QuickActions::QuickActions(Shell& shell, Requests& requests, CallActions& calls) : QObject(&shell), m_shell(shell), m_requests(requests), m_calls(calls) {
+QuickActions::QuickActions(Shell& shell, Requests& requests, CallActions& calls)
+    : QObject(&shell), m_shell(shell), m_requests(requests), m_calls(calls) {
     Actions& actions = shell.actions;
-    actions.add({.id = "write", .label = QT_TRANSLATE_NOOP("Shell", "Write"), .tip = QT_TRANSLATE_NOOP("Shell", "A client writes a new value"), .keys = "Shift+W", .menu = {"simulate", 10}, .button = stripButton(1)},
-                [this] { run([this](RequestPlanner planner) { return planner.write(m_calls.path(), m_calls.takeValue()); }); });
-    actions.add({.id = "read", .label = QT_TRANSLATE_NOOP("Shell", "Read"), .tip = QT_TRANSLATE_NOOP("Shell", "A client reads from its own server"), .keys = "Shift+R", .menu = {"simulate", 11}, .button = stripButton(2)},
-                [this] { run([this](RequestPlanner planner) { return planner.read(m_calls.path(), m_calls.offeredValue()); }); });
-    actions.add({.id = "watch", .label = QT_TRANSLATE_NOOP("Shell", "Watch"), .tip = QT_TRANSLATE_NOOP("Shell", "A client sets a watch. Click Write to make it fire."), .menu = {"simulate", 12}, .button = stripButton(3)},
+    actions.add(
+        {.id = "write",
+         .label = QT_TRANSLATE_NOOP("Shell", "Write"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "A client writes a new value"),
+         .keys = "Shift+W",
+         .menu = {"simulate", 10},
+         .button = stripButton(1)},
+        [this] { run([this](RequestPlanner planner) { return planner.write(m_calls.path(), m_calls.takeValue()); }); });
+    actions.add(
+        {.id = "read",
+         .label = QT_TRANSLATE_NOOP("Shell", "Read"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "A client reads from its own server"),
+         .keys = "Shift+R",
+         .menu = {"simulate", 11},
+         .button = stripButton(2)},
+        [this] {
+            run([this](RequestPlanner planner) { return planner.read(m_calls.path(), m_calls.offeredValue()); });
+        });
+    actions.add({.id = "watch",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Watch"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "A client sets a watch. Click Write to make it fire."),
+                 .menu = {"simulate", 12},
+                 .button = stripButton(3)},
                 [this] {
                     run([this](RequestPlanner planner) {
                         RequestPlan plan = planner.watch(m_calls.path(), m_calls.offeredValue());
-                        m_shell.part<TwinStages>().stage().openClient(std::get<ClientCall>(plan.request).client);  // its card shows the watch
+                        m_shell.part<TwinStages>().stage().openClient(
+                            std::get<ClientCall>(plan.request).client);  // its card shows the watch
                         return plan;
                     });
                 });
     addLockActions();
-    actions.add({.id = "client.add", .label = QT_TRANSLATE_NOOP("Shell", "Add client"), .tip = QT_TRANSLATE_NOOP("Shell", "Connects one more client"), .keys = "C", .menu = {"simulate", 15},
+    actions.add({.id = "client.add",
+                 .label = QT_TRANSLATE_NOOP("Shell", "Add client"),
+                 .tip = QT_TRANSLATE_NOOP("Shell", "Connects one more client"),
+                 .keys = "C",
+                 .menu = {"simulate", 15},
                  .button = stripButton(6, {kDefaultView})},
                 [this] { run([](RequestPlanner planner) { return planner.addClient(); }); });
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] { m_waiting = nullptr; });
-    connect(&shell.bench.feed, &TraceFeed::batchArrived, this, [this] {
-        if (m_waiting && !m_shell.bench.feed.waits()) start(std::exchange(m_waiting, nullptr));
-    }, Qt::QueuedConnection);
+    connect(
+        &shell.bench.feed, &TraceFeed::batchArrived, this,
+        [this] {
+            if (m_waiting && !m_shell.bench.feed.waits()) start(std::exchange(m_waiting, nullptr));
+        },
+        Qt::QueuedConnection);
 }
 
 void QuickActions::addLockActions() {
-    m_shell.actions.add({.id = "lock", .label = QT_TRANSLATE_NOOP("Shell", "Lock"), .tip = QT_TRANSLATE_NOOP("Shell", "One more client asks for the lock"), .menu = {"simulate", 13},
+    m_shell.actions.add({.id = "lock",
+                         .label = QT_TRANSLATE_NOOP("Shell", "Lock"),
+                         .tip = QT_TRANSLATE_NOOP("Shell", "One more client asks for the lock"),
+                         .menu = {"simulate", 13},
                          .button = stripButton(4, {kDefaultView, "tree", "recipe"})},
                         [this] {
                             run([this](RequestPlanner planner) {
-                                if (m_shell.isShown(kDefaultView)) m_shell.mode.set(&WindowState::chosenView, {});  // the view follows the lock
+                                if (m_shell.isShown(kDefaultView))
+                                    m_shell.mode.set(&WindowState::chosenView, {});  // the view follows the lock
                                 return planner.lock();
                             });
                         });
     const auto release = [this] { return RequestPlanner::release(*m_shell.bench.feed.view()); };
-    m_shell.actions.add({.id = "release", .label = QT_TRANSLATE_NOOP("Shell", "Release"), .tip = QT_TRANSLATE_NOOP("Shell", "The holder releases the lock"), .menu = {"simulate", 14},
-                         .button = stripButton(5, {"recipe"}), .isEnabled = [release] { return release().has_value(); }},
+    m_shell.actions.add({.id = "release",
+                         .label = QT_TRANSLATE_NOOP("Shell", "Release"),
+                         .tip = QT_TRANSLATE_NOOP("Shell", "The holder releases the lock"),
+                         .menu = {"simulate", 14},
+                         .button = stripButton(5, {"recipe"}),
+                         .isEnabled = [release] { return release().has_value(); }},
                         [this, release] {
                             if (const std::optional<Command> command = release()) m_requests.send({*command});
                         });
@@ -72,8 +107,9 @@ void QuickActions::run(const Plan& plan) {
 
 void QuickActions::start(const Plan& plan) {
     const Selection& selected = m_shell.bench.lens.selection();
-    const ActorId at = selected.kind == Selection::Kind::Client ? ActorId(selected.client)
-                                                                : ActorId(selected.kind == Selection::Kind::Server ? selected.server : ServerId());
+    const ActorId at = selected.kind == Selection::Kind::Client
+                           ? ActorId(selected.client)
+                           : ActorId(selected.kind == Selection::Kind::Server ? selected.server : ServerId());
     const RequestPlan planned = plan(RequestPlanner(*m_shell.bench.feed.view(), at));
     for (const std::vector<Command>& commands : planned.preparation) m_requests.prepare(commands);
     m_requests.send({planned.request});

@@ -23,18 +23,23 @@ bool isSettling(const ClusterView& view) {
     constexpr SimTime kSoon = msec(50);
     const auto isOfRequest = [](const PendingView& input) {
         const auto type = static_cast<MessageType>(input.detail);
-        return input.what == PendingView::What::Disk ||
-               (input.what == PendingView::What::Packet && type != MessageType::Ping && type != MessageType::ClientPing);
+        return input.what == PendingView::What::Disk || (input.what == PendingView::What::Packet &&
+                                                         type != MessageType::Ping && type != MessageType::ClientPing);
     };
-    return std::ranges::any_of(view.pending, [&](const PendingView& input) { return input.due - view.now < kSoon && isOfRequest(input); });
+    return std::ranges::any_of(
+        view.pending, [&](const PendingView& input) { return input.due - view.now < kSoon && isOfRequest(input); });
 }
 
 }  // namespace
 
 Requests::Requests(Shell& shell) : QObject(&shell), m_shell(shell) {
-    QAction* plays = shell.actions.add({.id = "client.plays", .label = QT_TRANSLATE_NOOP("Shell", "Play each request"),
-                                        .tip = QT_TRANSLATE_NOOP("Shell", "When off, a paused run stays paused, so you can follow the request step by step"),
-                                        .menu = {"client", 20}}, {});
+    QAction* plays = shell.actions.add(
+        {.id = "client.plays",
+         .label = QT_TRANSLATE_NOOP("Shell", "Play each request"),
+         .tip = QT_TRANSLATE_NOOP("Shell",
+                                  "When off, a paused run stays paused, so you can follow the request step by step"),
+         .menu = {"client", 20}},
+        {});
     plays->setCheckable(true);
     plays->setChecked(true);
     const Workbench& bench = shell.bench;
@@ -90,7 +95,8 @@ void Requests::follow() {
     m_errand->follow(m_shell.bench.feed.trace(), view);
     const bool isAnswered = m_errand->isAnswered(view);
     if (!isAnswered) m_unansweredAt = view.now;
-    const bool isDone = isAnswered && (!isSettling(view) || view.now - m_unansweredAt > msec(100));  // under load it never settles
+    const bool isDone =
+        isAnswered && (!isSettling(view) || view.now - m_unansweredAt > msec(100));  // under load it never settles
     if (m_pausesAfter && isDone) {
         m_pausesAfter = false;
         m_shell.bench.client.post(Pause{});
@@ -102,7 +108,8 @@ void Requests::follow() {
 
 // In growing strides, because only the window knows what the reply is. Every client gives up within its timeout.
 void Requests::skipToReply() {
-    m_shell.bench.client.post(RunStatement{runFor(std::max(msec(5), usec((m_shell.bench.feed.view()->now - m_sentAt).us / 4))), {}, true});
+    m_shell.bench.client.post(
+        RunStatement{runFor(std::max(msec(5), usec((m_shell.bench.feed.view()->now - m_sentAt).us / 4))), {}, true});
     m_skips = true;
 }
 
@@ -113,7 +120,8 @@ void Requests::report() {
     const bool isAnswered = m_errand->isAnswered(view), isPlaying = m_shell.progress().playing;
     UserMessage message{"request", m_errand->words(view), UserMessage::Level::Done};
     if (const std::vector<Command> missing = m_errand->remedy(view); !missing.empty())
-        message.offers.push_back({missing.size() == 1 ? tr("Create it") : tr("Create it and its parents"), [this, missing] { send(missing); }});
+        message.offers.push_back({missing.size() == 1 ? tr("Create it") : tr("Create it and its parents"),
+                                  [this, missing] { send(missing); }});
     if (!isAnswered) message.offers.push_back({tr("Skip to the reply"), [this] { skipToReply(); }});
     const bool isCaption = message.offers.empty() && !isPlaying;
     m_shell.part<CaptionBar>().setOutcome(isCaption ? message.text : QString());

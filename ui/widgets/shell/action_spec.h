@@ -40,8 +40,8 @@ struct ActionSpec {
     MenuPlace menu = {};
     ButtonPlace button = {};
     Predicate isEnabled = {};
-    Predicate isChecked = {};  ///< makes it checkable
-    bool repeats = false;      ///< while its key is held
+    Predicate isChecked = {};   ///< makes it checkable
+    bool repeats = false;       ///< while its key is held
     bool isOnViewMenu = false;  ///< also in the view's context menu, which works while presenting
     bool isSearchable = true;
 };

@@ -29,7 +29,8 @@ QString keysOf(const QAction& action) {
 /// Returns what it has added.
 QList<QAction*> addEntries(QMenu& menu, std::span<const MenuEntry> entries) {
     const auto isEntry = [](const QAction* action) { return !action->isSeparator(); };
-    const auto free = static_cast<std::size_t>(Actions::kMaxMenuEntries - std::ranges::count_if(menu.actions(), isEntry));
+    const auto free =
+        static_cast<std::size_t>(Actions::kMaxMenuEntries - std::ranges::count_if(menu.actions(), isEntry));
     const std::size_t fitting = entries.size() > free ? free - 1 : entries.size();
     QList<QAction*> added;
     const auto addSubmenu = [&](const QString& title, std::span<const MenuEntry> children) {

@@ -219,7 +219,8 @@ void Frame::focusView() {
 void Frame::refresh() {
     if (m_applied != m_mode.layout()) apply(m_mode.layout());
     const WindowLayout& layout = m_mode.layout();
-    for (PanelTabs* tabs : m_tabs) tabs->refresh(m_bottomDrawer->isAncestorOf(tabs) ? layout.bottomDrawer : layout.view);
+    for (PanelTabs* tabs : m_tabs)
+        tabs->refresh(m_bottomDrawer->isAncestorOf(tabs) ? layout.bottomDrawer : layout.view);
     for (const auto& [spec, widget] : m_buttons) {
         const ButtonPlace& place = spec->button;
         const bool fitsView = place.views.empty() || std::ranges::count(place.views, layout.view) > 0;

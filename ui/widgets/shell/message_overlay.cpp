@@ -33,7 +33,8 @@ public:
         row->addWidget(m_progress);
         for (std::size_t i = 0; i < m_offers.size(); ++i) {
             row->addWidget(m_offers.at(i) = new FrameButton);
-            connect(m_offers.at(i), &QToolButton::clicked, &messages, [&messages, owner, i] { messages.takeOffer(owner, i); });
+            connect(m_offers.at(i), &QToolButton::clicked, &messages,
+                    [&messages, owner, i] { messages.takeOffer(owner, i); });
         }
         row->addWidget(m_close);
         connect(m_close, &QToolButton::clicked, &messages, [&messages, owner] { messages.close(owner); });

@@ -22,8 +22,9 @@ void Messages::post(UserMessage message) {
     const auto old = std::ranges::find(m_all, message.owner, &UserMessage::owner);
     const bool isRepeated = followsState && old != m_all.end() && old->text == message.text;
     if (isRepeated) {
-        const bool looksSame = old->percent == message.percent &&
-                               std::ranges::equal(old->offers, message.offers, {}, &UserMessage::Offer::label, &UserMessage::Offer::label);
+        const bool looksSame =
+            old->percent == message.percent &&
+            std::ranges::equal(old->offers, message.offers, {}, &UserMessage::Offer::label, &UserMessage::Offer::label);
         *old = std::move(message);
         if (!looksSame) emit changed();
         return;
@@ -33,9 +34,10 @@ void Messages::post(UserMessage message) {
     const QString text = message.text;
     if (message.until == UserMessage::Until::Timeout) {
         constexpr int kShortestMs = 3000, kMsPerLetter = 60;
-        QTimer::singleShot(kShortestMs + kMsPerLetter * static_cast<int>(text.size()), this, [this, number, owner = message.owner] {
-            if (m_posts[owner] == number) withdraw(owner);
-        });
+        QTimer::singleShot(kShortestMs + kMsPerLetter * static_cast<int>(text.size()), this,
+                           [this, number, owner = message.owner] {
+                               if (m_posts[owner] == number) withdraw(owner);
+                           });
     }
     const auto place = std::ranges::upper_bound(m_all, message.level, {}, &UserMessage::level);
     m_all.insert(place, std::move(message));
@@ -43,7 +45,9 @@ void Messages::post(UserMessage message) {
     announce(text);
 }
 
-void Messages::confirm(const QString& text) { post({"done", text, UserMessage::Level::Done, UserMessage::Until::Timeout}); }
+void Messages::confirm(const QString& text) {
+    post({"done", text, UserMessage::Level::Done, UserMessage::Until::Timeout});
+}
 
 void Messages::complain(const std::string& owner, const QString& text) {
     post({owner, text, UserMessage::Level::Problem, UserMessage::Until::NextRun});
@@ -63,7 +67,8 @@ void Messages::close(const std::string& owner) {
 }
 
 void Messages::expire(UserMessage::Until until) {
-    if (std::erase_if(m_all, [until](const UserMessage& message) { return message.until == until; }) > 0) emit changed();
+    if (std::erase_if(m_all, [until](const UserMessage& message) { return message.until == until; }) > 0)
+        emit changed();
 }
 
 void Messages::takeOffer(const std::string& owner, std::size_t offer) const {

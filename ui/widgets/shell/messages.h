@@ -34,7 +34,7 @@ struct UserMessage {
     QString text;
     Level level = Level::Hint;
     Until until = Until::Withdrawn;
-    std::vector<Offer> offers = {};    ///< the recommended one first
+    std::vector<Offer> offers = {};   ///< the recommended one first
     std::optional<int> percent = {};  ///< shows a progress bar; below 0 if the end is unknown
     bool takesFocus = false;
 };

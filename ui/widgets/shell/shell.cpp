@@ -124,15 +124,18 @@ void Shell::onNotice(const Notice& notice) {
     const auto text = [&notice] { return placedSentence(notice.text); };
     if (notice.kind == Kind::Refused || notice.kind == Kind::Stopped) {
         const bool isQuiet = notice.text == Phrase(say::onlyPings) || notice.text == Phrase(say::nothingIsPending);
-        messages.post({"run", text(), isQuiet ? UserMessage::Level::Hint : UserMessage::Level::Problem, UserMessage::Until::NextRequest});
+        messages.post({"run", text(), isQuiet ? UserMessage::Level::Hint : UserMessage::Level::Problem,
+                       UserMessage::Until::NextRequest});
     }
     if (notice.kind == Kind::BrokenLesson || notice.kind == Kind::OtherWay) {
         const UserMessage* earlier = messages.find("script");
         if (!earlier) messages.complain("script", text());
-        else if (!earlier->text.contains(text())) messages.complain("script", earlier->text + QLatin1Char('\n') + text());
+        else if (!earlier->text.contains(text()))
+            messages.complain("script", earlier->text + QLatin1Char('\n') + text());
     }
     if (notice.kind == Kind::BrokenPromise) {
-        const QString what = tr("ZabLab stopped this run because of an internal error: %1. Please save the document, because the file reproduces the error.");
+        const QString what = tr(
+            "ZabLab stopped this run because of an internal error: %1. Please save the document, because the file reproduces the error.");
         const UserMessage::Offer save{tr("Save"), [this] { actions.action("file.save").trigger(); }};
         messages.post({"engine", what.arg(text()), UserMessage::Level::Fatal, UserMessage::Until::NextRun, {save}});
     }

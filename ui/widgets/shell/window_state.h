@@ -40,7 +40,7 @@ struct WindowLayout {
     bool menuBar = false, topBar = false, floatingBar = false;
     bool actionStrip = false, playButtons = false, options = false, presenterStrip = false;
     std::string view, sideDrawer, bottomDrawer;
-    int textPixels = 14;  ///< of the frame's buttons; its other sizes are multiples of this
+    int textPixels = 14;       ///< of the frame's buttons; its other sizes are multiples of this
     int stripTextPixels = 14;  ///< smaller where a drawer leaves the strip too little room
     int sideWidth = 0, bottomHeight = 0;
 

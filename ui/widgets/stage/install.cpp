@@ -16,7 +16,8 @@ void connectStage(Shell& shell, TwinStages& stages) {
     StageView& stage = stages.stage();
     StageController& controller = stages.controller();
     QObject::connect(&controller, &StageController::inspectorWanted, &shell, [&shell] { shell.show("details"); });
-    QObject::connect(&controller, &StageController::recipeWanted, &shell.actions.action("recipe.find"), &QAction::trigger);
+    QObject::connect(&controller, &StageController::recipeWanted, &shell.actions.action("recipe.find"),
+                     &QAction::trigger);
     QObject::connect(&shell.documents, &Documents::opened, &stage, &StageView::closeClients);
     QObject::connect(&stage, &StageView::menuBegun, &shell, [&shell](QMenu* menu, ActorId of) {
         if (of != ActorId()) return;
@@ -50,17 +51,29 @@ void keepStageState(Shell& shell, TwinStages& stages) {
 
 void installStage(Shell& shell) {
     auto* stages = new TwinStages(shell.bench, shell.actions);
-    shell.addPanel({.id = kDefaultView, .title = QT_TRANSLATE_NOOP("Shell", "Overview"), .area = PanelSpec::Area::View, .rank = 1, .keys = "Alt+0", .widget = stages});
-    shell.actions.add({.id = "view.pings", .label = QT_TRANSLATE_NOOP("Shell", "Show pings"), .menu = {"view", 40},
+    shell.addPanel({.id = kDefaultView,
+                    .title = QT_TRANSLATE_NOOP("Shell", "Overview"),
+                    .area = PanelSpec::Area::View,
+                    .rank = 1,
+                    .keys = "Alt+0",
+                    .widget = stages});
+    shell.actions.add({.id = "view.pings",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Show pings"),
+                       .menu = {"view", 40},
                        .isChecked = [stages] { return stages->stage().pingsVisible(); }},
                       [stages] { stages->setPingsVisible(!stages->stage().pingsVisible()); });
     StageController* controller = &stages->controller();
-    shell.actions.add({.id = "view.decisions", .label = QT_TRANSLATE_NOOP("Shell", "Detailed cards and decisions"), .menu = {"view", 40},
+    shell.actions.add({.id = "view.decisions",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Detailed cards and decisions"),
+                       .menu = {"view", 40},
                        .isChecked = [controller] { return controller->showsAll(); }},
                       [controller] { controller->setShowsAll(!controller->showsAll()); });
-    shell.actions.add({.id = "view.resetPlaces", .label = QT_TRANSLATE_NOOP("Shell", "Put the servers back in their places"), .menu = {"view", 41}},
+    shell.actions.add({.id = "view.resetPlaces",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Put the servers back in their places"),
+                       .menu = {"view", 41}},
                       [stages] { stages->stage().resetLayout(); });
-    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Tab and arrow keys in the Overview"), QT_TRANSLATE_NOOP("Shell", "Select one thing after another. Enter opens its menu."));
+    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Tab and arrow keys in the Overview"),
+                             QT_TRANSLATE_NOOP("Shell", "Select one thing after another. Enter opens its menu."));
     connectStage(shell, *stages);
     keepStageState(shell, *stages);
     new Presenting(shell);

@@ -13,17 +13,18 @@ namespace zab {
 Presenting::Presenting(Shell& shell) : QObject(&shell), m_shell(shell) {
     const auto presents = [&shell] { return shell.mode.state().presents; };
     // A clicker sends either key.
-    shell.actions.add({.id = "present",
-                       .label = [presents] { return presents() ? tr("Stop presenting") : tr("Present"); },
-                       .tip = QT_TRANSLATE_NOOP("Shell", "Full screen, with large text for the back row"),
-                       .keys = "F5; Shift+F5",
-                       .menu = {"view", 30},
-                       .button = {ButtonPlace::Bar::Top, 21, [presents] { return presents() ? tr("Exit") : tr("Present"); }},
-                       .isOnViewMenu = true},
-                      [&shell, presents] {
-                          shell.mode.set(&WindowState::isHome, false);
-                          shell.mode.set(&WindowState::presents, !presents());
-                      });
+    shell.actions.add(
+        {.id = "present",
+         .label = [presents] { return presents() ? tr("Stop presenting") : tr("Present"); },
+         .tip = QT_TRANSLATE_NOOP("Shell", "Full screen, with large text for the back row"),
+         .keys = "F5; Shift+F5",
+         .menu = {"view", 30},
+         .button = {ButtonPlace::Bar::Top, 21, [presents] { return presents() ? tr("Exit") : tr("Present"); }},
+         .isOnViewMenu = true},
+        [&shell, presents] {
+            shell.mode.set(&WindowState::isHome, false);
+            shell.mode.set(&WindowState::presents, !presents());
+        });
     addBlankScreen();
 
     constexpr int kControlsStayMs = 3000;
@@ -45,7 +46,10 @@ Presenting::Presenting(Shell& shell) : QObject(&shell), m_shell(shell) {
 
 void Presenting::addBlankScreen() {
     auto* cover = new BlankCover(&m_shell.window);
-    QAction* blank = m_shell.actions.add({.id = "blank", .label = QT_TRANSLATE_NOOP("Shell", "Blank the screen"), .keys = "B; .", .menu = {"view", 31},
+    QAction* blank = m_shell.actions.add({.id = "blank",
+                                          .label = QT_TRANSLATE_NOOP("Shell", "Blank the screen"),
+                                          .keys = "B; .",
+                                          .menu = {"view", 31},
                                           .isChecked = [cover] { return !cover->isHidden(); }},
                                          [cover] { cover->setCovering(cover->isHidden()); });
     connect(cover, &BlankCover::lifted, blank, &QAction::trigger);

@@ -7,10 +7,10 @@
 #include "ui/models/twin_words.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/event_text.h"
-#include "ui/widgets/controls/frame_button.h"
-#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/controls/elided_label.h"
+#include "ui/widgets/controls/frame_button.h"
 #include "ui/widgets/controls/room_font.h"
+#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/stage/stage_view.h"
 
 #include <QAction>
@@ -23,13 +23,27 @@ namespace {
 constexpr int kFrameEdge = 3, kFrameIndent = 10;
 
 int heightInFrame(const QString& text, const QFont& font, int frameWidth) {
-    return QFontMetrics(font).boundingRect(QRect(0, 0, std::max(200, frameWidth - 2 * (kFrameEdge + kFrameIndent + 1)), 10000), Qt::TextWordWrap, text).height() + 4;
+    return QFontMetrics(font)
+               .boundingRect(QRect(0, 0, std::max(200, frameWidth - 2 * (kFrameEdge + kFrameIndent + 1)), 10000),
+                             Qt::TextWordWrap, text)
+               .height() +
+           4;
 }
 
 }  // namespace
 
 StageFrame::StageFrame(const TraceFeed& feed, Actions& actions, bool isShown)
-    : m_feed(feed), m_actions(actions), m_isShown(isShown), m_stage(new StageView), m_head(new QWidget), m_letter(new QLabel), m_name(new ElidedLabel), m_origin(new ElidedLabel), m_words(new QLabel), m_act(new QToolButton), m_only(new QToolButton) {
+    : m_feed(feed),
+      m_actions(actions),
+      m_isShown(isShown),
+      m_stage(new StageView),
+      m_head(new QWidget),
+      m_letter(new QLabel),
+      m_name(new ElidedLabel),
+      m_origin(new ElidedLabel),
+      m_words(new QLabel),
+      m_act(new QToolButton),
+      m_only(new QToolButton) {
     m_head->setObjectName(QStringLiteral("twinHead"));
     m_name->setObjectName(QStringLiteral("twinName"));
     m_origin->setObjectName(QStringLiteral("soft"));
@@ -38,7 +52,8 @@ StageFrame::StageFrame(const TraceFeed& feed, Actions& actions, bool isShown)
     m_words->setIndent(0);
     m_letter->setAlignment(Qt::AlignCenter);
     for (QLabel* label : {m_name, m_origin, m_words}) label->setTextFormat(Qt::PlainText);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_head, m_origin, m_words}) part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_head, m_origin, m_words})
+        part->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     auto* row = new QHBoxLayout(m_head);
     row->setContentsMargins(6, 2, 2, 2);
     row->addWidget(m_letter, 0, Qt::AlignVCenter);
@@ -58,13 +73,16 @@ StageFrame::StageFrame(const TraceFeed& feed, Actions& actions, bool isShown)
     connect(m_only, &QToolButton::clicked, this, [this] { onlyAction().trigger(); });
 }
 
-QAction& StageFrame::onlyAction() const { return m_actions.action(twinSideOf(m_feed) == 0 ? "compare.onlyA" : "compare.onlyB"); }
+QAction& StageFrame::onlyAction() const {
+    return m_actions.action(twinSideOf(m_feed) == 0 ? "compare.onlyA" : "compare.onlyB");
+}
 
 QString StageFrame::sentence() const { return m_words->text(); }
 
 QFont StageFrame::wordsFont(const Theme& theme) const {
     QFont font = theme.font(FontRole::Title);
-    font.setPixelSize(std::max(theme.font(FontRole::Body, 1.1).pixelSize(), window()->height() / (theme.projector() ? 37 : 54)));
+    font.setPixelSize(
+        std::max(theme.font(FontRole::Body, 1.1).pixelSize(), window()->height() / (theme.projector() ? 37 : 54)));
     return font;
 }
 
@@ -73,7 +91,9 @@ int StageFrame::heightForWords(const Theme& theme, int width) const {
     int height = heightInFrame(QStringLiteral("x\nx"), font, width);
     if (const BranchInfo& branch = m_feed.progress().branch; branch.tells)
         for (const Statement& statement : branch.script->statements)
-            if (const Say* text = textOf(statement)) height = std::max(height, heightInFrame(QCoreApplication::translate("Lesson", text->text.c_str()), font, width));
+            if (const Say* text = textOf(statement))
+                height = std::max(
+                    height, heightInFrame(QCoreApplication::translate("Lesson", text->text.c_str()), font, width));
     return std::min(height, heightInFrame(QStringLiteral("x\nx\nx\nx"), font, width));
 }
 
@@ -89,7 +109,9 @@ void StageFrame::refresh(const Theme& theme, int wordsHeight, bool asked) {
     m_head->setVisible(progress.comparison.has_value());
     m_words->setVisible(progress.comparison.has_value());
     setStyleProperty(*this, "twin", progress.comparison && m_isShown ? letter : QString());
-    if (const QString name = progress.comparison ? TwinWords::of(side, branchName(progress.branch)) : QString(); name != accessibleName()) setAccessibleName(name);
+    if (const QString name = progress.comparison ? TwinWords::of(side, branchName(progress.branch)) : QString();
+        name != accessibleName())
+        setAccessibleName(name);
     if (!progress.comparison) return;
     setRoomFont(*m_head, theme, *window());
     setStyleProperty(*m_letter, "twin", letter);

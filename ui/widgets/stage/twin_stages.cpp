@@ -3,8 +3,8 @@
 
 #include "ui/bridge/trace_feed.h"
 #include "ui/models/twin_words.h"
-#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/controls/appearance.h"
+#include "ui/widgets/shell/actions.h"
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_frame.h"
 #include "ui/widgets/stage/stage_view.h"
@@ -15,13 +15,18 @@
 namespace zab {
 
 TwinStages::TwinStages(const Workbench& bench, Actions& actions)
-    : m_bench(bench), m_actions(actions), m_shown(new StageFrame(bench.feed, actions, true)), m_beside(new StageFrame(bench.feed.beside(), actions, false)), m_row(new QHBoxLayout(this)) {
+    : m_bench(bench),
+      m_actions(actions),
+      m_shown(new StageFrame(bench.feed, actions, true)),
+      m_beside(new StageFrame(bench.feed.beside(), actions, false)),
+      m_row(new QHBoxLayout(this)) {
     m_row->setContentsMargins({});
     m_row->setSpacing(8);
     m_row->addWidget(m_shown, 1);
     m_row->addWidget(m_beside, 1);
     StageView& other = m_beside->stage();
-    m_besideController = new StageController({bench.client, bench.feed.beside(), m_besideLens, bench.appearance}, other, &other);
+    m_besideController =
+        new StageController({bench.client, bench.feed.beside(), m_besideLens, bench.appearance}, other, &other);
     m_controller = new StageController(bench, stage(), this);
     m_controller->pairWith(*m_besideController);
     setFocusProxy(&stage());
@@ -52,7 +57,9 @@ void TwinStages::measureAnew() {
 void TwinStages::refresh() {
     const Theme& theme = m_bench.appearance.theme();
     const bool compares = m_bench.feed.progress().comparison.has_value();
-    const auto lessonOf = [](const TraceFeed& feed) { return feed.progress().branch.tells ? feed.progress().branch.script : nullptr; };
+    const auto lessonOf = [](const TraceFeed& feed) {
+        return feed.progress().branch.tells ? feed.progress().branch.script : nullptr;
+    };
     const std::array lessons{lessonOf(m_bench.feed), lessonOf(m_bench.feed.beside())};
     if (compares && (std::exchange(m_measured, lessons) != lessons || (!lessons[0] && !lessons[1]))) {
         const int half = (width() - m_row->spacing()) / 2;
@@ -62,7 +69,8 @@ void TwinStages::refresh() {
     m_beside->setVisible(compares);
     m_row->setDirection(twinSideOf(m_bench.feed) == 0 ? QBoxLayout::LeftToRight : QBoxLayout::RightToLeft);
     m_row->activate();
-    for (StageFrame* frame : {m_shown, m_beside}) frame->refresh(theme, m_wordsHeight, m_bench.feed.progress().asks || m_bench.feed.beside().progress().asks);
+    for (StageFrame* frame : {m_shown, m_beside})
+        frame->refresh(theme, m_wordsHeight, m_bench.feed.progress().asks || m_bench.feed.beside().progress().asks);
     if (!compares) m_gesture.clear();
     if (!m_gesture.empty()) QTimer::singleShot(0, this, &TwinStages::passOn);  // when all have heard of the batch
 }
@@ -76,7 +84,8 @@ void TwinStages::passOn() {
             continue;
         }
         const auto& was = static_cast<const QMouseEvent&>(*event);
-        QMouseEvent here(was.type(), stage.mapFromGlobal(was.globalPosition()), was.globalPosition(), was.button(), was.buttons(), was.modifiers());
+        QMouseEvent here(was.type(), stage.mapFromGlobal(was.globalPosition()), was.globalPosition(), was.button(),
+                         was.buttons(), was.modifiers());
         QCoreApplication::sendEvent(&stage, &here);
     }
 }

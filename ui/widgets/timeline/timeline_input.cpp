@@ -44,12 +44,24 @@ void TimelineView::makeActions() {
         m_options.range.reset();
         refresh();
     });
-    for (QAction* ofRange : actions().last(2)) connect(this, &TimelineView::changed, ofRange, [this, ofRange] { ofRange->setEnabled(m_options.range.has_value()); });
+    for (QAction* ofRange : actions().last(2))
+        connect(this, &TimelineView::changed, ofRange,
+                [this, ofRange] { ofRange->setEnabled(m_options.range.has_value()); });
 }
 
 void TimelineView::nameActions() {
-    const QStringList names{tr("Zoom in"), tr("Zoom out"), tr("Show the whole run"), tr("Scroll left"), tr("Scroll right"), tr("Previous line or mark"), tr("Next line or mark"),
-                            tr("Go to the newest moment"), tr("Measure from the cursor"), tr("Measure up to the cursor"), tr("Zoom to the range"), tr("Remove the range")};
+    const QStringList names{tr("Zoom in"),
+                            tr("Zoom out"),
+                            tr("Show the whole run"),
+                            tr("Scroll left"),
+                            tr("Scroll right"),
+                            tr("Previous line or mark"),
+                            tr("Next line or mark"),
+                            tr("Go to the newest moment"),
+                            tr("Measure from the cursor"),
+                            tr("Measure up to the cursor"),
+                            tr("Zoom to the range"),
+                            tr("Remove the range")};
     for (int i = 0; i < names.size(); ++i) actions().at(i)->setText(names[i]);
     setAccessibleName(tr("Time line"));
     setStatusTip(tr("Drag: move the cursor. Click a line: why? Shift+drag: measure. Ctrl+wheel: zoom."));
@@ -57,7 +69,8 @@ void TimelineView::nameActions() {
 
 /// Shift does not count: some keyboards need it for a digit or a bracket.
 QAction* TimelineView::actionFor(const QKeyEvent& key) const {
-    const QKeySequence pressed(QKeyCombination(key.modifiers() & (Qt::ControlModifier | Qt::AltModifier), static_cast<Qt::Key>(key.key())));
+    const QKeySequence pressed(
+        QKeyCombination(key.modifiers() & (Qt::ControlModifier | Qt::AltModifier), static_cast<Qt::Key>(key.key())));
     for (QAction* action : actions())
         if (action->isEnabled() && action->shortcuts().contains(pressed)) return action;
     return nullptr;
@@ -79,13 +92,15 @@ void TimelineView::walk(bool forward) {
     // A step has many lines: from the chosen one, unless the run has been moved elsewhere since.
     const Event* chosen = m_options.selected == kNoEvent ? nullptr : m_line.trace().find(m_options.selected);
     const bool goesOn = chosen && (chosen->time == m_options.cursor.time || m_bench.feed.waits());
-    const EventId next = m_line.neighbour(goesOn ? chosen->id : m_options.cursor.events - (forward ? 1 : 0), forward, m_options.shown);
+    const EventId next =
+        m_line.neighbour(goesOn ? chosen->id : m_options.cursor.events - (forward ? 1 : 0), forward, m_options.shown);
     if (next == kNoEvent) return;
     choose({.kind = HitKind::Decision, .event = next});
     const Event* e = m_line.trace().find(next);
     if (!e) return;
     reveal(RunSpot::after(*e));
-    if (const int lane = m_line.laneOf(e->actor); lane >= 0) setFirstLane(std::clamp(frame().firstLane, lane - frame().shownLanes + 1, lane));
+    if (const int lane = m_line.laneOf(e->actor); lane >= 0)
+        setFirstLane(std::clamp(frame().firstLane, lane - frame().shownLanes + 1, lane));
     tellSceneFocus(*this, selected());
 }
 
@@ -111,7 +126,9 @@ RunSpot TimelineView::spotAt(double x) const {
     return spot;
 }
 
-double TimelineView::overviewPlaceAt(double x) const { return OverviewScale(m_line, m_options.measure, frame().overview).placeAt(x); }
+double TimelineView::overviewPlaceAt(double x) const {
+    return OverviewScale(m_line, m_options.measure, frame().overview).placeAt(x);
+}
 
 HitTarget TimelineView::thingAt(QPointF point) const {
     const ShapeGroup* thing = timelineThingAt(scene(false), point);
@@ -125,13 +142,16 @@ void TimelineView::mousePressEvent(QMouseEvent* event) {
     m_pressed = thingAt(m_pressedAt);
     const bool above = m_pressedAt.y() < frame().ruler.top();
     if (!above && event->modifiers().testFlag(Qt::ShiftModifier)) m_drag = Drag::Range;
-    else if (m_pressed.kind == HitKind::Packet || m_pressed.kind == HitKind::Decision || m_pressedAt.x() < frame().lanes.left()) m_drag = Drag::Click;
+    else if (m_pressed.kind == HitKind::Packet || m_pressed.kind == HitKind::Decision ||
+             m_pressedAt.x() < frame().lanes.left())
+        m_drag = Drag::Click;
     else m_drag = above ? Drag::Overview : Drag::Cursor;
     dragTo(m_pressedAt);
 }
 
 void TimelineView::dragTo(QPointF point) {
-    if (m_drag == Drag::Click && (point - m_pressedAt).manhattanLength() > 4) m_drag = m_pressedAt.y() < frame().ruler.top() ? Drag::Overview : Drag::Cursor;
+    if (m_drag == Drag::Click && (point - m_pressedAt).manhattanLength() > 4)
+        m_drag = m_pressedAt.y() < frame().ruler.top() ? Drag::Overview : Drag::Cursor;
     const double x = std::clamp(point.x(), frame().lanes.left(), frame().lanes.right() - 1);
     switch (m_drag) {
         case Drag::Cursor:
@@ -150,21 +170,26 @@ void TimelineView::dragTo(QPointF point) {
 void TimelineView::mouseMoveEvent(QMouseEvent* event) {
     if (m_drag != Drag::None) return dragTo(event->position());
     const HitTarget thing = thingAt(event->position());
-    const bool onCursor = event->position().y() > frame().ruler.top() && std::abs(event->position().x() - xOf(m_options.cursor)) < 5;
-    setCursor(onCursor ? Qt::SplitHCursor : thing.kind == HitKind::Packet || thing.kind == HitKind::Decision ? Qt::PointingHandCursor
-                                                                                                             : Qt::ArrowCursor);
+    const bool onCursor =
+        event->position().y() > frame().ruler.top() && std::abs(event->position().x() - xOf(m_options.cursor)) < 5;
+    setCursor(onCursor                                                           ? Qt::SplitHCursor
+              : thing.kind == HitKind::Packet || thing.kind == HitKind::Decision ? Qt::PointingHandCursor
+                                                                                 : Qt::ArrowCursor);
 }
 
 void TimelineView::mouseReleaseEvent(QMouseEvent*) {
     const Drag was = std::exchange(m_drag, Drag::None);
     if (was == Drag::Click) choose(m_pressed);
-    if (was == Drag::Range && m_options.range && m_options.range->first == m_options.range->second) m_options.range.reset();
+    if (was == Drag::Range && m_options.range && m_options.range->first == m_options.range->second)
+        m_options.range.reset();
     if (!m_bench.feed.waits()) onBatch();  // the cursor comes to where the run really is
 }
 
 void TimelineView::mouseDoubleClickEvent(QMouseEvent* event) {
-    if (m_pressed.kind == HitKind::Packet || m_pressed.kind == HitKind::Decision) return;  // the first click has gone there
-    if (event->button() != Qt::LeftButton || !frame().overview.contains(event->position())) return mousePressEvent(event);
+    if (m_pressed.kind == HitKind::Packet || m_pressed.kind == HitKind::Decision)
+        return;  // the first click has gone there
+    if (event->button() != Qt::LeftButton || !frame().overview.contains(event->position()))
+        return mousePressEvent(event);
     seek(m_line.spotAt(overviewPlaceAt(event->position().x()), m_options.measure));
 }
 
@@ -173,26 +198,35 @@ void TimelineView::wheelEvent(QWheelEvent* event) {
     const QPoint turn = event->angleDelta();
     const bool sideways = std::abs(turn.x()) > std::abs(turn.y());
     if (event->modifiers().testFlag(Qt::ControlModifier)) zoom(std::pow(1.5, turn.y() / kNotch), event->position().x());
-    else if (sideways || event->modifiers().testFlag(Qt::ShiftModifier) || frame().shownLanes == m_line.lanes()) pan(sideways ? -turn.x() : -turn.y());
+    else if (sideways || event->modifiers().testFlag(Qt::ShiftModifier) || frame().shownLanes == m_line.lanes())
+        pan(sideways ? -turn.x() : -turn.y());
     else event->ignore();  // for the bar that scrolls the lanes
 }
 
 void TimelineView::showTip(const QPoint& point) {
     const ShapeGroup* thing = timelineThingAt(scene(), point);
-    QString text = frame().overview.contains(point) ? tr("The whole run. Drag to look elsewhere; a double click goes there.") : QString();
+    QString text = frame().overview.contains(point)
+                       ? tr("The whole run. Drag to look elsewhere; a double click goes there.")
+                       : QString();
     if (thing && !thing->state.isEmpty()) text = thing->name + QLatin1Char('\n') + thing->state;
     QToolTip::showText(mapToGlobal(point), text, this);
 }
 
 bool TimelineView::event(QEvent* event) {
     switch (event->type()) {
-        case QEvent::ShortcutOverride: event->setAccepted(actionFor(*static_cast<QKeyEvent*>(event)) != nullptr); return true;
+        case QEvent::ShortcutOverride:
+            event->setAccepted(actionFor(*static_cast<QKeyEvent*>(event)) != nullptr);
+            return true;
         case QEvent::ToolTip: showTip(static_cast<QHelpEvent*>(event)->pos()); return true;
         case QEvent::NativeGesture:  // a touchpad
-            if (const auto* pinch = static_cast<QNativeGestureEvent*>(event); pinch->gestureType() == Qt::ZoomNativeGesture) zoom(std::exp(pinch->value()), pinch->position().x());
+            if (const auto* pinch = static_cast<QNativeGestureEvent*>(event);
+                pinch->gestureType() == Qt::ZoomNativeGesture)
+                zoom(std::exp(pinch->value()), pinch->position().x());
             return true;
         case QEvent::Gesture:  // a touch screen
-            if (const auto* pinch = static_cast<QPinchGesture*>(static_cast<QGestureEvent*>(event)->gesture(Qt::PinchGesture)); pinch && pinch->scaleFactor() > 0) {
+            if (const auto* pinch =
+                    static_cast<QPinchGesture*>(static_cast<QGestureEvent*>(event)->gesture(Qt::PinchGesture));
+                pinch && pinch->scaleFactor() > 0) {
                 m_drag = Drag::None;
                 zoom(pinch->scaleFactor(), mapFromGlobal(pinch->centerPoint()).x());
             }

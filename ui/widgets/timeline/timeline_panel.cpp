@@ -17,7 +17,8 @@ namespace {
 
 constexpr int kChipGap = 3, kChipGroupGap = 10;
 
-/// Lower than a button, and as narrow as it has to be. With a dot it is the legend of its lines too: filled while they are shown.
+/// Lower than a button, and as narrow as it has to be. With a dot it is the legend of its lines too: filled while they
+/// are shown.
 class TimelineChip : public QAbstractButton {
 public:
     TimelineChip(const Appearance& appearance, std::optional<Ink> dot, bool on) : m_appearance(appearance), m_dot(dot) {
@@ -26,7 +27,10 @@ public:
         setAttribute(Qt::WA_Hover);
         setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     }
-    QSize sizeHint() const override { return {QFontMetrics(letters()).horizontalAdvance(text()) + (m_dot ? 25 : 16), QFontMetrics(letters()).height() + 6}; }
+    QSize sizeHint() const override {
+        return {QFontMetrics(letters()).horizontalAdvance(text()) + (m_dot ? 25 : 16),
+                QFontMetrics(letters()).height() + 6};
+    }
 
 protected:
     void focusInEvent(QFocusEvent*) override { update(); }  // a button would take Tab from all others of its group
@@ -36,10 +40,8 @@ protected:
         const double radius = m_dot ? height() / 2.0 : 5;
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(theme.color(filled || underMouse() ? Ink::Accent : isChecked() ? Ink::LineStrong
-                                                                                      : Ink::Border));
-        painter.setBrush(theme.color(filled ? Ink::Accent : isChecked() ? Ink::Surface
-                                                                        : Ink::Raised));
+        painter.setPen(theme.color(filled || underMouse() ? Ink::Accent : isChecked() ? Ink::LineStrong : Ink::Border));
+        painter.setBrush(theme.color(filled ? Ink::Accent : isChecked() ? Ink::Surface : Ink::Raised));
         painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
         if (m_dot) {
             painter.setPen(theme.color(*m_dot));
@@ -48,8 +50,7 @@ protected:
         }
         const QRect box = rect().adjusted(m_dot ? 15 : 3, 0, -3, 0);
         painter.setFont(letters());
-        painter.setPen(theme.color(filled ? Ink::OnAccent : isChecked() ? Ink::Text
-                                                                        : Ink::TextSoft));
+        painter.setPen(theme.color(filled ? Ink::OnAccent : isChecked() ? Ink::Text : Ink::TextSoft));
         painter.drawText(box, Qt::AlignCenter, text());
     }
 
@@ -63,7 +64,16 @@ private:
 }  // namespace
 
 TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
-    : Card(parent), m_appearance(bench.appearance), m_row(new QWidget), m_more(new TimelineChip(bench.appearance, {}, false)), m_all(new TimelineChip(bench.appearance, {}, false)), m_view(new TimelineView(bench)), m_measures(new QButtonGroup(this)), m_kinds(new QButtonGroup(this)), m_summary(new ElidedLabel), m_lanes(new QScrollBar) {
+    : Card(parent),
+      m_appearance(bench.appearance),
+      m_row(new QWidget),
+      m_more(new TimelineChip(bench.appearance, {}, false)),
+      m_all(new TimelineChip(bench.appearance, {}, false)),
+      m_view(new TimelineView(bench)),
+      m_measures(new QButtonGroup(this)),
+      m_kinds(new QButtonGroup(this)),
+      m_summary(new ElidedLabel),
+      m_lanes(new QScrollBar) {
     auto* chips = new QHBoxLayout(m_row);
     chips->setContentsMargins({});
     chips->setSpacing(kChipGap);
@@ -76,9 +86,11 @@ TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
     };
     m_measures->setExclusive(false);  // Tab comes to each: the arrows belong to the run
     m_kinds->setExclusive(false);
-    for (const AxisMeasure measure : {AxisMeasure::Time, AxisMeasure::Events, AxisMeasure::Compressed}) add(m_measures, {}, measure == m_view->options().measure);
+    for (const AxisMeasure measure : {AxisMeasure::Time, AxisMeasure::Events, AxisMeasure::Compressed})
+        add(m_measures, {}, measure == m_view->options().measure);
     chips->addSpacing(kChipGroupGap);
-    for (std::size_t kind = 0; kind < kTrafficKinds; ++kind) add(m_kinds, trafficInk(static_cast<Traffic>(kind)), m_view->options().shown[kind]);
+    for (std::size_t kind = 0; kind < kTrafficKinds; ++kind)
+        add(m_kinds, trafficInk(static_cast<Traffic>(kind)), m_view->options().shown[kind]);
     m_summary->setObjectName(QStringLiteral("soft"));
     m_summary->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
@@ -105,14 +117,17 @@ TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
         if (on) m_view->setMeasure(static_cast<AxisMeasure>(id));
         showState();
     });
-    connect(m_kinds, &QButtonGroup::idToggled, this, [this](int id, bool on) { m_view->setShown(static_cast<Traffic>(id), on); });
+    connect(m_kinds, &QButtonGroup::idToggled, this,
+            [this](int id, bool on) { m_view->setShown(static_cast<Traffic>(id), on); });
     connect(m_lanes, &QScrollBar::valueChanged, m_view, &TimelineView::setFirstLane);
-    connect(m_view, &TimelineView::changed, this, &TimelinePanel::showState, Qt::QueuedConnection);  // it may come while the view paints
+    connect(m_view, &TimelineView::changed, this, &TimelinePanel::showState,
+            Qt::QueuedConnection);  // it may come while the view paints
     retranslate();
 }
 
 void TimelinePanel::showState() {
-    for (QAbstractButton* chip : m_measures->buttons()) chip->setChecked(m_measures->id(chip) == static_cast<int>(m_view->options().measure));
+    for (QAbstractButton* chip : m_measures->buttons())
+        chip->setChecked(m_measures->id(chip) == static_cast<int>(m_view->options().measure));
     const QString summary = m_view->summary();
     m_summary->setText(m_summary->fontMetrics().horizontalAdvance(summary) < m_summary->width() ? summary : QString());
     const TimelineFrame frame = m_view->frame();
@@ -167,7 +182,9 @@ void TimelinePanel::retranslate() {
     name(m_measures->button(0), tr("time"), tr("The axis counts time"));
     name(m_measures->button(1), tr("events"), tr("The axis counts events"));
     name(m_measures->button(2), tr("compressed"), tr("The axis counts time, and leaves out the waiting"));
-    const QStringList kinds{tr("votes"), tr("sync"), tr("proposals"), tr("ACKs"), tr("commits"), tr("clients"), QStringLiteral("TCP"), QStringLiteral("fsync"), tr("pings"), tr("timers")};
+    const QStringList kinds{tr("votes"),   tr("sync"),    tr("proposals"),       tr("ACKs"),
+                            tr("commits"), tr("clients"), QStringLiteral("TCP"), QStringLiteral("fsync"),
+                            tr("pings"),   tr("timers")};
     for (int i = 0; i < kinds.size(); ++i) name(m_kinds->button(i), kinds[i], tr("Show or hide: %1").arg(kinds[i]));
     m_lanes->setAccessibleName(tr("Lanes"));
     for (QAbstractButton* opener : {m_more, m_all}) {

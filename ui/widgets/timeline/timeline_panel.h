@@ -35,7 +35,8 @@ private:
 
     const Appearance& m_appearance;
     QWidget* m_row;
-    QAbstractButton *m_more, *m_all;  ///< open that menu: at the end of the row; beside the lanes, where there is no row
+    QAbstractButton *m_more,
+        *m_all;  ///< open that menu: at the end of the row; beside the lanes, where there is no row
     TimelineView* m_view;
     QButtonGroup *m_measures, *m_kinds;  ///< by AxisMeasure, by Traffic
     ElidedLabel* m_summary;

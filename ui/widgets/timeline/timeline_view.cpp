@@ -27,8 +27,11 @@ public:
         const double top = m_view.frame().overview.bottom();
         for (const ShapeGroup& g : scene().still)
             if (g.target && g.bounds.top() > top) all.push_back(&g);
-        std::stable_sort(all.begin(), all.end(), [](const ShapeGroup* a, const ShapeGroup* b) { return a->target.event < b->target.event; });
-        all.erase(std::unique(all.begin(), all.end(), [](const ShapeGroup* a, const ShapeGroup* b) { return a->target == b->target; }), all.end());
+        std::stable_sort(all.begin(), all.end(),
+                         [](const ShapeGroup* a, const ShapeGroup* b) { return a->target.event < b->target.event; });
+        all.erase(std::unique(all.begin(), all.end(),
+                              [](const ShapeGroup* a, const ShapeGroup* b) { return a->target == b->target; }),
+                  all.end());
         return all;
     }
     QPointF toWidget(QPointF point) const override { return point; }
@@ -48,17 +51,20 @@ private:
 int clientsConnectedBy(const Script& script) {
     int count = 0;
     for (const Statement& statement : script.statements)
-        if (const auto* connects = std::get_if<ConnectClient>(std::get_if<Command>(&statement.what))) count = std::max({count, connects->client.value, connects->last.value});
+        if (const auto* connects = std::get_if<ConnectClient>(std::get_if<Command>(&statement.what)))
+            count = std::max({count, connects->client.value, connects->last.value});
     return count;
 }
 
 }  // namespace
 
 TimelineView::TimelineView(const Workbench& bench, QWidget* parent) : QWidget(parent), m_bench(bench) {
-    installSceneAccess(staticMetaObject.className(),
-                       [](QWidget* widget) -> std::unique_ptr<ReadableScene> { return std::make_unique<ReadableTimeline>(*static_cast<TimelineView*>(widget)); });
+    installSceneAccess(staticMetaObject.className(), [](QWidget* widget) -> std::unique_ptr<ReadableScene> {
+        return std::make_unique<ReadableTimeline>(*static_cast<TimelineView*>(widget));
+    });
     setFocusPolicy(Qt::StrongFocus);
-    new PointerWatch(*this, bench.lens, [this](QPoint point) { return m_drag == Drag::None ? selectionOf(thingAt(point)) : Selection(); });
+    new PointerWatch(*this, bench.lens,
+                     [this](QPoint point) { return m_drag == Drag::None ? selectionOf(thingAt(point)) : Selection(); });
     setAttribute(Qt::WA_OpaquePaintEvent);
     grabGesture(Qt::PinchGesture);
     setMinimumSize(160, 60);
@@ -85,7 +91,8 @@ void TimelineView::onBatch() {
     if (m_wanted) seek(*m_wanted);
     m_behind = true;
     if (!visibleRegion().isEmpty()) catchUp();
-    else if (m_line.trace().firstKept() != m_bench.feed.trace().firstKept()) m_line = {};  // it would hold on to events that all others have let go
+    else if (m_line.trace().firstKept() != m_bench.feed.trace().firstKept())
+        m_line = {};  // it would hold on to events that all others have let go
 }
 
 void TimelineView::catchUp() {
@@ -135,7 +142,8 @@ void TimelineView::paintEvent(QPaintEvent*) {
 }
 
 QString TimelineView::summary() const {
-    if (m_options.range) return tr("range: %1").arg(stretchText(m_line, m_options.range->first, m_options.range->second));
+    if (m_options.range)
+        return tr("range: %1").arg(stretchText(m_line, m_options.range->first, m_options.range->second));
     return stretchText(m_line, {}, m_options.asks ? m_options.cursor : m_line.end());
 }
 
@@ -150,7 +158,8 @@ HitTarget TimelineView::selected() const {
 void TimelineView::lookAt(double from, double span) {
     constexpr double kHour = 3.6e9, kEvents = 10'000, kClosest = 10;
     const double end = placeOf(m_line.end());
-    m_options.span = std::clamp(span, kClosest, std::max(end * 1.2, m_options.measure == AxisMeasure::Events ? kEvents : kHour));
+    m_options.span =
+        std::clamp(span, kClosest, std::max(end * 1.2, m_options.measure == AxisMeasure::Events ? kEvents : kHour));
     const double first = -m_options.span / 50;
     m_options.from = std::clamp(from, first, std::max(first, end - m_options.span / 2));
     refresh();
@@ -182,11 +191,14 @@ void TimelineView::zoom(double factor, double x) {
     lookAt(place - part * m_options.span, m_options.span);
 }
 
-void TimelineView::pan(double pixels) { lookAt(m_options.from + pixels / frame().lanes.width() * m_options.span, m_options.span); }
+void TimelineView::pan(double pixels) {
+    lookAt(m_options.from + pixels / frame().lanes.width() * m_options.span, m_options.span);
+}
 
 void TimelineView::setMeasure(AxisMeasure measure) {
     if (measure == m_options.measure) return;
-    const RunSpot a = m_line.spotAt(m_options.from, m_options.measure), b = m_line.spotAt(m_options.from + m_options.span, m_options.measure);
+    const RunSpot a = m_line.spotAt(m_options.from, m_options.measure),
+                  b = m_line.spotAt(m_options.from + m_options.span, m_options.measure);
     m_options.measure = measure;
     if (placeOf(a) < placeOf(b)) return showStretch(a, b);
     const double span = measure == AxisMeasure::Events ? 400 : TimelineOptions().span;
@@ -207,7 +219,8 @@ void TimelineView::seek(RunSpot spot) {
     if (m_bench.feed.waits()) return;
     m_wanted.reset();
     if (spot == RunSpot()) m_bench.client.seek(0);
-    else if (m_options.measure == AxisMeasure::Events && spot != m_line.end()) m_bench.client.seekToEvent(spot.events - 1);
+    else if (m_options.measure == AxisMeasure::Events && spot != m_line.end())
+        m_bench.client.seekToEvent(spot.events - 1);
     else m_bench.client.ask(SeekToTime{spot.time});
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The picture of the time line, and the hands on it. Its cursor is the moment of the stage: whichever is moved, the other follows.
+// The picture of the time line, and the hands on it. Its cursor is the moment of the stage: whichever is moved, the
+// other follows.
 #pragma once
 
 #include "ui/paint/stage_painter.h"
@@ -58,12 +59,7 @@ protected:
 
 private:
     /// Click: on a thing, and the pointer has not moved yet.
-    enum class Drag : std::uint8_t { None,
-                                     Click,
-                                     Cursor,
-                                     Range,
-                                     Picture,
-                                     Overview };
+    enum class Drag : std::uint8_t { None, Click, Cursor, Range, Picture, Overview };
 
     // timeline_view.cpp
     /// On a projector the window is the screen.
@@ -97,8 +93,9 @@ private:
     mutable bool m_hasWords = false;
     StagePainter m_painter;
     int m_branch = 0;
-    bool m_behind = true;             ///< a batch has come since it was last seen
-    std::optional<RunSpot> m_wanted;  ///< where the cursor was dragged while the engine was busy: only the newest counts
+    bool m_behind = true;  ///< a batch has come since it was last seen
+    std::optional<RunSpot>
+        m_wanted;  ///< where the cursor was dragged while the engine was busy: only the newest counts
     Drag m_drag = Drag::None;
     QPointF m_pressedAt;
     HitTarget m_pressed;

@@ -12,13 +12,22 @@ void addTextSizes(Shell& shell) {
     Appearance& look = shell.bench.appearance;
     const auto isEnlarged = [&look] { return look.textPercent() > Appearance::kNormalText; };
     shell.actions.addMenu({"view.text", QT_TRANSLATE_NOOP("Shell", "Text size"), {"view", 50}});
-    shell.actions.add({.id = "text.larger", .label = QT_TRANSLATE_NOOP("Shell", "Larger text"), .keys = "Ctrl++; Ctrl+=", .menu = {"view.text"},
+    shell.actions.add({.id = "text.larger",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Larger text"),
+                       .keys = "Ctrl++; Ctrl+=",
+                       .menu = {"view.text"},
                        .isEnabled = [&look] { return look.textPercent() < Appearance::kLargestText; }},
                       [&look] { look.setTextPercent(look.textPercent() + Appearance::kTextStep); });
-    shell.actions.add({.id = "text.smaller", .label = QT_TRANSLATE_NOOP("Shell", "Smaller text"), .keys = "Ctrl+-", .menu = {"view.text"},
+    shell.actions.add({.id = "text.smaller",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Smaller text"),
+                       .keys = "Ctrl+-",
+                       .menu = {"view.text"},
                        .isEnabled = isEnlarged},
                       [&look] { look.setTextPercent(look.textPercent() - Appearance::kTextStep); });
-    shell.actions.add({.id = "text.normal", .label = QT_TRANSLATE_NOOP("Shell", "Normal text size"), .menu = {"view.text"}, .isEnabled = isEnlarged},
+    shell.actions.add({.id = "text.normal",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Normal text size"),
+                       .menu = {"view.text"},
+                       .isEnabled = isEnlarged},
                       [&look] { look.setTextPercent(Appearance::kNormalText); });
 }
 
@@ -26,7 +35,9 @@ void addThemesAndLanguages(Shell& shell) {
     Appearance& look = shell.bench.appearance;
     shell.actions.addMenu({"view.theme", QT_TRANSLATE_NOOP("Shell", "Theme"), {"view", 51}});
     const auto addTheme = [&](const char* id, Text label, Appearance::Mode mode) {
-        shell.actions.add({.id = id, .label = std::move(label), .menu = {"view.theme"},
+        shell.actions.add({.id = id,
+                           .label = std::move(label),
+                           .menu = {"view.theme"},
                            .isChecked = [&look, mode] { return look.mode() == mode; }},
                           [&look, mode] { look.setMode(mode); });
     };
@@ -38,7 +49,9 @@ void addThemesAndLanguages(Shell& shell) {
     shell.actions.addMenu({"view.language", "Language / 语言", {"view", 52}});
     for (const auto& [code, name] : {std::pair("en", "English"), std::pair("zh_CN", "简体中文")}) {
         const QString language = QLatin1String(code);
-        shell.actions.add({.id = std::string("language.") + code, .label = name, .menu = {"view.language"},
+        shell.actions.add({.id = std::string("language.") + code,
+                           .label = name,
+                           .menu = {"view.language"},
                            .isChecked = [&look, language] { return look.language() == language; }},
                           [&look, language] { look.setLanguage(language); });
     }

@@ -45,19 +45,24 @@ private slots:
         use("sentence");
         field<QPlainTextEdit>("text")->setPlainText("三台服务器\n<b>up</b>");
         clickRow("Question");
-        QVERIFY2(field<QLabel>("verdict")->text().startsWith("The run answers: “S2”"), qPrintable(field<QLabel>("verdict")->text()));
+        QVERIFY2(field<QLabel>("verdict")->text().startsWith("The run answers: “S2”"),
+                 qPrintable(field<QLabel>("verdict")->text()));
 
         const QTemporaryDir folder;
         saveAs(folder.filePath("missing/next.lab"));
-        QVERIFY(m_recorder->hasUnsavedWork() && field<QLabel>("status")->isVisible() && field<QLabel>("status")->text().contains("cannot be written"));
+        QVERIFY(m_recorder->hasUnsavedWork() && field<QLabel>("status")->isVisible() &&
+                field<QLabel>("status")->text().contains("cannot be written"));
         saveAs(folder.filePath("next.lab"));
         QVERIFY(!m_recorder->hasUnsavedWork() && m_window->documents().open(folder.filePath("next.lab")));
         QCOMPARE(m_window->documents().title(), "Who is next?");
         nextText();
-        QVERIFY(view().now == sec(3) && m_window->feed().trace().text(m_window->feed().trace().at(view().events - 1).text) == "三台服务器\n<b>up</b>");
+        QVERIFY(view().now == sec(3) &&
+                m_window->feed().trace().text(m_window->feed().trace().at(view().events - 1).text) ==
+                    "三台服务器\n<b>up</b>");
         nextText();
         const std::optional<Asking> asking = progress().asking;
-        QVERIFY(asking && asking->question->text == "S3 will crash. \"Who\" leads \\ then?" && asking->question->choices[0].belief == "The first id wins.");
+        QVERIFY(asking && asking->question->text == "S3 will crash. \"Who\" leads \\ then?" &&
+                asking->question->choices[0].belief == "The first id wins.");
         QCOMPARE(asking->question->choices[asking->question->right].text, "S2");
     }
 
@@ -73,7 +78,8 @@ private slots:
         QVERIFY2(text().contains("S3") && marked() == 0, qPrintable(text()));
         field<QPlainTextEdit>("text")->setPlainText("S1 leads.");
         restWithDraft();
-        QVERIFY2(marked() == 1 && field<QLabel>("verdict")->text().contains("FOLLOWING"), qPrintable(field<QLabel>("verdict")->text()));
+        QVERIFY2(marked() == 1 && field<QLabel>("verdict")->text().contains("FOLLOWING"),
+                 qPrintable(field<QLabel>("verdict")->text()));
     }
 
     void sheTriesItAndComesBack() {
@@ -92,12 +98,14 @@ private slots:
         askAboutTheCrash();
         m_window->client().execute(CrashServer{ServerId{1}});
         type("run 1s");
-        QVERIFY(marked() == 2 && m_recorder->draft().items().size() == 2);  // the answer, and its question that has none now
+        QVERIFY(marked() == 2 &&
+                m_recorder->draft().items().size() == 2);  // the answer, and its question that has none now
         const std::int64_t step = view().step;
         clickRow("Answer");
         QVERIFY(view().step == step && field<QLabel>("verdict")->text().contains("no longer passes"));
         use("move");
-        QVERIFY2(marked() == 0 && field<QLabel>("verdict")->text().contains("“S3”"), qPrintable(field<QLabel>("verdict")->text()));
+        QVERIFY2(marked() == 0 && field<QLabel>("verdict")->text().contains("“S3”"),
+                 qPrintable(field<QLabel>("verdict")->text()));
     }
 
     void aQuestionMayComeBeforeItsDeeds() {
@@ -108,7 +116,8 @@ private slots:
         type("run until quiet");
         QVERIFY(text() == "What will become of /a?" && field<QLabel>("verdict")->text().startsWith("No answer yet"));
         use("answer");
-        QVERIFY2(field<QLabel>("verdict")->text().contains("Every running server has it"), qPrintable(field<QLabel>("verdict")->text()));
+        QVERIFY2(field<QLabel>("verdict")->text().contains("Every running server has it"),
+                 qPrintable(field<QLabel>("verdict")->text()));
     }
 
     void itCoversNothingOfTheWindow() {
@@ -148,14 +157,18 @@ private slots:
     void aLessonThatWasLeftKeepsItsTexts() {
         m_look.setLanguage("zh_CN");
         QVERIFY(m_window->documents().open(m_window->documents().lessons()[2].path));
-        for (int i = 0; i < 10 && !(progress().asking && progress().asking->stage == Asking::Stage::Revealed); ++i) nextText();
+        for (int i = 0; i < 10 && !(progress().asking && progress().asking->stage == Asking::Stage::Revealed); ++i)
+            nextText();
         const int said = progress().beat;
         m_window->client().execute(CrashServer{ServerId{2}});
         trigger("lesson.record");
         restWithDraft();
         const auto& items = m_recorder->draft().items();
-        QVERIFY(std::ssize(items) == said && std::ranges::any_of(items, [](const auto& item) { return item.verdict.right.has_value(); }) && !m_recorder->hasUnsavedWork());
-        QVERIFY(QString::fromStdString(items[0].entry.text).contains(QRegularExpression("\\p{Han}")) && field<QPushButton>("question")->text().contains("问题"));
+        QVERIFY(std::ssize(items) == said &&
+                std::ranges::any_of(items, [](const auto& item) { return item.verdict.right.has_value(); }) &&
+                !m_recorder->hasUnsavedWork());
+        QVERIFY(QString::fromStdString(items[0].entry.text).contains(QRegularExpression("\\p{Han}")) &&
+                field<QPushButton>("question")->text().contains("问题"));
     }
 
     void followingDisturbsNothing() {
@@ -175,15 +188,22 @@ private slots:
 
 private:
     template <class T>
-    T* field(const char* name) const { return m_recorder->findChild<T*>(name); }
+    T* field(const char* name) const {
+        return m_recorder->findChild<T*>(name);
+    }
     QString text() const { return field<QPlainTextEdit>("text")->toPlainText(); }
     std::ptrdiff_t marked() const {
-        return std::ranges::count_if(m_recorder->draft().items(), [](const LessonDraft::Item& item) { return !item.verdict.problem.empty(); });
+        return std::ranges::count_if(m_recorder->draft().items(),
+                                     [](const LessonDraft::Item& item) { return !item.verdict.problem.empty(); });
     }
     /// Also waits for the recorder, which checks its texts against the run.
     void restWithDraft() {
         rest();
-        QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits() && (!m_recorder->isVisible() || m_recorder->draft().isSettled()); }, 30000));
+        QVERIFY(QTest::qWaitFor(
+            [this] {
+                return !m_window->feed().waits() && (!m_recorder->isVisible() || m_recorder->draft().isSettled());
+            },
+            30000));
     }
     void activate(QWidget& window) {
         restWithDraft();

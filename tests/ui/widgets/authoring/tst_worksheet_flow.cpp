@@ -59,7 +59,8 @@ private slots:
         dialog->close();
         QVERIFY(!action("worksheet").isEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(message("done").contains("sheet-key.html"), 60000);
-        QVERIFY(action("worksheet").isEnabled() && content("sheet.html").contains("Three") && !content("sheet.html").contains("By its id.") && content("sheet-key.html").contains("By its id."));
+        QVERIFY(action("worksheet").isEnabled() && content("sheet.html").contains("Three") &&
+                !content("sheet.html").contains("By its id.") && content("sheet-key.html").contains("By its id."));
 
         QVERIFY(QFile::remove(m_dir.filePath("sheet.html")));
         shell().messages.close("done");

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two futures through the real window: a crash in the past beside the lesson, and a run without a rule beside the run with it.
+// Two futures through the real window: a crash in the past beside the lesson, and a run without a rule beside the run
+// with it.
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/branches/twin_axis.h"
 #include "ui/widgets/branches/twin_panel.h"
@@ -26,7 +27,12 @@ private slots:
         QVERIFY(m_window->documents().openReadyLesson());
         m_window->client().playScript();
         rest();
-        m_window->client().seekToEvent(feed().trace().lastMoment(EventKind::Ask, feed().trace().lastMoment(EventKind::ServerCrashed, feed().trace().size())->id)->id);
+        m_window->client().seekToEvent(
+            feed()
+                .trace()
+                .lastMoment(EventKind::Ask,
+                            feed().trace().lastMoment(EventKind::ServerCrashed, feed().trace().size())->id)
+                ->id);
         rest();  // at the question before the lesson crashes its leader S5
     }
     void cleanup() { dropWindow(); }
@@ -225,7 +231,9 @@ private slots:
         QVERIFY(at(kA).sentence().contains("has committed write"));
         QCOMPARE(at(kB).sentence(), at(kA).sentence());
         toTheText("say \"After another write");
-        QVERIFY2(differs().indexOf("answer") > 0 && !differs().left(differs().indexOf("answer")).contains("does not exist"), qPrintable(differs()));
+        QVERIFY2(
+            differs().indexOf("answer") > 0 && !differs().left(differs().indexOf("answer")).contains("does not exist"),
+            qPrintable(differs()));
     }
 
     void theTextsOfAPairAreNotShownBesideAThird() {

@@ -65,7 +65,10 @@ public:
     }
     /// For the question of the last state().
     QByteArray voteRequest(int option, const QByteArray& headers = {}) const {
-        return request("POST", "vote?ticket=" + ticket + "&round=" + QByteArray::number(m_round) + "&option=" + QByteArray::number(option), headers);
+        return request(
+            "POST",
+            "vote?ticket=" + ticket + "&round=" + QByteArray::number(m_round) + "&option=" + QByteArray::number(option),
+            headers);
     }
     int vote(int option) const { return ask(voteRequest(option)).status; }
 
@@ -80,16 +83,30 @@ private:
 class BrowserPhone {
 public:
     explicit BrowserPhone(const QString& program) {
-        QStringList arguments{"-c", R"(exec "$0" "$@" 3<&0 4>&1 </dev/null >/dev/null 2>&1)", program, "--headless", "--remote-debugging-pipe", "--disable-gpu",
-                              "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-proxy-server",
-                              "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--user-data-dir=" + m_profile.path(), "about:blank"};
+        QStringList arguments{"-c",
+                              R"(exec "$0" "$@" 3<&0 4>&1 </dev/null >/dev/null 2>&1)",
+                              program,
+                              "--headless",
+                              "--remote-debugging-pipe",
+                              "--disable-gpu",
+                              "--disable-quic",
+                              "--no-first-run",
+                              "--disable-background-networking",
+                              "--disable-component-update",
+                              "--disable-sync",
+                              "--no-proxy-server",
+                              "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                              "--user-data-dir=" + m_profile.path(),
+                              "about:blank"};
 #ifdef Q_OS_UNIX
         if (geteuid() == 0) arguments << "--no-sandbox";
 #endif
         m_process.start("sh", arguments);
         const QJsonValue target = call("Target.createTarget", {{"url", "about:blank"}}).value("targetId");
-        m_session = call("Target.attachToTarget", {{"targetId", target}, {"flatten", true}}).value("sessionId").toString();
-        call("Emulation.setDeviceMetricsOverride", {{"width", 360}, {"height", 640}, {"deviceScaleFactor", 2}, {"mobile", true}});
+        m_session =
+            call("Target.attachToTarget", {{"targetId", target}, {"flatten", true}}).value("sessionId").toString();
+        call("Emulation.setDeviceMetricsOverride",
+             {{"width", 360}, {"height", 640}, {"deviceScaleFactor", 2}, {"mobile", true}});
         call("Emulation.setTouchEmulationEnabled", {{"enabled", true}});
     }
     ~BrowserPhone() {
@@ -115,8 +132,12 @@ public:
             if (reply["id"] == m_calls) return reply["result"].toObject();
         }
     }
-    QJsonValue valueOf(const QString& script) { return call("Runtime.evaluate", {{"expression", script}, {"returnByValue", true}}).value("result")["value"]; }
-    QString text(const QString& selector) { return valueOf(QString("document.querySelector('%1').textContent").arg(selector)).toString(); }
+    QJsonValue valueOf(const QString& script) {
+        return call("Runtime.evaluate", {{"expression", script}, {"returnByValue", true}}).value("result")["value"];
+    }
+    QString text(const QString& selector) {
+        return valueOf(QString("document.querySelector('%1').textContent").arg(selector)).toString();
+    }
     void tap(const QString& selector) {
         const QString middle =
             "{ const e = document.querySelector('%1'); e.scrollIntoView({block: 'nearest'}); const r = e.getBoundingClientRect();"
@@ -124,7 +145,10 @@ public:
         call("Input.dispatchTouchEvent", {{"type", "touchStart"}, {"touchPoints", valueOf(middle.arg(selector))}});
         call("Input.dispatchTouchEvent", {{"type", "touchEnd"}, {"touchPoints", QJsonArray()}});
     }
-    QImage screen() { return QImage::fromData(QByteArray::fromBase64(call("Page.captureScreenshot").value("data").toString().toLatin1())); }
+    QImage screen() {
+        return QImage::fromData(
+            QByteArray::fromBase64(call("Page.captureScreenshot").value("data").toString().toLatin1()));
+    }
 
 private:
     QTemporaryDir m_profile;

@@ -27,7 +27,9 @@ namespace {
 
 using Counts = std::vector<int>;
 
-PhoneQuestion openQuestion(quint64 id = 7) { return {id, "Who leads?", {"S1", "S2", "S3"}, true, -1, "Its zxid is the newest."}; }
+PhoneQuestion openQuestion(quint64 id = 7) {
+    return {id, "Who leads?", {"S1", "S2", "S3"}, true, -1, "Its zxid is the newest."};
+}
 
 std::unique_ptr<PhoneServer> askingServer(const PhoneLimits& limits = {}) {
     auto server = PhoneServer::listen(QHostAddress::LocalHost, limits);
@@ -104,7 +106,8 @@ private slots:
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         const QSignalSpy steps(&action("run.next"), &QAction::triggered);
-        for (const Qt::Key key : {Qt::Key_Q, Qt::Key_Escape, Qt::Key_PageDown, Qt::Key_PageUp, Qt::Key_Period, Qt::Key_F5}) {
+        for (const Qt::Key key :
+             {Qt::Key_Q, Qt::Key_Escape, Qt::Key_PageDown, Qt::Key_PageUp, Qt::Key_Period, Qt::Key_F5}) {
             QTest::keyClick(m_window->windowHandle(), key);
             QVERIFY(cover()->isHidden() && stage().hasFocus());
             QTest::keyClick(m_window->windowHandle(), Qt::Key_Q);
@@ -134,7 +137,9 @@ private slots:
             }
         const int module = bar / 7, side = module * code.width();
         QVERIFY(side > sheet.height() * 2 / 3);
-        QCOMPARE(sheet.copy(corner.x() - 4 * module, corner.y() - 4 * module, side, side).convertToFormat(code.format()), code.scaled(side, side));
+        QCOMPARE(
+            sheet.copy(corner.x() - 4 * module, corner.y() - 4 * module, side, side).convertToFormat(code.format()),
+            code.scaled(side, side));
     }
 
     void threeHundredVote() {
@@ -216,8 +221,10 @@ private slots:
         };
         for (const auto& [status, request] : cases) {
             const HttpReply reply = phone.ask(request);
-            const bool reset = request.size() > huge.size() && reply.status == 0;  // closing on unread bytes may take the reply along
-            QVERIFY2(reply.status == status || reset, QByteArray::number(reply.status).append(' ').append(request.left(200)));
+            const bool reset =
+                request.size() > huge.size() && reply.status == 0;  // closing on unread bytes may take the reply along
+            QVERIFY2(reply.status == status || reset,
+                     QByteArray::number(reply.status).append(' ').append(request.left(200)));
             QVERIFY(reply.body.size() < 400);
         }
         QCOMPARE(server->tally().counts, Counts({0, 0, 0}));
@@ -246,7 +253,8 @@ private slots:
         for (std::size_t i = 0; i < idle.size(); ++i) idle[i] = i % 2 ? phone.connection() : phone.send("GET /");
         QCOMPARE(phone.state().status, 200);
         QCOMPARE(phone.vote(1), 200);
-        SOON(std::count_if(idle.begin(), idle.end(), [](const auto& line) { return line->state() == QAbstractSocket::ConnectedState; }) <= 20);
+        SOON(std::count_if(idle.begin(), idle.end(),
+                           [](const auto& line) { return line->state() == QAbstractSocket::ConnectedState; }) <= 20);
     }
 
     void pagesAreBoundedAndFallSilent() {
@@ -276,7 +284,10 @@ private slots:
         QTest::qWait(50);
         QCOMPARE(m_picture->grabs, 0);
         SocketPhone phone(room().url());
-        const auto shows = [&](const QColor& color) { return phone.state().json()["picture"] != 0 && QImage::fromData(phone.get("picture").body).pixelColor(0, 0) == color; };
+        const auto shows = [&](const QColor& color) {
+            return phone.state().json()["picture"] != 0 &&
+                   QImage::fromData(phone.get("picture").body).pixelColor(0, 0) == color;
+        };
         SOON(shows(Qt::red));
         QTest::qWait(1200);
         QCOMPARE(m_picture->grabs, 1);
@@ -289,7 +300,8 @@ private slots:
         room().setQuestion(openQuestion());
         room().setBlank(true);
         const HttpReply blank = phone.state();
-        QVERIFY(!blank.body.contains("A sentence") && !blank.body.contains("Who leads?") && blank.json()["picture"] == 0);
+        QVERIFY(!blank.body.contains("A sentence") && !blank.body.contains("Who leads?") &&
+                blank.json()["picture"] == 0);
         QCOMPARE(phone.get("picture").status, 404);
         room().setBlank(false);
         QVERIFY(shows(m_picture->color) && phone.state().body.contains("A sentence"));
@@ -319,7 +331,8 @@ private slots:
         BrowserPhone phone(chromium);
         QVERIFY(phone.runs());
         phone.call("Page.navigate", {{"url", room().url()}});
-        SOON(phone.valueOf("document.getElementById('picture').naturalWidth").toInt() == std::min(m_picture->width(), 1280));  // larger ones shrink
+        SOON(phone.valueOf("document.getElementById('picture').naturalWidth").toInt() ==
+             std::min(m_picture->width(), 1280));  // larger ones shrink
         QCOMPARE(phone.text("#question"), question.text);
         QCOMPARE(phone.text("#sentence"), "S " + markup);
         QCOMPARE(phone.text("#options span span"), markup);
@@ -336,7 +349,9 @@ private slots:
         SOON(phone.text("#status") == QString::fromUtf8("正确答案是选项 2。"));
         QCOMPARE(phone.text(".right b"), "2");
         QCOMPARE(phone.text("#why"), markup);
-        QCOMPARE(phone.valueOf("document.documentElement.lang + document.title + document.querySelectorAll('img, i').length"), "zh-CNZabLab1");
+        QCOMPARE(phone.valueOf(
+                     "document.documentElement.lang + document.title + document.querySelectorAll('img, i').length"),
+                 "zh-CNZabLab1");
         QCOMPARE(phone.text("#trouble"), "");
         trigger("phones");
         SOON(phone.text("#trouble") == QString::fromUtf8("连接已断开，正在重试…"));
@@ -364,7 +379,8 @@ private:
     PhoneCover* cover() const { return m_window->findChild<PhoneCover*>(); }
     bool switchOn() const {
         action("phones").setChecked(true);
-        if (!dialog() || dialog()->findChild<QListWidget*>()->currentItem()->data(Qt::UserRole) != "127.0.0.1") return false;
+        if (!dialog() || dialog()->findChild<QListWidget*>()->currentItem()->data(Qt::UserRole) != "127.0.0.1")
+            return false;
         dialog()->findChild<QPushButton*>("phoneStart")->click();
         return !room().url().isEmpty();
     }

@@ -121,7 +121,8 @@ private slots:
         emit m_window->findChild<QFileDialog*>()->fileSelected(folder.filePath("week 3.2"));
         QTRY_COMPARE(m_window->documents().path(), folder.filePath("week 3.2.lab"));
         QFile file(m_window->documents().path());
-        QVERIFY(file.open(QIODevice::Append) && file.write("# mine\n") > 0 && file.flush() && file.setFileTime(QDateTime::currentDateTime().addSecs(5), QFile::FileModificationTime));
+        QVERIFY(file.open(QIODevice::Append) && file.write("# mine\n") > 0 && file.flush() &&
+                file.setFileTime(QDateTime::currentDateTime().addSecs(5), QFile::FileModificationTime));
         action("file.save").trigger();
         answer(QMessageBox::Cancel);
         QVERIFY(tests::contentOf(file.fileName()).endsWith("# mine\n"));
@@ -180,7 +181,8 @@ private slots:
             QVERIFY(hasStar());
             QCOMPARE(progress().branches[0].votes.begin()->second, (std::vector{1, 2, 0}));
             QVERIFY(progress().branch.deeds.back().line.starts_with("C1 create /n"));
-            QVERIFY2(std::stoi(progress().branch.deeds.back().line.substr(12)) >= seen.count("deed"), progress().branch.deeds.back().line.c_str());
+            QVERIFY2(std::stoi(progress().branch.deeds.back().line.substr(12)) >= seen.count("deed"),
+                     progress().branch.deeds.back().line.c_str());
             QTRY_COMPARE(QDir(folder.path()).entryList({"*.lab"}).size(), 1);
             anotherWindow();
             QCOMPARE(QDir(folder.path()).entryList({"*.lab"}), QStringList());
@@ -192,7 +194,10 @@ private slots:
         part<DocumentActions>().keepJournal(qEnvironmentVariable("ZAB_JOURNAL"));
         giveALecture();
         for (int deed = 1; deed < 3000; ++deed) {
-            m_window->client().execute(std::get<Command>(std::get<Statement>(parseLine("C1 create /n" + std::to_string(deed), progress().branch.script->scenario)).what));
+            m_window->client().execute(
+                std::get<Command>(std::get<Statement>(parseLine("C1 create /n" + std::to_string(deed),
+                                                                progress().branch.script->scenario))
+                                      .what));
             m_window->client().ask(Play{});
             QTRY_VERIFY(!m_window->feed().waits());
             std::puts("deed"), std::fflush(stdout);
@@ -245,20 +250,27 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(message("export").startsWith("Exported"), 60'000);
         QImage slide(screen.size(), QImage::Format_RGB32);
         QPainter painter(&slide);
-        const QString svg = QString(tests::contentOf(folder.filePath("stage.svg"))).replace(QRegularExpression("(font-family=.)'([^']*)'[-', \\w]*"), "\\1\\2");  // Qt knows no lists of fonts
+        const QString svg = QString(tests::contentOf(folder.filePath("stage.svg")))
+                                .replace(QRegularExpression("(font-family=.)'([^']*)'[-', \\w]*"),
+                                         "\\1\\2");  // Qt knows no lists of fonts
         QSvgRenderer(svg.toUtf8()).render(&painter);
         painter.end();
         int inked = 0, other = 0;
-        const auto fromAfar = [](const QImage& image) { return image.scaled(image.size() / 6, Qt::IgnoreAspectRatio, Qt::SmoothTransformation); };  // letters are hinted on a screen
+        const auto fromAfar = [](const QImage& image) {
+            return image.scaled(image.size() / 6, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+        };  // letters are hinted on a screen
         const QImage seen = fromAfar(screen), shown = fromAfar(slide);
         for (int y = 0; y < seen.height(); ++y)
-            for (int x = 0; x < seen.width(); ++x) inked += qGray(seen.pixel(x, y))<220, other += std::abs(qGray(seen.pixel(x, y)) - qGray(shown.pixel(x, y)))> 50;
+            for (int x = 0; x < seen.width(); ++x)
+                inked += qGray(
+                    seen.pixel(x, y))<220, other += std::abs(qGray(seen.pixel(x, y)) - qGray(shown.pixel(x, y)))> 50;
         QVERIFY2(other < inked / 10, qPrintable(QStringLiteral("%1 of %2").arg(other).arg(inked)));
     }
 
     void onAFullDiskARecoveredJournalStays() {
         const QTemporaryDir folder;
-        const QString old = tests::fileWith(folder, "# \nversion 3\nfuture 1\n bookmark 0s after 0 \"mine\"\nservers 3\nend\n", "old.lab");
+        const QString old = tests::fileWith(
+            folder, "# \nversion 3\nfuture 1\n bookmark 0s after 0 \"mine\"\nservers 3\nend\n", "old.lab");
         toTheQuestion();
         part<DocumentActions>().keepJournal(folder.path());
         rest();
@@ -271,7 +283,8 @@ private slots:
         bool isThrough = false;
         QTest::qWait(50);
         m_window->documents().fetchText([&](const QByteArray&) { isThrough = true; });
-        const bool warns = QTest::qWaitFor([&] { return isThrough && message("journal").contains("cannot be written"); }, 30'000);
+        const bool warns =
+            QTest::qWaitFor([&] { return isThrough && message("journal").contains("cannot be written"); }, 30'000);
         setrlimit(RLIMIT_FSIZE, &usual);
         QVERIFY(warns && QFile::exists(old));
         QCOMPARE(progress().branch.bookmarks.at(0).note, "mine");

@@ -31,11 +31,13 @@ private slots:
             if (played.contains(entry.path())) continue;
             played << entry.path();
             PlayedRun run(*script);
-            for (const Question& question : questionsAhead(run)) QVERIFY2(question.problem.empty(), english(question.problem).c_str());
+            for (const Question& question : questionsAhead(run))
+                QVERIFY2(question.problem.empty(), english(question.problem).c_str());
             const bool holds = run.player.play();
             QVERIFY2(holds, english(run.player.problem()).c_str());
         }
-        for (const QFileInfo& file : QDir(":/questions").entryInfoList()) QVERIFY2(played.contains(file.filePath()), qPrintable(file.filePath()));
+        for (const QFileInfo& file : QDir(":/questions").entryInfoList())
+            QVERIFY2(played.contains(file.filePath()), qPrintable(file.filePath()));
     }
 
     void itsOwnRunsAskWithOptionsAndEveryTryWorks() {
@@ -46,7 +48,8 @@ private slots:
             QVERIFY2(!questions.empty() && run.player.play(), entry.run);
             for (const Question& question : questions) {
                 QVERIFY2(!question.hint.empty(), question.text.c_str());
-                for (std::size_t i = 0; i < question.choices.size(); ++i) QCOMPARE(question.choices[i].belief.empty(), i == question.right);
+                for (std::size_t i = 0; i < question.choices.size(); ++i)
+                    QCOMPARE(question.choices[i].belief.empty(), i == question.right);
                 QCOMPARE(problemsOfTries(run, question), QString());
             }
         }
@@ -54,7 +57,8 @@ private slots:
 
     void aMomentIsFoundByItsQuestion() {
         const auto script = std::get<Script>(parseScript(
-            "servers 1\nsay \"1\"\nask \"2\"\nsay \"3\"\nsay \"4\"\nask \"5\"\noption \"a\" holds leader\noption \"b\" holds otherwise\nsay \"6\"\nreveal \"7\"\nask \"8\"\n", "x"));
+            "servers 1\nsay \"1\"\nask \"2\"\nsay \"3\"\nsay \"4\"\nask \"5\"\noption \"a\" holds leader\noption \"b\" holds otherwise\nsay \"6\"\nreveal \"7\"\nask \"8\"\n",
+            "x"));
         const auto place = [&](FaqMoment::Kind kind, int number) {
             const FaqPlace found = faqPlaceIn(script, {kind, number}).value_or(FaqPlace{-1, -1});
             return QPoint(found.question, found.answer);
@@ -70,7 +74,11 @@ private slots:
 
     void wordsOfEitherLanguageFindTheQuestion() {
         const std::pair<const char*, const char*> firsts[] = {
-            {"脑裂", "split brain"}, {"Split brain?", "split brain"}, {"herd effect", "wake up"}, {"惊群", "wake up"}, {"２ＰＣ", "two-phase"}, {"奇数", "be odd"}, {"data center", "data centres"}, {"乐观锁", "whose change"}, {"Redis", "free at once"}};
+            {"脑裂", "split brain"},         {"Split brain?", "split brain"},
+            {"herd effect", "wake up"},      {"惊群", "wake up"},
+            {"２ＰＣ", "two-phase"},         {"奇数", "be odd"},
+            {"data center", "data centres"}, {"乐观锁", "whose change"},
+            {"Redis", "free at once"}};
         for (const char* language : {"en", "zh_CN"}) {
             m_look.setLanguage(language);
             for (const auto& [typed, part] : firsts) {
@@ -78,8 +86,10 @@ private slots:
                 QVERIFY2(!found.empty() && found.size() < 6 && QString(found.front()->question).contains(part), typed);
             }
             const auto nearest = findFaq(*language == 'e' ? "ephemeral node disappear" : "为什么是奇数台", language);
-            QVERIFY(!nearest.empty() && QString(nearest.front()->question).contains(*language == 'e' ? "ephemeral" : "be odd"));
-            for (const FaqEntry& entry : faqEntries()) QVERIFY2(std::ranges::count(findFaq(entry.question, language), &entry) == 1, entry.question);
+            QVERIFY(!nearest.empty() &&
+                    QString(nearest.front()->question).contains(*language == 'e' ? "ephemeral" : "be odd"));
+            for (const FaqEntry& entry : faqEntries())
+                QVERIFY2(std::ranges::count(findFaq(entry.question, language), &entry) == 1, entry.question);
         }
     }
 
@@ -93,7 +103,8 @@ private slots:
             QCOMPARE(list()->currentItem()->text(1), inEnglish ? "wrong" : "错误");
             QTest::keyClick(field(), Qt::Key_Return);
             rest();
-            QVERIFY2(caption().contains(inEnglish ? "The znode of C1 stays" : "只要 C1 的会话还在"), qPrintable(caption()));
+            QVERIFY2(caption().contains(inEnglish ? "The znode of C1 stays" : "只要 C1 的会话还在"),
+                     qPrintable(caption()));
             QVERIFY(m_page->isHidden());
             QTRY_VERIFY(m_window->isActiveWindow());
         }
@@ -110,7 +121,8 @@ private slots:
             m_page->open(&entry);
             m_page->findChild<QPushButton*>("show")->click();
             rest();
-            QVERIFY2(caption().contains(texts.at(faqPlaceIn(script, entry.moment).value_or(FaqPlace()).answer - 1)), entry.question);
+            QVERIFY2(caption().contains(texts.at(faqPlaceIn(script, entry.moment).value_or(FaqPlace()).answer - 1)),
+                     entry.question);
         }
     }
 

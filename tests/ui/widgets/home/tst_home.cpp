@@ -80,7 +80,8 @@ private:
         return std::ranges::count(of.servers, ServerLife::Up, &ServerView::life);
     }
     bool hasZnode(const std::string& path) const {
-        return std::ranges::all_of(view().servers, [&path](const ServerView& s) { return s.tree.find(path) != nullptr; });
+        return std::ranges::all_of(view().servers,
+                                   [&path](const ServerView& s) { return s.tree.find(path) != nullptr; });
     }
     int countOf(EventKind kind) const {
         const Trace& trace = m_window->feed().trace();

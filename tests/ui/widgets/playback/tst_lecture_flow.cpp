@@ -18,7 +18,8 @@ private slots:
 
     void playStopsAtEveryQuestionAndRevealHoweverFast() {
         for (int pass = 0; pass < 2; ++pass) {
-            for (const char* end : {"will lead?", "has won.", "it commits?", "other two.", "write lost?", "connection broke.", "leads then?"}) {
+            for (const char* end : {"will lead?", "has won.", "it commits?", "other two.", "write lost?",
+                                    "connection broke.", "leads then?"}) {
                 press(Qt::Key_Space);
                 QVERIFY2(caption().endsWith(end), qPrintable(caption()));
                 QVERIFY(stage().scene().bubbles.empty());
@@ -85,7 +86,8 @@ private slots:
         toTheCrash();
         for (const int server : {3, 4, 5}) m_window->client().execute(CrashServer{ServerId{server}});
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
-        QVERIFY2(caption().startsWith("C1 has lost"), qPrintable(caption()));  // a key moment comes first while it is fresh
+        QVERIFY2(caption().startsWith("C1 has lost"),
+                 qPrintable(caption()));  // a key moment comes first while it is fresh
         m_window->client().runAtOnce(std::get<Statement>(parseLine("run 1s", m_window->client().scenario())));
         rest();
         QVERIFY2(caption().startsWith("Only 2 of 5"), qPrintable(caption()));

@@ -27,7 +27,9 @@ std::array<StageScene, 2> stages(const std::string& a, const std::string& b) {
     StageOptions options;
     options.differences = std::make_shared<Differences>(differencesOf(one.own, other.own));
     options.decisions = {{ServerId{1}, 1, "S1", "decides", {}}};
-    const auto stage = [&](const Lab& lab) { return buildStage(lab.view(), Theme::light(), {800, 520}, lab.world().now(), options); };
+    const auto stage = [&](const Lab& lab) {
+        return buildStage(lab.view(), Theme::light(), {800, 520}, lab.world().now(), options);
+    };
     return {stage(one.own), stage(other.own)};
 }
 
@@ -73,7 +75,8 @@ private slots:
     }
 
     void aStateIsRingedAndAFieldMarked() {
-        const auto both = stages("servers 3\n" + kWritten + "run 1s\n", "servers 3\n" + kWritten + "crash S3\nrun 1s\n");
+        const auto both =
+            stages("servers 3\n" + kWritten + "run 1s\n", "servers 3\n" + kWritten + "crash S3\nrun 1s\n");
         for (const StageScene& scene : both) {
             QVERIFY(!isYellow(card(scene, 1).shapes.front()));
             QVERIFY(isYellow(card(scene, 3).shapes.front()));
@@ -92,7 +95,9 @@ private slots:
 
     void theRecipePanelShowsBoth() {
         showView("recipe");
-        m_window->client().openScript(zab::tests::scriptOf("servers 3\n" + kWritten + "C2 connect S2\nC1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nsay \"Held.\"\nrun 9s\n"));
+        m_window->client().openScript(
+            zab::tests::scriptOf("servers 3\n" + kWritten +
+                                 "C2 connect S2\nC1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nsay \"Held.\"\nrun 9s\n"));
         m_window->client().nextBeat();
         type("C1 close");
         m_window->client().runAtOnce(std::get<Statement>(parseLine("run 1s", m_window->client().scenario())));
@@ -100,7 +105,9 @@ private slots:
         QTRY_VERIFY(panel().findChild<RecipeFutures*>());
         auto* futures = panel().findChild<RecipeFutures*>();
         for (const RecipeCanvas* picture : futures->findChildren<RecipeCanvas*>())
-            QVERIFY(std::ranges::any_of(picture->scene().still, [](const ShapeGroup& g) { return g.target.client == ClientId{2} && g.state.contains("differs"); }));
+            QVERIFY(std::ranges::any_of(picture->scene().still, [](const ShapeGroup& g) {
+                return g.target.client == ClientId{2} && g.state.contains("differs");
+            }));
         panel().showPage(RecipePanel::Table);
         const QAbstractItemModel& table = *futures->findChild<QTableView*>()->model();
         const int last = table.rowCount() - 1;
@@ -120,7 +127,8 @@ private slots:
         type("crash S1");
         type("run 60s");
         compareWith(BranchInfo::kLesson);
-        const auto* table = qobject_cast<QTableView*>(m_window->findChild<CapPanel*>()->findChild<QTabWidget*>()->widget(1));
+        const auto* table =
+            qobject_cast<QTableView*>(m_window->findChild<CapPanel*>()->findChild<QTabWidget*>()->widget(1));
         QTRY_COMPARE(table->model()->index(1, 0).data().toString(), "down");
         QVERIFY(table->model()->index(0, 0).data(ComparedModel::DiffersRole).toBool());
         compareWith(BranchInfo::kNone);

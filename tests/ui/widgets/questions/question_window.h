@@ -46,7 +46,9 @@ say "The end."
         QVERIFY(poll().takesVotes());
     }
     Poll& poll() const { return part<Poll>(); }
-    OptionTile& tile(int number) const { return *m_window->findChild<OptionTile*>(QStringLiteral("option%1").arg(number)); }
+    OptionTile& tile(int number) const {
+        return *m_window->findChild<OptionTile*>(QStringLiteral("option%1").arg(number));
+    }
 };
 
 }  // namespace zab

@@ -54,7 +54,9 @@ private slots:
 
     void theCardsShowTheZnodeThatIsAskedAbout() {
         open("C1 connect S1\nrun until quiet\n");
-        for (int i = 0; i < 18 && !(progress().asking && progress().asking->question->text.find("/new") != std::string::npos); ++i) {
+        for (int i = 0;
+             i < 18 && !(progress().asking && progress().asking->question->text.find("/new") != std::string::npos);
+             ++i) {
             const int before = progress().branch.id;
             press(Qt::Key_A);
             QTRY_VERIFY(progress().branch.id > before && progress().asking);
@@ -76,8 +78,10 @@ private slots:
             const tests::QuizState state(seed);
             for (int kind = 0; kind < static_cast<int>(QuizKind::Count_); ++kind) {
                 const QuizAttempt chinese = quizOf(state.run(), static_cast<QuizKind>(kind), seed, inPresentLanguage);
-                if (chinese.outcome == QuizAttempt::Outcome::Unclear) QCOMPARE(quizOf(state.run(), static_cast<QuizKind>(kind), seed, english).outcome, chinese.outcome);
-                if (qEnvironmentVariableIsSet("ZAB_SHOW")) std::printf("%s", formatStatements(chinese.statements).c_str());
+                if (chinese.outcome == QuizAttempt::Outcome::Unclear)
+                    QCOMPARE(quizOf(state.run(), static_cast<QuizKind>(kind), seed, english).outcome, chinese.outcome);
+                if (qEnvironmentVariableIsSet("ZAB_SHOW"))
+                    std::printf("%s", formatStatements(chinese.statements).c_str());
             }
         }
     }

@@ -25,7 +25,9 @@ private slots:
 
     void theClassVotesThenSeesThenLearnsWhy() {
         toTheQuestion();
-        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_1, Qt::Key_2, Qt::Key_Return, Qt::Key_9, Qt::Key_Return, Qt::Key_Return, Qt::Key_3, Qt::Key_4}) press(key);
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_1, Qt::Key_2, Qt::Key_Return, Qt::Key_9, Qt::Key_Return,
+                                  Qt::Key_Return, Qt::Key_3, Qt::Key_4})
+            press(key);
         QVERIFY(poll().votes(0) == 12 && poll().votes(1) == 9 && poll().votes(2) == 1 && poll().total() == 22);
         QVERIFY(rings().isEmpty() && !tile(4).isVisible());
         const QRect place = onScreen(tile(2));
@@ -85,14 +87,17 @@ private slots:
         trigger("present");
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Y}) press(key);
         const auto* told = details().findChild<QTextBrowser*>();
-        const QRegularExpression story("\\n1\\n.*1\\.2.*We crash S3.*S2", QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
+        const QRegularExpression story(
+            "\\n1\\n.*1\\.2.*We crash S3.*S2",
+            QRegularExpression::DotMatchesEverythingOption);  // logged, before the leader crashed
         QTRY_VERIFY2(told->isVisible() && told->toPlainText().contains(story), qPrintable(told->toPlainText()));
         press(Qt::Key_Escape);
         QVERIFY(!told->isVisible() && tile(1).isVisible() && shell().mode.state().presents);
     }
 
     void tryItIsOfferedOnlyWhereAChangeIsKnown() {
-        m_window->documents().open(tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader S3").toStdString()));
+        m_window->documents().open(
+            tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader S3").toStdString()));
         for (const Qt::Key key : {Qt::Key_Space, Qt::Key_3, Qt::Key_PageDown}) press(key);
         for (const int option : {1, 2, 3}) {
             click(QStringLiteral("option%1").arg(option));
@@ -144,7 +149,8 @@ private slots:
     }
 
     void aBrokenQuestionStandsWithoutOptionsAndTheLecturerIsTold() {
-        m_window->documents().open(tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader").toStdString()));
+        m_window->documents().open(
+            tests::scriptOf(QString(kLesson).replace("holds no leader", "holds leader").toStdString()));
         press(Qt::Key_Space);
         QVERIFY(caption().endsWith('?') && !tile(1).isVisible());
         QVERIFY2(message("script").contains("both hold"), qPrintable(message("script")));
@@ -166,7 +172,7 @@ private slots:
         }
         press(Qt::Key_1);
         QVERIFY(soon([&] { return poll().votes(1) == 2 && poll().total() == 3; }));
-        QCOMPARE(tile(2).accessibleDescription(), "Votes: 0");               // nobody shall follow the phones of the others
+        QCOMPARE(tile(2).accessibleDescription(), "Votes: 0");  // nobody shall follow the phones of the others
         for (const Qt::Key key : {Qt::Key_Left, Qt::Key_Space}) press(key);  // away, and back to the question
         b.state();
         QVERIFY(b.vote(2) < 300 && soon([&] { return poll().votes(2) == 1; }));
@@ -191,10 +197,15 @@ private slots:
         toTheQuestion();
         press(Qt::Key_F7);
         PresenterWindow& own = *part<PresenterScreens>().presenter();
-        QVERIFY(own.isVisible() && own.isFolded() && !wordsIn(own).contains(QRegularExpression("Equal logs|Wait a minute")));  // on one screen the class may see the strip
+        QVERIFY(own.isVisible() && own.isFolded() &&
+                !wordsIn(own).contains(
+                    QRegularExpression("Equal logs|Wait a minute")));  // on one screen the class may see the strip
         for (const Qt::Key key : {Qt::Key_F5, Qt::Key_F5}) {
             press(key);
-            QVERIFY(soon([&] { return own.isVisible() && own.mapToGlobal(QPoint()).y() >= tile(1).mapToGlobal(tile(1).rect().bottomLeft()).y(); }));
+            QVERIFY(soon([&] {
+                return own.isVisible() &&
+                       own.mapToGlobal(QPoint()).y() >= tile(1).mapToGlobal(tile(1).rect().bottomLeft()).y();
+            }));
         }
         own.setParent(nullptr);  // as with a second screen
         own.setFolded(false);
@@ -202,8 +213,10 @@ private slots:
         own.resize(1366, 700);
         const QString secret = wordsIn(own), open = wordsIn(*m_window);
         QVERIFY(open.contains("The second"));
-        for (const char* words : {"Wait a minute.", "Equal logs, larger id.", "Right answer", " used"}) QVERIFY2(secret.contains(words) && !open.contains(words), words);
-        for (const char* words : {"Small ids win.", "Compare the logs.", "The end."}) QVERIFY2(!open.contains(words), words);
+        for (const char* words : {"Wait a minute.", "Equal logs, larger id.", "Right answer", " used"})
+            QVERIFY2(secret.contains(words) && !open.contains(words), words);
+        for (const char* words : {"Small ids win.", "Compare the logs.", "The end."})
+            QVERIFY2(!open.contains(words), words);
         QCOMPARE(tile(2).accessibleDescription(), tile(1).accessibleDescription());
 
         own.activateWindow();
@@ -248,7 +261,8 @@ private slots:
                     (poll().isRevealed() ? revealed : asked).insert(poll().question());
                     QCOMPARE(caption().contains(QRegularExpression("\\p{Han}")), language[0] == 'z');
                 }
-                QVERIFY2(asked.size() == lesson.questions.size() && asked == revealed && !asked.empty(), qPrintable(lesson.path));
+                QVERIFY2(asked.size() == lesson.questions.size() && asked == revealed && !asked.empty(),
+                         qPrintable(lesson.path));
             }
         }
     }
@@ -270,7 +284,8 @@ private:
         return servers;
     }
     static void addWords(QAccessibleInterface& thing, QStringList& words) {
-        for (const QAccessible::Text kind : {QAccessible::Name, QAccessible::Description, QAccessible::Value}) words << thing.text(kind);
+        for (const QAccessible::Text kind : {QAccessible::Name, QAccessible::Description, QAccessible::Value})
+            words << thing.text(kind);
         for (int i = 0; i < std::min(thing.childCount(), 500); ++i)
             if (QAccessibleInterface* child = thing.child(i)) addWords(*child, words);
     }
@@ -278,7 +293,9 @@ private:
     static QString wordsIn(QWidget& window) {
         QStringList words;
         addWords(*QAccessible::queryAccessibleInterface(&window), words);
-        for (const QWidget* part : window.findChildren<QWidget*>()) words << part->property("text").toString() << part->property("plainText").toString() << part->toolTip() << part->accessibleName();
+        for (const QWidget* part : window.findChildren<QWidget*>())
+            words << part->property("text").toString() << part->property("plainText").toString() << part->toolTip()
+                  << part->accessibleName();
         return words.join('\n');
     }
 };

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Alone at home, through the real window: a question waits, a hint comes before the answer, and what was wrong comes back.
+// Alone at home, through the real window: a question waits, a hint comes before the answer, and what was wrong comes
+// back.
 #include "tests/ui/widgets/questions/question_window.h"
 #include "ui/course/study_record.h"
 #include "ui/widgets/questions/study_map.h"
@@ -14,7 +15,9 @@ class TestStudyFlow : public QuestionWindow {
     Q_OBJECT
 
 private slots:
-    void initTestCase() { QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_settings.path()); }  // other tests clear theirs meanwhile
+    void initTestCase() {
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_settings.path());
+    }  // other tests clear theirs meanwhile
     void init() {
         QSettings().clear();
         makeWindow();
@@ -156,7 +159,8 @@ private slots:
     }
 
     void aRepeatLeadsOnToTheNextWrongAnswer() {
-        for (const int lesson : {0, 4}) StudyRecord::note(courseLessons().at(lesson).questions[0].text, false, QDate::currentDate());
+        for (const int lesson : {0, 4})
+            StudyRecord::note(courseLessons().at(lesson).questions[0].text, false, QDate::currentDate());
         study().study(courseLessons().front(), &courseLessons().front().questions[0]);
         rest();
         press(static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(poll().question()->right)));

@@ -26,7 +26,12 @@ private slots:
         QTRY_VERIFY(view().leader && !m_window->feed().waits() && !progress().playing);
         action("gateway").trigger();
         QTRY_VERIFY(part<GatewayPanel>().isVisible());
-        m_socket.connectToHost(QHostAddress::LocalHost, part<GatewayPanel>().findChild<QLineEdit*>()->text().section(QLatin1Char(','), 0, 0).section(QLatin1Char(':'), 1).toUShort());
+        m_socket.connectToHost(QHostAddress::LocalHost, part<GatewayPanel>()
+                                                            .findChild<QLineEdit*>()
+                                                            ->text()
+                                                            .section(QLatin1Char(','), 0, 0)
+                                                            .section(QLatin1Char(':'), 1)
+                                                            .toUShort());
         send(juteOf(0, Zxid(), 30000, SessionId(), std::string(16, '\0'), false));
         QCOMPARE(frame().size(), 37);
     }
@@ -127,7 +132,10 @@ private:
     void send(const std::string& body) { m_socket.write(QByteArray::fromStdString(juteOf(body))); }
     /// Four zeros if none comes.
     QByteArray frame() {
-        const auto isWhole = [this] { return m_socket.bytesAvailable() > 4 && m_socket.bytesAvailable() >= 4 + qFromBigEndian<std::int32_t>(m_socket.peek(4).constData()); };
+        const auto isWhole = [this] {
+            return m_socket.bytesAvailable() > 4 &&
+                   m_socket.bytesAvailable() >= 4 + qFromBigEndian<std::int32_t>(m_socket.peek(4).constData());
+        };
         if (!QTest::qWaitFor(isWhole, 30000)) return {4, '\0'};
         return m_socket.read(qFromBigEndian<std::int32_t>(m_socket.read(4).constData()));
     }

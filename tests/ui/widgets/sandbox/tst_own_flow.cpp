@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An ensemble of one's own through the real window: building it, calls and their answers, the console's order, the search.
+// An ensemble of one's own through the real window: building it, calls and their answers, the console's order, the
+// search.
 #include "engine/script/played_run.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/help/search_dialog.h"
@@ -30,11 +31,14 @@ private slots:
     void everyPlanComesToServeItsClients() {
         for (const int voters : {1, 2, 3, 6}) {
             for (int disks = 0; disks < EnsemblePlan::kKindsOfDisks; ++disks) {
-                const EnsemblePlan plan = EnsemblePlan{voters, 2, 4, static_cast<EnsemblePlan::Disks>(disks), 2}.bounded();
+                const EnsemblePlan plan =
+                    EnsemblePlan{voters, 2, 4, static_cast<EnsemblePlan::Disks>(disks), 2}.bounded();
                 PlayedRun run(plan.script());
                 QVERIFY(run.player.play() && run.lab.checker().violations().empty());
                 const ClusterView built = run.lab.view();
-                QCOMPARE(std::count_if(built.clients.begin(), built.clients.end(), [](const ClientView& c) { return c.connected; }), 4);
+                QCOMPARE(std::count_if(built.clients.begin(), built.clients.end(),
+                                       [](const ClientView& c) { return c.connected; }),
+                         4);
                 if (voters > 1 && plan.disks == EnsemblePlan::Disks::OneAhead) QCOMPARE(built.leader, ServerId{2});
             }
         }
@@ -51,7 +55,8 @@ private slots:
         QCOMPARE(view().leader, ServerId{3});
         click("disks3");
         QCOMPARE(view().leader, ServerId{4});
-        QVERIFY(stage().mapTo(m_window.get(), stage().rect().topRight()).x() < part<EnsemblePanel>().mapTo(m_window.get(), QPoint()).x());
+        QVERIFY(stage().mapTo(m_window.get(), stage().rect().topRight()).x() <
+                part<EnsemblePanel>().mapTo(m_window.get(), QPoint()).x());
         press(Qt::Key_Escape);
         QVERIFY(m_look.projector() && !part<EnsemblePanel>().isVisible());
         QCOMPARE(m_window->feed().trace().digest(), lesson);
@@ -229,7 +234,8 @@ private:
         QPoint at;
         for (const ShapeGroup& g : stage().scene().still) {
             if (g.target.kind == HitKind::Client && g.target.client == actor.client()) at = g.bounds.center().toPoint();
-            if (g.target.kind == HitKind::Server && g.target.server == actor.server()) at = g.bounds.topLeft().toPoint() + QPoint(20, 14);
+            if (g.target.kind == HitKind::Server && g.target.server == actor.server())
+                at = g.bounds.topLeft().toPoint() + QPoint(20, 14);
         }
         QContextMenuEvent event(QContextMenuEvent::Mouse, at, stage().mapToGlobal(at));
         QApplication::sendEvent(&stage(), &event);

@@ -23,7 +23,8 @@ class TestQuickActions : public WindowFixture {
         QVERIFY(!view().leader);
     }
     std::ptrdiff_t inLock(RecipeState state) const {
-        return view().recipes.empty() ? 0 : std::ranges::count(view().recipes.back().parts, state, &RecipePartView::state);
+        return view().recipes.empty() ? 0
+                                      : std::ranges::count(view().recipes.back().parts, state, &RecipePartView::state);
     }
     ClientId holder() const {
         if (inLock(RecipeState::Holding) != 1) return {};

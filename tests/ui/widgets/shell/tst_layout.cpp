@@ -12,9 +12,9 @@ using Presenter = WindowState::Presenter;
 
 QString shownParts(const WindowLayout& layout) {
     const std::pair<bool, const char*> parts[] = {
-        {layout.home, "home"},           {layout.fullScreen, "fullScreen"},   {layout.menuBar, "menus"},
-        {layout.topBar, "top"},          {layout.floatingBar, "floating"},    {layout.actionStrip, "actions"},
-        {layout.playButtons, "buttons"}, {layout.options, "options"},         {layout.presenterStrip, "presenter"},
+        {layout.home, "home"},           {layout.fullScreen, "fullScreen"}, {layout.menuBar, "menus"},
+        {layout.topBar, "top"},          {layout.floatingBar, "floating"},  {layout.actionStrip, "actions"},
+        {layout.playButtons, "buttons"}, {layout.options, "options"},       {layout.presenterStrip, "presenter"},
     };
     QStringList shown;
     for (const auto& [isShown, name] : parts)
@@ -79,9 +79,11 @@ private slots:
         QTest::newRow("1920x1080") << WindowState{.size = {1920, 1080}} << 16 << 400 << 388;
         QTest::newRow("never under 14 px") << WindowState{.size = {640, 480}} << 14 << 256 << 172;
         QTest::newRow("presenting: 1/40 of the height") << WindowState{.presents = true} << 20 << 500 << 276;
-        QTest::newRow("presenting at 1920x1080") << WindowState{.presents = true, .size = {1920, 1080}} << 27 << 675 << 388;
+        QTest::newRow("presenting at 1920x1080")
+            << WindowState{.presents = true, .size = {1920, 1080}} << 27 << 675 << 388;
         QTest::newRow("large text") << WindowState{.textPercent = 150} << 21 << 525 << 276;
-        QTest::newRow("as large as fits across") << WindowState{.size = {960, 540}, .textPercent = 200} << 20 << 384 << 194;
+        QTest::newRow("as large as fits across")
+            << WindowState{.size = {960, 540}, .textPercent = 200} << 20 << 384 << 194;
     }
     void sizesFollowTheWindowAndTheText() {
         QFETCH(WindowState, state);

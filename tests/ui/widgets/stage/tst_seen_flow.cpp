@@ -14,15 +14,17 @@ using namespace zab;
 
 namespace {
 
-const std::string kServing = "start all\nrun until leader S3\nrun until quiet\nC1 connect S3\nC2 connect S1\nrun until quiet\n";
+const std::string kServing =
+    "start all\nrun until leader S3\nrun until quiet\nC1 connect S3\nC2 connect S1\nrun until quiet\n";
 
 /// A line for each server and client, with all that is written at it; all else is in the line that begins with "-".
 QString writtenIn(const StageScene& scene) {
     QMap<QString, QString> lines;
     for (const auto* groups : {&scene.still, &scene.packets})
         for (const ShapeGroup& g : *groups) {
-            const QString who = g.target.client ? QString("C%1").arg(g.target.client.value) : g.target.server ? QString("S%1").arg(g.target.server.value)
-                                                                                                              : "-";
+            const QString who = g.target.client   ? QString("C%1").arg(g.target.client.value)
+                                : g.target.server ? QString("S%1").arg(g.target.server.value)
+                                                  : "-";
             for (const Shape& shape : g.shapes)
                 if (shape.kind == ShapeKind::Label) lines[who] = lines.value(who, who) + "|" + shape.text;
         }
@@ -33,7 +35,8 @@ QStringList smallerThan(double pixels, const StageScene& scene) {
     QStringList texts;
     for (const auto* groups : {&scene.still, &scene.packets, &scene.bubbles})
         for (const ShapeGroup& g : *groups) {
-            const bool numbered = g.target.kind == HitKind::LogCell || g.target.kind == HitKind::AckLamp || g.target.kind == HitKind::HeardLamp;
+            const bool numbered = g.target.kind == HitKind::LogCell || g.target.kind == HitKind::AckLamp ||
+                                  g.target.kind == HitKind::HeardLamp;
             if (numbered && g.shapes.back().kind != ShapeKind::Label) texts << g.name;
             for (const Shape& shape : g.shapes)
                 if (shape.kind == ShapeKind::Label && shape.fontPixels < pixels) texts << shape.text;
@@ -52,12 +55,18 @@ const QMap<QString, QList<QStringList>> kNeeded{
     {"06-one-queue-each", {{"^S1.*no /a", "^S2.*no /a", "^S3.*no /a"}}},
     {"07-fourth-server", {{"^S4(?!.*✓)"}}},
     {"08-committed-survives", {{"^S1.*/paid.*in log", "^S2.*no /paid$"}}},
-    {"09-no-answer", {{"^S1.*no /pizza.in log", "^S3.*1/2", "^-.*A(CK)? 1.2.*A(CK)? 1.2"}, {"^S2.*/pizza = one", "^C1.*CONNECTIONLOSS"}, {"^S2.*no /cola.in log"}}},
-    {"10-two-crowns", {{"^S3.*LEADING.epoch 1", "^S2.*LEADING.epoch 2"}, {"^S3.*/tea[^/]*in log", "^S2.*no /tea./milk"}}},
+    {"09-no-answer",
+     {{"^S1.*no /pizza.in log", "^S3.*1/2", "^-.*A(CK)? 1.2.*A(CK)? 1.2"},
+      {"^S2.*/pizza = one", "^C1.*CONNECTIONLOSS"},
+      {"^S2.*no /cola.in log"}}},
+    {"10-two-crowns",
+     {{"^S3.*LEADING.epoch 1", "^S2.*LEADING.epoch 2"}, {"^S3.*/tea[^/]*in log", "^S2.*no /tea./milk"}}},
     {"11-old-reads", {{"^S1.*/price = 10", "^S3.*/price = 20", "^-.*COMMIT 1.5"}, {"^C2.*read /price = 10"}}},
     {"12-never-back", {{"^C2.*has seen 1.5", "^S1.*1.4"}, {"^C3.*has seen 1.4"}}},
     {"13-sessions", {{"^S3.*/here.*owner C1"}, {"^C1.*silent for"}}},
-    {"14-watch-once", {{"^S2.*watch C2", "^C2.*read /price = 10.*default watcher"}, {"^S2.*/price = 20(?!.*watch)", "^C2.*read /price = 10"}}},
+    {"14-watch-once",
+     {{"^S2.*watch C2", "^C2.*read /price = 10.*default watcher"},
+      {"^S2.*/price = 20(?!.*watch)", "^C2.*read /price = 10"}}},
     {"15-two-threads", {{"^C1.*▶ /a"}, {"^C1.*pending.0.*waiting.1./b.*▶ /a"}}},
     {"16-lock-chain", {{"^C1.*holds", "^C4.*waits for C3"}}},
     {"17-sleeping-holder", {{"^C1.*holds"}, {"^C1.*believes.*token 1.6", "newest token 1.7"}}},
@@ -76,7 +85,8 @@ private slots:
     void aStaleReadIsSeenAtClientAndServers() {
         play("show /price\n" + kServing);
         QVERIFY(sees("^S1.*no /price"));
-        type({"C1 create /price \"10\"", "run 1s", "link S1-S3 latency 400ms", "C1 set /price \"20\"", "run 30ms", "C2 get /price", "run 20ms"});
+        type({"C1 create /price \"10\"", "run 1s", "link S1-S3 latency 400ms", "C1 set /price \"20\"", "run 30ms",
+              "C2 get /price", "run 20ms"});
         QVERIFY(sees("^S1.*/price = 10") && sees("^S3.*/price = 20") && sees("^C2.*read /price = 10"));
         type({"C2 create /price", "run 3s"});
         QVERIFY(sees("^S1.*/price = 20") && sees("^C2.*read /price = 10.*NODEEXISTS"));
@@ -103,7 +113,9 @@ private slots:
     }
 
     void snapMakesOnlyTheLostCellVoid() {
-        play("as in 3.8.6 ZOOKEEPER-2846\n" + kServing + "cut S3\nC1 create /lost\nrun 50ms\ncrash S3\nrun until leader S2\nrun 5s\nC3 connect S2\nrun 1s\nheal all\n");
+        play(
+            "as in 3.8.6 ZOOKEEPER-2846\n" + kServing +
+            "cut S3\nC1 create /lost\nrun 50ms\ncrash S3\nrun until leader S2\nrun 5s\nC3 connect S2\nrun 1s\nheal all\n");
         QCOMPARE(named(HitKind::LogCell, "void"), QStringList());
         const QStringList lost{"transaction 1.3 in the log of S3"};
         type({"start S3", "run until S3 FOLLOWING", "run 1s"});
@@ -161,7 +173,8 @@ private slots:
         QTest::addColumn<QString>("lesson");
         QTest::addColumn<QSize>("screen");
         for (const QSize screen : {QSize(1366, 768), QSize(1920, 1080)})
-            for (const QString& lesson : QDir(":/lessons").entryList()) QTest::addRow("%s %d", qPrintable(lesson), screen.height()) << lesson << screen;
+            for (const QString& lesson : QDir(":/lessons").entryList())
+                QTest::addRow("%s %d", qPrintable(lesson), screen.height()) << lesson << screen;
     }
     void theLastRowReadsEveryLesson() {
         QFETCH(QString, lesson);
@@ -203,9 +216,9 @@ private:
     }
     bool sees(const QString& pattern) const {
         const QRegularExpression wanted(pattern, QRegularExpression::MultilineOption);
-        const bool seen = QTest::qWaitFor([&] { return written().contains(wanted); }, 2000);  // panels follow a moment later
-        if (!seen) qWarning().noquote() << pattern << "is not in\n"
-                                        << written();
+        const bool seen =
+            QTest::qWaitFor([&] { return written().contains(wanted); }, 2000);  // panels follow a moment later
+        if (!seen) qWarning().noquote() << pattern << "is not in\n" << written();
         return seen;
     }
     QStringList named(HitKind kind, const char* state) const {
@@ -216,12 +229,15 @@ private:
     }
     QStringList unreadable(double pixels) const {
         QStringList texts = stage().isVisible() ? smallerThan(pixels, stage().scene()) : QStringList();
-        if (const auto* recipe = m_window->findChild<RecipeCanvas*>(); recipe->isVisible()) texts << smallerThan(pixels, recipe->scene());
+        if (const auto* recipe = m_window->findChild<RecipeCanvas*>(); recipe->isVisible())
+            texts << smallerThan(pixels, recipe->scene());
         if (const auto* recipe = m_window->findChild<RecipeCanvas*>(); recipe->isVisible())
             for (const ShapeGroup& g : recipe->scene().still)
                 if (g.bounds.bottom() > recipe->viewport()->height()) texts << "out of sight: " + g.name;
         for (const QTableView* table : m_window->findChild<CapPanel*>()->findChildren<QTableView*>())
-            if (table->isVisible() && std::min(table->font().pixelSize(), table->horizontalHeader()->font().pixelSize()) < pixels) texts << table->accessibleName();
+            if (table->isVisible() &&
+                std::min(table->font().pixelSize(), table->horizontalHeader()->font().pixelSize()) < pixels)
+                texts << table->accessibleName();
         return texts;
     }
 };

@@ -52,15 +52,20 @@ private slots:
         int signs = 0;
         for (const ShapeGroup& g : m_view->scene().still)
             for (const Shape& shape : g.shapes) {
-                if (shape.kind != ShapeKind::Icon || shape.text != "crash" || !m_view->frame().overview.contains(shape.rect.center())) continue;
+                if (shape.kind != ShapeKind::Icon || shape.text != "crash" ||
+                    !m_view->frame().overview.contains(shape.rect.center()))
+                    continue;
                 ++signs;
-                QCOMPARE(trace().at(timelineThingAt(m_view->scene(), shape.rect.center())->target.event).kind, EventKind::ServerCrashed);
+                QCOMPARE(trace().at(timelineThingAt(m_view->scene(), shape.rect.center())->target.event).kind,
+                         EventKind::ServerCrashed);
             }
         QCOMPARE(signs, 1);
     }
 
     void theBandsOfEveryLessonAreWhatTheStageShows() {
-        const QFileInfoList files = QDir(":/lessons").entryInfoList({"*.lab"}) + (qEnvironmentVariableIsSet("ZAB_ALL") ? QDir(":/scenarios").entryInfoList({"*.lab"}) : QFileInfoList());
+        const QFileInfoList files =
+            QDir(":/lessons").entryInfoList({"*.lab"}) +
+            (qEnvironmentVariableIsSet("ZAB_ALL") ? QDir(":/scenarios").entryInfoList({"*.lab"}) : QFileInfoList());
         QVERIFY(files.size() > 10);
         QStringList wrong;
         for (const QFileInfo& info : files) {
@@ -70,7 +75,8 @@ private slots:
             Timeline line;
             while (!run.player.atEnd() && run.player.playStatement()) {
                 line.follow(run.lab.trace(), run.lab.view(), {});
-                if (const int actor = toldWrongly(line, run.lab.view())) wrong << info.fileName() + ' ' + QString::number(actor);
+                if (const int actor = toldWrongly(line, run.lab.view()))
+                    wrong << info.fileName() + ' ' + QString::number(actor);
             }
         }
         wrong.removeDuplicates();
@@ -80,7 +86,11 @@ private slots:
     void rareThingsAreSeenInALongRunThatHasLeftMemory() {
         const std::string load = "C1 load outstanding 10 total 500\nrun 5m\n";
         for (const EventId kept : {1'000'000, 5000}) {
-            PlayedRun run(scriptOf(std::string(kElected).append("C1 connect S1\nrun 1s\n").append(load).append("crash S3\nrun 5s\n").append(load)));
+            PlayedRun run(scriptOf(std::string(kElected)
+                                       .append("C1 connect S1\nrun 1s\n")
+                                       .append(load)
+                                       .append("crash S3\nrun 5s\n")
+                                       .append(load)));
             run.lab.keepNewest(kept);
             QVERIFY(run.player.play());
             Timeline line;
@@ -94,7 +104,9 @@ private slots:
                 options.words = true;
                 const StageScene scene = timelineScene(line, options, m_look.theme());
                 QVERIFY(scene.still.size() < 500 && shows(scene, "crash"));
-                const auto looks = [](const ShapeGroup& g) { return g.name == "S1: LOOKING" && g.bounds.left() > 100 && g.bounds.width() >= 3; };
+                const auto looks = [](const ShapeGroup& g) {
+                    return g.name == "S1: LOOKING" && g.bounds.left() > 100 && g.bounds.width() >= 3;
+                };
                 QCOMPARE(std::any_of(scene.still.begin(), scene.still.end(), looks), kept > 5000);
                 if (measure == AxisMeasure::Time) QCOMPARE(shows(scene, "No longer in memory"), kept == 5000);
             }
@@ -103,10 +115,12 @@ private slots:
 
     void aJumpIntoForgottenEventsLeavesAxisAndBandsAlone() {
         const std::string load = "C1 load outstanding 10 total 300\nrun 2s\n";
-        PlayedRun run(scriptOf(std::string(kElected) + "C1 connect S1\nrun 1s\n" + load + "crash S3\nrun 5s\n" + load + load + load));
+        PlayedRun run(scriptOf(std::string(kElected) + "C1 connect S1\nrun 1s\n" + load + "crash S3\nrun 5s\n" + load +
+                               load + load));
         run.lab.keepNewest(16'000);
         Timeline line;
-        while (!run.player.atEnd() && run.player.playStatement()) line.follow(run.lab.trace(), run.lab.view(), run.lab.world().now());
+        while (!run.player.atEnd() && run.player.playStatement())
+            line.follow(run.lab.trace(), run.lab.view(), run.lab.world().now());
         const Timeline whole = line;
         const RunSpot end = whole.end();
         QVERIFY(whole.keptFrom().events > 8000);
@@ -115,7 +129,8 @@ private slots:
             line.follow(run.lab.trace(), run.lab.view(), end.time);
             QCOMPARE(line.toldTo(), end);
             QCOMPARE(line.placeOf(end, AxisMeasure::Compressed), whole.placeOf(end, AxisMeasure::Compressed));
-            QVERIFY(std::ranges::equal(line.bands(ServerId{2}), whole.bands(ServerId{2})) && line.marks().size() == whole.marks().size());
+            QVERIFY(std::ranges::equal(line.bands(ServerId{2}), whole.bands(ServerId{2})) &&
+                    line.marks().size() == whole.marks().size());
         }
         Timeline late;  // what it has never seen is no silence
         late.follow(run.lab.trace(), run.lab.view(), end.time);
@@ -132,7 +147,11 @@ private slots:
             ShapeGroup& g = scene.still.emplace_back();
             g.target.kind = HitKind::Packet;
             g.bounds = {0, i * 20 + 0.5, 1000, i % 3 * 5.0};
-            ShapeBuilder(m_look.theme(), 1).line(g, i % 2 ? QPolygonF{g.bounds.topLeft(), g.bounds.bottomRight()} : QPolygonF{g.bounds.bottomLeft(), g.bounds.topRight()}, Qt::black, 1);
+            ShapeBuilder(m_look.theme(), 1)
+                .line(g,
+                      i % 2 ? QPolygonF{g.bounds.topLeft(), g.bounds.bottomRight()}
+                            : QPolygonF{g.bounds.bottomLeft(), g.bounds.topRight()},
+                      Qt::black, 1);
         }
         QImage picture(1000, 800, QImage::Format_RGB32);
         picture.fill(Qt::white);
@@ -226,7 +245,8 @@ private slots:
             rest();
             QCOMPARE(trace().size(), m_view->options().cursor.events);
             QCOMPARE(m_view->line().end(), end);
-            if (const int leader = view().leader.value; leaders.isEmpty() || leaders.back() != leader) leaders << leader;
+            if (const int leader = view().leader.value; leaders.isEmpty() || leaders.back() != leader)
+                leaders << leader;
         }
         QTest::mouseRelease(m_view, Qt::LeftButton);
         QCOMPARE(leaders, (QList<int>{0, 3, 0, 2}));
@@ -288,7 +308,8 @@ private slots:
         press(Qt::Key_Down);
         QCOMPARE(m_view->selected().event, last);
         press(Qt::Key_BracketLeft);
-        QVERIFY(m_view->options().range == std::pair(RunSpot{trace().size(), trace().at(last).time}, RunSpot{trace().known(), end}));
+        QVERIFY(m_view->options().range ==
+                std::pair(RunSpot{trace().size(), trace().at(last).time}, RunSpot{trace().known(), end}));
         const QAccessibleInterface* list = QAccessible::queryAccessibleInterface(m_view);
         QVERIFY(list->childCount() > 30 && !list->child(30)->text(QAccessible::Name).isEmpty());
 
@@ -296,7 +317,8 @@ private slots:
         const double x = m_view->xOf(m_view->options().cursor);
         for (int i = 0; i < 25; ++i) press(Qt::Key_Up, Qt::ControlModifier);
         QVERIFY(m_view->options().span == 10 && std::abs(m_view->xOf(m_view->options().cursor) - x) < 1);
-        QNativeGestureEvent pinch(Qt::ZoomNativeGesture, QPointingDevice::primaryPointingDevice(), 2, {x, 50}, {}, {}, -0.5, {});
+        QNativeGestureEvent pinch(Qt::ZoomNativeGesture, QPointingDevice::primaryPointingDevice(), 2, {x, 50}, {}, {},
+                                  -0.5, {});
         QCoreApplication::sendEvent(m_view, &pinch);
         QVERIFY(m_view->options().span > 15);
         for (int i = 0; i < 30; ++i) press(Qt::Key_Down, Qt::ControlModifier);
@@ -308,10 +330,14 @@ private:
     static Script scriptOf(const std::string& text) { return std::get<Script>(parseScript(text, "test")); }
     /// The first actor whose newest band is not what the view has; 0 if there is none.
     static int toldWrongly(const Timeline& line, const ClusterView& view) {
-        const auto band = [&](ActorId actor) { return line.bands(actor).empty() ? LaneBand() : line.bands(actor).back(); };
+        const auto band = [&](ActorId actor) {
+            return line.bands(actor).empty() ? LaneBand() : line.bands(actor).back();
+        };
         for (const ServerView& s : view.servers) {
             const bool frozen = s.life == ServerLife::Frozen, runs = frozen || s.life == ServerLife::Up;
-            if (band(s.id).frozen != frozen || band(s.id).state != (runs ? static_cast<LaneBand::State>(s.state) : LaneBand::State::Down)) return s.id.value;
+            if (band(s.id).frozen != frozen ||
+                band(s.id).state != (runs ? static_cast<LaneBand::State>(s.state) : LaneBand::State::Down))
+                return s.id.value;
         }
         for (const ClientView& c : view.clients)
             if ((band(c.id).state == LaneBand::State::Connected) != c.connected) return ActorId(c.id).value;
@@ -319,7 +345,9 @@ private:
     }
     static bool shows(const StageScene& scene, const QString& text) {
         for (const ShapeGroup& g : scene.still)
-            if (std::any_of(g.shapes.begin(), g.shapes.end(), [&](const Shape& shape) { return shape.text.startsWith(text); })) return true;
+            if (std::any_of(g.shapes.begin(), g.shapes.end(),
+                            [&](const Shape& shape) { return shape.text.startsWith(text); }))
+                return true;
         return false;
     }
     /// Played to its end, and all of it in the picture.

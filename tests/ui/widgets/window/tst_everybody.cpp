@@ -20,8 +20,11 @@ using namespace zab;
 
 namespace {
 
-const std::string kServing = "servers 5\nstart all\nrun until leader\nrun until quiet\nC1-C2 connect\nrun until quiet\n";
-const std::string kTwoRecipes = kServing + "say \"none\"\nC1-C2 lock /z\nrun until quiet\nsay \"one\"\nC1-C2 elect /zz\nrun until quiet\nsay \"two\"\n";
+const std::string kServing =
+    "servers 5\nstart all\nrun until leader\nrun until quiet\nC1-C2 connect\nrun until quiet\n";
+const std::string kTwoRecipes =
+    kServing +
+    "say \"none\"\nC1-C2 lock /z\nrun until quiet\nsay \"one\"\nC1-C2 elect /zz\nrun until quiet\nsay \"two\"\n";
 const std::pair<const char*, const char*> kPanelKeys[] = {
     {"Alt+T", "tree"},     {"Alt+W", "details"}, {"Alt+M", "timeline"}, {"Alt+K", "future"}, {"Alt+E", "event"},
     {"Alt+P", "property"}, {"Alt+C", "console"}, {"Alt+O", "plot"},     {"Alt+I", "recipe"}, {"Alt+B", "cap"},
@@ -29,7 +32,11 @@ const std::pair<const char*, const char*> kPanelKeys[] = {
 
 QWidget* focused() { return QApplication::focusWidget(); }
 QString spokenName(QWidget* w) { return QAccessible::queryAccessibleInterface(w)->text(QAccessible::Name); }
-QByteArray told(QWidget* w) { return QStringLiteral("%1 '%2' in %3").arg(w->metaObject()->className(), spokenName(w), w->parent()->metaObject()->className()).toUtf8(); }
+QByteArray told(QWidget* w) {
+    return QStringLiteral("%1 '%2' in %3")
+        .arg(w->metaObject()->className(), spokenName(w), w->parent()->metaObject()->className())
+        .toUtf8();
+}
 
 /// Its own children may cover it, as the content of a scroll area does.
 bool isOnScreen(const QWidget& w) {
@@ -38,8 +45,11 @@ bool isOnScreen(const QWidget& w) {
 }
 
 bool isControl(const QWidget* w) {
-    if (w->inherits("QHeaderView") || w->inherits("QTableCornerButton") || w->parent()->inherits("QTabBar") || w->objectName().startsWith("qt_")) return false;  // parts of one
-    const auto kinds = {"QAbstractButton", "QAbstractItemView", "QAbstractSpinBox", "QComboBox", "QLineEdit", "QSlider", "QTabBar", "QTextBrowser"};
+    if (w->inherits("QHeaderView") || w->inherits("QTableCornerButton") || w->parent()->inherits("QTabBar") ||
+        w->objectName().startsWith("qt_"))
+        return false;  // parts of one
+    const auto kinds = {"QAbstractButton", "QAbstractItemView", "QAbstractSpinBox", "QComboBox",
+                        "QLineEdit",       "QSlider",           "QTabBar",          "QTextBrowser"};
     return std::any_of(kinds.begin(), kinds.end(), [w](const char* kind) { return w->inherits(kind); });
 }
 
@@ -116,7 +126,8 @@ private slots:
 
     void everyDialogIsWalkedAndLeft() {
         play(kServing);
-        for (const char* entry : {"Start a recipe…", "New run with rules switched off…", "Look for a violation…", "Partition by sides…", "Keys", "Legend", "How ZooKeeper works"}) {
+        for (const char* entry : {"Start a recipe…", "New run with rules switched off…", "Look for a violation…",
+                                  "Partition by sides…", "Keys", "Legend", "How ZooKeeper works"}) {
             QVERIFY2(chooseInMenu(entry), entry);
             QTRY_VERIFY2(QApplication::activeWindow() && QApplication::activeWindow() != m_window.get(), entry);
             const QPointer<QWidget> dialog = QApplication::activeWindow();
@@ -134,7 +145,8 @@ private slots:
         rest();
         auto* box = part<EventPanel>().findChild<QCheckBox*>();
         const bool before = box->isChecked();
-        QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {}, box->mapTo(m_window.get(), QPoint(8, box->height() / 2)));
+        QTest::mouseClick(m_window->windowHandle(), Qt::LeftButton, {},
+                          box->mapTo(m_window.get(), QPoint(8, box->height() / 2)));
         type("Space");
         QVERIFY(progress().playing && box->isChecked() != before);
         type("Space, Alt+E, Shift+Backtab, Space");
@@ -161,7 +173,8 @@ private slots:
         QVERIFY(progress().asks);
         QVERIFY2(spokenName(announcer).startsWith(caption() + "\n1. "), qPrintable(spokenName(announcer)));
         type("Right, Alt+3, Right");
-        QVERIFY2(spokenName(announcer).contains(QRegularExpression("(^|\n)S\\d: .+")), qPrintable(spokenName(announcer)));
+        QVERIFY2(spokenName(announcer).contains(QRegularExpression("(^|\n)S\\d: .+")),
+                 qPrintable(spokenName(announcer)));
         QVERIFY(shell().documents.open(":/exhibits/rule-fsync-before-ack.lab"));
         type("Ctrl+G");
         QVERIFY2(spokenName(announcer).startsWith("Violated"), qPrintable(spokenName(announcer)));
@@ -241,7 +254,8 @@ private:
     void type(const QString& keys) {
         for (const QString& name : keys.split(", ")) {
             const QKeyCombination key = QKeySequence(name)[0];
-            QTest::keyClick(QApplication::activePopupWidget() ? QApplication::activePopupWidget() : focused(), key.key(), key.keyboardModifiers());
+            QTest::keyClick(QApplication::activePopupWidget() ? QApplication::activePopupWidget() : focused(),
+                            key.key(), key.keyboardModifiers());
             QVERIFY(QTest::qWaitFor([this] { return !m_window->feed().waits(); }, 30000));
         }
     }
@@ -306,7 +320,8 @@ private:
             reached << focused();
         }
         for (QWidget* w : window.findChildren<QWidget*>())
-            if (isControl(w) && w->window() == &window && w->isEnabled() && isOnScreen(*w)) QVERIFY2(reached.contains(w), told(w));
+            if (isControl(w) && w->window() == &window && w->isEnabled() && isOnScreen(*w))
+                QVERIFY2(reached.contains(w), told(w));
     }
 
     /// It has a name and a frame, and leaves the clicker its keys.
@@ -314,9 +329,11 @@ private:
         m_framed << &control;
         QVERIFY2(!spokenName(&control).isEmpty(), told(&control));
         if (&control == &stage()) return;
-        QVERIFY2(control.grab().toImage().pixelColor(control.width() / 2, 1) == m_look.theme().color(Ink::Accent), told(&control));
+        QVERIFY2(control.grab().toImage().pixelColor(control.width() / 2, 1) == m_look.theme().color(Ink::Accent),
+                 told(&control));
         if (control.window() != m_window.get() && !control.window()->inherits("zab::HuntDialog")) return;
-        const QSignalSpy forward(&action("run.next"), &QAction::triggered), back(&action("run.back"), &QAction::triggered);
+        const QSignalSpy forward(&action("run.next"), &QAction::triggered),
+            back(&action("run.back"), &QAction::triggered);
         type("PgDown, PgUp");
         QVERIFY2(forward.size() == 1 && back.size() == 1, told(&control));
     }
