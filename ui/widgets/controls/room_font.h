@@ -4,6 +4,7 @@
 
 #include "ui/theme/theme.h"
 
+#include <QAbstractScrollArea>
 #include <QApplication>
 #include <QFontInfo>
 #include <QWidget>
@@ -27,7 +28,11 @@ inline void setRoomFont(QWidget& part, const Theme& theme, const QWidget& window
 /// `part` and all in it get text of this size; 0 takes that back.
 inline void setTextPixels(QWidget& part, int pixels) {
     const QString sheet = pixels > 0 ? QStringLiteral("* { font-size: %1px; }").arg(pixels) : QString();
-    if (sheet != part.styleSheet()) part.setStyleSheet(sheet);
+    if (sheet == part.styleSheet()) return;
+    part.setStyleSheet(sheet);
+    if (pixels > 0) return;
+    // Qt leaves the font of a removed style sheet on the viewports of lists.
+    for (const auto* list : part.findChildren<QAbstractScrollArea*>()) list->viewport()->setFont(QFont());
 }
 
 }  // namespace zab

@@ -89,14 +89,18 @@ DetailsPanel::DetailsPanel(Shell& shell)
 
 void DetailsPanel::showEvent(QShowEvent*) { refresh(); }
 
+Selection DetailsPanel::subject() const {
+    const Selection& selected = m_shell.bench.lens.selection();
+    if (selected.kind != Selection::Kind::None || m_shell.progress().asks) return selected;
+    return newestDecision(m_shell.bench.feed.trace(), m_shell.part<RunActions>().stepSize() < RunActions::Step::Beat);
+}
+
 void DetailsPanel::refresh() {
     if (!isVisible()) return;
     const Trace& trace = m_shell.bench.feed.trace();
     const ClusterView& view = *m_shell.bench.feed.view();
     const Progress& progress = m_shell.progress();
-    Selection subject = m_shell.bench.lens.selection();
-    if (subject.kind == Selection::Kind::None && !progress.asks)
-        subject = newestDecision(trace, m_shell.part<RunActions>().stepSize() < RunActions::Step::Beat);
+    const Selection subject = this->subject();
     const QString before = m_inspection.badge + m_inspection.title;
     m_inspection = inspect(subject, trace, view);
     const std::optional<Asking>& asking = progress.asking;

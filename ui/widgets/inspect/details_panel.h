@@ -21,6 +21,8 @@ public:
     explicit DetailsPanel(Shell& shell);
 
     const Inspection& inspection() const { return m_inspection; }
+    /// The selection, or what is explained in its place when there is none.
+    Selection subject() const;
     const Explanation& explanation() const { return m_explanation; }
     /// Does what a click on that link does, such as "fold:state".
     void follow(const QUrl& link);

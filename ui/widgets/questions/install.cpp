@@ -34,6 +34,7 @@ std::vector<MenuEntry> scenarioEntries(Shell& shell) {
                          }};
     };
     std::vector<MenuEntry> entries;
+    entries.reserve(static_cast<std::size_t>(Documents::topics()));
     for (int topic = 0; topic < Documents::topics(); ++topic) entries.push_back({Documents::topicTitle(topic)});
     for (const Documents::Lesson& scenario : documents.scenarios()) {
         const bool hasTopic = scenario.topic < Documents::topics();

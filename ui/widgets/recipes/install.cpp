@@ -2,6 +2,7 @@
 #include "ui/widgets/recipes/install.h"
 
 #include "ui/models/recipe_inspection.h"
+#include "ui/widgets/inspect/details_panel.h"
 #include "ui/widgets/recipes/cap_panel.h"
 #include "ui/widgets/recipes/recipe_canvas.h"
 #include "ui/widgets/recipes/recipe_panel.h"
@@ -25,9 +26,7 @@ std::string newestRecipe(const Script& script, const std::vector<RecipeView>& re
 
 void showInRecipe(Shell& shell, RecipePanel& panel) {
     const Trace& trace = shell.bench.feed.trace();
-    Selection subject = shell.bench.lens.selection();
-    for (EventId id = trace.size() - 1; subject.kind == Selection::Kind::None && trace.has(id); --id)
-        if (trace.at(id).rule != RuleId::None && !isNoise(trace.at(id))) subject = Selection::ofEvent(id);
+    const Selection subject = shell.part<DetailsPanel>().subject();
     const std::vector<Selection> parts = partsBehind(subject, trace, *shell.bench.feed.view());
     if (parts.empty())
         return shell.messages.confirm(RecipePanel::tr("This is not part of a lock or of any other recipe."));

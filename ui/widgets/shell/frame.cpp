@@ -244,8 +244,7 @@ void Frame::apply(const WindowLayout& layout) {
     for (QWidget* drawer : {static_cast<QWidget*>(m_sidePanels), m_bottomDrawer})
         setTextPixels(*drawer, layout.fullScreen ? layout.textPixels : 0);
     applyPanels(before.value_or(WindowLayout()));
-    m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_viewCard, layout.textPixels,
-                         layout.fullScreen ? m_floatingBar->sizeHint().height() : 0);
+    m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_viewCard, layout.textPixels);
     if (!focus || !focus->isVisibleTo(&m_window)) focusView();
     // Last, because a new theme and a new window size change the state again.
     if (!before || before->fullScreen != layout.fullScreen) applyPresenting(layout.fullScreen);
@@ -275,9 +274,11 @@ void Frame::applyPresenting(bool presents) {
 void Frame::placeFloatingBar() {
     if (m_floatingBar->isHidden()) return;
     m_floatingBar->adjustSize();
-    // The view's lower right corner stays where it is when the action strip comes and goes.
-    const QPoint corner = m_views->mapTo(this, m_views->rect().bottomRight());
-    m_floatingBar->move(std::max(0, corner.x() - m_floatingBar->width() - 4), corner.y() - m_floatingBar->height() - 4);
+    // Beside the action strip, so that it stays in place when the strip comes and goes. Below it if there is no room.
+    const QPoint corner = m_viewCard->mapTo(this, m_viewCard->rect().topRight());
+    const bool fits = m_strip->isHidden() || m_strip->sizeHint().width() + m_floatingBar->width() <= m_strip->width();
+    const int below = fits ? 0 : m_strip->height();
+    m_floatingBar->move(std::max(0, corner.x() - m_floatingBar->width() - 4), corner.y() + 4 + below);
     m_floatingBar->raise();
 }
 

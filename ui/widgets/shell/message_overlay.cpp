@@ -78,12 +78,11 @@ MessageOverlay::MessageOverlay(Messages& messages, QWidget& parent)
     connect(&messages, &Messages::changed, this, &MessageOverlay::showMessages);
 }
 
-void MessageOverlay::setAnchor(QWidget& anchor, int textPixels, int margin) {
+void MessageOverlay::setAnchor(QWidget& anchor, int textPixels) {
     if (m_anchor) m_anchor->removeEventFilter(this);
     m_anchor = &anchor;
     anchor.installEventFilter(this);
     m_textPixels = textPixels;
-    m_margin = margin;
     showMessages();
 }
 
@@ -107,7 +106,7 @@ void MessageOverlay::showMessages() {
 void MessageOverlay::placeBoxes() {
     constexpr int kGap = 8;
     if (!m_anchor) return;
-    const QRect area(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size() - QSize(0, m_margin));
+    const QRect area(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size());
     int bottom = area.bottom();
     for (auto message = m_messages.all().rbegin(); message != m_messages.all().rend(); ++message) {
         Box& box = *m_boxes.at(message->owner);

@@ -15,8 +15,8 @@ public:
     /// The messages become children of `parent`.
     MessageOverlay(Messages& messages, QWidget& parent);
 
-    /// `anchor` is the widget whose lower edge they cover, except for its last `margin` pixels.
-    void setAnchor(QWidget& anchor, int textPixels, int margin);
+    /// `anchor` is the widget whose lower edge they cover.
+    void setAnchor(QWidget& anchor, int textPixels);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -29,7 +29,7 @@ private:
     Messages& m_messages;
     QWidget& m_parent;
     QPointer<QWidget> m_anchor;
-    int m_textPixels = 0, m_margin = 0;
+    int m_textPixels = 0;
     std::map<std::string, Box*> m_boxes;
 };
 

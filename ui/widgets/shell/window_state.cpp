@@ -35,7 +35,8 @@ WindowLayout layoutFor(const WindowState& state) {
     layout.bottomDrawer = state.bottomDrawer;
     layout.sideWidth = std::min(25 * layout.textPixels, state.size.width() * 2 / 5);
     const int viewWidth = state.size.width() - (state.sideDrawer.empty() ? 0 : layout.sideWidth);
-    layout.stripTextPixels = std::clamp(viewWidth / 45, 12, layout.textPixels);
+    layout.stripTextPixels =
+        std::clamp(viewWidth / 45, 12, state.presents ? WindowLayout().textPixels : layout.textPixels);
     layout.bottomHeight = state.size.height() * 36 / 100;
     return layout;
 }

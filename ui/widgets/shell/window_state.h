@@ -25,8 +25,8 @@ struct WindowState {
     bool followsLesson = false;
     bool hasQuestion = false;
     // Panel ids; empty for none.
-    std::string chosenView, neededView;  ///< by the user; by the run
-    std::string sideDrawer, bottomDrawer;
+    std::string chosenView = {}, neededView = {};  ///< by the user; by the run
+    std::string sideDrawer = {}, bottomDrawer = {};
     QSize size{1366, 768};
     int textPercent = 100;
 
@@ -41,7 +41,7 @@ struct WindowLayout {
     bool actionStrip = false, playButtons = false, options = false, presenterStrip = false;
     std::string view, sideDrawer, bottomDrawer;
     int textPixels = 14;       ///< of the frame's buttons; its other sizes are multiples of this
-    int stripTextPixels = 14;  ///< smaller where a drawer leaves the strip too little room
+    int stripTextPixels = 14;  ///< smaller while presenting, and beside a drawer
     int sideWidth = 0, bottomHeight = 0;
 
     bool operator==(const WindowLayout&) const = default;

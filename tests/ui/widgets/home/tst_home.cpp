@@ -32,16 +32,47 @@ private slots:
         QCOMPARE(live().leader, ServerId{4});
         QVERIFY2(part<LivePicture>().status().startsWith("S4 leads"), qPrintable(part<LivePicture>().status()));
 
+        const ClusterView home = live();
         click("sandbox.open");
         QVERIFY(stage().isVisible() && !part<LivePicture>().isVisible());
-        QCOMPARE(view().now, live().now);
-        QCOMPARE(view().leader, live().leader);
-        QCOMPARE(view().servers.size(), live().servers.size());
+        QCOMPARE(view().now, home.now);
+        QCOMPARE(view().leader, home.leader);
+        QCOMPARE(view().servers.size(), home.servers.size());
         for (std::size_t i = 0; i < view().servers.size(); ++i) {
-            QCOMPARE(view().servers[i].life, live().servers[i].life);
-            QCOMPARE(view().servers[i].state, live().servers[i].state);
-            QCOMPARE(view().servers[i].phase, live().servers[i].phase);
+            QCOMPARE(view().servers[i].life, home.servers[i].life);
+            QCOMPARE(view().servers[i].state, home.servers[i].state);
+            QCOMPARE(view().servers[i].phase, home.servers[i].phase);
         }
+        QCOMPARE(running(live()), 5);
+    }
+
+    void anEarlierSandboxIsOneClickAway() {
+        playAtFullSpeed();
+        click("sandbox.open");
+        click("client.add");
+        click("home");
+        click("sandbox.open");
+        QCOMPARE(view().clients.size(), 1U);
+        click("home");
+        click("power1");
+        click("sandbox.open");
+        QVERIFY(view().clients.empty());
+        clickText("Go to the earlier one");
+        QCOMPARE(view().clients.size(), 1U);
+    }
+
+    void continueLeadsToTheLessonThatWasLeft() {
+        trigger("lesson.16");
+        click("home");
+        QCOMPARE(button("continue")->text(), "Continue with lesson 16");
+    }
+
+    void theHintToDrawAPartitionStaysBehind() {
+        click("sandbox.open");
+        click("fault.partition");
+        QVERIFY(!message("partition").isEmpty());
+        click("home");
+        QCOMPARE(message("partition"), "");
     }
 
     void aMouseAloneShowsTheBasicsInFifteenClicks() {

@@ -195,6 +195,7 @@ void TestPropertyFlow::aBrokenRuleSpeaksUntilTheNextInput() {
         m_window->documents().open(QStringLiteral(":/exhibits/") + QLatin1String(exhibit));
         for (int i = 0; i < beats; ++i) m_window->client().nextBeat();
     };
+    trigger("view.decisions");
     playTo("rule-truncate-surplus.lab", 3);
     QTRY_VERIFY2(spoken({2}).contains(QStringLiteral("The rule is switched off")), qPrintable(spoken({2})));
     playTo("zookeeper-4685-before.lab", 1);

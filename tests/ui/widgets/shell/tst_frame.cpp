@@ -4,6 +4,7 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/widgets/playback/scrubber.h"
 
+#include <QAbstractScrollArea>
 #include <QLabel>
 #include <QMenu>
 #include <QMenuBar>
@@ -153,6 +154,27 @@ private slots:
         QVERIFY2(message("engine").contains("a log has a hole"), qPrintable(message("engine")));
         QVERIFY(isSeen(message("engine")));
         QVERIFY(shell().mode.state().presents);
+    }
+
+    void theMouseLeadsBackToTheLessonWhilePresenting() {
+        goTo("branch");
+        present();
+        const auto* bar = m_window->findChild<QWidget*>("floatingBar");
+        shell().mode.set(&WindowState::hasPointerMoved, true);
+        QVERIFY(!placeOf(*bar).intersects(placeOf(*button("fault.partition"))));
+        click("branch.back", bar);
+        QCOMPARE(progress().branch.id, BranchInfo::kLesson);
+    }
+
+    void listsGetTheirTextSizeBackAfterPresenting() {
+        goTo("branch");
+        trigger("show.future");
+        const QWidget& list = *shell().frame.panel("future")->widget->findChild<QAbstractScrollArea*>()->viewport();
+        const int pixels = QFontInfo(list.font()).pixelSize();
+        present();
+        QVERIFY(QFontInfo(list.font()).pixelSize() > pixels);
+        trigger("present");
+        QCOMPARE(QFontInfo(list.font()).pixelSize(), pixels);
     }
 
     void theMouseLeadsOutOfPresenting() {

@@ -79,7 +79,10 @@ class TestSeenFlow : public WindowFixture {
     Q_OBJECT
 
 private slots:
-    void initTestCase() { makeWindow(); }
+    void initTestCase() {
+        makeWindow();
+        action("view.decisions").trigger();
+    }
     void cleanupTestCase() { dropWindow(); }
 
     void aStaleReadIsSeenAtClientAndServers() {
