@@ -39,7 +39,7 @@ public:
     Unit next(SimTime limit) override { return m_both.next(limit); }
     SimTime freeUntil() override { return m_both.freeUntil(); }
     Unit stepForward(StepSize size) override {
-        const bool isCoarse = size == StepSize::Milestone && m_alignment == Alignment::Time;
+        const bool isCoarse = stopsAtKeyMoments(size) && m_alignment == Alignment::Time;
         return isCoarse && narrator().player.isPreparing() ? nextCaption() : m_both.stepForward(size, m_alignment);
     }
     void stepBack(StepSize size) override { m_both.stepBack(size, m_alignment); }

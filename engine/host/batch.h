@@ -8,6 +8,7 @@
 #include "engine/compare/alignment.h"
 #include "engine/document/branch_info.h"
 #include "engine/lab/cluster_view.h"
+#include "engine/lab/view_kind.h"
 #include "engine/serve/gateway_options.h"
 #include "engine/trace/trace.h"
 
@@ -41,6 +42,8 @@ struct Progress {
     std::string nextBeat;       ///< the source of the statement that comes next, empty at the end
     std::string goal;           ///< the run-until of a person that play is on its way to, as a .lab line
     bool asks = false;          ///< it stands at a question
+    ViewKind view = ViewKind::Overview;   ///< the lesson's choice, or else the one that shows the action
+    bool choosesView = false;   ///< it is the lesson's choice
     std::optional<Asking> asking;
     std::optional<Caption> caption;     ///< of the state, where no lesson speaks
     BranchInfo branch;          ///< the one that is shown

@@ -3,6 +3,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/lab/plot_history.h"
+#include "engine/lab/view_of_action.h"
 #include "engine/script/lexer.h"
 #include "engine/serve/gateway.h"
 
@@ -205,6 +206,9 @@ Progress LabHost::progressOf(int branch) {
     p.beat = its.saysDone();
     p.beats = its.says();
     p.title = its.script().title;
+    const std::optional<ViewKind> chosen = its.chosenView();
+    p.choosesView = chosen.has_value();
+    p.view = chosen ? *chosen : viewOfAction(m_branches.run(branch).lab);
     if (its.hasGoal()) p.goal = m_playback.goal();
     if (!its.atEnd() && its.beat() < statements.size()) p.nextBeat = statements[its.beat()].source;
     if (m_gateway) p.gateway = m_gateway->state(), p.gateway->isInPast = player().isReplaying();

@@ -106,7 +106,7 @@ void Playback::stepForward(StepSize size) {
 
 void Playback::stepBack(StepSize size) {
     pause();
-    if (size != StepSize::Milestone || !backToQuestion()) playhead()->stepBack(size);
+    if (!stopsAtKeyMoments(size) || !backToQuestion()) playhead()->stepBack(size);
 }
 
 void Playback::nextCaption(bool asStep) {

@@ -28,7 +28,8 @@ std::vector<ServerId> members(ServerSet set) {
 
 LogCell logCellOf(const Txn& txn, LogLook look) {
     const auto* change = dynamic_cast<const TreePayload*>(txn.payload.get());
-    return {txn.zxid, look, false, change && change->body.error() == ErrorCode::Ok ? change->body.path() : std::string()};
+    if (!change || change->body.error() != ErrorCode::Ok) return {txn.zxid, look};
+    return {txn.zxid, look, false, change->body.path(), change->body.op()};
 }
 
 void showLog(ServerView& v, const Host& h) {
@@ -68,6 +69,9 @@ void showRole(ServerView& v, const Replica& r, const EnsembleConfig& config) {
         v.vote = voteView(l->proposal);
         v.vote.round = r.round();
         v.finalizing = l->finalizing;
+        v.finalizeWait = config.finalizeWait;
+        v.finalizeDeadline = l->finalizeDeadline;
+        for (const HeardFrom& h : l->outOfElection) v.settled.push_back({h.from, voteView(h.vote), h.vote.state});
         Vote own = l->proposal;
         own.round = r.round();
         for (const HeardFrom& h : l->heard) {

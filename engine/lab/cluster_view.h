@@ -34,6 +34,7 @@ struct LogCell {
     LogLook look = LogLook::Appended;
     bool voided = false;                ///< still in the file, but SNAP has brought a history without it
     std::string path = {};              ///< of the znode that it changes
+    OpCode op = OpCode::None;           ///< None: the write failed, and takes a zxid all the same
 };
 struct ProposalView {
     Zxid zxid;
@@ -89,8 +90,10 @@ struct ServerView {
     Round round = 0;
     VoteView vote;                      ///< its present proposal, or the vote it settled on
     std::vector<HeardVote> heard;       ///< recvset, by id
+    std::vector<HeardVote> settled;     ///< outofelection: what servers that follow or lead have told it, by id
     int tally = 0, needed = 0;          ///< votes for its own proposal; quorum (in votes)
     bool finalizing = false;            ///< has a quorum and waits 200 ms
+    SimTime finalizeWait, finalizeDeadline;   ///< how long, and until when
     std::vector<LogCell> log;           ///< the newest cells, oldest first (at most 12)
     std::vector<ProposalView> outstanding;        ///< leading: oldest first
     std::optional<ProposalView> decided;          ///< leading: the one committed last, with the ACKs that made its quorum

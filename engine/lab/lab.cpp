@@ -2,7 +2,7 @@
 #include "engine/lab/lab.h"
 
 #include "engine/lab/mark.h"
-#include "engine/lab/milestone.h"
+#include "engine/lab/step_ends.h"
 
 #include <algorithm>
 #include <limits>
@@ -14,26 +14,6 @@ namespace zab {
 ClusterView buildView(const World& world, const Trace& trace, const SafetyChecker& checker);
 CapView buildCap(const World& world, const ServiceObserver& observer);
 std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& observer);
-
-namespace {
-
-bool stopsStep(StepSize size, const Event& e, const Trace& trace) {
-    const bool quiet = isNoise(e);
-    if (e.kind == EventKind::Command) return true;
-    switch (size) {
-    case StepSize::Event: return !quiet;
-    case StepSize::Packet: return e.kind == EventKind::PacketDelivered && !quiet;
-    case StepSize::VoteRound:
-        return e.kind == EventKind::VoteChanged || e.kind == EventKind::RoundStarted || e.kind == EventKind::RoundJumped ||
-               e.kind == EventKind::LeaderElected;
-    case StepSize::Phase: return e.kind == EventKind::PhaseChanged || e.kind == EventKind::StateChanged;
-    case StepSize::Commit: return e.kind == EventKind::Committed;
-    case StepSize::Milestone: return isMilestone(trace, e.id);
-    }
-    return false;
-}
-
-}  // namespace
 
 Lab::Lab(Scenario scenario, bool keepTrace) : m_scenario(std::move(scenario)), m_world(m_scenario), m_trace(keepTrace), m_services(m_scenario.ensemble.serverCount()), m_mostSteps(std::numeric_limits<std::size_t>::max()) {
     checkpoint();

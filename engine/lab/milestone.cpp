@@ -28,10 +28,7 @@ News newsOf(const Event& e) {
         case SessionExpired: return News::Always;
         case StateChanged:
             return e.args[0] == static_cast<std::int64_t>(ServerState::Looking) ? News::Once : News::Never;
-        case SyncPlanned:
-            return e.args[0] != static_cast<std::int64_t>(SyncMode::Diff) || e.args[2] < e.args[4]
-                       ? News::Once
-                       : News::Never;  // it lacks something
+        case SyncPlanned: return lacksWrites(e) ? News::Once : News::Never;
         case Violation:                // one brings others after it
         case RoundJumped:
         case VoteChanged:
@@ -82,6 +79,11 @@ bool tellsAlready(const Event& earlier, const Event& e, News news) {
 }
 
 }  // namespace
+
+bool lacksWrites(const Event& e) {
+    return e.kind == EventKind::SyncPlanned &&
+           (e.args[0] != static_cast<std::int64_t>(SyncMode::Diff) || e.args[2] < e.args[4]);
+}
 
 bool isMilestone(const Trace& trace, EventId id) {
     const Event& e = trace.at(id);

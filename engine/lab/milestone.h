@@ -11,4 +11,7 @@ namespace zab {
 /// places. Looks at up to 4,096 events.
 bool isMilestone(const Trace& trace, EventId id);
 
+/// The leader has planned to send a learner more than an empty DIFF.
+bool lacksWrites(const Event& e);
+
 }  // namespace zab

@@ -2,6 +2,7 @@
 // The lines of a lesson that change nothing in its run: the options of a question, and what stands beside a text.
 #pragma once
 
+#include "engine/lab/view_kind.h"
 #include "engine/script/condition.h"
 
 #include <string>
@@ -49,6 +50,12 @@ struct Translation {
     bool operator==(const Translation&) const = default;
 };
 
-using Cue = std::variant<Option, Try, Hint, LecturerNote, Translation>;
+/// The view for the lines that follow.
+struct ViewChoice {
+    std::optional<ViewKind> kind;  ///< none: the view follows the action
+    bool operator==(const ViewChoice&) const = default;
+};
+
+using Cue = std::variant<Option, Try, Hint, LecturerNote, Translation, ViewChoice>;
 
 }  // namespace zab

@@ -42,6 +42,16 @@ Try parseTry(LineReader& line) {
     return change;
 }
 
+ViewChoice parseViewChoice(LineReader& line) {
+    std::string names;
+    for (const std::string_view name : kViewNames) {
+        if (line.acceptWord(name)) return {viewNamed(name)};
+        names += (names.empty() ? "" : ", ") + std::string(name);
+    }
+    if (!line.acceptWord("auto")) line.failExpected(say::oneOfWords(names, "auto"));
+    return {};
+}
+
 /// Reads the statements in their order.
 class QuestionShape {
 public:
@@ -104,6 +114,7 @@ std::optional<Statement::What> parseLessonLine(LineReader& line) {
     if (line.acceptWord("reveal")) return Command(Say{line.string(say::aSentence), Say::Kind::Reveal});
     if (line.acceptWord("option")) return Cue(parseOption(line));
     if (line.acceptWord("try")) return Cue(parseTry(line));
+    if (line.acceptWord("view")) return Cue(parseViewChoice(line));
     if (line.acceptWord("hint")) return Cue(Hint{line.string(say::aSentence)});
     if (line.acceptWord("note")) return Cue(LecturerNote{line.string(say::aSentence)});
     if (line.acceptWord("translate")) return Cue(Translation{line.string(say::aSentence), line.string(say::aSentence)});

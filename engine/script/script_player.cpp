@@ -174,6 +174,18 @@ int ScriptPlayer::saysDone() const {
     return static_cast<int>(std::count_if(m_marks.begin(), m_marks.end(), [this](const Mark& m) { return m.step < m_lab->step() && m.says; }));
 }
 
+// A line after a caption takes effect with the next step, so the caption keeps its picture.
+std::optional<ViewKind> ScriptPlayer::chosenView() const {
+    if (m_left) return std::nullopt;
+    const auto isDone = [this](const Mark& m) { return m.step < m_lab->step(); };
+    const auto& all = m_script->statements;
+    auto end = all.begin() + std::min(std::ranges::partition_point(m_marks, isDone) - m_marks.begin(), std::ssize(all));
+    if (end == all.begin()) end = std::ranges::find_if_not(all, isRemark);
+    for (auto at = end; at != all.begin();)
+        if (const auto* choice = cueOf<ViewChoice>(*--at)) return choice->kind;
+    return std::nullopt;
+}
+
 void ScriptPlayer::leave() {
     while (!m_marks.empty() && m_marks.back().step >= m_lab->step()) m_marks.pop_back();
     m_left = true;

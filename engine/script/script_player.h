@@ -98,6 +98,8 @@ public:
     /// Sentences of the script: how many, and how many were said up to the present step.
     int says() const { return m_says; }
     int saysDone() const;
+    /// What the script's last `view` line before the present step asks for; none if the view follows the action.
+    std::optional<ViewKind> chosenView() const;
     /// The last step was a question.
     bool atQuestion() const;
     /// Before the first text of a lesson that asks: what happens here only sets the stage.

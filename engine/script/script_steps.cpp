@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Where one press of a key comes to rest: forward and back at the same places.
+#include "engine/lab/step_ends.h"
 #include "engine/script/script_player.h"
 
 #include <algorithm>
@@ -26,7 +27,7 @@ bool isAttempt(const Event& e) {
 
 /// But pings, and for a step of a human size vain attempts. Eureka's decisions change its tables.
 bool nothingComes(Lab ahead, StepSize size) {
-    if (size != StepSize::Milestone || ahead.scenario().eureka.on) return !ahead.stepForward(StepSize::Event);
+    if (!stopsAtKeyMoments(size) || ahead.scenario().eureka.on) return !ahead.stepForward(StepSize::Event);
     const SimTime end = ahead.world().now() + Lab::kStepLimit;
     for (EventId id = ahead.trace().size(); ahead.stepInput(end);)
         for (; id < ahead.trace().size(); ++id)
@@ -85,9 +86,10 @@ Unit ScriptPlayer::restAtText(Unit text) {
 }
 
 Unit ScriptPlayer::stepForward(StepSize size) {
-    const bool isHuman = size == StepSize::Milestone;
+    const bool isHuman = stopsAtKeyMoments(size);
     if (isHuman && isPreparing()) return nextBeat();
     const SimTime furthest = isHuman && (isReplaying() || !atEnd()) ? kNever : m_lab->world().now() + kLongestStep;
+    const auto exchange = size == StepSize::Exchange ? std::optional(VoteExchange(m_lab->world())) : std::nullopt;
     bool moved = false, moreComes = false;
     for (;;) {
         if (interrupted()) return Unit::Interrupted;
@@ -103,7 +105,8 @@ Unit ScriptPlayer::stepForward(StepSize size) {
         if (unit == Unit::Waiting || endsPlay(unit)) return unit;
         const Trace& trace = m_lab->trace();
         const bool turnedBackHere = repeats && !isReplaying();  // even in the middle of a step
-        if (turnedBackHere || endsStep(size, trace, before, trace.size())) {
+        if (turnedBackHere || endsStep(size, trace, before, trace.size()) ||
+            (exchange && exchange->isOver(m_lab->world()))) {
             if (const Unit behind = settle(); endsPlay(behind)) return behind;
             return sentenceFollows() ? restAtText(next()) : unit;
         }
@@ -123,7 +126,15 @@ bool ScriptPlayer::stepBack(StepSize size) {
     if (!m_lab->stepBack(size)) return false;
     if (m_lab->step() + 1 == from && sentenceFollows()) m_lab->stepBack(size);  // the two were one step
     m_lab->seek(std::max(m_lab->step(), textBefore(from)));
-    if (size == StepSize::Milestone && isPreparing()) m_lab->seek(0);
+    if (stopsAtKeyMoments(size) && isPreparing()) m_lab->seek(0);
+    // The exchanges of a round are found by playing it again.
+    while (size == StepSize::Exchange) {
+        const std::int64_t rest = m_lab->step();
+        stepForward(size);
+        if (m_lab->step() > rest && m_lab->step() < from) continue;
+        m_lab->seek(rest);
+        break;
+    }
     return true;
 }
 

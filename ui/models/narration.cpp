@@ -2,6 +2,7 @@
 #include "ui/models/narration.h"
 
 #include "engine/lab/milestone.h"
+#include "engine/lab/step_ends.h"
 #include "engine/zab/rules.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/caption_words.h"
@@ -93,11 +94,32 @@ Narration narrationOf(const Trace& trace) {
     return n;
 }
 
-QString stepCaptionOf(const TraceFeed& feed, bool stepsFinely) {
+const Event* focusOf(const Trace& trace, StepSize size) {
+    constexpr EventId kLongestStep = 2000;
+    const Event* focus = nullptr;
+    std::optional<SimTime> moment;
+    for (EventId id = trace.size() - 1; trace.has(id) && trace.size() - id < kLongestStep; --id) {
+        const Event& e = trace.at(id);
+        if (isNoise(e)) continue;
+        if (isLessonText(e.kind) || e.time != moment.value_or(e.time)) break;
+        moment = e.time;
+        const bool isBetter = !focus || importance(e) > importance(*focus);
+        if (isBetter && importance(e) > 0 && stopsStep(size, e, trace)) focus = &e;
+        const bool beginsStep = e.kind == EventKind::PacketDelivered || e.kind == EventKind::FsyncDone;
+        if (e.kind == EventKind::Command || (focus && beginsStep)) break;
+    }
+    return focus;
+}
+
+QString stepCaptionOf(const TraceFeed& feed, StepSize size) {
     const Trace& trace = feed.trace();
     const Progress& progress = feed.progress();
     const Narration n = narrationOf(trace);
-    if (!n.text && stepsFinely && !progress.playing && n.latest) return narrate(*n.latest, trace);
+    if (!n.text && !progress.playing) {
+        if (!stopsAtKeyMoments(size) && n.latest) return narrate(*n.latest, trace);
+        const Event* focus = focusOf(trace, size);
+        if (focus && !isMilestone(trace, focus->id)) return narrate(*focus, trace);
+    }
     const bool isFresh = n.milestone && feed.view()->now - n.milestone->time <= kNews;
     if (!n.text && isFresh && !progress.branch.tells) return milestoneSentence(*n.milestone, trace);
     return headlineOf(n, feed);

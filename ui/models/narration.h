@@ -3,6 +3,7 @@
 // told before.
 #pragma once
 
+#include "engine/lab/step.h"
 #include "engine/trace/trace.h"
 
 #include <QString>
@@ -27,9 +28,13 @@ Narration narrationOf(const Trace& trace);
 QString headlineOf(const Narration& n, const TraceFeed& feed);
 QString headlineOf(const Narration& n, const Trace& trace, SimTime now, const Progress& progress);
 
+/// What the step just taken is about, if it was a step of that size: the event that the caption names and the view
+/// emphasizes. nullptr if anything worth telling has happened since, or if a lesson has spoken.
+const Event* focusOf(const Trace& trace, StepSize size);
+
 /// The caption about the step just taken. Outside a lesson, a fresh key moment comes before a caption of the state.
-/// `stepsFinely`: the user steps by less than key moments, so every event is told while the run is paused.
-QString stepCaptionOf(const TraceFeed& feed, bool stepsFinely);
+/// While the run is paused, it names the focus of a step of that size.
+QString stepCaptionOf(const TraceFeed& feed, StepSize size);
 
 /// How much an event deserves to be told when several happened at once; 0 = never alone.
 int importance(const Event& event);

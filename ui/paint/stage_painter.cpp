@@ -218,9 +218,12 @@ bool StagePainter::paintSmall(QPainter& painter, const Shape& shape) {
 }
 
 void StagePainter::paintMoving(QPainter& painter, const std::vector<ShapeGroup>& groups) {
-    for (const ShapeGroup& group : groups)
+    for (const ShapeGroup& group : groups) {
+        if (group.opacity < 1) painter.setOpacity(group.opacity);
         for (const Shape& shape : group.shapes)
             if (shape.kind != ShapeKind::Rect || !paintPill(painter, shape)) paint(painter, shape);
+        if (group.opacity < 1) painter.setOpacity(1);
+    }
 }
 
 StagePainter::Written StagePainter::write(std::vector<Shape> labels, const QTransform& device, double ratio) {

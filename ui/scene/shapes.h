@@ -6,16 +6,20 @@
 #include "ui/theme/theme.h"
 
 #include <QColor>
+#include <QLineF>
 #include <QPointF>
 #include <QPolygonF>
 #include <QRectF>
 #include <QString>
 
+#include <memory>
 #include <span>
 #include <string>
 #include <vector>
 
 namespace zab {
+
+struct Command;
 
 enum class ShapeKind { Rect, Ellipse, Polyline, Label, Icon };
 
@@ -56,7 +60,9 @@ enum class HitKind {
     Property, Variant,   ///< a violated property; a rule that is switched off, or a defect
     Value,   ///< what a server holds at a znode
     Answer,  ///< what a client was told
-    Power,   ///< a server's power button
+    Power,   ///< the power button of a server or a client
+    Scissors,   ///< cut or heal a link
+    Button,  ///< any other thing that carries out a command
     // An opened client
     ClientCard, ClientClose, ClientThread, ClientCall, ClientHost, ClientAuth, ClientEvent, ClientCallback, ClientWatch, WatchStep,
     // A recipe
@@ -86,6 +92,10 @@ struct ShapeGroup {
     QString state;                 ///< "LEADING, zxid 2.8, 7 sessions"
     QString tip;                   ///< tooltip; empty = name and state
     std::vector<Shape> shapes;
+    QString key = {};              ///< the same thing in another scene has the same key; see sceneBetween()
+    QLineF route = {};             ///< of a message: where it comes from and goes to
+    double opacity = 1;            ///< less only while it fades
+    std::shared_ptr<const Command> command = {};   ///< what a click carries out
 
     QRectF extent() const;
 };

@@ -104,6 +104,7 @@ Ink onInk(Ink surface) {
         case Ink::Commit: return Ink::OnCommit;
         case Ink::Ping: return Ink::OnPing;
         case Ink::Client: return Ink::OnClient;
+        case Ink::LogCell: return Ink::OnLogCell;
         default: return Ink::Text;
     }
 }
@@ -118,6 +119,10 @@ Theme::Theme(bool dark, bool projector) : m_dark(dark), m_projector(projector) {
     set(Ink::Line, dark ? "#414B57" : "#D0D7DE");
     set(Ink::LineStrong, dark ? "#7A8796" : "#8C98A5");
     set(Ink::Border, dark ? "#4B5663" : "#C2CAD3");
+}
+
+Ink Theme::textInkOn(Ink surface) {
+    return onInk(surface);
 }
 
 Theme Theme::light(bool projector) {

@@ -77,6 +77,7 @@ public:
 
     static Ink serverInk(ServerLife life, ServerState state);
     static Ink packetInk(MessageType type);
+    static Ink textInkOn(Ink surface);
 
     /// Height of the text in pixels at scale 1, before textScale().
     double fontPixels(FontRole role) const;

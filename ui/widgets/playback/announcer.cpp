@@ -74,7 +74,7 @@ void Announcer::tellNews() {
         news << newDecision();  // nothing gives an answer away, and a run that has just been opened has no news
     news.removeAll(QString());
     if (news.isEmpty() && !progress.playing && trace.size() > m_heard)
-        news << stepCaptionOf(m_bench.feed, true);  // no key is answered by silence
+        news << stepCaptionOf(m_bench.feed, StepSize::Event);  // no key is answered by silence
     m_heard = trace.size();
     m_text = text;
     news.removeDuplicates();

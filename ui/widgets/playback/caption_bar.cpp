@@ -73,7 +73,7 @@ void CaptionBar::setOutcome(const QString& outcome) {
 QString CaptionBar::currentCaption() const {
     if (!m_outcome.isEmpty()) return m_outcome;
     const TraceFeed& feed = m_shell.bench.feed;
-    if (!feed.progress().comparison) return stepCaptionOf(feed, m_run.stepSize() < RunActions::Step::Beat);
+    if (!feed.progress().comparison) return stepCaptionOf(feed, m_run.engineSize().value_or(StepSize::Milestone));
     const QString clocks = TwinWords::clocks(feed);  // each branch has its own caption below its picture
     return clocks.isEmpty() ? TwinWords::summary(feed, TwinWords::differences(feed)) : clocks;
 }

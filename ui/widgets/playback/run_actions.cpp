@@ -72,14 +72,15 @@ void RunActions::addStepSizes() {
         QT_TRANSLATE_NOOP("Shell", "One event"),        QT_TRANSLATE_NOOP("Shell", "One packet"),
         QT_TRANSLATE_NOOP("Shell", "One changed vote"), QT_TRANSLATE_NOOP("Shell", "One phase"),
         QT_TRANSLATE_NOOP("Shell", "One commit"),       QT_TRANSLATE_NOOP("Shell", "One caption of the lesson"),
-        QT_TRANSLATE_NOOP("Shell", "One key moment")};
+        QT_TRANSLATE_NOOP("Shell", "One key moment of the view"), QT_TRANSLATE_NOOP("Shell", "One vote"),
+ QT_TRANSLATE_NOOP("Shell", "One exchange of votes"), QT_TRANSLATE_NOOP("Shell", "One election round")};
     m_shell.actions.addMenu({"speed.step", QT_TRANSLATE_NOOP("Shell", "Step size"), {"speed", 0}});
     for (int i = 0; i < std::ssize(kLabels); ++i) {
         const auto size = static_cast<Step>(i);
         m_shell.actions.add({.id = "step.size" + std::to_string(i + 1),
                              .label = kLabels[i],
-                             .keys = "Alt+" + std::to_string(i + 1),
-                             .menu = {"speed.step"},
+                             .keys = i < 9 ? "Alt+" + std::to_string(i + 1) : std::string(),
+ .menu = {"speed.step", size == Step::Milestone || size == Step::Beat ? 0 : size > Step::Milestone ? 10 : 20},
                              .isChecked = [this, size] { return m_size == size; }},
                             [this, size] { setStepSize(size); });
     }
@@ -131,8 +132,14 @@ void RunActions::setStepSize(Step size) {
 }
 
 std::optional<StepSize> RunActions::engineSize() const {
-    if (m_size == Step::Beat) return std::nullopt;
-    return m_size == Step::Milestone ? StepSize::Milestone : static_cast<StepSize>(m_size);
+    switch (m_size) {
+        case Step::Beat: return std::nullopt;
+        case Step::Milestone: return stepSizeOf(viewNamed(m_shell.mode.layout().view).value_or(ViewKind::Overview));
+        case Step::Vote: return StepSize::Vote;
+        case Step::Exchange: return StepSize::Exchange;
+        case Step::Round: return StepSize::Round;
+        default: return static_cast<StepSize>(m_size);
+    }
 }
 
 void RunActions::step(bool forward) {

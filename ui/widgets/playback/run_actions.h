@@ -25,12 +25,17 @@ public:
         Phase,
         Commit,
         Beat,
-        Milestone,
+        Milestone,  ///< and what the view is about
+        Vote,
+        Exchange,
+        Round,
     };
 
     explicit RunActions(Shell& shell);
 
     Step stepSize() const { return m_size; }
+    /// None: by captions.
+    std::optional<StepSize> engineSize() const;
     void setStepSize(Step size);
     const Pacing& pacing() const { return m_pacing; }
     void setPacing(const Pacing& pacing);
@@ -44,8 +49,6 @@ private:
     void addSteps();
     void addStepSizes();
     void addSpeeds();
-    /// None: by captions.
-    std::optional<StepSize> engineSize() const;
     void step(bool forward);
     void changeSpeed(double factor);
 

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/election/ballot_boxes.h"
+
+#include "ui/scene/stage_words.h"
+#include "ui/views/election/election_facts.h"
+#include "ui/views/election/vote_ring.h"
+
+namespace zab {
+namespace {
+
+struct BallotColumns {
+    std::vector<ServerId> voters;
+    double head = 0, pitch = 0, tally = 0;  ///< widths
+
+    QRectF cellOf(const QRectF& row, std::size_t column) const {
+        return {row.left() + head + pitch * static_cast<double>(column), row.top(), pitch * 0.9, row.height()};
+    }
+};
+
+void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box, ServerId from,
+                const QRectF& cell) {
+    const auto vote = std::ranges::find(box.votes, from, &HeardVote::from);
+    const bool isThere = vote != box.votes.end();
+    canvas.begin(keyOf("ballot", server.id.value, from.value), {HitKind::HeardLamp, server.id, from}, cell);
+    const QString candidate = isThere ? serverWord(vote->vote.leader) : QString();
+    if (canvas.hasWords())
+        canvas.describe(ViewText::tr("Vote of %1 in the ballot box of %2").arg(serverWord(from), serverWord(server.id)),
+                        isThere ? ViewText::tr("vote for %1").arg(candidate) : ViewText::tr("not heard yet"));
+    if (!isThere) return canvas.box(cell, {canvas.color(Ink::Surface), canvas.color(Ink::Line), {}}, Edge::Dashed, 0.35);
+    const bool agrees = vote->vote.leader == box.choice;
+    Tone tone = agrees ? canvas.solid(Ink::Vote, Ink::OnVote) : canvas.plain();
+    if (vote->state != ServerState::Looking) tone = canvas.tinted(Ink::Following);
+    const Event* handled = handledVote(in);
+    const bool isNew = handled && handled->actor == ActorId(server.id) && handled->peer == ActorId(from);
+    if (isNew) tone.edge = canvas.color(Ink::Text);
+    canvas.box(cell, tone, isNew ? Edge::Normal : Edge::Thin, 0.35);
+    canvas.text(cell, {candidate, shortIdWord(vote->vote.leader), {}},
+                {cell.width() < 2.4 ? TextSize::Small : TextSize::Body, agrees ? FontRole::Strong : FontRole::Body,
+                 Qt::AlignHCenter});
+}
+
+/// The count, and below it either the way to the quorum or the wait for a better vote.
+void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box,
+               const QRectF& room) {
+    const bool isLooking = server.state == ServerState::Looking;
+    const bool hasTwoLines = room.height() >= 2.2;
+    const QString count = ViewText::tr("%n votes for %1", nullptr, box.count).arg(serverWord(box.choice));
+    const SimTime left = std::max(SimTime(), server.finalizeDeadline - in.cluster.now);
+    const QString wait = ViewText::tr("waits %1 ms").arg((left.us + 999) / 1000);
+    const QString state = !isLooking          ? voteWords(server)
+                          : server.finalizing ? wait
+                                              : ViewText::tr("needs %1").arg(server.needed);
+    canvas.begin(keyOf("tally", server.id.value), {HitKind::Tally, server.id}, room);
+    canvas.describe(ViewText::tr("Count of %1").arg(serverWord(server.id)), count + QLatin1Char('\n') + state);
+    const bool hasQuorum = !isLooking || server.finalizing;
+    const QColor color = canvas.color(hasQuorum ? Ink::LeadingText : Ink::TextSoft);
+    const QString brief = ViewText::tr("%n votes", nullptr, box.count);
+    if (!hasTwoLines) {
+        canvas.text(room, {ViewText::tr("%1, %2").arg(brief, state), brief},
+                    {TextSize::Small, hasQuorum ? FontRole::Strong : FontRole::Body, Qt::AlignLeft, color});
+        return;
+    }
+    const double middle = room.height() / 2;
+    canvas.text(lineOf(room, middle - 1.15, 1.15), {count, brief}, {TextSize::Body, FontRole::Strong});
+    const QRectF second = lineOf(room, middle + 0.05, 1.1);
+    canvas.text(second, {state, {}}, {TextSize::Small, hasQuorum ? FontRole::Strong : FontRole::Body, Qt::AlignLeft, color});
+    if (!server.finalizing || server.finalizeWait.us <= 0 || room.width() < 8.5) return;
+    QRectF bar(second.left() + 6.6, second.center().y() - 0.25, room.width() - 6.6, 0.5);
+    canvas.box(bar, {canvas.color(Ink::Track), {}, {}}, Edge::Thin, 0.2);
+    bar.setWidth(bar.width() * std::min(1.0, static_cast<double>(left.us) / static_cast<double>(server.finalizeWait.us)));
+    canvas.box(bar, {canvas.color(Ink::Leading), {}, {}}, Edge::Thin, 0.2);
+}
+
+void drawBallotRow(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotColumns& columns,
+                   const QRectF& row, bool withCard) {
+    const QRectF head(row.topLeft(), QSizeF(columns.head - 0.5, row.height()));
+    if (withCard) drawServerCard(canvas, in, server, head);
+    canvas.begin(keyOf("row", server.id.value));
+    if (!withCard) canvas.userText(head, serverWord(server.id), {TextSize::Large, FontRole::Strong});
+    const std::optional<BallotBox> box = ballotBoxOf(in, server);
+    if (!box) {
+        canvas.text(row.adjusted(columns.head, 0, 0, 0), {isRunning(server) ? voteWords(server) : stateWord(server)},
+                    softType(canvas, TextSize::Body));
+        return;
+    }
+    for (std::size_t i = 0; i < columns.voters.size(); ++i)
+        drawBallot(canvas, in, server, *box, columns.voters[i], columns.cellOf(row, i));
+    drawTally(canvas, in, server, *box, row.adjusted(row.width() - columns.tally + 0.4, 0, 0, 0));
+}
+
+}  // namespace
+
+void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bool withCards) {
+    constexpr double kTop = 3.5, kLowestRow = 1.55, kFooter = 1.3;
+    drawHeading(canvas, lineOf(area, 0, kHeadingHeight), ViewText::tr("Ballot boxes"),
+                ViewText::tr("the votes each server has heard"));
+    BallotColumns columns;
+    std::vector<const ServerView*> rows;
+    for (const ServerView& server : in.cluster.servers) {
+        if (!server.observer) columns.voters.push_back(server.id);
+        if (withCards || !server.observer) rows.push_back(&server);
+    }
+    const bool isMany = columns.voters.size() > 7;
+    columns.head = withCards ? (area.width() >= 52 && !isMany ? 12.5 : 6.2) : 3;
+    columns.tally = area.width() < 46 && isMany ? 5.5 : area.width() < 36 ? 8.6 : 10;
+    columns.pitch = std::min(4.6, (area.width() - columns.head - columns.tally) / std::max<double>(1, std::ssize(columns.voters)));
+    columns.tally = std::min(13.0, area.width() - columns.head - columns.pitch * static_cast<double>(columns.voters.size()));
+    const QRectF table(area.topLeft(), QSizeF(columns.cellOf({}, columns.voters.size()).left() + columns.tally, area.height()));
+
+    double height = area.height() - kTop;
+    if (kLowestRow * static_cast<double>(rows.size()) > height) {
+        height -= kFooter;
+        const auto fitting = static_cast<std::size_t>(std::max(1.0, height / kLowestRow));
+        canvas.text(lineOf(area, area.height() - kFooter, kFooter),
+                    {ViewText::tr("%n more servers are not shown", nullptr, static_cast<int>(rows.size() - fitting))},
+                    softType(canvas));
+        std::ranges::stable_partition(rows, [](const ServerView* s) { return isRunning(*s); });
+        rows.resize(fitting);
+    }
+    const bool hasWords = columns.pitch >= 4;
+    if (!hasWords)
+        canvas.text({area.left(), area.top() + kHeadingHeight, columns.head - 0.3, 1.2}, {ViewText::tr("from"), {}},
+                    softType(canvas, TextSize::Small, Qt::AlignRight));
+    for (std::size_t i = 0; i < columns.voters.size(); ++i) {
+        const QString id = serverWord(columns.voters[i]);
+        canvas.text(columns.cellOf(lineOf(area, kHeadingHeight, 1.2), i),
+                    {hasWords ? ViewText::tr("from %1").arg(id) : id, id, shortIdWord(columns.voters[i]), {}},
+                    softType(canvas, TextSize::Small, Qt::AlignHCenter));
+    }
+    const double pitch = std::min(3.5, height / std::max<double>(1, std::ssize(rows)));
+    QRectF row = lineOf(table, kTop, pitch - (pitch > 2.8 ? 0.5 : 0.2));
+    for (const ServerView* server : rows) {
+        drawBallotRow(canvas, in, *server, columns, row, withCards);
+        row.translate(0, pitch);
+    }
+}
+
+}  // namespace zab

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/alerts.h"
+
+#include "ui/scene/stage_words.h"
+#include "ui/text/property_words.h"
+
+namespace zab {
+namespace {
+
+struct Alert {
+    HitTarget target;
+    QString text, meaning;
+};
+
+QString meaningOf(const VariantName& variant) {
+    if (variant.seal)
+        return StageText::tr("%1 Without it: %2").arg(sealSentence(*variant.seal), sealBroken(*variant.seal));
+    return variant.defect ? defectTitle(*variant.defect) : QString();
+}
+
+/// The first rule and the first violation lead, because either is misread without the other.
+std::vector<Alert> alertsOf(const ViewInput& in) {
+    std::vector<Alert> alerts;
+    alerts.reserve(in.options.variants.size());
+    for (const StageVariant& variant : in.options.variants)
+        alerts.push_back(
+            {{.kind = HitKind::Variant, .path = variant.name}, variant.word, meaningOf(variantByName(variant.name))});
+    std::vector<PropertyView> violated = in.cluster.properties;
+    std::erase_if(violated, [](const PropertyView& property) { return property.violated == kNoEvent; });
+    std::ranges::stable_sort(violated, {}, &PropertyView::violated);
+    for (const PropertyView& entry : violated) {
+        const std::optional<Property> property = propertyByName(entry.id);
+        if (!property) continue;
+        const bool isFirst = &entry == &violated.front() && !alerts.empty();
+        alerts.insert(isFirst ? alerts.begin() + 1 : alerts.end(),
+                      {{.kind = HitKind::Property, .path = entry.id},
+                       StageText::tr("violated: %1").arg(propertyName(*property)),
+                       propertySentence(*property)});
+    }
+    return alerts;
+}
+
+}  // namespace
+
+QRectF drawAlerts(Canvas& canvas, const ViewInput& in, const QRectF& area) {
+    constexpr double kHeight = 1.7, kMoreWidth = 4.6;
+    const std::vector<Alert> alerts = alertsOf(in);
+    if (alerts.empty() && !in.options.bannerBeside) return area;
+    const Type type{TextSize::Small, FontRole::Strong};
+    QRectF room = lineOf(area, 0, kHeight);
+    for (std::size_t i = 0; i < alerts.size(); ++i) {
+        Alert alert = alerts[i];
+        const double reserved = i + 1 < alerts.size() ? kMoreWidth + 0.5 : 0;
+        const bool isRest = i > 0 && canvas.widthOf(alert.text, type) + 2.5 + reserved > room.width();
+        if (isRest) {
+            QStringList hidden;
+            for (std::size_t k = i; k < alerts.size(); ++k) hidden << alerts[k].text;
+            alert.text = QStringLiteral("+%1").arg(hidden.size());
+            alert.meaning = hidden.join(QLatin1Char('\n'));
+        }
+        QRectF chip = room;
+        chip.setWidth(std::min(canvas.widthOf(alert.text, type) + 2.5, room.width() - (isRest ? 0 : reserved)));
+        const bool isViolation = alert.target.kind == HitKind::Property;
+        const Tone tone = isViolation ? canvas.solid(Ink::Down, Ink::OnDown) : canvas.tinted(Ink::Down);
+        canvas.begin(QString::fromStdString("alert " + alert.target.path), alert.target, chip);
+        canvas.describe(alert.text, alert.meaning);
+        canvas.box(chip, tone, Edge::Thin, 0.4);
+        canvas.icon({chip.left() + 1, chip.center().y()}, 1.05, isViolation ? "warning" : "seal-broken", tone.text);
+        canvas.userText(chip.adjusted(1.8, 0, -0.4, 0), alert.text, type);
+        if (isRest) break;
+        room.setLeft(chip.right() + 0.5);
+    }
+    return area.adjusted(0, kHeight + 0.5, 0, 0);
+}
+
+}  // namespace zab

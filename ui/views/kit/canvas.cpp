@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/canvas.h"
+
+#include "engine/world/command.h"
+#include "ui/scene/text_fit.h"
+
+#include <QLineF>
+
+#include <algorithm>
+#include <cmath>
+#include <ranges>
+
+namespace zab {
+namespace {
+
+double emFor(QSizeF pixels, int smallest) {
+    const double roomy = std::min(pixels.width() / 83, pixels.height() / 31);
+    const double most =
+        std::min(pixels.width() / Canvas::kSmallestArea.width(), pixels.height() / Canvas::kSmallestArea.height());
+    return std::floor(std::max(4.0, std::min(std::max<double>(roomy, smallest), most)));
+}
+
+}  // namespace
+
+QColor mixed(const QColor& from, const QColor& to, double share) {
+    const auto part = [share](int a, int b) { return static_cast<int>(std::lround(a + (b - a) * share)); };
+    return {part(from.red(), to.red()), part(from.green(), to.green()), part(from.blue(), to.blue()),
+            part(from.alpha(), to.alpha())};
+}
+
+Canvas::Canvas(const Theme& theme, QSizeF pixels, bool hasWords)
+    : m_theme(theme),
+      m_smallest(std::max(qRound(kSmallestPixels * theme.textScale()), theme.leastPixels())),
+      m_em(emFor(pixels, m_smallest)),
+      m_hasWords(hasWords) {
+    m_smallest = std::min(m_smallest, static_cast<int>(m_em));
+    m_scene.size = pixels;
+    m_scene.scale = m_em / 16;
+    begin({});
+}
+
+Tone Canvas::plain() const { return {color(Ink::Surface), color(Ink::LineStrong), color(Ink::Text)}; }
+
+Tone Canvas::tinted(Ink ink) const {
+    return {mixed(color(Ink::Surface), color(ink), m_theme.isDark() ? 0.18 : 0.14), color(ink), color(Ink::Text)};
+}
+
+Tone Canvas::solid(Ink ink, Ink text) const { return {color(ink), color(ink), color(text)}; }
+
+// --- Things ----------------------------------------------------------------------------------------------------------
+
+void Canvas::begin(const QString& key, const HitTarget& target, const QRectF& bounds) {
+    ShapeGroup& thing = m_scene.still.emplace_back();
+    thing.key = key;
+    thing.target = target;
+    thing.bounds = toPixels(bounds);
+}
+
+void Canvas::describe(const QString& name, const QString& state) {
+    if (!m_hasWords) return;
+    m_scene.still.back().name = name;
+    m_scene.still.back().state = state;
+}
+
+void Canvas::onClick(Command command) {
+    m_scene.still.back().command = std::make_shared<const Command>(std::move(command));
+}
+
+void Canvas::travels(QPointF from, QPointF to) { m_scene.still.back().route = QLineF(from * m_em, to * m_em); }
+
+void Canvas::follows(const QPolygonF& path) {
+    ShapeGroup& thing = m_scene.still.back();
+    for (const QPointF& point : path) thing.path << point * m_em;
+    thing.bounds = thing.path.boundingRect();
+}
+
+// --- Shapes ----------------------------------------------------------------------------------------------------------
+
+Shape& Canvas::add(ShapeKind kind, Edge edge) {
+    Shape& shape = m_scene.still.back().shapes.emplace_back();
+    shape.kind = kind;
+    shape.strokeWidth = m_em * (edge == Edge::Bold ? 0.25 : edge == Edge::Normal ? 0.14 : 0.095);
+    if (edge == Edge::Dashed) shape.dash = {3.5, 2.5};
+    return shape;
+}
+
+void Canvas::box(const QRectF& rect, const Tone& tone, Edge edge, double radius) {
+    Shape& shape = add(ShapeKind::Rect, edge);
+    shape.rect = toPixels(rect);
+    shape.radius = radius * m_em;
+    shape.fill = tone.fill;
+    shape.stroke = tone.edge;
+    shape.color = tone.text;
+}
+
+void Canvas::circle(QPointF center, double radius, const Tone& tone, Edge edge) {
+    box({center - QPointF(radius, radius), QSizeF(2, 2) * radius}, tone, edge, radius);
+}
+
+void Canvas::line(const QPolygonF& points, const QColor& color, Edge edge) {
+    Shape& shape = add(ShapeKind::Polyline, edge);
+    for (const QPointF& point : points) shape.points << point * m_em;
+    shape.stroke = color;
+}
+
+void Canvas::arrow(QPointF from, QPointF to, const QColor& color, Edge edge) {
+    const double length = QLineF(from, to).length(), head = edge == Edge::Bold ? 0.95 : 0.7;
+    if (length < head) return;
+    const QPointF along = (to - from) / length, across(-along.y() * head * 0.45, along.x() * head * 0.45);
+    const QPointF neck = to - along * head;
+    line({from, neck}, color, edge);
+    line({to, neck + across, neck - across}, {}, Edge::Thin);
+    m_scene.still.back().shapes.back().closed = true;
+    m_scene.still.back().shapes.back().fill = color;
+}
+
+void Canvas::icon(QPointF center, double side, const char* name, const QColor& color) {
+    Shape& shape = add(ShapeKind::Icon, Edge::Thin);
+    shape.rect = toPixels({center - QPointF(side, side) / 2, QSizeF(side, side)});
+    shape.text = QString::fromLatin1(name);
+    shape.color = color;
+}
+
+// --- Text ------------------------------------------------------------------------------------------------------------
+
+int Canvas::pixelsOf(TextSize size) const {
+    constexpr std::array kFactors{0.875, 1.0, 1.25, 1.5};
+    return std::max(m_smallest, qRound(m_em * kFactors.at(static_cast<std::size_t>(size))));
+}
+
+double Canvas::widthOf(const QString& text, const Type& type) const {
+    return textWidth(type.font, pixelsOf(type.size), text) / m_em;
+}
+
+// The label's rectangle is only as large as its letters, so that the tests can look for overlaps.
+Shape& Canvas::write(const QRectF& box, const QString& text, const Type& type) {
+    QRectF place = toPixels({0, 0, widthOf(text, type), pixelsOf(type.size) / m_em});
+    const QRectF room = toPixels(box);
+    place.moveCenter(room.center());
+    if (type.align & Qt::AlignLeft) place.moveLeft(room.left());
+    if (type.align & Qt::AlignRight) place.moveRight(room.right());
+    QColor on = color(Ink::Surface), ink = color(Ink::Text);
+    for (const Shape& under : m_scene.still.back().shapes)
+        if (under.kind == ShapeKind::Rect && under.fill.isValid() && under.rect.contains(place.center()))
+            on = under.fill, ink = under.color.isValid() ? under.color : ink;
+    Shape& label = add(ShapeKind::Label, Edge::Thin);
+    label.rect = place;
+    label.text = text;
+    label.font = type.font;
+    label.fontPixels = pixelsOf(type.size);
+    label.color = type.color.isValid() ? type.color : ink;
+    label.on = on;
+    return label;
+}
+
+double Canvas::text(const QRectF& box, std::initializer_list<QString> wordings, const Type& type) {
+    for (const QString& wording : wordings) {
+        if (wording.isEmpty()) return 0;
+        if (widthOf(wording, type) <= box.width()) return write(box, wording, type).rect.width() / m_em;
+    }
+    const double width = userText(box, *std::prev(wordings.end()), type);
+    m_scene.still.back().shapes.back().important = true;
+    return width;
+}
+
+double Canvas::userText(const QRectF& box, const QString& text, const Type& type) {
+    if (text.isEmpty()) return 0;
+    constexpr qsizetype kEnd = 200;  // no view has room for more, and measuring a megabyte would take a frame
+    const QString line = (text.size() > 2 * kEnd ? text.left(kEnd) + text.right(kEnd) : text).simplified();
+    const QString fitted = fitMiddle(type.font, pixelsOf(type.size), line, std::max(0.0, box.width()) * m_em);
+    Shape& label = write(box, fitted, type);
+    label.elided = fitted != line;
+    return label.rect.width() / m_em;
+}
+
+double Canvas::paragraph(const QRectF& box, const QString& text, const Type& type) {
+    const double pitch = 1.35 * pixelsOf(type.size) / m_em;
+    const int most = std::max(1, static_cast<int>(box.height() / pitch));
+    const WrappedText wrapped = wrapText(type.font, pixelsOf(type.size), text, box.width() * m_em, most);
+    QRectF row(box.topLeft(), QSizeF(box.width(), pitch));
+    for (const QString& words : wrapped.lines) {
+        Shape& label = write(row, words, type);
+        label.elided = label.important = wrapped.elided;
+        row.translate(0, pitch);
+    }
+    return row.top() - box.top();
+}
+
+}  // namespace zab

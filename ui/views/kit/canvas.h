@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a view draws on. All lengths are in em, the height of ordinary text, so a view grows with its window and no
+// text is ever too small: a view drops detail when it has too few em.
+#pragma once
+
+#include "ui/scene/shapes.h"
+
+#include <initializer_list>
+
+namespace zab {
+
+/// The colors of one kind of thing.
+struct Tone {
+    QColor fill, edge, text;
+};
+
+enum class TextSize : std::uint8_t {
+    Small,
+    Body,
+    Large,
+    Huge,
+};
+
+struct Type {
+    TextSize size = TextSize::Body;
+    FontRole font = FontRole::Body;  ///< Body, Strong, Mono or MonoStrong
+    Qt::Alignment align = Qt::AlignLeft;
+    QColor color = {};  ///< default: that of the last box of this thing, or ordinary text
+};
+
+enum class Edge : std::uint8_t {
+    Thin,
+    Normal,
+    Bold,  ///< the focus of the step
+    Dashed,
+};
+
+QColor mixed(const QColor& from, const QColor& to, double share);
+
+class Canvas {
+public:
+    static constexpr int kSmallestPixels = 14;
+    /// Every view has to work in this many em. In a smaller area the em shrinks below the smallest text size.
+    static constexpr QSizeF kSmallestArea{44, 19};
+
+    /// `hasWords`: things get their accessible names, which take as long to make as the picture.
+    Canvas(const Theme& theme, QSizeF pixels, bool hasWords);
+
+    /// 84 x 34 in a window of 1366x768, and about the same in larger ones.
+    QSizeF size() const { return m_scene.size / m_em; }
+    QPointF toEm(QPointF pixels) const { return pixels / m_em; }
+    bool hasWords() const { return m_hasWords; }
+
+    const QColor& color(Ink ink) const { return m_theme.color(ink); }
+    Tone plain() const;          ///< on the surface, with a gray edge
+    Tone tinted(Ink ink) const;  ///< a light fill and an edge in that color
+    Tone solid(Ink ink, Ink text) const;
+
+    /// Starts a thing; all that is drawn next belongs to it. Things with the same `key` in two scenes move from one to
+    /// the other, and a thing with a new key fades in. A thing with a target can be clicked inside `bounds`.
+    void begin(const QString& key, const HitTarget& target = {}, const QRectF& bounds = {});
+    /// For screen readers and tooltips. Check hasWords() first if the words are costly.
+    void describe(const QString& name, const QString& state = {});
+    /// A click on the thing carries out this command.
+    void onClick(Command command);
+    /// The thing comes from one point when it appears, and goes to the other when it disappears.
+    void travels(QPointF from, QPointF to);
+    /// The thing is clicked near this line.
+    void follows(const QPolygonF& path);
+
+    void box(const QRectF& rect, const Tone& tone, Edge edge = Edge::Normal, double radius = 0.55);
+    void circle(QPointF center, double radius, const Tone& tone, Edge edge = Edge::Normal);
+    void line(const QPolygonF& points, const QColor& color, Edge edge = Edge::Normal);
+    void arrow(QPointF from, QPointF to, const QColor& color, Edge edge = Edge::Normal);
+    void icon(QPointF center, double side, const char* name, const QColor& color);
+
+    /// Writes the first wording that fits the width of `box`, on one line in its vertical middle, and returns its
+    /// width. End the list with {} if the text may be left out; otherwise the tests fail when none fits.
+    double text(const QRectF& box, std::initializer_list<QString> wordings, const Type& type = {});
+    /// A path or a value, which can have any length, so its middle may be cut out.
+    double userText(const QRectF& box, const QString& text, const Type& type = {});
+    /// Up to as many lines as `box` has room for, from its top. Returns their height.
+    double paragraph(const QRectF& box, const QString& text, const Type& type = {});
+    double widthOf(const QString& text, const Type& type = {}) const;
+
+    StageScene finish() { return std::move(m_scene); }
+
+private:
+    QRectF toPixels(const QRectF& rect) const { return {rect.topLeft() * m_em, rect.size() * m_em}; }
+    int pixelsOf(TextSize size) const;
+    Shape& add(ShapeKind kind, Edge edge);
+    Shape& write(const QRectF& box, const QString& text, const Type& type);
+
+    const Theme& m_theme;
+    int m_smallest;
+    double m_em;
+    bool m_hasWords;
+    StageScene m_scene;
+};
+
+}  // namespace zab

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/marks.h"
+
+#include "engine/compare/difference.h"
+#include "ui/text/difference_words.h"
+#include "ui/views/kit/parts.h"
+
+namespace zab {
+namespace {
+
+/// The ring is a thing of its own, so that it does not change the shapes that the motion matches.
+ShapeGroup ringAround(const ShapeGroup& thing, const char* why, const QColor& color, double scale) {
+    ShapeGroup ring;
+    ring.key = thing.key.isEmpty() ? QString() : QLatin1String(why) + thing.key;
+    ring.bounds = thing.bounds;
+    Shape& shape = ring.shapes.emplace_back();
+    shape.stroke = color;
+    shape.strokeWidth = 3 * scale;
+    if (thing.path.isEmpty()) {
+        const double gap = (thing.bounds.height() > 36 * scale ? 4.5 : 2) * scale;
+        shape.rect = thing.bounds.adjusted(-gap, -gap, gap, gap);
+        shape.radius = gap + (thing.shapes.empty() ? 0 : thing.shapes.front().radius);
+    } else {
+        shape.kind = ShapeKind::Polyline;
+        shape.points = thing.path;
+    }
+    return ring;
+}
+
+/// The log entry or the value if the view draws it, and otherwise its server or client.
+ShapeGroup* thingOf(const Evidence::Spot& spot, StageScene& scene) {
+    ShapeGroup* whole = nullptr;
+    for (ShapeGroup& thing : scene.still) {
+        const HitTarget& t = thing.target;
+        if ((t.kind == HitKind::Client ? ActorId(t.client) : ActorId(t.server)) != spot.actor) continue;
+        if ((t.kind == HitKind::LogCell && t.zxid == spot.zxid) || (t.kind == HitKind::Value && t.path == spot.path))
+            return &thing;
+        if (t.kind == HitKind::Server || t.kind == HitKind::Client) whole = &thing;
+    }
+    return whole;
+}
+
+bool clientDiffers(const Differences& d, ClientId client) {
+    return std::ranges::any_of(d.entries, [client](const auto& entry) {
+        const DifferenceKey& key = entry.first;
+        return key.actor == ActorId(client) && (key.aspect <= Aspect::Cut || key.aspect == Aspect::RecipePart);
+    });
+}
+
+bool thingDiffers(const HitTarget& t, const Differences& d) {
+    switch (t.kind) {
+        case HitKind::Server: return d.has({Aspect::Role, t.server});
+        case HitKind::Client: return clientDiffers(d, t.client);
+        case HitKind::LogCell: return d.has({Aspect::LogCell, t.server, {}, t.zxid});
+        case HitKind::Proposal: return d.has({Aspect::Write, {}, {}, t.zxid});
+        case HitKind::Tally: return d.has({Aspect::Tally, t.server}) || d.has({Aspect::Vote, t.server});
+        case HitKind::Value: return d.has({Aspect::Znode, t.server, {}, {}, t.path});
+        case HitKind::Scissors: return d.has({Aspect::Cut, t.server, t.other});
+        case HitKind::Property: return d.has({Aspect::Property, {}, {}, {}, t.path});
+        default: return false;
+    }
+}
+
+void addToState(ShapeGroup& thing, const QString& words) {
+    if (!words.isEmpty()) thing.state += (thing.state.isEmpty() ? QString() : QStringLiteral("\n")) + words;
+}
+
+}  // namespace
+
+void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
+    const StageOptions& options = in.options;
+    std::vector<ShapeGroup> rings;
+    for (const Evidence::Spot& spot : options.evidence) {
+        ShapeGroup* thing = thingOf(spot, scene);
+        if (!thing) continue;
+        rings.push_back(ringAround(*thing, "evidence ", theme.color(Ink::Looking), scene.scale));
+        if (options.words) addToState(*thing, ViewText::tr("This decided the question."));
+    }
+    for (ShapeGroup& thing : scene.still) {
+        const HitTarget& t = thing.target;
+        if (t && (t == options.selected || (t == options.hovered && t.kind != HitKind::Link)))
+            rings.push_back(ringAround(thing, "selected ", theme.color(t == options.selected ? Ink::Accent : Ink::LineStrong),
+                                       scene.scale));
+        if (!options.differences) continue;
+        const bool differs = thingDiffers(t, *options.differences);
+        if (differs) rings.push_back(ringAround(thing, "differs ", theme.color(Ink::Looking), scene.scale));
+        if (!options.words) continue;
+        if (t.kind == HitKind::Server) addToState(thing, differenceLines(*options.differences, t.server));
+        else if (t.kind == HitKind::Client) addToState(thing, differenceLines(*options.differences, t.client));
+        else if (differs) addToState(thing, ViewText::tr("This differs in the other branch."));
+    }
+    std::ranges::move(rings, std::back_inserter(scene.still));
+}
+
+}  // namespace zab

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Rings that any view gets around its things: selection, the evidence for an answer, and differences between branches.
+#pragma once
+
+#include "ui/views/kit/view_input.h"
+
+namespace zab {
+
+void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme);
+
+}  // namespace zab

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/motion.h"
+
+#include "ui/views/kit/canvas.h"
+
+#include <QHash>
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+/// Until here the old messages arrive. From here on their effects appear, and the new messages leave.
+constexpr double kLanding = 0.5;
+
+double eased(double time, double from, double to) {
+    const double t = std::clamp((time - from) / (to - from), 0.0, 1.0);
+    return t * t * (3 - 2 * t);
+}
+
+QRectF rectBetween(const QRectF& a, const QRectF& b, double t) {
+    return {a.topLeft() + (b.topLeft() - a.topLeft()) * t, a.size() + (b.size() - a.size()) * t};
+}
+
+void moveThing(ShapeGroup& thing, QPointF by) {
+    thing.bounds.translate(by);
+    thing.path.translate(by);
+    for (Shape& shape : thing.shapes) {
+        shape.rect.translate(by);
+        shape.points.translate(by);
+    }
+}
+
+bool hasSameShapes(const ShapeGroup& a, const ShapeGroup& b) {
+    return std::ranges::equal(a.shapes, b.shapes, [](const Shape& x, const Shape& y) {
+        return x.kind == y.kind && x.points.size() == y.points.size();
+    });
+}
+
+/// Colors change with the words, because text on a half-changed fill can be unreadable.
+ShapeGroup thingBetween(const ShapeGroup& before, const ShapeGroup& after, double time) {
+    const double t = eased(time, 0, 1);
+    const bool hasLanded = time >= kLanding;
+    ShapeGroup thing = hasLanded ? after : before;
+    if (!hasSameShapes(before, after)) {
+        moveThing(thing, (after.bounds.topLeft() - before.bounds.topLeft()) * (hasLanded ? t - 1 : t));
+        return thing;
+    }
+    thing.bounds = rectBetween(before.bounds, after.bounds, t);
+    for (std::size_t i = 0; i < thing.shapes.size(); ++i) {
+        const Shape &a = before.shapes[i], &b = after.shapes[i];
+        Shape& shape = thing.shapes[i];
+        if (shape.kind == ShapeKind::Rect || (shape.kind == ShapeKind::Label && a.text == b.text))
+            shape.rect = rectBetween(a.rect, b.rect, t);
+        else shape.rect.translate((after.bounds.topLeft() - before.bounds.topLeft()) * (hasLanded ? t - 1 : t));
+        for (qsizetype k = 0; k < shape.points.size(); ++k)
+            shape.points[k] = a.points[k] + (b.points[k] - a.points[k]) * t;
+    }
+    return thing;
+}
+
+/// `absence` goes from 0, in its place, to 1, at `end` and invisible.
+ShapeGroup partlyAbsent(ShapeGroup thing, QPointF end, double absence) {
+    const bool travels = !thing.route.isNull();
+    if (travels) moveThing(thing, (end - thing.bounds.center()) * absence);
+    thing.opacity = 1 - (travels ? eased(absence, 0.75, 1) : absence);
+    return thing;
+}
+
+QHash<QString, const ShapeGroup*> thingsByKey(const StageScene& scene) {
+    QHash<QString, const ShapeGroup*> things;
+    for (const ShapeGroup& thing : scene.still)
+        if (!thing.key.isEmpty()) things.insert(thing.key, &thing);
+    return things;
+}
+
+}  // namespace
+
+StageScene sceneBetween(const StageScene& before, const StageScene& after, double time) {
+    if (time <= 0) return before;
+    if (time >= 1) return after;
+    // The scene of this half gives the order, and the things without a key.
+    const bool hasLanded = time >= kLanding;
+    const StageScene& shown = hasLanded ? after : before;
+    const QHash<QString, const ShapeGroup*> others = thingsByKey(hasLanded ? before : after);
+    StageScene scene;
+    scene.size = after.size;
+    scene.scale = after.scale;
+    scene.still.reserve(shown.still.size());
+    for (const ShapeGroup& thing : shown.still) {
+        const ShapeGroup* other = others.value(thing.key);
+        if (thing.key.isEmpty()) scene.still.push_back(thing);
+        else if (other) scene.still.push_back(thingBetween(hasLanded ? *other : thing, hasLanded ? thing : *other, time));
+        else if (hasLanded) scene.still.push_back(partlyAbsent(thing, thing.route.p1(), 1 - eased(time, kLanding, 1)));
+        else scene.still.push_back(partlyAbsent(thing, thing.route.p2(), eased(time, 0, kLanding)));
+    }
+    return scene;
+}
+
+}  // namespace zab

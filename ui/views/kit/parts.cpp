@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/kit/parts.h"
+
+#include "engine/wire/codes.h"
+#include "engine/world/command.h"
+#include "ui/scene/stage_words.h"
+
+#include <cmath>
+
+namespace zab {
+namespace {
+
+constexpr double kCardMargin = 0.7;
+
+void drawPower(Canvas& canvas, const HitTarget& target, QPointF center, bool isOn, const QString& name,
+               Command command) {
+    const QRectF bounds(center - QPointF(1, 1) * kButtonRadius, QSizeF(2, 2) * kButtonRadius);
+    canvas.begin(keyOf("power", target.server.value, target.client.value), target, bounds);
+    canvas.describe(name);
+    canvas.onClick(std::move(command));
+    const Tone tone = isOn ? canvas.plain() : canvas.solid(Ink::Text, Ink::Surface);
+    canvas.circle(center, kButtonRadius, tone, Edge::Thin);
+    canvas.icon(center, 1.1, "power", tone.text);
+}
+
+/// The first line of a card, without the room of its power button.
+QRectF headOf(const QRectF& card, bool hasPower) {
+    const double height = card.height() < 3.4 ? card.height() : card.height() < 4.4 ? 2.1 : 2.5;
+    const QRectF head = lineOf(card, 0, height, card.width() < 8 ? 0.45 : kCardMargin);
+    return hasPower ? head.adjusted(0, 0, -2 * kButtonRadius, 0) : head;
+}
+
+QPointF powerCenterOf(const QRectF& card, const QRectF& head) {
+    return {card.right() - kButtonRadius - 0.35, head.center().y() + (card.height() < 3.4 ? 0 : 0.1)};
+}
+
+QRectF roomBelow(const QRectF& card, double top) {
+    return {card.left() + kCardMargin, top, card.width() - 2 * kCardMargin, std::max(0.0, card.bottom() - 0.4 - top)};
+}
+
+/// The id in the largest size that fits.
+double drawId(Canvas& canvas, const QRectF& head, const QString& id) {
+    Type type{TextSize::Large, FontRole::Strong};
+    if (head.height() < 2 || canvas.widthOf(id, type) > head.width()) type.size = TextSize::Body;
+    return canvas.userText(head, id, type);
+}
+
+}  // namespace
+
+QString keyOf(const char* kind, std::int64_t a, std::int64_t b) {
+    return QLatin1String(kind) + QLatin1Char(' ') + QString::number(a) + QLatin1Char(' ') + QString::number(b);
+}
+
+QRectF lineOf(const QRectF& area, double top, double height, double margin) {
+    return {area.left() + margin, area.top() + top, area.width() - 2 * margin, height};
+}
+
+Type softType(const Canvas& canvas, TextSize size, Qt::Alignment align) {
+    return {size, FontRole::Body, align, canvas.color(Ink::TextSoft)};
+}
+
+bool isRunning(const ServerView& server) { return server.life == ServerLife::Up || server.life == ServerLife::Frozen; }
+
+Tone toneOf(const Canvas& canvas, const ServerView& server) {
+    return canvas.tinted(Theme::serverInk(server.life, server.state));
+}
+
+Tone toneOf(const Canvas& canvas, const ClientView& client) {
+    if (!client.alive || client.expired || client.frozen || client.cut) return canvas.tinted(Ink::Down);
+    return {canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
+}
+
+Tone toneOf(const Canvas& canvas, MessageType type) {
+    const Ink ink = Theme::packetInk(type);
+    Tone tone = canvas.solid(ink, Theme::textInkOn(ink));
+    if (ink == Ink::Client || ink == Ink::Ping) tone.edge = tone.text;
+    return tone;
+}
+
+QString writeWord(const LogCell& entry) {
+    if (entry.op == OpCode::CreateSession) return ViewText::tr("new session");
+    if (entry.op == OpCode::CloseSession) return ViewText::tr("close session");
+    if (entry.op == OpCode::None || entry.op == OpCode::Error) return ViewText::tr("failed write");
+    return QString::fromStdString(std::string(opName(entry.op)) + (entry.path.empty() ? "" : " ") + entry.path);
+}
+
+void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark) {
+    canvas.begin({});
+    Type type{TextSize::Large, FontRole::Strong};
+    if (canvas.widthOf(title, type) > line.width()) type.size = TextSize::Body;
+    const double used = canvas.text(line, {title}, type);
+    canvas.text(line.adjusted(used + 0.8, 0.15, 0, 0), {remark, {}}, softType(canvas, TextSize::Body));
+}
+
+// --- Servers and clients ---------------------------------------------------------------------------------------------
+
+void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card,
+                    const CardContent& drawContent) {
+    const bool hasPower = in.options.powerButtons && card.width() >= 4.6 && card.height() >= 1.8;
+    const QString id = serverWord(server.id), state = stateWord(server);
+    canvas.begin(keyOf("server", server.id.value), {HitKind::Server, server.id}, card);
+    if (canvas.hasWords()) canvas.describe(ViewText::tr("Server %1").arg(id), serverStateSentence(server));
+    canvas.box(card, toneOf(canvas, server), in.isFocus(server.id) ? Edge::Bold : Edge::Normal);
+    const QRectF head = headOf(card, hasPower);
+    QRectF rest = head.adjusted(drawId(canvas, head, id) + 0.4, 0.1, 0, 0);
+    if (isRunning(server) && server.state == ServerState::Leading && rest.width() >= 1.2) {
+        canvas.icon({rest.left() + 0.6, head.center().y()}, 1.3, "crown", canvas.color(Ink::LeadingText));
+        rest.setLeft(rest.left() + 1.6);
+    }
+    const Type stateType{TextSize::Small, FontRole::Strong};
+    double top = head.bottom();
+    if (canvas.widthOf(QStringLiteral("FOLLOWING"), stateType) + 2.2 > head.width() && card.height() >= 3.4) {
+        rest = lineOf(card, top - card.top() - 0.1, 1.1, head.left() - card.left());
+        top = rest.bottom() + 0.2;
+    }
+    canvas.text(rest, {state, {}}, stateType);
+    if (drawContent) drawContent(roomBelow(card, top));
+    if (!hasPower) return;
+    const bool isOn = isRunning(server);
+    drawPower(canvas, {HitKind::Power, server.id}, powerCenterOf(card, head), isOn,
+              (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(id),
+              isOn ? Command(CrashServer{server.id}) : Command(StartServers{{server.id}}));
+}
+
+double drawServerStrip(Canvas& canvas, const ViewInput& in, const QRectF& line) {
+    const auto count = static_cast<double>(in.cluster.servers.size());
+    const double pitch = std::min(in.options.powerButtons ? 7.0 : 5.2, line.width() / std::max(1.0, count));
+    if (pitch < 3.4) return line.right();
+    QRectF card(line.right() - pitch * count + 0.4, line.top(), pitch - 0.4, line.height());
+    const double left = card.left();
+    for (const ServerView& server : in.cluster.servers) {
+        drawServerCard(canvas, in, server, card);
+        card.translate(pitch, 0);
+    }
+    return left;
+}
+
+void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& card,
+                    const QString& state, const CardContent& drawContent) {
+    const bool hasPower = in.options.powerButtons && card.width() >= 6 && !isRealClient(client.id);
+    const QString id = clientWord(client.id);
+    canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
+    if (canvas.hasWords()) canvas.describe(ViewText::tr("Client %1").arg(id), clientStateSentence(client));
+    canvas.box(card, toneOf(canvas, client), in.isFocus(client.id) ? Edge::Bold : Edge::Normal);
+    const QRectF head = headOf(card, hasPower);
+    const double used = drawId(canvas, head, id);
+    canvas.text(head.adjusted(used + 0.5, 0.1, 0, 0), {state, {}}, {TextSize::Small, FontRole::Strong});
+    if (drawContent) drawContent(roomBelow(card, head.bottom()));
+    if (!hasPower) return;
+    const bool isOn = client.alive && !client.expired;
+    drawPower(canvas, {.kind = HitKind::Power, .client = client.id}, powerCenterOf(card, head), isOn,
+              (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(id),
+              isOn ? Command(CrashClient{client.id}) : Command(ConnectClient{client.id, {}, {}}));
+}
+
+void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const QString& key, const QString& label,
+                Command command, bool isMain) {
+    if (!in.options.powerButtons) return;
+    canvas.begin(key, {.kind = HitKind::Button, .path = key.toStdString()}, rect);
+    canvas.describe(label);
+    canvas.onClick(std::move(command));
+    canvas.box(rect, isMain ? canvas.solid(Ink::Text, Ink::Surface) : canvas.plain(), Edge::Thin, 0.45);
+    canvas.text(rect.adjusted(0.2, 0, -0.2, 0), {label}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+}
+
+// --- Links and messages ----------------------------------------------------------------------------------------------
+
+const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b) {
+    const auto found = std::ranges::find_if(
+        cluster.links, [&](const LinkView& link) { return link.a == std::min(a, b) && link.b == std::max(a, b); });
+    return found == cluster.links.end() ? nullptr : &*found;
+}
+
+void beginLink(Canvas& canvas, const LinkView& link, const QPolygonF& path) {
+    canvas.begin(keyOf("link", link.a.value, link.b.value), {HitKind::Link, link.a, link.b});
+    canvas.follows(path);
+    if (canvas.hasWords())
+        canvas.describe(ViewText::tr("Link between %1 and %2").arg(serverWord(link.a), serverWord(link.b)),
+                        linkStateSentence(link));
+}
+
+void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPointF center) {
+    const bool isCut = link.cutAB || link.cutBA;
+    const HitTarget target{HitKind::Scissors, link.a, link.b}, &hovered = in.options.hovered;
+    const bool isPointedAt = hovered == target || hovered == HitTarget{HitKind::Link, link.a, link.b};
+    if (!isCut && !(in.options.powerButtons && isPointedAt)) return;
+    canvas.begin(keyOf("scissors", link.a.value, link.b.value), target,
+                 {center - QPointF(1, 1) * kButtonRadius, QSizeF(2, 2) * kButtonRadius});
+    canvas.describe((isCut ? ViewText::tr("Heal the link between %1 and %2")
+                           : ViewText::tr("Cut the link between %1 and %2"))
+                        .arg(serverWord(link.a), serverWord(link.b)));
+    canvas.onClick(isCut ? Command(HealLink{link.a, link.b}) : Command(CutLink{link.a, link.b}));
+    Tone tone = canvas.plain();
+    if (isCut) tone.edge = tone.text = canvas.color(Ink::DownText);
+    canvas.circle(center, kButtonRadius, tone);
+    canvas.icon(center, 1.1, "scissors", tone.text);
+}
+
+void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds) {
+    canvas.begin(keyOf("message", static_cast<std::int64_t>(packet.sequence)),
+                 {.kind = HitKind::Packet, .sequence = packet.sequence, .event = packet.event}, bounds);
+    if (canvas.hasWords()) canvas.describe(packetName(packet), packetState(packet, in.cluster.now));
+}
+
+bool isPing(const PacketView& packet) {
+    return packet.type == MessageType::Ping || packet.type == MessageType::ClientPing || packet.xid == kPingXid;
+}
+
+// --- Log entries -----------------------------------------------------------------------------------------------------
+
+Tone toneOf(const Canvas& canvas, LogLook look, Ink ink) {
+    if (look == LogLook::Applied) return canvas.solid(ink, Theme::textInkOn(ink));
+    Tone tone = canvas.tinted(ink);
+    if (look < LogLook::Fsynced) tone.fill = canvas.color(Ink::Surface);
+    return tone;
+}
+
+Edge edgeOf(LogLook look) { return look < LogLook::Fsynced ? Edge::Dashed : Edge::Thin; }
+
+void drawLogLegend(Canvas& canvas, const QRectF& line) {
+    const std::array entries{std::pair(LogLook::Applied, ViewText::tr("applied")),
+                             std::pair(LogLook::Fsynced, ViewText::tr("on disk")),
+                             std::pair(LogLook::Appended, ViewText::tr("writing"))};
+    const Type type = softType(canvas);
+    double width = -1;
+    for (const auto& entry : entries) width += canvas.widthOf(entry.second, type) + 2.4;
+    if (width > line.width()) return;
+    canvas.begin({});
+    double x = line.right() - width;
+    for (const auto& [look, word] : entries) {
+        canvas.box({x, line.center().y() - 0.5, 1, 1}, toneOf(canvas, look), edgeOf(look), 0.2);
+        x += canvas.text({x + 1.4, line.top(), width, line.height()}, {word}, type) + 2.4;
+    }
+}
+
+}  // namespace zab

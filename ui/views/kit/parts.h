@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What several views draw, so that a server, a client or a log entry looks and acts the same in all of them.
+#pragma once
+
+#include "ui/views/kit/canvas.h"
+#include "ui/views/kit/view_input.h"
+
+#include <QCoreApplication>
+
+namespace zab {
+
+/// The translation context of all views.
+struct ViewText {
+    Q_DECLARE_TR_FUNCTIONS(View)
+};
+
+inline constexpr double kHeadingHeight = 2.2, kButtonRadius = 0.85;
+
+/// A key for Canvas::begin().
+QString keyOf(const char* kind, std::int64_t a = 0, std::int64_t b = 0);
+/// The line of `area` that starts `top` em below its top, less a margin on both sides.
+QRectF lineOf(const QRectF& area, double top, double height, double margin = 0);
+Type softType(const Canvas& canvas, TextSize size = TextSize::Small, Qt::Alignment align = Qt::AlignLeft);
+
+bool isRunning(const ServerView& server);
+Tone toneOf(const Canvas& canvas, const ServerView& server);
+Tone toneOf(const Canvas& canvas, const ClientView& client);
+Tone toneOf(const Canvas& canvas, MessageType type);
+/// "create /a", "new session".
+QString writeWord(const LogCell& entry);
+
+/// A bold title and, if there is room, a remark after it.
+void drawHeading(Canvas& canvas, const QRectF& line, const QString& title, const QString& remark = {});
+
+/// Draws the frame of a server with its id, state and power button, and returns the room below them. A card under 11 em
+/// wide puts the state on a second line, if it is at least 3.4 em high. `drawContent` adds to the same thing.
+using CardContent = std::function<void(const QRectF& room)>;
+void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card,
+                    const CardContent& drawContent = {});
+/// Small cards of all servers, from the right end of `line`, for views that are not about servers. Returns the x of
+/// their left end.
+double drawServerStrip(Canvas& canvas, const ViewInput& in, const QRectF& line);
+/// The same for a client: id, `state` after it, and a power button if the card is at least 6 em wide.
+void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& card,
+                    const QString& state, const CardContent& drawContent = {});
+/// A button that carries out a command. Pictures for files have no buttons.
+void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const QString& key, const QString& label,
+                Command command, bool isMain = false);
+/// Starts the thing for a link, which is clicked near `path`.
+void beginLink(Canvas& canvas, const LinkView& link, const QPolygonF& path);
+/// Scissors that cut a link, shown while the pointer is on the link; or, always, the mark of a cut link, which heals it.
+void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPointF center);
+/// nullptr if there is none.
+const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b);
+
+/// Starts the thing for a message, with its menu and its accessible name.
+void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds);
+bool isPing(const PacketView& packet);
+
+/// Filled: applied. Tinted: on disk. Dashed: being written.
+Tone toneOf(const Canvas& canvas, LogLook look, Ink ink = Ink::LogCell);
+Edge edgeOf(LogLook look);
+/// Explains these three from the right end of `line`.
+void drawLogLegend(Canvas& canvas, const QRectF& line);
+
+}  // namespace zab

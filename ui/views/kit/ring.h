@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Cards of servers around the edge of an area, and the straight ways between them.
+#pragma once
+
+#include "engine/lab/cluster_view.h"
+
+#include <QLineF>
+#include <QRectF>
+
+#include <map>
+
+namespace zab {
+
+class Ring {
+public:
+    /// Clockwise from the top. The cards reach the edges of the area.
+    Ring(const std::vector<ServerId>& servers, const QRectF& area, QSizeF card);
+    explicit Ring(std::map<ServerId, QRectF> cards) : m_cards(std::move(cards)) {}
+
+    const std::map<ServerId, QRectF>& cards() const { return m_cards; }
+    QRectF cardOf(ServerId server) const;
+    QPointF center() const;
+    bool touchesCard(const QRectF& rect) const;
+    /// From edge to edge. Null if it would pass behind another card.
+    QLineF wayBetween(ServerId from, ServerId to) const;
+
+private:
+    std::map<ServerId, QRectF> m_cards;
+};
+
+bool lineCrosses(const QLineF& line, const QRectF& rect);
+/// How far a message has come, from 0 to 1.
+double shareOfWay(const PacketView& packet, SimTime now);
+
+}  // namespace zab

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// All that a view may look at. A view is a pure function from this to shapes.
+#pragma once
+
+#include "engine/lab/cluster_view.h"
+#include "engine/trace/trace.h"
+#include "ui/scene/stage_options.h"
+
+#include <algorithm>
+
+namespace zab {
+
+struct ViewInput {
+    const ClusterView& cluster;
+    const Trace& trace;  ///< up to the same moment
+    const StageOptions& options;
+    const Event* focus = nullptr;  ///< what the caption is about; see focusOf()
+
+    /// nullptr if there is none.
+    const ServerView* server(ServerId id) const {
+        const auto found = std::ranges::find(cluster.servers, id, &ServerView::id);
+        return found == cluster.servers.end() ? nullptr : &*found;
+    }
+    bool isFocus(ActorId actor) const { return focus && focus->actor == actor; }
+    /// Views look back no further than this, so that a frame costs the same however long the run is.
+    EventId oldestEvent() const { return std::max<EventId>(trace.firstKept(), trace.size() - 4096); }
+};
+
+}  // namespace zab

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/writes/ack_counters.h"
+
+#include "ui/scene/stage_words.h"
+#include "ui/views/writes/writes_facts.h"
+
+namespace zab {
+namespace {
+
+constexpr double kCounterHeight = 5.9, kCounterGap = 0.5;
+
+bool isAboutProposal(const Event* e, Zxid zxid) {
+    return e && Zxid{e->args[0]} == zxid &&
+           (e->kind == EventKind::ProposalMade || e->kind == EventKind::AckCounted || e->kind == EventKind::Committed);
+}
+
+/// During a reconfig, both server lists need their quorum.
+QString ackCountWords(const ProposalView& proposal) {
+    if (proposal.lists.size() == 2)
+        return ViewText::tr("old %1/%2, new %3/%4", "ACKs of ACKs needed, in the old and the new server list")
+            .arg(proposal.lists[0].first)
+            .arg(proposal.lists[0].second)
+            .arg(proposal.lists[1].first)
+            .arg(proposal.lists[1].second);
+    return ViewText::tr("%n ACKs", nullptr, static_cast<int>(proposal.acks.size()));
+}
+
+/// One lamp for each voter. The leader's own ACK counts too.
+void drawAckLamps(Canvas& canvas, const ServerView& leader, const ProposalView& proposal, const QRectF& line) {
+    const double pitch = std::min(2.7, line.width() / std::max<double>(1, std::ssize(leader.counts)));
+    const double radius = std::min(line.height(), pitch - 0.15) / 2;
+    QPointF center(line.left() + radius, line.center().y());
+    for (const ServerId voter : leader.counts) {
+        const bool hasAcked = std::ranges::count(proposal.acks, voter) > 0;
+        const QRectF bounds(center - QPointF(radius, radius), QSizeF(2, 2) * radius);
+        canvas.begin(keyOf("ack", proposal.zxid.value, voter.value),
+                     {.kind = HitKind::AckLamp,
+                      .server = leader.id,
+                      .other = voter,
+                      .zxid = proposal.zxid,
+                      .event = proposal.reason},
+                     bounds);
+        if (canvas.hasWords())
+            canvas.describe(ViewText::tr("ACK %1 from %2").arg(zxidWord(proposal.zxid), serverWord(voter)),
+                            hasAcked ? ViewText::tr("counted") : ViewText::tr("not counted"));
+        canvas.circle(center, radius, hasAcked ? canvas.solid(Ink::Ack, Ink::OnAck) : canvas.plain(),
+                      hasAcked ? Edge::Thin : Edge::Dashed);
+        canvas.text(bounds.adjusted(0.1, 0, -0.1, 0), {serverWord(voter), shortIdWord(voter), {}},
+                    {TextSize::Small, hasAcked ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter});
+        center.rx() += pitch;
+    }
+}
+
+void drawCounter(Canvas& canvas, const ViewInput& in, const ServerView& leader, const AckCounter& counter,
+                 const QRectF& box) {
+    const ProposalView& proposal = counter.proposal;
+    const QString zxid = zxidWord(proposal.zxid), count = ackCountWords(proposal);
+    const QString state = counter.isCommitted ? ViewText::tr("committed") : ViewText::tr("waiting");
+    canvas.begin(keyOf("proposal", proposal.zxid.value),
+                 {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason}, box);
+    canvas.describe(ViewText::tr("Proposal %1").arg(zxid), count + QLatin1Char('\n') + state);
+    Tone tone = canvas.plain();
+    const bool isFocus = in.isFocus(leader.id) && isAboutProposal(in.focus, proposal.zxid);
+    if (isFocus) tone.edge = canvas.color(Ink::Leading);
+    canvas.box(box, tone, isFocus ? Edge::Bold : Edge::Thin, 0.45);
+
+    const QRectF top = lineOf(box, 0.25, 1.6, 0.6), bottom = lineOf(box, 4.2, 1.5, 0.6);
+    const double used = canvas.userText(top, zxid, {TextSize::Large, FontRole::MonoStrong});
+    const auto entry = std::ranges::find(leader.log, proposal.zxid, &LogCell::zxid);
+    if (entry != leader.log.end() && top.width() - used > 4)
+        canvas.userText(top.adjusted(used + 0.7, 0, 0, 0), writeWord(*entry), {TextSize::Body, FontRole::Mono});
+    const Type verdict{TextSize::Body, FontRole::Strong, Qt::AlignRight,
+                       canvas.color(counter.isCommitted ? Ink::LeadingText : Ink::LookingText)};
+    const double taken = canvas.text(bottom, {state}, verdict);
+    const QString full = ViewText::tr("%1, %2 needed").arg(count).arg(proposal.needed);
+    canvas.text(bottom.adjusted(0, 0, -taken - 0.4, 0), {proposal.lists.empty() ? full : count, count, {}},
+                {TextSize::Body, FontRole::Strong});
+    drawAckLamps(canvas, leader, proposal, lineOf(box, 1.95, 2.15, 0.6));
+}
+
+}  // namespace
+
+void drawAckCounters(Canvas& canvas, const ViewInput& in, const ServerView& leader, const QRectF& area) {
+    constexpr double kTitle = 1.8;
+    const auto room = static_cast<std::size_t>(
+        std::max(0.0, (area.height() - kTitle + kCounterGap) / (kCounterHeight + kCounterGap)));
+    const std::vector<AckCounter> counters = ackCounters(in, leader, room);
+    const auto hidden = static_cast<int>(std::ssize(leader.outstanding) -
+                                         std::ranges::count(counters, false, &AckCounter::isCommitted));
+    const QString more = ViewText::tr("more are waiting");
+    const QString rule = ViewText::tr("a commit needs %1 of %2").arg(leader.needed).arg(leader.voters);
+    canvas.begin(keyOf("acks"));
+    const QRectF title = lineOf(area, 0, kTitle - 0.3);
+    const double used = canvas.text(title, {ViewText::tr("ACKs")}, {TextSize::Body, FontRole::Strong});
+    canvas.text(title.adjusted(used + 0.5, 0, 0, 0), {hidden > 0 ? more : rule, {}}, softType(canvas));
+    QRectF box = lineOf(area, kTitle, kCounterHeight);
+    for (const AckCounter& counter : counters) {
+        drawCounter(canvas, in, leader, counter, box);
+        box.translate(0, kCounterHeight + kCounterGap);
+    }
+}
+
+}  // namespace zab

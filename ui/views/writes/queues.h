@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The two directions of the connection between the leader and one learner.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+
+namespace zab {
+
+/// The FIFO queue, and below it what comes back. `area` reaches from the leader's card to the learner's.
+void drawQueues(Canvas& canvas, const ViewInput& in, const ServerView& leader, const ServerView& learner,
+                const QRectF& area);
+
+}  // namespace zab
