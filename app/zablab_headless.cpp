@@ -135,7 +135,8 @@ std::optional<std::vector<ClientId>> parseClients(const QString& text) {
 void showWindow(MainWindow& window, const PictureOptions& options) {
     for (const ClientId client : options.opened) window.part<TwinStages>().stage().openClient(client);
     window.show();
-    window.shell().show(options.panel.toStdString());
+    if (!options.opened.empty()) window.shell().show("tree");
+    for (const QString& id : {options.panel, options.view}) window.shell().show(id.toStdString());
     window.shell().mode.set(&WindowState::presents, options.projector);
 }
 

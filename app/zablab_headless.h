@@ -22,6 +22,7 @@ struct PictureOptions {
     bool projector = false;
     std::vector<ClientId> opened;   ///< clients whose cards are open
     QString panel;                  ///< to be brought to the front; empty: none
+    QString view;                   ///< empty: the run chooses
 };
 
 /// "1920x1080"; empty if it is no size a window can have (200 to 8192 each way).

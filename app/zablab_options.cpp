@@ -3,6 +3,7 @@
 
 #include "app/bench_figures.h"
 #include "ui/text/language.h"
+#include "engine/lab/view_kind.h"
 
 #include <QCommandLineParser>
 #include <QSettings>
@@ -49,8 +50,9 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOption({QStringLiteral("size"), Text::tr("Size of the window for pictures, such as 1920x1080."), QStringLiteral("WxH"), QStringLiteral("1920x1080")});
     parser.addOption({QStringLiteral("at"), Text::tr("Open, or picture, after that many steps of the run; 'violation': where the first property is violated."), QStringLiteral("STEP"), QStringLiteral("0")});
     parser.addOption({QStringLiteral("beat"), Text::tr("Picture after that many texts of the lesson."), QStringLiteral("BEAT"), QStringLiteral("0")});
-    parser.addOption({QStringLiteral("open"), Text::tr("Open the cards of these clients, such as C1,C2."), QStringLiteral("CLIENTS")});
-    parser.addOption({QStringLiteral("panel"), Text::tr("Show this view (overview, tree, recipe, cap) or panel (details, timeline, event, console, plot, property, future)."), QStringLiteral("PANEL")});
+    parser.addOption({QStringLiteral("open"), Text::tr("Show the threads of these clients in the Tree view, such as C1,C2."), QStringLiteral("CLIENTS")});
+    parser.addOption({QStringLiteral("view"), Text::tr("Show this view: overview, election, writes, logs, tree, locks or cap."), QStringLiteral("VIEW")});
+    parser.addOption({QStringLiteral("panel"), Text::tr("Open this panel: details, timeline, event, console, plot, property, future, znodes, recipes or registries."), QStringLiteral("PANEL")});
     parser.addOption({QStringLiteral("projector"), Text::tr("Start presenting.")});
     parser.addOption({QStringLiteral("check-display"), Text::tr("Only look whether a window can be opened here: exit code 0 if so, else 2.")});
     parser.addOption({QStringLiteral("bench"), Text::tr("Measure the window in a run of that many events and print JSON, as 'zab bench ui' does."), QStringLiteral("EVENTS")});
@@ -68,8 +70,10 @@ QString problemOf(const QCommandLineParser& parser) {
     if (const QString clients = parser.value(QStringLiteral("open")); !parseClients(clients))
         return Text::tr("--open takes clients such as C1,C2, not '%1'.").arg(clients);
     const QString panel = parser.value(QStringLiteral("panel"));
-    if (!panel.isEmpty() && !QStringLiteral("overview tree recipe cap details timeline event console plot property future").split(QLatin1Char(' ')).contains(panel))
-        return Text::tr("--panel takes overview, tree, recipe, cap, details, timeline, event, console, plot, property or future, not '%1'.").arg(panel);
+    if (!panel.isEmpty() && !QStringLiteral("overview tree recipe cap details timeline event console plot property future znodes recipes registries").split(QLatin1Char(' ')).contains(panel))
+        return Text::tr("--panel takes details, timeline, event, console, plot, property, future, znodes, recipes or registries, not '%1'.").arg(panel);
+    if (const QString view = parser.value(QStringLiteral("view")); parser.isSet(QStringLiteral("view")) && !viewNamed(view.toStdString()))
+        return Text::tr("--view takes overview, election, writes, logs, tree, locks or cap, not '%1'.").arg(view);
     for (const char* name : {"at", "beat"}) {
         bool number = false;
         const QString value = parser.value(QString::fromLatin1(name));
@@ -123,7 +127,7 @@ std::optional<int> readOptions(const QStringList& arguments, Options& options) {
     options.bench = parser.value(QStringLiteral("bench")).toInt();
     options.pictures = {*parsePictureSize(parser.value(QStringLiteral("size"))), parser.value(QStringLiteral("at")) == kViolation ? PictureOptions::kViolation : parser.value(QStringLiteral("at")).toLongLong(),
                         parser.value(QStringLiteral("beat")).toInt(), parser.isSet(QStringLiteral("projector")), *parseClients(parser.value(QStringLiteral("open"))),
-                        parser.value(QStringLiteral("panel"))};
+                        parser.value(QStringLiteral("panel")), parser.value(QStringLiteral("view"))};
     return std::nullopt;
 }
 

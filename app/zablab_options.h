@@ -21,7 +21,7 @@ struct Options {
 
     /// Nothing on the command line is about a run.
     bool opensHome() const {
-        return file.isEmpty() && pictures.step == 0 && pictures.beat == 0 && !pictures.projector && pictures.opened.empty() && pictures.panel.isEmpty();
+        return file.isEmpty() && pictures.step == 0 && pictures.beat == 0 && !pictures.projector && pictures.opened.empty() && pictures.panel.isEmpty() && pictures.view.isEmpty();
     }
     /// No display is needed.
     bool wantsPictures() const { return bench || !headless.isEmpty() || !screenshot.isEmpty(); }

@@ -128,7 +128,7 @@ private:
             picture = timelinePicture(m_reel->goTo(m_reel->whole().to), stills.front(), stills.back(), m_look);
         else
             picture = stills.size() > 1 ? stripPicture(stills, m_look)
-                                        : stagePicture(stills.front(), m_look, stills.front().view->now);
+                                        : stagePicture(stills.front(), m_look);
         if (m_words.format == QLatin1String("svg")) return svgOf(picture);
         if (m_words.format == QLatin1String("pdf")) return pdfOf(picture);
         if (picture.size.width() * picture.size.height() * m_words.scale * m_words.scale > kMostPixels)
@@ -145,6 +145,7 @@ private:
         const bool isSmall = !m_words.timeline && (m_places.size() > 1 || !m_words.isPicture());
         m_look.theme = m_words.dark ? Theme::dark(m_words.projector) : Theme::light(m_words.projector);
         m_look.size = m_words.size.value_or(isSmall ? QSize(960, 540) : QSize(1280, 720));
+        m_look.kind = m_words.view;
         m_look.screenHeight = m_words.screenHeight > 0 ? m_words.screenHeight : m_look.size.height();
         if (m_look.view && isSmall) m_look.view->selection = {};  // it is of one moment
         if (m_words.isPicture()) return picture();

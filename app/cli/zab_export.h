@@ -6,6 +6,7 @@
 #include <QStringList>
 
 #include <optional>
+#include "engine/lab/view_kind.h"
 
 namespace zab {
 
@@ -19,6 +20,7 @@ struct ExportWords {
     std::optional<QString> branch;
     QString language;
     std::optional<QSize> size;
+    std::optional<ViewKind> view;
     int screenHeight = 0;  ///< 0: that of the picture
     int scale = 1;
     bool all = false, timeline = false, dark = false, projector = false, progress = false;

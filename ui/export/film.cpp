@@ -4,6 +4,7 @@
 #include "engine/files/files.h"
 #include "ui/paint/stage_painter.h"
 #include "ui/theme/few_colors.h"
+#include "ui/views/kit/motion.h"
 
 #include <QBuffer>
 #include <QProcess>
@@ -16,7 +17,7 @@
 namespace zab {
 namespace {
 
-constexpr int kFilmFrameMs = 80, kGlideFrames = 3;
+constexpr int kFilmFrameMs = 80, kMotionFrames = 6;
 
 int holdOf(const Batch& still, const Batch* before) {
     constexpr int kMilestoneMs = 1040, kLongestMs = 8000, kFramesOfEnglishSign = 16;
@@ -122,34 +123,29 @@ Film::Film(Reel& reel, Passage passage, Look look) : m_look(std::move(look)) {
         }
         if (m_isWhole && m_stills.size() <= kMostStills) break;
     }
-    double recipe = 0, words = 0;
-    for (const Batch& still : m_stills) {
-        recipe = std::max(recipe, recipePicture(still, m_look).size.height());
-        words = std::max(words, wordsPicture(still, m_look, 2).size.height());
-    }
-    m_wordsTop = m_look.size.height() + std::ceil(recipe);
-    m_size = QSize(m_look.size.width() + 1, static_cast<int>(m_wordsTop + words) + 1);
+    double words = 0;
+    for (const Batch& still : m_stills) words = std::max(words, wordsPicture(still, m_look, 2).size.height());
+    m_size = QSize(m_look.size.width() + 1, m_look.size.height() + static_cast<int>(words) + 1);
     m_size -= QSize(m_size.width() % 2, m_size.height() % 2);  // a video has its colours for two pixels at once
 }
 
 bool Film::play(const Pulse& pulse, const std::function<bool(const QImage&, int)>& take) const {
     StagePainter painter;
+    StageScene before;
     for (std::size_t i = 0; i < m_stills.size(); ++i) {
         const Batch& still = m_stills[i];
-        const bool isLast = i + 1 == m_stills.size();
-        const std::int64_t wayUs = isLast ? 0 : (m_stills[i + 1].view->now - still.view->now).us;
-        const bool glides = wayUs > 0 && std::ranges::any_of(still.view->packets, [](const PacketView& p) {
-                                return !p.held && p.type != MessageType::Ping && p.type != MessageType::ClientPing;
-                            });
-        for (int frame = 0; frame <= (glides ? kGlideFrames : 0); ++frame) {
-            Picture picture = stagePicture(still, m_look, still.view->now + usec(wayUs * frame / (kGlideFrames + 1)));
-            picture.addBelow(recipePicture(still, m_look));
-            picture.add(wordsPicture(still, m_look, 2), {0, m_wordsTop});
+        const int hold = holdOf(still, i == 0 || i + 1 == m_stills.size() ? nullptr : &m_stills[i - 1]);
+        const Picture words = wordsPicture(still, m_look, 2);
+        StageScene after;
+        after.still = stagePicture(still, m_look).groups;
+        const int frames = i == 0 ? 1 : hold > kFilmFrameMs ? kMotionFrames : 2;
+        for (int frame = 1; frame <= frames; ++frame) {
+            Picture picture = pictureOf(sceneBetween(before, after, static_cast<double>(frame) / frames), m_look.theme);
+            picture.add(words, QPointF(0, m_look.size.height()));
             picture.size = m_size;
-            if (!take(imageOf(picture, 1, painter),
-                      frame > 0 ? kFilmFrameMs : holdOf(still, i == 0 || isLast ? nullptr : &m_stills[i - 1])))
-                return false;
+            if (!take(imageOf(picture, 1, painter), frame < frames ? kFilmFrameMs : hold)) return false;
         }
+        before = std::move(after);
         if (!pulse(static_cast<double>(i + 1) / static_cast<double>(m_stills.size()))) return false;
     }
     return true;

@@ -31,7 +31,6 @@ private:
     Look m_look;
     std::vector<Batch> m_stills;
     QSize m_size;
-    double m_wordsTop = 0;
     bool m_isWhole = true;
 };
 

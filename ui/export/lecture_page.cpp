@@ -99,15 +99,9 @@ private:
         QStringList inWords;
         for (const Format& format :
              {Format{"wide", {960, 470}, 580},
-              Format{"narrow", still.view->cap.eureka ? QSize(440, 520) : QSize(380, 400), 440}}) {
+              Format{"narrow", {640, 700}, 560}}) {
             const auto pictureIn = [&](const Theme& theme) {
-                const Look look{theme, format.size, format.screenHeight};
-                Picture picture = stagePicture(still, look, still.view->now);
-                std::stable_partition(picture.groups.begin(), picture.groups.end(), [](const ShapeGroup& g) {
-                    return g.target.kind != HitKind::Answer;
-                });  // a packet that stands still would hide it for good
-                picture.addBelow(recipePicture(still, look));
-                return picture;
+                return stagePicture(still, {theme, format.size, format.screenHeight});
             };
             const Picture light = pictureIn(Theme::light(true));
             out += parts.svg(light, pictureIn(Theme::dark(true)), QLatin1String(format.name), isOnPaper);

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/export/still_pictures.h"
 
-#include "ui/scene/client_card.h"
-#include "ui/scene/recipe_scene.h"
 #include "ui/scene/shape_builder.h"
 #include "ui/scene/stage_news.h"
-#include "ui/scene/stage_scene.h"
 #include "ui/scene/text_fit.h"
 #include "ui/scene/timeline_scene.h"
 #include "ui/text/branch_words.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/views/views.h"
 
 #include <cmath>
 
@@ -28,46 +26,20 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
     options.paths = stagePaths(scenario, look.view ? look.view->followed : branch.path);
     options.variants = stageVariants(scenario);
     options.reasons = stageReasons(*still.view, still.trace);
-    options.decisions = stageDecisions(*still.view, still.trace, still.progress, stories, look.theme.projector());
     options.differences = still.differences;
     for (const ClientId client : options.opened) options.stories[client.value] = stories.of(client, still.trace);
     if (const auto& asking = still.progress.asking; asking && asking->stage == Asking::Stage::Revealed)
         options.evidence = asking->question->evidence.spots;
     if (!look.view) return options;
     options.hidePings = !look.view->pings;
-    options.compactCards = look.view->compact.value_or(false);
-    if (options.compactCards) options.decisions.clear();
+    options.treeServer = look.view->treeServer;
     options.moved = look.view->moved;
     options.selected = targetOf(look.view->selection);
     return options;
 }
 
-/// Below an upright stage, which has no room for them at its side.
-Picture openedClientsPicture(const Batch& still, const Look& look, const StageOptions& options) {
-    constexpr double kMargin = 8;
-    const double width = look.size.width();
-    StageLayout layout =
-        layoutStage(*still.view, look.onScreen(),
-                    QSizeF(3 * width, look.size.height() * static_cast<double>(options.opened.size())), options);
-    Picture picture{{width, 0}, look.theme.color(Ink::Surface)};
-    for (OpenedPlace& place : layout.opened) {
-        place.card = QRectF(kMargin, picture.size.height(), width - 2 * kMargin, place.card.height());
-        picture.size.rheight() += place.card.height() + kMargin;
-    }
-    addOpenedClients(picture.groups, *still.view, layout, look.onScreen(), options);
-    return picture;
-}
-
-Picture oneStage(const Batch& still, const Look& look, QSizeF size, SimTime now) {
-    StageOptions options = optionsOfStill(still, look);
-    Picture below;
-    if (size.height() > size.width() && !options.opened.empty() && !still.differences)
-        below = openedClientsPicture(still, look, options), options.opened.clear();
-    Theme theme = look.onScreen();
-    const StageLayout layout = layoutFitting(*still.view, theme, size, options, look.screenHeight);
-    Picture picture = pictureOf(buildStill(*still.view, layout, theme, now, options), theme);
-    picture.addBelow(below);
-    return picture;
+Picture onePicture(const Batch& still, ViewKind kind, const Look& look, QSizeF size) {
+    return pictureOf(buildView(kind, *still.view, still.trace, optionsOfStill(still, look), look.onScreen(), size), look.theme);
 }
 
 /// Lines of text on a strip of that width.
@@ -105,9 +77,16 @@ private:
 
 }  // namespace
 
-Picture stagePicture(const Batch& still, const Look& look, SimTime now) {
+ViewKind Look::kindAt(const Batch& still) const {
+    if (kind) return *kind;
+    const std::string chosen = view ? view->view : std::string();
+    return viewNamed(chosen == "recipe" ? "locks" : chosen).value_or(still.progress.view);
+}
+
+Picture stagePicture(const Batch& still, const Look& look) {
+    const ViewKind kind = look.kindAt(still);
     Picture picture =
-        still.beside ? Picture{look.size, look.theme.color(Ink::Surface)} : oneStage(still, look, look.size, now);
+        still.beside ? Picture{look.size, look.theme.color(Ink::Surface)} : onePicture(still, kind, look, look.size);
     picture.title = sentenceOf(still);
     if (!still.beside) return picture;
     const bool isUpright = look.size.height() > look.size.width();
@@ -118,32 +97,12 @@ Picture stagePicture(const Batch& still, const Look& look, SimTime now) {
         name.write(QLatin1String(isB ? "B: " : "A: ") + branchName(each->progress.branch), FontRole::Strong,
                    Ink::Accent, 1);
         Picture side = name.take(1);
-        side.addBelow(oneStage(*each, look, half - QSizeF(0, side.size.height()), now));
+        side.addBelow(onePicture(*each, kind, look, half - QSizeF(0, side.size.height())));
+        for (ShapeGroup& thing : side.groups)
+            if (isB && !thing.key.isEmpty()) thing.key += QLatin1String("@B");
         picture.add(side, !isB ? QPointF() : isUpright ? QPointF(0, half.height()) : QPointF(half.width(), 0));
     }
     return picture;
-}
-
-Picture recipePicture(const Batch& still, const Look& look) {
-    const std::vector<RecipeView>& all = still.view->recipes;
-    Picture none{{static_cast<double>(look.size.width()), 0}, look.theme.color(Ink::Surface)};
-    if (all.empty() || still.beside || still.view->cap.eureka) return none;
-    const auto newestOf = [&](const RecipeView& recipe) {  // the last event about it
-        EventId id = still.trace.size() - 1;
-        while (still.trace.has(id) && still.trace.size() - id < 5000 &&
-               still.trace.text(still.trace.at(id).text) != recipe.path)
-            --id;
-        return id;
-    };
-    const RecipeView& recipe = *std::ranges::max_element(all, {}, newestOf);
-    RecipeSlots places;
-    places.update(recipe);
-    RecipeSceneOptions options;
-    options.width = look.size.width();
-    options.scale = std::max(1.0, backRowScale(look.onScreen()));
-    options.full = false;
-    Picture picture = pictureOf(buildRecipe(recipe, *still.view, places, look.onScreen(), options), look.theme);
-    return picture.size.height() <= look.size.height() ? picture : none;
 }
 
 Picture wordsPicture(const Batch& still, const Look& look, int leastLines) {
@@ -189,8 +148,7 @@ Picture stripPicture(const std::vector<Batch>& stills, const Look& look) {
     Picture strip{{0, 0}, look.theme.color(Ink::Surface), {}, branchName(stills.front().progress.branch)};
     double top = kGap;
     for (std::size_t i = 0; i < stills.size(); ++i) {
-        Picture tile = stagePicture(stills[i], look, stills[i].view->now);
-        tile.addBelow(recipePicture(stills[i], look));
+        Picture tile = stagePicture(stills[i], look);
         WordBand number(look, tile.size.width());
         number.write(QStringLiteral("%1 · %2").arg(i + 1).arg(timeText(stills[i].view->now)), FontRole::Body,
                      Ink::TextSoft, 1);

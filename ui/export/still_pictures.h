@@ -13,17 +13,15 @@ struct Look {
     QSize size{1280, 720};            ///< of the stage
     int screenHeight = 720;           ///< by which a projector's letters are measured
     std::optional<ViewState> view{};  ///< none: as a lesson opens
+    std::optional<ViewKind> kind{};   ///< from --view
 
+    /// The view that was asked for, or the one that the user chose in the window, or the run's own.
+    ViewKind kindAt(const Batch& still) const;
     Theme onScreen() const { return theme.onScreen(screenHeight); }
 };
 
-/// As the window shows it; two futures side by side, or in an upright picture one above the other. Its packets are
-/// where they are at `now`.
-Picture stagePicture(const Batch& still, const Look& look, SimTime now);
-
-/// Who waits for whom in the newest recipe, as wide as the stage; of no height if there is none, or if it is higher
-/// than the stage.
-Picture recipePicture(const Batch& still, const Look& look);
+/// As the window shows it; two branches side by side, or in an upright picture one above the other.
+Picture stagePicture(const Batch& still, const Look& look);
 
 /// The sentence of that moment, the options of its question and its note; as wide as the stage, and at least so many
 /// lines high.

@@ -10,10 +10,7 @@ namespace zab {
 
 void Picture::add(const Picture& part, QPointF at) {
     for (ShapeGroup group : part.groups) {
-        for (Shape& shape : group.shapes) {
-            shape.rect.translate(at);
-            shape.points.translate(at);
-        }
+        group.translate(at);
         groups.push_back(std::move(group));
     }
     size = size.expandedTo(part.size + QSizeF(at.x(), at.y()));
@@ -32,7 +29,10 @@ QImage imageOf(const Picture& picture, double scale, StagePainter& painter) {
     image.fill(picture.ground);
     QPainter on(&image);
     on.setRenderHint(QPainter::Antialiasing);
-    painter.paint(on, picture.groups);
+    for (const ShapeGroup& group : picture.groups) {
+        on.setOpacity(group.opacity);
+        painter.paint(on, group);
+    }
     on.end();
     return image;
 }

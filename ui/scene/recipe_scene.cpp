@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/scene/recipe_scene.h"
 
-#include "ui/scene/difference_marks.h"
 #include "ui/scene/recipe_facts.h"
 #include "ui/text/recipe_words.h"
 #include "ui/scene/shape_builder.h"
@@ -385,8 +384,6 @@ void RecipeDrawing::part(std::size_t index) {
         m_draw.rect(g, card.adjusted(-3, -3, 3, 3), 6 * m_s + 3, {}, ring, 2.4);
     }
     if (std::ranges::count(m_options.differing, p.client) > 0) {
-        markWithRing(g, card, 6, 4, m_draw);
-        sayItDiffers(g, m_draw);
     }
     if (m_grid.full) return partRows(g, p, look, card);
     const QRectF low(row.left(), card.center().y(), card.right() - 6 * m_s - row.left(), card.height() / 2 - 2);

@@ -20,6 +20,21 @@ QRectF ShapeGroup::extent() const {
     return all;
 }
 
+QPointF ShapeGroup::middle() const {
+    if (path.isEmpty()) return bounds.center();
+    return (path[(path.size() - 1) / 2] + path[path.size() / 2]) / 2;
+}
+
+void ShapeGroup::translate(QPointF by) {
+    bounds.translate(by);
+    path.translate(by);
+    if (!route.isNull()) route.translate(by);
+    for (Shape& shape : shapes) {
+        shape.rect.translate(by);
+        shape.points.translate(by);
+    }
+}
+
 bool Shape::surrounds(const QRectF& area) const {
     const double edge = (stroke.isValid() ? strokeWidth / 2 : 0) + 0.3 * radius + 1;   // the corner of a rectangle cuts that much off a round one
     return kind == ShapeKind::Rect && !hatch.isValid() && rect.adjusted(edge, edge, -edge, -edge).contains(area);

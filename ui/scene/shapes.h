@@ -62,6 +62,7 @@ enum class HitKind {
     Answer,  ///< what a client was told
     Power,   ///< the power button of a server or a client
     Scissors,   ///< cut or heal a link
+    Toggle,  ///< folds or unfolds something: a click toggles its `path` in StageOptions::toggled
     Button,  ///< any other thing that carries out a command
     // An opened client
     ClientCard, ClientClose, ClientThread, ClientCall, ClientHost, ClientAuth, ClientEvent, ClientCallback, ClientWatch, WatchStep,
@@ -98,6 +99,8 @@ struct ShapeGroup {
     std::shared_ptr<const Command> command = {};   ///< what a click carries out
 
     QRectF extent() const;
+    QPointF middle() const;
+    void translate(QPointF by);
 };
 
 /// Where a picture of `now` differs from one of `before`; a rectangle for each shape that changed, and for each group that came or went.

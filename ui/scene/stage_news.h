@@ -12,9 +12,6 @@ namespace zab {
 
 struct Scenario;
 
-/// Those that are news, the newest first; none while a question stands or is answered.
-std::vector<StageDecision> stageDecisions(const ClusterView& view, const Trace& trace, const Progress& progress,
-                                          const ClientStories& stories, bool projector);
 /// See StageOptions, as for the next two.
 std::map<int, QString> stageReasons(const ClusterView& view, const Trace& trace);
 std::vector<StageVariant> stageVariants(const Scenario& scenario);

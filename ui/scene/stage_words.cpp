@@ -75,6 +75,51 @@ const char* shortName(MessageType type) {
 
 }  // namespace
 
+namespace {
+
+QString leaderWord(const ClusterView& view) {
+    QStringList crowns;
+    for (const ServerView& server : view.servers)   // in one epoch there are two only where a rule is broken
+        if (server.id == view.leader || (view.leader && (server.life == ServerLife::Up || server.life == ServerLife::Frozen) && server.state == ServerState::Leading && server.serving && server.epochCandidate == view.epoch)) crowns << serverWord(server.id);
+    if (view.leader) return StageText::tr("leader %1").arg(crowns.join(QLatin1String(" + ")));
+    for (const ServerView& server : view.servers) {
+        if (!(server.life == ServerLife::Up || server.life == ServerLife::Frozen) || server.state != ServerState::Leading) continue;
+        const QString why = server.life == ServerLife::Frozen ? StageText::tr("%1 is elected but frozen")
+                            : server.resigning                ? StageText::tr("%1 is stepping down")
+                            : server.standsAtDisk             ? StageText::tr("%1 is elected, waits for its disk")
+                                                              : StageText::tr("%1 is elected, waits for a quorum");
+        crowns << why.arg(serverWord(server.id));
+    }
+    return crowns.isEmpty() ? StageText::tr("no leader") : crowns.join(QStringLiteral(" · "));
+}
+
+}  // namespace
+
+QString headlineText(const ClusterView& view) {
+    QStringList parts;
+    if (view.leader) {
+        parts << StageText::tr("epoch %1").arg(view.epoch);
+    } else {
+        Round least = -1, most = -1;
+        for (const ServerView& server : view.servers)
+            if ((server.life == ServerLife::Up || server.life == ServerLife::Frozen) && server.state == ServerState::Looking) {
+                least = least < 0 ? server.round : std::min(least, server.round);
+                most = std::max(most, server.round);
+            }
+        if (most >= 0) parts << (least == most ? StageText::tr("round %1").arg(most) : StageText::tr("rounds %1 to %2").arg(least).arg(most));
+        else if (view.epoch > 0) parts << StageText::tr("epoch %1").arg(view.epoch);
+    }
+    const auto isOfOtherList = [&view](const ServerView& s) { return s.life == ServerLife::Up && s.votes() && s.voters > 0 && s.voters != view.voters; };
+    if (std::ranges::any_of(view.servers, isOfOtherList)) parts << StageText::tr("lists differ");
+    else if (view.voters > 0) parts << StageText::tr("quorum = %1 of %2").arg(view.needed).arg(view.voters);
+    parts << leaderWord(view);
+    return parts.join(QStringLiteral(" · "));
+}
+
+QString powerButtonName(const QString& server, bool isRunning) {
+    return (isRunning ? StageText::tr("Crash %1") : StageText::tr("Restart %1")).arg(server);
+}
+
 QString zxidWord(Zxid zxid) { return Word() << zxid; }
 QString serverWord(ServerId id) { return id ? QString(Word() << "S" << shownMyIds()->of(id)) : QStringLiteral("–"); }
 QString shortIdWord(ServerId id) {

@@ -41,6 +41,8 @@ QString packetLines(const std::vector<const PacketView*>& packets);
 QString packetState(const PacketView& packet, SimTime now);   ///< whether it waits or flies, what it says, and what will come of it; a line each
 QString packetName(const PacketView& packet);          ///< "PROPOSAL 2.6 from S3 to S1"
 
+QString headlineText(const ClusterView& view);         ///< "epoch 2 · quorum = 3 of 5 · leader S3"
+QString powerButtonName(const QString& server, bool isUp);
 QString serverStateSentence(const ServerView& server); ///< for screen readers
 QString linkStateSentence(const LinkView& link);
 QString clientStateSentence(const ClientView& client);

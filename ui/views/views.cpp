@@ -2,57 +2,86 @@
 #include "ui/views/views.h"
 
 #include "ui/models/narration.h"
-#include "ui/scene/stage_scene.h"
+#include "ui/text/server_names.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/marks.h"
 #include "ui/views/writes/writes_view.h"
+#include "ui/views/overview/overview_view.h"
+#include "ui/views/logs/logs_view.h"
+#include "ui/views/tree/tree_view.h"
+#include "ui/views/locks/locks_view.h"
+#include "ui/views/cap/cap_view.h"
 
 namespace zab {
 namespace {
 
-using DrawView = void (*)(Canvas&, const ViewInput&, const QRectF&);
+struct ViewSpec {
+    const char* title;
+    void (*draw)(Canvas&, const ViewInput&, const QRectF&);
+};
 
-DrawView drawerOf(ViewKind kind) {
-    switch (kind) {
-        case ViewKind::Overview: return nullptr;
-
-        case ViewKind::Election: return drawElection;
-
-        case ViewKind::Writes: return drawWrites;
-
-        case ViewKind::Logs: return nullptr;
-
-        case ViewKind::Tree: return nullptr;
-
-        case ViewKind::Locks: return nullptr;
-
-        case ViewKind::Cap: return nullptr;
-    }
-    return nullptr;
+const ViewSpec& specOf(ViewKind kind) {
+    static constexpr std::array<ViewSpec, kAllViews.size()> kSpecs{{
+        {QT_TRANSLATE_NOOP("View", "Overview"), drawOverview},
+        {QT_TRANSLATE_NOOP("View", "Election"), drawElection},
+        {QT_TRANSLATE_NOOP("View", "Writes"), drawWrites},
+        {QT_TRANSLATE_NOOP("View", "Logs"), drawLogs},
+        {QT_TRANSLATE_NOOP("View", "Tree"), drawTree},
+        {QT_TRANSLATE_NOOP("View", "Locks"), drawLocks},
+        {QT_TRANSLATE_NOOP("View", "CAP"), drawCap},
+    }};
+    return kSpecs.at(static_cast<std::size_t>(kind));
 }
 
-StageScene oldStage(const ClusterView& cluster, const StageOptions& options, Theme theme, QSizeF size) {
-    const StageLayout layout = layoutFitting(cluster, theme, size, options, qRound(size.height() * 1.3));
-    StageScene scene = buildStill(cluster, layout, theme, cluster.now, options);
-    for (auto* layer : {&scene.packets, &scene.bubbles})
-        std::ranges::move(std::exchange(*layer, {}), std::back_inserter(scene.still));
-    return scene;
+ShapeGroup paneDividers(std::size_t panes, QSizeF size, const QColor& color) {
+    ShapeGroup dividers;
+    const auto add = [&](const QRectF& line) {
+        Shape& shape = dividers.shapes.emplace_back();
+        shape.rect = line;
+        shape.fill = color;
+    };
+    add({std::round(size.width() / 2), 0, 1, size.height()});
+    if (panes > 2) add({0, std::round(size.height() / 2), size.width(), 1});
+    return dividers;
 }
 
 }  // namespace
 
+QString viewTitle(ViewKind kind) { return ViewText::tr(specOf(kind).title); }
+
 StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& trace, const StageOptions& options,
                      const Theme& theme, QSizeF size) {
-    if (!drawerOf(kind)) return oldStage(cluster, options, theme, size);
     const MyIdsScope names(cluster.myIds);
     const ViewInput in{cluster, trace, options, focusOf(trace, stepSizeOf(kind))};
     Canvas canvas(theme, size, options.words);
     const QRectF area = QRectF({}, canvas.size()).adjusted(1, 0.6, -1, -0.8);
-    if (!cluster.servers.empty()) drawerOf(kind)(canvas, in, drawAlerts(canvas, in, area));
+    if (!cluster.servers.empty()) specOf(kind).draw(canvas, in, drawAlerts(canvas, in, area));
     StageScene scene = canvas.finish();
     addMarks(scene, in, theme);
     return scene;
+}
+
+QRectF splitPane(std::size_t pane, std::size_t panes, QSizeF size) {
+    const QSizeF each(std::floor(size.width() / (panes > 1 ? 2 : 1)), std::floor(size.height() / (panes > 2 ? 2 : 1)));
+    return {QPointF(pane % 2 == 1 ? each.width() : 0, pane > 1 ? each.height() : 0), each};
+}
+
+StageScene buildSplit(const std::vector<ViewKind>& kinds, const ClusterView& cluster, const Trace& trace,
+                      const StageOptions& options, const Theme& theme, QSizeF size) {
+    if (kinds.size() == 1) return buildView(kinds.front(), cluster, trace, options, theme, size);
+    StageScene all;
+    all.size = size;
+    all.still.push_back(paneDividers(kinds.size(), size, theme.color(Ink::Line)));
+    for (std::size_t i = 0; i < kinds.size(); ++i) {
+        const QRectF pane = splitPane(i, kinds.size(), size);
+        for (ShapeGroup& thing : buildView(kinds[i], cluster, trace, options, theme, pane.size()).still) {
+            thing.translate(pane.topLeft());
+            if (!thing.key.isEmpty()) thing.key += QLatin1Char('@') + QString::number(i);
+            all.still.push_back(std::move(thing));
+        }
+    }
+    return all;
 }
 
 }  // namespace zab

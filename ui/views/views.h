@@ -1,15 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The way to any view, for the window, the exports and the tests alike.
+// The seven views. The window, the phones and all exports get their pictures here.
 #pragma once
 
+#include "engine/lab/cluster_view.h"
 #include "engine/lab/view_kind.h"
 #include "engine/trace/trace.h"
 #include "ui/scene/stage_options.h"
 
 namespace zab {
 
-/// A pure function. `size` is in pixels.
+inline constexpr std::array kAllViews{ViewKind::Overview, ViewKind::Election, ViewKind::Writes, ViewKind::Logs,
+                                      ViewKind::Tree,     ViewKind::Locks,    ViewKind::Cap};
+
+QString viewTitle(ViewKind kind);
+
+/// A pure function of its arguments. `trace` ends at the moment of `cluster`.
 StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& trace, const StageOptions& options,
                      const Theme& theme, QSizeF size);
+
+/// One, two or four views of the same moment in one scene.
+StageScene buildSplit(const std::vector<ViewKind>& kinds, const ClusterView& cluster, const Trace& trace,
+                      const StageOptions& options, const Theme& theme, QSizeF size);
+QRectF splitPane(std::size_t pane, std::size_t panes, QSizeF size);
 
 }  // namespace zab

@@ -15,8 +15,8 @@ namespace zab::tests {
 
 class Improvisation {
 public:
-    explicit Improvisation(std::uint64_t seed)
-        : m_random(seed), m_seed(seed), m_servers(3 + static_cast<int>(seed % 3)) {}
+    explicit Improvisation(std::uint64_t seed) : Improvisation(seed, 3 + static_cast<int>(seed % 3)) {}
+    Improvisation(std::uint64_t seed, int servers) : m_random(seed), m_seed(seed), m_servers(servers) {}
 
     /// The set-up, and a beginning that cannot fail.
     std::string opening() {
@@ -70,8 +70,8 @@ private:
     std::string pick(std::initializer_list<std::string_view> lines) {
         std::string line(lines.begin()[m_random.below(static_cast<std::int64_t>(lines.size()))]);
         for (std::size_t i = 1; i < line.size(); ++i) {
-            if (line[i] == '!') line[i] = m_leader ? static_cast<char>('0' + m_leader.value) : '?';
-            if (line[i] == '?') line[i] = static_cast<char>('1' + m_random.below(line[i - 1] == 'S' ? m_servers : 3));
+            if (line[i] == '!') line.replace(i, 1, m_leader ? std::to_string(m_leader.value) : "?");
+            if (line[i] == '?') line.replace(i, 1, std::to_string(1 + m_random.below(line[i - 1] == 'S' ? m_servers : 3)));
         }
         return line;
     }

@@ -114,7 +114,7 @@ void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bo
         canvas.text(lineOf(area, area.height() - kFooter, kFooter),
                     {ViewText::tr("%n more servers are not shown", nullptr, static_cast<int>(rows.size() - fitting))},
                     softType(canvas));
-        std::ranges::stable_partition(rows, [](const ServerView* s) { return isRunning(*s); });
+        std::stable_partition(rows.begin(), rows.end(), [](const ServerView* s) { return isRunning(*s); });
         rows.resize(fitting);
     }
     const bool hasWords = columns.pitch >= 4;

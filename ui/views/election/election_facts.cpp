@@ -82,12 +82,12 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
         if (e.actor != ActorId(server)) continue;
         if (e.kind == EventKind::LeaderElected) elected = voteOfEvent(e);
         if (e.kind == EventKind::VoteRecorded)
-            votes.try_emplace(e.peer.server(), e.peer.server(), voteOfEvent(e), static_cast<ServerState>(e.args[4]));
-        if (e.kind == EventKind::VoteChanged) votes.try_emplace(server, server, voteOfEvent(e));
+            votes.emplace(e.peer.server(), HeardVote{e.peer.server(), voteOfEvent(e), static_cast<ServerState>(e.args[4])});
+        if (e.kind == EventKind::VoteChanged) votes.emplace(server, HeardVote{server, voteOfEvent(e)});
         if (e.kind != EventKind::RoundStarted && e.kind != EventKind::RoundJumped) continue;
         if (!elected) break;
-        if (e.kind == EventKind::RoundStarted) votes.try_emplace(server, server, VoteView{server, {}});
-        else if (elected->leader == server) votes.try_emplace(server, server, *elected);
+        if (e.kind == EventKind::RoundStarted) votes.emplace(server, HeardVote{server, VoteView{server, {}}});
+        else if (elected->leader == server) votes.emplace(server, HeardVote{server, *elected});
         box.choice = elected->leader;
         for (const auto& [from, vote] : votes) {
             box.votes.push_back(vote);

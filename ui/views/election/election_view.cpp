@@ -5,6 +5,7 @@
 #include "ui/views/election/ballot_boxes.h"
 #include "ui/views/election/election_facts.h"
 #include "ui/views/election/vote_ring.h"
+#include "ui/text/server_names.h"
 
 namespace zab {
 namespace {

@@ -22,15 +22,6 @@ QRectF rectBetween(const QRectF& a, const QRectF& b, double t) {
     return {a.topLeft() + (b.topLeft() - a.topLeft()) * t, a.size() + (b.size() - a.size()) * t};
 }
 
-void moveThing(ShapeGroup& thing, QPointF by) {
-    thing.bounds.translate(by);
-    thing.path.translate(by);
-    for (Shape& shape : thing.shapes) {
-        shape.rect.translate(by);
-        shape.points.translate(by);
-    }
-}
-
 bool hasSameShapes(const ShapeGroup& a, const ShapeGroup& b) {
     return std::ranges::equal(a.shapes, b.shapes, [](const Shape& x, const Shape& y) {
         return x.kind == y.kind && x.points.size() == y.points.size();
@@ -43,7 +34,7 @@ ShapeGroup thingBetween(const ShapeGroup& before, const ShapeGroup& after, doubl
     const bool hasLanded = time >= kLanding;
     ShapeGroup thing = hasLanded ? after : before;
     if (!hasSameShapes(before, after)) {
-        moveThing(thing, (after.bounds.topLeft() - before.bounds.topLeft()) * (hasLanded ? t - 1 : t));
+        thing.translate((after.bounds.topLeft() - before.bounds.topLeft()) * (hasLanded ? t - 1 : t));
         return thing;
     }
     thing.bounds = rectBetween(before.bounds, after.bounds, t);
@@ -62,7 +53,7 @@ ShapeGroup thingBetween(const ShapeGroup& before, const ShapeGroup& after, doubl
 /// `absence` goes from 0, in its place, to 1, at `end` and invisible.
 ShapeGroup partlyAbsent(ShapeGroup thing, QPointF end, double absence) {
     const bool travels = !thing.route.isNull();
-    if (travels) moveThing(thing, (end - thing.bounds.center()) * absence);
+    if (travels) thing.translate((end - thing.bounds.center()) * absence);
     thing.opacity = 1 - (travels ? eased(absence, 0.75, 1) : absence);
     return thing;
 }

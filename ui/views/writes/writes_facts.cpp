@@ -90,7 +90,7 @@ std::vector<const ClientView*> clientsOf(const ViewInput& in, ServerId server) {
     for (const ClientView& client : in.cluster.clients)
         if (client.server == server && client.alive) clients.push_back(&client);
     if (const Event* request = clients.size() > 1 ? lastRequest(in, server) : nullptr)
-        std::ranges::stable_partition(clients, [request](const ClientView* c) {
+        std::stable_partition(clients.begin(), clients.end(), [request](const ClientView* c) {
             return request->actor == ActorId(c->id) && !c->loading;  // under load it would be another in every frame
         });
     return clients;

@@ -2,8 +2,7 @@
 #include "ui/widgets/help/legend_dialog.h"
 
 #include "ui/paint/stage_painter.h"
-#include "ui/scene/card_scene.h"
-#include "ui/scene/difference_marks.h"
+#include "ui/scene/shape_builder.h"
 #include "ui/scene/stage_words.h"
 #include "ui/scene/timeline_pen.h"
 #include "ui/widgets/controls/property_mark.h"
@@ -57,7 +56,6 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent
     m_grid->setHorizontalSpacing(12);
     m_grid->setVerticalSpacing(5);
     addStates();
-    addLog();
     addProperties();
     const int below = m_row;
     addTimelineLines();
@@ -65,7 +63,6 @@ LegendDialog::LegendDialog(const Theme& theme, QWidget* parent) : QDialog(parent
     m_column = 3;
     m_grid->setColumnMinimumWidth(2, 18);
     addPackets();
-    addLamps();
     addFutures();
     m_row = std::max(m_row, below);
     addTimelineMarks();
@@ -120,52 +117,6 @@ void LegendDialog::addStates() {
     addRow(pill(QStringLiteral("OBSERVING"), Ink::Observing, Ink::OnObserving), tr("learns what is committed, has no vote"));
     addRow(pill(StageText::tr("DOWN"), Ink::Down, Ink::OnDown), tr("not running; below: what is on its disk"));
     addRow(pill(QStringLiteral("DISCOVERY"), Ink::Sync, Ink::OnSync), tr("ELECTION, DISCOVERY, SYNCHRONIZATION: recovery; BROADCAST: normal work"));
-    const auto eureka = [&](bool preserving) {
-        return picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
-            ClusterView view;
-            view.cap.eureka = true;
-            CapServerView& at = view.cap.servers.emplace_back();
-            at.id = ServerId{1};
-            at.eureka = true;
-            at.selfPreserving = preserving;
-            at.leases.resize(2);
-            ServerView server;
-            server.id = at.id;
-            CardPlace place;
-            place.eureka = QRectF(0, 1, kSignWidth, kSignHeight - 2);
-            const StageLayout layout;
-            const StageOptions options;
-            addEureka(groups, {view, server, place, layout, options, ShapeBuilder(m_theme, 1)});
-        });
-    };
-    addRow(eureka(false), tr("the Eureka server beside it: up, with so many leases"));
-    addRow(eureka(true), tr("the same in self-preservation: nothing is evicted"));
-}
-
-void LegendDialog::addLog() {
-    addHeading(tr("A transaction in its log"));
-    const std::pair<LogLook, QString> looks[] = {{LogLook::Queued, tr("waits for the disk")},
-                                                 {LogLook::Appended, tr("appended, not yet safe: a crash may lose it")},
-                                                 {LogLook::Fsynced, tr("on disk: fsync has returned, so it may be acknowledged")},
-                                                 {LogLook::Committed, tr("committed: a quorum has it on disk")},
-                                                 {LogLook::Applied, tr("applied: clients of this server see it")}};
-    const auto strip = [&](const LogCell& cell, SimTime slowDisk = {}) {
-        return picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
-            const ClusterView view;
-            ServerView server;
-            server.log = {cell};
-            server.slowDisk = slowDisk;
-            const CardPlace place;
-            const StageLayout layout;
-            const StageOptions options;
-            const double width = slowDisk.us > 0 ? 110 : 26;
-            addLogStrip(groups, {view, server, place, layout, options, ShapeBuilder(m_theme, 1)}, QRectF((kSignWidth - width) / 2, 1, width, 22), 1);
-        });
-    };
-    const Zxid zxid = Zxid::make(1, 7);
-    for (const auto& [look, text] : looks) addRow(strip({zxid, look}), text);
-    addRow(strip({zxid, LogLook::Fsynced, true}), StageText::tr("void: not in the history that SNAP brought"));
-    addRow(strip({zxid, LogLook::Appended}, sec(2)), tr("a slow disk, and how long an fsync takes"));
 }
 
 void LegendDialog::addProperties() {
@@ -201,45 +152,8 @@ void LegendDialog::addPackets() {
     addRow(pill(QStringLiteral("PROPOSAL 1.7"), Ink::Proposal, Ink::OnProposal), tr("a transaction to be logged"));
     addRow(pill(QStringLiteral("ACK 1.7"), Ink::Ack, Ink::OnAck), tr("\"it is on my disk\""));
     addRow(pill(QStringLiteral("COMMIT 1.7"), Ink::Commit, Ink::OnCommit), tr("\"apply it\""));
-    addRow(pill(QStringLiteral("P+COMMIT 1.7"), Ink::Proposal, Ink::OnProposal), tr("a PROPOSAL with its COMMIT right after it"));
     addRow(pill(QStringLiteral("PING"), Ink::Ping, Ink::OnPing), tr("pings and the ends of connections"));
     addRow(pill(QStringLiteral("REQUEST"), Ink::Client, Ink::OnClient), tr("what clients ask for, and the answers"));
-}
-
-void LegendDialog::addLamps() {
-    addHeading(tr("Lamps, one for each voter"));
-    const auto lamps = [&](Ink fill, Ink ink) {
-        return picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
-            std::vector<Lamp> row;
-            for (int id = 1; id <= 5; ++id) {
-                const bool on = id > 2;
-                row.push_back({ServerId{id}, m_theme.color(on ? fill : Ink::Surface), m_theme.color(on ? fill : Ink::LineStrong),
-                               m_theme.color(on ? ink : Ink::TextSoft), {}, {}, {}, {}});
-            }
-            zab::addLamps(groups, ShapeBuilder(m_theme, 1), QRectF(8, 1, kSignWidth - 16, 22), row, 0);
-        });
-    };
-    addRow(lamps(Ink::Vote, Ink::OnVote), tr("filled: votes for the same leader; a ring: for another"));
-    addRow(lamps(Ink::Ack, Ink::OnAck), tr("the ACKs for a proposal; with ✓: the quorum that committed it"));
-    const QPixmap steps = picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
-        std::vector<Lamp> row;
-        for (int step = 1; step <= 3; ++step)
-            row.push_back({ServerId{step}, m_theme.color(step < 3 ? Ink::Ack : Ink::Surface), m_theme.color(step < 3 ? Ink::Ack : Ink::LineStrong),
-                           m_theme.color(step < 3 ? Ink::OnAck : Ink::TextSoft), {}, {}, {}, {}});
-        zab::addLamps(groups, ShapeBuilder(m_theme, 1), QRectF(8, 1, kSignWidth - 16, 22), row, 0);
-    });
-    addRow(steps, tr("a watch of an opened client: 1 it registers, 2 the server triggers, 3 it calls back"));
-    const QPixmap beside = picture({kSignWidth, kSignHeight}, devicePixelRatioF(), [&](std::vector<ShapeGroup>& groups) {
-        const ShapeBuilder draw(m_theme, 1);
-        const QRectF chip((kSignWidth - 38) / 2.0, 1, 38, 22);
-        const QColor edge = m_theme.color(Ink::OnClient), fill = m_theme.color(Ink::Client);
-        ShapeGroup& g = groups.emplace_back();
-        draw.rect(g, chip, 6, fill, edge, 1.4);
-        draw.rect(g, QRectF(chip.right() - 2, chip.top() + 3, 4, chip.height() - 6), 2, edge);
-        draw.label(g, chip, QStringLiteral("C1"), {FontRole::SmallStrong, edge, fill, Qt::AlignCenter});
-    });
-    addRow(beside, tr("a client with a thick edge is beside that server and is cut off with it, whichever server it uses"));
-    addRow(pill(QStringLiteral("/price = 10"), Ink::Client, Ink::OnClient), tr("in a server's card: what its tree holds, grey while it does not serve; beside a client: what it has read"));
 }
 
 template <class Draw>
@@ -250,9 +164,8 @@ void LegendDialog::addDrawn(const QString& text, Draw draw) {
 void LegendDialog::addFutures() {
     addHeading(tr("Two futures side by side"));
     const ShapeBuilder b(m_theme, 1);
-    addDrawn(tr("a yellow ground or ring: this differs in the other future now"), [&](ShapeGroup& g) {
-        b.label(g, {34, 2, 90, 20}, QStringLiteral("zxid 1.7"), {FontRole::MonoStrong, b.ink(Ink::Text), b.ink(Ink::Surface)});
-        markLabels(g, 0, b);
+    addDrawn(tr("a yellow ring: this differs in the other branch"), [&](ShapeGroup& g) {
+        b.rect(g, {30, 2, 72, 20}, 8, {}, b.ink(Ink::Looking), 3);
     });
 }
 

@@ -23,10 +23,8 @@ private:
     template <class Draw>
     void addDrawn(const QString& text, Draw draw);
     void addStates();
-    void addLog();
     void addProperties();
     void addPackets();
-    void addLamps();
     void addFutures();
     void addTimelineLines();
     void addTimelineMarks();

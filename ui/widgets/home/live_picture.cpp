@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/home/live_picture.h"
 
-#include "ui/scene/power_buttons.h"
 #include "ui/scene/stage_words.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/controls/appearance.h"

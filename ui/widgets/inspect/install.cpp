@@ -38,23 +38,6 @@ void addDetails(Shell& shell) {
                        [setOpen](const ViewState& view) { setOpen(view.details); });
 }
 
-/// The Overview draws its own banner for a violation. Every other view gets this message.
-void alertOfViolations(Shell& shell) {
-    QStringList violated;
-    for (const PropertyView& property : shell.bench.feed.view()->properties)
-        if (property.violated != kNoEvent && !shell.isShown(kDefaultView) && !shell.mode.layout().home)
-            violated << QString::fromStdString(property.id);
-    if (violated.isEmpty()) return shell.messages.withdraw("violation");
-    const auto explain = [&shell, id = violated.front().toStdString()] {
-        shell.bench.lens.select(Selection::ofProperty(id));
-        shell.show("details");
-    };
-    shell.messages.post({.owner = "violation",
-                         .text = DetailsPanel::tr("Violated: %1").arg(listText(violated)),
-                         .level = UserMessage::Level::Problem,
-                         .offers = {{DetailsPanel::tr("Why?"), explain}}});
-}
-
 /// A click on a row of this panel opens the details of that row.
 template <class Panel>
 Panel* withDetails(Shell& shell, Panel* panel) {
@@ -70,14 +53,7 @@ void installInspect(Shell& shell) {
     const Workbench& bench = shell.bench;
     addDetails(shell);
     auto* tree = withDetails(shell, new TreePanel(bench));
-    QObject::connect(&shell, &Shell::refreshed, tree,
-                     [&shell, tree] { setTextPixels(*tree, shell.mode.layout().textPixels * 5 / 4); });
-    shell.addPanel({.id = "tree",
-                    .title = QT_TRANSLATE_NOOP("Shell", "Tree"),
-                    .area = PanelSpec::Area::View,
-                    .rank = 2,
-                    .keys = "Alt+T",
-                    .widget = tree});
+    shell.addPanel({.id = "znodes", .title = QT_TRANSLATE_NOOP("Shell", "Znodes"), .rank = 6, .widget = tree});
     shell.addPanel({.id = "event",
                     .title = QT_TRANSLATE_NOOP("Shell", "Events"),
                     .rank = 2,
@@ -102,7 +78,6 @@ void installInspect(Shell& shell) {
                     .widget = properties});
     shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Enter on a znode"),
                              QT_TRANSLATE_NOOP("Shell", "Open its menu"));
-    QObject::connect(&shell, &Shell::refreshed, &shell, [&shell] { alertOfViolations(shell); });
 }
 
 }  // namespace zab

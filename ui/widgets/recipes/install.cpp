@@ -31,33 +31,20 @@ void showInRecipe(Shell& shell, RecipePanel& panel) {
     if (parts.empty())
         return shell.messages.confirm(RecipePanel::tr("This is not part of a lock or of any other recipe."));
     shell.bench.lens.select(parts.front());
-    shell.show("recipe");
+    shell.show("locks");
     panel.canvas().setFocus();  // the arrow keys go from waiter to waiter
 }
 
 void addLocksView(Shell& shell) {
     auto* panel = new RecipePanel(shell.bench);
-    const auto isNeeded = [&shell] {
-        const bool hasEureka = shell.bench.client.scenario().eureka.on;  // its services are recipes too
-        const auto counts = [hasEureka](const RecipeView& recipe) {
-            return !hasEureka || recipe.kind == RecipeKind::Lock;
-        };
-        return std::ranges::any_of(shell.bench.feed.view()->recipes, counts);
-    };
-    shell.addPanel({.id = "recipe",
-                    .title = QT_TRANSLATE_NOOP("Shell", "Locks"),
-                    .area = PanelSpec::Area::View,
-                    .rank = 3,
-                    .keys = "Alt+I",
-                    .isNeeded = isNeeded,
-                    .widget = panel});
+    shell.addPanel({.id = "recipes", .title = QT_TRANSLATE_NOOP("Shell", "Recipes"), .rank = 7, .widget = panel});
     shell.actions.add({.id = "recipe.start",
                        .label = QT_TRANSLATE_NOOP("Shell", "Start a recipe…"),
                        .tip = QT_TRANSLATE_NOOP(
                            "Shell", "Starts clients in a recipe: a lock, an election, a barrier, a queue and so on"),
                        .menu = {"tools", 30}},
                       [&shell, panel] {
-                          shell.show("recipe");
+                          shell.show("locks");
                           panel->openContest();
                       });
     shell.actions.add(
@@ -74,7 +61,7 @@ void addLocksView(Shell& shell) {
     });
     QObject::connect(&shell.bench.lens, &Lens::changed, panel, [&shell](Lens::Changes what) {
         if ((what & Lens::SelectionChange) && shell.bench.lens.selection().kind == Selection::Kind::RecipePart)
-            shell.show("recipe");
+            shell.show("locks");
     });
     QObject::connect(&shell.bench.feed, &TraceFeed::viewChanged, panel,
                      [&shell, panel, count = std::size_t{0}]() mutable {
@@ -86,12 +73,7 @@ void addLocksView(Shell& shell) {
 
 void addCapView(Shell& shell) {
     auto* panel = new CapPanel(shell.bench);
-    shell.addPanel({.id = "cap",
-                    .title = QT_TRANSLATE_NOOP("Shell", "CAP"),
-                    .area = PanelSpec::Area::View,
-                    .rank = 4,
-                    .keys = "Alt+B",
-                    .widget = panel});
+    shell.addPanel({.id = "registries", .title = QT_TRANSLATE_NOOP("Shell", "Registries"), .rank = 8, .widget = panel});
     QObject::connect(panel, &CapPanel::scenarioWanted, &shell, [&shell](const QString& path) {
         if (shell.documents.open(path)) shell.show("cap");
     });

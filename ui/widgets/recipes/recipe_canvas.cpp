@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/recipes/recipe_canvas.h"
 
-#include "ui/scene/stage_layout.h"
 #include "ui/text/recipe_words.h"
 #include "ui/widgets/controls/plot_style.h"
 #include "ui/widgets/controls/scene_access.h"
@@ -151,7 +150,7 @@ void RecipeCanvas::rebuild() {
         // The room of the scroll bar is kept free, so that nothing moves when it comes or goes.
         m_options.width = std::max(120, width() - verticalScrollBar()->sizeHint().width());
         const double roomy = r->parts.size() <= kFewParts && height() >= 360 && width() >= 900 ? 1.5 : 1;   // a short line fills the view
-        m_options.scale = std::max({roomy, m_theme.textScale(), backRowScale(m_theme.onScreen(window()->height()))}) * std::pow(1.15, m_zoom);
+        m_options.scale = std::max({roomy, m_theme.textScale()}) * std::pow(1.15, m_zoom);
         if (!m_zoomed) {
             const bool fits = !m_theme.projector() && fitsInFull(*r, m_slots, m_options, viewport()->height());
             m_options.full = fits && (m_options.full || m_fitting);

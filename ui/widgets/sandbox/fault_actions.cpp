@@ -69,17 +69,20 @@ void FaultActions::addLinkFaults() {
                  .tip = QT_TRANSLATE_NOOP("Shell", "Then drag a line between the servers"),
                  .keys = "Ctrl+P",
                  .menu = {"faults", 11},
-                 .button = {ButtonPlace::Bar::Strip, 10, {}, {kDefaultView}},
+                 .button = {ButtonPlace::Bar::Strip, 10},
                  .isChecked = [&stage] { return stage.partitionMode(); }},
-                [this, &stage] {
-                    m_shell.show(kDefaultView);
+                [&stage] {
                     stage.setPartitionMode(!stage.partitionMode());
                     stage.setFocus();  // Esc cancels
                 });
     connect(&m_shell.mode, &WindowMode::changed, this, [this, &stage] {
         if (stage.partitionMode() && !m_shell.isShown(kDefaultView)) stage.setPartitionMode(false);
     });
-    connect(&stage, &StageView::partitionModeChanged, this, [this, &stage](bool on) {
+    connect(&stage, &StageView::partitionModeChanged, this, [this, &stage, chosen = std::string()](bool on) mutable {
+        // The line is drawn in the Overview. Afterward, the view is chosen as it was before.
+        if (on) chosen = m_shell.mode.state().chosenView;
+        if (on) m_shell.show(kDefaultView);
+        else if (chosen.empty() && m_shell.isShown(kDefaultView)) m_shell.mode.set(&WindowState::chosenView, {});
         const auto choose = [this, &stage] {
             stage.setPartitionMode(false);
             m_shell.actions.action("fault.sides").trigger();
@@ -110,7 +113,7 @@ void FaultActions::addLinkFaults() {
                  .label = QT_TRANSLATE_NOOP("Shell", "Heal all links"),
                  .keys = "Ctrl+H",
                  .menu = {"faults", 13},
-                 .button = {ButtonPlace::Bar::Strip, 11, QT_TRANSLATE_NOOP("Shell", "Heal"), {}, isAnyCut}},
+                 .button = {ButtonPlace::Bar::Strip, 11, QT_TRANSLATE_NOOP("Shell", "Heal"), isAnyCut}},
                 [this] { m_shell.bench.client.execute(HealAll{}); });
 }
 

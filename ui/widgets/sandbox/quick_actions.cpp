@@ -10,9 +10,8 @@
 namespace zab {
 namespace {
 
-ButtonPlace stripButton(int rank, std::vector<std::string> views = {kDefaultView, "tree"}) {
-    return {ButtonPlace::Bar::Strip, rank, {}, std::move(views)};
-}
+// All views have the same buttons, because a click may change the view, and the next button must not move away.
+ButtonPlace stripButton(int rank) { return {ButtonPlace::Bar::Strip, rank}; }
 
 }  // namespace
 
@@ -46,7 +45,7 @@ QuickActions::QuickActions(Shell& shell, Requests& requests, CallActions& calls)
                     run([this](RequestPlanner planner) {
                         RequestPlan plan = planner.watch(m_calls.path(), m_calls.offeredValue());
                         m_shell.part<TwinStages>().stage().openClient(
-                            std::get<ClientCall>(plan.request).client);  // its card shows the watch
+                            std::get<ClientCall>(plan.request).client);  // the Tree view shows its watch
                         return plan;
                     });
                 });
@@ -56,7 +55,7 @@ QuickActions::QuickActions(Shell& shell, Requests& requests, CallActions& calls)
                  .tip = QT_TRANSLATE_NOOP("Shell", "Connects one more client"),
                  .keys = "C",
                  .menu = {"simulate", 15},
-                 .button = stripButton(6, {kDefaultView})},
+                 .button = stripButton(6)},
                 [this] { run([](RequestPlanner planner) { return planner.addClient(); }); });
     connect(&shell.bench.client, &LabClient::runOpened, this, [this] { m_waiting = nullptr; });
     connect(
@@ -72,11 +71,10 @@ void QuickActions::addLockActions() {
                          .label = QT_TRANSLATE_NOOP("Shell", "Lock"),
                          .tip = QT_TRANSLATE_NOOP("Shell", "One more client asks for the lock"),
                          .menu = {"simulate", 13},
-                         .button = stripButton(4, {kDefaultView, "tree", "recipe"})},
+                         .button = stripButton(4)},
                         [this] {
                             run([this](RequestPlanner planner) {
-                                if (m_shell.isShown(kDefaultView))
-                                    m_shell.mode.set(&WindowState::chosenView, {});  // the view follows the lock
+                                if (!m_shell.isShown("locks")) m_shell.mode.set(&WindowState::chosenView, {});
                                 return planner.lock();
                             });
                         });
@@ -85,7 +83,7 @@ void QuickActions::addLockActions() {
                          .label = QT_TRANSLATE_NOOP("Shell", "Release"),
                          .tip = QT_TRANSLATE_NOOP("Shell", "The holder releases the lock"),
                          .menu = {"simulate", 14},
-                         .button = stripButton(5, {"recipe"}),
+                         .button = {ButtonPlace::Bar::Strip, 20, {}, [release] { return release().has_value(); }},
                          .isEnabled = [release] { return release().has_value(); }},
                         [this, release] {
                             if (const std::optional<Command> command = release()) m_requests.send({*command});

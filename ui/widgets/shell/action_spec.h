@@ -27,7 +27,6 @@ struct ButtonPlace {
     Bar bar = Bar::None;
     int rank = 0;
     Text label = {};                      ///< default: the action's
-    std::vector<std::string> views = {};  ///< the views whose strip has it
     Predicate isShown = {};
     bool floats = false;  ///< also on the floating bar while presenting
 };

@@ -175,12 +175,12 @@ QStackedWidget& Frame::stackOf(PanelSpec::Area area) const {
 QWidget& Frame::viewArea() const { return *m_views; }
 
 void Frame::addPanel(PanelSpec spec) {
-    stackOf(spec.area).addWidget(spec.widget);
+    if (stackOf(spec.area).indexOf(spec.widget) < 0) stackOf(spec.area).addWidget(spec.widget);
     m_panels.push_back(std::move(spec));
 }
 
 const PanelSpec* Frame::panel(const std::string& id) const {
-    const auto found = std::ranges::find(m_panels, id, &PanelSpec::id);
+    const auto found = std::ranges::find(m_panels, id == "recipe" ? "locks" : id, &PanelSpec::id);  // its name in older files
     return found == m_panels.end() ? nullptr : &*found;
 }
 
@@ -223,8 +223,7 @@ void Frame::refresh() {
         tabs->refresh(m_bottomDrawer->isAncestorOf(tabs) ? layout.bottomDrawer : layout.view);
     for (const auto& [spec, widget] : m_buttons) {
         const ButtonPlace& place = spec->button;
-        const bool fitsView = place.views.empty() || std::ranges::count(place.views, layout.view) > 0;
-        widget->setVisible(fitsView && (!place.isShown || place.isShown()));
+        widget->setVisible(!place.isShown || place.isShown());
     }
     placeFloatingBar();
 }

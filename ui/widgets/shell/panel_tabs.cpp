@@ -13,9 +13,10 @@ PanelTabs::PanelTabs(const Panels& panels, PanelSpec::Area area) : m_panels(pane
     setExpanding(false);
     setUsesScrollButtons(area != PanelSpec::Area::View);
     setFocusPolicy(Qt::TabFocus);
-    connect(this, &QTabBar::currentChanged, this, [this](int index) {
-        if (!m_isRefreshing && index >= 0) emit chosen(m_listed.at(static_cast<std::size_t>(index))->id);
-    });
+    for (const auto signal : {&QTabBar::currentChanged, &QTabBar::tabBarClicked})  // a click on the shown view keeps it
+        connect(this, signal, this, [this](int index) {
+            if (!m_isRefreshing && index >= 0) emit chosen(m_listed.at(static_cast<std::size_t>(index))->id);
+        });
 }
 
 void PanelTabs::refresh(const std::string& current) {

@@ -22,8 +22,6 @@ struct PanelSpec {
     int rank = 0;
     std::string keys = {};
     Predicate isAvailable = {};  ///< default: always
-    /// Of a view: the run is about it now. It is shown until the user chooses another one.
-    Predicate isNeeded = {};
     QWidget* widget = nullptr;
 };
 

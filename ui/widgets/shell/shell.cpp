@@ -111,12 +111,9 @@ void Shell::followRun() {
     const bool isBesideLesson = !progress().comparison || isLesson(bench.feed.beside().progress().branch);
     mode.set(&WindowState::followsLesson, isLesson(progress().branch) && isBesideLesson);
     mode.set(&WindowState::hasQuestion, progress().asking.has_value());
-    std::string needed;
-    for (const PanelSpec& panel : frame.panels()) {
-        if (panel.isNeeded && panel.isNeeded()) needed = panel.id;
+    for (const PanelSpec& panel : frame.panels())
         if (panel.isAvailable && !panel.isAvailable()) hide(panel.id);
-    }
-    mode.set(&WindowState::neededView, needed);
+    mode.set(&WindowState::neededView, std::string(viewName(progress().view)));
 }
 
 void Shell::onNotice(const Notice& notice) {
@@ -162,7 +159,7 @@ void Shell::addPanel(PanelSpec spec) {
 bool Shell::show(const std::string& id) {
     const PanelSpec* panel = frame.panel(id);
     if (!panel) return false;
-    mode.set(fieldOf(panel->area), id);
+    mode.set(fieldOf(panel->area), panel->id);
     mode.set(&WindowState::isHome, false);
     return true;
 }

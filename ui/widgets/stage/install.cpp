@@ -6,8 +6,10 @@
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
+#include "ui/widgets/stage/view_chooser.h"
 
 #include <QMenu>
+#include <QSettings>
 
 namespace zab {
 namespace {
@@ -18,7 +20,11 @@ void connectStage(Shell& shell, TwinStages& stages) {
     QObject::connect(&controller, &StageController::inspectorWanted, &shell, [&shell] { shell.show("details"); });
     QObject::connect(&controller, &StageController::recipeWanted, &shell.actions.action("recipe.find"),
                      &QAction::trigger);
-    QObject::connect(&shell.documents, &Documents::opened, &stage, &StageView::closeClients);
+    QObject::connect(&stage, &StageView::threadsRequested, &shell, [&shell] { shell.show("tree"); });
+    QObject::connect(&shell.documents, &Documents::opened, &stage, [&stage] {
+        stage.set(&StageOptions::opened, {});
+        stage.set(&StageOptions::toggled, {});
+    });
     QObject::connect(&stage, &StageView::menuBegun, &shell, [&shell](QMenu* menu, ActorId of) {
         if (of != ActorId()) return;
         for (const ActionSpec& spec : shell.actions.specs())
@@ -29,21 +35,36 @@ void connectStage(Shell& shell, TwinStages& stages) {
 
 void keepStageState(Shell& shell, TwinStages& stages) {
     const auto save = [&stages](ViewState& view) {
-        view.pings = stages.stage().pingsVisible();
-        view.compact = !stages.controller().showsAll();
-        view.opened = stages.stage().openedClients();
-        view.moved = stages.stage().movedServers();
+        const StageOptions& options = stages.stage().options();
+        view.pings = !options.hidePings;
+        view.opened = options.opened;
+        view.moved = options.moved;
         view.followed = stages.controller().followed();
     };
     shell.addViewState(save, [&stages](const ViewState& view) {
         StageView& stage = stages.stage();
         stages.setPingsVisible(view.pings);
-        if (view.compact) stages.controller().setShowsAll(!*view.compact);
-        stage.closeClients();
+        stage.set(&StageOptions::opened, {});
         for (const ClientId client : view.opened) stage.openClient(client);
-        stage.setMovedServers(view.moved);
+        stage.set(&StageOptions::moved, view.moved);
         emit stage.serversMoved();
         stages.controller().follow(view.followed);
+    });
+}
+
+void addReduceMotion(Shell& shell, TwinStages& stages) {
+    const QString key = QStringLiteral("window/reducesMotion");
+    shell.actions.add({.id = "view.reduceMotion",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Reduce motion"),
+                       .tip = QT_TRANSLATE_NOOP("Shell", "Shows each step at once, without animation"),
+                       .menu = {"view.options"},
+                       .isChecked = [&stages] { return !stages.stage().isAnimated(); }},
+                      [&stages, key] {
+                          QSettings().setValue(key, stages.stage().isAnimated());
+                          stages.setAnimated(!stages.stage().isAnimated());
+                      });
+    QObject::connect(&shell, &Shell::restoringSettings, &stages, [&stages, key] {
+        if (QSettings().value(key).toBool()) stages.setAnimated(false);
     });
 }
 
@@ -51,28 +72,20 @@ void keepStageState(Shell& shell, TwinStages& stages) {
 
 void installStage(Shell& shell) {
     auto* stages = new TwinStages(shell.bench, shell.actions);
-    shell.addPanel({.id = kDefaultView,
-                    .title = QT_TRANSLATE_NOOP("Shell", "Overview"),
-                    .area = PanelSpec::Area::View,
-                    .rank = 1,
-                    .keys = "Alt+0",
-                    .widget = stages});
+    shell.actions.addMenu({"view.options", QT_TRANSLATE_NOOP("Shell", "Picture"), {"view", 40}});
+    new ViewChooser(shell, *stages);
+    const auto hidesPings = [stages] { return stages->stage().options().hidePings; };
     shell.actions.add({.id = "view.pings",
                        .label = QT_TRANSLATE_NOOP("Shell", "Show pings"),
-                       .menu = {"view", 40},
-                       .isChecked = [stages] { return stages->stage().pingsVisible(); }},
-                      [stages] { stages->setPingsVisible(!stages->stage().pingsVisible()); });
-    StageController* controller = &stages->controller();
-    shell.actions.add({.id = "view.decisions",
-                       .label = QT_TRANSLATE_NOOP("Shell", "Detailed cards and decisions"),
-                       .menu = {"view", 40},
-                       .isChecked = [controller] { return controller->showsAll(); }},
-                      [controller] { controller->setShowsAll(!controller->showsAll()); });
+                       .menu = {"view.options"},
+                       .isChecked = [hidesPings] { return !hidesPings(); }},
+                      [stages, hidesPings] { stages->setPingsVisible(hidesPings()); });
+    addReduceMotion(shell, *stages);
     shell.actions.add({.id = "view.resetPlaces",
                        .label = QT_TRANSLATE_NOOP("Shell", "Put the servers back in their places"),
-                       .menu = {"view", 41}},
+                       .menu = {"view.options", 1}},
                       [stages] { stages->stage().resetLayout(); });
-    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Tab and arrow keys in the Overview"),
+    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Tab and arrow keys in a view"),
                              QT_TRANSLATE_NOOP("Shell", "Select one thing after another. Enter opens its menu."));
     connectStage(shell, *stages);
     keepStageState(shell, *stages);

@@ -2,6 +2,7 @@
 // The stage for screen readers.
 #include "ui/widgets/controls/scene_access.h"
 #include "ui/widgets/stage/stage_private.h"
+#include "ui/scene/stage_words.h"
 
 #include <QMenu>
 
@@ -16,20 +17,15 @@ public:
     const StageScene& scene() const override { return m_view->scene(); }
     std::vector<const ShapeGroup*> things() const override {
         std::vector<const ShapeGroup*> all;
-        for (const auto* layer : {&scene().still, &scene().packets, &scene().bubbles})
-            for (const ShapeGroup& g : *layer)
-                if (!g.name.isEmpty()) all.push_back(&g);
+        for (const ShapeGroup& g : scene().still)
+            if (!g.name.isEmpty()) all.push_back(&g);
         return all;
     }
     QPointF toWidget(QPointF p) const override { return p; }
     QPointF toScene(QPointF p) const override { return p; }
     HitTarget selected() const override { return m_view->selection(); }
     QString summary() const override { return m_view->view() ? headlineText(*m_view->view()) : QString(); }
-    void press(const ShapeGroup& thing) override {
-        auto& d = StageViewAccess::of(*m_view);
-        d.select(thing.target);
-        d.announce(thing);
-    }
+    void press(const ShapeGroup& thing) override { StageViewAccess::of(*m_view).press(thing); }
     void showMenu(const ShapeGroup& thing, const QPoint& globalPos) override {
         StageViewAccess::of(*m_view).choose(thing.target);
         if (QMenu* menu = m_view->menuFor(thing.target)) {

@@ -26,6 +26,7 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
         m_begins = true;
     });
     connect(&bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
+        if (what & Lens::TreeServerChange) m_stage.set(&StageOptions::treeServer, m_bench.lens.treeServer());
         if (!(what & Lens::SelectionChange)) return;
         if (m_bench.lens.selection().kind == Selection::Kind::Znode) m_followed = m_bench.lens.selection().path;
         showPaths();
@@ -39,11 +40,11 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
     connect(&stage, &StageView::pointedAt, this, [this](const HitTarget& t) {
         m_points = static_cast<bool>(t);
         m_bench.lens.pointAt(selectionOf(t));
-        if (other()) other()->m_stage.setPointed(t.kind == HitKind::Packet || t.kind == HitKind::QueueCell ? HitTarget() : t);   // packets have other numbers there
+        if (other()) other()->m_stage.set(&StageOptions::hovered, t.kind == HitKind::Packet || t.kind == HitKind::QueueCell ? HitTarget() : t);   // packets have other numbers there
     });
     connect(&bench.lens, &Lens::pointedChanged, this, &StageController::showPointed);
     connect(&stage, &StageView::serversMoved, this, [this] {
-        if (m_other) m_other->m_stage.setMovedServers(m_stage.movedServers());
+        if (m_other) m_other->m_stage.set(&StageOptions::moved, m_stage.options().moved);
     });
     connect(&stage, &StageView::targetClicked, this, &StageController::onClick);
     connect(&stage, &StageView::openedClientsChanged, this, &StageController::showStories);
@@ -59,10 +60,7 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
         onClick(t);
         emit recipeWanted();
     });
-    connect(&stage, &StageView::serverClicked, this, [this](ServerId s) { m_bench.lens.setTreeServer(s); });
     stage.installEventFilter(this);
-    stage.setPowerButtonsVisible(true);
-    stage.setCompactCards(true);
     showTheme();
 }
 
@@ -70,7 +68,7 @@ void StageController::pairWith(StageController& beside) {
     m_other = &beside;
     beside.m_other = this;
     beside.m_isBeside = true;
-    beside.m_stage.setMovedServers(m_stage.movedServers());
+    beside.m_stage.set(&StageOptions::moved, m_stage.options().moved);
 }
 
 StageController* StageController::other() const { return m_bench.feed.differences() ? m_other.data() : nullptr; }
@@ -91,7 +89,7 @@ void StageController::showPointed() {
         else if (e.kind == EventKind::PacketSent && e.actor.isServer() && e.peer.isServer()) thing = Selection::ofLink(e.actor.server(), e.peer.server());
         else thing = e.actor.isClient() ? Selection::ofClient(e.actor.client()) : Selection::ofServer(e.actor.server());
     }
-    m_stage.setPointed(targetOf(thing));
+    m_stage.set(&StageOptions::hovered, targetOf(thing));
 }
 
 /// On a projector the window is the screen.
@@ -117,16 +115,18 @@ void StageController::follow(std::string path) {
 void StageController::showPaths() {
     if (m_isBeside) return;   // it has the rows of the shown one
     std::vector<std::string> paths = stagePaths(scenario(), m_followed);
-    if (other()) other()->m_stage.setPaths(paths);
-    m_stage.setPaths(std::move(paths));
+    if (other()) other()->m_stage.set(&StageOptions::paths, paths);
+    m_stage.set(&StageOptions::paths, std::move(paths));
 }
 
 Selection StageController::selectionOf(const HitTarget& t) {
     switch (t.kind) {
         case HitKind::None:
+        case HitKind::Toggle:
+        case HitKind::Button:
         case HitKind::Stage: return {};
+        case HitKind::Power: return t.client ? Selection::ofClient(t.client) : Selection::ofServer(t.server);
         case HitKind::Server:
-        case HitKind::Power:
         case HitKind::Vote:
         case HitKind::Tally:
         case HitKind::HeardLamp:
@@ -134,6 +134,7 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::Eureka:
         case HitKind::Barrier: return Selection::ofServer(t.server);
         case HitKind::Link:
+        case HitKind::Scissors:
         case HitKind::Queue: return t.other ? Selection::ofLink(t.server, t.other) : Selection::ofServer(t.server);
         case HitKind::Packet:
         case HitKind::QueueCell: return Selection::ofPacket(t.sequence, t.event);
@@ -169,8 +170,8 @@ Selection StageController::selectionOf(const HitTarget& t) {
 }
 
 void StageController::showVariants() {
-    m_stage.setVariants(stageVariants(scenario()), other() && !stageVariants(other()->scenario()).empty());
-    if (other()) other()->m_stage.setVariants(stageVariants(other()->scenario()), !stageVariants(scenario()).empty());
+    m_stage.set(&StageOptions::variants, stageVariants(scenario()));
+    m_stage.set(&StageOptions::bannerBeside, other() && !stageVariants(other()->scenario()).empty());
 }
 
 void StageController::showView() {
@@ -179,18 +180,22 @@ void StageController::showView() {
     showPaths();
     showVariants();
     const TraceFeed& feed = m_bench.feed;
-    m_stage.setReasons(stageReasons(*feed.view(), feed.trace()));
-    m_stage.setDecisions(m_showsAll ? stageDecisions(*feed.view(), feed.trace(), feed.progress(), m_stories, m_bench.appearance.projector()) : std::vector<StageDecision>());
+    m_stage.set(&StageOptions::reasons, stageReasons(*feed.view(), feed.trace()));
     showStories();
-    if (m_isBeside && m_other) m_stage.setPingsVisible(m_other->m_stage.pingsVisible());
+    if (m_isBeside && m_other) {
+        const StageOptions& shown = m_other->m_stage.options();
+        m_stage.set(&StageOptions::hidePings, shown.hidePings);
+        m_stage.set(&StageOptions::treeServer, shown.treeServer);
+    }
     if (m_bench.lens.pointed() != Selection()) showPointed();
-    m_stage.setView(m_bench.feed.view(), m_bench.feed.differences());
+    m_stage.setView(feed.view(), feed.trace(), feed.differences());
 }
 
 void StageController::onClick(const HitTarget& t) {
     const EventId request = t.kind == HitKind::ClientCall ? requestOf(t.client, t.sequence) : kNoEvent;
     if (t.kind == HitKind::ClientClose) m_bench.lens.select({});
     else m_bench.lens.select(request == kNoEvent ? selectionOf(t) : Selection::ofEvent(request));
+    if (t.kind == HitKind::Server) m_bench.lens.setTreeServer(t.server);
     m_chosen = {t, m_bench.lens.selection()};
 }
 
@@ -206,15 +211,8 @@ EventId StageController::requestOf(ClientId client, std::uint64_t xid) const {
 
 void StageController::showStories() {
     std::map<int, ClientStory> stories;
-    for (const ClientId client : m_stage.openedClients()) stories[client.value] = m_stories.of(client, m_bench.feed.trace());
-    m_stage.setStories(std::move(stories));
-}
-
-void StageController::setShowsAll(bool shows) {
-    m_showsAll = shows;
-    m_stage.setCompactCards(!shows);
-    if (m_other) m_other->m_stage.setCompactCards(!shows);
-    showView();
+    for (const ClientId client : m_stage.options().opened) stories[client.value] = m_stories.of(client, m_bench.feed.trace());
+    m_stage.set(&StageOptions::stories, std::move(stories));
 }
 
 void StageController::retranslate() { showView(); }

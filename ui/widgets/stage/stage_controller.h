@@ -32,9 +32,6 @@ public:
     /// The znode that every server shows beside those of the lesson.
     const std::string& followed() const { return m_followed; }
     void follow(std::string path);
-    /// Every row of the cards, and bubbles with decisions. Off by default: the caption tells the step, and the details drawer has the state.
-    bool showsAll() const { return m_showsAll; }
-    void setShowsAll(bool shows);
     void retranslate();
 
 signals:
@@ -65,7 +62,7 @@ private:
     Workbench m_bench;
     StageView& m_stage;
     QPointer<StageController> m_other;
-    bool m_isBeside = false, m_showsAll = false;
+    bool m_isBeside = false;
     bool m_points = false;   ///< the pointer is over a thing of this stage
     ClientStories m_stories;
     std::string m_called;   ///< BranchInfo::path as it was last seen

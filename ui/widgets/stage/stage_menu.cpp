@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What can be done to a thing on the stage.
-#include "ui/scene/client_places.h"
+#include "ui/views/views.h"
 #include "ui/scene/stage_words.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/controls/room_font.h"
@@ -179,9 +179,8 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     const auto it = std::find_if(view->clients.begin(), view->clients.end(), [&](const ClientView& c) { return c.id == client; });
     if (it == view->clients.end()) return;
     emit q->menuBegun(menu, client);
-    const bool open = layout.openedCard(client) != nullptr;
-    QAction* card = menu->addAction(themedIcon(QStringLiteral("inspect"), theme), open ? StageView::tr("Close its card") : StageView::tr("Open: its threads, queues and watches"));
-    QObject::connect(card, &QAction::triggered, q, [this, client] { toggleClient(client); });
+    QAction* card = menu->addAction(themedIcon(QStringLiteral("inspect"), theme), StageView::tr("Show its threads and watches"));
+    QObject::connect(card, &QAction::triggered, q, [this, client] { q->openClient(client); emit q->threadsRequested(); });
     QMenu* beside = menu->addMenu(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Placed beside"));
     beside->menuAction()->setStatusTip(StageView::tr("A cut between that server and another one cuts the client off from the other one too"));
     for (const ServerView& s : view->servers) addTick(beside, serverWord(s.id), StandAt{client, s.id}, it->at == s.id);
@@ -207,34 +206,24 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
         ->setStatusTip(StageView::tr("Its connection ends; its session lives on at the servers until it expires, and its ephemeral znodes with it"));
 }
 
-void StageView::Private::fillPileMenu(QMenu* menu, ServerId server) {
-    for (const auto& [id, place] : placeClients(*view, layout)) {
-        if (!place.folded || place.home != server) continue;
-        const auto it = std::find_if(view->clients.begin(), view->clients.end(), [id = id](const ClientView& c) { return c.id.value == id; });
-        const QString state = it->state.empty() ? StageView::tr("dead") : QString::fromStdString(it->state);
-        QAction* action = menu->addAction(themedIcon(QStringLiteral("client"), theme), StageView::tr("%1: %2", "a client, its state").arg(clientWord(it->id), state));
-        QObject::connect(action, &QAction::triggered, q, [this, client = it->id] {
-            HitTarget target;
-            target.kind = HitKind::Client;
-            target.client = client;
-            select(target);
-            q->openClient(client);
-            emit q->targetClicked(target);
-            emit q->clientClicked(client);
-        });
-    }
-}
-
 void StageView::Private::fillStageMenu(QMenu* menu) {
     emit q->menuBegun(menu, {});   // of nobody
     QAction* partition = menu->addAction(themedIcon(QStringLiteral("partition"), theme), StageView::tr("Partition: draw a line"));
     QObject::connect(partition, &QAction::triggered, q, [this] { q->setPartitionMode(true); });
     add(menu, "heal-all", StageView::tr("Heal all links"), HealAll{});
     menu->addSeparator();
+    if (const std::size_t pane = paneAt(pressAt); pane > 0) {
+        QMenu* here = menu->addMenu(StageView::tr("Show here"));
+        for (const ViewKind kind : kAllViews)
+            here->addAction(viewTitle(kind), q, [this, pane, kind] {
+                if (pane < kinds.size()) kinds[pane] = kind;
+                changed();
+            });
+    }
     QAction* pings = menu->addAction(StageView::tr("Show pings"));
     pings->setCheckable(true);
     pings->setChecked(!options.hidePings);
-    QObject::connect(pings, &QAction::toggled, q, &StageView::setPingsVisible);
+    QObject::connect(pings, &QAction::toggled, q, [this](bool on) { q->set(&StageOptions::hidePings, !on); });
     QAction* reset = menu->addAction(themedIcon(QStringLiteral("layout-reset"), theme), StageView::tr("Reset the layout"));
     reset->setEnabled(!options.moved.empty());
     QObject::connect(reset, &QAction::triggered, q, &StageView::resetLayout);
@@ -247,7 +236,12 @@ QMenu* StageView::menuFor(const HitTarget& target) {
     switch (target.kind) {
         case HitKind::None:
         case HitKind::Stage: d->fillStageMenu(menu); return menu;
-        case HitKind::ClientPile: d->fillPileMenu(menu, target.server); return menu;
+        case HitKind::Value:
+        case HitKind::RecipeZnode: emit partMenuBegun(menu, target); break;
+        case HitKind::RecipePart:
+            emit partMenuBegun(menu, target);
+            d->fillClientMenu(menu->addMenu(clientWord(target.client)), target.client);
+            break;
         case HitKind::Link:
             if (const LinkView* link = d->link(target.server, target.other)) d->fillLinkMenu(menu, *link);
             break;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The stage: shows one ClusterView, lets a person click, drag and cut things, and says what was asked for by signals.
+// The widget that shows the views. It plays each step as motion, and turns clicks, drags and keys into signals.
 #pragma once
 
 #include "engine/lab/cluster_view.h"
+#include "engine/lab/view_kind.h"
+#include "engine/trace/trace.h"
 #include "engine/world/command.h"
 #include "ui/scene/stage_options.h"
 #include "ui/theme/theme.h"
@@ -23,85 +25,63 @@ public:
     explicit StageView(QWidget* parent = nullptr);
     ~StageView() override;
 
-    /// Shows that moment. Packets of the moment before glide to where they are now unless the run changed or time went back.
-    /// `differences`: to the future on another stage at that moment.
-    void setView(std::shared_ptr<const ClusterView> view, std::shared_ptr<const Differences> differences = {});
+    /// Shows that moment. `differences`: to the branch that is compared with it.
+    void setView(std::shared_ptr<const ClusterView> view, const Trace& trace = Trace(),
+                 std::shared_ptr<const Differences> differences = {});
     std::shared_ptr<const ClusterView> view() const;
-    /// The packets of the shown view as they are at that moment; all else stays. A glide is made of these.
-    void setTime(SimTime now);
+    /// One view, or two or four of the same moment.
+    void setKinds(std::vector<ViewKind> kinds);
+    const std::vector<ViewKind>& kinds() const;
     void setTheme(const Theme& theme);
-    /// Newest first; at most one bubble per server is shown.
-    void setDecisions(std::vector<StageDecision> decisions);
-    /// Why servers refused to start or ended, by id.
-    void setReasons(std::map<int, QString> reasons);
-    /// The broken seals of the run; see StageOptions::bannerBeside.
-    void setVariants(std::vector<StageVariant> variants, bool bannerBeside = false);
-    void setPaths(std::vector<std::string> paths);   ///< see StageOptions::paths
-    void setEvidence(std::vector<Evidence::Spot> spots);   ///< see StageOptions::evidence
-    /// What the trace tells of the opened clients, by id.
-    void setStories(std::map<int, ClientStory> stories);
-    /// Clients whose cards are open, in the order of opening.
-    const std::vector<ClientId>& openedClients() const;
-    /// Opens a client's card, or brings it forward where there is no room for all.
+
+    const StageOptions& options() const;
+    template <class Field>
+    void set(Field StageOptions::*field, std::type_identity_t<Field> value) {
+        if (options().*field != value) changeOptions().*field = std::move(value);
+    }
+    /// The Tree view shows the threads and watches of the client that was opened last.
     void openClient(ClientId client);
-    void closeClient(ClientId client);
-    void closeClients();
-    void setPingsVisible(bool visible);
-    bool pingsVisible() const;
-    void setPowerButtonsVisible(bool visible);
-    void setCompactCards(bool compact);
-    /// Off: every view is shown at once and nothing glides (tests, screenshots, people who prefer it so).
+    /// Off: every step is shown at once.
     void setAnimated(bool on);
+    bool isAnimated() const;
+    bool isMoving() const;
+    /// Ends the motion of the last step.
+    void settle();
     /// What the rest of the window has selected; emits nothing.
     void setSelection(const HitTarget& target);
     HitTarget selection() const;
-    /// What is under the pointer in another view lights up as if it were here; emits nothing.
-    void setPointed(const HitTarget& target);
-    /// The next drag over the stage draws a partition line, wherever it starts.
+    /// The next drag draws a partition line, wherever it starts.
     void setPartitionMode(bool on);
     bool partitionMode() const;
-    /// Dragged servers; fractions of the stage.
-    std::map<int, QPointF> movedServers() const;
-    void setMovedServers(std::map<int, QPointF> moved);   ///< emits nothing
 
-    /// The picture as it stands, in neutral shapes (tests, accessibility, export).
+    /// The picture after the motion, with the names and states of its things.
     const StageScene& scene() const;
-    /// Finishes every running glide.
-    void settle();
     /// The menu that a right click or Enter on that thing opens; the caller owns it. nullptr if there is nothing to do.
     QMenu* menuFor(const HitTarget& target);
 
-    QSize sizeHint() const override;
-    QSize minimumSizeHint() const override;
+    QSize sizeHint() const override { return {1060, 690}; }
+    QSize minimumSizeHint() const override { return {300, 32}; }
 
 public slots:
     void resetLayout();
 
 signals:
-    /// A fault or an action a person asked for.
     void commandRequested(const zab::Command& command);
-    /// Show why and what in the inspector.
     void inspectRequested(const zab::HitTarget& target);
     /// Show the part in a recipe that it belongs to.
     void recipeRequested(const zab::HitTarget& target);
-    /// Every click on a thing (also emitted with kind None for a click on the empty stage), then one of the next ones.
-    /// Also when the keyboard's frame or a menu chooses a thing: the window has one selection.
+    /// The mouse, the keyboard or a menu has chosen this thing; none for a click on the background.
     void targetClicked(const zab::HitTarget& target);
-    void serverClicked(zab::ServerId server);
-    void packetClicked(quint64 sequence, zab::EventId sent);
-    void linkClicked(zab::ServerId a, zab::ServerId b);
-    void proposalClicked(zab::ServerId leader, zab::Zxid zxid, zab::EventId reason);
-    void logCellClicked(zab::ServerId server, zab::Zxid zxid);
-    void voteClicked(zab::ServerId server, zab::ServerId heardFrom);
-    void clientClicked(zab::ClientId client);
-    void decisionClicked(zab::EventId event);
-    /// A line was drawn across the stage. commandRequested(Partition) follows.
-    void partitionDrawn(const std::vector<zab::ServerId>& left, const std::vector<zab::ServerId>& right);
+    void targetDoubleClicked(const zab::HitTarget& target);
     void partitionModeChanged(bool on);
     /// The pointer is over this thing now; none when it leaves.
     void pointedAt(const zab::HitTarget& target);
-    /// The menu of a server or a client is still empty: what is added now comes first.
+    /// The menu of a server, a client or the background is still empty, so what is added now comes first.
     void menuBegun(QMenu* menu, zab::ActorId of);
+    /// The same for a znode or a part of a recipe, whose entries other features know.
+    void partMenuBegun(QMenu* menu, const zab::HitTarget& target);
+    /// The user wants to see the client that was just opened.
+    void threadsRequested();
     void serversMoved();
     void openedClientsChanged();
 
@@ -122,9 +102,11 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
+    StageOptions& changeOptions();
+
     struct Private;
     std::unique_ptr<Private> d;
-    friend struct StageViewAccess;   // the accessibility tree reads the same things
+    friend struct StageViewAccess;  // the accessibility tree reads the same things
 };
 
 }  // namespace zab

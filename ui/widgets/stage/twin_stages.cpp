@@ -46,7 +46,15 @@ TwinStages::~TwinStages() { delete m_beside; }  // before its lens
 StageView& TwinStages::stage() const { return m_shown->stage(); }
 
 void TwinStages::setPingsVisible(bool visible) const {
-    for (const StageFrame* frame : {m_shown, m_beside}) frame->stage().setPingsVisible(visible);
+    for (const StageFrame* frame : {m_shown, m_beside}) frame->stage().set(&StageOptions::hidePings, !visible);
+}
+
+void TwinStages::setKinds(const std::vector<ViewKind>& kinds) const {
+    for (const StageFrame* frame : {m_shown, m_beside}) frame->stage().setKinds(kinds);
+}
+
+void TwinStages::setAnimated(bool on) const {
+    for (const StageFrame* frame : {m_shown, m_beside}) frame->stage().setAnimated(on);
 }
 
 void TwinStages::measureAnew() {

@@ -4,6 +4,7 @@
 
 #include "ui/lens/lens.h"
 #include "ui/widgets/shell/workbench.h"
+#include "engine/lab/view_kind.h"
 
 #include <QWidget>
 
@@ -37,6 +38,8 @@ public:
     StageView& stage() const;
     StageController& controller() const { return *m_controller; }
     void setPingsVisible(bool visible) const;
+    void setKinds(const std::vector<ViewKind>& kinds) const;
+    void setAnimated(bool on) const;
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

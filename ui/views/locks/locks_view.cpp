@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/locks/locks_view.h"
+
+namespace zab {
+
+void drawLocks(Canvas& canvas, const ViewInput& in, const QRectF& area) {
+    drawServerStrip(canvas, in, lineOf(area, 0, kHeadingHeight));
+}
+
+}  // namespace zab

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Logs view.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+
+namespace zab {
+
+void drawLogs(Canvas& canvas, const ViewInput& in, const QRectF& area);
+
+}  // namespace zab

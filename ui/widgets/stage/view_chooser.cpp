@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/stage/view_chooser.h"
+
+#include "ui/views/kit/canvas.h"
+#include "ui/views/views.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
+
+namespace zab {
+
+ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_shell(shell), m_stages(stages) {
+    constexpr std::array kKeys{"Alt+0", "Alt+Shift+E", "Alt+Shift+W", "Alt+Shift+L", "Alt+T", "Alt+I", "Alt+B"};
+    for (std::size_t i = 0; i < kAllViews.size(); ++i)
+        shell.addPanel({.id = std::string(viewName(kAllViews.at(i))),
+                        .title = [i] { return viewTitle(kAllViews.at(i)); },
+                        .area = PanelSpec::Area::View,
+                        .rank = 1,
+                        .keys = kKeys.at(i),
+                        .widget = &stages});
+    const auto isAuto = [&shell] { return shell.mode.state().chosenView.empty(); };
+    shell.actions.add(
+        {.id = "view.auto",
+         .label = QT_TRANSLATE_NOOP("Shell", "Auto"),
+         .tip = QT_TRANSLATE_NOOP("Shell", "The view follows the lesson or the action, until you choose one"),
+         .keys = "Alt+Shift+A",
+         .menu = {"view", 1},
+         .button = {ButtonPlace::Bar::Top, 0},
+         .isChecked = isAuto},
+        [&shell, isAuto] { shell.mode.set(&WindowState::chosenView, isAuto() ? shell.mode.layout().view : ""); });
+    addSplitActions();
+    connect(&shell.bench.feed, &TraceFeed::batchArrived, this, &ViewChooser::followLesson);
+    connect(&shell, &Shell::refreshed, this, &ViewChooser::showViews);
+}
+
+void ViewChooser::addSplitActions() {
+    m_shell.actions.addMenu({"view.split", QT_TRANSLATE_NOOP("Shell", "Split"), {"view", 19}});
+    const auto add = [this](std::size_t panes, Text label) {
+        m_shell.actions.add({.id = "view.split." + std::to_string(panes),
+                             .label = std::move(label),
+                             .menu = {"view.split"},
+                             .isEnabled = [this, panes] { return hasRoomFor(panes); },
+                             .isChecked = [this, panes] { return m_stages.stage().kinds().size() == panes; }},
+                            [this, panes] {
+                                m_panes = panes;
+                                showViews();
+                            });
+    };
+    add(1, QT_TRANSLATE_NOOP("Shell", "One view"));
+    add(2, QT_TRANSLATE_NOOP("Shell", "Two views"));
+    add(4, QT_TRANSLATE_NOOP("Shell", "Four views"));
+}
+
+bool ViewChooser::hasRoomFor(std::size_t panes) const {
+    const QSizeF pane = splitPane(0, panes, m_shell.mode.state().size - QSize(0, 200)).size();
+    const QSizeF least = Canvas::kSmallestArea * Canvas::kSmallestPixels;
+    return panes == 1 || (!m_shell.progress().comparison && pane.expandedTo(least) == pane);
+}
+
+// The user's choice holds until the lesson asks for another view, because its next caption is about that one.
+void ViewChooser::followLesson() {
+    const Progress& progress = m_shell.progress();
+    const std::optional<ViewKind> wanted = progress.choosesView ? std::optional(progress.view) : std::nullopt;
+    const std::optional<ViewKind> before = std::exchange(m_ofLesson, wanted);
+    if (before && wanted && before != wanted) m_shell.mode.set(&WindowState::chosenView, {});
+}
+
+// The first pane has the chosen view. The others keep theirs, unless that would show a view twice.
+void ViewChooser::showViews() {
+    constexpr std::array kCompanions{ViewKind::Overview, ViewKind::Writes, ViewKind::Tree, ViewKind::Logs};
+    const std::optional<ViewKind> first = viewNamed(m_shell.mode.layout().view);
+    if (!first) return;
+    std::vector<ViewKind> kinds = m_stages.stage().kinds();
+    const auto same = std::ranges::find(kinds, *first);
+    if (same == kinds.end()) kinds.front() = *first;
+    else std::iter_swap(kinds.begin(), same);
+    for (const ViewKind kind : kCompanions)
+        if (std::ranges::count(kinds, kind) == 0) kinds.push_back(kind);
+    kinds.resize(hasRoomFor(m_panes) ? m_panes : 1);
+    m_stages.setKinds(kinds);
+}
+
+}  // namespace zab
