@@ -63,7 +63,7 @@ class TestPlayback : public QObject {
 
 private slots:
     void playsSoManyInputsPerSecond() {
-        for (const int rate : {4, 16}) {
+        for (const std::int64_t rate : {4, 16}) {
             Deck deck(kLongElection);
             deck.playback.setPacing({Pacing::Mode::Events, static_cast<double>(rate)}, true);
             deck.playback.play(false);
