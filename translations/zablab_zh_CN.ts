@@ -56,8 +56,8 @@
         <translation>文件中的分支</translation>
     </message>
     <message>
-        <source>An earlier lesson</source>
-        <translation>之前的课程</translation>
+        <source>Another lesson</source>
+        <translation>另一节课</translation>
     </message>
 </context>
 <context>
@@ -19725,6 +19725,10 @@ S%1 多一次写入</translation>
     <message>
         <source>%1 lost its connection and cannot know whether %2 was changed (%6).</source>
         <translation>%1 的连接已断开，无法知道 %2 是否已被修改（%6）。</translation>
+    </message>
+    <message>
+        <source>%1 could not connect to a server, so its request was never sent (%6).</source>
+        <translation>%1 连不上任何服务器，请求没有发出（%6）。</translation>
     </message>
     <message>
         <source>%1 lost its connection before an answer came (%6).</source>

@@ -21,6 +21,19 @@ const Znode* znodeAtServer(const ClusterView& view, ServerId server, std::string
     return server ? view.servers[server.value - 1].tree.find(path) : nullptr;
 }
 
+/// The zxid of the write that fired the watch of this notification; 0 if the write was applied before event `first`.
+std::int64_t zxidThatFired(const Event& notification, const Trace& trace, EventId first) {
+    bool isFired = false;
+    for (EventId id = notification.id - 1; id >= std::max(first, trace.firstKept()); --id) {
+        const Event& e = trace.at(id);
+        if (e.actor != notification.peer) continue;
+        if (isFired && e.kind == EventKind::TxnApplied) return e.args[0];
+        isFired = isFired || (e.kind == EventKind::WatchFired && e.peer == notification.actor &&
+                              trace.text(e.text) == trace.text(notification.text));
+    }
+    return 0;
+}
+
 }  // namespace
 
 const ClientView* clientIn(const ClusterView& view, ClientId client) {
@@ -37,9 +50,12 @@ void Errand::follow(const Trace& trace, const ClusterView& view) {
     const Request& request = call->request;
     for (m_next = std::max(m_next, trace.firstKept()); m_next < trace.size(); ++m_next) {
         const Event& e = trace.at(m_next);
-        if (e.kind == EventKind::ClientWatchEvent && !m_notified && trace.text(e.text) == request.path())
-            m_notified = e;
+        if (e.kind == EventKind::ClientWatchEvent && isWrite(request.op()) && trace.text(e.text) == request.path() &&
+            m_notifications.size() < kMostNotifications)
+            m_notifications.push_back({e, zxidThatFired(e, trace, m_first)});
         if (m_reply || e.actor != ActorId(call->client)) continue;
+        if (m_request && !m_sent && e.kind == EventKind::PacketSent && e.message == MessageType::ClientRequest)
+            m_sent = e;
         if (!m_request && e.kind == EventKind::ClientRequest && e.args[2] == static_cast<std::int64_t>(request.op()) &&
             trace.text(e.text) == request.path())
             m_request = e;
@@ -57,8 +73,9 @@ void Errand::follow(const Trace& trace, const ClusterView& view) {
 
 bool Errand::undo(EventId size) {
     m_next = std::min(m_next, size);
-    for (std::optional<Event>* e : {&m_reply, &m_notified})
+    for (std::optional<Event>* e : {&m_reply, &m_sent})
         if (*e && (*e)->id >= size) e->reset();
+    std::erase_if(m_notifications, [size](const Notification& n) { return n.event.id >= size; });
     return size > (m_request ? m_request->id : m_first);
 }
 
@@ -90,9 +107,10 @@ bool Errand::isAnswered(const ClusterView& view) const {
 
 QString Errand::words(const ClusterView& view) const {
     if (const auto* call = std::get_if<ClientCall>(&m_command)) {
-        if (!m_notified) return callWords(*call);
+        const auto own = std::ranges::find(m_notifications, m_reply ? m_reply->args[4] : -1, &Notification::zxid);
+        if (own == m_notifications.end()) return callWords(*call);
         return tr("%1 The watch of %2 fired: %3.")
-            .arg(callWords(*call), actorText(m_notified->actor), operandText(m_notified->args[1], OperandType::Watch));
+            .arg(callWords(*call), actorText(own->event.actor), operandText(own->event.args[1], OperandType::Watch));
     }
     const auto* connect = std::get_if<ConnectClient>(&m_command);
     if (!connect) return lockWords(view);
@@ -161,6 +179,7 @@ QString Errand::failureWords(const Request& request) const {
             return tr("%1 could not create %2: an ephemeral znode cannot have children (%6).");
         case ErrorCode::SessionExpired: return tr("The session of %1 has ended: connect the client again (%6).");
         case ErrorCode::ConnectionLoss:
+            if (!m_sent) return tr("%1 could not connect to a server, so its request was never sent (%6).");
             return isWrite(request.op()) ? tr("%1 lost its connection and cannot know whether %2 was changed (%6).")
                                          : tr("%1 lost its connection before an answer came (%6).");
         default:

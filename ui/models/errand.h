@@ -35,6 +35,13 @@ public:
     std::vector<Command> remedy(const ClusterView& view) const;
 
 private:
+    /// A watch on the request's path has fired. The cause may be another write, so `zxid` says which one it was.
+    struct Notification {
+        Event event;
+        std::int64_t zxid = 0;
+    };
+    static constexpr std::size_t kMostNotifications = 64;
+
     QString callWords(const ClientCall& call) const;
     QString successWords(const Request& request) const;
     QString failureWords(const Request& request) const;
@@ -44,7 +51,8 @@ private:
 
     Command m_command;
     EventId m_first, m_next;
-    std::optional<Event> m_request, m_reply, m_notified;
+    std::optional<Event> m_request, m_sent, m_reply;
+    std::vector<Notification> m_notifications;
     std::string m_path;                 ///< as the reply has it: a sequential znode has its number there
     std::optional<std::string> m_read;  ///< none: overwritten before the window saw it
 };

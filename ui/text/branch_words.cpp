@@ -48,7 +48,7 @@ QString branchName(const BranchInfo& branch) {
 }
 
 QString branchOrigin(const BranchInfo& branch) {
-    if (branch.wasLesson) return BranchText::tr("An earlier lesson");
+    if (branch.wasLesson) return BranchText::tr("Another lesson");
     if (branch.variation) return BranchText::tr("The same run with one change");
     if (branch.leftAt != kNoEvent && branch.text > 0 && branch.parent <= BranchInfo::kLesson)
         return BranchText::tr("What if · after text %1").arg(branch.text);

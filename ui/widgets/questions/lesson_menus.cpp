@@ -140,10 +140,10 @@ UserMessage LessonMenus::endOfLesson(const CourseLesson* lesson) {
     }
     if (next > 0) message.offers.push_back({tr("Next: lesson %1").arg(next), [this, next] { open(next); }});
     if (!lesson || !m_study.isAlone()) return message;
-    message.text = tr("%1 You got %2 of %3 right.")
-                       .arg(courseText(lesson->idea))
-                       .arg(StudyRecord::count(*lesson, StudyRecord::Result::Right))
-                       .arg(lesson->questions.size());
+    const int right = StudyRecord::count(*lesson, StudyRecord::Result::Right);
+    const int answered = right + StudyRecord::count(*lesson, StudyRecord::Result::Wrong);
+    message.text = courseText(lesson->idea);
+    if (answered > 0) message.text = tr("%1 You got %2 of %3 right.").arg(message.text).arg(right).arg(answered);
     offerRepeat(message, next > 0);
     return message;
 }

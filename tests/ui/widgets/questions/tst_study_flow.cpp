@@ -151,6 +151,12 @@ private slots:
         QVERIFY(message("lesson").isEmpty());
     }
 
+    void questionsThatWereNotAnsweredAreNotCountedAsWrong() {
+        watchToTheEnd(1);
+        trigger("study");
+        QVERIFY2(!message("lesson").isEmpty() && !message("lesson").contains("You got"), qPrintable(message("lesson")));
+    }
+
     void playStopsAtEachText() {
         trigger("study");
         m_window->documents().open(tests::scriptOf(kLesson));

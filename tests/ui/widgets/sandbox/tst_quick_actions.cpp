@@ -69,6 +69,22 @@ private slots:
         expectAnswer("C\\d wrote .* to /a through S\\d\\. The watch of C\\d fired: NodeDataChanged\\.");
     }
 
+    void aReadIsNotCreditedWithTheWatchThatAWriteFired() {
+        click("watch");
+        action("client.plays").setChecked(false);
+        click("write");
+        action("client.plays").setChecked(true);
+        click("read");
+        expectAnswer("C\\d read /a at S\\d: “value \\d”\\.");
+    }
+
+    void aWriteThatWasNeverSentIsNotInDoubt() {
+        for (int server = 1; server <= 3; ++server) clickPower(server);
+        playAtFullSpeed();
+        click("write");
+        expectAnswer("C1 could not connect to a server, so its request was never sent .*");
+    }
+
     void lockHasAHolderAndALine() {
         crashLeaderIfAsked();
         click("lock");
