@@ -126,9 +126,7 @@ private:
         Picture picture;
         if (m_words.timeline)
             picture = timelinePicture(m_reel->goTo(m_reel->whole().to), stills.front(), stills.back(), m_look);
-        else
-            picture = stills.size() > 1 ? stripPicture(stills, m_look)
-                                        : stagePicture(stills.front(), m_look);
+        else picture = stills.size() > 1 ? stripPicture(stills, m_look) : stagePicture(stills.front(), m_look);
         if (m_words.format == QLatin1String("svg")) return svgOf(picture);
         if (m_words.format == QLatin1String("pdf")) return pdfOf(picture);
         if (picture.size.width() * picture.size.height() * m_words.scale * m_words.scale > kMostPixels)

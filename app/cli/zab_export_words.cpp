@@ -48,7 +48,9 @@ void takeExportView(ExportWords& read, WordReader& reader) {
     const QString name = reader.value();
     read.view = viewNamed(name.toStdString());
     if (read.view) return;
-    reader.fail(QCoreApplication::translate("zab", "--view takes overview, election, writes, logs, tree, locks or cap, not '%1'.").arg(name.left(40)));
+    reader.fail(QCoreApplication::translate(
+                    "zab", "--view takes overview, election, writes, logs, tree, locks or cap, not '%1'.")
+                    .arg(name.left(40)));
 }
 
 const Syntax<ExportWords>& exportSyntax() {
@@ -74,8 +76,11 @@ const Syntax<ExportWords>& exportSyntax() {
                                    "A..B is a range. As an image, it is a storyboard of its captions\n"
                                    "and bookmarks. Several --at options also make a storyboard"),
                  [](auto& o, auto& in) { o.at << in.value(); }},
-                {"--view", "NAME", QT_TRANSLATE_NOOP("zab", "overview, election, writes, logs, tree, locks or cap\n"
-                                   "(default: the view that the lesson chooses, or that fits the action)"), takeExportView},
+                {"--view", "NAME",
+                 QT_TRANSLATE_NOOP("zab",
+                                   "overview, election, writes, logs, tree, locks or cap\n"
+                                   "(default: the view that the lesson chooses, or that fits the action)"),
+                 takeExportView},
                 {"--timeline", "", QT_TRANSLATE_NOOP("zab", "Draw the timeline instead of the cluster view"),
                  [](auto& o, auto&) { o.timeline = true; }},
                 {"--branch", "B",

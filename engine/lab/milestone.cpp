@@ -29,7 +29,7 @@ News newsOf(const Event& e) {
         case StateChanged:
             return e.args[0] == static_cast<std::int64_t>(ServerState::Looking) ? News::Once : News::Never;
         case SyncPlanned: return lacksWrites(e) ? News::Once : News::Never;
-        case Violation:                // one brings others after it
+        case Violation:  // one brings others after it
         case RoundJumped:
         case VoteChanged:
         case LeaderElected:

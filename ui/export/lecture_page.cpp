@@ -97,9 +97,7 @@ private:
         };
         QString out;
         QStringList inWords;
-        for (const Format& format :
-             {Format{"wide", {960, 470}, 580},
-              Format{"narrow", {640, 700}, 560}}) {
+        for (const Format& format : {Format{"wide", {960, 470}, 580}, Format{"narrow", {640, 700}, 560}}) {
             const auto pictureIn = [&](const Theme& theme) {
                 return stagePicture(still, {theme, format.size, format.screenHeight});
             };

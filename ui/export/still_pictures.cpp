@@ -39,7 +39,8 @@ StageOptions optionsOfStill(const Batch& still, const Look& look) {
 }
 
 Picture onePicture(const Batch& still, ViewKind kind, const Look& look, QSizeF size) {
-    return pictureOf(buildView(kind, *still.view, still.trace, optionsOfStill(still, look), look.onScreen(), size), look.theme);
+    return pictureOf(buildView(kind, *still.view, still.trace, optionsOfStill(still, look), look.onScreen(), size),
+                     look.theme);
 }
 
 /// Lines of text on a strip of that width.

@@ -3,15 +3,15 @@
 
 #include "ui/models/narration.h"
 #include "ui/text/server_names.h"
+#include "ui/views/cap/cap_view.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
 #include "ui/views/kit/marks.h"
-#include "ui/views/writes/writes_view.h"
-#include "ui/views/overview/overview_view.h"
-#include "ui/views/logs/logs_view.h"
-#include "ui/views/tree/tree_view.h"
 #include "ui/views/locks/locks_view.h"
-#include "ui/views/cap/cap_view.h"
+#include "ui/views/logs/logs_view.h"
+#include "ui/views/overview/overview_view.h"
+#include "ui/views/tree/tree_view.h"
+#include "ui/views/writes/writes_view.h"
 
 namespace zab {
 namespace {

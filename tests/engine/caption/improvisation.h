@@ -71,7 +71,8 @@ private:
         std::string line(lines.begin()[m_random.below(static_cast<std::int64_t>(lines.size()))]);
         for (std::size_t i = 1; i < line.size(); ++i) {
             if (line[i] == '!') line.replace(i, 1, m_leader ? std::to_string(m_leader.value) : "?");
-            if (line[i] == '?') line.replace(i, 1, std::to_string(1 + m_random.below(line[i - 1] == 'S' ? m_servers : 3)));
+            if (line[i] == '?')
+                line.replace(i, 1, std::to_string(1 + m_random.below(line[i - 1] == 'S' ? m_servers : 3)));
         }
         return line;
     }

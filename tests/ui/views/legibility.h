@@ -18,12 +18,14 @@ inline std::vector<const Shape*> shapesOf(const StageScene& scene) {
 }
 
 /// Empty if the label at `index` can be read.
-inline QString faultOfLabel(const std::vector<const Shape*>& shapes, std::size_t index, QSizeF size, const Theme& theme) {
+inline QString faultOfLabel(const std::vector<const Shape*>& shapes, std::size_t index, QSizeF size,
+                            const Theme& theme) {
     const Shape& label = *shapes[index];
     const QRectF letters = label.rect.adjusted(1, 1.5, -1, -1.5);
     if (label.fontPixels < std::max(14, theme.leastPixels())) return QStringLiteral("is too small");
     if (label.elided && label.important) return QStringLiteral("is cut off");
-    if (!QRectF({}, size).contains(letters.center()) || !QRectF({}, size).contains(letters.united({letters.center(), QSizeF(1, 1)})))
+    if (!QRectF({}, size).contains(letters.center()) ||
+        !QRectF({}, size).contains(letters.united({letters.center(), QSizeF(1, 1)})))
         return QStringLiteral("leaves the view");
     QColor ground = theme.color(Ink::Surface);
     for (std::size_t i = 0; i < shapes.size(); ++i) {

@@ -18,8 +18,8 @@ struct Moment {
     ClusterView cluster;
     Trace trace;
     StageOptions options;
-    QString name;      ///< fit for a file name
-    QString repeatBy;  ///< the variable that selects its run
+    QString name;                           ///< fit for a file name
+    QString repeatBy;                       ///< the variable that selects its run
     ViewKind ownView = ViewKind::Overview;  ///< what the window would show
 };
 using Moments = std::vector<Moment>;
@@ -30,7 +30,8 @@ inline Moment momentOf(const Lab& lab, const QString& name, const QString& repea
     StageOptions& options = moment.options;
     options.powerButtons = true;
     options.opened = lab.scenario().shown.clients;
-    options.paths = stagePaths(lab.scenario(), lab.scenario().shown.paths.empty() && name.startsWith(u"seed") ? "/a" : "");
+    options.paths =
+        stagePaths(lab.scenario(), lab.scenario().shown.paths.empty() && name.startsWith(u"seed") ? "/a" : "");
     options.variants = stageVariants(lab.scenario());
     options.reasons = stageReasons(moment.cluster, moment.trace);
     ClientStories stories;
@@ -94,7 +95,8 @@ inline void addTextsOfFile(Moments& moments, const QString& path) {
     }
 }
 
-/// 12 random runs, or 240 with ZAB_ALL=1. ZAB_SEED=N selects one, and ZAB_LAB=FILE takes the captions of a file instead.
+/// 12 random runs, or 240 with ZAB_ALL=1. ZAB_SEED=N selects one, and ZAB_LAB=FILE takes the captions of a file
+/// instead.
 inline Moments randomMoments() {
     Moments moments;
     const int only = qEnvironmentVariableIntValue("ZAB_SEED"), runs = qEnvironmentVariableIsSet("ZAB_ALL") ? 240 : 12;
@@ -112,7 +114,8 @@ inline Moments lessonMoments() {
     QStringList folders{QStringLiteral("lessons"), QStringLiteral("questions")};
     if (qEnvironmentVariableIsSet("ZAB_ALL")) folders << QStringLiteral("scenarios") << QStringLiteral("exhibits");
     for (const QString& folder : folders)
-        for (const QFileInfo& file : QDir(ZAB_SOURCE_DIR "/resources/" + folder).entryInfoList({QStringLiteral("*.lab")}))
+        for (const QFileInfo& file :
+             QDir(ZAB_SOURCE_DIR "/resources/" + folder).entryInfoList({QStringLiteral("*.lab")}))
             addTextsOfFile(moments, file.filePath());
     return moments;
 }

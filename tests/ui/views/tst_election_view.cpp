@@ -19,9 +19,12 @@ private slots:
             const StageScene scene = sceneOf(ViewKind::Election, moment);
             for (const ShapeGroup* ballot : thingsOf(scene, HitKind::HeardLamp)) {
                 const ServerView& server = moment.cluster.servers.at(ballot->target.server.value - 1);
-                if (server.state != ServerState::Looking || !server.settled.empty() || ballot->target.other == server.id) continue;
+                if (server.state != ServerState::Looking || !server.settled.empty() ||
+                    ballot->target.other == server.id)
+                    continue;
                 const auto heard = std::ranges::find(server.heard, ballot->target.other, &HeardVote::from);
-                const QString wanted = heard == server.heard.end() ? "not heard yet" : "vote for " + serverWord(heard->vote.leader);
+                const QString wanted =
+                    heard == server.heard.end() ? "not heard yet" : "vote for " + serverWord(heard->vote.leader);
                 QVERIFY2(ballot->state == wanted, whereIs(moment));
                 ++ballots;
             }

@@ -8,14 +8,16 @@ class TestWritesView : public ViewFixture {
     Q_OBJECT
 
     /// The messages from one server to another as they are drawn, the one nearest to the receiver first.
-    static std::vector<std::uint64_t> drawnQueue(const StageScene& scene, const ClusterView& cluster, ActorId from, ActorId to) {
+    static std::vector<std::uint64_t> drawnQueue(const StageScene& scene, const ClusterView& cluster, ActorId from,
+                                                 ActorId to) {
         std::vector<const ShapeGroup*> cells = thingsOf(scene, HitKind::Packet);
         std::erase_if(cells, [&](const ShapeGroup* cell) {
             const auto packet = std::ranges::find(cluster.packets, cell->target.sequence, &PacketView::sequence);
             return packet->from != from || packet->to != to;
         });
         const double receiver = scene.find({HitKind::Server, to.server()})->bounds.center().x();
-        std::ranges::sort(cells, {}, [receiver](const ShapeGroup* cell) { return std::abs(cell->middle().x() - receiver); });
+        std::ranges::sort(cells, {},
+                          [receiver](const ShapeGroup* cell) { return std::abs(cell->middle().x() - receiver); });
         std::vector<std::uint64_t> sequences;
         sequences.reserve(cells.size());
         for (const ShapeGroup* cell : cells) sequences.push_back(cell->target.sequence);
@@ -28,7 +30,9 @@ class TestWritesView : public ViewFixture {
             if (packet.from == from && packet.to == to && packet.type != MessageType::Ping &&
                 packet.type != MessageType::Notification)
                 sequences.push_back(packet.sequence);
-        std::ranges::sort(sequences);  // the order of sending
+        std::ranges::sort(sequences, {}, [&cluster](std::uint64_t sequence) {  // the order in which they will arrive
+            return std::pair(std::ranges::find(cluster.pending, sequence, &PendingView::sequence), sequence);
+        });
         return sequences;
     }
 
@@ -71,7 +75,8 @@ private slots:
                 }));
                 QVERIFY2(counter.contains(isOpen ? "waiting" : "committed"), whereIs(moment));
                 if (!isOpen) continue;
-                QVERIFY2((lamp->state == "counted") == (std::ranges::count(open->acks, lamp->target.other) > 0), whereIs(moment));
+                QVERIFY2((lamp->state == "counted") == (std::ranges::count(open->acks, lamp->target.other) > 0),
+                         whereIs(moment));
                 ++lamps;
             }
         }

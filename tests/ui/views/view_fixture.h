@@ -55,21 +55,26 @@ protected:
             QSize size;
             int presentedHeight = 0;
         };
-        constexpr std::array kPlaces{
-            Place{"1366x768", kUsualSize},          Place{"1024x768", {1000, 520}},
-            Place{"1920x1080", {1896, 790}},        Place{"presenting-1024x768", {1000, 590}, 768},
-            Place{"presenting-1920x1080", {1896, 830}, 1080}, Place{"compared", {660, 400}},
-            Place{"split-in-four", {670, 270}},     Place{"phone", {640, 700}}};
+        constexpr std::array kPlaces{Place{"1366x768", kUsualSize},
+                                     Place{"1024x768", {1000, 520}},
+                                     Place{"1920x1080", {1896, 790}},
+                                     Place{"presenting-1024x768", {1000, 590}, 768},
+                                     Place{"presenting-1920x1080", {1896, 830}, 1080},
+                                     Place{"compared", {660, 400}},
+                                     Place{"split-in-four", {670, 270}},
+                                     Place{"phone", {640, 700}}};
         QMap<QString, QString> faults;  // the first of each kind
         Language language;
         for (const bool isChinese : {false, true}) {
             language.use(QLatin1String(isChinese ? "zh_CN" : "en"));
             for (const Place& place : kPlaces) {
                 const bool presents = place.presentedHeight > 0;
-                const Theme theme = (isChinese ? Theme::dark(presents) : Theme::light(presents)).onScreen(place.presentedHeight);
+                const Theme theme =
+                    (isChinese ? Theme::dark(presents) : Theme::light(presents)).onScreen(place.presentedHeight);
                 for (const tests::Moment& moment : moments)
-                    noteFaults(faults, sceneOf(kind, moment, place.size, theme), theme, moment,
-                               QString::fromLatin1(viewName(kind).data()) + '-' + place.name + (isChinese ? "-zh" : "-en"));
+                    noteFaults(
+                        faults, sceneOf(kind, moment, place.size, theme), theme, moment,
+                        QString::fromLatin1(viewName(kind).data()) + '-' + place.name + (isChinese ? "-zh" : "-en"));
             }
         }
         language.use(QStringLiteral("en"));

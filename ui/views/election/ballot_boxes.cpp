@@ -26,7 +26,8 @@ void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, c
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("Vote of %1 in the ballot box of %2").arg(serverWord(from), serverWord(server.id)),
                         isThere ? ViewText::tr("vote for %1").arg(candidate) : ViewText::tr("not heard yet"));
-    if (!isThere) return canvas.box(cell, {canvas.color(Ink::Surface), canvas.color(Ink::Line), {}}, Edge::Dashed, 0.35);
+    if (!isThere)
+        return canvas.box(cell, {canvas.color(Ink::Surface), canvas.color(Ink::Line), {}}, Edge::Dashed, 0.35);
     const bool agrees = vote->vote.leader == box.choice;
     Tone tone = agrees ? canvas.solid(Ink::Vote, Ink::OnVote) : canvas.plain();
     if (vote->state != ServerState::Looking) tone = canvas.tinted(Ink::Following);
@@ -63,11 +64,13 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
     const double middle = room.height() / 2;
     canvas.text(lineOf(room, middle - 1.15, 1.15), {count, brief}, {TextSize::Body, FontRole::Strong});
     const QRectF second = lineOf(room, middle + 0.05, 1.1);
-    canvas.text(second, {state, {}}, {TextSize::Small, hasQuorum ? FontRole::Strong : FontRole::Body, Qt::AlignLeft, color});
+    canvas.text(second, {state, {}},
+                {TextSize::Small, hasQuorum ? FontRole::Strong : FontRole::Body, Qt::AlignLeft, color});
     if (!server.finalizing || server.finalizeWait.us <= 0 || room.width() < 8.5) return;
     QRectF bar(second.left() + 6.6, second.center().y() - 0.25, room.width() - 6.6, 0.5);
     canvas.box(bar, {canvas.color(Ink::Track), {}, {}}, Edge::Thin, 0.2);
-    bar.setWidth(bar.width() * std::min(1.0, static_cast<double>(left.us) / static_cast<double>(server.finalizeWait.us)));
+    bar.setWidth(bar.width() *
+                 std::min(1.0, static_cast<double>(left.us) / static_cast<double>(server.finalizeWait.us)));
     canvas.box(bar, {canvas.color(Ink::Leading), {}, {}}, Edge::Thin, 0.2);
 }
 
@@ -103,9 +106,12 @@ void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bo
     const bool isMany = columns.voters.size() > 7;
     columns.head = withCards ? (area.width() >= 52 && !isMany ? 12.5 : 6.2) : 3;
     columns.tally = area.width() < 46 && isMany ? 5.5 : area.width() < 36 ? 8.6 : 10;
-    columns.pitch = std::min(4.6, (area.width() - columns.head - columns.tally) / std::max<double>(1, std::ssize(columns.voters)));
-    columns.tally = std::min(13.0, area.width() - columns.head - columns.pitch * static_cast<double>(columns.voters.size()));
-    const QRectF table(area.topLeft(), QSizeF(columns.cellOf({}, columns.voters.size()).left() + columns.tally, area.height()));
+    columns.pitch =
+        std::min(4.6, (area.width() - columns.head - columns.tally) / std::max<double>(1, std::ssize(columns.voters)));
+    columns.tally =
+        std::min(13.0, area.width() - columns.head - columns.pitch * static_cast<double>(columns.voters.size()));
+    const QRectF table(area.topLeft(),
+                       QSizeF(columns.cellOf({}, columns.voters.size()).left() + columns.tally, area.height()));
 
     double height = area.height() - kTop;
     if (kLowestRow * static_cast<double>(rows.size()) > height) {

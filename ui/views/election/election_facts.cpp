@@ -82,7 +82,8 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
         if (e.actor != ActorId(server)) continue;
         if (e.kind == EventKind::LeaderElected) elected = voteOfEvent(e);
         if (e.kind == EventKind::VoteRecorded)
-            votes.emplace(e.peer.server(), HeardVote{e.peer.server(), voteOfEvent(e), static_cast<ServerState>(e.args[4])});
+            votes.emplace(e.peer.server(),
+                          HeardVote{e.peer.server(), voteOfEvent(e), static_cast<ServerState>(e.args[4])});
         if (e.kind == EventKind::VoteChanged) votes.emplace(server, HeardVote{server, voteOfEvent(e)});
         if (e.kind != EventKind::RoundStarted && e.kind != EventKind::RoundJumped) continue;
         if (!elected) break;

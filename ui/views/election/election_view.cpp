@@ -2,10 +2,10 @@
 #include "ui/views/election/election_view.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/text/server_names.h"
 #include "ui/views/election/ballot_boxes.h"
 #include "ui/views/election/election_facts.h"
 #include "ui/views/election/vote_ring.h"
-#include "ui/text/server_names.h"
 
 namespace zab {
 namespace {
@@ -38,8 +38,9 @@ void drawComparedField(Canvas& canvas, const std::optional<VoteComparison>& comp
     const bool decides = comparison && comparison->decides == field;
     canvas.begin(keyOf("field", static_cast<std::int64_t>(index)));
     if (decides) canvas.box(column, canvas.tinted(Ink::Looking));
-    canvas.text(lineOf(column, 0.1, line), {QString::fromLatin1(kTitles.at(index))},
-                {TextSize::Body, FontRole::Strong, Qt::AlignHCenter, canvas.color(decides ? Ink::Text : Ink::TextSoft)});
+    canvas.text(
+        lineOf(column, 0.1, line), {QString::fromLatin1(kTitles.at(index))},
+        {TextSize::Body, FontRole::Strong, Qt::AlignHCenter, canvas.color(decides ? Ink::Text : Ink::TextSoft)});
     if (!comparison) return;
     const auto valueOf = [field](const VoteView& vote) {
         if (field == Field::Epoch) return QString::number(vote.peerEpoch);

@@ -53,8 +53,9 @@ void drawHandledVote(Canvas& canvas, const Event& arrival, const Ring& ring) {
                                : QPointF();
     for (int i = 0; i < 24 && ring.touchesCard(pill); ++i) pill.translate(inward * 0.4);
     canvas.begin(keyOf("handled", arrival.id), {.kind = HitKind::Decision, .event = arrival.id}, pill);
-    canvas.describe(words, ViewText::tr("from %1 to %2")
-                               .arg(serverWord(arrival.peer.server()), serverWord(arrival.actor.server())));
+    canvas.describe(
+        words,
+        ViewText::tr("from %1 to %2").arg(serverWord(arrival.peer.server()), serverWord(arrival.actor.server())));
     canvas.arrow(way.p1(), way.p2(), canvas.color(Ink::Vote), Edge::Bold);
     if (ring.touchesCard(pill)) return;
     canvas.box(pill, canvas.solid(Ink::Vote, Ink::OnVote), Edge::Thin, 0.8);

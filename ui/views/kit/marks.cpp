@@ -79,8 +79,8 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
     for (ShapeGroup& thing : scene.still) {
         const HitTarget& t = thing.target;
         if (t && (t == options.selected || (t == options.hovered && t.kind != HitKind::Link)))
-            rings.push_back(ringAround(thing, "selected ", theme.color(t == options.selected ? Ink::Accent : Ink::LineStrong),
-                                       scene.scale));
+            rings.push_back(ringAround(
+                thing, "selected ", theme.color(t == options.selected ? Ink::Accent : Ink::LineStrong), scene.scale));
         if (!options.differences) continue;
         const bool differs = thingDiffers(t, *options.differences);
         if (differs) rings.push_back(ringAround(thing, "differs ", theme.color(Ink::Looking), scene.scale));

@@ -81,7 +81,8 @@ StageScene sceneBetween(const StageScene& before, const StageScene& after, doubl
     for (const ShapeGroup& thing : shown.still) {
         const ShapeGroup* other = others.value(thing.key);
         if (thing.key.isEmpty()) scene.still.push_back(thing);
-        else if (other) scene.still.push_back(thingBetween(hasLanded ? *other : thing, hasLanded ? thing : *other, time));
+        else if (other)
+            scene.still.push_back(thingBetween(hasLanded ? *other : thing, hasLanded ? thing : *other, time));
         else if (hasLanded) scene.still.push_back(partlyAbsent(thing, thing.route.p1(), 1 - eased(time, kLanding, 1)));
         else scene.still.push_back(partlyAbsent(thing, thing.route.p2(), eased(time, 0, kLanding)));
     }

@@ -186,9 +186,9 @@ void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPo
     if (!isCut && !(in.options.powerButtons && isPointedAt)) return;
     canvas.begin(keyOf("scissors", link.a.value, link.b.value), target,
                  {center - QPointF(1, 1) * kButtonRadius, QSizeF(2, 2) * kButtonRadius});
-    canvas.describe((isCut ? ViewText::tr("Heal the link between %1 and %2")
-                           : ViewText::tr("Cut the link between %1 and %2"))
-                        .arg(serverWord(link.a), serverWord(link.b)));
+    canvas.describe(
+        (isCut ? ViewText::tr("Heal the link between %1 and %2") : ViewText::tr("Cut the link between %1 and %2"))
+            .arg(serverWord(link.a), serverWord(link.b)));
     canvas.onClick(isCut ? Command(HealLink{link.a, link.b}) : Command(CutLink{link.a, link.b}));
     Tone tone = canvas.plain();
     if (isCut) tone.edge = tone.text = canvas.color(Ink::DownText);

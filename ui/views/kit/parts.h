@@ -48,7 +48,8 @@ void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const Q
                 Command command, bool isMain = false);
 /// Starts the thing for a link, which is clicked near `path`.
 void beginLink(Canvas& canvas, const LinkView& link, const QPolygonF& path);
-/// Scissors that cut a link, shown while the pointer is on the link; or, always, the mark of a cut link, which heals it.
+/// Scissors that cut a link, shown while the pointer is on the link; or, always, the mark of a cut link, which heals
+/// it.
 void drawScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, QPointF center);
 /// nullptr if there is none.
 const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b);

@@ -24,7 +24,8 @@ Ring::Ring(const std::vector<ServerId>& servers, const QRectF& area, QSizeF card
     const auto count = static_cast<double>(servers.size());
     QPolygonF circle;
     for (std::size_t i = 0; i < servers.size(); ++i) {
-        const double angle = 2 * std::numbers::pi * (static_cast<double>(i) - (servers.size() % 2 == 0 ? 0.5 : 0)) / count;
+        const double angle =
+            2 * std::numbers::pi * (static_cast<double>(i) - (servers.size() % 2 == 0 ? 0.5 : 0)) / count;
         circle << QPointF(std::sin(angle), -std::cos(angle));
     }
     const QRectF span = circle.boundingRect();
@@ -33,9 +34,10 @@ Ring::Ring(const std::vector<ServerId>& servers, const QRectF& area, QSizeF card
     };
     for (std::size_t i = 0; i < servers.size(); ++i) {
         const QPointF at = circle[static_cast<qsizetype>(i)];
-        m_cards[servers[i]] = {area.left() + shareOf(at.x(), span.left(), span.width()) * (area.width() - card.width()),
-                               area.top() + shareOf(at.y(), span.top(), span.height()) * (area.height() - card.height()),
-                               card.width(), card.height()};
+        m_cards[servers[i]] = {
+            area.left() + shareOf(at.x(), span.left(), span.width()) * (area.width() - card.width()),
+            area.top() + shareOf(at.y(), span.top(), span.height()) * (area.height() - card.height()), card.width(),
+            card.height()};
     }
 }
 
@@ -78,8 +80,9 @@ bool lineCrosses(const QLineF& line, const QRectF& rect) {
 
 double shareOfWay(const PacketView& packet, SimTime now) {
     if (packet.held || packet.due <= packet.departs) return 0;
-    return std::clamp(static_cast<double>((now - packet.departs).us) / static_cast<double>((packet.due - packet.departs).us),
-                      0.0, 1.0);
+    return std::clamp(
+        static_cast<double>((now - packet.departs).us) / static_cast<double>((packet.due - packet.departs).us), 0.0,
+        1.0);
 }
 
 }  // namespace zab

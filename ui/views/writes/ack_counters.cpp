@@ -57,7 +57,8 @@ void drawCounter(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
     const QString zxid = zxidWord(proposal.zxid), count = ackCountWords(proposal);
     const QString state = counter.isCommitted ? ViewText::tr("committed") : ViewText::tr("waiting");
     canvas.begin(keyOf("proposal", proposal.zxid.value),
-                 {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason}, box);
+                 {.kind = HitKind::Proposal, .server = leader.id, .zxid = proposal.zxid, .event = proposal.reason},
+                 box);
     canvas.describe(ViewText::tr("Proposal %1").arg(zxid), count + QLatin1Char('\n') + state);
     Tone tone = canvas.plain();
     const bool isFocus = in.isFocus(leader.id) && isAboutProposal(in.focus, proposal.zxid);

@@ -66,7 +66,8 @@ void drawPipe(Canvas& canvas, const QRectF& pipe, const QRectF& title, ServerId 
     for (const double y : {pipe.top(), pipe.bottom()})
         canvas.line({{pipe.left(), y}, {pipe.right(), y}}, canvas.color(isOpen ? Ink::TextSoft : Ink::LineStrong),
                     isOpen ? Edge::Thin : Edge::Dashed);
-    if (!isOpen) canvas.text(pipe, {ViewText::tr("no connection"), {}}, softType(canvas, TextSize::Small, Qt::AlignHCenter));
+    if (!isOpen)
+        canvas.text(pipe, {ViewText::tr("no connection"), {}}, softType(canvas, TextSize::Small, Qt::AlignHCenter));
     if (title.isEmpty() || !isOpen) return;
     const double used = canvas.text(title, {ViewText::tr("FIFO queue for %1").arg(id), QStringLiteral("FIFO")},
                                     {TextSize::Body, FontRole::Strong});

@@ -30,14 +30,13 @@ WriteColumns writeColumnsOf(const Canvas& canvas, const ViewInput& in, const QRe
     columns.queues = {columns.leader.topRight(), columns.learners.bottomLeft()};
     columns.logPitch = 3;
     for (const Zxid zxid : logColumns(in.cluster, 6))
-        columns.logPitch = std::max(columns.logPitch,
-                                    canvas.widthOf(zxidWord(zxid), {TextSize::Body, FontRole::MonoStrong}) + 0.8);
+        columns.logPitch =
+            std::max(columns.logPitch, canvas.widthOf(zxidWord(zxid), {TextSize::Body, FontRole::MonoStrong}) + 0.8);
     columns.zxids = logColumns(in.cluster, static_cast<std::size_t>((learners - 1.1) / columns.logPitch));
     return columns;
 }
 
-void drawLogRow(Canvas& canvas, const ServerView& server, const WriteColumns& columns,
-                const QRectF& line) {
+void drawLogRow(Canvas& canvas, const ServerView& server, const WriteColumns& columns, const QRectF& line) {
     if (line.height() < 1.4) return;
     const auto isShown = [&columns](const LogCell& entry) {
         return !entry.voided && std::ranges::count(columns.zxids, entry.zxid) > 0;
@@ -211,8 +210,9 @@ void drawWrites(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const auto hidden = static_cast<int>(in.cluster.servers.size() - learners.size()) - (leader ? 1 : 0);
     canvas.begin({});
     if (hidden > 0)
-        footer.adjust(canvas.text(footer, {ViewText::tr("%n more servers are not shown", nullptr, hidden)},
-                                  softType(canvas)) + 1, 0, 0, 0);
+        footer.adjust(
+            canvas.text(footer, {ViewText::tr("%n more servers are not shown", nullptr, hidden)}, softType(canvas)) + 1,
+            0, 0, 0);
     if (!columns.zxids.empty()) drawLogLegend(canvas, footer);
 }
 

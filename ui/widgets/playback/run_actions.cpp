@@ -68,19 +68,25 @@ void RunActions::addSteps() {
 }
 
 void RunActions::addStepSizes() {
-    constexpr const char* kLabels[] = {
-        QT_TRANSLATE_NOOP("Shell", "One event"),        QT_TRANSLATE_NOOP("Shell", "One packet"),
-        QT_TRANSLATE_NOOP("Shell", "One changed vote"), QT_TRANSLATE_NOOP("Shell", "One phase"),
-        QT_TRANSLATE_NOOP("Shell", "One commit"),       QT_TRANSLATE_NOOP("Shell", "One caption of the lesson"),
-        QT_TRANSLATE_NOOP("Shell", "One key moment of the view"), QT_TRANSLATE_NOOP("Shell", "One vote"),
- QT_TRANSLATE_NOOP("Shell", "One exchange of votes"), QT_TRANSLATE_NOOP("Shell", "One election round")};
+    constexpr const char* kLabels[] = {QT_TRANSLATE_NOOP("Shell", "One event"),
+                                       QT_TRANSLATE_NOOP("Shell", "One packet"),
+                                       QT_TRANSLATE_NOOP("Shell", "One changed vote"),
+                                       QT_TRANSLATE_NOOP("Shell", "One phase"),
+                                       QT_TRANSLATE_NOOP("Shell", "One commit"),
+                                       QT_TRANSLATE_NOOP("Shell", "One caption of the lesson"),
+                                       QT_TRANSLATE_NOOP("Shell", "One key moment of the view"),
+                                       QT_TRANSLATE_NOOP("Shell", "One vote"),
+                                       QT_TRANSLATE_NOOP("Shell", "One exchange of votes"),
+                                       QT_TRANSLATE_NOOP("Shell", "One election round")};
     m_shell.actions.addMenu({"speed.step", QT_TRANSLATE_NOOP("Shell", "Step size"), {"speed", 0}});
     for (int i = 0; i < std::ssize(kLabels); ++i) {
         const auto size = static_cast<Step>(i);
         m_shell.actions.add({.id = "step.size" + std::to_string(i + 1),
                              .label = kLabels[i],
                              .keys = i < 9 ? "Alt+" + std::to_string(i + 1) : std::string(),
- .menu = {"speed.step", size == Step::Milestone || size == Step::Beat ? 0 : size > Step::Milestone ? 10 : 20},
+                             .menu = {"speed.step", size == Step::Milestone || size == Step::Beat ? 0
+                                                    : size > Step::Milestone                      ? 10
+                                                                                                  : 20},
                              .isChecked = [this, size] { return m_size == size; }},
                             [this, size] { setStepSize(size); });
     }

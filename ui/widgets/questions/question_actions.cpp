@@ -116,8 +116,8 @@ std::optional<std::size_t> QuestionActions::optionToTry() const {
 void QuestionActions::followPoll() {
     if (!m_poll.isRevealed()) m_clicked.reset();
     const bool rings = m_poll.isRevealed() && !m_poll.isOnItsWay();
-    m_shell.part<TwinStages>().stage().set(&StageOptions::evidence, rings ? m_poll.question()->evidence.spots
-                                                         : std::vector<Evidence::Spot>());
+    m_shell.part<TwinStages>().stage().set(&StageOptions::evidence,
+                                           rings ? m_poll.question()->evidence.spots : std::vector<Evidence::Spot>());
     if (isAtAnswer() != m_reason.has_value()) {
         const EventId reason = isAtAnswer() ? m_poll.question()->evidence.event : m_reason.value_or(kNoEvent);
         const Selection event = Selection::ofEvent(reason);

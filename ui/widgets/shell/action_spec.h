@@ -26,7 +26,7 @@ struct ButtonPlace {
     };
     Bar bar = Bar::None;
     int rank = 0;
-    Text label = {};                      ///< default: the action's
+    Text label = {};  ///< default: the action's
     Predicate isShown = {};
     bool floats = false;  ///< also on the floating bar while presenting
 };

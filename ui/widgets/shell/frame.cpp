@@ -180,7 +180,8 @@ void Frame::addPanel(PanelSpec spec) {
 }
 
 const PanelSpec* Frame::panel(const std::string& id) const {
-    const auto found = std::ranges::find(m_panels, id == "recipe" ? "locks" : id, &PanelSpec::id);  // its name in older files
+    const auto found =
+        std::ranges::find(m_panels, id == "recipe" ? "locks" : id, &PanelSpec::id);  // its name in older files
     return found == m_panels.end() ? nullptr : &*found;
 }
 

@@ -16,26 +16,30 @@ namespace {
 /// Where a menu of that width leaves the card to be read.
 QPoint besideCard(const QRect& card, int width, const QRect& window) {
     constexpr int kClear = 8;
-    return {card.right() + kClear + width <= window.right() ? card.right() + kClear : card.left() - kClear - width, card.top()};
+    return {card.right() + kClear + width <= window.right() ? card.right() + kClear : card.left() - kClear - width,
+            card.top()};
 }
 
 }  // namespace
 
 const ServerView* StageView::Private::server(ServerId id) const {
     if (!view) return nullptr;
-    const auto it = std::find_if(view->servers.begin(), view->servers.end(), [&](const ServerView& s) { return s.id == id; });
+    const auto it =
+        std::find_if(view->servers.begin(), view->servers.end(), [&](const ServerView& s) { return s.id == id; });
     return it == view->servers.end() ? nullptr : &*it;
 }
 
 const LinkView* StageView::Private::link(ServerId a, ServerId b) const {
     if (!view) return nullptr;
-    const auto it = std::find_if(view->links.begin(), view->links.end(), [&](const LinkView& l) { return l.a == a && l.b == b; });
+    const auto it =
+        std::find_if(view->links.begin(), view->links.end(), [&](const LinkView& l) { return l.a == a && l.b == b; });
     return it == view->links.end() ? nullptr : &*it;
 }
 
 const PacketView* StageView::Private::packet(std::uint64_t sequence) const {
     if (!view) return nullptr;
-    const auto it = std::find_if(view->packets.begin(), view->packets.end(), [&](const PacketView& p) { return p.sequence == sequence; });
+    const auto it = std::find_if(view->packets.begin(), view->packets.end(),
+                                 [&](const PacketView& p) { return p.sequence == sequence; });
     return it == view->packets.end() ? nullptr : &*it;
 }
 

@@ -43,7 +43,7 @@ bool StageView::Private::moveFocus(bool forward) {
     if (it == all.end()) {
         putFrameOn(*(forward ? all.front() : all.back()));
     } else if (forward ? it + 1 == all.end() : it == all.begin()) {
-        keyboard = false;   // past the end: the next widget
+        keyboard = false;  // past the end: the next widget
         choose({});
     } else {
         putFrameOn(**(forward ? it + 1 : it - 1));
@@ -59,7 +59,8 @@ void StageView::Private::moveFocus(QPointF direction) {
     double least = 1e18;
     for (const ShapeGroup* group : stops()) {
         const QPointF v = group->middle() - from;
-        const double ahead = QPointF::dotProduct(v, direction), aside = std::abs(v.x() * direction.y() - v.y() * direction.x());
+        const double ahead = QPointF::dotProduct(v, direction),
+                     aside = std::abs(v.x() * direction.y() - v.y() * direction.x());
         if (ahead < 4 || group->target == options.selected) continue;
         const double cost = ahead + 2.2 * aside;
         if (cost < least) {
@@ -70,9 +71,7 @@ void StageView::Private::moveFocus(QPointF direction) {
     if (best) putFrameOn(*best);
 }
 
-bool StageView::focusNextPrevChild(bool next) {
-    return d->moveFocus(next) || QWidget::focusNextPrevChild(next);
-}
+bool StageView::focusNextPrevChild(bool next) { return d->moveFocus(next) || QWidget::focusNextPrevChild(next); }
 
 bool StageView::Private::escape() {
     if (drag == Drag::Line || partitioning) {
@@ -111,10 +110,11 @@ void StageView::keyPressEvent(QKeyEvent* e) {
 void StageView::focusInEvent(QFocusEvent* e) {
     QWidget::focusInEvent(e);
     if (e->reason() == Qt::TabFocusReason || e->reason() == Qt::BacktabFocusReason) {
-        set(&StageOptions::selected, {});   // from the first thing, or the last
+        set(&StageOptions::selected, {});  // from the first thing, or the last
         d->moveFocus(e->reason() == Qt::TabFocusReason);
     } else if (e->reason() == Qt::ShortcutFocusReason) {
-        if (const ShapeGroup* chosen = d->options.selected ? scene().find(d->options.selected) : nullptr) d->putFrameOn(*chosen);
+        if (const ShapeGroup* chosen = d->options.selected ? scene().find(d->options.selected) : nullptr)
+            d->putFrameOn(*chosen);
         else d->moveFocus(true);
     }
 }

@@ -153,7 +153,7 @@ void StageView::Private::paintCut(QPainter& p) const {
     if (drag == Drag::Line && cut.length() > 2) {
         std::vector<ServerId> left, right;
         sides(cut, left, right);
-        QLineF whole = cut;   // the line cuts the whole view, not only where it was dragged
+        QLineF whole = cut;  // the line cuts the whole view, not only where it was dragged
         const double far = q->width() + q->height();
         const QPointF u = (cut.p2() - cut.p1()) / cut.length();
         whole.setPoints(cut.p1() - u * far, cut.p2() + u * far);
@@ -214,15 +214,17 @@ bool StageView::event(QEvent* e) {
             QToolTip::hideText();
             return true;
         }
-        const QString text = group->tip.isEmpty() ? (group->name + QLatin1Char('\n') + group->state).trimmed() : group->tip;
-        QToolTip::showText(help->globalPos(), text, this, group->path.isEmpty() ? group->bounds.toAlignedRect() : QRect());
+        const QString text =
+            group->tip.isEmpty() ? (group->name + QLatin1Char('\n') + group->state).trimmed() : group->tip;
+        QToolTip::showText(help->globalPos(), text, this,
+                           group->path.isEmpty() ? group->bounds.toAlignedRect() : QRect());
         return true;
     }
     if (e->type() == QEvent::ShortcutOverride && d->keyboard) {
         // While the frame is on an object, arrows and Enter belong to it and not to the run.
         const int k = static_cast<QKeyEvent*>(e)->key();
-        if (k == Qt::Key_Left || k == Qt::Key_Right || k == Qt::Key_Up || k == Qt::Key_Down || k == Qt::Key_Return || k == Qt::Key_Enter ||
-            k == Qt::Key_Escape) {
+        if (k == Qt::Key_Left || k == Qt::Key_Right || k == Qt::Key_Up || k == Qt::Key_Down || k == Qt::Key_Return ||
+            k == Qt::Key_Enter || k == Qt::Key_Escape) {
             e->accept();
             return true;
         }

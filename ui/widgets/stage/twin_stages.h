@@ -2,9 +2,9 @@
 // The stage of the window, and in a comparison a second one. A is left and B is right, whichever is shown.
 #pragma once
 
+#include "engine/lab/view_kind.h"
 #include "ui/lens/lens.h"
 #include "ui/widgets/shell/workbench.h"
-#include "engine/lab/view_kind.h"
 
 #include <QWidget>
 
