@@ -95,6 +95,7 @@ struct ShapeGroup {
     std::vector<Shape> shapes;
     QString key = {};              ///< the same thing in another scene has the same key; see sceneBetween()
     QLineF route = {};             ///< of a message: where it comes from and goes to
+    bool isFocus = false;          ///< the step is about it
     double opacity = 1;            ///< less only while it fades
     std::shared_ptr<const Command> command = {};   ///< what a click carries out
 

@@ -62,6 +62,8 @@ void Canvas::describe(const QString& name, const QString& state) {
     m_scene.still.back().state = state;
 }
 
+void Canvas::focus() { m_scene.still.back().isFocus = true; }
+
 void Canvas::onClick(Command command) {
     m_scene.still.back().command = std::make_shared<const Command>(std::move(command));
 }
@@ -80,6 +82,7 @@ Shape& Canvas::add(ShapeKind kind, Edge edge) {
     Shape& shape = m_scene.still.back().shapes.emplace_back();
     shape.kind = kind;
     shape.strokeWidth = m_em * (edge == Edge::Bold ? 0.25 : edge == Edge::Normal ? 0.14 : 0.095);
+    if (edge == Edge::Bold) focus();
     if (edge == Edge::Dashed) shape.dash = {3.5, 2.5};
     return shape;
 }

@@ -61,6 +61,8 @@ public:
     void begin(const QString& key, const HitTarget& target = {}, const QRectF& bounds = {});
     /// For screen readers and tooltips. Check hasWords() first if the words are costly.
     void describe(const QString& name, const QString& state = {});
+    /// The step is about this thing: it gets a halo, and all others are dimmed. Edge::Bold implies this.
+    void focus();
     /// A click on the thing carries out this command.
     void onClick(Command command);
     /// The thing comes from one point when it appears, and goes to the other when it disappears.

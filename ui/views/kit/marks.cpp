@@ -61,6 +61,32 @@ bool thingDiffers(const HitTarget& t, const Differences& d) {
     }
 }
 
+/// Only edges, lines and light fills fade, so that every text keeps its contrast.
+void dimThing(ShapeGroup& thing, const QColor& surface) {
+    for (Shape& shape : thing.shapes) {
+        const bool isSolid = shape.kind == ShapeKind::Rect && shape.fill == shape.stroke;
+        if (isSolid || (shape.kind == ShapeKind::Rect && !shape.stroke.isValid())) continue;
+        if (shape.stroke.isValid()) shape.stroke = mixed(shape.stroke, surface, 0.5);
+        if (shape.fill.isValid() && std::abs(shape.fill.lightness() - surface.lightness()) < 50)
+            shape.fill = mixed(shape.fill, surface, 0.5);
+    }
+}
+
+void showFocus(StageScene& scene, const Theme& theme, std::vector<ShapeGroup>& rings) {
+    if (std::ranges::none_of(scene.still, &ShapeGroup::isFocus)) return;
+    for (ShapeGroup& thing : scene.still) {
+        if (!thing.isFocus) {
+            if (thing.target.kind != HitKind::Property && !thing.command) dimThing(thing, theme.color(Ink::Surface));
+            continue;
+        }
+        if (thing.shapes.empty() || thing.shapes.front().kind != ShapeKind::Rect || thing.bounds.isEmpty()) continue;
+        QColor glow = thing.shapes.front().stroke;
+        glow.setAlpha(80);
+        rings.push_back(ringAround(thing, "focus ", glow, scene.scale));
+        rings.back().shapes.front().strokeWidth = 5 * scene.scale;
+    }
+}
+
 void addToState(ShapeGroup& thing, const QString& words) {
     if (!words.isEmpty()) thing.state += (thing.state.isEmpty() ? QString() : QStringLiteral("\n")) + words;
 }
@@ -70,6 +96,7 @@ void addToState(ShapeGroup& thing, const QString& words) {
 void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
     const StageOptions& options = in.options;
     std::vector<ShapeGroup> rings;
+    showFocus(scene, theme, rings);
     for (const Evidence::Spot& spot : options.evidence) {
         ShapeGroup* thing = thingOf(spot, scene);
         if (!thing) continue;

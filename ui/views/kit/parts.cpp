@@ -38,6 +38,13 @@ QRectF roomBelow(const QRectF& card, double top) {
     return {card.left() + kCardMargin, top, card.width() - 2 * kCardMargin, std::max(0.0, card.bottom() - 0.4 - top)};
 }
 
+/// For a card with no room for the word. A leader always has its crown, and a follower has no icon.
+const char* stateIconOf(const ServerView& server) {
+    if (server.life != ServerLife::Up) return server.life == ServerLife::Frozen ? "freeze" : "crash";
+    if (server.state == ServerState::Looking) return "vote";
+    return server.state == ServerState::Observing ? "inspect" : nullptr;
+}
+
 /// The id in the largest size that fits.
 double drawId(Canvas& canvas, const QRectF& head, const QString& id) {
     Type type{TextSize::Large, FontRole::Strong};
@@ -49,6 +56,10 @@ double drawId(Canvas& canvas, const QRectF& head, const QString& id) {
 
 QString keyOf(const char* kind, std::int64_t a, std::int64_t b) {
     return QLatin1String(kind) + QLatin1Char(' ') + QString::number(a) + QLatin1Char(' ') + QString::number(b);
+}
+
+QString keyOf(const char* kind, const std::string& path, std::int64_t a) {
+    return keyOf(kind, a) + QString::fromStdString(path);
 }
 
 QRectF lineOf(const QRectF& area, double top, double height, double margin) {
@@ -113,7 +124,9 @@ void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& serve
         rest = lineOf(card, top - card.top() - 0.1, 1.1, head.left() - card.left());
         top = rest.bottom() + 0.2;
     }
-    canvas.text(rest, {state, {}}, stateType);
+    const char* sign = stateIconOf(server);
+    if (canvas.text(rest, {state, {}}, stateType) == 0 && sign && rest.width() >= 1)
+        canvas.icon({rest.left() + 0.55, rest.center().y()}, 1.1, sign, canvas.color(Ink::Text));
     if (drawContent) drawContent(roomBelow(card, top));
     if (!hasPower) return;
     const bool isOn = isRunning(server);
@@ -202,6 +215,14 @@ void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet,
     if (canvas.hasWords()) canvas.describe(packetName(packet), packetState(packet, in.cluster.now));
 }
 
+void drawMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& pill, const QLineF& way) {
+    beginMessage(canvas, in, packet, pill);
+    canvas.travels(way.p1(), way.p2());
+    canvas.box(pill, toneOf(canvas, packet.type), Edge::Thin, std::min(pill.width(), pill.height()) / 2);
+    canvas.text(pill, {packetWord(packet), packetShortWord(packet), {}},
+                {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+}
+
 bool isPing(const PacketView& packet) {
     return packet.type == MessageType::Ping || packet.type == MessageType::ClientPing || packet.xid == kPingXid;
 }
@@ -216,6 +237,16 @@ Tone toneOf(const Canvas& canvas, LogLook look, Ink ink) {
 }
 
 Edge edgeOf(LogLook look) { return look < LogLook::Fsynced ? Edge::Dashed : Edge::Thin; }
+
+void drawLogEntry(Canvas& canvas, ServerId server, const LogCell& entry, const QRectF& cell, Ink ink) {
+    canvas.begin(keyOf("entry", server.value, entry.zxid.value),
+                 {.kind = HitKind::LogCell, .server = server, .zxid = entry.zxid}, cell);
+    if (canvas.hasWords())
+        canvas.describe(ViewText::tr("%1 in the log of %2").arg(zxidWord(entry.zxid), serverWord(server)),
+                        writeWord(entry) + QLatin1Char('\n') + logLookWord(entry.look));
+    canvas.box(cell, toneOf(canvas, entry.look, ink), edgeOf(entry.look), 0.35);
+    canvas.text(cell, {zxidWord(entry.zxid)}, {TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter});
+}
 
 void drawLogLegend(Canvas& canvas, const QRectF& line) {
     const std::array entries{std::pair(LogLook::Applied, ViewText::tr("applied")),

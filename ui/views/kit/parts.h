@@ -18,6 +18,7 @@ inline constexpr double kHeadingHeight = 2.2, kButtonRadius = 0.85;
 
 /// A key for Canvas::begin().
 QString keyOf(const char* kind, std::int64_t a = 0, std::int64_t b = 0);
+QString keyOf(const char* kind, const std::string& path, std::int64_t a = 0);
 /// The line of `area` that starts `top` em below its top, less a margin on both sides.
 QRectF lineOf(const QRectF& area, double top, double height, double margin = 0);
 Type softType(const Canvas& canvas, TextSize size = TextSize::Small, Qt::Alignment align = Qt::AlignLeft);
@@ -56,11 +57,14 @@ const LinkView* linkBetween(const ClusterView& cluster, ServerId a, ServerId b);
 
 /// Starts the thing for a message, with its menu and its accessible name.
 void beginMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& bounds);
+/// A message as a pill with its name, which comes from one end of `way` and goes to the other.
+void drawMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& pill, const QLineF& way);
 bool isPing(const PacketView& packet);
 
 /// Filled: applied. Tinted: on disk. Dashed: being written.
 Tone toneOf(const Canvas& canvas, LogLook look, Ink ink = Ink::LogCell);
 Edge edgeOf(LogLook look);
+void drawLogEntry(Canvas& canvas, ServerId server, const LogCell& entry, const QRectF& cell, Ink ink = Ink::LogCell);
 /// Explains these three from the right end of `line`.
 void drawLogLegend(Canvas& canvas, const QRectF& line);
 

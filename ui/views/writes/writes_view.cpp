@@ -45,13 +45,7 @@ void drawLogRow(Canvas& canvas, const ServerView& server, const WriteColumns& co
         if (!isShown(entry)) continue;
         const auto column = static_cast<double>(std::ranges::find(columns.zxids, entry.zxid) - columns.zxids.begin());
         const QRectF cell(line.left() + column * columns.logPitch, line.top(), columns.logPitch - 0.3, line.height());
-        canvas.begin(keyOf("entry", server.id.value, entry.zxid.value),
-                     {.kind = HitKind::LogCell, .server = server.id, .zxid = entry.zxid}, cell);
-        if (canvas.hasWords())
-            canvas.describe(ViewText::tr("%1 in the log of %2").arg(zxidWord(entry.zxid), serverWord(server.id)),
-                            writeWord(entry) + QLatin1Char('\n') + logLookWord(entry.look));
-        canvas.box(cell, toneOf(canvas, entry.look), edgeOf(entry.look), 0.35);
-        canvas.text(cell, {zxidWord(entry.zxid)}, {TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter});
+        drawLogEntry(canvas, server.id, entry, cell);
     }
     if (server.log.empty() || std::ranges::any_of(server.log, isShown)) return;
     canvas.begin(keyOf("behind", server.id.value));
@@ -86,11 +80,7 @@ void drawCall(Canvas& canvas, const ClientView& client, std::size_t others, cons
 void drawClientMessage(Canvas& canvas, const ViewInput& in, ActorId from, ActorId to, const QLineF& way,
                        const QRectF& pill) {
     const std::vector<const PacketView*> messages = messagesBetween(in, from, to);
-    if (messages.empty()) return;
-    beginMessage(canvas, in, *messages.front(), pill);
-    canvas.travels(way.p1(), way.p2());
-    canvas.box(pill, toneOf(canvas, messages.front()->type), Edge::Thin, std::min(pill.width(), pill.height()) / 2);
-    canvas.text(pill, {packetWord(*messages.front()), {}}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+    if (!messages.empty()) drawMessage(canvas, in, *messages.front(), pill, way);
 }
 
 void drawClientBeside(Canvas& canvas, const ViewInput& in, ServerId server, const QRectF& area) {
