@@ -2,6 +2,7 @@
 #include "app/zablab_bench.h"
 
 #include "app/bench_figures.h"
+#include "app/zablab_bench_views.h"
 #include "app/zablab_headless.h"
 #include "engine/host/lab_host.h"
 #include "ui/bridge/lab_client.h"
@@ -9,8 +10,6 @@
 #include "ui/lens/lens.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/inspect/tree_panel.h"
-#include "ui/widgets/stage/stage_controller.h"
-#include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/timeline/timeline_view.h"
 #include "ui/widgets/window/main_window.h"
 
@@ -25,7 +24,6 @@ namespace {
 
 constexpr int kFrames = 200;
 constexpr int kEventsOfFrame = 10000;  // what the engine comes to between two frames
-constexpr std::size_t kPackets = 500;
 
 /// What a panel needs, without a window around it.
 struct Bench {
@@ -89,48 +87,6 @@ QJsonObject handOver(Appearance& look, EventId events) {
             {"engineBytes", bytes},
             {"windowMilliseconds", medianAndWorst(taken)},
             {"eventsOfFrame", kEventsOfFrame}};
-}
-
-/// The next moment of that run with so many packets on their way.
-std::shared_ptr<ClusterView> busyView(Lab& lab) {
-    for (int tries = 0;; ++tries) {
-        for (int i = 0; i < 50; ++i) lab.stepInput();
-        auto view = std::make_shared<ClusterView>(lab.view());
-        if (view->packets.size() < kPackets && tries < 1000) continue;
-        view->packets.resize(std::min(view->packets.size(), kPackets));
-        view->playing = true;
-        return view;
-    }
-}
-
-QJsonObject frame(Appearance& look) {
-    Bench bench(look);
-    StageView stage;
-    const StageController controller(bench.workbench(), stage);
-    stage.setTheme(look.theme());
-    stage.resize(1920, 1080);
-    QImage picture(stage.size(), QImage::Format_RGB32);
-    const auto paint = [&] { stage.render(&picture, {}, {}, {}); };
-
-    const Script script = benchRun(15, 256);
-    Lab lab(script.scenario);
-    bool failed = false;
-    for (const Statement& statement : script.statements) carryOut(statement, lab, failed);
-    std::vector<double> next, glide;
-    std::size_t packets = kPackets;
-    for (int i = 0; i <= kFrames; ++i) {
-        const std::shared_ptr<ClusterView> view = busyView(lab);
-        packets = std::min(packets, view->packets.size());
-        bench.show(view, lab.trace());
-        const double took = millisecondsOf(paint);
-        if (i == 0) continue;  // icons and letters are made once
-        next.push_back(took);
-        glide.push_back(millisecondsOf(paint));
-    }
-    return {{"milliseconds", medianAndWorst(next)},
-            {"glideMilliseconds", medianAndWorst(glide)},
-            {"servers", 15},
-            {"packets", static_cast<double>(packets)}};
 }
 
 /// From the whole run down to its microseconds and back, panning all the way, in each measure of the axis.
@@ -224,8 +180,13 @@ QJsonObject treeSwitch(Appearance& look, int znodes) {
 
 int benchWindow(Appearance& look, EventId events) {
     qInstallMessageHandler(quietOffscreen);
+    const int frames = events < 100'000 ? 5 : kFrames / 2;
+    const QJsonObject views =
+        benchViews(look.theme(), serversWithZnodes(static_cast<int>(events / 10))->servers, frames);
+    const QJsonObject frame = views["overview"]["load"].toObject();  // the name that earlier releases printed
     const QJsonObject out{{"handOver", handOver(look, events)},
-                          {"frame", frame(look)},
+                          {"frame", frame},
+                          {"views", views},
                           {"timeline", timeline(look, events)},
                           {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
     std::fputs(QJsonDocument(out).toJson(QJsonDocument::Compact).constData(), stdout);

@@ -6,7 +6,7 @@ set(CMAKE_INSTALL_DOCDIR "${CMAKE_INSTALL_DATAROOTDIR}/doc/zablab")
 install(TARGETS zab RUNTIME)
 install(TARGETS zablab BUNDLE DESTINATION . RUNTIME)
 install(DIRECTORY resources/lessons resources/scenarios resources/exhibits resources/questions DESTINATION "${CMAKE_INSTALL_DATADIR}/zablab" FILES_MATCHING PATTERN "*.lab")
-install(FILES README.md resources/LANGUAGE.md resources/TEACHING.md resources/TAKE_HOME.md resources/REAL_CLIENTS.md app/package/copyright DESTINATION "${CMAKE_INSTALL_DOCDIR}")
+install(FILES README.md resources/VIEWS.md resources/LANGUAGE.md resources/TEACHING.md resources/TAKE_HOME.md resources/REAL_CLIENTS.md app/package/copyright DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 
 if(UNIX AND NOT APPLE)
     # Manuals and the list of changes are compressed, as Debian demands it.

@@ -9,6 +9,7 @@
 #include "engine/script/words.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace zab::recording {
 namespace {
@@ -59,15 +60,19 @@ void takeRemark(Entry& entry, const Statement& statement) {
 /// The log has the texts, and only the script what stands beside them.
 void takeRemarks(Tape& tape, const ScriptPlayer& player) {
     Entry* spoken = nullptr;
+    std::string view;
     std::size_t next = 0;
     for (std::size_t i = 0; i < player.beat(); ++i) {
         const Statement& statement = player.script().statements[i];
         if (const auto* translation = cueOf<Translation>(statement)) {
             tape.translations.push_back(*translation);
+        } else if (cueOf<ViewChoice>(statement)) {
+            view = statement.source;
         } else if (const Say* text = textOf(statement)) {
             const bool isLogged = next < tape.texts.size() &&
                                   tape.texts[next].text == text->text;  // else the script has stepped back over it
             spoken = isLogged ? &tape.texts[next++] : nullptr;
+            if (spoken) spoken->view = std::exchange(view, {});
         } else if (spoken) {
             takeRemark(*spoken, statement);
         }

@@ -43,6 +43,7 @@ struct Entry {
     std::vector<Choice> choices{};  ///< of a question; none: an open one
     std::string hint{};             ///< of a question
     std::string because{};          ///< of an answer: the whole line, of a lesson that had it
+    std::string view{};             ///< the last `view` line before it, of a lesson that had one
     bool operator==(const Entry&) const = default;
 };
 

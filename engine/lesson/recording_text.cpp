@@ -70,7 +70,8 @@ std::string optionLines(const std::vector<Choice>& choices) {
 
 std::string entryLines(const Entry& entry, Say::Kind kind, bool withOptions) {
     const std::string options = optionLines(entry.choices);
-    return formatCommand(Say{entry.text, kind}) + "\n" + (withOptions ? options : asComment(options)) +
+    return (entry.view.empty() ? "" : entry.view + "\n") + formatCommand(Say{entry.text, kind}) + "\n" +
+           (withOptions ? options : asComment(options)) +
            (kind == Say::Kind::Question ? lineIf("hint ", entry.hint) : "") +
            (kind == Say::Kind::Reveal && !entry.because.empty() ? entry.because + "\n" : "") +
            lineIf("note ", entry.note);

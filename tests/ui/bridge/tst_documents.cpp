@@ -8,7 +8,7 @@
 #include "ui/bridge/replay.h"
 #include "ui/models/narration.h"
 #include "ui/paint/svg.h"
-#include "ui/scene/stage_scene.h"
+#include "ui/views/views.h"
 
 #include <QtTest>
 
@@ -80,8 +80,8 @@ QString copiedMoment(Replay& engine) {
 }
 
 QString stageIn(const Batch& still) {
-    return QString::number(qHash(
-        svgOf(pictureOf(buildStage(*still.view, Theme::light(), {1280, 720}, still.view->now, {}), Theme::light()))));
+    return QString::number(qHash(svgOf(pictureOf(
+        buildView(ViewKind::Overview, *still.view, still.trace, {}, Theme::light(), {1280, 720}), Theme::light()))));
 }
 
 /// The history, the sentence and the stage; of a future beside it the stage.

@@ -50,6 +50,7 @@ bool clientDiffers(const Differences& d, ClientId client) {
 bool thingDiffers(const HitTarget& t, const Differences& d) {
     switch (t.kind) {
         case HitKind::Server: return d.has({Aspect::Role, t.server});
+        case HitKind::RecipePart:
         case HitKind::Client: return clientDiffers(d, t.client);
         case HitKind::LogCell: return d.has({Aspect::LogCell, t.server, {}, t.zxid});
         case HitKind::Proposal: return d.has({Aspect::Write, {}, {}, t.zxid});

@@ -46,6 +46,7 @@ Requests::Requests(Shell& shell) : QObject(&shell), m_shell(shell) {
     connect(&bench.client, &LabClient::runOpened, this, &Requests::dismiss);
     connect(&bench.client, &LabClient::asked, this, [this] {  // the user has taken over
         m_pausesAfter = m_startedPlay = m_skips = false;
+        m_isTakenOver = true;
         if (m_errand && m_isSent && m_errand->isAnswered(*m_shell.bench.feed.view())) dismiss();
     });
     connect(&bench.feed, &TraceFeed::batchArrived, this, &Requests::follow);
@@ -76,7 +77,7 @@ void Requests::send(const std::vector<Command>& commands) {
     const bool plays = runs && !pacing.unlimited && pacing.rate <= kFastestPlayedRate;
     if (plays) m_shell.bench.client.play();
     m_errand.emplace(commands.back(), m_shell.bench.feed.trace().size());
-    m_isSent = false;
+    m_isSent = m_isTakenOver = false;
     m_pausesAfter = m_startedPlay = plays;
     m_skips = runs && !plays;
 }
@@ -125,7 +126,9 @@ void Requests::report() {
     if (!isAnswered) message.offers.push_back({tr("Skip to the reply"), [this] { skipToReply(); }});
     const bool isCaption = message.offers.empty() && !isPlaying;
     m_shell.part<CaptionBar>().setOutcome(isCaption ? message.text : QString());
-    if (isCaption || (isPlaying && (m_startedPlay || !isAnswered))) message.text.clear();
+    // A user who steps through a healthy request needs to see the view, not a message on top of it.
+    const bool isFollowed = m_isTakenOver && !isAnswered && view.now - m_sentAt < msec(100);
+    if (isCaption || isFollowed || (isPlaying && (m_startedPlay || !isAnswered))) message.text.clear();
     m_shell.messages.post(std::move(message));
 }
 

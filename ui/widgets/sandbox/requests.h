@@ -29,6 +29,7 @@ private:
     Shell& m_shell;
     std::optional<Errand> m_errand;
     bool m_isSent = false;       ///< the engine has the commands
+    bool m_isTakenOver = false;  ///< the user has paused or stepped since
     bool m_pausesAfter = false;  ///< play ends when the request is done
     bool m_startedPlay = false, m_skips = false;
     SimTime m_sentAt, m_unansweredAt;

@@ -217,7 +217,7 @@ private slots:
         for (int i = 0; i < 3; ++i) press(Qt::Key_PageDown);
         m_window->client().execute(CrashServer{ServerId{2}});
         m_window->lens().select(Selection::ofServer(ServerId{3}));
-        stage().closeClients();
+        stage().set(&StageOptions::opened, {});
         press(Qt::Key_Right);
         press(Qt::Key_C, Qt::ControlModifier);
         QTRY_VERIFY(QGuiApplication::clipboard()->text().startsWith("zab1:"));

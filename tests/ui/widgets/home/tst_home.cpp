@@ -95,7 +95,7 @@ private slots:
         QCOMPARE(countOf(EventKind::WatchFired), 1);
 
         clickOn("lock");
-        QVERIFY(shell().isShown("recipe"));
+        QVERIFY(shell().isShown("locks"));
         const ClientId first = holder();
         QVERIFY(first);
         clickOn("lock");

@@ -33,7 +33,6 @@ private slots:
     void theArrowsWalkAlongTheList();
     void everyColumnIsSeen();
     void theNameOfAFallenPropertyIsRead();
-    void aBrokenRuleSpeaksUntilTheNextInput();
     void equalZxidsWithOtherTreesAreToldApart();
     void brokenSealsAreSeenAndTellWhatTheyGuard();
 
@@ -174,37 +173,17 @@ void TestPropertyFlow::theNameOfAFallenPropertyIsRead() {
     QTRY_VERIFY2(caption().startsWith(QStringLiteral("Violated: ")), qPrintable(caption()));
     const QString told = caption().mid(10);
     QVERIFY2(std::any_of(model().lamps().begin(), model().lamps().end(), [&](const PropertyLamp& l) { return !l.holds() && told.startsWith(propertyName(l.property)); }), qPrintable(told));
-    // The Overview has its own banner. Any other view gets a message, which leads to the reason.
-    QCOMPARE(message("violation"), QString());
+    // Every view has the alert, which leads to the reason.
+    const auto alert = [this] {
+        const auto found = std::ranges::find(stage().scene().still, HitKind::Property, [](const ShapeGroup& g) { return g.target.kind; });
+        return found == stage().scene().still.end() ? QRectF() : found->bounds;
+    };
     trigger("show.tree");
-    QVERIFY2(message("violation").startsWith(QStringLiteral("Violated: ")), qPrintable(message("violation")));
-    clickText(QStringLiteral("Why?"));
-    QVERIFY(details().isVisible() && message("violation").mid(10).startsWith(details().inspection().badge));
+    QTest::mouseClick(&stage(), Qt::LeftButton, {}, alert().center().toPoint());
+    rest();
+    QVERIFY(details().isVisible() && told.startsWith(details().inspection().badge));
     trigger("run.back");
-    QCOMPARE(message("violation"), QString());
-}
-
-/// The step goes on after it: what comes then must not hide why the exhibit exists.
-void TestPropertyFlow::aBrokenRuleSpeaksUntilTheNextInput() {
-    const auto spoken = [this](ServerId server) {
-        for (const ShapeGroup& g : stage().scene().bubbles)
-            if (g.target.server == server) return g.state;
-        return QString();
-    };
-    const auto playTo = [this](const char* exhibit, int beats) {
-        m_window->documents().open(QStringLiteral(":/exhibits/") + QLatin1String(exhibit));
-        for (int i = 0; i < beats; ++i) m_window->client().nextBeat();
-    };
-    trigger("view.decisions");
-    playTo("rule-truncate-surplus.lab", 3);
-    QTRY_VERIFY2(spoken({2}).contains(QStringLiteral("The rule is switched off")), qPrintable(spoken({2})));
-    playTo("zookeeper-4685-before.lab", 1);
-    m_window->client().toViolation();
-    QTRY_VERIFY2(spoken({1}).contains(QStringLiteral("ZOOKEEPER-4685")), qPrintable(spoken({1})));
-    // And no longer: S1 has joined a name time, by other decisions.
-    m_window->client().nextBeat();
-    m_window->client().nextBeat();
-    QTRY_VERIFY2(!spoken({1}).contains(QStringLiteral("ZOOKEEPER-4685")) && view().now > sec(10), qPrintable(spoken({1})));
+    QVERIFY(alert().isNull());
 }
 
 void TestPropertyFlow::brokenSealsAreSeenAndTellWhatTheyGuard() {

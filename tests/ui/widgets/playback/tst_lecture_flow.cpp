@@ -22,7 +22,6 @@ private slots:
                                     "connection broke.", "leads then?"}) {
                 press(Qt::Key_Space);
                 QVERIFY2(caption().endsWith(end), qPrintable(caption()));
-                QVERIFY(stage().scene().bubbles.empty());
             }
             m_window->client().seek(0);
         }

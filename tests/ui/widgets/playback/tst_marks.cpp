@@ -5,9 +5,8 @@
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/lens/lens.h"
 #include "ui/models/compared_model.h"
-#include "ui/scene/stage_scene.h"
+#include "ui/views/views.h"
 #include "ui/widgets/recipes/cap_panel.h"
-#include "ui/widgets/recipes/recipe_canvas.h"
 #include "ui/widgets/recipes/recipe_futures.h"
 #include "ui/widgets/recipes/recipe_panel.h"
 
@@ -26,21 +25,17 @@ std::array<StageScene, 2> stages(const std::string& a, const std::string& b) {
     other.play();
     StageOptions options;
     options.differences = std::make_shared<Differences>(differencesOf(one.own, other.own));
-    options.decisions = {{ServerId{1}, 1, "S1", "decides", {}}};
     const auto stage = [&](const Lab& lab) {
-        return buildStage(lab.view(), Theme::light(), {800, 520}, lab.world().now(), options);
+        return buildView(ViewKind::Overview, lab.view(), lab.trace(), options, Theme::light(), {800, 520});
     };
     return {stage(one.own), stage(other.own)};
 }
 
-bool isYellow(const Shape& shape) { return shape.fill == Theme::light().color(Ink::Highlight); }
 const ShapeGroup& card(const StageScene& scene, int id) { return *scene.find({HitKind::Server, ServerId{id}}); }
 
-QStringList markedFields(const ShapeGroup& g) {
-    QStringList texts;
-    for (std::size_t i = 1; i < g.shapes.size(); ++i)
-        if (g.shapes[i].kind == ShapeKind::Label && isYellow(g.shapes[i - 1])) texts << g.shapes[i].text;
-    return texts;
+/// `why`: "differs " or "selected ".
+bool hasRing(const StageScene& scene, const char* why, const ShapeGroup& thing) {
+    return std::ranges::count(scene.still, why + thing.key, &ShapeGroup::key) > 0;
 }
 
 }  // namespace
@@ -55,7 +50,6 @@ class TestMarks : public WindowFixture {
     void showView(const std::string& id) {
         makeWindow({1600, 1000});
         playAtFullSpeed();
-        panel().canvas().setAnimated(false);
         QVERIFY(shell().show(id));
     }
     void type(const char* line) {
@@ -68,33 +62,21 @@ private slots:
     void cleanup() { dropWindow(); }
 
     void whatIsEqualIsNotMarked() {
-        for (const StageScene& scene : stages("servers 3\n" + kWritten, "servers 3\n" + kWritten)) {
-            QVERIFY(scene.bubbles.empty());
-            for (const ShapeGroup& g : scene.still) QVERIFY(std::ranges::none_of(g.shapes, isYellow));
-        }
+        for (const StageScene& scene : stages("servers 3\n" + kWritten, "servers 3\n" + kWritten))
+            for (const ShapeGroup& thing : scene.still) QVERIFY(!thing.key.startsWith("differs"));
     }
 
-    void aStateIsRingedAndAFieldMarked() {
-        const auto both =
-            stages("servers 3\n" + kWritten + "run 1s\n", "servers 3\n" + kWritten + "crash S3\nrun 1s\n");
-        for (const StageScene& scene : both) {
-            QVERIFY(!isYellow(card(scene, 1).shapes.front()));
-            QVERIFY(isYellow(card(scene, 3).shapes.front()));
+    void aStateThatDiffersIsRingedAndTheRestIsTold() {
+        for (const StageScene& scene :
+             stages("servers 3\n" + kWritten + "run 1s\n", "servers 3\n" + kWritten + "crash S3\nrun 1s\n")) {
+            QVERIFY(!hasRing(scene, "differs ", card(scene, 1)));
+            QVERIFY(hasRing(scene, "differs ", card(scene, 3)));
             QVERIFY(card(scene, 1).state.contains("epoch differs: A 1, B 2"));
-            QVERIFY(!markedFields(card(scene, 1)).contains("BROADCAST"));
         }
-        QVERIFY(markedFields(card(both[0], 1)).contains("follows S3"));
-        QVERIFY(markedFields(card(both[1], 1)).contains("epoch 2"));
-    }
-
-    void serversKeepTheirPlacesBesideALargerEnsemble() {
-        const auto both = stages("servers 3\n" + kWritten, "servers 5\n" + kWritten);
-        for (int id = 1; id <= 3; ++id) QCOMPARE(card(both[0], id).bounds, card(both[1], id).bounds);
-        QVERIFY(!both[0].find({HitKind::Server, ServerId{4}}));
     }
 
     void theRecipePanelShowsBoth() {
-        showView("recipe");
+        showView("recipes");
         m_window->client().openScript(
             zab::tests::scriptOf("servers 3\n" + kWritten +
                                  "C2 connect S2\nC1 lock /l\nrun 1s\nC2 lock /l\nrun 1s\nsay \"Held.\"\nrun 9s\n"));
@@ -104,10 +86,9 @@ private slots:
         compareWith(BranchInfo::kLesson);
         QTRY_VERIFY(panel().findChild<RecipeFutures*>());
         auto* futures = panel().findChild<RecipeFutures*>();
-        for (const RecipeCanvas* picture : futures->findChildren<RecipeCanvas*>())
-            QVERIFY(std::ranges::any_of(picture->scene().still, [](const ShapeGroup& g) {
-                return g.target.client == ClientId{2} && g.state.contains("differs");
-            }));
+        QVERIFY(std::ranges::any_of(stage().scene().still, [](const ShapeGroup& g) {
+            return g.target.client == ClientId{2} && g.state.contains("differs");
+        }));
         panel().showPage(RecipePanel::Table);
         const QAbstractItemModel& table = *futures->findChild<QTableView*>()->model();
         const int last = table.rowCount() - 1;
@@ -120,10 +101,9 @@ private slots:
     }
 
     void theCapPanelShowsBoth() {
-        showView("cap");
+        showView("registries");
         QVERIFY(m_window->documents().open(":/scenarios/cap-partition.lab"));
         for (int i = 0; i < 3; ++i) m_window->client().nextBeat();
-        trigger("show.cap");
         type("crash S1");
         type("run 60s");
         compareWith(BranchInfo::kLesson);
@@ -140,10 +120,12 @@ private slots:
         m_window->client().openScript(zab::tests::scriptOf("servers 3\nstart all\nrun 1ms\n"));
         m_window->client().playScript();
         rest();
-        QVERIFY(!stage().scene().packets.empty());
-        const ShapeGroup packet = stage().scene().packets.back();
+        const auto found = std::ranges::find(stage().scene().still, HitKind::Packet,
+                                             [](const ShapeGroup& g) { return g.target.kind; });
+        QVERIFY(found != stage().scene().still.end());
+        const ShapeGroup packet = *found;
         m_window->lens().pointAt(Selection::ofEvent(packet.target.event));
-        QCOMPARE(stage().scene().find(packet.target)->shapes.size(), packet.shapes.size() + 1);
+        QVERIFY(hasRing(stage().scene(), "selected ", packet));
         const QPointF at = card(stage().scene(), 2).bounds.topLeft() + QPointF(20, 8);
         QMouseEvent move(QEvent::MouseMove, at, at, Qt::NoButton, {}, {});
         QCoreApplication::sendEvent(&stage(), &move);

@@ -242,7 +242,7 @@ private:
         clickEntry(text);
     }
     void atZnode(const char* path, const char* text) {
-        shell().show("tree");
+        shell().show("znodes");
         QTRY_VERIFY(part<TreePanel>().model().indexOf(path).isValid());
         auto* tree = part<TreePanel>().findChild<QTreeView*>();
         tree->setFocus();

@@ -89,7 +89,7 @@ private slots:
         crashLeaderIfAsked();
         click("lock");
         expectAnswer("The lock /lock was granted to: C1\\. Waiting: C2 C3\\.");
-        QVERIFY(shell().isShown("recipe"));
+        QVERIFY(shell().isShown("locks"));
         QCOMPARE(holder(), ClientId{1});
         QCOMPARE(inLock(RecipeState::Waiting), 2);
     }
@@ -99,7 +99,7 @@ private slots:
         shell().show("overview");
         rest();
         crashLeaderIfAsked();
-        shell().show("recipe");
+        shell().show("locks");
         rest();
         click("release");
         expectAnswer("The lock /lock was granted to: C2\\. Waiting: C3\\.");

@@ -56,8 +56,8 @@ private slots:
             "fullScreen presenter view=overview");
         row("presenter on two screens", {.presents = true, .presenter = Presenter::OwnScreen, .followsLesson = true},
             "fullScreen view=overview");
-        row("the run needs a view", {.followsLesson = true, .neededView = "recipe"}, "menus top buttons view=recipe");
-        row("the user's view wins", {.followsLesson = true, .chosenView = "tree", .neededView = "recipe"},
+        row("the run needs a view", {.followsLesson = true, .neededView = "locks"}, "menus top buttons view=locks");
+        row("the user's view wins", {.followsLesson = true, .chosenView = "tree", .neededView = "locks"},
             "menus top buttons view=tree");
         row("drawers", {.followsLesson = true, .sideDrawer = "details", .bottomDrawer = "event"},
             "menus top buttons view=overview side=details bottom=event");

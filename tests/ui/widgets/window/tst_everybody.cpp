@@ -27,7 +27,7 @@ const std::string kTwoRecipes =
     "say \"none\"\nC1-C2 lock /z\nrun until quiet\nsay \"one\"\nC1-C2 elect /zz\nrun until quiet\nsay \"two\"\n";
 const std::pair<const char*, const char*> kPanelKeys[] = {
     {"Alt+T", "tree"},     {"Alt+W", "details"}, {"Alt+M", "timeline"}, {"Alt+K", "future"}, {"Alt+E", "event"},
-    {"Alt+P", "property"}, {"Alt+C", "console"}, {"Alt+O", "plot"},     {"Alt+I", "recipe"}, {"Alt+B", "cap"},
+    {"Alt+P", "property"}, {"Alt+C", "console"}, {"Alt+O", "plot"},     {"Alt+I", "locks"},  {"Alt+B", "cap"},
 };
 
 QWidget* focused() { return QApplication::focusWidget(); }
@@ -208,17 +208,20 @@ private slots:
         QTRY_COMPARE(m_window->size(), m_window->screen()->size());
         QTRY_COMPARE(part<CaptionBar>().height(), part<CaptionBar>().sizeHint().height());  // the layout has followed
         const QSize area = shell().frame.viewArea().size();
-        for (const char* needed : {"overview", "recipe", "recipe"}) {
+        for (const char* needed : {"overview", "locks", "locks"}) {
             nextText();
             QCOMPARE(shownView(), needed);
             QCOMPARE(shell().frame.viewArea().size(), area);
         }
-        QCOMPARE(part<RecipePanel>().path(), "/zz");
+        const auto draws = [this](const char* path) {
+            return stage().scene().find({.kind = HitKind::RecipePart, .client = ClientId{1}, .path = path}) != nullptr;
+        };
+        QVERIFY(draws("/zz"));
         m_window->client().previousBeat();
-        QTRY_COMPARE(part<RecipePanel>().path(), "/z");
+        QTRY_VERIFY(draws("/z") && !draws("/zz"));
         type("Esc");
         QVERIFY(!shell().mode.state().presents);
-        QCOMPARE(shownView(), "recipe");
+        QCOMPARE(shownView(), "locks");
         QVERIFY(part<CaptionBar>().findChild<QSlider*>()->isVisible());
     }
 
@@ -228,23 +231,23 @@ private slots:
         type("F5");
         QCOMPARE(shownView(), "overview");
         trigger("lock");
-        QCOMPARE(shownView(), "recipe");
+        QCOMPARE(shownView(), "locks");
         type("L");
         QCOMPARE(shownView(), "overview");
         type("Shift+L");
-        QCOMPARE(shownView(), "recipe");
+        QCOMPARE(shownView(), "locks");
     }
 
     void theViewFollowsTheLessonOnTheProjector() {
         type("Ctrl+1, Alt+I, F5, Ctrl+2");
         QVERIFY(shell().documents.name().startsWith("02-"));
-        QCOMPARE(shownView(), "overview");
+        QVERIFY(shownView() != "locks");
         for (std::size_t i = 0; i < shell().documents.lessons().size(); ++i) type("Ctrl+PgDown");  // the last one stays
         QVERIFY(shell().documents.name().startsWith("20-"));
         type("Ctrl+PgUp, Ctrl+PgUp");
-        QCOMPARE(shownView(), "overview");  // it draws Eureka too
+        QCOMPARE(shownView(), "cap");
         type("Ctrl+PgUp");
-        QCOMPARE(shownView(), "recipe");
+        QCOMPARE(shownView(), "locks");
         type("Ctrl+0, Ctrl+PgUp");
         QCOMPARE(shell().documents.name(), "01-first-election.lab");
     }

@@ -75,7 +75,7 @@ QWidget* TestFlows::messageBox() const {
 void TestFlows::onlyATransactionDeletesAZnode() {
     const ZnodeTreeModel& tree = part<TreePanel>().model();
     shell().documents.open(std::get<Script>(parseScript("servers 3\nstart all\nrun until quiet\nC1 connect\nC1 create /a\nrun 1s\nsay \"there\"\n", "a.lab")));
-    shell().show("tree");
+    shell().show("znodes");
     m_window->client().nextBeat();
     QTRY_VERIFY(tree.indexOf("/a").isValid());
     m_window->client().seek(1);

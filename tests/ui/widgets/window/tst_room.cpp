@@ -17,7 +17,7 @@ using namespace zab;
 namespace {
 
 const std::string kLong = "/" + std::string(190, 'a') + "-lock-0000000007";
-const char* const kPanels[] = {"event", "console", "plot", "recipe", "cap", "tree"};
+const char* const kPanels[] = {"event", "console", "plot", "recipes", "registries", "znodes"};
 
 }  // namespace
 
@@ -276,8 +276,9 @@ void TestRoom::theEventListFollowsAgain() {
 
 void TestRoom::theNumberOfAZnodeIsSeen() {
     QVERIFY(openScenario("lock-dead-waiter.lab", 1));
-    shell().show("tree");
     shell().show("event");
+    waitForPanels();
+    shell().show("znodes");
     const std::vector<RecipePartView>& parts = view().recipes.front().parts;
     m_window->lens().select(Selection::ofZnode(ServerId{1}, parts.back().znode));
     waitForPanels();
