@@ -77,7 +77,7 @@ private slots:
 
     void aViewLineHoldsFromTheNextStepOn() {
         const std::vector<ViewKind> views = viewsAtCaptions(
-            "view logs\nstart all\nrun 1s\nsay \"a\"\nview tree\nsay \"b\"\nrun 1s\nsay \"c\"\nview auto\nC1 lock /l\nrun 1s\nsay \"d\"\n");
+            "servers 3\nview logs\nstart all\nrun 1s\nsay \"a\"\nview tree\nsay \"b\"\nrun 1s\nsay \"c\"\nview auto\nC1 lock /l\nrun 1s\nsay \"d\"\n");
         QVERIFY((views == std::vector{ViewKind::Logs, ViewKind::Tree, ViewKind::Tree, ViewKind::Locks}));
     }
 
