@@ -1,10 +1,132 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/overview/overview_view.h"
 
+#include "engine/world/command.h"
+#include "ui/scene/stage_words.h"
+#include "ui/views/overview/overview_clients.h"
+#include "ui/views/overview/overview_network.h"
+#include "ui/views/overview/overview_servers.h"
+
+namespace zab::overview {
+namespace {
+
+QString leadersTitle(const ClusterView& cluster) {
+    std::vector<const ServerView*> leaders;
+    for (const ServerView& server : cluster.servers)
+        if (isRunning(server) && server.state == ServerState::Leading) leaders.push_back(&server);
+    if (leaders.empty()) return ViewText::tr("No leader");
+    if (leaders.size() > 1) return ViewText::tr("%1 leaders").arg(leaders.size());
+    const ServerView& leader = *leaders.front();
+    const QString title = leader.life == ServerLife::Frozen ? ViewText::tr("The leader %1 is frozen")
+                          : leader.resigning                ? StageText::tr("%1 is stepping down")
+                          : leader.serving                  ? ViewText::tr("%1 leads")
+                                                            : ViewText::tr("%1 is elected");
+    return title.arg(serverWord(leader.id));
+}
+
+QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
+    if (std::ranges::none_of(in.cluster.servers, isRunning))
+        return in.options.powerButtons ? ViewText::tr("Click a power button to start a server.") : QString();
+    if (voterListsDiffer(in.cluster)) return ViewText::tr("The servers have different lists of voters.");
+    const SideQuorum quorum = quorumOfSide(in, servers);
+    const QString words = quorum.exists     ? ViewText::tr("%1 of %2 voters up: a quorum")
+                          : quorum.isEnough ? ViewText::tr("%1 of %2 voters up, but cut links leave no quorum")
+                                            : ViewText::tr("%1 of %2 voters up: no quorum");
+    return words.arg(quorum.up).arg(quorum.voters);
+}
+
+/// Like the next one, this returns the rest of the title's line.
+QRectF drawHeadline(Canvas& canvas, const ViewInput& in, const SidePlace& side) {
+    const QString title = leadersTitle(in.cluster), remark = quorumRemark(in, side.servers);
+    QRectF rest = side.title;
+    canvas.begin({});
+    rest.setLeft(rest.left() + canvas.text(rest, {title}, {TextSize::Large, FontRole::Strong}) + 0.8);
+    const double used = canvas.text(rest.translated(0, 0.08), {remark, {}}, softType(canvas, TextSize::Body));
+    return rest.adjusted(used + 1, 0, 0, 0);
+}
+
+QRectF drawSide(Canvas& canvas, const ViewInput& in, const SidePlace& side) {
+    const SideQuorum quorum = quorumOfSide(in, side.servers);
+    const QColor wash = canvas.color(quorum.exists ? Ink::Leading : Ink::Down);
+    const auto counted = [&quorum](const QString& words) { return words.arg(quorum.up).arg(quorum.voters); };
+    const QString verdict = quorum.exists ? ViewText::tr("a quorum") : ViewText::tr("no quorum");
+    const QString words =
+        counted(quorum.exists ? ViewText::tr("%1 of %2 voters: a quorum") : ViewText::tr("%1 of %2 voters: no quorum"));
+    canvas.begin(keyOf("side", side.servers.front().value), {}, side.frame);
+    canvas.describe(words);
+    canvas.box(side.frame,
+               {mixed(canvas.color(Ink::Surface), wash, 0.05), canvas.color(Ink::Line), canvas.color(Ink::Text)},
+               Edge::Thin, 0.9);
+    canvas.icon({side.title.left() + 0.7, side.title.center().y()}, 1.2, quorum.exists ? "check" : "close",
+                canvas.color(quorum.exists ? Ink::LeadingText : Ink::DownText));
+    const QRectF rest = side.title.adjusted(1.7, 0, 0, 0);
+    return rest.adjusted(canvas.text(rest, {words, verdict, {}}, {TextSize::Body, FontRole::Strong}) + 1, 0, 0, 0);
+}
+
+/// The links between two sides are all cut, and this one line stands for them.
+void drawDivider(Canvas& canvas, const ViewInput& in, const SidePlace& before, const SidePlace& side,
+                 const QRectF& area) {
+    const bool isBeside = side.frame.left() > before.frame.right();
+    const double gap = isBeside ? side.frame.left() - before.frame.right() : side.frame.top() - before.frame.bottom();
+    const QPointF corner = side.frame.topLeft() - QPointF(gap, gap) / 2;
+    const QLineF line = isBeside ? QLineF(corner.x(), side.frame.top(), corner.x(), side.frame.bottom())
+                                 : QLineF(area.left(), corner.y(), area.right(), corner.y());
+    const int first = side.servers.front().value;
+    canvas.begin(keyOf("divider", first));
+    canvas.line({line.p1(), line.p2()}, canvas.color(Ink::Down), Edge::Dashed);
+    if (gap < 2 * kButtonRadius) return;
+    const QString key = keyOf("heal", first);
+    const HitTarget button{.kind = HitKind::Button, .path = key.toStdString()};
+    canvas.begin(key, in.options.powerButtons ? button : HitTarget(),
+                 centeredAt(line.center(), QSizeF(2, 2) * kButtonRadius));
+    canvas.describe(ViewText::tr("Heal the partition"));
+    canvas.onClick(HealAll{});
+    const QColor red = canvas.color(Ink::DownText);
+    canvas.circle(line.center(), kButtonRadius, {canvas.color(Ink::Surface), red, red});
+    canvas.icon(line.center(), 1.1, "scissors", red);
+}
+
+/// Says what is not drawn, at the right end of `line`.
+void drawOmissions(Canvas& canvas, const QRectF& line, UndrawnMessages messages, int clients, int values) {
+    QStringList hidden, all;
+    if (clients > 0) hidden << clientsWord(clients);
+    if (messages.inFlight > 0) hidden << ViewText::tr("%n messages", nullptr, messages.inFlight);
+    if (values > 0) hidden << ViewText::tr("%n values", nullptr, values);
+    if (messages.held > 0) all << ViewText::tr("%n messages wait at cut links", nullptr, messages.held);
+    if (!hidden.isEmpty()) all << ViewText::tr("not shown: %1").arg(hidden.join(QStringLiteral(", ")));
+    const int total = clients + messages.inFlight + messages.held + values;
+    if (total == 0) return;
+    canvas.begin({});
+    canvas.text(line, {all.join(QStringLiteral(" · ")), all.first(), ViewText::tr("%1 hidden").arg(total), {}},
+                softType(canvas, TextSize::Small, Qt::AlignRight));
+}
+
+}  // namespace
+}  // namespace zab::overview
+
 namespace zab {
 
 void drawOverview(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    drawServerStrip(canvas, in, lineOf(area, 0, kHeadingHeight));
+    const std::vector<overview::ServerIds> sides = overview::networkSides(in.cluster);
+    const overview::Floor floor = overview::planFloor(in, sides, area, canvas.size());
+    QRectF spareLine;
+    for (std::size_t i = 0; i < floor.sides.size(); ++i) {
+        const overview::SidePlace& side = floor.sides[i];
+        const QRectF rest =
+            sides.size() == 1 ? overview::drawHeadline(canvas, in, side) : overview::drawSide(canvas, in, side);
+        if (i == 0 || rest.width() > spareLine.width()) spareLine = rest;
+        if (i > 0) overview::drawDivider(canvas, in, floor.sides[i - 1], side, area);
+    }
+    overview::Ways ways(floor);
+    overview::FreeRoom room(floor);
+    overview::drawLinks(canvas, in, floor, ways);
+    overview::drawServers(canvas, in, floor, room);
+    const int hiddenClients =
+        overview::drawClients(canvas, in, overview::clientsByServer(in, sides), floor, ways, room);
+    overview::drawRefusals(canvas, in, floor, ways, room);
+    const overview::UndrawnMessages messages = overview::drawTraffic(canvas, in, ways, room);
+    overview::drawOmissions(canvas, spareLine, messages, hiddenClients,
+                            static_cast<int>(in.options.paths.size() - floor.valueRows));
 }
 
 }  // namespace zab

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/overview/overview_clients.h"
+
+#include "engine/wire/codes.h"
+#include "ui/scene/stage_words.h"
+
+namespace zab::overview {
+namespace {
+
+constexpr std::size_t kMostClientCards = 8, kMostClientsAtServer = 3;
+constexpr QSizeF kClientCard{14.6, 5.5}, kNarrowClientCard{10.6, 5.5}, kClientChip{6.2, 2.1};
+
+struct LastCall {
+    QString call, outcome;
+    bool hasFailed = false;
+};
+
+QString callWords(std::string_view op, const std::string& path) {
+    return QString::fromStdString(std::string(op) + ' ' + path).trimmed();
+}
+
+LastCall lastCallOf(const ClientView& client) {
+    if (!client.alive) return {};
+    if (client.loading) return {ViewText::tr("keeps writing"), ViewText::tr("replies: %1").arg(client.done)};
+    for (const auto* calls : {&client.pending, &client.outgoing})
+        for (const ClientCallView& call : *calls)
+            if (call.xid > 0) return {callWords(call.op, call.path), ViewText::tr("no reply yet")};
+    const AnswerView& answer = client.answer.op != OpCode::None ? client.answer : client.read;
+    if (answer.op == OpCode::None) return {};
+    const QString call = callWords(opName(answer.op), answer.path);
+    const QString value = QString::fromStdString(answer.value) + (answer.isCut ? QStringLiteral("…") : QString());
+    if (answer.error == ErrorCode::Ok && answer.op == OpCode::GetData)
+        return {call, ViewText::tr("read “%1”").arg(value)};
+    if (answer.error == ErrorCode::Ok && isGetChildren(answer.op)) return {call, QStringLiteral("[%1]").arg(value)};
+    return {call, QString::fromStdString(std::string(errorName(answer.error))), answer.error != ErrorCode::Ok};
+}
+
+/// Empty while all is well.
+QString troubleOf(const ClientView& client) {
+    if (!client.alive) return StageText::tr("DOWN");
+    if (client.frozen) return StageText::tr("FROZEN");
+    if (client.expired) return ViewText::tr("expired");
+    if (client.cut || std::ranges::count(client.cutFrom, client.server) > 0) return ViewText::tr("cut off");
+    if (client.connected) return {};
+    return client.server ? ViewText::tr("connecting") : ViewText::tr("no server");
+}
+
+void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last, const QRectF& inside) {
+    canvas.begin(keyOf("answer", client.id.value), {.kind = HitKind::Answer, .client = client.id}, inside);
+    canvas.describe(ViewText::tr("Last call of %1").arg(clientWord(client.id)),
+                    last.call + QLatin1Char('\n') + last.outcome);
+    const double half = inside.height() / 2;
+    canvas.userText(lineOf(inside, -0.1, half), last.call, {TextSize::Small});
+    Type type{TextSize::Body, FontRole::Strong};
+    if (canvas.widthOf(last.outcome, type) > inside.width()) type.size = TextSize::Small;
+    const double used = canvas.userText(lineOf(inside, half, half), last.outcome, type);
+    if (last.hasFailed && used + 1.4 < inside.width())
+        canvas.icon({inside.left() + used + 0.9, inside.top() + 1.5 * half}, 1.05, "warning",
+                    canvas.color(Ink::DownText));
+}
+
+/// Returns the wire to its server.
+QLineF drawClient(Canvas& canvas, const ViewInput& in, const ClientView& client, ServerId home, const QRectF& place,
+                  const QRectF& server) {
+    const LastCall last = place.height() > kClientChip.height() + 1 ? lastCallOf(client) : LastCall();
+    // Without a call the card is only its first line, but the place stays reserved.
+    const QRectF card =
+        last.call.isEmpty() ? centeredAt(place.center(), {place.width(), std::min(place.height(), 2.5)}) : place;
+    const QLineF wire = wireBetween(card, server);
+    const QString trouble = troubleOf(client);
+    if (client.alive && client.server == home) {
+        canvas.begin(keyOf("wire", client.id.value, home.value));
+        canvas.line({wire.p1(), wire.p2()}, canvas.color(Ink::OnClient),
+                    trouble.isEmpty() ? Edge::Normal : Edge::Dashed);
+    }
+    QRectF below;
+    drawClientCard(canvas, in, client, card, trouble, [&](const QRectF& inside) {
+        below = inside;
+        if (!trouble.isEmpty()) return;
+        const double id = canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong});
+        const QRectF head(QPointF(inside.left() + id + 0.5, card.top() + 0.2),
+                          QPointF(card.right() - 2.3, inside.top()));
+        const QString zxid = zxidWord(client.lastZxid);
+        const Type type{TextSize::Small};
+        if (client.lastZxid == Zxid()) canvas.text(head, {StageText::tr("connected"), {}}, type);
+        else
+            canvas.text(head, {ViewText::tr("has seen zxid %1").arg(zxid), ViewText::tr("zxid %1").arg(zxid), {}},
+                        type);
+    });
+    if (!last.call.isEmpty()) drawLastCall(canvas, client, last, below);
+    return wire;
+}
+
+/// False if there is no room.
+bool drawPile(Canvas& canvas, ServerId home, int count, bool isRest, const Floor& floor, const Ways& ways,
+              FreeRoom& room) {
+    const QString words = (isRest ? QStringLiteral("+") : QString()) + clientsWord(count);
+    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    const std::optional<QRectF> place = room.placeBeside(home, {canvas.widthOf(words, type) + 1.2, 1.8}, ways);
+    if (!place) return false;
+    const QLineF wire = wireBetween(*place, floor.cards.at(home));
+    canvas.begin(keyOf("clients", home.value), {HitKind::ClientPile, home}, *place);
+    canvas.describe(StageText::tr("%n more clients at %1", nullptr, count).arg(serverWord(home)));
+    canvas.box(*place, toneOf(canvas, ClientView()), Edge::Thin);
+    canvas.line({wire.p1(), wire.p2()}, canvas.color(Ink::OnClient), Edge::Thin);
+    canvas.text(*place, {words}, type);
+    room.take(*place);
+    return true;
+}
+
+}  // namespace
+
+int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clients, const Floor& floor, Ways& ways,
+                FreeRoom& room) {
+    const bool areFew = in.cluster.clients.size() <= kMostClientCards;
+    std::map<ServerId, int> counted;
+    const auto draw = [&](const ClientView& client, ServerId home, QSizeF size) {
+        const std::optional<QRectF> place = room.placeBeside(home, size, ways);
+        if (!place) return false;
+        const QLineF wire = drawClient(canvas, in, client, home, *place, floor.cards.at(home));
+        ways.add(client.id, home, {wire.p1(), wire.p2()});
+        room.take(*place);
+        return true;
+    };
+    for (const auto& [home, all] : clients)
+        for (const ClientView* client : all) {
+            const bool isSelected = in.options.selected.client == client->id;
+            const bool isLarge = areFew || isSelected;
+            const bool isShown = isLarge || (all.size() <= kMostClientsAtServer && floor.cards.size() <= 7);
+            if (isLarge && (draw(*client, home, kClientCard) || draw(*client, home, kNarrowClientCard))) continue;
+            if (!isShown || !draw(*client, home, kClientChip)) ++counted[home];
+        }
+    int hidden = 0;
+    for (const auto& [home, count] : counted)
+        if (!drawPile(canvas, home, count, count < std::ssize(clients.at(home)), floor, ways, room)) hidden += count;
+    return hidden;
+}
+
+}  // namespace zab::overview

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Clients beside their servers, with their last call and its reply. Those that do not fit are counted.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+#include "ui/views/overview/overview_ways.h"
+
+namespace zab::overview {
+
+using ClientsByServer = std::map<ServerId, std::vector<const ClientView*>>;
+
+/// Adds their wires to `ways`. Returns how many clients had no room even to be counted at their server.
+int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clients, const Floor& floor, Ways& ways,
+                FreeRoom& room);
+
+}  // namespace zab::overview

@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/overview/overview_layout.h"
+
+#include "ui/views/kit/parts.h"
+#include "ui/views/kit/ring.h"
+
+#include <cmath>
+
+namespace zab::overview {
+namespace {
+
+using Cards = std::map<ServerId, QRectF>;
+
+constexpr std::size_t kMostInRing = 7;
+
+struct CardFormat {
+    QSizeF size;
+    std::size_t valueRows = 0;
+    bool isTiny() const { return size.height() < 3; }
+    /// The least room between two rows, which the links need.
+    double channel() const { return isTiny() ? 1.0 : 2.4; }
+};
+
+/// The largest first. Values are given up last, because they are what a lesson follows.
+std::vector<CardFormat> cardFormats(const ViewInput& in) {
+    std::vector<CardFormat> formats;
+    const auto add = [&formats](double width, double height, std::size_t rows) {
+        formats.push_back({{width, height + kValuePitch * static_cast<double>(rows)}, rows});
+    };
+    for (std::size_t rows = in.options.paths.size();; --rows) {
+        if (in.cluster.servers.size() <= 4) add(17, 5, rows);
+        add(14.5, 5, rows);
+        add(12, 4.6, rows);
+        add(9.2, 5.8, rows);
+        if (rows == 0) break;
+    }
+    for (const QSizeF size : {QSizeF(7.4, 3.7), QSizeF(6.6, 2.2), QSizeF(4.7, 2.1), QSizeF(3.6, 1.8)})
+        formats.push_back({size});
+    return formats;
+}
+
+double columnsFor(const ServerIds& side) { return std::ceil(static_cast<double>(side.size()) / 2); }
+
+QRectF shrunkTo(const QRectF& room, double width, double height) {
+    return centeredAt(room.center(), {std::min(width, room.width()), std::min(height, room.height())});
+}
+
+bool areApart(const Cards& cards, const QRectF& room, double gap) {
+    for (auto a = cards.begin(); a != cards.end(); ++a) {
+        if (!grown(room, 0.01).contains(a->second)) return false;
+        for (auto b = cards.begin(); b != a; ++b)
+            if (grown(a->second, gap).intersects(b->second)) return false;
+    }
+    return true;
+}
+
+/// Leaves room for clients on the left and right, as far as the links stay long enough for a message.
+Cards cardsInRing(const ServerIds& side, const QRectF& room, QSizeF card) {
+    const bool isFew = side.size() <= 4;
+    const double least = isFew ? 2 * card.width() + 10 : 3 * card.width() + 10;
+    const double width = std::max(least, room.width() - (isFew ? 39 : 22));
+    return Ring(side, shrunkTo(room, width, std::max(width * 0.85, 3 * card.height() + 6)), card).cards();
+}
+
+/// Clockwise, like the ring. The links run between the two rows, and clients go above and below them.
+Cards cardsInRows(const ServerIds& side, const QRectF& room, const CardFormat& format) {
+    const QSizeF card = format.size;
+    const double height = std::max(2 * card.height() + 7, room.height() - (side.size() > 2 ? 7.4 : 3));
+    const QRectF rows = shrunkTo(room, columnsFor(side) * (card.width() + 8), height);
+    const std::size_t above = (side.size() + 1) / 2;
+    Cards cards;
+    for (std::size_t i = 0; i < side.size(); ++i) {
+        const bool isAbove = i < above;
+        const auto column = static_cast<double>(isAbove ? i : side.size() - 1 - i);
+        const auto columns = static_cast<double>(isAbove ? above : side.size() - above);
+        const double pitch = (rows.width() - card.width()) / std::max(1.0, columnsFor(side) - 1);
+        const double y = isAbove ? rows.top() + card.height() / 2 : rows.bottom() - card.height() / 2;
+        cards[side[i]] = centeredAt({rows.center().x() + (column - (columns - 1) / 2) * pitch, y}, card);
+    }
+    return cards;
+}
+
+/// False if the cards do not fit. They are placed all the same.
+bool placeCardsOfSide(Cards& all, const SidePlace& side, const CardFormat& format, const QRectF& area) {
+    const std::size_t count = side.servers.size();
+    const bool isOnlySide = side.frame == area;
+    QRectF room = side.room.adjusted(0, 0, 0, format.isTiny() ? 0 : -0.5);  // badges hang over the edge
+    // A single column moves toward the partition, which leaves its clients room on the outside.
+    if (const double spare = room.width() - format.size.width(); count <= 2 && !isOnlySide && spare > 13) {
+        const double forClients = std::min(spare - 1, 19.2);
+        if (side.frame.center().x() < area.center().x() + 1) room.setLeft(room.left() + forClients);
+        else room.setRight(room.right() - forClients);
+    }
+    Cards cards = cardsInRing(side.servers, room, format.size);
+    bool fits = count <= kMostInRing && (count != 2 || isOnlySide) && areApart(cards, room, format.channel());
+    if (!fits) {
+        cards = cardsInRows(side.servers, room, format);
+        fits = areApart(cards, room, format.isTiny() ? 0.3 : 0.8) &&
+               room.height() >= 2 * format.size.height() + format.channel();
+    }
+    all.merge(cards);
+    return fits;
+}
+
+/// Splits the sides into so many bands of about equal width, keeping their order.
+std::vector<std::vector<ServerIds>> bandsOf(const std::vector<ServerIds>& sides, std::size_t count) {
+    double total = 0, before = 0;
+    for (const ServerIds& side : sides) total += columnsFor(side);
+    std::vector<std::vector<ServerIds>> bands(count);
+    for (const ServerIds& side : sides) {
+        const double middle = (before + columnsFor(side) / 2) / total;
+        bands[static_cast<std::size_t>(middle * static_cast<double>(count))].push_back(side);
+        before += columnsFor(side);
+    }
+    std::erase_if(bands, [](const auto& band) { return band.empty(); });
+    return bands;
+}
+
+std::vector<SidePlace> framesOf(const std::vector<ServerIds>& sides, const QRectF& area, std::size_t bandCount,
+                                const CardFormat& format) {
+    if (sides.size() == 1)
+        return {{sides.front(), area, lineOf(area, 0, kHeadingHeight), area.adjusted(0, kHeadingHeight + 0.4, 0, 0)}};
+    const double gap = format.isTiny() ? 0.6 : 2.4, pad = format.isTiny() ? 0.3 : 0.8;
+    const double titleHeight = format.isTiny() ? 1.6 : 2.4;
+    const auto bands = bandsOf(sides, bandCount);
+    const double pitch = (area.height() + gap) / static_cast<double>(bands.size());
+    std::vector<SidePlace> places;
+    double top = area.top();
+    for (const std::vector<ServerIds>& band : bands) {
+        // Each side gets the width of its cards, and an equal part of the rest.
+        const auto widthOfCards = [&](const ServerIds& side) { return columnsFor(side) * (format.size.width() + pad); };
+        double spare = area.width() + gap, left = area.left();
+        for (const ServerIds& side : band) spare -= widthOfCards(side);
+        for (const ServerIds& side : band) {
+            const QRectF frame(left, top, widthOfCards(side) + spare / static_cast<double>(band.size()) - gap,
+                               pitch - gap);
+            places.push_back({side, frame, lineOf(frame, 0.1, titleHeight, pad),
+                              frame.adjusted(pad, titleHeight + 0.2, -pad, -pad)});
+            left = frame.right() + gap;
+        }
+        top += pitch;
+    }
+    return places;
+}
+
+/// Each side goes where most of its servers were before the partition.
+void sortLeftToRight(std::vector<ServerIds>& sides, const ViewInput& in, const QRectF& area, QSizeF whole) {
+    if (sides.size() == 1) return;
+    ServerIds all;
+    for (const ServerView& server : in.cluster.servers) all.push_back(server.id);
+    const Cards before = planFloor(in, {all}, area, whole).cards;
+    std::ranges::stable_sort(sides, {}, [&before](const ServerIds& side) {
+        double sum = 0;
+        for (const ServerId server : side) sum += before.at(server).center().x();
+        return std::lround(sum / static_cast<double>(side.size()));
+    });
+}
+
+/// To the free place on its own side that is nearest to `wanted`.
+void moveCard(Floor& floor, ServerId server, QPointF wanted) {
+    const QRectF room = floor.sideOf(server).room.adjusted(0, 0, 0, -0.5);
+    QRectF& card = floor.cards.at(server);
+    const auto distance = [wanted](const QRectF& rect) { return QLineF(rect.center(), wanted).length(); };
+    // The nearest free place is straight at the wanted one, or touches another card.
+    const QSizeF reach = card.size() + QSizeF(1.1, 1.1);
+    std::vector<double> xs{wanted.x()}, ys{wanted.y()};
+    for (const auto& [id, other] : floor.cards) {
+        xs.insert(xs.end(), {other.center().x() - reach.width(), other.center().x() + reach.width()});
+        ys.insert(ys.end(), {other.center().y() - reach.height(), other.center().y() + reach.height()});
+    }
+    for (const double x : xs)
+        for (const double y : ys) {
+            QRectF place = centeredAt({x, y}, card.size());
+            place.moveLeft(std::max(room.left(), std::min(place.left(), room.right() - place.width())));
+            place.moveTop(std::max(room.top(), std::min(place.top(), room.bottom() - place.height())));
+            const auto isInTheWay = [&](const auto& other) {
+                return other.first != server && grown(other.second, 1).intersects(place);
+            };
+            if (distance(place) < distance(card) && std::ranges::none_of(floor.cards, isInTheWay)) card = place;
+        }
+}
+
+Floor largestFloor(const ViewInput& in, const std::vector<ServerIds>& sides, const QRectF& area) {
+    const std::array bandCounts = area.height() > area.width() ? std::array{2U, 1U, 3U} : std::array{1U, 2U, 3U};
+    Floor floor;
+    for (const CardFormat& format : cardFormats(in))
+        for (const std::size_t bands : bandCounts) {
+            floor = {framesOf(sides, area, bands, format), {}, format.valueRows};
+            bool fits = true;
+            for (const SidePlace& side : floor.sides) fits = placeCardsOfSide(floor.cards, side, format, area) && fits;
+            if (fits) return floor;
+            if (sides.size() == 1) break;
+        }
+    return floor;
+}
+
+}  // namespace
+
+const SidePlace& Floor::sideOf(ServerId server) const {
+    return *std::ranges::find_if(
+        sides, [server](const SidePlace& side) { return std::ranges::count(side.servers, server) > 0; });
+}
+
+Floor planFloor(const ViewInput& in, std::vector<ServerIds> sides, const QRectF& area, QSizeF whole) {
+    sortLeftToRight(sides, in, area, whole);
+    Floor floor = largestFloor(in, sides, area);
+    // Twice, because a server may have been dragged to the place that a later one leaves.
+    for (int pass = 0; pass < 2; ++pass)
+        for (const auto& [id, share] : in.options.moved)
+            if (floor.cards.contains(ServerId{id}))
+                moveCard(floor, ServerId{id}, {share.x() * whole.width(), share.y() * whole.height()});
+    return floor;
+}
+
+}  // namespace zab::overview

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where the sides of the network and the cards of the servers are. Only the area, a partition and dragging move them.
+#pragma once
+
+#include "ui/views/overview/overview_facts.h"
+
+namespace zab::overview {
+
+inline constexpr double kValuePitch = 1.7;
+
+struct SidePlace {
+    ServerIds servers;
+    QRectF frame;
+    QRectF title;  ///< at the top of the frame
+    QRectF room;   ///< for servers and clients
+};
+
+struct Floor {
+    std::vector<SidePlace> sides;  ///< in reading order
+    std::map<ServerId, QRectF> cards;
+    std::size_t valueRows = 0;  ///< so many of StageOptions::paths fit on a card
+
+    const SidePlace& sideOf(ServerId server) const;
+};
+
+/// With the largest cards that fit. `whole` is the size that StageOptions::moved refers to.
+Floor planFloor(const ViewInput& in, std::vector<ServerIds> sides, const QRectF& area, QSizeF whole);
+
+inline QRectF grown(const QRectF& rect, double by) { return rect.adjusted(-by, -by, by, by); }
+inline QRectF centeredAt(QPointF center, QSizeF size) {
+    return {center - QPointF(size.width(), size.height()) / 2, size};
+}
+
+}  // namespace zab::overview

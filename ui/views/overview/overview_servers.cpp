@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/overview/overview_servers.h"
+
+#include "ui/scene/stage_words.h"
+
+#include <cmath>
+
+namespace zab::overview {
+namespace {
+
+constexpr double kBadgeHeight = 1.4, kZxidLine = 1.4;
+
+struct Badge {
+    QString text;
+    Ink ink = Ink::Down;
+    QString shortText = {};
+};
+
+Badge listBadge(const ServerView& server) {
+    QStringList names;
+    for (const ServerId voter : voterListOf(server)) names << serverWord(voter);
+    return {ViewText::tr("list: %1").arg(names.join(QLatin1Char(' '))), Ink::Looking,
+            ViewText::tr("list of %1").arg(names.size())};
+}
+
+/// The most telling first.
+std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool listsDiffer) {
+    std::vector<Badge> badges;
+    const auto add = [&badges](const QString& text, Ink ink, const QString& shortText = {}) {
+        if (!text.isEmpty() && std::ranges::count(badges, text, &Badge::text) == 0)
+            badges.push_back({text, ink, shortText});
+    };
+    if (!isRunning(server)) add(refusalWord(server.refusal), Ink::Down);
+    if (server.dataDirFull || server.dataLogDirFull) add(StageText::tr("disk full"), Ink::Down);
+    if (!server.member) add(ViewText::tr("not in the list"), Ink::LineStrong);
+    else if (listsDiffer) badges.push_back(listBadge(server));
+    add(obstacleWord(in.cluster, server), Ink::Down);
+    if (server.slowDisk.us > 0)
+        add(ViewText::tr("slow disk: %1").arg(durationWord(server.slowDisk)), Ink::Looking, ViewText::tr("slow disk"));
+    if (server.life == ServerLife::Up && server.state != ServerState::Looking && !server.serving)
+        add(server.resigning ? ViewText::tr("stepping down") : ViewText::tr("not serving yet"), Ink::Looking);
+    for (const QString& queue : queueWords(server)) add(queue, Ink::Looking);
+    if (server.observer && (server.life != ServerLife::Up || server.state != ServerState::Observing))
+        add(StageText::tr("observer"), Ink::Observing);
+    if (server.group != 0) add(ViewText::tr("group %1").arg(server.group), Ink::LineStrong);
+    if (server.weight != 1) add(ViewText::tr("weight %1").arg(server.weight), Ink::LineStrong);
+    return badges;
+}
+
+/// They sit on the lower edge, so that a card keeps its size when a condition comes or goes.
+void drawBadges(Canvas& canvas, const std::vector<Badge>& badges, const QRectF& card, FreeRoom& room) {
+    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    const auto widthOf = [&](const QString& text) { return canvas.widthOf(text, type) + 0.9; };
+    QRectF rest = lineOf(card, card.height() - 0.55, kBadgeHeight, 0.4);
+    for (const Badge& badge : badges) {
+        const bool isShort = widthOf(badge.text) > rest.width() && !badge.shortText.isEmpty();
+        const QString text = isShort ? badge.shortText : badge.text;
+        const bool fits = card.height() >= 4.4 && widthOf(text) <= rest.width();
+        if (!fits) {  // the tooltip has the words
+            const QPointF corner = card.bottomRight() + QPointF(-0.35, card.height() < 3 ? 0 : -0.1);
+            canvas.circle(corner, 0.4, canvas.solid(badge.ink, Ink::Surface), Edge::Thin);
+            return;
+        }
+        const QRectF chip(rest.topLeft(), QSizeF(widthOf(text), kBadgeHeight));
+        canvas.box(chip, canvas.tinted(badge.ink), Edge::Thin, 0.4);
+        canvas.text(chip, {text}, type);
+        room.take(chip);
+        rest.setLeft(chip.right() + 0.3);
+    }
+}
+
+void drawLastZxid(Canvas& canvas, const ServerView& server, const QRectF& line) {
+    const QString zxid = zxidWord(newestWriteOf(server));
+    const bool hasWrites = newestWriteOf(server) != Zxid();
+    const QString words = hasWrites ? ViewText::tr("last zxid %1").arg(zxid) : ViewText::tr("no writes yet");
+    const double used = canvas.text(line, {words, ViewText::tr("zxid %1").arg(zxid), {}});
+    const QString remark =
+        isRunning(server) ? StageText::tr("epoch %1").arg(server.currentEpoch) : ViewText::tr("on disk");
+    if (used > 0 && (hasWrites || isRunning(server)))
+        canvas.text(line.adjusted(used + 0.7, 0, 0, 0), {remark, {}},
+                    softType(canvas, TextSize::Small, Qt::AlignRight));
+}
+
+QString clientOfSession(const ClusterView& cluster, SessionId session) {
+    const auto client = std::ranges::find(cluster.clients, session, &ClientView::session);
+    return client == cluster.clients.end() ? QString() : clientWord(client->id);
+}
+
+/// The most telling first.
+QStringList remarksOnValue(const ViewInput& in, const ServerView& server, const std::string& path, const Znode* znode) {
+    QStringList remarks;
+    for (const LogCell& entry : server.log)
+        if (entry.path == path && !entry.voided && (!isRunning(server) || entry.look != LogLook::Applied))
+            remarks = {(entry.look >= LogLook::Fsynced ? StageText::tr("in log: %1") : StageText::tr("writing %1"))
+                           .arg(zxidWord(entry.zxid))};
+    for (const WatchView& watch : server.watches) {
+        if (watch.path != path || watch.sessions.empty()) continue;
+        const QString who = watch.sessions.size() == 1 ? clientOfSession(in.cluster, watch.sessions[0]) : QString();
+        remarks
+            << StageText::tr("watch %1").arg(who.isEmpty() ? QStringLiteral("×%1").arg(watch.sessions.size()) : who);
+    }
+    if (znode && znode->isEphemeral()) {
+        const QString owner = clientOfSession(in.cluster, znode->ephemeralOwner);
+        remarks << (owner.isEmpty() ? StageText::tr("ephemeral") : StageText::tr("owner %1").arg(owner));
+    }
+    return remarks;
+}
+
+void drawValue(Canvas& canvas, const ViewInput& in, const ServerView& server, const std::string& path,
+               const QRectF& row) {
+    const Znode* znode = isRunning(server) ? server.tree.find(path) : nullptr;
+    const QStringList remarks = remarksOnValue(in, server, path, znode);
+    if (!isRunning(server) && remarks.isEmpty()) return;
+    const QString name = QString::fromStdString(path);
+    const QString text = znode               ? holdingWord(path, znode->data)
+                         : isRunning(server) ? StageText::tr("no %1", "a znode").arg(name)
+                                             : name;
+    canvas.begin(keyOf("value", path, server.id.value), {.kind = HitKind::Value, .server = server.id, .path = path},
+                 row);
+    if (canvas.hasWords())
+        canvas.describe(StageText::tr("znode %1 at %2").arg(name, serverWord(server.id)),
+                        (QStringList{text} + remarks).join(QLatin1Char('\n')));
+    // A tree that serves nobody may hold what was never committed.
+    Tone tone = canvas.plain();
+    tone.edge = canvas.color(znode ? Ink::LineStrong : Ink::Line);
+    canvas.box(row, tone, znode && !server.serving ? Edge::Dashed : Edge::Thin, 0.35);
+    const QRectF line = row.adjusted(0.4, 0, -0.4, 0);
+    const double used =
+        canvas.userText(line, text, znode ? Type{TextSize::Body, FontRole::Strong} : softType(canvas, TextSize::Body));
+    canvas.text(line.adjusted(used + 0.6, 0, 0, 0), {remarks.value(0), {}},
+                softType(canvas, TextSize::Small, Qt::AlignRight));
+}
+
+void describeConditions(Canvas& canvas, const ViewInput& in, const ServerView& server,
+                        const std::vector<Badge>& badges) {
+    QStringList lines{serverStateSentence(server)};
+    for (const Badge& badge : badges) lines << badge.text;
+    if (in.options.reasons.contains(server.id.value)) lines << in.options.reasons.at(server.id.value);
+    canvas.describe(ViewText::tr("Server %1").arg(serverWord(server.id)), lines.join(QLatin1Char('\n')));
+}
+
+}  // namespace
+
+void drawServers(Canvas& canvas, const ViewInput& in, const Floor& floor, FreeRoom& room) {
+    const bool listsDiffer = voterListsDiffer(in.cluster);
+    for (const ServerView& server : in.cluster.servers) {
+        const QRectF card = floor.cards.at(server.id);
+        QRectF row;
+        drawServerCard(canvas, in, server, card, [&](const QRectF& inside) {
+            const std::vector<Badge> badges = badgesOf(in, server, listsDiffer);
+            if (canvas.hasWords()) describeConditions(canvas, in, server, badges);
+            if (inside.height() >= kZxidLine) drawLastZxid(canvas, server, lineOf(inside, -0.1, kZxidLine));
+            drawBadges(canvas, badges, card, room);
+            row = lineOf(inside, kZxidLine + 0.1, kValuePitch - 0.2, -0.2);
+        });
+        for (std::size_t i = 0; i < floor.valueRows; ++i, row.translate(0, kValuePitch))
+            drawValue(canvas, in, server, in.options.paths[i], row);
+    }
+}
+
+void drawRefusals(Canvas& canvas, const ViewInput& in, const Floor& floor, const Ways& ways, FreeRoom& room) {
+    constexpr double kNoteWidth = 17, kNotePad = 0.6;
+    const Type type{TextSize::Small};
+    const double pitch = 1.36;  // at the most, where small text has the size of ordinary text
+    for (const auto& [id, reason] : in.options.reasons) {
+        const ServerView* server = in.server(ServerId{id});
+        if (!server || isRunning(*server)) continue;
+        const double lines = std::ceil(canvas.widthOf(reason, type) / (0.75 * (kNoteWidth - 2 * kNotePad)));
+        const std::optional<QRectF> note =
+            room.placeBeside(server->id, {kNoteWidth, lines * pitch + 2 * kNotePad}, ways);
+        if (!note) continue;
+        const QLineF wire = wireBetween(*note, floor.cards.at(server->id));
+        canvas.begin(keyOf("refusal", id), {.kind = HitKind::Decision, .event = server->lastDecision}, *note);
+        canvas.describe(reason);
+        canvas.box(*note, canvas.plain(), Edge::Thin);
+        canvas.line({wire.p1(), wire.p2()}, canvas.color(Ink::LineStrong), Edge::Thin);
+        canvas.paragraph(grown(*note, -kNotePad), reason, type);
+        room.take(*note);
+    }
+}
+
+}  // namespace zab::overview

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The ways that links and messages take between the cards, and the room that is still free around them.
+#pragma once
+
+#include "ui/views/overview/overview_layout.h"
+
+#include <optional>
+
+namespace zab::overview {
+
+class Ways {
+public:
+    /// Finds a way past the other cards between every two servers of one side.
+    explicit Ways(const Floor& floor);
+
+    void add(ActorId from, ActorId to, const QPolygonF& way);
+    /// Empty if there is none.
+    QPolygonF between(ActorId from, ActorId to) const;
+    bool cross(const QRectF& rect) const;
+
+private:
+    std::map<std::pair<ActorId, ActorId>, QPolygonF> m_ways;  ///< from the smaller id to the larger
+};
+
+/// The straight piece of a way from the point that is `share` of its length along it.
+QLineF wayAhead(const QPolygonF& way, double share);
+/// The shortest line between two rectangles, kept away from their corners.
+QLineF wireBetween(const QRectF& from, const QRectF& to);
+
+/// Keeps what is drawn later from covering what is there.
+class FreeRoom {
+public:
+    explicit FreeRoom(const Floor& floor);
+
+    void take(const QRectF& rect) { m_taken.push_back(rect); }
+    bool isFree(const QRectF& rect) const;
+    bool isFree(const QLineF& line) const;
+    /// The share of the way, as near to `wanted` as can be, at which something of that size is free.
+    std::optional<double> shareOn(const QPolygonF& way, double wanted, QSizeF size) const;
+    /// A place next to a server that no way crosses and that a wire can reach, away from the other servers.
+    std::optional<QRectF> placeBeside(ServerId server, QSizeF size, const Ways& ways) const;
+
+private:
+    const Floor& m_floor;
+    QRectF m_bounds;
+    std::vector<QRectF> m_taken;
+};
+
+}  // namespace zab::overview
