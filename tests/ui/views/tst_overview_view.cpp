@@ -158,6 +158,25 @@ private slots:
         QVERIFY(drawn > 0);
     }
 
+    void noMessageOvertakesAnother() {
+        int pairs = 0;
+        for (const tests::Moment& moment : m_moments) {
+            const StageScene scene = overviewOf(moment);
+            std::map<std::pair<ActorId, ActorId>, double> ahead;
+            for (const PacketView& packet : moment.cluster.packets) {
+                const ShapeGroup* message =
+                    scene.find({.kind = HitKind::Packet, .sequence = packet.sequence, .event = packet.event});
+                if (!message) continue;
+                const double left = QLineF(message->bounds.center(), message->route.p2()).length();
+                const auto [before, isFirst] = ahead.try_emplace({packet.from, packet.to}, left);
+                QVERIFY2(left >= before->second, whereIs(moment));
+                before->second = left;
+                pairs += isFirst ? 0 : 1;
+            }
+        }
+        QVERIFY(pairs > 0);
+    }
+
     void manyClientsAreCounted() {
         std::string commands;
         for (int id = 1; id <= 40; ++id) commands += "C" + std::to_string(id) + " connect S1\n";

@@ -2,13 +2,15 @@
 #include "ui/views/overview/overview_clients.h"
 
 #include "engine/wire/codes.h"
+#include "engine/zab/rules.h"
 #include "ui/scene/stage_words.h"
 
 namespace zab::overview {
 namespace {
 
 constexpr std::size_t kMostClientCards = 8, kMostClientsAtServer = 3;
-constexpr QSizeF kClientCard{14.6, 5.5}, kNarrowClientCard{10.6, 5.5}, kClientChip{6.2, 2.1};
+constexpr std::array kClientCards{QSizeF(14.6, 5.5), QSizeF(10.8, 5.5)};
+constexpr QSizeF kClientChip{6.2, 2.1};
 
 struct LastCall {
     QString call, outcome;
@@ -35,14 +37,29 @@ LastCall lastCallOf(const ClientView& client) {
     return {call, QString::fromStdString(std::string(errorName(answer.error))), answer.error != ErrorCode::Ok};
 }
 
+bool wasJustRefused(const ViewInput& in, const ClientView& client) {
+    const ServerView* server = in.server(client.server);
+    if (!server || !in.trace.has(server->lastDecision)) return false;
+    const Event& decision = in.trace.at(server->lastDecision);
+    return decision.rule == RuleId::ClientAheadRefused && decision.peer == ActorId(client.id);
+}
+
 /// Empty while all is well.
-QString troubleOf(const ClientView& client) {
+QString troubleOf(const ViewInput& in, const ClientView& client) {
     if (!client.alive) return StageText::tr("DOWN");
     if (client.frozen) return StageText::tr("FROZEN");
     if (client.expired) return ViewText::tr("expired");
     if (client.cut || std::ranges::count(client.cutFrom, client.server) > 0) return ViewText::tr("cut off");
     if (client.connected) return {};
-    return client.server ? ViewText::tr("connecting") : ViewText::tr("no server");
+    if (!client.server) return ViewText::tr("no server");
+    return (wasJustRefused(in, client) ? ViewText::tr("refused by %1") : ViewText::tr("trying %1"))
+        .arg(serverWord(client.server));
+}
+
+void drawSeenZxid(Canvas& canvas, const ClientView& client, const QRectF& line, Qt::Alignment align) {
+    const QString zxid = zxidWord(client.lastZxid);
+    canvas.text(line, {ViewText::tr("has seen zxid %1").arg(zxid), ViewText::tr("zxid %1").arg(zxid), {}},
+                {TextSize::Small, FontRole::Body, align});
 }
 
 void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last, const QRectF& inside) {
@@ -57,6 +74,9 @@ void drawLastCall(Canvas& canvas, const ClientView& client, const LastCall& last
     if (last.hasFailed && used + 1.4 < inside.width())
         canvas.icon({inside.left() + used + 0.9, inside.top() + 1.5 * half}, 1.05, "warning",
                     canvas.color(Ink::DownText));
+    // Its first line is taken by its trouble, and the zxid decides which server accepts it.
+    if (!client.connected && !last.hasFailed)
+        drawSeenZxid(canvas, client, lineOf(inside, half, half).adjusted(used + 0.6, 0, 0, 0), Qt::AlignRight);
 }
 
 /// Returns the wire to its server.
@@ -67,7 +87,7 @@ QLineF drawClient(Canvas& canvas, const ViewInput& in, const ClientView& client,
     const QRectF card =
         last.call.isEmpty() ? centeredAt(place.center(), {place.width(), std::min(place.height(), 2.5)}) : place;
     const QLineF wire = wireBetween(card, server);
-    const QString trouble = troubleOf(client);
+    const QString trouble = troubleOf(in, client);
     if (client.alive && client.server == home) {
         canvas.begin(keyOf("wire", client.id.value, home.value));
         canvas.line({wire.p1(), wire.p2()}, canvas.color(Ink::OnClient),
@@ -80,15 +100,17 @@ QLineF drawClient(Canvas& canvas, const ViewInput& in, const ClientView& client,
         const double id = canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong});
         const QRectF head(QPointF(inside.left() + id + 0.5, card.top() + 0.2),
                           QPointF(card.right() - 2.3, inside.top()));
-        const QString zxid = zxidWord(client.lastZxid);
-        const Type type{TextSize::Small};
-        if (client.lastZxid == Zxid()) canvas.text(head, {StageText::tr("connected"), {}}, type);
-        else
-            canvas.text(head, {ViewText::tr("has seen zxid %1").arg(zxid), ViewText::tr("zxid %1").arg(zxid), {}},
-                        type);
+        if (client.lastZxid == Zxid()) canvas.text(head, {StageText::tr("connected"), {}}, {TextSize::Small});
+        else drawSeenZxid(canvas, client, head, Qt::AlignLeft);
     });
     if (!last.call.isEmpty()) drawLastCall(canvas, client, last, below);
     return wire;
+}
+
+/// Something this small may cover a link, if it would be left out otherwise.
+std::optional<QRectF> placeForChip(ServerId home, QSizeF size, const Ways& ways, const FreeRoom& room) {
+    const std::optional<QRectF> clear = room.placeBeside(home, std::array{size}, &ways);
+    return clear ? clear : room.placeBeside(home, std::array{size}, nullptr);
 }
 
 /// False if there is no room.
@@ -96,7 +118,7 @@ bool drawPile(Canvas& canvas, ServerId home, int count, bool isRest, const Floor
               FreeRoom& room) {
     const QString words = (isRest ? QStringLiteral("+") : QString()) + clientsWord(count);
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    const std::optional<QRectF> place = room.placeBeside(home, {canvas.widthOf(words, type) + 1.2, 1.8}, ways);
+    const std::optional<QRectF> place = placeForChip(home, {canvas.widthOf(words, type) + 1.2, 1.8}, ways, room);
     if (!place) return false;
     const QLineF wire = wireBetween(*place, floor.cards.at(home));
     canvas.begin(keyOf("clients", home.value), {HitKind::ClientPile, home}, *place);
@@ -114,21 +136,20 @@ int drawClients(Canvas& canvas, const ViewInput& in, const ClientsByServer& clie
                 FreeRoom& room) {
     const bool areFew = in.cluster.clients.size() <= kMostClientCards;
     std::map<ServerId, int> counted;
-    const auto draw = [&](const ClientView& client, ServerId home, QSizeF size) {
-        const std::optional<QRectF> place = room.placeBeside(home, size, ways);
-        if (!place) return false;
-        const QLineF wire = drawClient(canvas, in, client, home, *place, floor.cards.at(home));
-        ways.add(client.id, home, {wire.p1(), wire.p2()});
-        room.take(*place);
-        return true;
-    };
     for (const auto& [home, all] : clients)
         for (const ClientView* client : all) {
-            const bool isSelected = in.options.selected.client == client->id;
-            const bool isLarge = areFew || isSelected;
+            const bool isLarge = areFew || in.options.selected.client == client->id;
             const bool isShown = isLarge || (all.size() <= kMostClientsAtServer && floor.cards.size() <= 7);
-            if (isLarge && (draw(*client, home, kClientCard) || draw(*client, home, kNarrowClientCard))) continue;
-            if (!isShown || !draw(*client, home, kClientChip)) ++counted[home];
+            std::optional<QRectF> place;
+            if (isLarge) place = room.placeBeside(home, kClientCards, &ways);
+            if (!place && isShown) place = placeForChip(home, kClientChip, ways, room);
+            if (!place) {
+                ++counted[home];
+                continue;
+            }
+            const QLineF wire = drawClient(canvas, in, *client, home, *place, floor.cards.at(home));
+            ways.add(client->id, home, {wire.p1(), wire.p2()});
+            room.take(*place);
         }
     int hidden = 0;
     for (const auto& [home, count] : counted)

@@ -22,15 +22,16 @@ struct CardFormat {
 };
 
 /// The largest first. Values are given up last, because they are what a lesson follows.
-std::vector<CardFormat> cardFormats(const ViewInput& in) {
+std::vector<CardFormat> cardFormats(const ViewInput& in, double areaWidth) {
     std::vector<CardFormat> formats;
     const auto add = [&formats](double width, double height, std::size_t rows) {
         formats.push_back({{width, height + kValuePitch * static_cast<double>(rows)}, rows});
     };
     for (std::size_t rows = in.options.paths.size();; --rows) {
-        if (in.cluster.servers.size() <= 4) add(17, 5, rows);
-        add(14.5, 5, rows);
-        add(12, 4.6, rows);
+        // Wide cards would take the room of the clients in a narrow area.
+        if (areaWidth >= 70 && in.cluster.servers.size() <= 4) add(16, kFullCardHeight, rows);
+        if (areaWidth >= 56) add(14.5, kFullCardHeight, rows);
+        add(12, kFullCardHeight, rows);
         add(9.2, 5.8, rows);
         if (rows == 0) break;
     }
@@ -45,6 +46,12 @@ QRectF shrunkTo(const QRectF& room, double width, double height) {
     return centeredAt(room.center(), {std::min(width, room.width()), std::min(height, room.height())});
 }
 
+QRectF roomForCards(const SidePlace& side, QSizeF card) {
+    QRectF room = side.room;
+    if (card.height() >= kFullCardHeight) room.setBottom(side.frame.bottom() - kBadgeRoom - 0.1);
+    return room;
+}
+
 bool areApart(const Cards& cards, const QRectF& room, double gap) {
     for (auto a = cards.begin(); a != cards.end(); ++a) {
         if (!grown(room, 0.01).contains(a->second)) return false;
@@ -57,15 +64,15 @@ bool areApart(const Cards& cards, const QRectF& room, double gap) {
 /// Leaves room for clients on the left and right, as far as the links stay long enough for a message.
 Cards cardsInRing(const ServerIds& side, const QRectF& room, QSizeF card) {
     const bool isFew = side.size() <= 4;
-    const double least = isFew ? 2 * card.width() + 10 : 3 * card.width() + 10;
-    const double width = std::max(least, room.width() - (isFew ? 39 : 22));
+    const double least = isFew ? 2 * card.width() + 9 : 3 * card.width() + 10;
+    const double width = std::max(least, room.width() - (isFew ? 40 : 22));
     return Ring(side, shrunkTo(room, width, std::max(width * 0.85, 3 * card.height() + 6)), card).cards();
 }
 
 /// Clockwise, like the ring. The links run between the two rows, and clients go above and below them.
 Cards cardsInRows(const ServerIds& side, const QRectF& room, const CardFormat& format) {
     const QSizeF card = format.size;
-    const double height = std::max(2 * card.height() + 7, room.height() - (side.size() > 2 ? 7.4 : 3));
+    const double height = std::max(2 * card.height() + 7, room.height() - (side.size() > 2 ? 6.4 : 0));
     const QRectF rows = shrunkTo(room, columnsFor(side) * (card.width() + 8), height);
     const std::size_t above = (side.size() + 1) / 2;
     Cards cards;
@@ -84,10 +91,10 @@ Cards cardsInRows(const ServerIds& side, const QRectF& room, const CardFormat& f
 bool placeCardsOfSide(Cards& all, const SidePlace& side, const CardFormat& format, const QRectF& area) {
     const std::size_t count = side.servers.size();
     const bool isOnlySide = side.frame == area;
-    QRectF room = side.room.adjusted(0, 0, 0, format.isTiny() ? 0 : -0.5);  // badges hang over the edge
+    QRectF room = roomForCards(side, format.size);
     // A single column moves toward the partition, which leaves its clients room on the outside.
-    if (const double spare = room.width() - format.size.width(); count <= 2 && !isOnlySide && spare > 13) {
-        const double forClients = std::min(spare - 1, 19.2);
+    if (const double spare = room.width() - format.size.width(); count <= 2 && !isOnlySide && spare > 8) {
+        const double forClients = std::min(spare, 19.8);
         if (side.frame.center().x() < area.center().x() + 1) room.setLeft(room.left() + forClients);
         else room.setRight(room.right() - forClients);
     }
@@ -158,8 +165,8 @@ void sortLeftToRight(std::vector<ServerIds>& sides, const ViewInput& in, const Q
 
 /// To the free place on its own side that is nearest to `wanted`.
 void moveCard(Floor& floor, ServerId server, QPointF wanted) {
-    const QRectF room = floor.sideOf(server).room.adjusted(0, 0, 0, -0.5);
     QRectF& card = floor.cards.at(server);
+    const QRectF room = roomForCards(floor.sideOf(server), card.size());
     const auto distance = [wanted](const QRectF& rect) { return QLineF(rect.center(), wanted).length(); };
     // The nearest free place is straight at the wanted one, or touches another card.
     const QSizeF reach = card.size() + QSizeF(1.1, 1.1);
@@ -183,7 +190,7 @@ void moveCard(Floor& floor, ServerId server, QPointF wanted) {
 Floor largestFloor(const ViewInput& in, const std::vector<ServerIds>& sides, const QRectF& area) {
     const std::array bandCounts = area.height() > area.width() ? std::array{2U, 1U, 3U} : std::array{1U, 2U, 3U};
     Floor floor;
-    for (const CardFormat& format : cardFormats(in))
+    for (const CardFormat& format : cardFormats(in, area.width()))
         for (const std::size_t bands : bandCounts) {
             floor = {framesOf(sides, area, bands, format), {}, format.valueRows};
             bool fits = true;

@@ -7,6 +7,8 @@
 namespace zab::overview {
 
 inline constexpr double kValuePitch = 1.7;
+/// Cards of at least this height have their badges below them.
+inline constexpr double kFullCardHeight = 4.6, kBadgeRoom = 1.6;
 
 struct SidePlace {
     ServerIds servers;

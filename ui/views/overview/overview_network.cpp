@@ -8,7 +8,7 @@
 namespace zab::overview {
 namespace {
 
-constexpr std::size_t kMostWithIdleLinks = 7, kMostLabeled = 8, kMostMessages = 48;
+constexpr std::size_t kMostWithIdleLinks = 5, kMostLabeled = 8, kMostMessages = 48;
 constexpr int kMostLinkNotes = 6;
 constexpr QSizeF kScissorsSize{2 * kButtonRadius + 0.2, 2 * kButtonRadius + 0.2};
 
@@ -31,9 +31,9 @@ QString faultWords(const LinkView& link) {
 void drawLink(Canvas& canvas, const ViewInput& in, const LinkView& link, const QPolygonF& way) {
     beginLink(canvas, link, way);
     const bool bothRun = isRunning(*in.server(link.a)) && isRunning(*in.server(link.b));
-    const bool isInUse = link.connected && bothRun;
+    const bool isInUse = link.connected && bothRun, isStrong = isInUse && in.cluster.servers.size() <= 9;
     const Ink ink = hasCut(link) ? Ink::Down : isImpaired(link) ? Ink::Looking : isInUse ? Ink::TextSoft : Ink::Line;
-    canvas.line(way, canvas.color(ink), hasCut(link) || !bothRun ? Edge::Dashed : isInUse ? Edge::Normal : Edge::Thin);
+    canvas.line(way, canvas.color(ink), hasCut(link) || !bothRun ? Edge::Dashed : isStrong ? Edge::Normal : Edge::Thin);
     if (link.cutAB == link.cutBA) return;
     // The arrow shows the direction that still works.
     QLineF end = link.cutAB ? QLineF(way[0], way[1]) : QLineF(way.last(), way[way.size() - 2]);
@@ -73,14 +73,26 @@ void placeScissors(Canvas& canvas, const ViewInput& in, const LinkView& link, co
     room.take(centeredAt(center, kScissorsSize));
 }
 
+/// The messages in one direction of a link. They are placed from the front, and none may overtake another.
+struct Lane {
+    QPolygonF way;
+    int waiting = 0;   ///< not placed yet
+    double front = 1;  ///< the share of the way at which the last one was placed
+};
+
 /// A pill with these words, or a dot without. False if there is no room.
-bool placeMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QString& words,
-                  const QPolygonF& way, FreeRoom& room) {
+bool placeMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QString& words, Lane& lane,
+                  FreeRoom& room) {
+    const QPolygonF& way = lane.way;
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     const QSizeF size = words.isEmpty() ? QSizeF(0.8, 0.8) : QSizeF(canvas.widthOf(words, type) + 1.1, 1.5);
-    const std::optional<double> share =
-        room.shareOn(way, 0.15 + 0.7 * shareOfWay(packet, in.cluster.now), size + QSizeF(0.2, 0.2));
+    const QLineF chord(way.first(), way.last());
+    const double pitch = std::min((size.width() + 0.9) / std::max(std::abs(chord.dx()), 1e-9),
+                                  (size.height() + 0.5) / std::max(std::abs(chord.dy()), 1e-9));
+    const double wanted = std::max(0.15 + 0.7 * shareOfWay(packet, in.cluster.now), pitch * (lane.waiting - 0.3));
+    const std::optional<double> share = room.shareOn(way, std::min(wanted, 0.85), size + QSizeF(0.2, 0.2), lane.front);
     if (!share) return false;
+    lane.front = *share;
     const QLineF ahead = wayAhead(way, *share);
     const QRectF pill = centeredAt(ahead.p1(), size);
     const Tone tone = toneOf(canvas, packet.type);
@@ -105,18 +117,27 @@ bool placeMessage(Canvas& canvas, const ViewInput& in, const PacketView& packet,
 UndrawnMessages drawMessages(Canvas& canvas, const ViewInput& in, const Ways& ways, FreeRoom& room) {
     UndrawnMessages undrawn;
     const auto count = [&undrawn](const PacketView& packet) { ++(packet.held ? undrawn.held : undrawn.inFlight); };
-    std::vector<std::pair<const PacketView*, QPolygonF>> shown;  // the next to arrive first
+    std::map<std::pair<ActorId, ActorId>, Lane> lanes;
+    std::vector<const PacketView*> shown;  // the next to arrive first
     for (const PacketView& packet : in.cluster.packets) {
         if (in.options.hidePings && isPing(packet)) continue;
         const QPolygonF way = shown.size() < kMostMessages ? ways.between(packet.from, packet.to) : QPolygonF();
-        if (way.isEmpty()) count(packet);
-        else shown.emplace_back(&packet, way);
+        if (way.isEmpty()) {
+            count(packet);
+            continue;
+        }
+        Lane& lane = lanes[{packet.from, packet.to}];
+        lane.way = way;
+        ++lane.waiting;
+        shown.push_back(&packet);
     }
-    for (const auto& [packet, way] : shown) {
+    for (const PacketView* packet : shown) {
+        Lane& lane = lanes.at({packet->from, packet->to});
+        const auto place = [&](const QString& words) { return placeMessage(canvas, in, *packet, words, lane, room); };
         const bool isLabeled =
-            shown.size() <= kMostLabeled && (placeMessage(canvas, in, *packet, packetWord(*packet), way, room) ||
-                                             placeMessage(canvas, in, *packet, packetShortWord(*packet), way, room));
-        if (!isLabeled && !placeMessage(canvas, in, *packet, {}, way, room)) count(*packet);
+            shown.size() <= kMostLabeled && (place(packetWord(*packet)) || place(packetShortWord(*packet)));
+        if (!isLabeled && !place({})) count(*packet);
+        --lane.waiting;
     }
     return undrawn;
 }

@@ -31,6 +31,9 @@ std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool 
             badges.push_back({text, ink, shortText});
     };
     if (!isRunning(server)) add(refusalWord(server.refusal), Ink::Down);
+    if (server.life == ServerLife::Frozen)
+        add(ViewText::tr("frozen while %1").arg(QLatin1String(stateName(server.state).data())), Ink::Down,
+            StageText::tr("frozen"));
     if (server.dataDirFull || server.dataLogDirFull) add(StageText::tr("disk full"), Ink::Down);
     if (!server.member) add(ViewText::tr("not in the list"), Ink::LineStrong);
     else if (listsDiffer) badges.push_back(listBadge(server));
@@ -47,26 +50,28 @@ std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool 
     return badges;
 }
 
-/// They sit on the lower edge, so that a card keeps its size when a condition comes or goes.
+/// They hang below the card, so that it keeps its size when a condition comes or goes. The tooltip has all of them.
 void drawBadges(Canvas& canvas, const std::vector<Badge>& badges, const QRectF& card, FreeRoom& room) {
+    if (badges.empty()) return;
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    const auto widthOf = [&](const QString& text) { return canvas.widthOf(text, type) + 0.9; };
-    QRectF rest = lineOf(card, card.height() - 0.55, kBadgeHeight, 0.4);
-    for (const Badge& badge : badges) {
-        const bool isShort = widthOf(badge.text) > rest.width() && !badge.shortText.isEmpty();
-        const QString text = isShort ? badge.shortText : badge.text;
-        const bool fits = card.height() >= 4.4 && widthOf(text) <= rest.width();
-        if (!fits) {  // the tooltip has the words
-            const QPointF corner = card.bottomRight() + QPointF(-0.35, card.height() < 3 ? 0 : -0.1);
-            canvas.circle(corner, 0.4, canvas.solid(badge.ink, Ink::Surface), Edge::Thin);
-            return;
-        }
-        const QRectF chip(rest.topLeft(), QSizeF(widthOf(text), kBadgeHeight));
-        canvas.box(chip, canvas.tinted(badge.ink), Edge::Thin, 0.4);
+    const QRectF line = lineOf(card, card.height() + kBadgeRoom - kBadgeHeight, kBadgeHeight);
+    QRectF rest = line;
+    const auto draw = [&](const QString& text, Ink ink) {
+        const QRectF chip(rest.topLeft(), QSizeF(canvas.widthOf(text, type) + 0.8, kBadgeHeight));
+        if (text.isEmpty() || chip.width() > rest.width() || !room.isFree(chip)) return false;
+        canvas.box(chip, canvas.tinted(ink), Edge::Thin, 0.4);
         canvas.text(chip, {text}, type);
         room.take(chip);
-        rest.setLeft(chip.right() + 0.3);
-    }
+        rest.setLeft(chip.right() + 0.25);
+        return true;
+    };
+    int omitted = 0;
+    for (const Badge& badge : badges)
+        if (!draw(badge.text, badge.ink) && !draw(badge.shortText, badge.ink)) ++omitted;
+    if (omitted == 0) return;
+    const QColor ink = canvas.color(Ink::TextSoft);
+    if (rest != line) draw(QStringLiteral("…"), Ink::LineStrong);
+    else if (!draw(QStringLiteral("!"), badges.front().ink)) canvas.circle(card.bottomRight(), 0.25, {ink, ink, ink});
 }
 
 void drawLastZxid(Canvas& canvas, const ServerView& server, const QRectF& line) {
@@ -167,7 +172,7 @@ void drawRefusals(Canvas& canvas, const ViewInput& in, const Floor& floor, const
         if (!server || isRunning(*server)) continue;
         const double lines = std::ceil(canvas.widthOf(reason, type) / (0.75 * (kNoteWidth - 2 * kNotePad)));
         const std::optional<QRectF> note =
-            room.placeBeside(server->id, {kNoteWidth, lines * pitch + 2 * kNotePad}, ways);
+            room.placeBeside(server->id, std::array{QSizeF(kNoteWidth, lines * pitch + 2 * kNotePad)}, &ways);
         if (!note) continue;
         const QLineF wire = wireBetween(*note, floor.cards.at(server->id));
         canvas.begin(keyOf("refusal", id), {.kind = HitKind::Decision, .event = server->lastDecision}, *note);

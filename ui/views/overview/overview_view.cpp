@@ -96,8 +96,10 @@ void drawOmissions(Canvas& canvas, const QRectF& line, UndrawnMessages messages,
     if (!hidden.isEmpty()) all << ViewText::tr("not shown: %1").arg(hidden.join(QStringLiteral(", ")));
     const int total = clients + messages.inFlight + messages.held + values;
     if (total == 0) return;
+    const QString shortest = total == messages.held ? ViewText::tr("%n messages wait", nullptr, total)
+                                                    : ViewText::tr("%1 hidden").arg(total);
     canvas.begin({});
-    canvas.text(line, {all.join(QStringLiteral(" · ")), all.first(), ViewText::tr("%1 hidden").arg(total), {}},
+    canvas.text(line, {all.join(QStringLiteral(" · ")), all.first(), shortest, {}},
                 softType(canvas, TextSize::Small, Qt::AlignRight));
 }
 

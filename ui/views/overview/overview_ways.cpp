@@ -59,25 +59,34 @@ QPolygonF wayAroundCards(const Floor& floor, const SidePlace& side, ServerId fro
     return isClear(shortest) ? shortest : QPolygonF();
 }
 
-/// Places around a card, each with what it costs. Beside the card is better than above or below it, and a wire with
-/// room for a message is better than a short one.
-std::vector<std::pair<double, QRectF>> placesAround(const QRectF& card, QSizeF size, QPointF middle) {
-    const QSizeF touching = (card.size() + size) / 2;
-    const QPointF outward(card.center().x() < middle.x() - 0.1 ? -1 : 1, card.center().y() < middle.y() - 0.1 ? -1 : 1);
-    std::vector<std::pair<double, QRectF>> places;
+struct Spot {
+    QRectF place;
+    double cost = 0;
+};
+
+/// Beside the card is better than above or below it, outward better than inward, and a wire should be just long
+/// enough for a message.
+void addSpotsAround(std::vector<Spot>& spots, const QRectF& card, QSizeF size, const QRectF& room, QPointF outward,
+                    double extraCost) {
+    constexpr double kBestWire = 5.4;
+    if (size.width() > room.width() || size.height() > room.height()) return;
     const auto add = [&](double cost, double x, double y) {
-        places.emplace_back(cost, centeredAt(card.center() + QPointF(x * outward.x(), y * outward.y()), size));
+        QRectF place = centeredAt(card.center() + QPointF(x * outward.x(), y * outward.y()), size);
+        place.moveLeft(std::max(room.left(), std::min(place.left(), room.right() - size.width())));
+        place.moveTop(std::max(room.top(), std::min(place.top(), room.bottom() - size.height())));
+        if (grown(place, 1).intersects(card)) return;
+        const QLineF wire = wireBetween(place, card);
+        const double slant = std::min(std::abs(wire.dx()), std::abs(wire.dy()));
+        spots.push_back({place, extraCost + cost + 0.5 * std::abs(wire.length() - kBestWire) + 0.5 * slant});
     };
+    const QSizeF touching = (card.size() + size) / 2;
     for (const double turn : {1.0, -1.0})
-        for (const double slide : {0.0, 0.5, -0.5, 1.0, -1.0, 2.0, -2.0})
-            for (const double gap : {4.6, 2.8, 1.2}) {
-                const double cost = (turn < 0 ? 1.5 : 0) + 2 * std::abs(slide) + (4.6 - gap) * 0.6;
+        for (const double slide : {0.0, 0.5, -0.5, 1.0, -1.0, 1.6, -1.6})
+            for (const double gap : {kBestWire, 3.0, 1.2}) {
+                const double cost = (turn < 0 ? 1.5 : 0) + std::abs(slide);
                 add(cost, turn * (touching.width() + gap), slide * (size.height() + 0.9));
-                if (std::abs(slide) <= 1)
-                    add(cost + 1.6, slide * (size.width() + 0.9), turn * (touching.height() + gap));
+                add(cost + 1.6, slide * touching.width() * 0.6, turn * (touching.height() + gap));
             }
-    std::ranges::stable_sort(places, {}, &std::pair<double, QRectF>::first);
-    return places;
 }
 
 }  // namespace
@@ -118,16 +127,16 @@ QLineF wayAhead(const QPolygonF& way, double share) {
 }
 
 QLineF wireBetween(const QRectF& from, const QRectF& to) {
-    const auto nearest = [](const QRectF& rect, QPointF point) {
-        const QRectF inner = grown(rect, -0.8);
-        const QPointF inside(std::clamp(point.x(), inner.left(), inner.right()),
-                             std::clamp(point.y(), inner.top(), inner.bottom()));
-        if (point.x() < rect.left()) return QPointF(rect.left(), inside.y());
-        if (point.x() > rect.right()) return QPointF(rect.right(), inside.y());
-        return QPointF(inside.x(), point.y() < rect.top() ? rect.top() : rect.bottom());
-    };
-    const QPointF end = nearest(to, from.center());
-    return {nearest(from, end), end};
+    const double left = std::max(from.left(), to.left()), right = std::min(from.right(), to.right());
+    const double top = std::max(from.top(), to.top()), bottom = std::min(from.bottom(), to.bottom());
+    const QPointF middle((left + right) / 2, (top + bottom) / 2);
+    if (bottom - top > 1.6)
+        return from.left() < to.left() ? QLineF(right, middle.y(), left, middle.y())
+                                       : QLineF(left, middle.y(), right, middle.y());
+    if (right - left > 1.6)
+        return from.top() < to.top() ? QLineF(middle.x(), bottom, middle.x(), top)
+                                     : QLineF(middle.x(), top, middle.x(), bottom);
+    return {edgeToward(from, to.center()), edgeToward(to, from.center())};
 }
 
 FreeRoom::FreeRoom(const Floor& floor) : m_floor(floor) {
@@ -148,28 +157,33 @@ bool FreeRoom::isFree(const QLineF& line) const {
                                 [&line](const QRectF& taken) { return runsThrough(line, grown(taken, -0.1)); });
 }
 
-std::optional<double> FreeRoom::shareOn(const QPolygonF& way, double wanted, QSizeF size) const {
+std::optional<double> FreeRoom::shareOn(const QPolygonF& way, double wanted, QSizeF size, double limit) const {
     constexpr int kSteps = 24;
     for (int i = 0; i < 2 * kSteps; ++i) {
         const int steps = (i + 1) / 2;
         const double share = wanted + (i % 2 == 1 ? -steps : steps) / static_cast<double>(kSteps);
-        if (share > 0 && share < 1 && isFree(centeredAt(wayAhead(way, share).p1(), size))) return share;
+        if (share > 0 && share < limit && isFree(centeredAt(wayAhead(way, share).p1(), size))) return share;
     }
     return std::nullopt;
 }
 
-std::optional<QRectF> FreeRoom::placeBeside(ServerId server, QSizeF size, const Ways& ways) const {
-    const QRectF card = m_floor.cards.at(server), room = m_floor.sideOf(server).room;
-    if (size.width() > room.width() || size.height() > room.height()) return std::nullopt;
-    const bool isOneColumn = m_floor.sideOf(server).servers.size() <= 2;
-    const QPointF middle(isOneColumn ? m_bounds.center().x() : room.center().x(), room.center().y());
-    for (auto [cost, place] : placesAround(card, size, middle)) {
-        place.moveLeft(std::clamp(place.left(), room.left(), room.right() - size.width()));
-        place.moveTop(std::clamp(place.top(), room.top(), room.bottom() - size.height()));
-        const QRectF around = grown(place, 0.4) & room;
-        if (!grown(place, 1).intersects(card) && isFree(around) && isFree(wireBetween(place, card)) &&
-            !ways.cross(around))
-            return place;
+std::optional<QRectF> FreeRoom::placeBeside(ServerId server, std::span<const QSizeF> sizes, const Ways* ways) const {
+    const SidePlace& side = m_floor.sideOf(server);
+    const QRectF card = m_floor.cards.at(server);
+    const QPointF middle(side.servers.size() <= 2 ? m_bounds.center().x() : side.room.center().x(),
+                         side.room.center().y());
+    const QPointF outward(card.center().x() < middle.x() - 0.1 ? -1 : 1, card.center().y() < middle.y() - 0.1 ? -1 : 1);
+    std::vector<Spot> spots;
+    double extraCost = 0;
+    for (const QSizeF size : sizes) {
+        addSpotsAround(spots, card, size, side.room, outward, extraCost);
+        extraCost += 3;
+    }
+    std::ranges::stable_sort(spots, {}, &Spot::cost);
+    for (const Spot& spot : spots) {
+        const QRectF around = grown(spot.place, 0.4) & side.room;
+        if (isFree(around) && isFree(wireBetween(spot.place, card)) && !(ways && ways->cross(around)))
+            return spot.place;
     }
     return std::nullopt;
 }

@@ -5,6 +5,7 @@
 #include "ui/views/overview/overview_layout.h"
 
 #include <optional>
+#include <span>
 
 namespace zab::overview {
 
@@ -24,7 +25,7 @@ private:
 
 /// The straight piece of a way from the point that is `share` of its length along it.
 QLineF wayAhead(const QPolygonF& way, double share);
-/// The shortest line between two rectangles, kept away from their corners.
+/// Level or upright where the two face each other.
 QLineF wireBetween(const QRectF& from, const QRectF& to);
 
 /// Keeps what is drawn later from covering what is there.
@@ -35,10 +36,11 @@ public:
     void take(const QRectF& rect) { m_taken.push_back(rect); }
     bool isFree(const QRectF& rect) const;
     bool isFree(const QLineF& line) const;
-    /// The share of the way, as near to `wanted` as can be, at which something of that size is free.
-    std::optional<double> shareOn(const QPolygonF& way, double wanted, QSizeF size) const;
-    /// A place next to a server that no way crosses and that a wire can reach, away from the other servers.
-    std::optional<QRectF> placeBeside(ServerId server, QSizeF size, const Ways& ways) const;
+    /// The share of the way, as near to `wanted` as can be and below `limit`, at which something of that size is free.
+    std::optional<double> shareOn(const QPolygonF& way, double wanted, QSizeF size, double limit = 1) const;
+    /// A place next to a server that a wire can reach, and that none of `ways` crosses if they are given. The first
+    /// size is preferred.
+    std::optional<QRectF> placeBeside(ServerId server, std::span<const QSizeF> sizes, const Ways* ways) const;
 
 private:
     const Floor& m_floor;
