@@ -4,6 +4,7 @@
 #include "ui/scene/stage_words.h"
 
 #include <cmath>
+#include <set>
 
 namespace zab::overview {
 namespace {
@@ -145,8 +146,13 @@ UndrawnMessages drawMessages(Canvas& canvas, const ViewInput& in, const Ways& wa
 }  // namespace
 
 void drawLinks(Canvas& canvas, const ViewInput& in, const Floor& floor, const Ways& ways) {
+    std::set<std::pair<ActorId, ActorId>> carrying;
+    for (const PacketView& packet :
+         std::span(in.cluster.packets).first(std::min(in.cluster.packets.size(), kMostMessages)))
+        carrying.emplace(std::min(packet.from, packet.to), std::max(packet.from, packet.to));
     for (const LinkView& link : in.cluster.links) {
-        const bool isIdle = !link.connected && !hasCut(link) && !isImpaired(link);
+        const bool isIdle =
+            !link.connected && !hasCut(link) && !isImpaired(link) && !carrying.contains({link.a, link.b});
         if (isIdle && floor.sideOf(link.a).servers.size() > kMostWithIdleLinks) continue;
         if (const QPolygonF way = ways.between(link.a, link.b); !way.isEmpty()) drawLink(canvas, in, link, way);
     }

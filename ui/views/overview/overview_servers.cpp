@@ -42,7 +42,8 @@ std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool 
         add(ViewText::tr("slow disk: %1").arg(durationWord(server.slowDisk)), Ink::Looking, ViewText::tr("slow disk"));
     if (server.life == ServerLife::Up && server.state != ServerState::Looking && !server.serving)
         add(server.resigning ? ViewText::tr("stepping down") : ViewText::tr("not serving yet"), Ink::Looking);
-    for (const QString& queue : queueWords(server)) add(queue, Ink::Looking);
+    if (server.pipeline.prepare.size + server.pipeline.final.size + server.pipeline.throttled > 0)
+        for (const QString& queue : queueWords(server)) add(queue, Ink::Looking);
     if (server.observer && (server.life != ServerLife::Up || server.state != ServerState::Observing))
         add(StageText::tr("observer"), Ink::Observing);
     if (server.group != 0) add(ViewText::tr("group %1").arg(server.group), Ink::LineStrong);

@@ -77,7 +77,7 @@ void addSpotsAround(std::vector<Spot>& spots, const QRectF& card, QSizeF size, c
         if (grown(place, 1).intersects(card)) return;
         const QLineF wire = wireBetween(place, card);
         const double slant = std::min(std::abs(wire.dx()), std::abs(wire.dy()));
-        spots.push_back({place, extraCost + cost + 0.5 * std::abs(wire.length() - kBestWire) + 0.5 * slant});
+        spots.push_back({place, extraCost + cost + 0.7 * std::abs(wire.length() - kBestWire) + 0.5 * slant});
     };
     const QSizeF touching = (card.size() + size) / 2;
     for (const double turn : {1.0, -1.0})
@@ -177,7 +177,7 @@ std::optional<QRectF> FreeRoom::placeBeside(ServerId server, std::span<const QSi
     double extraCost = 0;
     for (const QSizeF size : sizes) {
         addSpotsAround(spots, card, size, side.room, outward, extraCost);
-        extraCost += 3;
+        extraCost += 2;
     }
     std::ranges::stable_sort(spots, {}, &Spot::cost);
     for (const Spot& spot : spots) {
