@@ -17,6 +17,14 @@ std::int64_t SafetyChecker::find(Zxid zxid) const {
     return low == m_committed.begin() ? -1 : low - 1;
 }
 
+bool SafetyChecker::wasCommitted(Zxid zxid, std::uint64_t digest) const {
+    if (m_committed.empty() || zxid > m_committed.back().zxid) return false;
+    const std::int64_t at = find(zxid);
+    if (at < 0) return m_committed.begin() > 0 || m_committed[0].payload == 0;
+    if (m_committed[at].zxid != zxid) return m_committed[at + 1].payload == 0;
+    return m_committed[at].payload == 0 || m_committed[at].payload == digest;
+}
+
 /// Position in the tail of the newest entry with a zxid up to `zxid`, begin() - 1 if there is none.
 std::int64_t SafetyChecker::tailFind(const Held& h, Zxid zxid) {
     std::int64_t low = h.tail.begin(), high = h.tail.end();

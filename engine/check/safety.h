@@ -106,6 +106,9 @@ public:
     }
     const std::vector<ViolationFound>& violations() const { return m_violations; }
     bool isViolated(Property p) const { return (m_reported >> static_cast<unsigned>(p) & 1U) != 0; }
+    /// Whether that transaction is in the committed sequence. Where the sequence is not known one by one, it is taken to be.
+    bool wasCommitted(Zxid zxid, std::uint64_t digest) const;
+    Zxid lastCommitted() const { return m_committed.empty() ? Zxid{} : m_committed.back().zxid; }
     const Liveness& liveness() const { return m_liveness; }   ///< what has been demanded of healed servers
     void addTo(StateDigest& d) const;   ///< all that later verdicts can depend on (state_digest.cpp)
 

@@ -4,6 +4,7 @@
 
 #include "engine/check/safety.h"
 #include "engine/lab/answer_view.h"
+#include "engine/lab/log_view.h"
 #include "engine/lab/past_view.h"
 #include "engine/ops/auth.h"
 #include "engine/server/payloads.h"
@@ -15,7 +16,6 @@
 namespace zab {
 namespace {
 
-constexpr std::size_t kLogCells = 12;
 constexpr SimTime kSlowDisk = msec(100);    // slow even where all disks are like that
 
 VoteView voteView(const Vote& v) { return {v.leader, v.zxid, v.peerEpoch, v.round}; }
@@ -24,43 +24,6 @@ std::vector<ServerId> members(ServerSet set) {
     std::vector<ServerId> all;
     set.forEach([&](ServerId s) { all.push_back(s); });
     return all;
-}
-
-LogCell logCellOf(const Txn& txn, LogLook look) {
-    const auto* change = dynamic_cast<const TreePayload*>(txn.payload.get());
-    if (!change || change->body.error() != ErrorCode::Ok) return {txn.zxid, look};
-    return {txn.zxid, look, false, change->body.path(), change->body.op()};
-}
-
-void showLog(ServerView& v, const Host& h) {
-    const Replica& r = h.server.replica();
-    const TxnLog& log = r.disk().log;
-    std::size_t unsynced = log.unsynced();
-    std::vector<LogCell> newest;   // newest first
-    newest.reserve(kLogCells);
-    const auto& queue = r.syncQueue();
-    for (auto it = queue.rbegin(); it != queue.rend() && newest.size() < kLogCells; ++it) newest.push_back(logCellOf(**it, LogLook::Queued));
-    for (auto file = log.files().rbegin(); file != log.files().rend(); ++file) {
-        for (std::size_t i = file->readable(); i > 0; --i) {
-            if (newest.size() >= kLogCells) break;
-            const Zxid z = file->records[i - 1]->zxid;
-            LogLook look = LogLook::Fsynced;
-            if (unsynced > 0) look = LogLook::Appended;
-            // The tree of a server that does not serve holds its whole log, committed or not, and no client sees it.
-            if ((v.life == ServerLife::Up || v.life == ServerLife::Frozen) && r.serving()) {
-                if (z <= v.lastCommitted) look = LogLook::Committed;
-                if (z <= v.lastProcessed) look = LogLook::Applied;
-            }
-            if (unsynced > 0) --unsynced;
-            newest.push_back(logCellOf(*file->records[i - 1], look));
-        }
-    }
-    std::reverse(newest.begin(), newest.end());
-    v.log = std::move(newest);
-    v.lastLogged = v.diskLast = log.last();
-    v.lastSynced = log.lastSynced();
-    if (const SnapshotFile* file = r.disk().newestValidSnapshot()) v.diskSnapshot = file->name;
-    if (!log.files().empty() && log.files().front().readable() > 0) v.diskFirst = log.files().front().records.front()->zxid;
 }
 
 void showRole(ServerView& v, const Replica& r, const EnsembleConfig& config) {
@@ -193,7 +156,6 @@ ServerView serverView(const World& world, ServerId id) {
     showWatches(v, h.server.watches().childWatches(), true);
     for (const auto& host : world.clients())
         if (const SessionId session = h.server.sessionOf(host->client.id())) v.connections.push_back({host->client.id(), session, h.server.authOf(host->client.id())});
-    showLog(v, h);
     if (h.life == Life::Up || h.life == Life::Frozen) showRole(v, r, config);
     return v;
 }
@@ -453,6 +415,7 @@ ClusterView buildView(const World& world, const Trace& trace, const SafetyChecke
     showPackets(v, world);
     showLinks(v, world);
     showClients(v, world);
+    showLogs(v, world, checker);
     showPast(v, world, trace);
     for (ServerView& s : v.servers) s.knowsLeader = !v.leader || world.configOf(s.id).isVoter(v.leader);
     for (std::size_t i = 0; i < static_cast<std::size_t>(Property::Count_); ++i) {

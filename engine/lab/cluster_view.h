@@ -35,6 +35,8 @@ struct LogCell {
     bool voided = false;                ///< still in the file, but SNAP has brought a history without it
     std::string path = {};              ///< of the znode that it changes
     OpCode op = OpCode::None;           ///< None: the write failed, and takes a zxid all the same
+    bool committed = false;             ///< by any leader so far, whether this server knows it or not
+    bool doomed = false;                ///< a leader has sent TRUNC or SNAP, and its history does not have this entry
 };
 struct ProposalView {
     Zxid zxid;
@@ -95,6 +97,9 @@ struct ServerView {
     bool finalizing = false;            ///< has a quorum and waits 200 ms
     SimTime finalizeWait, finalizeDeadline;   ///< how long, and until when
     std::vector<LogCell> log;           ///< the newest cells, oldest first (at most 12)
+    std::vector<LogCell> received;      ///< from the leader during recovery and not yet in the log; the newest, as above
+    SyncMode planned = SyncMode::None;  ///< the recovery that a leader has chosen for it, until it serves
+    ServerId plannedBy;
     std::vector<ProposalView> outstanding;        ///< leading: oldest first
     std::optional<ProposalView> decided;          ///< leading: the one committed last, with the ACKs that made its quorum
     bool resigning = false;             ///< its role is over, and it waits for its disk before it says so
@@ -244,6 +249,7 @@ struct ClusterView {
     ServerId leader;                    ///< established leader, 0 = none
     Phase phase = Phase::Election;      ///< of the ensemble: that of its most advanced leader
     Epoch epoch = 0;
+    Zxid committed;                     ///< the newest write that any leader has committed; 0 = none
     int needed = 0, voters = 0;
     MyIds myIds;
     std::vector<ServerView> servers;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lab/past_view.h"
 
+#include "engine/lab/log_view.h"
 #include "engine/trace/trace.h"
 #include "engine/world/world.h"
 #include "engine/zab/rules.h"
@@ -44,21 +45,6 @@ std::optional<Zxid> historyAfter(Epoch epoch, const Trace& trace) {
     const Event* e = trace.lastMoment(EventKind::LeaderEstablished, trace.size());
     for (; e && e->args[0] > epoch; e = trace.lastMoment(EventKind::LeaderEstablished, e->id)) end = Zxid{e->args[1]};
     return end;
-}
-
-/// The log has older transactions, but not this one. O(files * log records).
-bool passesOver(const TxnLog& log, Zxid zxid) {
-    bool older = false;
-    for (const LogFile& file : log.files())
-        for (std::size_t low = 0, high = file.readable(); low < high;) {
-            const std::size_t middle = (low + high) / 2;
-            const Zxid there = file.records[middle]->zxid;
-            if (there == zxid) return false;
-            older = older || there < zxid;
-            if (there < zxid) low = middle + 1;
-            else high = middle;
-        }
-    return older;
 }
 
 bool isVoidBySnap(Zxid zxid, const ServerView& server, const World& world, const Trace& trace) {

@@ -24,13 +24,33 @@ bool isStepOfWrite(const Event& e) {
     return e.kind == EventKind::AckCounted || e.kind == EventKind::Committed;
 }
 
+/// The leader sends a PROPOSAL and a COMMIT for each entry of a DIFF, all in a row, and then decides SyncForwarding.
+bool isCopyOfRecovery(const Event& delivery, const Trace& trace) {
+    constexpr EventId kMostCopies = 12;  // the last ones of a long DIFF, which are the ones that are drawn
+    if (delivery.message != MessageType::Proposal || !trace.has(delivery.cause)) return false;
+    const auto isOfSameBatch = [&](EventId id) {
+        return trace.has(id) && trace.at(id).kind == EventKind::PacketSent && trace.at(id).peer == delivery.actor;
+    };
+    for (EventId id = delivery.cause; id <= delivery.cause + 2 * kMostCopies; ++id)
+        if (!isOfSameBatch(id)) return trace.has(id) && trace.at(id).rule == RuleId::SyncForwarding;
+    return false;
+}
+
+bool isStepOfLogs(const Event& e, const Trace& trace) {
+    using enum EventKind;
+    if (e.kind == PacketDelivered) return isCopyOfRecovery(e, trace);
+    if (e.kind == SnapshotLoaded) return e.peer.isServer();  // from the leader, not from its own disk
+    return isAmong(e.kind, {LogAppended, LogTruncated, Committed}) || e.rule == RuleId::CuredLogBeginsAnew ||
+           lacksWrites(e);
+}
+
 /// What a view stops at besides the key moments.
-bool isStepOfView(StepSize size, const Event& e) {
+bool isStepOfView(StepSize size, const Event& e, const Trace& trace) {
     using enum EventKind;
     switch (size) {
         case StepSize::OfElection: return e.kind == VoteChanged || e.rule == RuleId::ElectionQuorumWaits;
         case StepSize::OfWrites: return isStepOfWrite(e);
-        case StepSize::OfLogs: return isAmong(e.kind, {LogAppended, LogTruncated, SnapshotLoaded}) || lacksWrites(e);
+        case StepSize::OfLogs: return isStepOfLogs(e, trace);
         case StepSize::OfTree:
             return isAmong(e.kind, {WatchSet, WatchFired, ClientWatchEvent, CallbackStarted, CallbackEnded});
         case StepSize::OfLocks: return isAmong(e.kind, {RecipeWaits, RecipeAcquired, RecipeReleased, WatchFired});
@@ -67,7 +87,7 @@ bool stopsStep(StepSize size, const Event& e, const Trace& trace) {
             return (e.kind == PacketDelivered && e.message == MessageType::Notification) || beginsOrEndsRound(e, trace);
         case StepSize::Exchange:
         case StepSize::Round: return beginsOrEndsRound(e, trace);
-        default: return isStepOfView(size, e) || isMilestone(trace, e.id);
+        default: return isStepOfView(size, e, trace) || isMilestone(trace, e.id);
     }
 }
 
