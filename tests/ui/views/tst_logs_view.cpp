@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Logs view over random runs and over each kind of recovery: it can be read, and what it says of an entry is true.
+#include "tests/ui/views/view_fixture.h"
+#include "ui/scene/stage_words.h"
+
+#include <set>
+
+using namespace zab;
+
+class TestLogsView : public ViewFixture {
+    Q_OBJECT
+
+    using Entries = std::set<std::pair<int, QString>>;  ///< server and zxid
+
+    static QString scenarioFile(const char* name) {
+        return QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/%1.lab").arg(QLatin1String(name));
+    }
+
+    /// Each press of Next in the Logs view, from the last start of a server in that scenario to its end.
+    static tests::Moments stepsOfRecovery(const char* name) {
+        QFile file(scenarioFile(name));
+        if (!file.open(QIODevice::ReadOnly)) qFatal("%s is missing", name);
+        tests::OwnPlayer player(tests::scriptOf(file.readAll().toStdString()));
+        if (!player.play()) qFatal("%s fails", name);
+        Lab& lab = player.own;
+        const std::int64_t end = lab.step();
+        lab.seek(lab.stepOf(lab.trace().lastMoment(EventKind::ServerStarted, lab.trace().size())->id));
+        tests::Moments steps;
+        const auto look = [&] {
+            steps.push_back(tests::momentOf(lab, QStringLiteral("%1-%2").arg(name).arg(lab.step())));
+        };
+        for (look(); lab.step() < end && lab.stepForward(StepSize::OfLogs, sec(1));) look();
+        look();
+        return steps;
+    }
+
+    /// The entries on which that is written.
+    static Entries entriesSaying(const StageScene& scene, const char* words) {
+        Entries entries;
+        for (const ShapeGroup* cell : thingsOf(scene, HitKind::LogCell))
+            if (textOf(*cell).contains(QLatin1String(words)))
+                entries.emplace(cell->target.server.value, zxidWord(cell->target.zxid));
+        return entries;
+    }
+
+    static bool isSolid(const ShapeGroup& cell) { return cell.shapes.front().fill == cell.shapes.front().stroke; }
+
+    /// From the trace alone: a leader has committed it, or a later leader was established with it in its history.
+    static bool traceCommits(const Trace& trace, Zxid zxid) {
+        for (EventId id = trace.firstKept(); id < trace.size(); ++id) {
+            const Event& e = trace.at(id);
+            if (e.kind == EventKind::Committed && e.args[0] == zxid.value) return true;
+            if (e.kind == EventKind::LeaderEstablished && e.args[0] > zxid.epoch()) return zxid.value <= e.args[1];
+        }
+        return false;
+    }
+
+    static tests::Moments allMoments() {
+        tests::Moments moments = tests::randomMoments();
+        if (qEnvironmentVariableIsSet("ZAB_LAB") || qEnvironmentVariableIsSet("ZAB_SEED")) return moments;
+        for (const char* lesson : {"04-zxid", "08-committed-survives", "09-no-answer"})
+            tests::addTextsOfFile(moments, QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/%1.lab").arg(lesson));
+        for (const char* name : {"short-absence-diff", "old-leader-truncated", "old-leader-snapshot",
+                                 "far-behind-snapshot", "disk-log-diff"})
+            std::ranges::move(stepsOfRecovery(name), std::back_inserter(moments));
+        return moments;
+    }
+
+    const tests::Moments m_moments = allMoments();
+
+private slots:
+    void everyPictureCanBeRead() {
+        tests::Moments moments = m_moments;
+        for (std::size_t i = 0; i < moments.size(); i += 3)
+            moments[i].options.hovered = {.kind = HitKind::LogCell, .zxid = Zxid::make(12, 34567)};
+        expectLegible(ViewKind::Logs, moments);
+    }
+
+    void theSameZxidIsInTheSameColumnAndALaterOneFartherRight() {
+        std::size_t pairs = 0;
+        for (const tests::Moment& moment : m_moments) {
+            const StageScene scene = sceneOf(ViewKind::Logs, moment);
+            const std::vector<const ShapeGroup*> cells = thingsOf(scene, HitKind::LogCell);
+            for (const ShapeGroup* a : cells)
+                for (const ShapeGroup* b : cells) {
+                    QVERIFY2((a->target.zxid < b->target.zxid) == (a->bounds.left() < b->bounds.left()),
+                             whereIs(moment));
+                    ++pairs;
+                }
+        }
+        QVERIFY(pairs > 0);
+    }
+
+    void anEntryIsFilledExactlyIfItIsCommittedAndOnDisk() {
+        std::array<int, 2> seen{};
+        for (const tests::Moment& moment : m_moments) {
+            const StageScene scene = sceneOf(ViewKind::Logs, moment);
+            for (const ShapeGroup* cell : thingsOf(scene, HitKind::LogCell)) {
+                const ServerView& server = moment.cluster.servers.at(cell->target.server.value - 1);
+                const bool isOnDisk = cell->target.zxid <= server.lastSynced;
+                QVERIFY2(isSolid(*cell) == (isOnDisk && traceCommits(moment.trace, cell->target.zxid)),
+                         whereIs(moment));
+                ++seen.at(isSolid(*cell) ? 1 : 0);
+            }
+        }
+        QVERIFY(seen[0] > 0 && seen[1] > 0);
+    }
+
+    void aLogThatIsFarBehindShowsItsEndAndTheOthersCountTheRest() {
+        const StageScene scene = sceneOf(ViewKind::Logs, stepsOfRecovery("disk-log-diff").front());
+        QVERIFY(scene.find({.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = Zxid::make(1, 2)}));
+        qint64 entries = std::ranges::count(thingsOf(scene, HitKind::LogCell), ServerId{3},
+                                            [](const ShapeGroup* cell) { return cell->target.server; });
+        for (const ShapeGroup& thing : scene.still)
+            if (thing.key.startsWith(u"folded entries 3 ")) entries += textOf(thing).section(u' ', 0, 0).toInt();
+        QCOMPARE(entries, 802);
+        QVERIFY(textOf(scene).contains("committed up to 1.802"));
+    }
+
+    void entriesAreMarkedFromTheLeadersDecisionUntilTheyAreRemoved_data() {
+        QTest::addColumn<QByteArray>("scenario");
+        QTest::newRow("TRUNC") << QByteArray("old-leader-truncated");
+        QTest::newRow("SNAP") << QByteArray("old-leader-snapshot");
+    }
+    void entriesAreMarkedFromTheLeadersDecisionUntilTheyAreRemoved() {
+        QFETCH(QByteArray, scenario);
+        const HitTarget surplus{.kind = HitKind::LogCell, .server = ServerId{3}, .zxid = Zxid::make(1, 3)};
+        bool isDecided = false, isRemoved = false;
+        int marked = 0;
+        for (const tests::Moment& moment : stepsOfRecovery(scenario.data())) {
+            const StageScene scene = sceneOf(ViewKind::Logs, moment);
+            const EventId start = moment.trace.lastMoment(EventKind::ServerStarted, moment.trace.size())->id;
+            for (EventId id = start; id < moment.trace.size(); ++id)
+                isDecided = isDecided || moment.trace.at(id).kind == EventKind::SyncPlanned;
+            isRemoved = !scene.find(surplus);
+            const Entries expected = isDecided && !isRemoved ? Entries{{3, "1.3"}} : Entries{};
+            QVERIFY2(entriesSaying(scene, "will be removed") == expected, whereIs(moment));
+            marked += static_cast<int>(expected.size());
+        }
+        QVERIFY(marked > 0 && isRemoved);
+    }
+
+    void aSnapshotReplacesTheRow() {
+        const StageScene scene = sceneOf(ViewKind::Logs, stepsOfRecovery("old-leader-snapshot").back());
+        for (const ShapeGroup* cell : thingsOf(scene, HitKind::LogCell)) QVERIFY(cell->target.server != ServerId{3});
+        QVERIFY(textOf(scene).contains("snapshot up to 2.2"));
+    }
+
+    void nextStopsAtEachCopyWhichComesFromTheLeadersRow() {
+        QStringList arrivals;
+        for (const tests::Moment& moment : stepsOfRecovery("short-absence-diff")) {
+            const StageScene scene = sceneOf(ViewKind::Logs, moment);
+            const std::vector<LogCell>& received = moment.cluster.servers.front().received;
+            if (received.empty()) continue;
+            HitTarget entry{.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = received.back().zxid};
+            const ShapeGroup* copy = scene.find(entry);
+            entry.server = moment.cluster.leader;
+            QVERIFY(copy && copy->isFocus);
+            QVERIFY(scene.find(entry)->bounds.contains(copy->route.p1()));
+            arrivals << zxidWord(entry.zxid);
+        }
+        QCOMPARE(arrivals, (QStringList{"1.3", "1.4", "1.5"}));
+    }
+
+    void aLongDiffTakesFewSteps() { QVERIFY(stepsOfRecovery("disk-log-diff").size() < 25); }
+
+    void aZxidIsSplitIntoEpochAndCounter() {
+        tests::Moments lesson;
+        tests::addTextsOfFile(lesson, ZAB_SOURCE_DIR "/resources/lessons/04-zxid.lab");
+        tests::Moment moment = lesson.front();
+        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("1.5 = newest zxid 1 epoch · 32 bits 5 counter"));
+        moment.options.selected = {.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = Zxid::make(1, 2)};
+        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment, {670, 270})).contains("1.2 = epoch 1 counter 2"));
+        moment.options.hovered = {.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = Zxid::make(1, 3)};
+        QVERIFY(textOf(sceneOf(ViewKind::Logs, moment)).contains("1.3 = zxid 1 epoch · 32 bits 3 counter"));
+    }
+
+    void aCutLinkToTheLeaderHasScissors() {
+        tests::Moments lesson;
+        tests::addTextsOfFile(lesson, ZAB_SOURCE_DIR "/resources/lessons/08-committed-survives.lab");
+        const StageScene scene = sceneOf(ViewKind::Logs, lesson.front());
+        QCOMPARE(thingsOf(scene, HitKind::Scissors).size(), 1U);
+        QVERIFY(scene.find({HitKind::Scissors, ServerId{2}, ServerId{3}}));
+        QCOMPARE(thingsOf(scene, HitKind::Power).size(), 3U);
+    }
+};
+
+QTEST_MAIN(TestLogsView)
+#include "tst_logs_view.moc"

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/logs/log_cells.h"
+
+#include "engine/zab/rules.h"
+#include "ui/scene/stage_words.h"
+
+namespace zab {
+namespace {
+
+constexpr double kEntryLine = 1.25;
+
+enum class EntryState : std::uint8_t { Committed, NotCommitted, NotOnDisk, Doomed };
+
+EntryState entryStateOf(const LogCell& entry, const ServerView& server) {
+    if (entry.doomed) return EntryState::Doomed;
+    // A follower can apply an entry before its own disk has it, so `look` does not tell.
+    if (entry.look < LogLook::Fsynced || entry.zxid > server.lastSynced) return EntryState::NotOnDisk;
+    return entry.committed ? EntryState::Committed : EntryState::NotCommitted;
+}
+
+QString entryStateWord(EntryState state) {
+    switch (state) {
+        case EntryState::Committed: return ViewText::tr("committed");
+        case EntryState::NotCommitted: return ViewText::tr("not committed");
+        case EntryState::NotOnDisk: return ViewText::tr("not on disk yet");
+        case EntryState::Doomed: return ViewText::tr("will be removed");
+    }
+    return {};
+}
+
+void drawEntryBox(Canvas& canvas, const QRectF& box, EntryState state, Ink ink, double radius) {
+    Tone tone = canvas.tinted(state == EntryState::Doomed ? Ink::Down : ink);
+    if (state == EntryState::Committed) tone = canvas.solid(ink, Theme::textInkOn(ink));
+    if (state == EntryState::NotCommitted) tone.fill = canvas.color(Ink::Surface);
+    canvas.box(box, tone, state == EntryState::NotOnDisk ? Edge::Dashed : Edge::Normal, radius);
+}
+
+/// Draws the zxid, and returns the room for `lines` more lines below it, of which some may not fit.
+QRectF drawEntryZxid(Canvas& canvas, const QRectF& cell, Zxid zxid, int lines, const QColor& color = {},
+                     bool isStruck = false) {
+    const QString word = zxidWord(zxid);
+    Type type{cell.height() >= 4.8 ? TextSize::Huge : TextSize::Large, FontRole::MonoStrong, Qt::AlignHCenter, color};
+    if (cell.height() < 2 || canvas.widthOf(word, type) > cell.width() - 0.4) type.size = TextSize::Body;
+    const double own = type.size == TextSize::Huge ? 2 : 1.45;
+    const double below = kEntryLine * std::clamp(static_cast<int>((cell.height() - own - 0.1) / kEntryLine), 0, lines);
+    const QRectF line = lineOf(cell, (cell.height() - own - below) / 2, own);
+    const double half = canvas.userText(line, word, type) / 2 + 0.3;
+    if (isStruck) canvas.line({line.center() - QPointF(half, 0), line.center() + QPointF(half, 0)}, color);
+    return {cell.left() + 0.2, line.bottom(), cell.width() - 0.4, below + 0.01};
+}
+
+void drawEntryWrite(Canvas& canvas, const QRectF& line, const LogCell& entry) {
+    const Type type{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
+    const QString whole = writeWord(entry);
+    if (entry.path.empty() || canvas.widthOf(whole, type) <= line.width()) canvas.text(line, {whole, {}}, type);
+    else canvas.userText(line, QString::fromStdString(entry.path), type);
+}
+
+/// A committed entry needs no word: the commit point has it. Where only one line fits, a removal comes first.
+void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, EntryState state) {
+    const bool isDoomed = state == EntryState::Doomed;
+    QRectF room = drawEntryZxid(canvas, cell, entry.zxid, state == EntryState::Committed ? 1 : 2,
+                                isDoomed ? canvas.color(Ink::Text) : QColor(), isDoomed);
+    if (room.height() >= (isDoomed ? 2 : 1) * kEntryLine) {
+        drawEntryWrite(canvas, lineOf(room, 0, kEntryLine), entry);
+        room.setTop(room.top() + kEntryLine);
+    }
+    if (room.height() < kEntryLine) return;
+    if (isDoomed) canvas.box(room, canvas.solid(Ink::Down, Ink::OnDown), Edge::Thin, 0.25);
+    canvas.text(room, {entryStateWord(state), isDoomed ? ViewText::tr("remove") : QString(), {}},
+                {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+}
+
+void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const ServerView& server, const LogCell& entry,
+                    const QRectF& cell, double leaderY) {
+    const EntryState state = entryStateOf(entry, server);
+    canvas.begin(keyOf("entry", server.id.value, entry.zxid.value),
+                 {.kind = HitKind::LogCell, .server = server.id, .zxid = entry.zxid}, cell);
+    if (canvas.hasWords()) {
+        QStringList states{writeWord(entry),
+                           entryStateWord(entry.committed ? EntryState::Committed : EntryState::NotCommitted)};
+        if (state >= EntryState::NotOnDisk) states << entryStateWord(state);
+        canvas.describe(ViewText::tr("%1 in the log of %2").arg(zxidWord(entry.zxid), serverWord(server.id)),
+                        states.join(QLatin1Char('\n')));
+    }
+    if (entry.doomed) canvas.travels(cell.center(), cell.center() + QPointF(0, cell.height() / 2));
+    else if (server.leader) canvas.travels({cell.center().x(), leaderY}, cell.center());
+    drawEntryBox(canvas, cell, state, epochInk(entry.zxid.epoch()), 0.45);
+    drawEntryWords(canvas, cell, entry, state);
+    const bool isPlanned = in.focus && in.focus->kind == EventKind::SyncPlanned && in.focus->peer == ActorId(server.id);
+    if ((in.isFocus(server.id) && focusedEntryOf(in) == entry.zxid) || (isPlanned && entry.doomed)) canvas.focus();
+}
+
+/// The place of an entry that is not there: it is in flight, or has been removed.
+void drawEntryPlace(Canvas& canvas, const QRectF& cell, Zxid zxid, const QString& word, bool isRemoved) {
+    Tone tone = canvas.plain();
+    tone.text = canvas.color(isRemoved ? Ink::DownText : Ink::TextSoft);
+    if (isRemoved) tone.edge = canvas.color(Ink::Down);
+    canvas.box(cell, tone, Edge::Dashed, 0.45);
+    const QRectF room = drawEntryZxid(canvas, cell, zxid, 1, tone.text, isRemoved);
+    if (room.height() >= kEntryLine)
+        canvas.text(room, {word, {}}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+}
+
+// --- What a row has in a column --------------------------------------------------------------------------------------
+
+/// Neighbors from `Folded` on are drawn as one bar.
+enum class LogContent : std::uint8_t { Entry, Incoming, Removed, Folded, Snapshot, NewSnapshot, Missing, Nothing };
+
+const PacketView* incomingAt(const LogRow& row, Zxid zxid) {
+    const auto found = std::ranges::find(row.incoming, zxid, &PacketView::zxid);
+    return found == row.incoming.end() ? nullptr : *found;
+}
+
+LogContent logContentOf(const LogRow& row, const LogColumn& column) {
+    const ServerView& server = *row.server;
+    if (column.kind == LogColumn::Kind::EmptyEpoch) return LogContent::Nothing;
+    if (column.kind == LogColumn::Kind::Entry) {
+        if (entryAt(server.log, column.first) || entryAt(server.received, column.first)) return LogContent::Entry;
+        if (incomingAt(row, column.first)) return LogContent::Incoming;
+        if (std::ranges::count(row.recovery.removed, column.first) > 0) return LogContent::Removed;
+    }
+    if (row.countOf(column.first, column.last) != 0) return LogContent::Folded;
+    const bool isAfterLog = server.log.empty() || column.first > server.log.back().zxid;
+    const bool isInSnapshot = column.first <= server.diskSnapshot && server.diskSnapshot > Zxid::make(1, 0);
+    if (isInSnapshot && (isAfterLog || column.last < server.log.front().zxid)) return LogContent::Snapshot;
+    if (!isAfterLog) return LogContent::Missing;
+    return row.newSnapshot && column.first <= *row.newSnapshot ? LogContent::NewSnapshot : LogContent::Nothing;
+}
+
+void drawFoldedEntries(Canvas& canvas, const LogRow& row, Zxid first, Zxid last, const QRectF& bar) {
+    canvas.begin(keyOf("folded entries", row.server->id.value, first.value), {}, bar);
+    canvas.box(bar, {canvas.color(Ink::Raised), canvas.color(Ink::LineStrong), canvas.color(Ink::Text)}, Edge::Thin,
+               0.45);
+    const Type type{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
+    const std::optional<std::int64_t> count = row.countOf(first, last);
+    const QString dots = QStringLiteral("…"), number = count ? QStringLiteral("+%1").arg(*count) : dots;
+    const QString words =
+        count ? ViewText::tr("%n more entries", nullptr, static_cast<int>(*count)) : ViewText::tr("older entries");
+    if (canvas.widthOf(words, type) <= bar.width() - 0.4 || bar.height() < 2 * kEntryLine) {
+        canvas.text(bar.adjusted(0.2, 0, -0.2, 0), {words, number, dots}, type);
+        return;
+    }
+    canvas.text(lineOf(bar, bar.height() / 2 - kEntryLine, kEntryLine), {number, dots}, type);
+    canvas.text(lineOf(bar, bar.height() / 2, kEntryLine), {ViewText::tr("more"), {}}, type);
+}
+
+void drawSnapshotBar(Canvas& canvas, const ViewInput& in, const LogRow& row, bool isNew, const QRectF& bar,
+                     double leaderY) {
+    const Zxid zxid = isNew ? row.newSnapshot.value_or(Zxid{}) : row.server->diskSnapshot;
+    const bool isInFlight = isNew && row.server->sync == SyncMode::None;
+    if (row.recovery.mode != SyncMode::None && !isInFlight) canvas.travels({bar.center().x(), leaderY}, bar.center());
+    Tone tone = isNew ? canvas.tinted(Ink::Commit) : canvas.solid(Ink::Commit, Ink::OnCommit);
+    if (isInFlight) tone = canvas.plain();
+    canvas.box(bar, tone, isNew ? Edge::Dashed : Edge::Normal, 0.45);
+    const bool hasState = isNew && bar.height() >= 3;
+    const QRectF line = lineOf(bar, bar.height() / 2 - (hasState ? 1.4 : 0.75), 1.5, 0.2);
+    canvas.text(line, {ViewText::tr("snapshot up to %1").arg(zxidWord(zxid)), ViewText::tr("snapshot"), {}},
+                {TextSize::Body, FontRole::Strong, Qt::AlignHCenter});
+    if (hasState)
+        canvas.text(line.translated(0, 1.4),
+                    {isInFlight ? ViewText::tr("in flight") : entryStateWord(EntryState::NotOnDisk), {}},
+                    {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
+    const bool isOfSnapshot = in.isFocus(row.server->id) && (in.focus->kind == EventKind::SnapshotLoaded ||
+                                                             in.focus->rule == RuleId::CuredLogBeginsAnew);
+    if (isOfSnapshot && isNew == row.newSnapshot.has_value()) canvas.focus();
+}
+
+void drawSingleColumn(Canvas& canvas, const ViewInput& in, const LogRow& row, Zxid zxid, const QRectF& cell,
+                      double leaderY) {
+    const ServerView& server = *row.server;
+    const LogCell* entry = entryAt(server.log, zxid);
+    if (!entry) entry = entryAt(server.received, zxid);
+    if (entry) {
+        drawEntryOfRow(canvas, in, server, *entry, cell, leaderY);
+    } else if (const PacketView* packet = incomingAt(row, zxid)) {
+        beginMessage(canvas, in, *packet, cell);
+        drawEntryPlace(canvas, cell, zxid, packet->held ? ViewText::tr("blocked") : ViewText::tr("in flight"), false);
+    } else {
+        canvas.begin(keyOf("removed entry", server.id.value, zxid.value), {}, cell);
+        drawEntryPlace(canvas, cell, zxid, ViewText::tr("removed"), true);
+        if (in.isFocus(server.id) && in.focus->kind == EventKind::LogTruncated) canvas.focus();
+    }
+}
+
+}  // namespace
+
+// Amber and vermilion are left out: they mark evidence and removals.
+Ink epochInk(Epoch epoch) {
+    constexpr std::array kInks{Ink::Observing, Ink::LogCell, Ink::Sync, Ink::Ack};
+    return kInks.at(static_cast<std::size_t>(epoch) % kInks.size());
+}
+
+void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const std::vector<LogColumn>& columns,
+                  const LogLane& lane) {
+    int snapshots = 0;  // counted from the right, so that a new snapshot grows into the one that replaces the row
+    for (std::size_t end = columns.size(), first = 0; end > 0; end = first) {
+        const LogColumn& last = columns[first = end - 1];
+        const LogContent content = logContentOf(row, last);
+        while (content >= LogContent::Folded && first > 0 && logContentOf(row, columns[first - 1]) == content) --first;
+        const QRectF box(columns[first].left, lane.top, last.right - columns[first].left, lane.height);
+        if (content < LogContent::Folded) {
+            drawSingleColumn(canvas, in, row, last.first, box, lane.leaderY);
+        } else if (content == LogContent::Folded) {
+            drawFoldedEntries(canvas, row, columns[first].first, last.last, box);
+        } else if (content == LogContent::Missing) {
+            canvas.begin(keyOf("missing entries", row.server->id.value, columns[first].first.value), {}, box);
+            canvas.line({{box.left(), box.center().y()}, {box.right(), box.center().y()}},
+                        canvas.color(Ink::LineStrong), Edge::Dashed);
+        } else if (content != LogContent::Nothing) {
+            const bool isNew = content == LogContent::NewSnapshot;
+            const bool isInFlight = isNew && row.server->sync == SyncMode::None;
+            canvas.begin(keyOf("snapshot", row.server->id.value, isInFlight ? -1 : snapshots++), {}, box);
+            drawSnapshotBar(canvas, in, row, isNew, box, lane.leaderY);
+        }
+    }
+}
+
+void drawLogCellLegend(Canvas& canvas, const std::vector<LogRow>& rows, const QRectF& line) {
+    const bool removes = std::ranges::any_of(
+        rows, [](const LogRow& row) { return std::ranges::any_of(row.server->log, &LogCell::doomed); });
+    std::vector<EntryState> states{EntryState::Committed, EntryState::NotCommitted, EntryState::NotOnDisk};
+    if (removes) states.insert(states.begin(), EntryState::Doomed);
+    const Type type = softType(canvas);
+    double width = -1;
+    for (const EntryState state : states) width += canvas.widthOf(entryStateWord(state), type) + 2.4;
+    for (; !states.empty() && width > line.width(); states.pop_back())
+        width -= canvas.widthOf(entryStateWord(states.back()), type) + 2.4;
+    canvas.begin({});
+    double x = line.right() - width;
+    for (const EntryState state : states) {
+        drawEntryBox(canvas, {x, line.center().y() - 0.5, 1, 1}, state, Ink::LogCell, 0.2);
+        x += canvas.text({x + 1.4, line.top(), width, line.height()}, {entryStateWord(state)}, type) + 2.4;
+    }
+}
+
+}  // namespace zab

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/logs/log_epochs.h"
+
+#include "ui/scene/stage_words.h"
+#include "ui/views/logs/log_cells.h"
+
+namespace zab {
+namespace {
+
+/// None for an epoch from before this run, or from long ago.
+ServerId leaderOfEpoch(const Trace& trace, Epoch epoch) {
+    constexpr int kMostLeaders = 64;
+    const Event* e = trace.lastMoment(EventKind::LeaderEstablished, trace.size());
+    for (int seen = 0; e && seen < kMostLeaders; ++seen, e = trace.lastMoment(EventKind::LeaderEstablished, e->id))
+        if (e->args[0] == epoch) return e->actor.server();
+    return {};
+}
+
+void drawEpochBand(Canvas& canvas, const ViewInput& in, Epoch epoch, const QRectF& band) {
+    const QString name = ViewText::tr("epoch %1").arg(epoch);
+    QString whole = name, brief = name;
+    if (const ServerView* leader = in.server(leaderOfEpoch(in.trace, epoch))) {
+        const bool leads = leader->id == in.cluster.leader && epoch == in.cluster.epoch;
+        const QString id = serverWord(leader->id);
+        whole += QStringLiteral(" · ") + (leads ? ViewText::tr("%1 leads") : ViewText::tr("led by %1")).arg(id);
+        brief += QStringLiteral(" · ") + id;
+    }
+    canvas.begin(keyOf("epoch", epoch), {}, band);
+    Tone tone = canvas.tinted(epochInk(epoch));
+    tone.edge = {};
+    canvas.box(band, tone, Edge::Thin, 0.4);
+    Type type{TextSize::Body, FontRole::Strong, Qt::AlignHCenter};
+    if (canvas.widthOf(whole, type) > band.width() - 0.2) type.size = TextSize::Small;
+    canvas.text(band.adjusted(0.1, 0, -0.1, 0), {whole, brief, name, {}}, type);
+}
+
+/// Folded entries belong to no band if they may be of several epochs.
+std::optional<Epoch> epochOfColumn(const LogColumn& column) {
+    const bool isOfOne = column.first.epoch() == column.last.epoch() || column.last.epoch() == 1;
+    return isOfOne ? std::optional(column.last.epoch()) : std::nullopt;
+}
+
+}  // namespace
+
+void drawEpochBands(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& line,
+                    const QRectF& lanes) {
+    for (auto first = columns.begin(), end = first; first != columns.end(); first = end) {
+        const std::optional<Epoch> epoch = epochOfColumn(*first);
+        end = std::find_if(first, columns.end(), [&](const LogColumn& c) { return epochOfColumn(c) != epoch; });
+        if (!epoch) continue;
+        double right = std::prev(end)->right;
+        if (end == columns.end()) right = std::max(right, std::min(line.right(), first->left + 11.5));
+        drawEpochBand(canvas, in, *epoch, {first->left, line.top(), right - first->left, line.height()});
+        if (first->kind != LogColumn::Kind::EmptyEpoch) continue;
+        canvas.begin(keyOf("empty epoch"));
+        canvas.text({first->left, lanes.top(), right - first->left, lanes.height()},
+                    {ViewText::tr("no writes yet"), {}}, softType(canvas, TextSize::Small, Qt::AlignHCenter));
+    }
+}
+
+void drawCommitPoint(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& line,
+                     const QRectF& lanes) {
+    const Zxid committed = in.cluster.committed;
+    const auto column = std::ranges::find_if(
+        columns, [committed](const LogColumn& c) { return c.kind == LogColumn::Kind::Entry && c.first == committed; });
+    if (column == columns.end()) return;
+    const double x = column->right + 0.3;
+    const QString words = ViewText::tr("committed up to %1").arg(zxidWord(committed));
+    const Type type{TextSize::Body, FontRole::Strong};
+    QRectF flag(0, line.top(), std::min(canvas.widthOf(words, type) + 2.6, line.width()), line.height());
+    flag.moveLeft(std::max(line.left(), x + 0.07 - flag.width()));
+    const Tone tone = canvas.solid(Ink::Text, Ink::Surface);
+    canvas.begin(keyOf("commit point"), {}, flag);
+    canvas.box({x - 0.07, lanes.top(), 0.14, flag.center().y() - lanes.top()}, tone, Edge::Thin, 0);
+    canvas.box(flag, tone, Edge::Thin, 0.35);
+    canvas.icon({flag.left() + 1, flag.center().y()}, 1.1, "check", tone.text);
+    canvas.text(flag.adjusted(1.9, 0, 0, 0), {words}, type);
+}
+
+double drawZxidSplit(Canvas& canvas, const ViewInput& in, const std::vector<LogColumn>& columns, const QRectF& room) {
+    const auto newest = std::ranges::find(columns.rbegin(), columns.rend(), LogColumn::Kind::Entry, &LogColumn::kind);
+    if (newest == columns.rend()) return room.right();
+    Zxid zxid = newest->first;
+    bool isChosen = false;
+    for (const HitTarget* target : {&in.options.selected, &in.options.hovered})
+        if (target->kind == HitKind::LogCell) zxid = target->zxid, isChosen = true;
+    const bool isLarge = room.height() >= 4;
+    if (!isLarge && !isChosen) return room.right();
+
+    const Type number{isLarge ? TextSize::Huge : TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter};
+    const Type name{isLarge ? TextSize::Body : TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    const std::array values{QString::number(zxid.epoch()), QString::number(zxid.counter())};
+    const std::array names{ViewText::tr("epoch"), ViewText::tr("counter")};
+    const double digits = std::max(canvas.widthOf(values[0], number), canvas.widthOf(values[1], number));
+    const double half = isLarge ? std::max(9.6, digits + 1) : digits + 5;
+    const QString whole = zxidWord(zxid) + QStringLiteral(" =");
+    const QString title = isChosen ? QStringLiteral("zxid") : ViewText::tr("newest zxid");
+    const double lead =
+        isLarge ? std::max(canvas.widthOf(whole, number), canvas.widthOf(title, name)) : canvas.widthOf(whole, number);
+    const QRectF all(room.right() - 2 * half - lead - 1, room.top(), 2 * half + lead + 1, room.height());
+    if (all.left() < room.left()) return room.right();
+
+    canvas.begin(keyOf("zxid split"), {}, all);
+    const auto drawPart = [&](const QRectF& part, const QString& value, const QString& below, const QString& brief) {
+        if (!isLarge) return canvas.text(part, {brief.isEmpty() ? value : brief + QLatin1Char(' ') + value}, name);
+        canvas.text(lineOf(part, 0.3, 2.1), {value}, number);
+        return canvas.text(lineOf(part, 2.3, 1.4), {below, brief}, name);
+    };
+    drawPart({all.left(), all.top(), lead + 0.4, all.height()}, whole, title, {});
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        const QRectF part(all.right() - (i == 0 ? 2 * half + 0.2 : half), all.top(), half, all.height());
+        canvas.box(part, i == 0 ? canvas.tinted(epochInk(zxid.epoch())) : canvas.plain(), Edge::Normal, 0.4);
+        drawPart(part, values.at(i), ViewText::tr("%1 · 32 bits").arg(names.at(i)), names.at(i));
+    }
+    return all.left();
+}
+
+}  // namespace zab

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/logs/log_rows.h"
+
+#include "engine/lab/milestone.h"
+#include "ui/views/kit/parts.h"
+
+#include <map>
+#include <set>
+
+namespace zab {
+namespace {
+
+constexpr std::size_t kMostIncomingEntries = 12;
+
+/// Only the last one is known for sure where the removed entries began in an older epoch.
+std::vector<Zxid> entriesRemovedBy(const Event& plan) {
+    const Zxid kept{plan.args[1]};
+    std::vector<Zxid> removed;
+    for (Zxid z{plan.args[2]}; z > kept && z.counter() > 0 && removed.size() < kMostIncomingEntries; z = z.previous())
+        removed.push_back(z);
+    return removed;
+}
+
+std::map<ServerId, LogRecovery> recentRecoveries(const ViewInput& in) {
+    std::map<ServerId, LogRecovery> recoveries;
+    std::set<ActorId> changedRole, truncated;
+    bool hasWritten = false;
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
+        const Event& e = in.trace.at(id);
+        if (e.kind == EventKind::ProposalMade) hasWritten = true;
+        if (e.kind == EventKind::StateChanged) changedRole.insert(e.actor);
+        if (e.kind == EventKind::LogTruncated) truncated.insert(e.actor);
+        if (e.kind != EventKind::SyncPlanned || !lacksWrites(e) || changedRole.contains(e.peer)) continue;
+        const ServerView* learner = in.server(e.peer.server());
+        if (!learner || !isRunning(*learner) || (learner->serving ? hasWritten : !learner->plannedBy)) continue;
+        recoveries.try_emplace(learner->id,
+                               LogRecovery{static_cast<SyncMode>(e.args[0]), e.actor.server(), learner->serving,
+                                           truncated.contains(e.peer) ? entriesRemovedBy(e) : std::vector<Zxid>()});
+    }
+    return recoveries;
+}
+
+void addMessagesTo(std::vector<LogRow>& rows, const ClusterView& cluster) {
+    for (auto packet = cluster.packets.rbegin(); packet != cluster.packets.rend(); ++packet) {
+        const bool isEntry = packet->type == MessageType::Proposal || packet->type == MessageType::Inform;
+        if (!isEntry && packet->type != MessageType::Snap) continue;
+        const auto row =
+            std::ranges::find_if(rows, [&](const LogRow& one) { return ActorId(one.server->id) == packet->to; });
+        if (row == rows.end() || !isRunning(*row->server) || packet->from != ActorId(row->server->leader)) continue;
+        if (!isEntry) row->newSnapshot = packet->zxid;
+        else if (row->incoming.size() < kMostIncomingEntries) row->incoming.push_back(&*packet);
+    }
+}
+
+void keepMostTellingRows(std::vector<LogRow>& rows, const ViewInput& in, std::size_t most) {
+    const ServerView* leader = leaderOfLogs(in);
+    std::map<Zxid, ServerId> firstToEndAt;
+    if (leader) firstToEndAt[LogRow{leader}.end()] = leader->id;
+    for (const LogRow& row : rows) firstToEndAt.try_emplace(row.end(), row.server->id);
+    std::ranges::stable_sort(rows, std::greater(), [&](const LogRow& row) {
+        return std::tuple(row.server == leader, row.recovery.mode != SyncMode::None,
+                          firstToEndAt.at(row.end()) == row.server->id, !row.server->serving);
+    });
+    rows.resize(most);
+    std::ranges::sort(rows, {}, [](const LogRow& row) { return row.server->id; });
+}
+
+}  // namespace
+
+Zxid LogRow::end() const {
+    const Zxid snapshot = server->diskSnapshot.counter() > 0 ? server->diskSnapshot : Zxid{};
+    return std::max(server->log.empty() ? Zxid{} : server->log.back().zxid, snapshot);
+}
+
+std::optional<std::int64_t> LogRow::countOf(Zxid first, Zxid last) const {
+    const std::vector<LogCell>& log = server->log;
+    const std::int64_t known =
+        std::ranges::count_if(log, [&](const LogCell& entry) { return first <= entry.zxid && entry.zxid <= last; });
+    if (log.empty() || server->diskFirst.counter() == 0) return known;
+    // The engine hands over only the newest entries. Within one epoch, the older ones have consecutive zxids.
+    const Zxid from = std::max(first, server->diskFirst), to = std::min(last, log.front().zxid.previous());
+    if (from > to) return known;
+    if (from.epoch() != to.epoch()) return std::nullopt;
+    return known + to.counter() - std::max<std::int64_t>(1, from.counter()) + 1;
+}
+
+const LogCell* entryAt(const std::vector<LogCell>& entries, Zxid zxid) {
+    const auto found = std::ranges::find(entries, zxid, &LogCell::zxid);
+    return found == entries.end() ? nullptr : &*found;
+}
+
+const ServerView* leaderOfLogs(const ViewInput& in) {
+    const ServerView* leader = nullptr;
+    for (const ServerView& server : in.cluster.servers) {
+        if (!isRunning(server) || server.state != ServerState::Leading) continue;
+        if (!leader || server.epochCandidate > leader->epochCandidate) leader = &server;
+    }
+    return leader;
+}
+
+std::optional<Zxid> focusedEntryOf(const ViewInput& in) {
+    if (!in.focus) return std::nullopt;
+    const EventKind kind = in.focus->kind;
+    const bool isCopy = kind == EventKind::PacketDelivered && in.focus->message == MessageType::Proposal;
+    if (isCopy || kind == EventKind::LogAppended || kind == EventKind::Committed || kind == EventKind::ProposalMade)
+        return Zxid{in.focus->args[0]};
+    return std::nullopt;
+}
+
+std::vector<LogRow> logRowsOf(const ViewInput& in, std::size_t most) {
+    std::vector<LogRow> rows;
+    rows.reserve(in.cluster.servers.size());
+    for (const ServerView& server : in.cluster.servers) rows.push_back({&server});
+    addMessagesTo(rows, in.cluster);
+    const std::map<ServerId, LogRecovery> recoveries = recentRecoveries(in);
+    for (LogRow& row : rows) {
+        const ServerView& server = *row.server;
+        // After SNAP or TRUNC, what the leader sends goes into the tree and the next snapshot, not into the log.
+        const bool bypassesLog = server.sync == SyncMode::Snap || server.sync == SyncMode::Trunc;
+        if (isRunning(server) && bypassesLog) row.newSnapshot = server.lastProcessed;
+        const bool copies = !server.received.empty() || !row.incoming.empty();
+        if (const auto found = recoveries.find(server.id); found != recoveries.end()) row.recovery = found->second;
+        else if (server.planned != SyncMode::Diff || copies) row.recovery = {server.planned, server.plannedBy};
+    }
+    if (rows.size() > most) keepMostTellingRows(rows, in, most);
+    return rows;
+}
+
+}  // namespace zab

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the Logs view knows about each server: its entries, what is on its way to it, and its recovery.
+#pragma once
+
+#include "ui/views/kit/view_input.h"
+
+#include <optional>
+
+namespace zab {
+
+/// A recovery that changes a log. It stays in the picture until the next write, so that a class sees what it did.
+struct LogRecovery {
+    SyncMode mode = SyncMode::None;
+    ServerId leader;
+    bool isOver = false;
+    std::vector<Zxid> removed = {};  ///< by TRUNC; the newest few
+};
+
+struct LogRow {
+    const ServerView* server = nullptr;
+    std::vector<const PacketView*> incoming = {};  ///< proposals in flight; the newest few
+    /// A snapshot that is in flight or only in memory reaches up to here.
+    std::optional<Zxid> newSnapshot = {};
+    LogRecovery recovery = {};
+
+    /// How far its disk reaches.
+    Zxid end() const;
+    /// How many entries from `first` to `last` its log has; nothing if there may be some, but the number is unknown.
+    std::optional<std::int64_t> countOf(Zxid first, Zxid last) const;
+};
+
+/// nullptr if there is none.
+const LogCell* entryAt(const std::vector<LogCell>& entries, Zxid zxid);
+/// Of the servers that lead, the one with the newest epoch; nullptr if there is none.
+const ServerView* leaderOfLogs(const ViewInput& in);
+/// The entry that the step is about, in the log of the event's actor.
+std::optional<Zxid> focusedEntryOf(const ViewInput& in);
+/// By id. Of more than `most` servers, those are left out whose logs say nothing new.
+std::vector<LogRow> logRowsOf(const ViewInput& in, std::size_t most);
+
+}  // namespace zab
