@@ -193,6 +193,7 @@ ServerView serverView(const World& world, ServerId id) {
     showWatches(v, h.server.watches().childWatches(), true);
     for (const auto& host : world.clients())
         if (const SessionId session = h.server.sessionOf(host->client.id())) v.connections.push_back({host->client.id(), session, h.server.authOf(host->client.id())});
+    if (v.serving && v.state == ServerState::Leading) v.expiries = h.server.expiries();
     showLog(v, h);
     if (h.life == Life::Up || h.life == Life::Frozen) showRole(v, r, config);
     return v;
@@ -214,6 +215,10 @@ PacketView packetView(const World& world, const PendingInput& in, bool held) {
         else if (c->type == MessageType::ClientReply) p.xid = static_cast<const ClientReplyBody&>(*c->body).xid;
         else if (c->type == MessageType::ClientPing) p.xid = kPingXid;
         else if (c->type == MessageType::ClientWatchEvent) p.xid = kNotificationXid;
+        if (const auto* fired = dynamic_cast<const WatcherEventBody*>(c->body.get())) {
+            p.watchEvent = watchEventName(fired->type);
+            p.watchPath = fired->path;
+        }
     }
     if (const auto* n = std::get_if<Notification>(&in.message)) {
         p.voteLeader = n->vote.leader;
@@ -378,6 +383,7 @@ void showClients(ClusterView& v, const World& world) {
         view.alive = c.state() != Client::State::Dead && c.state() != Client::State::Closed;
         view.expired = c.state() == Client::State::Expired;
         view.session = c.session();
+        view.lastSession = c.lastSession();
         view.lastZxid = c.lastZxid();
         view.outstanding = c.outstanding();
         view.lastCall = callText(c.lastCall());

@@ -114,6 +114,7 @@ struct ServerView {
     DataTree tree;                      ///< shares structure with the world's
     std::vector<WatchView> watches;
     std::vector<ConnectionView> connections;
+    std::vector<std::pair<SessionId, SimTime>> expiries;   ///< leading: when each session ends unless it is heard of; by id
     PipelineView pipeline;
 };
 /// A packet on its way or waiting in its sender's FIFO queue.
@@ -129,6 +130,7 @@ struct PacketView {
     bool stale = false;                 ///< notification of an older round than the receiver's
     EventId event = kNoEvent;           ///< the PacketSent event
     std::int32_t xid = 0;               ///< between client and server: as in its header (-1, -2 and -4 are special); 0 = none
+    std::string watchEvent = {}, watchPath = {};   ///< of a watch's notification: "NodeDataChanged", "/a"
 };
 struct LinkView {
     ServerId a, b;                      ///< a < b
@@ -183,6 +185,7 @@ struct ClientView {
     std::vector<ServerId> cutFrom;      ///< the servers to or from which its own network is cut
     bool connected = false, alive = true, expired = false;
     SessionId session;
+    SessionId lastSession;              ///< the same, but kept when the client has crashed or the session has ended
     Zxid lastZxid;                      ///< newest it has seen
     int outstanding = 0;
     bool frozen = false;                ///< its process stands still

@@ -203,11 +203,11 @@ Stat DataTree::stat(const Znode& n) const {
     return s;
 }
 
-std::vector<std::string> DataTree::childPaths(std::string_view path) const {
+std::vector<std::string> DataTree::childPaths(std::string_view path, std::size_t most) const {
     std::vector<std::string> out;
     const std::uint64_t first = firstChildRank(path);
     m_nodes.forEachFrom(PathRef({}, first), [&](const PathKey& key, const Entry&) {
-        if (key.rank >> 32 != first >> 32) return false;
+        if (key.rank >> 32 != first >> 32 || out.size() == most) return false;
         if (parentPath(key.path) == path && key.path.size() > 1) out.push_back(key.path);  // two parents may share 32 bits
         return true;
     });

@@ -59,6 +59,8 @@ public:
     const Znode* find(const PathRef& ref) const { return m_nodes.find(ref); }  ///< saves computing the rank again
     Stat stat(const Znode& node) const;                                        ///< as a client sees it
     std::vector<std::string> children(std::string_view path) const;            ///< sorted names; O(c log c)
+    /// At most `most` children, in the order of their hashes. O(most).
+    std::vector<std::string> childPaths(std::string_view path, std::size_t most = SIZE_MAX) const;
     /// The znode and all below it, each before its children. O(their number).
     void walk(std::string_view path, const std::function<void(const std::string& path, const Znode&)>& visit) const;
     std::vector<std::string> ephemeralsOf(SessionId session) const;            ///< sorted paths; O(znodes of the session)
@@ -109,7 +111,6 @@ private:
     void removeNode(const PathRef& ref);
     void setContent(Entry& node, std::string_view path, std::string_view data, std::optional<std::uint32_t> crc = {});
     void rehash(Entry& node, std::string_view path);
-    std::vector<std::string> childPaths(std::string_view path) const;
     // quota.cpp
     std::string nearestQuota(std::string_view path) const;   ///< the folder of its limits; empty: there is none
     void countInQuota(std::string_view path, std::int64_t znodes, std::int64_t bytes);
