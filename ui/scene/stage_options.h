@@ -12,6 +12,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 #include <set>
 
@@ -40,6 +41,8 @@ struct StageOptions {
     std::vector<Evidence::Spot> evidence;  ///< what has decided the question whose answer is shown
     bool bannerBeside = false;             ///< that one has variants: this one keeps their row free
     ServerId treeServer{1};                ///< whose tree the Tree view shows
+    std::optional<QPointF> treePan;        ///< pixels of a large tree that are left of and above the view; none: it follows the run
+    int treeZoom = 0;                      ///< 0: as much detail as fits; -1: all of it; 1 and 2: less
     std::set<std::string> toggled;         ///< see HitKind::Toggle
     HitTarget selected;
     HitTarget hovered;

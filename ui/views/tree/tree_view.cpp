@@ -1,10 +1,150 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/tree_view.h"
 
+#include "ui/scene/stage_words.h"
+#include "ui/views/tree/client_threads.h"
+#include "ui/views/tree/sessions.h"
+#include "ui/views/tree/tree_facts.h"
+#include "ui/views/tree/znodes.h"
+
 namespace zab {
+namespace {
+
+void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* shown, const QRectF& line) {
+    const double left = drawServerStrip(canvas, in, line.adjusted(line.width() < 60 ? 11 : 20, 0, 0, 0));
+    const QRectF room(line.topLeft(), QPointF(left - 0.5, line.bottom()));
+    if (!shown) return drawHeading(canvas, room, ViewText::tr("Znodes"));
+    QString remark = ViewText::tr("at zxid %1").arg(zxidWord(shown->lastProcessed));
+    if (shown->id != in.options.treeServer && in.server(in.options.treeServer))
+        remark += QStringLiteral(" · ") + ViewText::tr("%1 is down").arg(serverWord(in.options.treeServer));
+    drawHeading(canvas, room, ViewText::tr("Znodes on %1").arg(serverWord(shown->id)), remark);
+    if (left >= line.right()) return;
+    const double pitch = (line.right() - left + 0.4) / static_cast<double>(in.cluster.servers.size());
+    const QRectF bar(left + pitch * static_cast<double>(shown - in.cluster.servers.data()) + 0.4, line.bottom() + 0.3,
+                     pitch - 1.2, 0.25);
+    canvas.begin(QStringLiteral("tree server"), {}, bar);
+    canvas.box(bar, {canvas.color(Ink::Text), {}, {}}, Edge::Thin, 0.12);
+}
+
+void drawEphemeralTies(Canvas& canvas, const TreeLayout& tree, const SessionColumn& column) {
+    for (std::size_t i = 0; i < tree.boxes.size(); ++i) {
+        const OutlineItem& item = tree.outline.items[i];
+        if (!tree.isInside[i] || !item.znode || !item.znode->isEphemeral()) continue;
+        for (const SessionCard& card : column.cards) {
+            if (card.client->lastSession != item.znode->ephemeralOwner) continue;
+            QPolygonF way = tree.wayOut(i);
+            const QPointF bend = way.takeLast();
+            way << levelCurve(bend, card.sessionPort());
+            canvas.begin(keyOf("tie", item.path));
+            canvas.line(way, canvas.color(Ink::OnClient), Edge::Dashed);
+        }
+    }
+}
+
+/// The next notification for a client, on its way from its znode.
+struct TreeNotification {
+    const PacketView* packet = nullptr;
+    const SessionCard* card = nullptr;
+    QString text;  ///< empty where the lane only has room for an icon
+    QRectF pill;
+    QPolygonF way;  ///< from the znode to the pill
+};
+
+std::vector<TreeNotification> notificationsFor(const Canvas& canvas, const ViewInput& in, const TreeLayout& tree,
+                                               const SessionColumn& column) {
+    const Type type{TextSize::Small, FontRole::Strong};
+    std::vector<TreeNotification> notifications;
+    for (const SessionCard& card : column.cards) {
+        const auto isForIt = [&card](const PacketView& p) {
+            return !p.watchPath.empty() && p.to == ActorId(card.client->id);
+        };
+        const auto packet = std::ranges::find_if(in.cluster.packets, isForIt);
+        if (packet == in.cluster.packets.end()) continue;
+        const QPointF port = card.socketPort();
+        const auto behind = std::ranges::count_if(in.cluster.packets, isForIt) - 1;
+        const QString event = QString::fromStdString(packet->watchEvent),
+                      rest = behind > 0 ? QStringLiteral(" +%1").arg(behind) : QString();
+        const double lane = port.x() - tree.right;
+        QString text = event + QLatin1Char(' ') + shortPathWord(packet->watchPath) + rest;
+        if (canvas.widthOf(text, type) + 5 > lane) text = event + rest;
+        if (canvas.widthOf(text, type) + 3 > lane) text.clear();
+        const double width = text.isEmpty() ? 1.7 : canvas.widthOf(text, type) + 1.4;
+        const QRectF pill(port.x() - 1.1 - width, port.y() - 0.85, width, 1.7);
+        QPolygonF way = tree.wayOut(tree.outline.nearest(packet->watchPath));
+        const QPointF bend = way.isEmpty() ? QPointF(tree.right, port.y()) : way.takeLast();
+        way << levelCurve(bend, {pill.left(), port.y()});
+        notifications.push_back({&*packet, &card, text, pill, way});
+    }
+    return notifications;
+}
+
+void drawNotificationWay(Canvas& canvas, const TreeNotification& notification) {
+    const QColor& color = canvas.color(Ink::Looking);
+    canvas.begin(keyOf("notification way", notification.card->client->id.value));
+    canvas.line(notification.way, color, notification.packet->held ? Edge::Dashed : Edge::Normal);
+    canvas.arrow(notification.way.back(), notification.card->socketPort(), color);
+}
+
+void drawNotification(Canvas& canvas, const ViewInput& in, const TreeNotification& notification) {
+    const auto& [packet, card, text, pill, way] = notification;
+    canvas.begin(keyOfNotification(in, *card->client, *packet),
+                 {.kind = HitKind::Packet, .sequence = packet->sequence, .event = packet->event}, pill);
+    if (canvas.hasWords())
+        canvas.describe(packetName(*packet), QString::fromStdString(packet->watchEvent) + QLatin1Char(' ') +
+                                                 shortPathWord(packet->watchPath) + QLatin1Char('\n') +
+                                                 packetState(*packet, in.cluster.now));
+    canvas.travels(way.front(), card->socketPort());
+    canvas.box(pill, canvas.solid(Ink::Looking, Ink::OnLooking), Edge::Thin, pill.height() / 2);
+    if (in.focus && in.focus->kind == EventKind::WatchFired && in.focus->peer == packet->to) canvas.focus();
+    if (text.isEmpty()) canvas.icon(pill.center(), 1.1, "observer", canvas.color(Ink::OnLooking));
+    else canvas.text(pill, {text}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+}
+
+void drawTreeHints(Canvas& canvas, const ViewInput& in, const TreeLayout& tree, const QRectF& area) {
+    canvas.begin(kTreeWindowKey, {}, tree.window);
+    canvas.begin(kTreeExtentKey, {}, tree.extent);
+    canvas.begin({});
+    if (tree.outside > 0 && tree.window.height() < area.height()) {
+        const QString count = ViewText::tr("%n more znodes out of view", nullptr, tree.outside);
+        const QString how = in.options.powerButtons ? ViewText::tr("drag to pan, scroll to zoom") : QString();
+        canvas.text(lineOf(area, area.height() - 1.2, 1.2), {joinedByDot(count, how), count, {}}, softType(canvas));
+    }
+    if (tree.outline.items.size() > 1) return;
+    const QRectF room(QPointF(tree.right + 0.6, area.center().y() - 0.7), area.bottomRight());
+    canvas.paragraph(room,
+                     in.options.powerButtons ? ViewText::tr("No znodes yet. Right-click the root to create one.")
+                                             : ViewText::tr("No znodes yet."),
+                     softType(canvas, TextSize::Body));
+}
+
+}  // namespace
 
 void drawTree(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    drawServerStrip(canvas, in, lineOf(area, 0, kHeadingHeight));
+    const ServerView* shown = treeServerOf(in);
+    drawTreeHeading(canvas, in, shown, lineOf(area, 0, kHeadingHeight));
+    const QRectF body = area.adjusted(0, kHeadingHeight + 0.9, 0, 0);
+    const bool hasClients = std::ranges::any_of(in.cluster.clients, hasEverConnected);
+    const double clientsWidth = hasClients ? std::clamp(body.width() * 0.42, 17.0, 31.0) : 0;
+    const double lane = hasClients ? std::clamp((body.width() - 50) * 0.35, 3.0, 12.0) : 0;
+    const QRectF treeArea = body.adjusted(0, 0, -clientsWidth - lane, 0);
+    const ClientView* opened = clientToOpen(in);
+    TreeLayout tree;
+    if (shown) tree = layOutTree(canvas, in, *shown, activePaths(in, *shown, opened), treeArea);
+    const SessionColumn column = layOutSessions(in, tree, opened, body.adjusted(body.width() - clientsWidth, 0, 0, 0));
+    if (!shown) {
+        canvas.begin({});
+        canvas.paragraph(treeArea.adjusted(0, treeArea.height() / 2 - 2, 0, 0),
+                         ViewText::tr("All servers are down. Start one to see its znodes."),
+                         softType(canvas, TextSize::Body));
+        return drawSessions(canvas, in, shown, column);
+    }
+    drawEphemeralTies(canvas, tree, column);
+    const std::vector<TreeNotification> notifications = notificationsFor(canvas, in, tree, column);
+    for (const TreeNotification& notification : notifications) drawNotificationWay(canvas, notification);
+    drawZnodes(canvas, in, *shown, tree);
+    drawSessions(canvas, in, shown, column);
+    for (const TreeNotification& notification : notifications) drawNotification(canvas, in, notification);
+    drawTreeHints(canvas, in, tree, treeArea);
 }
 
 }  // namespace zab

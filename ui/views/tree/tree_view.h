@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Tree view.
+// The Tree view: one server's znodes, the sessions that own them, and watches on their way through a client.
 #pragma once
 
 #include "ui/views/kit/parts.h"
 
 namespace zab {
+
+/// Keys of two things without shapes, whose bounds tell the mouse how far the tree can be panned.
+inline constexpr QLatin1String kTreeWindowKey("tree window"), kTreeExtentKey("tree extent");
 
 void drawTree(Canvas& canvas, const ViewInput& in, const QRectF& area);
 

@@ -53,6 +53,12 @@ bool takesCalls(const ClusterView& view, ActorId actor) {
     return client && client->alive && !client->expired;
 }
 
+/// nullptr if that server is not running.
+const DataTree* treeOn(const ClusterView& view, ServerId server) {
+    const auto found = std::ranges::find(view.servers, server, &ServerView::id);
+    return found != view.servers.end() && takesCalls(view, server) ? &found->tree : nullptr;
+}
+
 std::string freeChildOf(const DataTree& tree, std::string_view parent) {
     constexpr int kLetters = 26;
     for (int i = 0;; ++i) {
@@ -106,6 +112,27 @@ void CallActions::fillFor(QMenu* menu, ActorId actor) {
 
 void CallActions::fillForZnode(QMenu* menu, const std::string& path) {
     addCalls(menu, m_bench.lens.treeServer(), path);
+}
+
+void CallActions::fillForZnodeOn(QMenu* menu, ServerId server, const std::string& path) {
+    const DataTree* tree = treeOn(*m_bench.feed.view(), server);
+    if (!tree) return;
+    if (tree->find(path)) return addCalls(menu, server, path);
+    const Theme& theme = m_bench.appearance.theme();
+    menu->addAction(themedIcon(QStringLiteral("duplicate"), theme), tr("Create…"), this,
+                    [this, server, path] { edit(server, path); });
+    menu->addAction(themedIcon(QStringLiteral("observer"), theme), tr("Watch %1").arg(pathInMenu(path)), this,
+                    [this, server, path] { ask(server, OpCode::Exists, path); });
+}
+
+void CallActions::edit(ServerId server, const std::string& path) {
+    constexpr std::size_t kLongestEdited = 4096;  // a line edit would cut a long value without saying so
+    const DataTree* tree = treeOn(*m_bench.feed.view(), server);
+    if (!tree) return;
+    const Znode* znode = tree->find(path);
+    const bool isEditable = znode && !znode->data.empty() && znode->data.size() <= kLongestEdited;
+    openDialog(server, znode ? OpCode::SetData : OpCode::Create, path, isEditable ? znode->data : offeredValue(),
+               *tree);
 }
 
 void CallActions::fillForServer(QMenu* menu, ServerId server) {
@@ -185,10 +212,14 @@ void CallActions::ask(ActorId actor, OpCode op, const std::string& znode) {
     const bool writes = op == OpCode::Create || op == OpCode::SetData;
     if (!writes && !znode.empty()) return call(actor, Request(op, znode, op == OpCode::Exists));
     const std::string& there = znode.empty() ? m_path : znode;
-    auto* dialog =
-        new CallDialog(clientFor(actor), op,
-                       op == OpCode::Create ? freeChildOf(tree, znode.empty() ? "/" : znode) : there, &m_shell.window);
-    dialog->offer(writes ? offeredValue() : std::string(), tree, m_shell.actions.action("client.plays"));
+    openDialog(actor, op, op == OpCode::Create ? freeChildOf(tree, znode.empty() ? "/" : znode) : there,
+               writes ? offeredValue() : std::string(), tree);
+}
+
+void CallActions::openDialog(ActorId actor, OpCode op, const std::string& path, const std::string& data,
+                             const DataTree& tree) {
+    auto* dialog = new CallDialog(clientFor(actor), op, path, &m_shell.window);
+    dialog->offer(data, tree, m_shell.actions.action("client.plays"));
     setRoomFont(*dialog, m_bench.appearance.theme(), m_shell.window);
     connect(dialog, &CallDialog::chosen, this,
             [this, actor](const ClientCall& chosen) { call(actor, chosen.request); });

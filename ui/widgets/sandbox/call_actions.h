@@ -11,6 +11,7 @@ class QMenu;
 
 namespace zab {
 
+class DataTree;
 class Requests;
 class Shell;
 
@@ -25,6 +26,10 @@ public:
     void fillFor(QMenu* menu, ActorId actor);
     /// The same for a znode of the shown tree.
     void fillForZnode(QMenu* menu, const std::string& path);
+    /// The same for a znode that a view draws, as `server` has it.
+    void fillForZnodeOn(QMenu* menu, ServerId server, const std::string& path);
+    /// Asks for a new value, beginning with the present one. A missing znode is created.
+    void edit(ServerId server, const std::string& path);
 
     /// The selected znode, or that of the last request.
     const std::string& path() const { return m_path; }
@@ -41,6 +46,7 @@ private:
     ClientId clientFor(ActorId actor) const;
     /// Asks for what `znode`, which may be empty, does not tell.
     void ask(ActorId actor, OpCode op, const std::string& znode);
+    void openDialog(ActorId actor, OpCode op, const std::string& path, const std::string& data, const DataTree& tree);
     void call(ActorId actor, const Request& request);
 
     Shell& m_shell;

@@ -14,12 +14,26 @@
 #include "ui/widgets/stage/twin_stages.h"
 
 namespace zab {
+namespace {
+
+void connectView(StageView& stage, CallActions& calls) {
+    QObject::connect(&stage, &StageView::menuBegun, &calls, &CallActions::fillFor);
+    QObject::connect(&stage, &StageView::partMenuBegun, &calls, [&calls](QMenu* menu, const HitTarget& target) {
+        if (target.kind == HitKind::Value) calls.fillForZnodeOn(menu, target.server, target.path);
+    });
+    QObject::connect(&stage, &StageView::targetDoubleClicked, &calls, [&stage, &calls](const HitTarget& target) {
+        if (target.kind == HitKind::Value) calls.edit(target.server, target.path);
+        if (target.kind == HitKind::Client) stage.openClient(target.client);
+    });
+}
+
+}  // namespace
 
 void installSandbox(Shell& shell) {
     shell.actions.addMenu({"client", QT_TRANSLATE_NOOP("Shell", "Choose a request"), {"simulate", 16}});
     auto* requests = new Requests(shell);
     auto* calls = new CallActions(shell, *requests);
-    QObject::connect(&shell.part<TwinStages>().stage(), &StageView::menuBegun, calls, &CallActions::fillFor);
+    connectView(shell.part<TwinStages>().stage(), *calls);
     QObject::connect(&shell.part<TreePanel>(), &TreePanel::menuBegun, calls, &CallActions::fillForZnode);
     new QuickActions(shell, *requests, *calls);
     new FaultActions(shell);

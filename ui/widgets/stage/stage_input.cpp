@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the mouse does in a view.
+#include "ui/views/tree/tree_view.h"
 #include "ui/views/views.h"
 #include "ui/widgets/stage/stage_private.h"
 
@@ -7,6 +8,7 @@
 #include <QContextMenuEvent>
 #include <QMenu>
 #include <QMouseEvent>
+#include <QWheelEvent>
 
 #include <algorithm>
 
@@ -18,6 +20,18 @@ QPoint besideCard(const QRect& card, int width, const QRect& window) {
     constexpr int kClear = 8;
     return {card.right() + kClear + width <= window.right() ? card.right() + kClear : card.left() - kClear - width,
             card.top()};
+}
+
+/// How far the tree at that point is panned, and how far it can be, in pixels. None if there is no tree.
+std::optional<std::pair<QPointF, QSizeF>> treePanAt(const StageScene& scene, QPointF point) {
+    const ShapeGroup* window = nullptr;
+    for (const ShapeGroup& thing : scene.still) {
+        if (thing.key.startsWith(kTreeWindowKey) && thing.bounds.contains(point)) window = &thing;
+        if (window && thing.key.startsWith(kTreeExtentKey))
+            return std::pair(window->bounds.topLeft() - thing.bounds.topLeft(),
+                             (thing.bounds.size() - window->bounds.size()).expandedTo({0, 0}));
+    }
+    return std::nullopt;
 }
 
 }  // namespace
@@ -113,7 +127,11 @@ void StageView::mouseMoveEvent(QMouseEvent* e) {
     const std::size_t pane = d->paneAt(d->pressAt);
     if (d->drag == Private::Drag::Pressed) {
         if ((at - d->pressAt).manhattanLength() < QApplication::startDragDistance()) return;
-        if (d->pressed && d->pressed.kind != HitKind::Link && !d->partitioning) {
+        if (const auto tree = treePanAt(d->scene, d->pressAt); tree && !d->partitioning) {
+            d->drag = Private::Drag::Pan;
+            d->grabOffset = tree->first + d->pressAt;
+            setCursor(Qt::ClosedHandCursor);
+        } else if (d->pressed && d->pressed.kind != HitKind::Link && !d->partitioning) {
             if (d->pressed.kind != HitKind::Server || d->kinds[pane] != ViewKind::Overview) return;
             d->drag = Private::Drag::Server;
             setCursor(Qt::ClosedHandCursor);
@@ -121,6 +139,7 @@ void StageView::mouseMoveEvent(QMouseEvent* e) {
             d->drag = Private::Drag::Line;
         }
     }
+    if (d->drag == Private::Drag::Pan) return d->panTree(d->grabOffset - at);
     d->cut = QLineF(d->pressAt, at);
     update();
     if (d->drag != Private::Drag::Server) return;
@@ -135,6 +154,7 @@ void StageView::mouseReleaseEvent(QMouseEvent* e) {
     d->build(Private::Built::Picture);
     const Private::Drag drag = std::exchange(d->drag, Private::Drag::None);
     if (drag == Private::Drag::Line) return d->finishLine();
+    if (drag == Private::Drag::Pan) return d->hover(e->position());
     if (drag == Private::Drag::Server) {
         emit serversMoved();
         return d->hover(e->position());
@@ -147,7 +167,11 @@ void StageView::mouseReleaseEvent(QMouseEvent* e) {
 
 // The first click may have opened the details drawer and moved the thing, so the thing of that click counts.
 void StageView::mouseDoubleClickEvent(QMouseEvent* e) {
-    if (e->button() == Qt::LeftButton && d->pressed) emit targetDoubleClicked(HitTarget(d->pressed));
+    if (e->button() != Qt::LeftButton) return;
+    if (d->pressed) return emit targetDoubleClicked(HitTarget(d->pressed));
+    if (!treePanAt(scene(), e->position())) return;
+    set(&StageOptions::treePan, std::nullopt);
+    set(&StageOptions::treeZoom, 0);
 }
 
 void StageView::contextMenuEvent(QContextMenuEvent* e) {
@@ -165,6 +189,30 @@ void StageView::contextMenuEvent(QContextMenuEvent* e) {
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->popup(around.isNull() ? mapToGlobal(d->pressAt.toPoint())
                                 : besideCard(around, menu->sizeHint().width(), window()->geometry()));
+}
+
+// --- Panning and zooming the tree ------------------------------------------------------------------------------------
+
+void StageView::Private::panTree(QPointF pan) {
+    build(Built::Picture);
+    const auto tree = treePanAt(scene, pressAt);
+    if (!tree || tree->second.width() + tree->second.height() < 1) return;
+    motion.stop();
+    q->set(&StageOptions::treePan, pan);
+}
+
+// A touchpad sends many small turns, which add up to one notch of a wheel.
+void StageView::wheelEvent(QWheelEvent* e) {
+    d->build(Private::Built::Picture);
+    if (!treePanAt(d->scene, e->position())) return e->ignore();
+    d->wheelTurn += e->angleDelta().y();
+    const int notches = d->wheelTurn / QWheelEvent::DefaultDeltasPerStep;
+    d->wheelTurn %= QWheelEvent::DefaultDeltasPerStep;
+    const int zoom = std::clamp(d->options.treeZoom - notches, -1, 2);
+    if (zoom == d->options.treeZoom) return;
+    set(&StageOptions::treeZoom, zoom);
+    set(&StageOptions::treePan, std::nullopt);  // the rows have another height now
+    d->startMotion(false);
 }
 
 // --- Drawing a partition ---------------------------------------------------------------------------------------------

@@ -28,11 +28,12 @@ struct StageView::Private {
     StepMotion motion;
     QTimer frame;
 
-    enum class Drag : std::uint8_t { None, Pressed, Server, Line } drag = Drag::None;
+    enum class Drag : std::uint8_t { None, Pressed, Server, Line, Pan } drag = Drag::None;
     bool partitioning = false;  ///< the next drag draws a partition line
     HitTarget pressed;
     QPointF pressAt, grabOffset;
     QLineF cut;
+    int wheelTurn = 0;      ///< less than a notch
     bool keyboard = false;  ///< the selection was made with keys, so it has a frame and keeps the arrow keys
 
     /// The words take as long as the picture, and few are ever read.
@@ -57,6 +58,7 @@ struct StageView::Private {
     void choose(const HitTarget& target);
     void sides(const QLineF& line, std::vector<ServerId>& left, std::vector<ServerId>& right) const;
     void finishLine();
+    void panTree(QPointF pan);
 
     /// What Tab walks through.
     std::vector<const ShapeGroup*> stops() const;

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Through the real window: a client is opened by a click, one registration is followed through its three steps, and closed again.
+// The Tree view in the real window: a watch is followed through its three steps, znodes are edited, and a large tree
+// is unfolded, panned and zoomed.
 #include "engine/script/script.h"
 #include "engine/zab/rules.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/views/tree/tree_view.h"
 #include "ui/widgets/sandbox/call_dialog.h"
 #include "ui/widgets/shell/documents.h"
 
@@ -25,22 +27,26 @@ class TestClientFlow : public WindowFixture {
 private slots:
     void init();
     void cleanup() { dropWindow(); }
-    void opensByAClickAndFollowsTheSteps();
-    void keyboardOpensAndCloses();
+    void opensByADoubleClickAndFollowsTheSteps();
+    void keyboardReachesTheSteps();
     void aStepBackTakesTheStepBack();
     void menuDoesWhatItSays();
     void readsWritesAndSyncsByTheMenu();
     void standsBesideByTheMenu();
     void losesItsNetworkByTheMenu();
-    void aServerOfTheListLeadsToItsConnection();
-    void aPileOpensAListOfItsClients();
-    void anotherDocumentClosesTheCards();
+    void aClickOnAServerShowsItsTree();
+    void aDoubleClickEditsAValue();
+    void theMenuOfAZnodeActsOnIt();
+    void aLargeTreeUnfoldsPansAndZooms();
+    void anotherDocumentForgetsTheOpenedClient();
 
 private:
     void beats(int n);
     const ShapeGroup* shape(HitKind kind, std::uint64_t sequence = 0, const std::string& path = {});
     void clickShape(const ShapeGroup* group);
     void open();
+    const ShapeGroup* znode(const std::string& path);
+    void give(const std::string& line);
     RuleId selectedRule() const;
 };
 
@@ -70,9 +76,21 @@ void TestClientFlow::clickShape(const ShapeGroup* group) {
 }
 
 void TestClientFlow::open() {
-    clickShape(shape(HitKind::Client));
-    QCOMPARE(stage().openedClients(), std::vector<ClientId>{ClientId{1}});
-    QVERIFY(shape(HitKind::ClientCard));
+    const QPoint head = (shape(HitKind::Client)->bounds.topLeft() + QPointF(20, 8)).toPoint();
+    QTest::mouseClick(&stage(), Qt::LeftButton, {}, head);
+    QTest::mouseDClick(&stage(), Qt::LeftButton, {}, head);
+    rest();
+    QCOMPARE(stage().options().opened, std::vector<ClientId>{ClientId{1}});
+    QVERIFY(shape(HitKind::ClientThread, 1));
+}
+
+const ShapeGroup* TestClientFlow::znode(const std::string& path) {
+    return stage().scene().find({.kind = HitKind::Value, .server = stage().options().treeServer, .path = path});
+}
+
+void TestClientFlow::give(const std::string& line) {
+    m_window->client().runStatement(std::get<Statement>(parseLine(line, m_window->client().scenario())));
+    rest();
 }
 
 RuleId TestClientFlow::selectedRule() const {
@@ -80,12 +98,11 @@ RuleId TestClientFlow::selectedRule() const {
     return s.kind == Selection::Kind::Event ? m_window->feed().trace().at(s.event).rule : RuleId::None;
 }
 
-void TestClientFlow::opensByAClickAndFollowsTheSteps() {
+void TestClientFlow::opensByADoubleClickAndFollowsTheSteps() {
     beats(3);   // /a has been set: its callback runs for five seconds
     open();
     QVERIFY(m_window->lens().selection() == Selection::ofClient({1}));
     QVERIFY(shape(HitKind::ClientCallback));
-    click("details");
     const std::pair<std::uint64_t, RuleId> steps[] = {{1, RuleId::ClientKeepsDataWatch}, {2, RuleId::WatchTriggered}, {3, RuleId::CallbackRuns}};
     for (const auto& [step, rule] : steps) {
         clickShape(shape(HitKind::WatchStep, step, "data /a"));
@@ -97,29 +114,17 @@ void TestClientFlow::opensByAClickAndFollowsTheSteps() {
     beats(1);
     QVERIFY(shape(HitKind::WatchStep, 2, "data /b")->target.event != kNoEvent);
     QCOMPARE(shape(HitKind::WatchStep, 3, "data /b")->target.event, kNoEvent);
-    clickShape(shape(HitKind::ClientEvent, 1));
-    QCOMPARE(selectedRule(), RuleId::MaterializeData);
-    clickShape(shape(HitKind::ClientClose));
-    QVERIFY(stage().openedClients().empty());
-    QVERIFY(!shape(HitKind::ClientCard));
+    QCOMPARE(shape(HitKind::ClientEvent, 1)->name, QStringLiteral("NodeDataChanged /b"));
 }
 
-void TestClientFlow::keyboardOpensAndCloses() {
+void TestClientFlow::keyboardReachesTheSteps() {
     beats(3);
-    HitTarget client = shape(HitKind::Client)->target;
-    for (int i = 0; i < 60 && stage().selection() != client; ++i) QTest::keyClick(&stage(), Qt::Key_Tab);
-    QCOMPARE(stage().selection().kind, HitKind::Client);
-    QTest::keyClick(&stage(), Qt::Key_Return);
-    QVERIFY(shape(HitKind::ClientCard));
+    open();
+    stage().setFocus();
     const auto isStep = [&] { return stage().selection().kind == HitKind::WatchStep && stage().selection().sequence == 1; };
     for (int i = 0; i < 60 && !isStep(); ++i) QTest::keyClick(&stage(), Qt::Key_Tab);
     QVERIFY(isStep());
-    QTest::keyClick(&stage(), Qt::Key_Return);
-    rest();
     QCOMPARE(selectedRule(), RuleId::ClientKeepsDataWatch);
-    QVERIFY(isStep());   // the frame stays where it is
-    QTest::keyClick(&stage(), Qt::Key_Escape);
-    QVERIFY(stage().openedClients().empty());
 }
 
 void TestClientFlow::aStepBackTakesTheStepBack() {
@@ -130,7 +135,7 @@ void TestClientFlow::aStepBackTakesTheStepBack() {
     rest();
     QVERIFY(shape(HitKind::WatchStep, 1, "data /a")->target.event != kNoEvent);
     QCOMPARE(shape(HitKind::WatchStep, 2, "data /a")->target.event, kNoEvent);
-    QVERIFY(!shape(HitKind::ClientCallback));
+    QCOMPARE(shape(HitKind::ClientCallback)->name, QStringLiteral("SyncConnected"));
 }
 
 void TestClientFlow::menuDoesWhatItSays() {
@@ -212,19 +217,12 @@ void TestClientFlow::standsBesideByTheMenu() {
                 if (a->text().startsWith(text)) a->trigger();
         }
     };
-    choose(QStringLiteral("nowhere"));   // leaves the lesson, so the action strip takes its room before anything is measured
-    rest();
-    const QRectF atHome = shape(HitKind::Client)->bounds;
     choose(QStringLiteral("S3"));
     QTRY_COMPARE(m_window->feed().view()->clients[0].at, ServerId{3});
-    QTRY_VERIFY(shape(HitKind::Client)->bounds != atHome);
-    QCOMPARE(m_window->feed().view()->clients[0].server, ServerId{1});   // it is served as before
-    // Cut off with S3, it does not reach S1 any more.
-    m_window->client().execute(CutLink{ServerId{1}, ServerId{3}, false});
-    QTRY_VERIFY(shape(HitKind::Client)->shapes.front().dash.size() > 0);
+    QTRY_VERIFY(shape(HitKind::Client)->state.contains(QStringLiteral("is beside S3")));
+    QCOMPARE(m_window->feed().view()->clients[0].server, ServerId{1});  // it is served as before
     choose(QStringLiteral("nowhere"));
     QTRY_COMPARE(m_window->feed().view()->clients[0].at, ServerId{});
-    QTRY_COMPARE(shape(HitKind::Client)->bounds, atHome);
 }
 
 void TestClientFlow::losesItsNetworkByTheMenu() {
@@ -238,63 +236,95 @@ void TestClientFlow::losesItsNetworkByTheMenu() {
         }
         return false;
     };
-    const auto scissors = [&] {
+    const auto isCutOff = [&] {
         const auto& shapes = shape(HitKind::Client)->shapes;
-        return std::any_of(shapes.begin(), shapes.end(), [](const Shape& s) { return s.text == QStringLiteral("scissors"); });
+        return std::any_of(shapes.begin(), shapes.end(), [](const Shape& s) { return s.text == QStringLiteral("CUT OFF"); });
     };
-    QVERIFY(!scissors() && !choose(QStringLiteral("Heal its network")));
+    QVERIFY(!isCutOff() && !choose(QStringLiteral("Heal its network")));
     QVERIFY(choose(QStringLiteral("Cut its network")));
     QTRY_VERIFY(m_window->feed().view()->clients[0].cut);
-    QTRY_VERIFY(scissors());
-    QVERIFY(shape(HitKind::Client)->shapes.front().dash.size() > 0);
+    QTRY_VERIFY(isCutOff());
     QVERIFY(shape(HitKind::Client)->state.contains(QStringLiteral("its network is cut")));
     QVERIFY(!choose(QStringLiteral("Cut its network")) && choose(QStringLiteral("Heal its network")));
-    QTRY_VERIFY(!scissors());
+    QTRY_VERIFY(!isCutOff());
 }
 
-void TestClientFlow::aServerOfTheListLeadsToItsConnection() {
+void TestClientFlow::aClickOnAServerShowsItsTree() {
     beats(3);
-    open();
-    const auto host = [&]() -> const ShapeGroup* {
-        for (const ShapeGroup& g : stage().scene().still)
-            if (g.target.kind == HitKind::ClientHost && g.target.server == ServerId{1}) return &g;
-        return nullptr;
-    };
-    clickShape(host());
-    const Selection& s = m_window->lens().selection();
-    QCOMPARE(s.kind, Selection::Kind::Event);
-    QCOMPARE(m_window->feed().trace().at(s.event).kind, EventKind::ClientConnected);
+    const QRectF card = stage().scene().find({HitKind::Server, ServerId{2}})->bounds;
+    QTest::mouseClick(&stage(), Qt::LeftButton, {}, QPointF(card.left() + 10, card.center().y()).toPoint());
+    QTRY_COMPARE(stage().options().treeServer, ServerId{2});
+    QVERIFY(znode("/a"));
 }
 
-void TestClientFlow::aPileOpensAListOfItsClients() {
-    beats(2);
-    m_window->client().runStatement(std::get<Statement>(parseLine("C3-C40 connect S1", m_window->client().scenario())));
-    QTRY_VERIFY(m_window->feed().view()->clients.size() == 40);
-    QTRY_VERIFY(!m_window->feed().waits());
-    const auto pile = [&]() -> const ShapeGroup* {
-        for (const ShapeGroup& g : stage().scene().still)
-            if (g.target.kind == HitKind::ClientPile) return &g;
-        return nullptr;
-    };
-    QTRY_VERIFY(pile());
-    clickShape(pile());
-    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-    QVERIFY(menu);
-    QCOMPARE(menu->actions().size(), pile()->state.count(QLatin1Char(',')) + 1);
-    QAction* last = menu->actions().last();
-    QVERIFY(last->text().startsWith(QStringLiteral("C40")));
-    last->trigger();
-    menu->close();
+void TestClientFlow::aDoubleClickEditsAValue() {
+    beats(3);
+    const QPoint middle = znode("/b")->bounds.center().toPoint();
+    QTest::mouseClick(&stage(), Qt::LeftButton, {}, middle);
+    QTest::mouseDClick(&stage(), Qt::LeftButton, {}, middle);
+    auto* dialog = m_window->findChild<CallDialog*>();
+    QVERIFY(dialog);
+    const auto fields = dialog->findChildren<QLineEdit*>();
+    QCOMPARE(fields[0]->text(), QStringLiteral("/b"));
+    QCOMPARE(fields[1]->text(), QStringLiteral("1"));
+    fields[1]->setText(QStringLiteral("by hand"));
+    dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok)->click();
     rest();
-    QCOMPARE(stage().openedClients(), std::vector<ClientId>{ClientId{40}});
-    QVERIFY(m_window->lens().selection() == Selection::ofClient({40}));
+    give("run 1s");
+    QTRY_COMPARE(m_window->feed().view()->servers[2].tree.find("/b")->data, std::string("by hand"));
 }
 
-void TestClientFlow::anotherDocumentClosesTheCards() {
+void TestClientFlow::theMenuOfAZnodeActsOnIt() {
+    beats(3);
+    const std::unique_ptr<QMenu> menu(stage().menuFor(znode("/b")->target));
+    QMap<QString, QAction*> entries;
+    for (QAction* action : menu->actions()) entries[action->text()] = action;
+    for (const char* text : {"Write to /b…", "Create a child of /b…", "Watch /b", "Delete /b"})
+        QVERIFY2(entries.contains(QString::fromUtf8(text)), text);
+    entries[QStringLiteral("Delete /b")]->trigger();
+    rest();
+    give("run 1s");
+    QTRY_VERIFY(!m_window->feed().view()->servers[2].tree.find("/b"));
+}
+
+void TestClientFlow::aLargeTreeUnfoldsPansAndZooms() {
+    beats(3);
+    for (int i = 10; i < 70; ++i) give("C2 create /b/n" + std::to_string(i));
+    give("run 1s");
+    const auto drawn = [this] {
+        return std::ranges::count(stage().scene().still, HitKind::Value, [](const ShapeGroup& g) { return g.target.kind; });
+    };
+    const auto treeCorner = [this] {
+        return std::ranges::find(stage().scene().still, QString(kTreeWindowKey), &ShapeGroup::key)->bounds.topLeft().toPoint() + QPoint(5, 5);
+    };
+    const auto drag = [&](QPoint by) {
+        const QPoint from = treeCorner();
+        QTest::mousePress(&stage(), Qt::LeftButton, {}, from);
+        QMouseEvent move(QEvent::MouseMove, from + by, stage().mapToGlobal(from + by), Qt::NoButton, Qt::LeftButton, {});
+        QApplication::sendEvent(&stage(), &move);
+        QTest::mouseRelease(&stage(), Qt::LeftButton, {}, from + by);
+    };
+    QVERIFY(!znode("/b/n68"));
+    clickShape(stage().scene().find({.kind = HitKind::Toggle, .path = "tree all /b"}));
+    drag({0, -5000});
+    QVERIFY(znode("/b/n68") && !znode("/b/n10"));
+    drag({0, 5000});
+    QVERIFY(znode("/b/n10") && !znode("/b/n68"));
+
+    const auto before = drawn();
+    QWheelEvent wheel(treeCorner(), stage().mapToGlobal(treeCorner()), {}, {0, -240}, {}, {}, Qt::NoScrollPhase, false);
+    QApplication::sendEvent(&stage(), &wheel);
+    QVERIFY(drawn() > before);
+    QTest::mouseClick(&stage(), Qt::LeftButton, {}, treeCorner());
+    QTest::mouseDClick(&stage(), Qt::LeftButton, {}, treeCorner());
+    QCOMPARE(stage().options().treeZoom, 0);
+}
+
+void TestClientFlow::anotherDocumentForgetsTheOpenedClient() {
     beats(3);
     open();
     QVERIFY(m_window->documents().openReadyLesson());
-    QVERIFY(stage().openedClients().empty());
+    QVERIFY(stage().options().opened.empty());
 }
 
 QTEST_MAIN(TestClientFlow)

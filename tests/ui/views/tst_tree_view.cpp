@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Tree view: it can be read, and its znodes, watches and sessions are the engine's.
+#include "tests/ui/views/view_fixture.h"
+
+using namespace zab;
+
+class TestTreeView : public ViewFixture {
+    Q_OBJECT
+
+    static tests::Moment after(const std::string& steps) {
+        return tests::momentAfter(
+            "servers 3\nseed 23\nstart all\nrun until leader S3\nrun until quiet\n"
+            "C1 connect S1 timeout 6s\nC2 connect S2\nrun until quiet\n" +
+            steps);
+    }
+    static StageScene treeOf(const tests::Moment& moment) { return sceneOf(ViewKind::Tree, moment); }
+    static const ShapeGroup* znode(const StageScene& scene, const std::string& path) {
+        return scene.find({.kind = HitKind::Value, .server = ServerId{1}, .path = path});
+    }
+    static QString textOfKey(const StageScene& scene, const char* key) {
+        const auto found = std::ranges::find(scene.still, QString::fromLatin1(key), &ShapeGroup::key);
+        return found == scene.still.end() ? QString() : textOf(*found);
+    }
+    static tests::Moment withChildren(int count) {
+        tests::Moment moment = after("C1 create /big\nrun until quiet\n");
+        TreeChanges changes;
+        DataTree& tree = moment.cluster.servers[0].tree;
+        for (int i = 0; i < count; ++i) tree.create("/big/n" + std::to_string(i), {}, -1, changes);
+        return moment;
+    }
+    static tests::Moment lockOf(int clients) {
+        std::string steps;
+        for (int i = 1; i <= clients; ++i)
+            steps += (i > 2 ? "C" + std::to_string(i) + " connect S3\n" : "") + "C" + std::to_string(i) +
+                     " lock /lock\nrun until quiet\n";
+        return after(steps);
+    }
+
+    const tests::Moments m_moments = tests::randomMoments();
+    const std::string m_watched = "C1 create /a \"1\"\nrun until quiet\nC2 get /a watch\nrun until quiet\n";
+
+private slots:
+    void everyPictureCanBeRead() { expectLegible(ViewKind::Tree, m_moments); }
+
+    void itsLessonsCanBeRead() {
+        tests::Moments moments;
+        for (const char* folder : {"lessons", "questions", "scenarios"})
+            for (const QFileInfo& info : QDir(ZAB_SOURCE_DIR "/resources/" + QString(folder)).entryInfoList({"*.lab"}))
+                if (QFile file(info.filePath());
+                    file.open(QIODevice::ReadOnly) && file.readAll().contains("\nview tree"))
+                    tests::addTextsOfFile(moments, info.filePath());
+        std::erase_if(moments, [](const tests::Moment& moment) { return moment.ownView != ViewKind::Tree; });
+        QVERIFY(moments.size() > 30);
+        expectLegible(ViewKind::Tree, moments);
+    }
+
+    void crowdedTreesCanBeReadAtEveryZoom() {
+        const tests::Moment deep = after(
+            "C1 create /a\nC1 create /a/b\nC1 create /a/b/c\nC1 create /a/b/c/d\nC1 create /a/b/c/d/a-very-long-name-for-a-znode "
+            "\"and a value that is much longer than its card\" ephemeral\nrun until quiet\nC2 children /a watch\nC2 children / watch\n"
+            "run until quiet\nC1 create /a/x\nrun until rule WatchTriggered\n");
+        tests::Moments moments;
+        for (tests::Moment moment : {deep, lockOf(14), withChildren(300)})
+            for (int zoom = -1; zoom <= 2; ++zoom) {
+                moment.name = QStringLiteral("crowded%1").arg(moments.size());
+                moment.options.treeZoom = zoom;
+                moments.push_back(moment);
+                moments.push_back(moment);
+                moments.back().options.toggled = {"tree all /big", "tree all /lock", "tree open /a/b/c/d"};
+                moments.back().options.treePan = QPointF(45, 77);
+            }
+        expectLegible(ViewKind::Tree, moments);
+    }
+
+    void eachZnodeIsDrawnAsItsServerHasIt() {
+        int values = 0, dissents = 0;
+        for (const tests::Moment& moment : m_moments) {
+            const StageScene scene = treeOf(moment);
+            for (const ShapeGroup* thing : thingsOf(scene, HitKind::Value)) {
+                const ServerView& shown = moment.cluster.servers.at(thing->target.server.value - 1);
+                const Znode* node = shown.tree.find(thing->target.path);
+                QVERIFY2(shown.life == ServerLife::Up || shown.life == ServerLife::Frozen, whereIs(moment));
+                QVERIFY2(thing->state.contains(u"does not exist") == !node, whereIs(moment));
+                if (node && !node->data.empty() && node->data.size() < 10) {
+                    QVERIFY2(textOf(*thing).contains('"' + QString::fromStdString(node->data) + '"'), whereIs(moment));
+                    ++values;
+                }
+                for (const ServerView& other : moment.cluster.servers) {
+                    const Znode* theirs = other.tree.find(thing->target.path);
+                    const bool differs = node && theirs ? node->mzxid != theirs->mzxid : node != theirs;
+                    if (other.life != ServerLife::Up || !differs) continue;
+                    QVERIFY2(thing->state.contains(QStringLiteral("S%1: ").arg(other.id.value)), whereIs(moment));
+                    ++dissents;
+                }
+            }
+        }
+        QVERIFY(qEnvironmentVariableIsSet("ZAB_SEED") || qEnvironmentVariableIsSet("ZAB_LAB") ||
+                (values > 0 && dissents > 0));
+    }
+
+    void aWatchSitsFiresTravelsAndVanishes() {
+        QCOMPARE(textOfKey(treeOf(after(m_watched)), "watches 0 0/a"), QStringLiteral("C2 on S2"));
+        const std::string fired = m_watched + "C2 callback 5s\nC1 set /a \"2\"\nrun until rule WatchTriggered\n";
+        const StageScene flying = treeOf(after(fired)), called = treeOf(after(fired + "run 1s\n"));
+        QCOMPARE(textOfKey(flying, "watches 0 0/a"), QString());
+        const ShapeGroup* notification = thingsOf(flying, HitKind::Packet).at(0);
+        QCOMPARE(textOf(*notification), QStringLiteral("NodeDataChanged /a"));
+        QVERIFY(thingsOf(called, HitKind::Packet).empty());
+        QCOMPARE(thingsOf(called, HitKind::ClientCallback).at(0)->key, notification->key);
+    }
+
+    void aSessionExpiresWhenItsCountdownEnds() {
+        const std::string crashed = "C1 create /here ephemeral\nrun until quiet\nC1 crash\nrun 3s\n";
+        const StageScene scene = treeOf(after(crashed));
+        QVERIFY(textOf(*znode(scene, "/here")).contains(QStringLiteral("ephemeral · C1")));
+        const auto countdown = QRegularExpression("expires in ([\\d.]+) s").match(textOf(scene));
+        QVERIFY(countdown.hasMatch());
+        const auto existsAfter = [&](double seconds) {
+            const tests::Moment later = after(crashed + "run " + std::to_string(qRound(seconds * 1000)) + "ms\n");
+            return later.cluster.servers[0].tree.find("/here") != nullptr;
+        };
+        QVERIFY(existsAfter(countdown.captured(1).toDouble() - 0.1));
+        QVERIFY(!existsAfter(countdown.captured(1).toDouble() + 0.1));
+    }
+
+    void noCountdownAnswersAnOpenQuestion() {
+        tests::Moments moments;
+        tests::addTextsOfFile(
+            moments,
+            QDir(ZAB_SOURCE_DIR "/resources/questions").entryInfoList({"*asked-timeout.lab"}).at(0).filePath());
+        std::erase_if(moments,
+                      [](const tests::Moment& m) { return m.trace.at(m.trace.size() - 1).kind != EventKind::Ask; });
+        QCOMPARE(moments.size(), std::size_t(2));
+        for (const tests::Moment& moment : moments)
+            QVERIFY2(!textOf(treeOf(moment)).contains(u"timeout"), whereIs(moment));
+    }
+
+    void lockZnodesShowNumberAndOwnerInOrder() {
+        const StageScene scene = treeOf(lockOf(6));
+        std::vector<const ShapeGroup*> znodes = thingsOf(scene, HitKind::Value);
+        std::erase_if(znodes, [](const ShapeGroup* thing) { return !thing->target.path.starts_with("/lock/"); });
+        std::ranges::sort(znodes, {}, [](const ShapeGroup* thing) { return thing->bounds.top(); });
+        QCOMPARE(znodes.size(), std::size_t(6));
+        for (std::size_t i = 0; i < znodes.size(); ++i)
+            QCOMPARE(textOf(*znodes[i]), QStringLiteral("lock #%1 C%2").arg(i).arg(i + 1));
+        QVERIFY(!textOf(scene).contains(u"_c_"));
+    }
+
+    void aServerThatIsDownGivesWayToARunningOne() {
+        const QString text = textOf(treeOf(after(m_watched + "crash S1\n")));
+        QVERIFY(text.contains(u"Znodes on S3") && text.contains(u"S1 is down"));
+    }
+
+    void aFoldedZnodeOpensAgain() {
+        tests::Moment moment = after("C1 create /a\nC1 create /a/b\nrun until quiet\n");
+        moment.options.toggled = {thingsOf(treeOf(moment), HitKind::Toggle).at(0)->target.path};
+        const StageScene folded = treeOf(moment);
+        QVERIFY(znode(folded, "/a") && !znode(folded, "/a/b"));
+        QCOMPARE(thingsOf(folded, HitKind::Toggle).at(0)->target.path, *moment.options.toggled.begin());
+    }
+
+    void aHugeTreeCountsWhatItHidesAndOpensAtTheSelection() {
+        tests::Moment moment = withChildren(100000);
+        moment.options.selected = {.kind = HitKind::Value, .server = ServerId{1}, .path = "/big/n77777"};
+        const StageScene scene = treeOf(moment);
+        QVERIFY(znode(scene, "/big/n77777"));
+        const auto children = std::ssize(thingsOf(scene, HitKind::Value)) - 2;
+        QCOMPARE(textOfKey(scene, "rest 0 0/big"), QStringLiteral("%1 more").arg(100000 - children));
+        const auto cost = [](const tests::Moment& of) {
+            qint64 least = std::numeric_limits<qint64>::max();
+            for (int i = 0; i < 10; ++i) {
+                QElapsedTimer timer;
+                timer.start();
+                treeOf(of);
+                least = std::min(least, timer.nsecsElapsed());
+            }
+            return least;
+        };
+        QVERIFY(cost(moment) < 5 * cost(withChildren(1000)));
+    }
+};
+
+QTEST_MAIN(TestTreeView)
+#include "tst_tree_view.moc"

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/tree/client_threads.h"
+
+#include "engine/wire/codes.h"
+#include "ui/scene/stage_words.h"
+#include "ui/views/tree/tree_facts.h"
+
+namespace zab {
+namespace {
+
+constexpr double kThreadHeight = 3.7, kMainThreadHeight = 1.9, kThreadGap = 0.35, kWatchRowHeight = 1.65;
+constexpr std::size_t kMostWatchRows = 3;
+
+/// A call or an event in the queue of a thread.
+struct ThreadCell {
+    QString key;
+    HitTarget target;
+    QString what, subject, state;
+    Tone tone;
+    Edge edge = Edge::Thin;
+};
+
+const ClientStory* storyOfClient(const ViewInput& in, ClientId client) {
+    const auto found = in.options.stories.find(client.value);
+    return found == in.options.stories.end() ? nullptr : &found->second;
+}
+
+EventId lastCallbackOf(const ViewInput& in, ClientId client) {
+    if (const ClientStory* story = storyOfClient(in, client); story && in.trace.has(story->callback))
+        return story->callback;
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id)
+        if (const Event& e = in.trace.at(id); e.kind == EventKind::CallbackStarted && e.actor == ActorId(client))
+            return id;
+    return kNoEvent;
+}
+
+/// The running callback, or else the last one, and then those that wait.
+std::vector<ClientEventView> eventsOfThread(const ViewInput& in, const ClientView& client) {
+    std::vector<ClientEventView> events;
+    if (client.calling) {
+        events.push_back(client.callback);
+    } else if (const EventId last = client.waiting.empty() ? lastCallbackOf(in, client.id) : kNoEvent;
+               last != kNoEvent) {
+        const Event& e = in.trace.at(last);
+        const std::string text(in.trace.text(e.text));  // the watcher's name may follow the path
+        events.push_back(
+            {std::string(watchEventName(static_cast<WatchEventType>(e.args[1]))), text.substr(0, text.find(" \""))});
+    }
+    events.insert(events.end(), client.waiting.begin(), client.waiting.end());
+    return events;
+}
+
+/// Equal events are told apart by how many of them are ahead.
+QString keyOfEvent(ClientId client, const ClientEventView& event, std::span<const ClientEventView> ahead) {
+    const auto equal = std::ranges::count_if(
+        ahead, [&event](const ClientEventView& e) { return e.type == event.type && e.subject == event.subject; });
+    return keyOf("event", client.value, equal) + QString::fromStdString(event.type + event.subject);
+}
+
+/// Draws the frame and the first line, and returns the room of the queue.
+QRectF drawThreadFrame(Canvas& canvas, const HitTarget& target, const QRectF& box, const QString& name,
+                       const QString& state, const QString& shortState) {
+    canvas.begin(keyOf("thread", target.client.value, static_cast<std::int64_t>(target.sequence)), target, box);
+    canvas.describe(ViewText::tr("%1 of %2").arg(name, clientWord(target.client)), state);
+    canvas.box(box, {canvas.color(Ink::Surface), canvas.color(Ink::Line), canvas.color(Ink::Text)}, Edge::Thin, 0.4);
+    const QRectF line = lineOf(box, 0.2, 1.35, 0.6);
+    const double used = canvas.text(line, {name}, {TextSize::Body, FontRole::Strong});
+    canvas.text(line.adjusted(used + 0.6, 0.1, 0, 0), {state, shortState, {}}, softType(canvas));
+    return {line.left(), line.bottom() + 0.1, line.width(), box.bottom() - line.bottom() - 0.45};
+}
+
+/// The oldest on the left. `count` includes those that are not in `cells`.
+void drawThreadQueue(Canvas& canvas, const QRectF& queue, const std::vector<ThreadCell>& cells, std::int64_t count) {
+    constexpr double kRestWidth = 4.6, kGap = 0.3;
+    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    QRectF room = queue;
+    for (const ThreadCell& cell : cells) {
+        const QString text = (cell.what + QLatin1Char(' ') + cell.subject).trimmed();
+        const double most = room.width() - (count > 1 ? kRestWidth : 0), wanted = canvas.widthOf(text, type) + 1.2;
+        if (wanted > most && room != queue) break;
+        const QRectF pill(room.topLeft(), QSizeF(std::min(wanted, most), room.height()));
+        canvas.begin(cell.key, cell.target, pill);
+        canvas.describe(text, cell.state);
+        canvas.box(pill, cell.tone, cell.edge, pill.height() / 2);
+        canvas.userText(pill.adjusted(0.4, 0, -0.4, 0), text, type);
+        room.setLeft(pill.right() + kGap);
+        --count;
+    }
+    canvas.begin({});
+    if (count > 0) {
+        canvas.text(room, {ViewText::tr("%1 more").arg(count), QStringLiteral("+%1").arg(count)}, softType(canvas));
+        return;
+    }
+    const double slot = (queue.width() + kGap) / std::floor(queue.width() / 5);
+    for (double x = queue.right() + kGap - slot; x > room.left() - 0.01; x -= slot)
+        canvas.box({x, queue.top(), slot - kGap, queue.height()}, {canvas.color(Ink::Raised), {}, {}}, Edge::Thin,
+                   queue.height() / 2);
+}
+
+void drawMainThread(Canvas& canvas, const ClientView& client, const QRectF& box) {
+    const AnswerView& answer = client.answer.op == OpCode::None ? client.newest : client.answer;
+    const QString call =
+        (QString::fromStdString(std::string(opName(answer.op))) + ' ' + shortPathWord(answer.path)).trimmed();
+    QString result = QString::fromStdString(std::string(errorName(answer.error)));
+    if (answer.error == ErrorCode::Ok && !answer.value.empty()) result = quotedData(answer.value, 16);
+    const QString reply =
+        answer.op == OpCode::None ? ViewText::tr("no reply yet") : call + QStringLiteral(" → ") + result;
+    canvas.begin(keyOf("answer", client.id.value), {.kind = HitKind::Answer, .client = client.id}, box);
+    canvas.describe(ViewText::tr("The last reply to %1").arg(clientWord(client.id)), reply);
+    canvas.box(box, {canvas.color(Ink::Surface), canvas.color(Ink::Line), canvas.color(Ink::Text)}, Edge::Thin, 0.4);
+    QRectF line = box.adjusted(0.6, 0, -0.6, 0);
+    const Type strong{TextSize::Body, FontRole::Strong};
+    if (box.width() >= 26) line.setLeft(line.left() + 0.6 + canvas.text(line, {ViewText::tr("Application")}, strong));
+    if (answer.op != OpCode::None)
+        line.setLeft(line.left() + 0.4 +
+                     canvas.text(line.adjusted(0, 0.1, -canvas.widthOf(reply) - 0.4, 0),
+                                 {ViewText::tr("last reply:"), {}}, softType(canvas)));
+    canvas.userText(line, reply, answer.op == OpCode::None ? softType(canvas) : Type());
+}
+
+QString sendThreadState(const ClientView& client) {
+    if (client.frozen) return ViewText::tr("frozen; packets in its socket: %1").arg(client.socketSize);
+    if (!client.alive || client.expired) return ViewText::tr("has exited");
+    if (client.nextServer) return ViewText::tr("sleeps, then tries %1").arg(serverWord(client.nextServer));
+    if (!client.connected) return ViewText::tr("connects to %1").arg(serverWord(client.server));
+    return ViewText::tr("talks to %1: calls, replies, pings").arg(serverWord(client.server));
+}
+
+void drawSendThread(Canvas& canvas, const ClientView& client, const QRectF& box) {
+    const HitTarget thread{.kind = HitKind::ClientThread, .sequence = 1, .client = client.id};
+    const QString brief =
+        client.connected && !client.frozen ? ViewText::tr("talks to %1").arg(serverWord(client.server)) : QString();
+    const QRectF queue =
+        drawThreadFrame(canvas, thread, box, QStringLiteral("SendThread"), sendThreadState(client), brief);
+    std::vector<ThreadCell> cells;
+    for (const bool isSent : {true, false})
+        for (const ClientCallView& call : isSent ? client.pending : client.outgoing)
+            cells.push_back(
+                {keyOf("call", client.id.value, call.xid > 0 ? call.xid : -std::ssize(cells)),
+                 {.kind = HitKind::ClientCall, .sequence = static_cast<std::uint32_t>(call.xid), .client = client.id},
+                 QString::fromStdString(call.op),
+                 shortPathWord(call.path),
+                 isSent ? ViewText::tr("sent, and waits for its reply") : ViewText::tr("not sent yet"),
+                 toneOf(canvas, MessageType::ClientRequest),
+                 isSent ? Edge::Thin : Edge::Dashed});
+    drawThreadQueue(canvas, queue, cells, client.pendingSize + client.outgoingSize);
+}
+
+QString eventThreadState(const ViewInput& in, const ClientView& client, bool hasCalled) {
+    if (!client.calling) return hasCalled ? ViewText::tr("idle; its last callback:") : ViewText::tr("idle");
+    const auto watcher = static_cast<std::size_t>(client.callbackWatcher);
+    const std::vector<std::string>& watchers = client.callback.watchers;
+    QString state = watcher < watchers.size() && !watchers[watcher].empty()
+                        ? ViewText::tr("busy with watcher %1").arg(quotedData(watchers[watcher], 10))
+                        : ViewText::tr("busy with a callback");
+    const SimTime left = std::max(SimTime(), client.callbackUntil - in.cluster.now);
+    state += QStringLiteral(" · ") + ViewText::tr("%1 left").arg(countdownWord(left));
+    if (client.waitingSize > 0) state += QStringLiteral(" · ") + ViewText::tr("%1 waiting").arg(client.waitingSize);
+    return state;
+}
+
+void drawEventThread(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& box) {
+    const std::vector<ClientEventView> events = eventsOfThread(in, client);
+    const std::size_t called = events.size() - client.waiting.size();
+    const HitTarget thread{.kind = HitKind::ClientThread, .sequence = 2, .client = client.id};
+    const QRectF queue =
+        drawThreadFrame(canvas, thread, box, QStringLiteral("EventThread"), eventThreadState(in, client, called > 0),
+                        client.calling ? ViewText::tr("busy") : ViewText::tr("idle"));
+    std::vector<ThreadCell> cells;
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        const ClientEventView& event = events[i];
+        ThreadCell cell{keyOfEvent(client.id, event, std::span(events).first(i)),
+                        {.kind = HitKind::ClientEvent, .sequence = i + 1 - called, .client = client.id},
+                        event.type == "None" ? QString() : QString::fromStdString(event.type),
+                        shortPathWord(event.subject),
+                        ViewText::tr("waits for the EventThread"),
+                        canvas.tinted(Ink::Looking),
+                        Edge::Dashed};
+        if (i < called) {
+            cell.target.kind = HitKind::ClientCallback;
+            if (event.xid == 0) cell.target.event = lastCallbackOf(in, client.id);
+            cell.state =
+                client.calling ? ViewText::tr("its callback is running") : ViewText::tr("its callback has ended");
+            cell.tone = client.calling ? canvas.solid(Ink::Looking, Ink::OnLooking) : canvas.plain();
+            cell.edge = Edge::Thin;
+        }
+        cells.push_back(std::move(cell));
+    }
+    drawThreadQueue(canvas, queue, cells, client.waitingSize + static_cast<std::int64_t>(called));
+}
+
+// --- Watches ---------------------------------------------------------------------------------------------------------
+
+/// The newest registration of each watch that the client still has or that has fired, by path. Only the story of an
+/// opened client has the events of the steps.
+std::vector<WatchRegistration> watchRowsOf(const ViewInput& in, const ClientView& client) {
+    std::vector<WatchRegistration> rows;
+    const auto add = [&rows](const WatchRegistration& watch) {
+        const auto isSame = [&watch](const WatchRegistration& row) {
+            return row.path == watch.path && (row.kind == watch.kind || watch.called != kNoEvent);
+        };
+        if (rows.size() < kMostWatchRows && std::ranges::none_of(rows, isSame)) rows.push_back(watch);
+    };
+    if (const ClientStory* story = storyOfClient(in, client.id))
+        for (const WatchRegistration& watch : story->registrations)
+            if (watch.triggered != kNoEvent ||
+                std::ranges::count(client.watches, watch.path, &ClientWatchView::path) > 0)
+                add(watch);
+    if (rows.empty())
+        for (const ClientWatchView& watch : client.watches)
+            add({static_cast<WatchRegistration::Kind>(watch.kind), watch.path});
+    std::ranges::stable_sort(rows, {}, &WatchRegistration::path);
+    return rows;
+}
+
+void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watch, bool hasSteps, const QRectF& line) {
+    constexpr std::array kKinds{"data", "exist", "child", "persistent", "recursive"};
+    const std::array steps{ViewText::tr("1 registered"), ViewText::tr("2 triggered"), ViewText::tr("3 called")};
+    const std::string kind = kKinds.at(static_cast<std::size_t>(watch.kind)), name = kind + ' ' + watch.path;
+    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
+    QRectF rest = line;
+    for (int step = WatchRegistration::kSteps; step > 0 && hasSteps; --step) {
+        const QString& word = steps.at(static_cast<std::size_t>(step - 1));
+        const bool isDone = watch.step(step) != kNoEvent;
+        QRectF chip = rest;
+        chip.setLeft(rest.right() - canvas.widthOf(word, type) - 1);
+        canvas.begin(keyOf("watch step", name, step),
+                     {.kind = HitKind::WatchStep,
+                      .sequence = static_cast<std::uint64_t>(step),
+                      .client = client,
+                      .event = watch.step(step),
+                      .path = name},
+                     chip);
+        canvas.describe(ViewText::tr("Watch on %1: %2").arg(shortPathWord(watch.path), word),
+                        isDone ? ViewText::tr("done") : ViewText::tr("not yet"));
+        const Tone open{canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), canvas.color(Ink::TextSoft)};
+        canvas.box(chip, isDone ? canvas.solid(Ink::OnClient, Ink::Surface) : open, isDone ? Edge::Thin : Edge::Dashed,
+                   0.3);
+        canvas.text(chip, {word}, type);
+        rest.setRight(chip.left() - 0.3);
+    }
+    canvas.begin(keyOf("client watch", name));
+    canvas.icon({rest.left() + 0.7, rest.center().y()}, 1.1, "observer", canvas.color(Ink::OnClient));
+    rest.setLeft(rest.left() + 1.6);
+    const double used = canvas.userText(rest, shortPathWord(watch.path), {TextSize::Small, FontRole::MonoStrong});
+    canvas.text(rest.adjusted(used + 0.5, 0, 0, 0), {ViewText::tr("%1 watch").arg(QString::fromStdString(kind)), {}},
+                {TextSize::Small});
+}
+
+}  // namespace
+
+double threadsHeightOf(const ViewInput& in, const ClientView& client) {
+    return kMainThreadHeight + 2 * (kThreadGap + kThreadHeight) + 0.1 +
+           static_cast<double>(watchRowsOf(in, client).size()) * kWatchRowHeight;
+}
+
+void drawClientThreads(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& room) {
+    const bool hasMain = room.height() >= kLeastThreadsHeight + kMainThreadHeight + kThreadGap;
+    double top = hasMain ? kMainThreadHeight + kThreadGap : 0;
+    const double height = std::min(kThreadHeight, (room.height() - top - kThreadGap) / 2);
+    if (hasMain) drawMainThread(canvas, client, lineOf(room, 0, kMainThreadHeight));
+    drawSendThread(canvas, client, lineOf(room, top, height));
+    drawEventThread(canvas, in, client, lineOf(room, top + height + kThreadGap, height));
+    top += 2 * height + kThreadGap;
+    for (const WatchRegistration& watch : watchRowsOf(in, client)) {
+        if (top + kWatchRowHeight > room.height() + 0.01) break;
+        drawWatchRow(canvas, client.id, watch, watch.registered != kNoEvent && room.width() >= 24,
+                     lineOf(room, top + 0.3, kWatchRowHeight - 0.3));
+        top += kWatchRowHeight;
+    }
+}
+
+QString keyOfNotification(const ViewInput& in, const ClientView& client, const PacketView& packet) {
+    return keyOfEvent(client.id, {packet.watchEvent, packet.watchPath}, eventsOfThread(in, client));
+}
+
+}  // namespace zab

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The inside of a client: its main thread, SendThread and EventThread with their queues, and its watches.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+
+namespace zab {
+
+/// With no room for both threads, a client is not opened.
+inline constexpr double kLeastThreadsHeight = 7;
+
+/// What drawClientThreads() takes if it has room for everything.
+double threadsHeightOf(const ViewInput& in, const ClientView& client);
+void drawClientThreads(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& room);
+
+/// A notification has this key in flight, in the queue and in its callback, so it is seen to move through them.
+QString keyOfNotification(const ViewInput& in, const ClientView& client, const PacketView& packet);
+
+}  // namespace zab

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/tree/outline.h"
+
+#include "ui/views/tree/tree_facts.h"
+
+namespace zab {
+namespace {
+
+/// The tree keeps children in the order of their hashes. Of more than this many, the view sorts and lists a sample.
+constexpr std::size_t kMostListedChildren = 256;
+constexpr std::string_view kSystemZnode = "/zookeeper";
+
+bool isBelowZnode(std::string_view path, std::string_view ancestor) {
+    return path.size() > ancestor.size() && path.starts_with(ancestor) &&
+           (ancestor.size() == 1 || path[ancestor.size()] == '/');
+}
+
+/// Sequential znodes come last, in the order in which a lock serves them.
+void sortSiblings(std::vector<std::string>& paths) {
+    std::vector<std::pair<std::int64_t, std::string>> keyed;
+    keyed.reserve(paths.size());
+    for (std::string& path : paths) {
+        const std::int64_t number = sequenceOf(baseName(path)).value_or(-1);
+        keyed.emplace_back(number, std::move(path));
+    }
+    std::ranges::sort(keyed);
+    paths.clear();
+    for (auto& [number, path] : keyed)
+        if (paths.empty() || paths.back() != path) paths.push_back(std::move(path));
+}
+
+class OutlineBuilder {
+public:
+    OutlineBuilder(const DataTree& tree, const std::vector<std::string>& active, const std::set<std::string>& toggled,
+                   QSize room)
+        : m_tree(tree), m_active(active), m_toggled(toggled), m_columns(room.width()), m_freeRows(room.height() - 1) {}
+
+    Outline build() {
+        m_outline.items.push_back({"/", m_tree.find("/")});
+        for (std::size_t i = 0; i < m_outline.items.size(); ++i)
+            if (!m_outline.items[i].isRest) expand(i);
+        numberRows();
+        return std::move(m_outline);
+    }
+
+private:
+    /// The children of `parent` that lead to an active path.
+    std::vector<std::string> activeChildren(const std::string& parent) const {
+        std::vector<std::string> children;
+        for (const std::string& path : m_active)
+            if (isBelowZnode(path, parent)) children.push_back(path.substr(0, path.find('/', parent.size() + 1)));
+        return children;
+    }
+
+    /// Sets the item's toggle, too.
+    bool opens(OutlineItem& item, bool isWanted) const {
+        if (item.depth == 0) return true;
+        const std::string open = "tree open " + item.path, fold = "tree fold " + item.path;
+        const bool isOpen = m_toggled.contains(open) || (isWanted && !m_toggled.contains(fold));
+        item.toggle = m_toggled.contains(open) || (!isOpen && !m_toggled.contains(fold)) ? open : fold;
+        return isOpen;
+    }
+
+    void expand(std::size_t index) {
+        OutlineItem& item = m_outline.items[index];
+        const std::string path = item.path, all = "tree all " + path;
+        const int count = (item.znode ? item.znode->numChildren : 0) - (index == 0 ? 1 : 0);
+        std::vector<std::string> shown = activeChildren(path);
+        if (count <= 0 && shown.empty()) return;
+        const bool fits = item.depth < m_columns && std::min(count - 1, 3) <= m_freeRows;
+        if (!opens(item, fits || !shown.empty())) {
+            item.hidden = count;
+            return;
+        }
+        std::vector<std::string> listed = m_tree.childPaths(path, kMostListedChildren);
+        std::erase(listed, kSystemZnode);
+        sortSiblings(listed);
+        // A sequential create names only the beginning of its znode, which is not a missing znode.
+        std::erase_if(shown, [&](const std::string& child) {
+            return !m_tree.find(child) && std::ranges::any_of(listed, [&child](const std::string& sibling) {
+                return sibling.size() == child.size() + 10 && sibling.starts_with(child) && sequenceOf(sibling);
+            });
+        });
+        const bool isLong = count - 1 > std::max(m_freeRows, 2), showsAll = m_toggled.contains(all);
+        if (isLong && !showsAll) listed.resize(std::min<std::size_t>(listed.size(), std::max(2, m_freeRows / 2)));
+        std::ranges::move(listed, std::back_inserter(shown));
+        sortSiblings(shown);
+        int hidden = count;
+        for (std::string& child : shown) {
+            const Znode* znode = m_tree.find(child);
+            hidden -= znode && child != kSystemZnode ? 1 : 0;
+            addChild(index, {std::move(child), znode});
+        }
+        if (hidden > 0 || (isLong && showsAll))
+            addChild(index, {.path = path, .isRest = true, .hidden = hidden, .toggle = all});
+    }
+
+    void addChild(std::size_t parent, OutlineItem child) {
+        OutlineItem& above = m_outline.items[parent];
+        m_freeRows -= above.children.empty() ? 0 : 1;
+        child.parent = parent;
+        child.depth = above.depth + 1;
+        m_outline.depth = std::max(m_outline.depth, child.depth);
+        above.children.push_back(m_outline.items.size());
+        m_outline.items.push_back(std::move(child));
+    }
+
+    void numberRows() {
+        std::vector<OutlineItem>& items = m_outline.items;
+        for (auto item = items.rbegin(); item != items.rend(); ++item) {
+            item->rows = item->children.empty() ? 1 : 0;
+            for (const std::size_t child : item->children) item->rows += items[child].rows;
+        }
+        for (const OutlineItem& item : items) {
+            int row = item.firstRow;
+            for (const std::size_t child : item.children) {
+                items[child].firstRow = row;
+                row += items[child].rows;
+            }
+        }
+    }
+
+    const DataTree& m_tree;
+    const std::vector<std::string>& m_active;
+    const std::set<std::string>& m_toggled;
+    int m_columns, m_freeRows;
+    Outline m_outline;
+};
+
+}  // namespace
+
+std::size_t Outline::nearest(std::string_view path) const {
+    std::size_t found = 0;
+    for (std::size_t i = 1; i < items.size(); ++i)
+        if (!items[i].isRest && (items[i].path == path || isBelowZnode(path, items[i].path))) found = i;
+    return found;
+}
+
+Outline outlineOf(const DataTree& tree, const std::vector<std::string>& active, const std::set<std::string>& toggled,
+                  QSize room) {
+    return OutlineBuilder(tree, active, toggled, room).build();
+}
+
+}  // namespace zab

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Which znodes are drawn, in which order, and which are folded away.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+
+namespace zab {
+
+/// A znode, or the row that stands for the children of `path` that are left out.
+struct OutlineItem {
+    std::string path;
+    const Znode* znode = nullptr;  ///< nullptr: the shown server does not have it
+    bool isRest = false;
+    int hidden = 0;  ///< children that are left out
+    std::size_t parent = 0;
+    int depth = 0;
+    std::vector<std::size_t> children = {};
+    std::string toggle = {};     ///< what a click adds to StageOptions::toggled or removes; empty: nothing to fold
+    int firstRow = 0, rows = 1;  ///< of it and all that is drawn below it
+};
+
+struct Outline {
+    std::vector<OutlineItem> items;  ///< the root first, and parents before their children
+    int depth = 0;
+
+    int rows() const { return items.front().rows; }
+    /// The znode, or else the nearest of its ancestors.
+    std::size_t nearest(std::string_view path) const;
+};
+
+/// Opens the tree at the `active` paths and where the user has opened it, and elsewhere as far as it fits in `room`,
+/// which counts columns and rows. ZooKeeper's own /zookeeper is left out unless something happens there.
+Outline outlineOf(const DataTree& tree, const std::vector<std::string>& active, const std::set<std::string>& toggled,
+                  QSize room);
+
+}  // namespace zab

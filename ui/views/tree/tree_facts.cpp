@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/tree/tree_facts.h"
+
+#include "engine/wire/codes.h"
+
+#include <QRegularExpression>
+
+#include <charconv>
+
+namespace zab {
+namespace {
+
+constexpr std::size_t kSequenceDigits = 10;
+
+bool isEventOfWatch(const Event& e) {
+    using enum EventKind;
+    if (e.kind == WatchSet || e.kind == WatchFired || e.kind == ClientWatchEvent) return true;
+    return (e.kind == CallbackStarted || e.kind == CallbackEnded) &&
+           static_cast<WatchEventType>(e.args[1]) != WatchEventType::None;
+}
+
+ClientId lastActiveClient(const ViewInput& in) {
+    ClientId caller;
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
+        const Event& e = in.trace.at(id);
+        // A watcher comes before a later writer, so that its card is open when the notification arrives.
+        if (isEventOfWatch(e)) return (e.actor.isClient() ? e.actor : e.peer).client();
+        if (!caller && e.kind == EventKind::ClientRequest && !isNoise(e)) caller = e.actor.client();
+    }
+    return caller;
+}
+
+/// Adds at most `most` new paths from one source, so that no source crowds out the others.
+class ActivePathList {
+public:
+    void allow(std::size_t most) { m_limit = m_paths.size() + most; }
+    bool isFull() const { return m_paths.size() >= m_limit; }
+    void add(const std::string& path) {
+        if (!isFull() && isValidPath(path) && std::ranges::count(m_paths, path) == 0) m_paths.push_back(path);
+    }
+    std::vector<std::string> take() { return std::move(m_paths); }
+
+private:
+    std::vector<std::string> m_paths;
+    std::size_t m_limit = 0;
+};
+
+}  // namespace
+
+const ServerView* treeServerOf(const ViewInput& in) {
+    for (const ServerId id : {in.options.treeServer, in.cluster.leader})
+        if (const ServerView* server = in.server(id); server && isRunning(*server)) return server;
+    const auto found = std::ranges::find_if(in.cluster.servers, isRunning);
+    return found == in.cluster.servers.end() ? nullptr : &*found;
+}
+
+// --- Znodes ----------------------------------------------------------------------------------------------------------
+
+std::string znodeInFocus(const ViewInput& in) {
+    if (!in.focus) return {};
+    const Event& e = *in.focus;
+    if (e.kind == EventKind::WatchSet || e.kind == EventKind::WatchFired) return std::string(in.trace.text(e.text));
+    const bool isWrite = e.kind == EventKind::Committed || e.kind == EventKind::TxnApplied;
+    const ServerView* server = isWrite ? in.server(e.actor.server()) : nullptr;
+    if (!server) return {};
+    const auto entry = std::ranges::find(server->log, Zxid{e.args[0]}, &LogCell::zxid);
+    return entry == server->log.end() ? std::string() : entry->path;
+}
+
+std::vector<std::string> activePaths(const ViewInput& in, const ServerView& shown, const ClientView* opened) {
+    ActivePathList list;
+    list.allow(4);
+    list.add(znodeInFocus(in));
+    if (in.options.selected.kind == HitKind::Value) list.add(in.options.selected.path);
+    for (const PacketView& packet : in.cluster.packets)
+        if (!packet.watchPath.empty()) list.add(packet.watchPath);
+    list.allow(4);
+    for (const std::string& path : in.options.paths) list.add(path);
+    list.allow(1);
+    for (auto entry = shown.log.rbegin(); entry != shown.log.rend(); ++entry)
+        if (entry->zxid <= shown.lastProcessed && shown.tree.find(entry->path)) {
+            list.add(entry->path);
+            break;
+        }
+    list.allow(3);
+    if (opened)
+        for (const ClientWatchView& watch : opened->watches) list.add(watch.path);
+    for (const ServerView& server : in.cluster.servers)
+        for (std::size_t i = 0; isRunning(server) && i < std::min<std::size_t>(server.watches.size(), 3); ++i)
+            list.add(server.watches[i].path);
+    list.allow(2);
+    for (const ServerView& server : in.cluster.servers) {
+        if (!isRunning(server) || server.tree.digest() == shown.tree.digest()) continue;
+        for (const LogCell& entry : server.log)
+            if (!list.isFull() && !shown.tree.find(entry.path) != !server.tree.find(entry.path)) list.add(entry.path);
+    }
+    return list.take();
+}
+
+std::optional<std::int64_t> sequenceOf(std::string_view name) {
+    if (name.size() < kSequenceDigits) return std::nullopt;
+    const std::string_view digits = name.substr(name.size() - kSequenceDigits);
+    std::int64_t number = 0;
+    const char* end = digits.data() + digits.size();
+    if (digits.front() == '-' || std::from_chars(digits.data(), end, number).ptr != end) return std::nullopt;
+    return number;
+}
+
+QString znodeLabel(std::string_view path) {
+    // Curator and kazoo begin a name with a random id, by which they find their znode after a lost reply.
+    static const QRegularExpression filler(QStringLiteral("^(_c_[0-9a-f-]{36}|[0-9a-f]{32}(?=__))?[-_]*|[-_]+$"));
+    std::string_view name = baseName(path);
+    const std::optional<std::int64_t> number = sequenceOf(name);
+    if (number) name.remove_suffix(kSequenceDigits);
+    QString label = QString::fromUtf8(name.data(), std::ssize(name));
+    if (number || name.starts_with("_c_")) label.remove(filler);
+    return number ? QStringLiteral("%1 #%2").arg(label, QString::number(*number)).trimmed() : label;
+}
+
+QString shortPathWord(const std::string& path) {
+    if (!path.starts_with('/') || path.size() == 1) return QString::fromStdString(path);
+    return QString::fromStdString(joinPath(parentPath(path), znodeLabel(path).toStdString()));
+}
+
+QString quotedData(std::string_view data, qsizetype letters) {
+    const QString text = QString::fromUtf8(data.data(), std::min(std::ssize(data), 4 * letters + 4)).simplified();
+    return QLatin1Char('"') + (text.size() > letters ? text.left(letters) + QChar(u'…') : text) + QLatin1Char('"');
+}
+
+QString joinedByDot(const QString& first, const QString& second) {
+    return first.isEmpty() || second.isEmpty() ? first + second : first + QStringLiteral(" · ") + second;
+}
+
+WatchesOnZnode watchesOn(const ClusterView& cluster, const std::string& path) {
+    constexpr std::size_t kNamed = 6;
+    const auto orderOf = [](const WatchView& watch) { return std::pair(watch.child, std::string_view(watch.path)); };
+    WatchesOnZnode found;
+    for (const ServerView& server : cluster.servers) {
+        for (const bool child : {false, true}) {
+            const std::pair wanted(child, std::string_view(path));
+            const auto watch = std::ranges::lower_bound(server.watches, wanted, {}, orderOf);
+            if (!isRunning(server) || watch == server.watches.end() || orderOf(*watch) != wanted) continue;
+            found.count += watch->sessions.size();
+            for (const SessionId session : watch->sessions) {
+                if (found.first.size() == kNamed) break;
+                const auto connection = std::ranges::find(server.connections, session, &ConnectionView::session);
+                if (connection != server.connections.end())
+                    found.first.push_back({server.id, connection->client, &*watch});
+            }
+        }
+    }
+    return found;
+}
+
+std::vector<const ServerView*> dissentersOn(const ClusterView& cluster, const ServerView& shown,
+                                            const std::string& path) {
+    const PathRef ref(path);
+    const Znode* own = shown.tree.find(ref);
+    std::vector<const ServerView*> servers;
+    for (const ServerView& server : cluster.servers) {
+        if (!isRunning(server) || server.tree.digest() == shown.tree.digest()) continue;
+        const Znode* other = server.tree.find(ref);
+        if (own && other ? own->mzxid != other->mzxid || own->contentCrc != other->contentCrc : own != other)
+            servers.push_back(&server);
+    }
+    return servers;
+}
+
+// --- Sessions and clients --------------------------------------------------------------------------------------------
+
+const ClientView* ownerOfSession(const ClusterView& cluster, SessionId session) {
+    const auto found = std::ranges::find(cluster.clients, session, &ClientView::lastSession);
+    return found == cluster.clients.end() ? nullptr : &*found;
+}
+
+std::optional<SimTime> timeLeftOf(const ViewInput& in, SessionId session) {
+    const ServerView* leader = in.server(in.cluster.leader);
+    if (!leader) return std::nullopt;
+    const auto found = std::ranges::find(leader->expiries, session, &std::pair<SessionId, SimTime>::first);
+    if (found == leader->expiries.end()) return std::nullopt;
+    return std::max(SimTime(), found->second - in.cluster.now);
+}
+
+bool hidesCountdowns(const ViewInput& in) {
+    const EventId last = in.trace.size() - 1;
+    return in.trace.has(last) && in.trace.at(last).kind == EventKind::Ask;
+}
+
+QString countdownWord(SimTime time) {
+    const double seconds = std::round(static_cast<double>(time.us) / 1e5) / 10;
+    return ViewText::tr("%1 s").arg(seconds, 0, 'f', seconds == std::floor(seconds) ? 0 : 1);
+}
+
+bool hasEverConnected(const ClientView& client) {
+    return client.lastSession || client.server || client.nextServer || client.outstanding > 0;
+}
+
+const ClientView* clientToOpen(const ViewInput& in) {
+    const auto running = [&in](ClientId id) -> const ClientView* {
+        const auto found = std::ranges::find(in.cluster.clients, id, &ClientView::id);
+        return found != in.cluster.clients.end() && !found->state.empty() && hasEverConnected(*found) ? &*found
+                                                                                                      : nullptr;
+    };
+    for (auto id = in.options.opened.rbegin(); id != in.options.opened.rend(); ++id)
+        if (const ClientView* client = running(*id)) return client;
+    if (const ClientView* client = running(in.options.selected.client)) return client;
+    return running(lastActiveClient(in));
+}
+
+}  // namespace zab

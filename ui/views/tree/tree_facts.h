@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the Tree view asks of the engine. No answer takes longer in a larger tree.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+
+#include <optional>
+
+namespace zab {
+
+/// The chosen server, or a running one in its place. nullptr if all are down.
+const ServerView* treeServerOf(const ViewInput& in);
+
+/// The znode that the step is about; empty if there is none.
+std::string znodeInFocus(const ViewInput& in);
+/// The few paths at which the tree is opened, the most important first. Their znodes may be missing.
+std::vector<std::string> activePaths(const ViewInput& in, const ServerView& shown, const ClientView* opened);
+
+/// The number at the end of a sequential znode's name.
+std::optional<std::int64_t> sequenceOf(std::string_view name);
+/// "lock #2" for "_c_<uuid>-lock-0000000002".
+QString znodeLabel(std::string_view path);
+/// A path with that label at its end. Other texts stay as they are.
+QString shortPathWord(const std::string& path);
+/// The beginning of a znode's data, in quotes.
+QString quotedData(std::string_view data, qsizetype letters);
+/// Either may be empty.
+QString joinedByDot(const QString& first, const QString& second);
+
+/// A watch as a server has it.
+struct PlacedWatch {
+    ServerId server;
+    ClientId client;
+    const WatchView* watch = nullptr;
+};
+struct WatchesOnZnode {
+    std::vector<PlacedWatch> first;
+    std::size_t count = 0;
+};
+/// Of all running servers: a watch is only on the server that its client is connected to.
+WatchesOnZnode watchesOn(const ClusterView& cluster, const std::string& path);
+
+/// The running servers on which a znode is missing, extra, or has another version.
+std::vector<const ServerView*> dissentersOn(const ClusterView& cluster, const ServerView& shown,
+                                            const std::string& path);
+
+/// nullptr for the session of a client that has started a new one since.
+const ClientView* ownerOfSession(const ClusterView& cluster, SessionId session);
+/// By the leader's session tracker. None without a leader, or if the leader has closed the session.
+std::optional<SimTime> timeLeftOf(const ViewInput& in, SessionId session);
+/// A countdown would answer a lesson's question.
+bool hidesCountdowns(const ViewInput& in);
+/// "2.5 s"
+QString countdownWord(SimTime time);
+
+/// Whose threads are shown. nullptr if no client is running.
+const ClientView* clientToOpen(const ViewInput& in);
+/// False for a client that the scenario names, until it is first used.
+bool hasEverConnected(const ClientView& client);
+
+}  // namespace zab

@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/tree/znodes.h"
+
+#include "ui/scene/stage_words.h"
+#include "ui/views/tree/tree_facts.h"
+
+namespace zab {
+namespace {
+
+constexpr double kZnodeTagHeight = 1.35;
+
+struct ZnodeFacts {
+    const OutlineItem& item;
+    WatchesOnZnode watches;
+    std::vector<const ServerView*> dissenters;
+    bool hasFired = false;  ///< a notification about it is in flight
+};
+
+QString znodeValueWord(const Znode& znode, qsizetype letters) {
+    return znode.data.empty() ? QString() : quotedData(znode.data, letters);
+}
+
+/// Who keeps an ephemeral znode alive.
+QString znodeOwnerWord(const ViewInput& in, const Znode& znode) {
+    if (const ClientView* owner = ownerOfSession(in.cluster, znode.ephemeralOwner)) return clientWord(owner->id);
+    const std::optional<SimTime> left = timeLeftOf(in, znode.ephemeralOwner);
+    return left && !hidesCountdowns(in) ? ViewText::tr("%1 left").arg(countdownWord(*left))
+                                        : ViewText::tr("old session");
+}
+
+/// What there is to say besides the value.
+QString znodeKindWord(const ViewInput& in, const OutlineItem& item) {
+    if (!item.znode) return ViewText::tr("does not exist");
+    const Znode& znode = *item.znode;
+    if (znode.isEphemeral()) return joinedByDot(ViewText::tr("ephemeral"), znodeOwnerWord(in, znode));
+    if (znode.numChildren > 0) return ViewText::tr("%n children", nullptr, znode.numChildren);
+    return ViewText::tr("version %1").arg(znode.version);
+}
+
+QString placedWatchWord(const PlacedWatch& placed) {
+    const WatchView& watch = *placed.watch;
+    const QString text = watch.recursive    ? ViewText::tr("%1 on %2, recursive")
+                         : watch.persistent ? ViewText::tr("%1 on %2, persistent")
+                         : watch.child      ? ViewText::tr("%1 on %2, children")
+                                            : ViewText::tr("%1 on %2");
+    return text.arg(clientWord(placed.client), serverWord(placed.server));
+}
+
+QString dissentWord(const ServerView& server, const std::string& path) {
+    const Znode* znode = server.tree.find(path);
+    if (!znode) return ViewText::tr("missing");
+    return znode->data.empty() ? ViewText::tr("version %1").arg(znode->version) : quotedData(znode->data, 10);
+}
+
+QString dissenterNames(const ZnodeFacts& facts) {
+    QStringList names;
+    for (const ServerView* server : facts.dissenters) names << serverWord(server->id);
+    return names.join(QLatin1Char(' '));
+}
+
+void describeZnode(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts) {
+    const OutlineItem& item = facts.item;
+    QStringList lines{joinedByDot(item.znode ? znodeValueWord(*item.znode, 60) : QString(), znodeKindWord(in, item))};
+    for (const PlacedWatch& watch : facts.watches.first) lines << ViewText::tr("Watch: %1").arg(placedWatchWord(watch));
+    for (const ServerView* server : facts.dissenters)
+        lines << serverWord(server->id) + QStringLiteral(": ") + dissentWord(*server, item.path);
+    if (item.znode && in.options.powerButtons) lines << ViewText::tr("Double-click to write a new value.");
+    canvas.describe(ViewText::tr("Znode %1").arg(shortPathWord(item.path)), lines.join(QLatin1Char('\n')));
+}
+
+Tone znodeTone(const Canvas& canvas, const ZnodeFacts& facts) {
+    const Znode* znode = facts.item.znode;
+    if (facts.hasFired) return canvas.tinted(Ink::Looking);
+    if (!znode) return {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), canvas.color(Ink::TextSoft)};
+    if (znode->isEphemeral()) return {canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
+    return {canvas.color(Ink::Surface), canvas.color(Ink::Text), canvas.color(Ink::Text)};
+}
+
+void writeZnodeCard(Canvas& canvas, const ViewInput& in, const OutlineItem& item, const QRectF& box) {
+    canvas.userText(lineOf(box, 0.4, 1.4, 0.8), znodeLabel(item.path), {TextSize::Large, FontRole::MonoStrong});
+    const QRectF line = lineOf(box, 1.85, 1.2, 0.8);
+    const QString kind = znodeKindWord(in, item), value = item.znode ? znodeValueWord(*item.znode, 24) : QString();
+    const bool isOwned = item.znode && item.znode->isEphemeral();
+    const QString owner = isOwned ? znodeOwnerWord(in, *item.znode) : QString();
+    const Type small{TextSize::Small}, strong{TextSize::Body, FontRole::Strong};
+    // The value of a lock's znode is only an address, so the owner comes first.
+    const bool hasValue = !value.isEmpty() && !(isOwned && sequenceOf(baseName(item.path)));
+    const double kept = isOwned ? canvas.widthOf(owner, small) + 1.2 : 0;
+    const double used = hasValue ? canvas.userText(line.adjusted(0, 0, -kept, 0), value, strong) + 0.3 : 0;
+    const QString dot = hasValue ? QStringLiteral("· ") : QString();
+    canvas.text(line.adjusted(used, 0.1, 0.2, 0), {dot + kind, isOwned ? dot + owner : QString(), {}}, small);
+}
+
+void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts, const QRectF& box, bool hasValue) {
+    const OutlineItem& item = facts.item;
+    QRectF line = box.adjusted(0.5, 0, item.toggle.empty() ? -0.4 : -0.7, 0);
+    const auto addIcon = [&](const char* name, Ink ink) {
+        canvas.icon({line.right() - 0.55, line.center().y()}, 1.1, name, canvas.color(ink));
+        line.setRight(line.right() - 1.3);
+    };
+    if (facts.watches.count > 0) addIcon("observer", Ink::OnClient);
+    if (!facts.dissenters.empty()) addIcon("warning", Ink::LookingText);
+    line.setLeft(line.left() + 0.5 +
+                 canvas.userText(line, znodeLabel(item.path), {TextSize::Small, FontRole::MonoStrong}));
+    if (!hasValue) return;
+    const Type type{TextSize::Small, FontRole::Body, Qt::AlignRight};
+    if (!facts.dissenters.empty() && canvas.text(line, {QStringLiteral("≠ ") + dissenterNames(facts), {}}, type) > 0)
+        return;
+    if (item.znode && item.znode->isEphemeral()) canvas.text(line, {znodeOwnerWord(in, *item.znode), {}}, type);
+    else if (!item.znode || item.hidden > 0) canvas.text(line, {znodeKindWord(in, item), {}}, type);
+    else if (line.width() >= 2) canvas.userText(line, znodeValueWord(*item.znode, 24), type);
+}
+
+/// A label with an icon on the upper or lower edge of a znode.
+void drawZnodeTag(Canvas& canvas, const QRectF& line, const char* icon, const Tone& tone, const QStringList& wordings) {
+    const Type type{TextSize::Small, FontRole::Strong};
+    const auto fits = [&](const QString& text) { return canvas.widthOf(text, type) + 2.3 <= line.width(); };
+    const auto found = std::ranges::find_if(wordings, fits);
+    const QString text = found == wordings.end() ? QString() : *found;
+    QRectF tag = line;
+    tag.setLeft(line.right() - (text.isEmpty() ? 1.8 : canvas.widthOf(text, type) + 2.3));
+    canvas.box(tag, tone, Edge::Thin, tag.height() / 2);
+    canvas.icon({tag.left() + 0.9, tag.center().y()}, 1.05, icon, tone.text);
+    canvas.text(tag.adjusted(1.7, 0, 0, 0), {text, {}}, type);
+}
+
+void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box) {
+    const std::string& path = facts.item.path;
+    if (const WatchesOnZnode& watches = facts.watches; watches.count > 0) {
+        QStringList clients, wordings;
+        for (const PlacedWatch& watch : watches.first) clients << clientWord(watch.client);
+        clients.removeDuplicates();
+        if (watches.first.size() == watches.count) {
+            if (clients.size() == 1)
+                wordings << placedWatchWord(watches.first.front())
+                         << ViewText::tr("%1 on %2").arg(clients.front(), serverWord(watches.first.front().server));
+            wordings << clients.join(QLatin1Char(' '));
+        }
+        wordings << ViewText::tr("%n watches", nullptr, static_cast<int>(watches.count));
+        canvas.begin(keyOf("watches", path));
+        drawZnodeTag(canvas, lineOf(box, -1, kZnodeTagHeight).translated(0.5, 0), "observer",
+                     canvas.solid(Ink::OnClient, Ink::Surface), wordings);
+    }
+    if (facts.dissenters.empty()) return;
+    const QString names = dissenterNames(facts), theirs = dissentWord(*facts.dissenters.front(), path);
+    QStringList wordings;
+    if (std::ranges::all_of(facts.dissenters, [&](const ServerView* s) { return dissentWord(*s, path) == theirs; }))
+        wordings << names + QStringLiteral(": ") + theirs;
+    wordings << ViewText::tr("differs on %1").arg(names) << QStringLiteral("≠ ") + names
+             << ViewText::tr("%n servers differ", nullptr, static_cast<int>(facts.dissenters.size()));
+    canvas.begin(keyOf("dissent", path));
+    drawZnodeTag(canvas, lineOf(box, box.height() - 0.35, kZnodeTagHeight).translated(0.5, 0), "warning",
+                 canvas.tinted(Ink::Looking), wordings);
+}
+
+void drawZnodeFold(Canvas& canvas, const ViewInput& in, const OutlineItem& item, const QRectF& box) {
+    const bool isOpen = !item.children.empty();
+    if (item.toggle.empty() || (isOpen && !in.options.powerButtons)) return;
+    const double radius = box.height() < 1.5 ? 0.5 : 0.6;
+    const QPointF center(box.right(), box.center().y()), across(radius / 2, 0), down(0, radius / 2);
+    canvas.begin(keyOf("fold", item.path), {.kind = HitKind::Toggle, .path = item.toggle},
+                 {center - QPointF(radius, radius), QSizeF(2, 2) * radius});
+    canvas.describe((isOpen ? ViewText::tr("Fold %1") : ViewText::tr("Unfold %1")).arg(znodeLabel(item.path)));
+    const Tone tone = isOpen ? canvas.plain() : canvas.solid(Ink::Text, Ink::Surface);
+    canvas.circle(center, radius, tone, Edge::Thin);
+    canvas.line({center - across, center + across}, tone.text);
+    if (!isOpen) canvas.line({center - down, center + down}, tone.text);
+}
+
+void drawRestOfZnodes(Canvas& canvas, const ViewInput& in, const OutlineItem& item, const QRectF& box) {
+    const bool showsAll = in.options.toggled.contains(item.toggle);
+    const QString more = ViewText::tr("%1 more").arg(item.hidden), fewer = ViewText::tr("Show fewer");
+    canvas.begin(keyOf("rest", item.path), {.kind = HitKind::Toggle, .path = item.toggle}, box);
+    canvas.describe(showsAll ? fewer : more,
+                    showsAll && item.hidden > 0 ? ViewText::tr("The Znodes panel lists all of them.") : QString());
+    canvas.box(box, {canvas.color(Ink::Raised), canvas.color(Ink::Line), canvas.color(Ink::Text)}, Edge::Thin,
+               box.height() / 2);
+    canvas.userText(box.adjusted(0.2, 0, -0.2, 0), item.hidden > 0 ? more : fewer,
+                    {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+}
+
+void drawZnode(Canvas& canvas, const ViewInput& in, ServerId server, const ZnodeFacts& facts, const QRectF& box,
+               ZnodeDetail detail) {
+    const OutlineItem& item = facts.item;
+    canvas.begin(keyOf("znode", item.path), {.kind = HitKind::Value, .server = server, .path = item.path}, box);
+    if (canvas.hasWords()) describeZnode(canvas, in, facts);
+    const bool isDashed = !item.znode || item.znode->isEphemeral();
+    const Edge edge = isDashed ? Edge::Dashed : detail == ZnodeDetail::Card ? Edge::Normal : Edge::Thin;
+    canvas.box(box, znodeTone(canvas, facts), edge,
+               item.depth == 0 ? box.height() / 2 : std::min(0.55, box.height() / 4));
+    if (item.path == znodeInFocus(in)) canvas.focus();
+    if (item.depth == 0) {
+        canvas.text(box, {QStringLiteral("/")}, {TextSize::Large, FontRole::MonoStrong, Qt::AlignHCenter});
+        if (facts.watches.count > 0)
+            canvas.icon({box.center().x(), box.top() - 0.6}, 1.1, "observer", canvas.color(Ink::OnClient));
+        return;
+    }
+    if (detail == ZnodeDetail::Card) {
+        writeZnodeCard(canvas, in, item, box);
+        drawZnodeTags(canvas, facts, box);
+    } else {
+        writeZnodeLine(canvas, in, facts, box, detail == ZnodeDetail::Line);
+    }
+    drawZnodeFold(canvas, in, item, box);
+}
+
+/// A branch to or from a znode outside the window ends at the window's edge.
+void drawBranches(Canvas& canvas, const TreeLayout& layout) {
+    const QRectF& window = layout.window;
+    for (std::size_t i = 1; i < layout.boxes.size(); ++i) {
+        const OutlineItem& item = layout.outline.items[i];
+        const QRectF &parent = layout.boxes[item.parent], &box = layout.boxes[i];
+        const bool isInRow = box.top() >= window.top() && box.bottom() <= window.bottom();
+        if (!layout.isInside[i] && !(layout.isInside[item.parent] && isInRow && box.right() > window.right())) continue;
+        const QPointF from(std::max(window.left(), parent.right()),
+                           std::clamp(parent.center().y(), window.top(), window.bottom()));
+        canvas.begin(keyOf("branch", item.path, item.isRest ? 1 : 0));
+        canvas.line(levelCurve(from, {std::min(window.right(), box.left()), box.center().y()}),
+                    canvas.color(item.znode ? Ink::TextSoft : Ink::Line), Edge::Thin);
+    }
+}
+
+}  // namespace
+
+void drawZnodes(Canvas& canvas, const ViewInput& in, const ServerView& shown, const TreeLayout& layout) {
+    drawBranches(canvas, layout);
+    std::set<std::string_view> fired;
+    for (const PacketView& packet : in.cluster.packets)
+        if (!packet.watchPath.empty()) fired.insert(packet.watchPath);
+    for (std::size_t i = 0; i < layout.boxes.size(); ++i) {
+        const OutlineItem& item = layout.outline.items[i];
+        if (!layout.isInside[i]) continue;
+        if (item.isRest) {
+            drawRestOfZnodes(canvas, in, item, layout.boxes[i]);
+            continue;
+        }
+        const ZnodeFacts facts{item, watchesOn(in.cluster, item.path), dissentersOn(in.cluster, shown, item.path),
+                               fired.contains(item.path)};
+        drawZnode(canvas, in, shown.id, facts, layout.boxes[i], layout.detail);
+    }
+}
+
+}  // namespace zab
