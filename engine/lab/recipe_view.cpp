@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/lab/recipe_view.h"
 
+#include "engine/client/recipes/recipe_context.h"
 #include "engine/lab/real_contenders.h"
 #include "engine/lab/recipe_observer.h"
 #include "engine/world/world.h"
@@ -29,6 +30,7 @@ RecipePartView partView(ClientId client, const RecipePart& p, const RecipeObserv
     if (const auto m = tally->members.find(client); m != tally->members.end()) {
         v.reason = m->second.reason;
         v.created = m->second.created;
+        v.deleted = m->second.deleted;
     }
     return v;
 }
@@ -40,6 +42,10 @@ void addTally(RecipeView& v, const RecipeObserver::Tally* tally) {
     v.notifications = tally->notifications;
     v.reads = tally->reads;
     v.packets = tally->packets;
+    v.lastEvent = tally->lastEvent;
+    v.wake = tally->wake;
+    v.handover = tally->handover;
+    v.lastUse = tally->lastUse;
     for (const RecipeObserver::Turn& t : tally->turns) v.turns.push_back(t.view);
 }
 
@@ -76,6 +82,40 @@ void addDead(std::map<std::string, RecipeView>& byPath, const World& world) {
     }
 }
 
+/// The server that has applied the most, whether or not it serves. 0 if none runs.
+ServerId mostAdvancedServer(const World& world) {
+    ServerId best;
+    const auto rankOf = [&world](ServerId id) { return std::pair(world.host(id).server.replica().serving(), world.host(id).server.applied()); };
+    for (int i = 1; i <= world.config().serverCount(); ++i)
+        if (const ServerId id{i}; world.host(id).life == Life::Up && (!best || rankOf(best) < rankOf(id))) best = id;
+    return best;
+}
+
+void addZnodes(RecipeView& v, const World& world, const std::map<SessionId, ClientId>& sessions, const std::map<std::string, ClientId>& owners) {
+    constexpr std::size_t kMostData = 80;
+    v.server = mostAdvancedServer(world);
+    const DataTree* tree = v.server ? &world.host(v.server).server.tree() : nullptr;
+    if (const Znode* parent = tree ? tree->find(v.path) : nullptr) {
+        v.exists = true;
+        v.data = parent->data.substr(0, kMostData);
+        v.childCount = parent->numChildren;
+    }
+    if (!tree || v.childCount > RecipeView::kMostZnodes) {
+        for (const auto& [path, owner] : owners)
+            if (!tree || tree->find(path)) v.znodes.push_back({path, sequenceNumber(path), owner, true, {}});
+    } else if (v.exists) {
+        for (const std::string& name : tree->children(v.path)) {
+            const std::string path = joined(v.path, name);
+            const Znode& znode = *tree->find(path);
+            const auto bySession = sessions.find(znode.ephemeralOwner);
+            const auto byPath = owners.find(path);
+            const ClientId owner = !znode.isEphemeral() ? ClientId{} : bySession != sessions.end() ? bySession->second : byPath != owners.end() ? byPath->second : ClientId{};
+            v.znodes.push_back({path, sequenceNumber(name), owner, znode.isEphemeral(), znode.data.substr(0, kMostData)});
+        }
+    }
+    std::ranges::sort(v.znodes, {}, [](const RecipeZnodeView& z) { return std::tie(z.number, z.path); });
+}
+
 /// By number; those without a znode behind them, by client.
 bool before(const RecipePartView& a, const RecipePartView& b) {
     if (a.znode.empty() != b.znode.empty()) return b.znode.empty();
@@ -102,6 +142,10 @@ std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& o
     addDead(byPath, world);
     if (const Server* server = newestServer(world, newestServer(world) != nullptr)) addRealContenders(byPath, world, server->tree());
     std::vector<RecipeView> views;
+    if (byPath.empty()) return views;
+    std::map<SessionId, ClientId> sessions;
+    for (const auto& host : world.clients())
+        if (host->client.lastSession()) sessions.emplace(host->client.lastSession(), host->client.id());
     for (auto& [path, v] : byPath) {
         std::sort(v.parts.begin(), v.parts.end(), before);
         std::map<std::string, ClientId> owners;
@@ -109,6 +153,7 @@ std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& o
             if (!p.znode.empty()) owners.emplace(p.znode, p.client);
         for (RecipePartView& p : v.parts)
             if (const auto owner = owners.find(p.watches); owner != owners.end()) p.waitsFor = owner->second;
+        addZnodes(v, world, sessions, owners);
         addTally(v, observer.find(path));
         if (const auto r = world.resources().find(path); r != world.resources().end()) {
             v.highestToken = r->second.highest;

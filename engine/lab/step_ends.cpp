@@ -24,8 +24,30 @@ bool isStepOfWrite(const Event& e) {
     return e.kind == EventKind::AckCounted || e.kind == EventKind::Committed;
 }
 
+/// The newest event before `e` that fits, since the last command and not long ago; nullptr if there is none.
+template <class Fits>
+const Event* recentEventBefore(const Event& e, const Trace& trace, Fits fits) {
+    constexpr EventId kRecent = 2048;
+    for (EventId id = e.id - 1; trace.has(id) && e.id - id < kRecent && trace.at(id).kind != EventKind::Command; --id)
+        if (fits(trace.at(id))) return &trace.at(id);
+    return nullptr;
+}
+
+/// A handover is three steps, however large the herd: the release, the first notification, and the next holder.
+/// A client also gets a step when it joins the line.
+bool isStepOfRecipe(const Event& e, const Trace& trace) {
+    using enum EventKind;
+    if (e.kind == WatchFired)
+        return !recentEventBefore(e, trace, [&e](const Event& x) { return x.kind == WatchFired && x.text == e.text; });
+    if (e.kind != RecipeWaits) return e.kind == RecipeAcquired || e.kind == RecipeReleased;
+    const Event* before = recentEventBefore(e, trace, [&e](const Event& x) {
+        return x.actor == e.actor && isAmong(x.kind, {RecipeCreated, RecipeWaits});
+    });
+    return before && before->kind == RecipeCreated;
+}
+
 /// What a view stops at besides the key moments.
-bool isStepOfView(StepSize size, const Event& e) {
+bool isStepOfView(StepSize size, const Event& e, const Trace& trace) {
     using enum EventKind;
     switch (size) {
         case StepSize::OfElection: return e.kind == VoteChanged || e.rule == RuleId::ElectionQuorumWaits;
@@ -33,7 +55,7 @@ bool isStepOfView(StepSize size, const Event& e) {
         case StepSize::OfLogs: return isAmong(e.kind, {LogAppended, LogTruncated, SnapshotLoaded}) || lacksWrites(e);
         case StepSize::OfTree:
             return isAmong(e.kind, {WatchSet, WatchFired, ClientWatchEvent, CallbackStarted, CallbackEnded});
-        case StepSize::OfLocks: return isAmong(e.kind, {RecipeWaits, RecipeAcquired, RecipeReleased, WatchFired});
+        case StepSize::OfLocks: return isStepOfRecipe(e, trace);
         default: return false;
     }
 }
@@ -67,7 +89,7 @@ bool stopsStep(StepSize size, const Event& e, const Trace& trace) {
             return (e.kind == PacketDelivered && e.message == MessageType::Notification) || beginsOrEndsRound(e, trace);
         case StepSize::Exchange:
         case StepSize::Round: return beginsOrEndsRound(e, trace);
-        default: return isStepOfView(size, e) || isMilestone(trace, e.id);
+        default: return isStepOfView(size, e, trace) || isMilestone(trace, e.id);
     }
 }
 
