@@ -1,10 +1,136 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/locks/locks_view.h"
 
+#include "ui/text/recipe_words.h"
+#include "ui/views/locks/lock_picture.h"
+#include "ui/views/locks/shown_recipe.h"
+
+#include <cmath>
+
 namespace zab {
+namespace {
+
+constexpr double kLockLeastPitch = 8.2, kLockRoomyPitch = 13, kLockWidestPitch = 20;
+constexpr std::size_t kLockMostColumns = 8;
+
+QString ruleOfRecipe(const RecipeView& recipe) {
+    switch (recipe.kind) {
+        case RecipeKind::Lock: return ViewText::tr("the lowest number holds the lock");
+        case RecipeKind::ReadWriteLock: return ViewText::tr("readers share the lock, a writer holds it alone");
+        case RecipeKind::Election: return ViewText::tr("the lowest number leads");
+        case RecipeKind::Barrier: return ViewText::tr("clients wait while the znode exists");
+        case RecipeKind::DoubleBarrier: return ViewText::tr("clients start together and finish together");
+        case RecipeKind::Queue: return ViewText::tr("the lowest number is taken first");
+        case RecipeKind::Group: return ViewText::tr("each member has an ephemeral znode");
+        case RecipeKind::Config: return ViewText::tr("clients read again after each change");
+        default: return ViewText::tr("each instance has an ephemeral znode");
+    }
+}
+
+void drawRecipeTab(Canvas& canvas, const QRectF& tab, const RecipeView& recipe, const QString& label, bool isShown) {
+    canvas.begin(keyOf("recipe tab", recipe.path), {.kind = HitKind::RecipeTitle, .path = recipe.path}, tab);
+    if (canvas.hasWords()) canvas.describe(QString::fromStdString(recipe.path), recipeSummary(recipe));
+    canvas.box(tab, isShown ? canvas.solid(Ink::Text, Ink::Surface) : canvas.plain(), Edge::Thin, 0.45);
+    canvas.userText(tab.adjusted(0.4, 0, -0.4, 0), label, {TextSize::Body, FontRole::MonoStrong, Qt::AlignHCenter});
+}
+
+/// A tab for each recipe. If they do not fit, one tab after the shown one leads on to the next. Returns their width.
+double drawRecipeTabs(Canvas& canvas, const ViewInput& in, const RecipeView& shown, const QRectF& line) {
+    const std::vector<RecipeView>& all = in.cluster.recipes;
+    const auto pathOf = [](const RecipeView& recipe) { return QString::fromStdString(recipe.path); };
+    const auto widthOf = [&canvas](const QString& label) {
+        return canvas.widthOf(label.left(80), {TextSize::Body, FontRole::MonoStrong}) + 1.2;
+    };
+    double x = line.left(), needed = 0;
+    const auto add = [&](const RecipeView& recipe, const QString& label, double most) {
+        const double width = std::min(widthOf(label), most);
+        drawRecipeTab(canvas, {x, line.top() + 0.1, width, line.height() - 0.2}, recipe, label, &recipe == &shown);
+        x += width + 0.4;
+    };
+    for (std::size_t i = 0; i < all.size() && needed <= line.width(); ++i) needed += widthOf(pathOf(all[i])) + 0.4;
+    if (needed <= line.width()) {
+        for (const RecipeView& recipe : all) add(recipe, pathOf(recipe), line.width());
+    } else {
+        const QString more = ViewText::tr("+%1 more").arg(all.size() - 1);
+        add(shown, pathOf(shown), line.width() - widthOf(more) - 0.4);
+        add(&shown == &all.back() ? all.front() : *std::next(&shown), more, line.width());
+    }
+    return x - line.left();
+}
+
+/// Returns the room below the heading and the servers.
+QRectF drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* recipe, const QRectF& area) {
+    const double stripWidth = 5.1 * static_cast<double>(in.cluster.servers.size());  // with power buttons
+    const bool hasOwnLine = stripWidth > area.width() - 22 && area.height() > 24;
+    const double top = hasOwnLine ? kHeadingHeight + 0.4 : 0;
+    QRectF line = lineOf(area, top, kHeadingHeight);
+    const double share =
+        hasOwnLine ? area.width() : std::min(area.width() - 17, std::max(stripWidth, area.width() * 0.43));
+    const double left = drawServerStrip(canvas, in, {area.right() - share, area.top(), share, kHeadingHeight});
+    if (!hasOwnLine) line.setRight(left - 0.8);
+    if (recipe && in.cluster.recipes.size() > 1) {
+        line.setLeft(line.left() + drawRecipeTabs(canvas, in, *recipe, line));
+    } else if (recipe) {
+        const QString path = QString::fromStdString(recipe->path);
+        canvas.begin({});
+        line.setLeft(line.left() + canvas.userText(line, path, {TextSize::Large, FontRole::MonoStrong}) + 0.4);
+    }
+    canvas.begin({});
+    if (recipe)
+        canvas.text(line.adjusted(0.5, 0.1, 0, 0), {ruleOfRecipe(*recipe), recipeKindWord(*recipe), {}},
+                    softType(canvas, TextSize::Body));
+    return area.adjusted(0, top + kHeadingHeight, 0, 0);
+}
+
+/// Names the upper row, and what has no label of its own.
+void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
+    const RecipeView& recipe = picture.recipe;
+    const QString row = !recipe.server ? ViewText::tr("no server is running: znodes as the clients remember them")
+                        : isChain(recipe.kind) ? ViewText::tr("ephemeral sequential znodes")
+                                               : ViewText::tr("znodes");
+    canvas.begin({});
+    line.setLeft(line.left() + canvas.text(line, {row, {}}, softType(canvas)) + 1.5);
+    const Type right = softType(canvas, TextSize::Small, Qt::AlignRight);
+    if (const int done = picture.line.hiddenDone; done > 0)
+        line.setRight(line.right() - canvas.text(line, {ViewText::tr("done and not shown: %1").arg(done), {}}, right) -
+                      1.5);
+    if (picture.line.watches.empty()) return;
+    if (const double width = canvas.text(line.adjusted(1.5, 0, 0, 0), {ViewText::tr("watch"), {}}, right); width > 0)
+        canvas.icon({line.right() - width - 0.9, line.center().y()}, 1.1, "observer", canvas.color(Ink::OnClient));
+}
+
+void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, const QRectF& area) {
+    const double roominess = std::clamp((area.height() - 14.5) / 12.5, 0.0, 1.15);
+    const auto height = [roominess](double least, double usual) { return std::lerp(least, usual, roominess); };
+    const auto columnsOf = [&area](double pitch) {
+        return std::clamp<std::size_t>(static_cast<std::size_t>(area.width() / pitch), 4, kLockMostColumns);
+    };
+    LockPicture picture{
+        in, recipe, lockLineOf(in, recipe, columnsOf(kLockRoomyPitch), columnsOf(kLockLeastPitch)), {}, {}};
+    const auto count = static_cast<double>(std::max<std::size_t>(1, picture.line.columns.size()));
+    picture.gap = std::clamp((area.width() / count - 6) * 0.25, 0.6, 2.8);
+    picture.pitch = std::min(kLockWidestPitch, (area.width() + picture.gap) / count);
+    picture.znodes = lineOf(area, height(0.4, 2), height(2.7, 4.4));
+    const double cardHeight = in.options.powerButtons ? height(5.6, 8.4) : height(4.4, 6.4);
+    picture.cards = lineOf(area, picture.znodes.bottom() - area.top() + height(3.6, 5.8), cardHeight);
+
+    if (const double above = picture.znodes.top() - area.top(); above >= 1.5)
+        drawLockLegend(canvas, picture, lineOf(area, above - 1.45, 1.2));
+    drawLockArrows(canvas, picture);
+    drawLockZnodes(canvas, picture);
+    drawLockCards(canvas, picture);
+    drawLockFooter(canvas, picture, {QPointF(area.left(), picture.cards.bottom() + 0.5), area.bottomRight()});
+}
+
+}  // namespace
 
 void drawLocks(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    drawServerStrip(canvas, in, lineOf(area, 0, kHeadingHeight));
+    const RecipeView* recipe = shownRecipe(in.cluster, in.options.selected);
+    const QRectF body = drawLocksHeading(canvas, in, recipe, area);
+    if (recipe) return drawRecipeColumns(canvas, in, *recipe, body);
+    canvas.paragraph(lineOf(body, body.height() * 0.35, 6, 2),
+                     ViewText::tr("No client has asked for a lock: choose \"Start a recipe…\" in the Tools menu."),
+                     softType(canvas, TextSize::Large, Qt::AlignHCenter));
 }
 
 }  // namespace zab

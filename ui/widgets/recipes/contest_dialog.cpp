@@ -20,6 +20,7 @@ namespace zab {
 namespace {
 
 constexpr int kShownLines = 4;
+constexpr int kUsualClients = 4;   ///< the Locks view shows them all, in full
 
 bool isLock(RecipeKind k) { return k == RecipeKind::Lock || k == RecipeKind::ReadWriteLock || k == RecipeKind::Election; }
 
@@ -27,8 +28,8 @@ bool isLock(RecipeKind k) { return k == RecipeKind::Lock || k == RecipeKind::Rea
 
 ContestDialog::ContestDialog(const Workbench& bench, const RecipeView* shown, QWidget* parent)
     : QDialog(parent), m_bench(bench), m_form(new QFormLayout), m_kind(new QComboBox), m_watches(new QComboBox), m_library(new QComboBox), m_path(new QLineEdit),
-      m_text(new QLineEdit), m_first(number(1, kMostOwnClients, 1)), m_count(number(1, kMostOwnClients, 8)), m_readers(number(0, 50, 3)), m_givers(number(0, kMostOwnClients, 1)),
-      m_elements(number(1, 20, 3)), m_needed(number(1, kMostOwnClients, 8)), m_hold(number(0, 3600000, 0)), m_turns(number(1, 1000, 1)), m_protected(new QCheckBox),
+      m_text(new QLineEdit), m_first(number(1, kMostOwnClients, 1)), m_count(number(1, kMostOwnClients, kUsualClients)), m_readers(number(0, 50, 3)), m_givers(number(0, kMostOwnClients, 1)),
+      m_elements(number(1, 20, 3)), m_needed(number(1, kMostOwnClients, kUsualClients)), m_hold(number(0, 3600000, 0)), m_turns(number(1, 1000, 1)), m_protected(new QCheckBox),
       m_prepare(new QCheckBox), m_goOn(new QCheckBox), m_countLabel(new QLabel), m_giversLabel(new QLabel), m_turnsLabel(new QLabel), m_textLabel(new QLabel),
       m_lines(new QLabel), m_problem(new QLabel), m_buttons(new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel)) {
     setWindowTitle(tr("Start a recipe"));

@@ -2,29 +2,22 @@
 #include "ui/widgets/recipes/install.h"
 
 #include "ui/models/recipe_inspection.h"
+#include "ui/views/locks/shown_recipe.h"
 #include "ui/widgets/inspect/details_panel.h"
 #include "ui/widgets/recipes/cap_panel.h"
-#include "ui/widgets/recipes/recipe_canvas.h"
 #include "ui/widgets/recipes/recipe_panel.h"
 #include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
+
+#include <QMenu>
 
 #include <algorithm>
 
 namespace zab {
 namespace {
 
-/// A recipe that the script does not start is the user's, and so it is newer than all of the script's.
-std::string newestRecipe(const Script& script, const std::vector<RecipeView>& recipes) {
-    const auto startOf = [&script](const RecipeView& recipe) {
-        return std::ranges::find_if(script.statements, [&recipe](const Statement& line) {
-            const auto* start = std::get_if<StartRecipe>(std::get_if<Command>(&line.what));
-            return start && start->options.path == recipe.path;
-        });
-    };
-    return recipes.empty() ? std::string() : std::ranges::max_element(recipes, {}, startOf)->path;
-}
-
-void showInRecipe(Shell& shell, RecipePanel& panel) {
+void showInRecipe(Shell& shell) {
     const Trace& trace = shell.bench.feed.trace();
     const Selection subject = shell.part<DetailsPanel>().subject();
     const std::vector<Selection> parts = partsBehind(subject, trace, *shell.bench.feed.view());
@@ -32,7 +25,30 @@ void showInRecipe(Shell& shell, RecipePanel& panel) {
         return shell.messages.confirm(RecipePanel::tr("This is not part of a lock or of any other recipe."));
     shell.bench.lens.select(parts.front());
     shell.show("locks");
-    panel.canvas().setFocus();  // the arrow keys go from waiter to waiter
+    shell.part<TwinStages>().stage().setFocus();
+}
+
+void connectLocksView(Shell& shell, RecipePanel& panel) {
+    StageView& stage = shell.part<TwinStages>().stage();
+    QObject::connect(&stage, &StageView::partMenuBegun, &panel, [&shell, &panel](QMenu* menu, const HitTarget& target) {
+        if (const RecipeView* recipe = recipeOfTarget(*shell.bench.feed.view(), target))
+            panel.fillMenu(*menu, recipe->path, target.client);
+    });
+    // The rest of the window cannot select a whole recipe, so it has just cleared the view's selection.
+    QObject::connect(&stage, &StageView::targetClicked, &panel, [&stage, &panel](const HitTarget& target) {
+        if (target.kind != HitKind::RecipeTitle && target.kind != HitKind::RecipeResource) return;
+        stage.setSelection(target);
+        panel.showRecipe(target.path);
+    });
+    QObject::connect(&shell.documents, &Documents::opened, &stage, [&stage] {
+        if (stage.selection().kind == HitKind::RecipeTitle) stage.setSelection({});
+    });
+    QObject::connect(&shell.bench.feed, &TraceFeed::viewChanged, &panel,
+                     [&shell, &stage, &panel, last = std::string()]() mutable {
+                         const RecipeView* shown = shownRecipe(*shell.bench.feed.view(), stage.selection());
+                         const std::string path = shown ? shown->path : std::string();
+                         if (std::exchange(last, path) != path) panel.showRecipe(path);
+                     });
 }
 
 void addLocksView(Shell& shell) {
@@ -53,9 +69,7 @@ void addLocksView(Shell& shell) {
          .tip = QT_TRANSLATE_NOOP(
              "Shell", "Goes from a packet, an ACK, a session or a znode to the waiting client that it belongs to"),
          .keys = "Ctrl+J"},
-        [&shell, panel] { showInRecipe(shell, *panel); });
-    shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Arrow keys in the Locks view"),
-                             QT_TRANSLATE_NOOP("Shell", "Go from waiter to waiter. Ctrl and the mouse wheel zoom."));
+        [&shell] { showInRecipe(shell); });
     QObject::connect(panel, &RecipePanel::problem, &shell, [&shell](const QString& text) {
         shell.messages.post({"run", text, UserMessage::Level::Problem, UserMessage::Until::NextRequest});
     });
@@ -63,12 +77,7 @@ void addLocksView(Shell& shell) {
         if ((what & Lens::SelectionChange) && shell.bench.lens.selection().kind == Selection::Kind::RecipePart)
             shell.show("locks");
     });
-    QObject::connect(&shell.bench.feed, &TraceFeed::viewChanged, panel,
-                     [&shell, panel, count = std::size_t{0}]() mutable {
-                         const std::vector<RecipeView>& recipes = shell.bench.feed.view()->recipes;
-                         if (std::exchange(count, recipes.size()) != recipes.size())
-                             panel->showRecipe(newestRecipe(shell.bench.client.script(), recipes));
-                     });
+    connectLocksView(shell, *panel);
 }
 
 void addCapView(Shell& shell) {

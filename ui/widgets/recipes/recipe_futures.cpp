@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/recipes/recipe_futures.h"
 
-#include "engine/compare/difference.h"
+#include "ui/bridge/trace_feed.h"
 #include "ui/text/recipe_words.h"
+#include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/compared_cells.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/plot_style.h"
-#include "ui/widgets/recipes/recipe_canvas.h"
 
 #include <QGridLayout>
 #include <QHeaderView>
@@ -24,12 +24,7 @@ RecipeFutures::RecipeFutures(const Workbench& bench, QWidget* parent)
         QLabel* title = m_titles[static_cast<std::size_t>(side)] = new ElidedLabel;
         title->setTextFormat(Qt::PlainText);
         title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-        RecipeCanvas* picture = m_pictures[static_cast<std::size_t>(side)] = new RecipeCanvas;
-        connect(picture, &RecipeCanvas::clicked, this, [this](const HitTarget& t) {
-            if (t.client) emit clientChosen(t.client);
-        });
         grid->addWidget(title, 0, side);
-        grid->addWidget(picture, 1, side);
         grid->setColumnStretch(side, 1);
     }
     m_table->setModel(&m_model);
@@ -38,23 +33,18 @@ RecipeFutures::RecipeFutures(const Workbench& bench, QWidget* parent)
     m_table->setWordWrap(false);
     m_table->setTabKeyNavigation(false);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    grid->addWidget(m_table, 2, 0, 1, 2);
+    grid->addWidget(m_table, 1, 0, 1, 2);
     connect(&bench.appearance, &Appearance::themeChanged, this, &RecipeFutures::applyTheme);
     applyTheme();
 }
 
 void RecipeFutures::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
-    for (RecipeCanvas* picture : m_pictures) picture->setTheme(theme);
     m_table->verticalHeader()->setDefaultSectionSize(QFontMetrics(theme.font(FontRole::Body)).height() + 6);
 }
 
-void RecipeFutures::showRecipe(const std::string& path, RecipePanel::Page page, ClientId selected) {
+void RecipeFutures::showRecipe(const std::string& path, RecipePanel::Page page) {
     const auto views = comparedViews(m_bench.feed);
-    std::vector<ClientId> differing;
-    if (const auto& differences = m_bench.feed.differences())
-        for (const auto& [key, prints] : differences->entries)
-            if (key.aspect == Aspect::RecipePart && key.name == path) differing.push_back(key.actor.client());
     RecipePartModel parts[2];
     RecipeTurnModel turns[2];
     RecipeListModel lists[2];
@@ -64,18 +54,12 @@ void RecipeFutures::showRecipe(const std::string& path, RecipePanel::Page page, 
         m_titles[side]->setText(name + QStringLiteral(" · ") +
                                 (recipe ? recipeSummary(*recipe) : tr("no such recipe")));
         m_titles[side]->setFont(projectorFont(m_bench.appearance.theme(), *this));
-        RecipeCanvas& picture = *m_pictures[side];
-        picture.setAccessibleName(tr("Who waits for whom in %1").arg(name));
-        picture.setVisible(page == RecipePanel::Picture);
-        picture.setView(views[side], path, differing);
-        picture.setSelected(selected, false);
         lists[side].setRecipes(views[side]->recipes);
         if (!recipe) continue;
         parts[side].setRecipe(*recipe);
         turns[side].setRecipe(*recipe);
     }
     m_table->setAccessibleName(tr("The recipe in A and in B"));
-    m_table->setVisible(page != RecipePanel::Picture);
     if (page == RecipePanel::Table) m_model.compare(parts[0], parts[1], 2);
     if (page == RecipePanel::Turns) m_model.compare(turns[0], turns[1], 1);
     if (page == RecipePanel::Compare) m_model.compare(lists[0], lists[1], 1);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The pages of the recipe panel while two futures are compared: both pictures side by side, or one table of both.
+// The pages of the recipe panel while two branches are compared: one table of both.
 #pragma once
 
 #include "ui/models/compared_model.h"
@@ -15,10 +15,7 @@ class RecipeFutures : public QWidget {
 public:
     explicit RecipeFutures(const Workbench& bench, QWidget* parent = nullptr);
 
-    void showRecipe(const std::string& path, RecipePanel::Page page, ClientId selected);
-
-signals:
-    void clientChosen(zab::ClientId client);
+    void showRecipe(const std::string& path, RecipePanel::Page page);
 
 private:
     void applyTheme();
@@ -26,7 +23,6 @@ private:
     Workbench m_bench;
     ComparedModel m_model;
     std::array<QLabel*, 2> m_titles{};
-    std::array<RecipeCanvas*, 2> m_pictures{};
     QTableView* m_table;
 };
 

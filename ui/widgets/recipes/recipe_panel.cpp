@@ -9,7 +9,6 @@
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/plot_style.h"
 #include "ui/widgets/recipes/contest_dialog.h"
-#include "ui/widgets/recipes/recipe_canvas.h"
 #include "ui/widgets/recipes/recipe_comparison.h"
 #include "ui/widgets/recipes/recipe_futures.h"
 #include "ui/widgets/recipes/recipe_plots.h"
@@ -31,7 +30,7 @@ namespace zab {
 namespace {
 
 constexpr double kContestPace = 0.25;   ///< virtual seconds a second until all have asked: a packet is still seen
-constexpr int kPictureMs = 33;   ///< pictures; a moving chain is followed
+constexpr int kRecipeUpdateMs = 33;
 constexpr int kRoomyWidth = 1000;   ///< from this width on, the list of recipes shows their kinds
 
 QTableView* makeTable(QAbstractItemModel* model) {
@@ -61,12 +60,12 @@ void markRow(QTableView& view, int row) {
 
 RecipePanel::RecipePanel(const Workbench& bench, QWidget* parent)
     : Card(parent), m_bench(bench), m_listView(makeTable(&m_list)), m_partView(makeTable(&m_parts)), m_summary(new ElidedLabel), m_tabs(new QTabBar), m_pages(new QStackedWidget),
-      m_canvas(new RecipeCanvas), m_plots(new RecipePlots), m_comparison(new RecipeComparison), m_contest(new QToolButton), m_more(new QToolButton), m_acts(bench, this), m_soon(new QTimer(this)) {
+      m_plots(new RecipePlots), m_comparison(new RecipeComparison), m_contest(new QToolButton), m_more(new QToolButton), m_acts(bench, this), m_soon(new QTimer(this)) {
     build();
     retranslate();
     applyTheme();
     m_soon->setSingleShot(true);
-    m_soon->setInterval(kPictureMs);
+    m_soon->setInterval(kRecipeUpdateMs);
     connect(m_soon, &QTimer::timeout, this, &RecipePanel::update);
     connect(&m_bench.feed, &TraceFeed::viewChanged, this, [this] {
         if (!m_soon->isActive()) m_soon->start();
@@ -95,13 +94,7 @@ void RecipePanel::buildHead(QHBoxLayout& head) {
     connect(m_contest, &QToolButton::clicked, this, &RecipePanel::openContest);
     head.addWidget(m_contest);
     auto* menu = new QMenu(this);
-    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
-        m_acts.fill(*menu);
-        menu->addSeparator();
-        menu->addAction(tr("Larger picture"), m_canvas, [this] { m_canvas->zoom(1); });
-        menu->addAction(tr("Smaller picture"), m_canvas, [this] { m_canvas->zoom(-1); });
-        menu->addAction(tr("Fit the picture"), m_canvas, &RecipeCanvas::fit);
-    });
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] { m_acts.fill(*menu); });
     m_more->setObjectName(QStringLiteral("recipeMore"));
     m_more->setMenu(menu);
     m_more->setPopupMode(QToolButton::InstantPopup);
@@ -120,7 +113,6 @@ void RecipePanel::build() {
     auto* head = new QHBoxLayout;
     buildHead(*head);
     rightColumn->addLayout(head);
-    m_pages->addWidget(m_canvas);
     m_pages->addWidget(m_partView);
     m_pages->addWidget(m_plots);
     m_pages->addWidget(m_comparison);
@@ -146,16 +138,6 @@ void RecipePanel::build() {
     const auto choosePart = [this](const QModelIndex& index) { m_bench.lens.select(Selection::ofRecipePart(m_parts.client(index.row()), m_path)); };
     connect(m_partView, &QTableView::clicked, this, choosePart);
     connect(m_partView, &QTableView::activated, this, choosePart);
-    connect(m_canvas, &RecipeCanvas::clicked, this, &RecipePanel::onClick);
-    connect(m_canvas, &RecipeCanvas::menuWanted, this, [this](ClientId client, const QPoint& at) {
-        m_bench.lens.select(Selection::ofRecipePart(client, m_path));
-        m_selected = client;
-        updateActs();
-        auto* menu = new QMenu(this);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        m_acts.fill(*menu);
-        menu->popup(at);
-    });
 }
 
 // --- what is shown ----------------------------------------------------------------------------------------------------
@@ -192,7 +174,6 @@ void RecipePanel::update() {
     const RecipeView& shown = recipe() ? *recipe() : empty;
     m_summary->setText(shown.path.empty() ? QString() : tr("%1: %2").arg(QString::fromStdString(shown.path), recipeSummary(shown)));
     switch (m_pages->currentIndex()) {
-        case Picture: m_canvas->setView(view, m_path); break;
         case Turns: m_plots->setRecipe(shown); break;
         case Compare: m_comparison->setView(view); break;
         default: break;
@@ -204,12 +185,11 @@ void RecipePanel::showFutures() {
     if (!m_futures) {
         m_futures = new RecipeFutures(m_bench);
         m_pages->addWidget(m_futures);
-        connect(m_futures, &RecipeFutures::clientChosen, this, [this](ClientId client) { m_bench.lens.select(Selection::ofRecipePart(client, m_path)); });
     }
     if (const auto& others = m_bench.feed.beside().view()->recipes; !recipe() && !others.empty()) m_path = others.front().path;
     m_summary->setText(QString::fromStdString(m_path));
     m_pages->setCurrentWidget(m_futures);
-    m_futures->showRecipe(m_path, static_cast<Page>(m_tabs->currentIndex()), m_selected);
+    m_futures->showRecipe(m_path, static_cast<Page>(m_tabs->currentIndex()));
     updateActs();
 }
 
@@ -244,22 +224,6 @@ void RecipePanel::followLens() {
     m_selected = client;
     m_path = path;
     update();
-    m_canvas->setSelected(client, true);
-}
-
-void RecipePanel::onClick(const HitTarget& target) {
-    if (target.kind == HitKind::None) return m_bench.lens.select({});
-    choose(target);
-}
-
-void RecipePanel::choose(const HitTarget& t) {
-    switch (t.kind) {
-        case HitKind::RecipePart:
-        case HitKind::RecipeArrow: return m_bench.lens.select(Selection::ofRecipePart(t.client, m_path));
-        case HitKind::RecipeZnode: return m_bench.lens.select(Selection::ofZnode(m_bench.lens.treeServer(), t.path));
-        case HitKind::RecipeToken: return m_bench.lens.select(t.event == kNoEvent ? Selection::ofRecipePart(t.client, m_path) : Selection::ofEvent(t.event));
-        default: return;
-    }
 }
 
 // --- what can be done -------------------------------------------------------------------------------------------------
@@ -274,6 +238,14 @@ ClientId RecipePanel::subject() const {
 }
 
 void RecipePanel::updateActs() { m_acts.update(m_path, recipe(), subject()); }
+
+void RecipePanel::fillMenu(QMenu& menu, const std::string& path, ClientId client) {
+    m_path = path;
+    m_selected = client;
+    update();
+    updateActs();   // also while the drawer is closed
+    m_acts.fill(menu);
+}
 
 void RecipePanel::startContest(const ContestPlan& plan) {
     m_path = plan.path.toStdString();
@@ -298,7 +270,6 @@ void RecipePanel::applyTheme() {
     const Theme& theme = m_bench.appearance.theme();
     m_acts.applyTheme();
     for (QTableView* table : {m_listView, m_partView}) table->verticalHeader()->setDefaultSectionSize(QFontMetrics(theme.font(FontRole::Body)).height() + 6);
-    m_canvas->setTheme(theme);
     m_plots->setTheme(theme);
     m_comparison->setTheme(theme);
     arrange();
@@ -306,15 +277,14 @@ void RecipePanel::applyTheme() {
 }
 
 void RecipePanel::retranslate() {
-    const QString pages[] = {tr("Who waits for whom"), tr("Table"), tr("Turns"), tr("Side by side")};
+    const QString pages[] = {tr("Table"), tr("Turns"), tr("Side by side")};
     for (int i = 0; i < PageCount; ++i) m_tabs->setTabText(i, pages[i]);
     m_contest->setText(tr("Start a recipe…"));
     m_contest->setToolTip(tr("Starts clients in a recipe: a lock, an election, a barrier, a queue and so on"));
     m_more->setText(tr("More"));
-    m_more->setToolTip(tr("Everything that can be done here, and the size of the picture"));
+    m_more->setToolTip(tr("Everything that can be done here"));
     m_listView->setAccessibleName(tr("Recipes of the run"));
     m_partView->setAccessibleName(tr("Parts of the recipe"));
-    m_canvas->setAccessibleName(tr("Who waits for whom"));
     m_tabs->setAccessibleName(tr("How the recipe is shown"));
     m_list.retranslate();
     m_parts.retranslate();
@@ -329,13 +299,12 @@ void RecipePanel::changeEvent(QEvent* event) {
     Card::changeEvent(event);
 }
 
-/// One recipe needs no list, and the projector shows only the picture.
+/// One recipe needs no list, and the projector needs no buttons.
 void RecipePanel::arrange() {
     const bool projector = m_bench.appearance.theme().projector(), roomy = width() >= kRoomyWidth;
-    for (QWidget* w : std::initializer_list<QWidget*>{m_tabs, m_contest, m_more}) w->setVisible(!projector);
+    for (QWidget* w : std::initializer_list<QWidget*>{m_contest, m_more}) w->setVisible(!projector);
     m_listView->setVisible(!projector && m_list.rowCount() > 1);
     m_listView->setColumnHidden(RecipeListModel::Kind, !roomy);
-    if (projector) m_tabs->setCurrentIndex(Picture);
     m_summary->setFont(projectorFont(m_bench.appearance.theme(), *this));
 }
 

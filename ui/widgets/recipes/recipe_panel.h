@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The recipes of the run (§10): all of them in a list; one as a picture, as a table, by its turns, and against another one.
+// The recipes of the run (§10): all of them in a list; one as a table, by its turns, and against another one.
 #pragma once
 
 #include "ui/models/contest_plan.h"
@@ -21,21 +21,18 @@ class QToolButton;
 
 namespace zab {
 
-class RecipeCanvas;
 class RecipeComparison;
 class RecipeFutures;
 class RecipePlots;
-struct HitTarget;
 
 class RecipePanel : public Card {
     Q_OBJECT
 
 public:
-    enum Page { Picture, Table, Turns, Compare, PageCount };
+    enum Page { Table, Turns, Compare, PageCount };
 
     explicit RecipePanel(const Workbench& bench, QWidget* parent = nullptr);
 
-    RecipeCanvas& canvas() { return *m_canvas; }
     const RecipeActs& acts() const { return m_acts; }
     const RecipePartModel& parts() const { return m_parts; }
     const std::string& path() const { return m_path; }
@@ -43,6 +40,8 @@ public:
     void showPage(Page page);
     /// The client that the buttons are about: the selected part's, else the first one that holds, else the first.
     ClientId subject() const;
+    /// Fills the menu with what can be done to that recipe and to that client in it; 0 = to its holder.
+    void fillMenu(QMenu& menu, const std::string& path, ClientId client);
     /// Asks for a plan, and starts it.
     void openContest();
     /// Carries out the lines of the plan.
@@ -68,8 +67,6 @@ private:
     void updateLists();
     void updateActs();
     void followLens();
-    void onClick(const HitTarget& target);
-    void choose(const HitTarget& target);
     const RecipeView* recipe() const;
     const RecipePartView* partOf(ClientId client) const;
 
@@ -82,7 +79,6 @@ private:
     QLabel* m_summary;
     QTabBar* m_tabs;
     QStackedWidget* m_pages;
-    RecipeCanvas* m_canvas;
     RecipePlots* m_plots;
     RecipeComparison* m_comparison;
     RecipeFutures* m_futures = nullptr;   ///< from the first comparison on

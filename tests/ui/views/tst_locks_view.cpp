@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Locks view draws the line, the watches and the notifications that the engine has, and stays legible.
+#include "engine/lab/lock_trial.h"
+#include "tests/ui/views/view_fixture.h"
+#include "ui/scene/stage_words.h"
+#include "ui/text/recipe_words.h"
+#include "ui/views/locks/shown_recipe.h"
+
+using namespace zab;
+
+namespace {
+
+const std::string kStarted = "servers 3\nstart all\nrun until leader\nrun until quiet\n";
+
+/// C1 holds /l, and the others wait.
+std::string lineOfClients(int clients, const std::string& manner = {}) {
+    const std::string last = "C" + std::to_string(clients);
+    return kStarted + "C1-" + last + " connect\nrun until quiet\nC1 lock /l" + manner +
+           "\nrun until quiet\nC2 lock /l" + manner + "\nrun until quiet\nC3-" + last + " lock /l" + manner +
+           "\nrun until quiet\n";
+}
+
+/// A moment for each press of Next, until the run is quiet.
+tests::Moments stepsAfter(const std::string& script) {
+    tests::OwnPlayer player(tests::scriptOf(script));
+    if (!player.play()) qFatal("%s", english(player.problem()).c_str());
+    tests::Moments moments{tests::momentOf(player.own, QStringLiteral("step"))};
+    while (player.own.stepForward(StepSize::OfLocks, msec(500)))
+        moments.push_back(tests::momentOf(player.own, QStringLiteral("step%1").arg(player.own.step())));
+    return moments;
+}
+
+tests::Moments momentsOfFile(const QString& name) {
+    tests::Moments moments;
+    tests::addTextsOfFile(moments, ZAB_SOURCE_DIR "/resources/" + name + ".lab");
+    return moments;
+}
+
+tests::Moments recipeMoments() {
+    if (qEnvironmentVariableIsSet("ZAB_LAB")) return tests::randomMoments();
+    tests::Moments moments = stepsAfter(lineOfClients(20, " naive") + "C1 release /l\n");
+    std::ranges::move(stepsAfter(lineOfClients(4) + "C1 release /l\n"), std::back_inserter(moments));
+    for (const QString folder : {"lessons", "questions", "scenarios"})
+        for (const QFileInfo& file : QDir(ZAB_SOURCE_DIR "/resources/" + folder).entryInfoList({"*.lab"})) {
+            QFile text(file.filePath());
+            const bool isSlow = file.baseName().contains(u"hundred") && !qEnvironmentVariableIsSet("ZAB_ALL");
+            if (!isSlow && text.open(QIODevice::ReadOnly) && text.readAll().contains("\nview locks\n"))
+                tests::addTextsOfFile(moments, file.filePath());
+        }
+    return moments;
+}
+
+}  // namespace
+
+class TestLocksView : public ViewFixture {
+    Q_OBJECT
+
+    static StageScene locksOf(const tests::Moment& moment) { return sceneOf(ViewKind::Locks, moment); }
+    static QStringList arrowsOf(const StageScene& scene) {
+        QStringList names;
+        for (const ShapeGroup* arrow : thingsOf(scene, HitKind::RecipeArrow)) names << arrow->name;
+        names.sort();
+        return names;
+    }
+    static QString textOfPart(const StageScene& scene, int client, const std::string& path) {
+        const ShapeGroup* part = scene.find({.kind = HitKind::RecipePart, .client = ClientId{client}, .path = path});
+        return part ? textOf(*part) : QString();
+    }
+
+    tests::Moments m_moments;
+
+private slots:
+    void initTestCase() { m_moments = recipeMoments(); }
+
+    void isLegible() {
+        expectLegible(ViewKind::Locks, m_moments);
+        expectLegible(ViewKind::Locks, tests::randomMoments());
+    }
+
+    void znodesAreThoseOfTheServerInOrder() {
+        for (const tests::Moment& moment : m_moments) {
+            const RecipeView* recipe = shownRecipe(moment.cluster, {});
+            if (!recipe || !recipe->server) continue;
+            const DataTree& tree = moment.cluster.servers.at(static_cast<std::size_t>(recipe->server.value - 1)).tree;
+            const StageScene scene = locksOf(moment);
+            std::string previous;
+            std::size_t children = 0;
+            for (const ShapeGroup* znode : thingsOf(scene, HitKind::RecipeZnode)) {
+                const std::string& path = znode->target.path;
+                const bool isGone = znode->state == u"deleted" || znode->state == u"does not exist";
+                QVERIFY2(isGone == (tree.find(path) == nullptr), whereIs(moment));
+                children += !isGone && path != recipe->path ? 1 : 0;
+                if (!isChain(recipe->kind)) continue;
+                QVERIFY2(std::exchange(previous, path.substr(path.size() - 10)) <= path.substr(path.size() - 10),
+                         whereIs(moment));
+            }
+            for (const ShapeGroup& thing : scene.still)
+                if (thing.key.startsWith(u"lock fold") && textOf(thing).endsWith(u"znodes"))
+                    children += textOf(thing).section(' ', 0, 0).toUInt();
+            QVERIFY2(children == tree.children(recipe->path).size(), whereIs(moment));
+        }
+    }
+
+    void holdersAndWatchesAreThoseOfTheClients() {
+        int watches = 0;
+        for (const tests::Moment& moment : m_moments) {
+            const RecipeView* recipe = shownRecipe(moment.cluster, {});
+            if (!recipe || recipe->kind != RecipeKind::Lock || recipe->parts.size() > 8) continue;
+            const StageScene scene = locksOf(moment);
+            for (const RecipePartView& part : recipe->parts) {
+                const QString text = textOfPart(scene, part.client.value, recipe->path);
+                QVERIFY2(text.contains(u"holds", Qt::CaseInsensitive) == (part.state == RecipeState::Holding),
+                         whereIs(moment));
+                const ShapeGroup* watched = scene.find({.kind = HitKind::RecipeZnode,
+                                                        .server = recipe->server,
+                                                        .client = part.waitsFor,
+                                                        .path = part.watches});
+                if (part.state != RecipeState::Waiting || !watched || watched->state == u"deleted") continue;
+                const ShapeGroup* arrow =
+                    scene.find({.kind = HitKind::RecipeArrow, .client = part.client, .path = recipe->path});
+                QVERIFY2(arrow && watched->bounds.adjusted(0, 0, 0, 5).contains(arrow->path.last()), whereIs(moment));
+                ++watches;
+            }
+        }
+        QVERIFY(watches > 0 || qEnvironmentVariableIsSet("ZAB_LAB"));
+    }
+
+    void aReleaseSendsOneNotification() {
+        const tests::Moments steps = stepsAfter(lineOfClients(3) + "C1 release /l\n");
+        const auto hasStep = [&](const QString& arrow) {
+            return std::ranges::any_of(steps,
+                                       [&](const auto& step) { return arrowsOf(locksOf(step)).contains(arrow); });
+        };
+        QVERIFY(hasStep("A notification about lock-…0000 is in flight to C2"));
+        const StageScene last = locksOf(steps.back());
+        QCOMPARE(arrowsOf(last), QStringList({"C2 was notified about lock-…0000", "C3 watches lock-…0001"}));
+        QCOMPARE(textOfPart(last, 1, "/l"), "done");
+        QCOMPARE(textOfPart(last, 2, "/l"), "HOLDS IT");
+        QCOMPARE(textOfPart(last, 3, "/l"), "waiting, #1");
+        const HitTarget second{.kind = HitKind::Client, .client = ClientId{2}};
+        for (const tests::Moment& step : steps) QCOMPARE(locksOf(step).find(second)->bounds, last.find(second)->bounds);
+    }
+
+    void aHerdTakesNoMoreStepsThanAChain() {
+        QCOMPARE(stepsAfter(lineOfClients(20, " naive") + "C1 release /l\n").size(),
+                 stepsAfter(lineOfClients(20) + "C1 release /l\n").size());
+    }
+
+    void theHerdIsCountedInARun() {
+        for (const int clients : {3, 6, 1 + kMostWaitingInTrial})
+            for (const bool isNaive : {false, true}) {
+                const tests::Moment moment = tests::momentAfter(lineOfClients(clients, isNaive ? " naive" : "") +
+                                                                "C1 release /l\nrun until quiet\n");
+                const RecipeView& recipe = moment.cluster.recipes.front();
+                QCOMPARE(recipe.handover.woken, recipe.turns.back().notifications);
+                QVERIFY(recipe.handover == handoverInTrial(isNaive, clients - 1));
+                const QString text = textOf(locksOf(moment));
+                QVERIFY2(text.contains(QStringLiteral("before it 1 of %1 waiting").arg(clients - 1)), qPrintable(text));
+                QVERIFY2(text.contains(QStringLiteral("(herd) %1 of %1 waiting").arg(clients - 1)), qPrintable(text));
+            }
+    }
+
+    void aLongLineFoldsAroundTheSelection() {
+        tests::Moment moment = tests::momentAfter(lineOfClients(60));
+        const std::vector<RecipePartView>& parts = moment.cluster.recipes.front().parts;
+        QVERIFY(locksOf(moment).still.size() <= locksOf(tests::momentAfter(lineOfClients(10))).still.size());
+        QVERIFY(textOf(locksOf(moment)).contains(u"+53 clients"));
+        QCOMPARE(textOfPart(locksOf(moment), parts.back().client.value, "/l"), "waiting, #59");
+        moment.options.selected = {.kind = HitKind::RecipePart, .client = parts[30].client, .path = "/l"};
+        QCOMPARE(textOfPart(locksOf(moment), parts[30].client.value, "/l"), "waiting, #30");
+        expectLegible(ViewKind::Locks, {moment});
+    }
+
+    void theNewestRecipeIsShownUnlessOneIsSelected() {
+        tests::Moment end = momentsOfFile("lessons/16-lock-chain").back();
+        QCOMPARE(textOfPart(locksOf(end), 1, "/boss"), "LEADS");
+        end.options.selected = {.kind = HitKind::RecipeTitle, .path = "/locks/printer"};
+        QCOMPARE(textOfPart(locksOf(end), 2, "/locks/printer"), "HOLDS IT");
+    }
+
+    void aPausedHolderOnlyThinksItHolds() {
+        const tests::Moment moment =
+            tests::momentAfter(lineOfClients(3) +
+                               "freeze C1\nrun 15s\nC2 use /l \"a\"\nrun until quiet\nthaw C1\n"
+                               "C1 use /l \"b\"\nrun until rule FencingRejects\n");
+        const StageScene scene = locksOf(moment);
+        const std::vector<RecipePartView>& parts = moment.cluster.recipes.front().parts;
+        QCOMPARE(textOfPart(scene, 1, "/l"), "thinks it holds token " + zxidWord(parts[0].token));
+        QVERIFY(textOf(scene).contains("write with token " + zxidWord(parts[0].token) + " refused"));
+        QVERIFY(textOf(scene).contains("largest token seen: " + zxidWord(parts[1].token)));
+    }
+};
+
+QTEST_MAIN(TestLocksView)
+#include "tst_locks_view.moc"

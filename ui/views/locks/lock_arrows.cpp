@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Between the rows: who owns which znode, who watches which, and the notifications of the last change. A link between
+// neighbors is a straight arrow. Longer ones share a rail for each znode, so that a herd does not become a tangle.
+#include "ui/scene/stage_words.h"
+#include "ui/text/recipe_words.h"
+#include "ui/views/locks/lock_picture.h"
+
+namespace zab {
+namespace {
+
+constexpr double kLockEyeRadius = 0.7, kLockPillHeight = 1.5;
+
+double lockBandHeight(const LockPicture& picture) { return picture.cards.top() - picture.znodes.bottom(); }
+
+double lockBandY(const LockPicture& picture, double share) {
+    return picture.znodes.bottom() + lockBandHeight(picture) * share;
+}
+
+double lockColumnX(const LockPicture& picture, std::size_t column, double share) {
+    return picture.card(column).left() + picture.card(column).width() * share;
+}
+
+bool isStraightLockLink(const LockPicture& picture, const LockLink& link, const std::vector<LockLink>& all) {
+    return isChain(picture.recipe.kind) && link.client == link.znode + 1 &&
+           std::ranges::count(all, link.znode, &LockLink::znode) == 1;
+}
+
+/// From the znode to the client. A rail leaves both at `x` of their widths, and runs at `y` of the band's height.
+QPolygonF wayOfLockLink(const LockPicture& picture, const LockLink& link, bool isStraight, double x, double y) {
+    const double top = picture.znodes.bottom() + 0.15, bottom = picture.cards.top() - 0.15;
+    if (isStraight)
+        return {{lockColumnX(picture, link.znode, 0.74), top}, {lockColumnX(picture, link.client, 0.26), bottom}};
+    const double from = lockColumnX(picture, link.znode, x), to = lockColumnX(picture, link.client, x);
+    return {{from, top}, {from, lockBandY(picture, y)}, {to, lockBandY(picture, y)}, {to, bottom}};
+}
+
+void drawLockWay(Canvas& canvas, QPolygonF way, const QColor& color, Edge edge) {
+    const QPointF tip = way.takeLast();
+    if (way.size() > 1) canvas.line(way, color, edge);
+    canvas.arrow(way.last(), tip, color, edge);
+}
+
+/// The links of a fold have no target, because they are those of many clients.
+void beginLockLink(Canvas& canvas, const LockPicture& picture, const LockLink& link, bool isWatch,
+                   const QPolygonF& way) {
+    const LockColumn &from = picture.line.columns[link.client], &to = picture.line.columns[link.znode];
+    const char* kind = isWatch ? "lock watch" : "lock notification";
+    if (!from.client) return canvas.begin({});
+    canvas.begin(keyOf(kind, std::string(to.path), from.client.value), {.kind = HitKind::RecipeArrow,
+                                                                        .sequence = isWatch ? 0U : 1U,
+                                                                        .client = from.client,
+                                                                        .path = picture.recipe.path});
+    canvas.follows(way);
+    if (!canvas.hasWords()) return;
+    const QString znode =
+        to.path.empty() ? ViewText::tr("a znode that is not shown") : lockZnodeName(picture.recipe, to);
+    const QString words = isWatch           ? ViewText::tr("%1 watches %2")
+                          : link.isInFlight ? ViewText::tr("A notification about %2 is in flight to %1")
+                                            : ViewText::tr("%1 was notified about %2");
+    canvas.describe(words.arg(clientWord(from.client), znode));
+}
+
+void drawLockOwners(Canvas& canvas, const LockPicture& picture) {
+    for (std::size_t i = 0; i < picture.line.columns.size(); ++i) {
+        const LockColumn& column = picture.line.columns[i];
+        if (!column.exists() || !column.client || column.owner != column.client) continue;
+        const double x = lockColumnX(picture, i, 0.5);
+        const QRectF tie(x, picture.znodes.bottom(), 0, lockBandHeight(picture));
+        canvas.begin(keyOf("lock owner", column.client.value), {}, tie);
+        const bool holds = column.is(RecipeState::Holding);
+        canvas.line({tie.topLeft(), tie.bottomLeft()}, canvas.color(holds ? Ink::Leading : Ink::Line), Edge::Dashed);
+    }
+}
+
+void drawLockWatch(Canvas& canvas, const LockPicture& picture, const LockLink& link) {
+    const bool isStraight = isStraightLockLink(picture, link, picture.line.watches);
+    const bool isRoomy = lockBandHeight(picture) > 4.5;
+    QPolygonF way = wayOfLockLink(picture, link, isStraight, 0.7, isRoomy && link.znode % 2 == 0 ? 0.68 : 0.76);
+    std::ranges::reverse(way);
+    const QColor& color = canvas.color(Ink::OnClient);
+    beginLockLink(canvas, picture, link, true, way);
+    drawLockWay(canvas, way, color, Edge::Normal);
+    const QPointF eye = isStraight ? (way[0] + way[1]) / 2 : way[1];
+    canvas.circle(eye, kLockEyeRadius + (isRoomy ? 0.15 : 0), {canvas.color(Ink::Surface), color, color}, Edge::Thin);
+    canvas.icon(eye, isRoomy ? 1.25 : 1, "observer", color);
+    if (!isRoomy || !isStraight || picture.pitch < 12.5) return;
+    canvas.text({eye + QPointF(1.1, -1.1), QSizeF(picture.pitch / 2 - 1.3, 1.2)}, {ViewText::tr("watches"), {}},
+                {TextSize::Small, FontRole::Strong, Qt::AlignLeft, color});
+}
+
+void drawLockWakePill(Canvas& canvas, const LockPicture& picture, const QPolygonF& way, bool isInFlight) {
+    const RecipeWake& wake = picture.recipe.wake;
+    const std::string_view name = watchEventName(wake.type);
+    QString words = QString::fromLatin1(name.data(), std::ssize(name));
+    if (wake.notified.size() > 1) words = QStringLiteral("%1 × %2").arg(wake.notified.size()).arg(words);
+    const Type type{TextSize::Small, FontRole::MonoStrong, Qt::AlignHCenter};
+    QRectF pill(0, 0, canvas.widthOf(words, type) + 1.1, kLockPillHeight);
+    if (way.size() == 2) pill.moveCenter(QLineF(way[0], way[1]).pointAt(isInFlight ? 0.3 : 0.45));
+    else pill.moveCenter(way[1] + QPointF(pill.width() / 2 - 1, 0));
+    pill.moveLeft(std::max(picture.znodes.left(), std::min(pill.left(), picture.znodes.right() - pill.width())));
+    canvas.begin(keyOf("lock wake", wake.path), {}, pill);
+    canvas.travels(way.first(), way.last());
+    if (picture.isFocusOnWake()) canvas.focus();
+    canvas.box(pill, canvas.solid(Ink::Looking, Ink::OnLooking), Edge::Thin, kLockPillHeight / 2);
+    canvas.text(pill, {words}, type);
+}
+
+}  // namespace
+
+void drawLockArrows(Canvas& canvas, const LockPicture& picture) {
+    const std::vector<LockLink>& notifications = picture.line.notifications;
+    const auto wayOf = [&](const LockLink& link) {
+        return wayOfLockLink(picture, link, isStraightLockLink(picture, link, notifications), 0.26, 0.28);
+    };
+    drawLockOwners(canvas, picture);
+    for (const LockLink& link : notifications) {
+        beginLockLink(canvas, picture, link, false, wayOf(link));
+        drawLockWay(canvas, wayOf(link), canvas.color(Ink::LookingText), link.isInFlight ? Edge::Dashed : Edge::Normal);
+    }
+    for (const LockLink& link : picture.line.watches) drawLockWatch(canvas, picture, link);
+    if (!notifications.empty())
+        drawLockWakePill(canvas, picture, wayOf(notifications.front()), notifications.front().isInFlight);
+}
+
+}  // namespace zab

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The lower row: what the clients believe, and their buttons. Also the folds of both rows.
+#include "engine/world/command.h"
+#include "ui/scene/stage_words.h"
+#include "ui/text/recipe_words.h"
+#include "ui/views/locks/lock_picture.h"
+
+namespace zab {
+namespace {
+
+struct LockStanding {
+    QString full, brief;
+    Tone card, plate;
+    const char* icon = nullptr;
+};
+
+LockStanding standingOfHolder(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column) {
+    const Tone card = canvas.tinted(Ink::Leading), plate = canvas.solid(Ink::Leading, Ink::OnLeading);
+    if (!isChain(recipe.kind))
+        return {recipePartWord(recipe, *column.part), recipeStateWord(recipe.kind, RecipeState::Holding), card, plate};
+    if (!column.exists() || isOutdated(recipe, *column.part))
+        return {recipe.kind == RecipeKind::Election ? ViewText::tr("thinks it leads") : ViewText::tr("thinks it holds"),
+                ViewText::tr("stale"), canvas.tinted(Ink::Looking), canvas.solid(Ink::Looking, Ink::OnLooking),
+                "warning"};
+    if (recipe.kind == RecipeKind::Election) return {ViewText::tr("LEADS"), {}, card, plate, "crown"};
+    if (column.part->role == "read") return {ViewText::tr("READS"), {}, card, plate, "key"};
+    if (column.part->role == "write") return {ViewText::tr("WRITES"), {}, card, plate, "key"};
+    return {ViewText::tr("HOLDS IT"), ViewText::tr("HOLDS"), card, plate, "key"};
+}
+
+LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column,
+                            const ClientView& client) {
+    const auto quiet = [&canvas](const QString& full, const QString& brief, const Tone& card,
+                                 const char* icon = nullptr) {
+        return LockStanding{full, brief, card, {canvas.color(Ink::Surface), {}, canvas.color(Ink::Text)}, icon};
+    };
+    const Tone waiting{canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
+    if (!client.alive) return quiet(ViewText::tr("crashed"), {}, canvas.tinted(Ink::Down), "crash");
+    switch (column.part ? column.part->state : RecipeState::Done) {
+        case RecipeState::Holding: return standingOfHolder(canvas, recipe, column);
+        case RecipeState::Starting: return quiet(ViewText::tr("asking"), {}, waiting);
+        case RecipeState::Waiting:
+            if (column.place == 0) return quiet(ViewText::tr("waiting"), {}, waiting);
+            return quiet(ViewText::tr("waiting, #%1").arg(column.place), ViewText::tr("waiting"), waiting);
+        case RecipeState::Unsure: return quiet(ViewText::tr("unsure"), {}, canvas.tinted(Ink::Looking), "warning");
+        case RecipeState::Lost:
+            return quiet(ViewText::tr("session lost"), ViewText::tr("lost"), canvas.tinted(Ink::Down), "warning");
+        default: break;
+    }
+    if (column.part && column.exists() && column.owner == column.client)
+        return quiet(ViewText::tr("leaving"), {}, canvas.plain());
+    return quiet(ViewText::tr("done"), {}, canvas.plain());
+}
+
+/// What the client knows besides its state. A token matters only once somebody has used the resource.
+QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
+    const bool hasToken = isChain(recipe.kind) && part.token.value != 0 && part.state != RecipeState::Done;
+    if (hasToken && recipe.lastUse.client) return ViewText::tr("token %1").arg(zxidWord(part.token));
+    if (part.role == "discover") return ViewText::tr("instances: %1").arg(part.instances.size());
+    if (recipe.kind == RecipeKind::DoubleBarrier)
+        return part.state == RecipeState::Waiting && part.watches.ends_with("/ready")
+                   ? ViewText::tr("needs %1 clients").arg(part.options.count)
+                   : QString();
+    const QString role = part.role == "provide" ? QString() : recipeRoleWord(part.role);
+    if (part.detail.empty() || isChain(recipe.kind) || part.role == "provide") return role;
+    const QString detail = QString::fromStdString(part.detail.substr(0, 200));
+    return role.isEmpty() ? ViewText::tr("sees %1").arg(detail) : role + QLatin1Char(' ') + detail;
+}
+
+void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStanding& standing, const QString& note) {
+    canvas.box(plate, standing.plate, Edge::Thin, 0.4);
+    const bool hasNote = !note.isEmpty() && plate.height() >= 2.5;
+    QRectF line = lineOf(plate, hasNote ? 0.1 : 0, plate.height() * (hasNote ? 0.52 : 1), 0.2);
+    Type type{TextSize::Large, FontRole::Strong, Qt::AlignHCenter};
+    const double iconRoom = standing.icon ? 1.7 : 0;
+    const auto fits = [&](const QString& words) { return canvas.widthOf(words, type) + iconRoom <= line.width(); };
+    if (plate.height() < 2.2 || !fits(standing.full)) type.size = TextSize::Body;
+    if (!fits(standing.full)) type.size = TextSize::Small;
+    const bool fitsAlone = canvas.widthOf(standing.full, type) <= line.width();
+    const QString& words = fitsAlone || standing.brief.isEmpty() ? standing.full : standing.brief;
+    if (standing.icon && fits(words)) {
+        line.setLeft(line.left() + iconRoom);
+        const double left = line.center().x() - canvas.widthOf(words, type) / 2;
+        canvas.icon({left - 0.95, line.center().y()}, 1.25, standing.icon, standing.plate.text);
+    }
+    canvas.userText(line, words, type);
+    if (hasNote)
+        canvas.userText(lineOf(plate, plate.height() * 0.54, plate.height() * 0.42, 0.2), note,
+                        {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
+}
+
+void drawLockCardHead(Canvas& canvas, const QRectF& head, const ClientView& client) {
+    const QString id = clientWord(client.id);
+    Type type{head.height() < 2.2 ? TextSize::Large : TextSize::Huge, FontRole::Strong};
+    if (canvas.widthOf(id, type) > head.width()) type.size = TextSize::Body;
+    const QRectF rest = head.adjusted(canvas.userText(head, id, type) + 0.4, 0.1, 0, 0);
+    if (!client.alive || (!client.frozen && client.connected && !client.cut)) return;
+    const QString word = client.frozen ? ViewText::tr("frozen") : ViewText::tr("disconnected");
+    if (rest.width() < 1.1) return;
+    canvas.icon({rest.left() + 0.55, rest.center().y()}, 1.1, client.frozen ? "freeze" : "partition",
+                canvas.color(Ink::Text));
+    canvas.text(rest.adjusted(1.4, 0, 0, 0), {word, {}}, {TextSize::Small, FontRole::Strong});
+}
+
+void drawLockPower(Canvas& canvas, const ClientView& client, QPointF center) {
+    const bool isOn = client.alive && !client.expired;
+    canvas.begin(keyOf("power", 0, client.id.value), {.kind = HitKind::Power, .client = client.id},
+                 {center - QPointF(1, 1) * kButtonRadius, QSizeF(2, 2) * kButtonRadius});
+    canvas.describe((isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(clientWord(client.id)));
+    canvas.onClick(isOn ? Command(CrashClient{client.id}) : Command(ConnectClient{client.id, {}, {}}));
+    const Tone tone = isOn ? canvas.plain() : canvas.solid(Ink::Text, Ink::Surface);
+    canvas.circle(center, kButtonRadius, tone, Edge::Thin);
+    canvas.icon(center, 1.1, "power", tone.text);
+}
+
+void drawLockButton(Canvas& canvas, const LockPicture& picture, const RecipePartView& part, const ClientView& client,
+                    const QRectF& rect) {
+    const QString key = keyOf("lock button", client.id.value);
+    if (!client.alive) return;
+    if (client.frozen)
+        return drawButton(canvas, picture.in, rect, key, ViewText::tr("Thaw"), FreezeClient{client.id, false});
+    if (client.expired || part.state == RecipeState::Lost) return;
+    if (part.state == RecipeState::Done)
+        return drawButton(canvas, picture.in, rect, key, ViewText::tr("Ask again"),
+                          StartRecipe{client.id, part.options, {}});
+    const RecipeEnd end = recipeEnd(part.options.kind, part.options.role);
+    const bool holds = part.state == RecipeState::Holding || part.state == RecipeState::Unsure;
+    const bool isLine = isChain(picture.recipe.kind);
+    const QString label = !holds                      ? ViewText::tr("Give up")
+                          : end == RecipeEnd::Release ? ViewText::tr("Release")
+                          : end == RecipeEnd::Resign  ? ViewText::tr("Resign")
+                          : end == RecipeEnd::Leave   ? ViewText::tr("Leave")
+                                                      : ViewText::tr("Stop");
+    drawButton(canvas, picture.in, rect, key, label, LeaveRecipe{client.id, end, picture.recipe.path, {}},
+               holds && isLine);
+}
+
+/// Two things share the card: the client, which the kit rings as evidence, and on top its part, which is clicked.
+void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& column, const ClientView& client,
+                  const QRectF& card) {
+    const ViewInput& in = picture.in;
+    const RecipeView& recipe = picture.recipe;
+    const LockStanding standing = standingInLock(canvas, recipe, column, client);
+    const bool obeys = in.options.powerButtons && !isRealClient(client.id), isLow = card.height() < 7;
+    const bool isFocus = in.isFocus(client.id) && !picture.isFocusOnWake() && !picture.isFocusOnResource();
+    const double margin = isLow || card.width() < 10 ? 0.35 : 0.6;
+    const QRectF head = lineOf(card, 0.1, card.height() < 6.2 ? 2 : 2.5, margin + 0.1);
+    const double buttonHeight = isLow ? 1.5 : 1.9;
+    const QRectF button = lineOf(card, card.height() - margin - buttonHeight, buttonHeight, margin);
+    QRectF plate = lineOf(card, head.bottom() - card.top(), 0, margin);
+    plate.setBottom(in.options.powerButtons ? button.top() - margin * 0.7 : button.bottom());
+
+    canvas.begin(keyOf("client", client.id.value), {.kind = HitKind::Client, .client = client.id}, card);
+    if (canvas.hasWords())
+        canvas.describe(ViewText::tr("Client %1").arg(clientWord(client.id)), clientStateSentence(client));
+    canvas.box(card, standing.card, isFocus ? Edge::Bold : Edge::Normal);
+    drawLockCardHead(canvas, obeys ? head.adjusted(0, 0, -2 * kButtonRadius, 0) : head, client);
+
+    const HitTarget target{.kind = HitKind::RecipePart, .client = client.id, .path = recipe.path};
+    canvas.begin(keyOf("lock part", client.id.value), column.part ? target : HitTarget(),
+                 card.adjusted(0, 0.1, 0, 0));  // with another middle, arrow keys go from part to part
+    if (canvas.hasWords() && column.part)
+        canvas.describe(ViewText::tr("%1 in %2").arg(clientWord(client.id), QString::fromStdString(recipe.path)),
+                        recipePartSentence(recipe, *column.part));
+    drawLockPlate(canvas, plate, standing, column.part ? noteOfLockPart(recipe, *column.part) : QString());
+    if (!obeys) return;
+    drawLockPower(canvas, client, {card.right() - margin - kButtonRadius, head.center().y()});
+    if (column.part) drawLockButton(canvas, picture, *column.part, client, button);
+}
+
+void drawLockFold(Canvas& canvas, const QString& key, const QRectF& box, int count, const QString& what) {
+    if (count == 0) return;
+    canvas.begin(key, {}, box);
+    const Tone tone{canvas.color(Ink::Raised), canvas.color(Ink::LineStrong), canvas.color(Ink::Text)};
+    canvas.box(box.adjusted(0.5, 0.35, 0, 0), tone, Edge::Thin);
+    const QRectF front = box.adjusted(0, 0, -0.5, -0.35);
+    canvas.box(front, tone, Edge::Thin);
+    const double middle = front.height() / 2;
+    const bool isLow = box.height() < 3.6;
+    canvas.text(lineOf(front, middle - (isLow ? 1.05 : 1.4), isLow ? 1.1 : 1.5), {QStringLiteral("+%1").arg(count)},
+                {isLow ? TextSize::Body : TextSize::Large, FontRole::Strong, Qt::AlignHCenter});
+    canvas.text(lineOf(front, middle + (isLow ? 0 : 0.2), 1), {what},
+                {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
+}
+
+}  // namespace
+
+void drawLockCards(Canvas& canvas, const LockPicture& picture) {
+    const std::vector<ClientView>& clients = picture.in.cluster.clients;
+    int folds = 0;
+    for (std::size_t i = 0; i < picture.line.columns.size(); ++i) {
+        const LockColumn& column = picture.line.columns[i];
+        if (column.isFold()) {
+            ++folds;
+            drawLockFold(canvas, keyOf("lock fold", folds, 0), picture.znode(i), column.foldedZnodes,
+                         ViewText::tr("znodes"));
+            drawLockFold(canvas, keyOf("lock fold", folds, 1), picture.card(i), column.foldedClients,
+                         ViewText::tr("clients"));
+        } else if (const auto client = std::ranges::find(clients, column.client, &ClientView::id);
+                   client != clients.end()) {
+            drawLockCard(canvas, picture, column, *client, picture.card(i));
+        }
+    }
+}
+
+}  // namespace zab

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Below the clients: the protected resource, or how many clients a handover wakes with and without the herd.
+#include "engine/lab/lock_trial.h"
+#include "ui/scene/stage_words.h"
+#include "ui/views/locks/lock_picture.h"
+
+namespace zab {
+namespace {
+
+constexpr double kLockFullFooter = 4.6;
+
+/// From the card of the last writer down to the resource.
+void drawResourceUse(Canvas& canvas, const LockPicture& picture, const QRectF& resource) {
+    const ResourceUse& use = picture.recipe.lastUse;
+    const std::vector<LockColumn>& columns = picture.line.columns;
+    const auto writer = std::ranges::find(columns, use.client, &LockColumn::client);
+    if (writer == columns.end()) return;
+    const QRectF card = picture.card(static_cast<std::size_t>(writer - columns.begin()));
+    const QRectF way(card.left() + 1.5, card.bottom() + 0.15, 0, resource.top() - card.bottom() - 0.3);
+    const QColor& color = canvas.color(use.isAccepted ? Ink::LeadingText : Ink::DownText);
+    const QString token = zxidWord(use.token);
+    const QString words = !use.isFenced    ? ViewText::tr("write accepted, token not checked")
+                          : use.isAccepted ? ViewText::tr("write with token %1 accepted").arg(token)
+                                           : ViewText::tr("write with token %1 refused").arg(token);
+    canvas.begin(keyOf("resource use", use.client.value), {}, way);
+    canvas.arrow(way.topLeft(), way.bottomLeft(), color);
+    canvas.icon({way.left() + 1.3, way.center().y()}, 1.2, use.isAccepted ? "check" : "close", color);
+    canvas.text({way.left() + 2.2, way.top(), resource.right() - way.left() - 2.2, way.height()},
+                {words, use.isAccepted ? ViewText::tr("accepted") : ViewText::tr("refused"), {}},
+                {TextSize::Body, FontRole::Strong, Qt::AlignLeft, color});
+}
+
+void drawLockResource(Canvas& canvas, const LockPicture& picture, const QRectF& area) {
+    const RecipeView& recipe = picture.recipe;
+    const bool isFull = area.height() >= kLockFullFooter;
+    const QRectF box =
+        isFull ? lineOf(area, 2, std::min(3.2, area.height() - 2)) : lineOf(area, 0, std::min(2.4, area.height()));
+    if (isFull) drawResourceUse(canvas, picture, box);
+    const QString token = ViewText::tr("largest token seen: %1").arg(zxidWord(recipe.highestToken));
+    const QString counts = ViewText::tr("writes: %1 accepted, %2 refused").arg(recipe.accepted).arg(recipe.rejected);
+    canvas.begin(keyOf("resource"), {.kind = HitKind::RecipeResource, .path = recipe.path}, box);
+    canvas.describe(ViewText::tr("Protected resource"), token + QLatin1Char('\n') + counts);
+    canvas.box(box, recipe.lastUse.isAccepted ? canvas.plain() : canvas.tinted(Ink::Down),
+               picture.isFocusOnResource() ? Edge::Bold : Edge::Normal);
+    const bool isWide = box.width() > 60 && isFull;
+    const TextSize size = isWide ? TextSize::Large : TextSize::Small;
+    QRectF rest = box.adjusted(0.8, 0, -0.8, 0);
+    const auto write = [&](const QString& words, const Type& type) {
+        rest.setLeft(rest.left() + canvas.text(rest, {words, {}}, type) + (isWide ? 3 : 1));
+    };
+    write(isWide ? ViewText::tr("Protected resource") : ViewText::tr("Resource"), {size, FontRole::Strong});
+    write(token, {size});
+    write(counts, {isWide ? TextSize::Body : size, FontRole::Body, Qt::AlignRight});
+}
+
+/// With the other kind of lock: from this run if it has one, and otherwise from a run of its own.
+RecipeHandover otherHandover(const ClusterView& cluster, const RecipeView& recipe) {
+    for (const RecipeView& other : cluster.recipes)
+        if (other.kind == RecipeKind::Lock && other.naive != recipe.naive &&
+            other.handover.waiting == recipe.handover.waiting)
+            return other.handover;
+    return handoverInTrial(!recipe.naive, recipe.handover.waiting);
+}
+
+void drawHandoverBar(Canvas& canvas, const QRectF& row, bool isHerd, bool isShown, RecipeHandover handover) {
+    const bool isWide = row.width() > 60;
+    const QString name =
+        isHerd ? ViewText::tr("all watch the holder (herd)") : ViewText::tr("each watches the one before it");
+    const QString count = ViewText::tr("%1 of %2 waiting").arg(handover.woken).arg(handover.waiting);
+    const Type type{isWide ? TextSize::Body : TextSize::Small, isShown ? FontRole::Strong : FontRole::Body};
+    const double nameWidth = isWide ? 17 : 14.5;
+    const QRectF track(row.left() + nameWidth, row.top() + 0.15, isWide ? 26 : row.width() - nameWidth - 10,
+                       row.height() - 0.3);
+    canvas.begin(keyOf("handover", isHerd ? 1 : 0), {}, row);
+    canvas.text({row.topLeft(), QSizeF(nameWidth - 0.3, row.height())}, {name}, type);
+    canvas.box(track, {canvas.color(Ink::Track), {}, {}}, Edge::Thin, 0.3);
+    const double share = std::min(1.0, handover.woken / std::max<double>(1, handover.waiting));
+    canvas.box({track.topLeft(), QSizeF(std::max(0.3, track.width() * share), track.height())},
+               {canvas.color(isHerd ? Ink::Down : Ink::Leading), {}, {}}, Edge::Thin, 0.3);
+    QRectF rest(QPointF(track.right() + 0.7, row.top()), row.bottomRight());
+    rest.setLeft(rest.left() + canvas.text(rest, {count}, type) + 1);
+    canvas.text(rest, {isShown ? ViewText::tr("this lock") : ViewText::tr("counted separately"), {}}, softType(canvas));
+}
+
+void drawHandoverBars(Canvas& canvas, const LockPicture& picture, const QRectF& area) {
+    const RecipeView& recipe = picture.recipe;
+    const RecipeHandover other = otherHandover(picture.in.cluster, recipe);
+    const RecipeHandover chain = recipe.naive ? other : recipe.handover, herd = recipe.naive ? recipe.handover : other;
+    canvas.begin({});
+    if (area.height() < kLockFullFooter) {
+        const QString words = recipe.naive ? ViewText::tr("Last handover woke %1 of %2. Without the herd: %3 of %4.")
+                                           : ViewText::tr("Last handover woke %1 of %2. With a herd: %3 of %4.");
+        canvas.text(
+            lineOf(area, 0, std::min(2.0, area.height())),
+            {words.arg(recipe.handover.woken).arg(recipe.handover.waiting).arg(other.woken).arg(other.waiting), {}},
+            {TextSize::Body, FontRole::Strong});
+        return;
+    }
+    const double pitch = std::min(1.9, (area.height() - 0.2) / 3);
+    canvas.text(lineOf(area, 0.2, pitch), {ViewText::tr("Clients woken by the last handover")},
+                {TextSize::Body, FontRole::Strong});
+    drawHandoverBar(canvas, lineOf(area, 0.2 + pitch, pitch), false, !recipe.naive, chain);
+    drawHandoverBar(canvas, lineOf(area, 0.2 + 2 * pitch, pitch), true, recipe.naive, herd);
+}
+
+}  // namespace
+
+void drawLockFooter(Canvas& canvas, const LockPicture& picture, const QRectF& area) {
+    const RecipeView& recipe = picture.recipe;
+    if (area.height() < 1.2) return;
+    if (recipe.lastUse.client) drawLockResource(canvas, picture, area);
+    else if (recipe.kind == RecipeKind::Lock && recipe.handover.waiting > 1)  // one client is no herd
+        drawHandoverBars(canvas, picture, area);
+}
+
+}  // namespace zab

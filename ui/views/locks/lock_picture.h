@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where the columns of the Locks view are, and the functions that draw its parts.
+#pragma once
+
+#include "ui/views/kit/parts.h"
+#include "ui/views/locks/lock_line.h"
+
+namespace zab {
+
+struct LockPicture {
+    const ViewInput& in;
+    const RecipeView& recipe;
+    LockLine line;
+    QRectF znodes, cards;  ///< the two rows; the arrows are between them
+    double pitch = 0, gap = 0;
+
+    QRectF znode(std::size_t column) const { return cell(znodes, column); }
+    QRectF card(std::size_t column) const { return cell(cards, column); }
+    bool isFocusOnWake() const {
+        return in.focus && !line.notifications.empty() &&
+               (in.focus->kind == EventKind::WatchFired || in.focus->kind == EventKind::ClientWatchEvent);
+    }
+    bool isFocusOnResource() const { return in.focus && in.focus->kind == EventKind::ResourceAnswered; }
+
+private:
+    QRectF cell(const QRectF& row, std::size_t column) const {
+        return {row.left() + pitch * static_cast<double>(column), row.top(), pitch - gap, row.height()};
+    }
+};
+
+void drawLockZnodes(Canvas& canvas, const LockPicture& picture);
+void drawLockCards(Canvas& canvas, const LockPicture& picture);
+void drawLockArrows(Canvas& canvas, const LockPicture& picture);
+/// The protected resource once it has been used, and otherwise the cost of a handover with and without the herd.
+void drawLockFooter(Canvas& canvas, const LockPicture& picture, const QRectF& area);
+
+/// "lock-…0002" for "/a/_c_UUID-lock-0000000002".
+QString lockZnodeName(const RecipeView& recipe, const LockColumn& column);
+
+}  // namespace zab

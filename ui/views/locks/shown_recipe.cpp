@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/locks/shown_recipe.h"
+
+#include "engine/tree/paths.h"
+
+#include <algorithm>
+
+namespace zab {
+
+const RecipeView* recipeOfTarget(const ClusterView& cluster, const HitTarget& target) {
+    using enum HitKind;
+    const auto recipeAt = [&cluster](std::string_view path) {
+        const auto found = std::ranges::find(cluster.recipes, path, &RecipeView::path);
+        return found == cluster.recipes.end() ? nullptr : &*found;
+    };
+    if (std::ranges::count(std::array{RecipePart, RecipeZnode, RecipeArrow, RecipeResource, RecipeTitle},
+                           target.kind) == 0)
+        return nullptr;
+    const RecipeView* recipe = recipeAt(target.path);
+    return recipe || target.kind != RecipeZnode ? recipe : recipeAt(parentPath(target.path));
+}
+
+const RecipeView* shownRecipe(const ClusterView& cluster, const HitTarget& selected) {
+    if (const RecipeView* recipe = recipeOfTarget(cluster, selected)) return recipe;
+    return cluster.recipes.empty() ? nullptr : &*std::ranges::max_element(cluster.recipes, {}, &RecipeView::lastEvent);
+}
+
+}  // namespace zab
