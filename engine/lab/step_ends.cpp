@@ -44,6 +44,28 @@ bool isStepOfLogs(const Event& e, const Trace& trace) {
            lacksWrites(e);
 }
 
+/// The newest event before `e` that fits, since the last command and not long ago; nullptr if there is none.
+template <class Fits>
+const Event* recentEventBefore(const Event& e, const Trace& trace, Fits fits) {
+    constexpr EventId kRecent = 2048;
+    for (EventId id = e.id - 1; trace.has(id) && e.id - id < kRecent && trace.at(id).kind != EventKind::Command; --id)
+        if (fits(trace.at(id))) return &trace.at(id);
+    return nullptr;
+}
+
+/// A handover is three steps, however large the herd: the release, the first notification, and the next holder.
+/// A client also gets a step when it joins the line.
+bool isStepOfRecipe(const Event& e, const Trace& trace) {
+    using enum EventKind;
+    if (e.kind == WatchFired)
+        return !recentEventBefore(e, trace, [&e](const Event& x) { return x.kind == WatchFired && x.text == e.text; });
+    if (e.kind != RecipeWaits) return e.kind == RecipeAcquired || e.kind == RecipeReleased;
+    const Event* before = recentEventBefore(e, trace, [&e](const Event& x) {
+        return x.actor == e.actor && isAmong(x.kind, {RecipeCreated, RecipeWaits});
+    });
+    return before && before->kind == RecipeCreated;
+}
+
 /// What a view stops at besides the key moments.
 bool isStepOfView(StepSize size, const Event& e, const Trace& trace) {
     using enum EventKind;
@@ -53,7 +75,7 @@ bool isStepOfView(StepSize size, const Event& e, const Trace& trace) {
         case StepSize::OfLogs: return isStepOfLogs(e, trace);
         case StepSize::OfTree:
             return isAmong(e.kind, {WatchSet, WatchFired, ClientWatchEvent, CallbackStarted, CallbackEnded});
-        case StepSize::OfLocks: return isAmong(e.kind, {RecipeWaits, RecipeAcquired, RecipeReleased, WatchFired});
+        case StepSize::OfLocks: return isStepOfRecipe(e, trace);
         default: return false;
     }
 }
