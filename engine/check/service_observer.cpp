@@ -52,7 +52,9 @@ void ServiceObserver::observe(const Event& e, std::string_view text, std::option
             return;
         case EventKind::LookupAnswered: answered(e, text, judged.emplace()); return;
         case EventKind::LookupRefused: push(e, sample(e, LookupOutcome::Refused)); return;
+        case EventKind::InstanceCalled: called(e, text); return;
         case EventKind::LookupDone: {
+            called(e, text);
             const auto open = m_open.find({client, e.args[0]});
             if (open == m_open.end()) return;
             if (open->second >= m_samples.begin()) {
@@ -76,7 +78,26 @@ void ServiceObserver::linked(const Event& e) {
     const bool both = !cut || e.args[0] == 0;
     if (both || a < b) p.cutAB = cut;
     if (both || b < a) p.cutBA = cut;
-    if (p.connected() != before) p.since = e.time;
+    if (p.connected() == before) return;
+    p.since = e.time;
+    notePartition(e.time);
+}
+
+void ServiceObserver::notePartition(SimTime now) {
+    const bool was = m_score.partitioned && !m_score.healed, is = sides().size() > 1;
+    if (is && !was) m_score = {now, std::nullopt, {}};
+    if (was && !is) m_score.healed = now;
+}
+
+void ServiceObserver::called(const Event& e, std::string_view text) {
+    const ClientId client = e.actor.client();
+    for (auto at = m_answers.lower_bound({client, 0}); at != m_answers.end() && at->first.first == client; ++at) {
+        LookupAnswer& answer = at->second;
+        if (answer.lookup != e.args[0]) continue;
+        if (e.kind == EventKind::LookupDone) answer.isDone = true;
+        else if (e.rule == RuleId::InstanceAnswers) answer.reached = text;
+        else ++answer.failedCalls;
+    }
 }
 
 void ServiceObserver::provided(const Event& e, std::string_view text) {
@@ -115,12 +136,18 @@ LookupSample ServiceObserver::sample(const Event& e, LookupOutcome outcome) cons
     return s;
 }
 
-void ServiceObserver::push(const Event& e, LookupSample s) {
+void ServiceObserver::push(const Event& e, LookupSample s, std::vector<JudgedInstance> instances) {
     m_running.erase({s.client, e.args[0]});
     s.done = s.done || s.outcome == LookupOutcome::Refused;
     m_last[{s.client, s.registry}] = m_samples.end();
     if (!s.done) m_open[{s.client, e.args[0]}] = m_samples.end();
     m_samples.push(s);
+    LookupAnswer& answer = m_answers[{s.client, s.registry}] = {e.args[0], e.time, s.outcome, e.rule, {}, 0, s.done, {}};
+    if (s.outcome != LookupOutcome::Refused)
+        answer.instances = std::make_shared<const std::vector<JudgedInstance>>(std::move(instances));
+    if (m_score.healed) return;
+    LookupCounts& counts = m_score.counts[s.registry];
+    ++(s.outcome == LookupOutcome::Fresh ? counts.fresh : s.outcome == LookupOutcome::Stale ? counts.stale : counts.refused);
 }
 
 void ServiceObserver::answered(const Event& e, std::string_view text, Event& judged) {
@@ -130,18 +157,27 @@ void ServiceObserver::answered(const Event& e, std::string_view text, Event& jud
     SimTime oldest = e.time;
     const auto service = m_services.find(w.empty() ? std::string_view() : w.front());
     const auto named = [&](std::string_view id) { return std::find(w.begin() + 1, w.end(), id) != w.end(); };
+    using Verdict = JudgedInstance::Verdict;
+    std::vector<JudgedInstance> list;
     std::vector<std::string_view> known;
     if (service != m_services.end()) {
         for (const auto& [id, instance] : service->second) {
             known.push_back(id);
             const auto [there, since] = reachable(instance, client);
             right += there ? 1 : 0;
-            if (there == named(id)) continue;
+            const bool isNamed = named(id);
+            if (there) list.push_back({id, isNamed ? Verdict::Right : Verdict::Missing});
+            else if (isNamed) list.push_back({id, instance.alive ? Verdict::Unreachable : Verdict::Gone});
+            if (there == isNamed) continue;
             (there ? missing : wrong) += 1;
             oldest = std::min(oldest, since);
         }
     }
-    for (std::size_t i = 1; i < w.size(); ++i) wrong += std::find(known.begin(), known.end(), w[i]) == known.end() ? 1 : 0;   // never one of it
+    for (std::size_t i = 1; i < w.size(); ++i) {
+        if (std::find(known.begin(), known.end(), w[i]) != known.end()) continue;
+        ++wrong;   // never one of it
+        list.push_back({std::string(w[i]), Verdict::Gone});
+    }
     const bool fresh = wrong == 0 && missing == 0;
     LookupSample s = sample(e, fresh ? LookupOutcome::Fresh : LookupOutcome::Stale);
     s.age = fresh ? SimTime{} : e.time - oldest;
@@ -150,7 +186,21 @@ void ServiceObserver::answered(const Event& e, std::string_view text, Event& jud
     judged.rule = fresh ? RuleId::LookupFresh : RuleId::LookupStale;
     if (fresh) judged.args = {e.args[0], right};
     else judged.args = {e.args[0], s.age.us, wrong, missing};
-    push(e, s);
+    push(e, s, std::move(list));
+}
+
+const LookupAnswer* ServiceObserver::lastAnswer(ClientId client, std::int32_t registry) const {
+    const auto found = m_answers.find({client, registry});
+    return found == m_answers.end() ? nullptr : &found->second;
+}
+
+std::map<ClientId, std::vector<std::string>> ServiceObserver::addresses() const {
+    std::map<ClientId, std::vector<std::string>> all;
+    for (const bool alive : {true, false})
+        for (const auto& [path, instances] : m_services)
+            for (const auto& [id, instance] : instances)
+                if (instance.alive == alive && (alive || !all.contains(instance.owner))) all[instance.owner].push_back(id);
+    return all;
 }
 
 const LookupSample* ServiceObserver::last(ClientId client, std::int32_t registry) const {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/base/event.h"
+#include "engine/check/lookup_record.h"
 #include "engine/check/recent_log.h"
 
 #include <cstdint>
@@ -15,7 +16,6 @@
 
 namespace zab {
 
-enum class LookupOutcome : std::uint8_t { Fresh, Stale, Refused, Count_ };
 std::string_view outcomeName(LookupOutcome o);   ///< "fresh"
 
 /// What became of one lookup at one registry.
@@ -41,6 +41,11 @@ public:
     const RecentLog<LookupSample>& samples() const { return m_samples; }
     /// The newest one of that client and registry; nullptr if there is none.
     const LookupSample* last(ClientId client, std::int32_t registry) const;
+    /// The same with its list, and never forgotten.
+    const LookupAnswer* lastAnswer(ClientId client, std::int32_t registry) const;
+    const LookupScore& score() const { return m_score; }
+    /// The addresses under which each client provides a service, or did so last.
+    std::map<ClientId, std::vector<std::string>> addresses() const;
     bool sawAny() const { return m_lookups > 0 || !m_services.empty(); }
     std::uint32_t sideOf(ClientId client) const;          ///< now
     std::vector<std::uint32_t> sides() const;             ///< the groups of servers that are connected now
@@ -73,7 +78,9 @@ private:
     void provided(const Event& e, std::string_view text);
     void answered(const Event& e, std::string_view text, Event& judged);
     LookupSample sample(const Event& e, LookupOutcome outcome) const;
-    void push(const Event& e, LookupSample s);
+    void push(const Event& e, LookupSample s, std::vector<JudgedInstance> instances = {});
+    void called(const Event& e, std::string_view text);
+    void notePartition(SimTime now);
 
     int m_servers = 0;
     std::vector<Pair> m_pairs;
@@ -83,6 +90,8 @@ private:
     std::map<std::pair<ClientId, std::int64_t>, std::int64_t> m_open;      ///< the sample of an answered lookup that still calls
     std::map<std::pair<ClientId, std::int32_t>, std::int64_t> m_last;      ///< position of the newest sample
     RecentLog<LookupSample> m_samples;
+    std::map<std::pair<ClientId, std::int32_t>, LookupAnswer> m_answers;   ///< the newest, by client and registry
+    LookupScore m_score;
     std::int64_t m_lookups = 0;
 };
 

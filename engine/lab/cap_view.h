@@ -3,37 +3,17 @@
 #pragma once
 
 #include "engine/base/types.h"
+#include "engine/check/lookup_record.h"
 #include "engine/lookup/consumer.h"
 
 #include <array>
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace zab {
 
-/// What a registry has done for those who stand on one side. Every lookup is fresh, stale or refused.
-struct CapCounts {
-    std::int64_t fresh = 0, stale = 0, refused = 0;
-    std::int64_t retried = 0;      ///< of the answered: an instance was called in vain
-    std::int64_t lost = 0;         ///< of the answered: no instance answered
-    SimTime stalenessMedian, stalenessMax;   ///< of the stale ones
-    std::int64_t answered() const { return fresh + stale; }
-    std::int64_t asked() const { return fresh + stale + refused; }
-};
-/// The same within one stretch of time, for a plot.
-struct CapPoint {
-    SimTime time;                  ///< where the stretch begins
-    std::int64_t fresh = 0, stale = 0, refused = 0;
-    SimTime staleness;             ///< the oldest
-};
-struct CapSideView {
-    std::vector<ServerId> servers;       ///< connected with each other; empty: those who stand nowhere and reach all
-    std::vector<ClientId> clients;       ///< who stands there now
-    bool present = false;                ///< the network is cut like that now, or not at all
-    std::array<CapCounts, static_cast<std::size_t>(Registry::Count_)> counts;
-    std::array<std::vector<CapPoint>, static_cast<std::size_t>(Registry::Count_)> points;   ///< at most kPoints, the same stretches for all
-};
 struct CapLeaseView {
     std::string instance, app;
     ClientId owner;
@@ -57,17 +37,17 @@ struct CapClientView {
     SimTime cacheAge;
     ServerId eurekaServer;         ///< the one that it asks
     SimTime every;                 ///< between two lookups; 0 = none
+    std::vector<std::string> addresses;   ///< what it provides, or did last: a crashed provider keeps its name
+    std::array<std::optional<LookupAnswer>, static_cast<std::size_t>(Registry::Count_)> answers;   ///< the newest of each
 };
 struct CapView {
-    static constexpr int kPoints = 240;
-
     bool eureka = false;               ///< the run has it
     bool any = false;                  ///< something was provided or looked up
     SimTime lookupEvery;
     std::vector<std::string> paths;    ///< of the services
     std::vector<std::string> truth;    ///< instances that live
-    std::vector<CapSideView> sides;    ///< the present ones first
-    SimTime pointStart, pointWidth;    ///< of the points
+    std::vector<std::vector<ServerId>> sides;   ///< the groups of servers that are connected now; one without a partition
+    LookupScore score;
     std::vector<CapServerView> servers;
     std::vector<CapClientView> clients;   ///< that have to do with services, or stand somewhere
 };

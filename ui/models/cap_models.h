@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The CAP bench as tables: what each registry did for each side, what each server knows, what each client has.
+// The tables of the Registries panel: what each server knows, and what each client has.
 #pragma once
 
 #include "engine/lab/cap_view.h"
@@ -9,39 +9,6 @@
 #include <vector>
 
 namespace zab {
-
-/// "S1 S2", or "everywhere" for those who stand nowhere.
-QString sideName(const CapSideView& side);
-/// "ZooKeeper", "ZooKeeper, cached", "Eureka".
-QString registryTitle(Registry r);
-
-/// One row for each side and registry.
-class CapOutcomeModel : public QAbstractTableModel {
-    Q_OBJECT
-
-public:
-    enum Column { Side, Which, Asked, Answered, Fresh, Stale, Refused, Retried, Median, Oldest, ColumnCount };
-    enum Role { PresentRole = Qt::UserRole + 1 };
-    using QAbstractTableModel::QAbstractTableModel;
-
-    void show(const CapView& view);
-    void retranslate();
-
-    int rowCount(const QModelIndex& parent = {}) const override;
-    int columnCount(const QModelIndex& parent = {}) const override;
-    QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-
-private:
-    struct Row {
-        QString side;
-        bool present = false;
-        Registry registry{};
-        CapCounts counts;
-    };
-    QString text(const Row& row, int column) const;
-    std::vector<Row> m_rows;
-};
 
 /// One row for each instance that lives or that anybody knows, one column for each server: ZooKeeper's znode and Eureka's lease side
 /// by side. The first row says whether a server preserves itself.

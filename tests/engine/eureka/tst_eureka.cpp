@@ -264,15 +264,11 @@ private slots:
         QCOMPARE(lab.services().samples().size(), samples);
         QCOMPARE(lab.trace().digest(), digest);
         const CapView cap = lab.view().cap;
-        QCOMPARE(cap.sides.size(), std::size_t{3});   // two now, and the whole network before
-        QVERIFY(cap.sides[0].present && cap.sides[1].present && !cap.sides[2].present);
-        QCOMPARE(cap.sides[0].clients.size(), std::size_t{1});
-        const CapCounts& eureka = cap.sides[1].counts[static_cast<std::size_t>(Registry::Eureka)];
+        QCOMPARE(cap.sides.size(), std::size_t{2});
+        const LookupCounts eureka = cap.score.of(static_cast<std::int32_t>(Registry::Eureka));
         QVERIFY(eureka.stale > 0 && eureka.refused == 0);
-        QVERIFY(eureka.stalenessMax <= sec(2) && eureka.stalenessMax > sec(1));
-        std::int64_t points = 0;
-        for (const CapPoint& p : cap.sides[1].points[static_cast<std::size_t>(Registry::Eureka)]) points += p.fresh + p.stale + p.refused;
-        QCOMPARE(points, eureka.asked());
+        const LookupSample* last = lab.services().last(ClientId{2}, static_cast<std::int32_t>(Registry::Eureka));
+        QVERIFY(last->age <= sec(2) && last->age > sec(1));
         QCOMPARE(cap.servers.size(), std::size_t{3});
         QCOMPARE(cap.servers[0].leases.size(), std::size_t{1});
         QCOMPARE(cap.servers[0].znodes.size(), std::size_t{1});

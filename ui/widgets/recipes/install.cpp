@@ -74,9 +74,6 @@ void addLocksView(Shell& shell) {
 void addCapView(Shell& shell) {
     auto* panel = new CapPanel(shell.bench);
     shell.addPanel({.id = "registries", .title = QT_TRANSLATE_NOOP("Shell", "Registries"), .rank = 8, .widget = panel});
-    QObject::connect(panel, &CapPanel::scenarioWanted, &shell, [&shell](const QString& path) {
-        if (shell.documents.open(path)) shell.show("cap");
-    });
     QObject::connect(panel, &CapPanel::benchWanted, &shell, [&shell](const Script& script) {
         shell.documents.open(script);
         shell.bench.client.nextBeat();  // to where both registries know every instance

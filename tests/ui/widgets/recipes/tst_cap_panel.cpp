@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The CAP bench in the window: what the tables say of a run, and what the lecturer's buttons do to it.
+// The Registries panel: what the tables say of a run, and what the lecturer's buttons do to it.
 #include "engine/host/engine_thread.h"
 #include "engine/script/script_player.h"
 #include "ui/bridge/lab_client.h"
@@ -9,10 +9,8 @@
 #include "ui/widgets/recipes/cap_panel.h"
 #include "ui/widgets/recipes/cap_setup.h"
 
-#include <QComboBox>
 #include <QDoubleSpinBox>
 #include <QFile>
-#include <QLabel>
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollBar>
@@ -20,7 +18,6 @@
 #include <QTabWidget>
 #include <QTableView>
 #include <QtTest>
-#include <qcustomplot.h>
 
 using namespace zab;
 
@@ -54,25 +51,6 @@ class TestCapPanel : public QObject {
     Q_OBJECT
 
 private slots:
-    void theTableSetsTheSidesSideBySide() {
-        const CapView view = viewAfter("cap-partition.lab", "heal all");
-        CapOutcomeModel model;
-        model.show(view);
-        QCOMPARE(model.rowCount(), 8);   // two sides now and the whole network before; C5 asks in a third way
-        QStringList rows;
-        for (int r = 0; r < model.rowCount(); ++r) rows << cell(model, r, CapOutcomeModel::Side) + "/" + cell(model, r, CapOutcomeModel::Which);
-        QCOMPARE(rows, QStringList({"S1 S2/ZooKeeper", "S1 S2/ZooKeeper, cached", "S1 S2/Eureka", "S3 S4 S5/ZooKeeper", "S3 S4 S5/Eureka", "S1 S2 S3 S4 S5/ZooKeeper", "S1 S2 S3 S4 S5/ZooKeeper, cached", "S1 S2 S3 S4 S5/Eureka"}));
-        const auto share = [&](int row) { return cell(model, row, CapOutcomeModel::Answered).chopped(2).toDouble(); };
-        QVERIFY(share(0) < 10);              // ZooKeeper without a quorum
-        QCOMPARE(share(1), 100.0);           // what it knew last
-        QCOMPARE(share(2), 100.0);           // Eureka always answers
-        QVERIFY(share(3) > 95);
-        QCOMPARE(share(4), 100.0);
-        QVERIFY(cell(model, 2, CapOutcomeModel::Stale).toInt() > cell(model, 2, CapOutcomeModel::Fresh).toInt());
-        QVERIFY(cell(model, 3, CapOutcomeModel::Stale).toInt() < cell(model, 3, CapOutcomeModel::Fresh).toInt());
-        QVERIFY(!model.index(5, 0).data(CapOutcomeModel::PresentRole).toBool());
-    }
-
     void theRegistriesStandSideBySide() {
         const CapView view = viewAfter("cap-partition.lab", "heal all");
         CapContentModel model;
@@ -90,54 +68,29 @@ private slots:
         QCOMPARE(cell(clients, 0, CapClientModel::Provides), QString("orders1:80"));
     }
 
-    void narrowAndWideItIsAllSeen_data() {
+    void itFitsTheDrawer_data() {
         QTest::addColumn<QString>("language");
         QTest::newRow("English") << "en";
         QTest::newRow("Chinese") << "zh_CN";
     }
-    /// As wide as the dock is on a small screen, and on a large one.
-    void narrowAndWideItIsAllSeen() {
+    /// The drawer is 270 px high with its tabs, and the narrowest window is 1024 px wide.
+    void itFitsTheDrawer() {
         QFETCH(QString, language);
-        QFile file(QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/cap-partition.lab"));
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        EngineThread engine;
-        LabClient client(engine);
-        TraceFeed feed(engine, client);
-        Lens lens;
-        Appearance appearance;
+        constexpr QSize kRoom(1000, 230);
+        Bench bench;
+        auto& [engine, client, feed, lens, appearance, panel] = bench;
         appearance.setLanguage(language);
-        CapPanel panel(Workbench{client, feed, lens, appearance});
-        panel.resize(868, 190);
+        panel.resize(kRoom);
         panel.show();
-        client.openScript(std::get<Script>(parseScript(file.readAll().toStdString(), "t.lab")));
-        for (int i = 0; i < 4; ++i) client.nextBeat();
-        auto* tabs = panel.findChild<QTabWidget*>();
-        auto* outcomes = qobject_cast<QTableView*>(tabs->widget(0));
-        QTRY_VERIFY_WITH_TIMEOUT(outcomes->model()->rowCount() >= 5, 20000);
-        QTest::qWait(300);
-        QCOMPARE(tabs->count(), 4);   // the plots are a page of their own
-        QVERIFY2(outcomes->horizontalScrollBar()->maximum() == 0, qPrintable(QString::number(outcomes->horizontalScrollBar()->maximum())));
-        tabs->setCurrentIndex(3);
-        QTest::qWait(50);
-        plotsStandApart(panel);
-        for (const Registry r : {Registry::ZooKeeper, Registry::ZooKeeperCache, Registry::Eureka}) QVERIFY(panel.points(r) > 0);
-        panel.resize(1400, 230);
-        QTest::qWait(50);
-        QCOMPARE(tabs->count(), 3);
-        plotsStandApart(panel);
-        panel.resize(868, 190);
-        QTest::qWait(50);
-        QCOMPARE(tabs->count(), 4);
+        client.openScript(std::get<Script>(parseScript(capScript({}), "t.lab")));
+        client.nextBeat();
+        const auto* table = qobject_cast<QTableView*>(panel.findChild<QTabWidget*>()->currentWidget());
+        QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), 3, 20000);   // self-preservation and two instances
+        QTRY_COMPARE(table->verticalScrollBar()->maximum(), 0);
+        QCOMPARE(panel.size(), kRoom);
+        for (const QPushButton* button : panel.findChildren<QPushButton*>())
+            QVERIFY2(!button->isVisible() || button->width() >= button->minimumSizeHint().width(), qPrintable(button->text()));
         appearance.setLanguage(QStringLiteral("en"));
-    }
-    void plotsStandApart(CapPanel& panel) {
-        QList<QCustomPlot*> plots = panel.findChildren<QCustomPlot*>();
-        QCOMPARE(plots.size(), 3);   // the cached list is asked here
-        for (QCustomPlot* p : plots) {
-            QVERIFY(p->isVisible());
-            const auto* name = p->parentWidget()->findChild<QLabel*>();
-            QVERIFY2(name->sizeHint().width() + 8 <= name->width(), qPrintable(name->text()));
-        }
     }
 
     void theButtonsCutHealAndAdd() {
@@ -150,11 +103,12 @@ private slots:
                 if (b->text() == QLatin1String(text)) return b;
             qFatal("no button %s", text);
         };
-        QSignalSpy wanted(&panel, &CapPanel::scenarioWanted);
+        QSignalSpy wanted(&panel, &CapPanel::benchWanted);
         client.openScript(std::get<Script>(parseScript("servers 3\nstart all\nrun until leader\n", "t.lab")));
         QTRY_COMPARE(feed.view()->servers.size(), std::size_t{3});
-        button("Open the scenario")->click();
+        button("New run with Eureka")->click();
         QCOMPARE(wanted.size(), 1);
+        QVERIFY(wanted[0][0].value<Script>().scenario.eureka.on);
         client.openScript(std::get<Script>(parseScript("servers 3\neureka\nstart all\nrun until leader\n", "t.lab")));
         QTRY_VERIFY(feed.view()->cap.eureka);
         client.nextBeat();
@@ -179,12 +133,12 @@ private slots:
         QTRY_COMPARE(feed.view()->cap.clients[3].every, msec(500));
         QTRY_COMPARE(feed.view()->cap.clients[2].every, msec(500));
         button("Cut")->click();
-        QTRY_COMPARE(feed.view()->cap.sides.size() >= 2 && feed.view()->cap.sides[0].servers.size() == 1, true);
+        QTRY_COMPARE(feed.view()->cap.sides.size() >= 2 && feed.view()->cap.sides[0].size() == 1, true);
         button("Heal")->click();
-        QTRY_COMPARE(feed.view()->cap.sides[0].servers.size(), std::size_t{3});
+        QTRY_COMPARE(feed.view()->cap.sides[0].size(), std::size_t{3});
         client.runAtOnce(std::get<Statement>(parseLine("run 10s", client.scenario())));
         QTRY_VERIFY(!feed.waits());
-        QTRY_VERIFY(panel.points(Registry::Eureka) > 0);
+        QVERIFY(feed.view()->cap.clients[3].answers.back().has_value());
         // Who is taken away leaves the registries at once, and stands nowhere any more.
         for (const CapServerView& s : feed.view()->cap.servers) {
             QCOMPARE(s.leases.size(), std::size_t{2});
@@ -236,8 +190,8 @@ private slots:
         for (QPushButton* b : panel.findChildren<QPushButton*>())
             if (b->text() == "Cut") cut = b;
         cut->click();
-        QTRY_COMPARE(feed.view()->cap.sides[0].servers, (std::vector<ServerId>{ServerId{1}, ServerId{3}}));
-        QCOMPARE(feed.view()->cap.sides[1].servers, (std::vector<ServerId>{ServerId{2}, ServerId{4}, ServerId{5}}));
+        QTRY_COMPARE(feed.view()->cap.sides[0], (std::vector<ServerId>{ServerId{1}, ServerId{3}}));
+        QCOMPARE(feed.view()->cap.sides[1], (std::vector<ServerId>{ServerId{2}, ServerId{4}, ServerId{5}}));
         for (QAction* a : menu->actions()) a->setChecked(false);
         menu->actions()[0]->trigger();
         QVERIFY(cut->isEnabled());
@@ -264,8 +218,8 @@ private slots:
             QCOMPARE(s.znodes.size(), std::size_t{3});
         }
         QCOMPARE(cap.sides.size(), std::size_t{1});
-        QVERIFY(cap.sides[0].counts[static_cast<std::size_t>(Registry::Eureka)].fresh > 0);
-        QVERIFY(cap.sides[0].counts[static_cast<std::size_t>(Registry::ZooKeeper)].fresh > 0);
+        QVERIFY(cap.score.of(static_cast<std::int32_t>(Registry::Eureka)).fresh > 0);
+        QVERIFY(cap.score.of(static_cast<std::int32_t>(Registry::ZooKeeper)).fresh > 0);
         QCOMPARE(cap.lookupEvery, msec(500));
     }
 
