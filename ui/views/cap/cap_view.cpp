@@ -1,10 +1,99 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/cap/cap_view.h"
 
+#include "ui/views/cap/cap_answers.h"
+#include "ui/views/cap/cap_band.h"
+#include "ui/views/cap/cap_score.h"
+
 namespace zab {
+namespace {
+
+QString whereToGetEureka() {
+    return ViewText::tr("This run has no Eureka: open lesson 18, or start one in the Registries panel.");
+}
+
+void drawCapInvitation(Canvas& canvas, const ViewInput& in, const QRectF& area) {
+    drawServerStrip(canvas, in, lineOf(area, 0, kHeadingHeight));
+    canvas.begin({});
+    canvas.paragraph(lineOf(area, area.height() * 0.4, area.height() * 0.5, 2), whereToGetEureka(),
+                     softType(canvas, TextSize::Large, Qt::AlignHCenter));
+}
+
+/// The remarks say how a client asks. What a registry does in a partition is left to the run, and to the questions.
+void drawCapHeadings(Canvas& canvas, const ViewInput& in, const QRectF& line, bool namesSelfPreservation) {
+    const CapView& cap = in.cluster.cap;
+    const CapColumns columns = capColumnsOf(line.adjusted(0.7, 0, -0.7, 0));
+    drawHeading(canvas, columns.zooKeeper, capRegistryName(Registry::ZooKeeper),
+                ViewText::tr("clients ask a server every time"));
+    std::vector<const ServerView*> servers;
+    servers.reserve(in.cluster.servers.size());
+    for (const ServerView& server : in.cluster.servers) servers.push_back(&server);
+    QString remark = cap.eureka ? ViewText::tr("clients keep a copy of the list") : ViewText::tr("updated by watches");
+    if (cap.eureka && namesSelfPreservation) remark = selfPreservationWord(cap, servers);
+    drawHeading(canvas, columns.rival, capRegistryName(capRivalOf(cap)), remark);
+    if (cap.paths.size() == 1 && columns.clients.width() > 10)
+        canvas.userText(columns.clients, QString::fromStdString(cap.paths.front()),
+                        {TextSize::Body, FontRole::Mono, Qt::AlignHCenter, canvas.color(Ink::TextSoft)});
+}
+
+void drawCapCut(Canvas& canvas, const CapBand& above, const CapBand& below) {
+    const QRectF gap(above.frame.bottomLeft(), below.frame.topRight());
+    const QColor color = canvas.color(Ink::DownText);
+    const double y = gap.center().y();
+    canvas.begin(keyOf("cap cut", below.side->servers.front()->id.value));
+    const double used = canvas.text(gap, {gap.height() > 1.1 ? ViewText::tr("partition") : QString()},
+                                    {TextSize::Small, FontRole::Strong, Qt::AlignHCenter, color});
+    const double opening = used > 0 ? used / 2 + 0.6 : 0;
+    canvas.line({QPointF(gap.left(), y), QPointF(gap.center().x() - opening, y)}, color, Edge::Dashed);
+    canvas.line({QPointF(gap.center().x() + opening, y), QPointF(gap.right(), y)}, color, Edge::Dashed);
+}
+
+QString capHiddenWord(const ClusterView& cluster, const CapDrawn& drawn) {
+    const auto servers = static_cast<int>(cluster.servers.size() - drawn.servers);
+    const auto clients = static_cast<int>(cluster.cap.clients.size() - drawn.clients);
+    QStringList parts;
+    if (servers > 0) parts << ViewText::tr("%n servers", nullptr, servers);
+    if (clients > 0) parts << ViewText::tr("%n clients", nullptr, clients);
+    if (parts.size() == 2) parts = QStringList{ViewText::tr("%1, %2").arg(parts.front(), parts.back())};
+    return parts.isEmpty() ? QString() : ViewText::tr("Not shown: %1").arg(parts.front());
+}
+
+/// In the place of Eureka's servers, or of the clients.
+void drawCapAdvice(Canvas& canvas, const ViewInput& in, const CapBand& band) {
+    const CapView& cap = in.cluster.cap;
+    const CapColumns head = capColumnsOf(band.head);
+    canvas.begin({});
+    if (!cap.eureka && head.rival.height() >= 3.9 && head.rival.width() >= 15)
+        canvas.paragraph(head.rival.adjusted(0.2, 0, 0, 0), whereToGetEureka(), softType(canvas));
+}
+
+}  // namespace
 
 void drawCap(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    drawServerStrip(canvas, in, lineOf(area, 0, kHeadingHeight));
+    const CapView& cap = in.cluster.cap;
+    if (!cap.eureka && !cap.any) return drawCapInvitation(canvas, in, area);
+    const bool isLow = area.height() < 24;
+    const double heading = isLow ? 1.7 : kHeadingHeight, period = isLow ? 1.2 : 1.6, bars = isLow ? 2.5 : 3.2;
+    const QRectF score = lineOf(area, area.height() - period - bars + 0.3, period + bars, 0.7);
+    const std::vector<CapSide> sides = capSidesOf(in.cluster);
+    const std::vector<CapBand> bands = capBandsOf(sides, area.adjusted(0, heading, 0, -score.height()));
+    drawCapHeadings(canvas, in, lineOf(area, -0.2, heading), bands.front().label.isEmpty());
+    CapDrawn drawn;
+    for (std::size_t i = 0; i < bands.size(); ++i) {
+        const CapDrawn more = drawCapBand(canvas, in, bands[i]);
+        drawn = {drawn.servers + more.servers, drawn.clients + more.clients};
+        if (i > 0 && !bands[i].side->servers.empty()) drawCapCut(canvas, bands[i - 1], bands[i]);
+    }
+    drawCapAdvice(canvas, in, bands.front());
+    if (cap.clients.empty()) {
+        canvas.paragraph(score, ViewText::tr("Add providers and consumers in the Registries panel."),
+                         softType(canvas, TextSize::Body, Qt::AlignHCenter));
+        return;
+    }
+    drawCapPeriod(canvas, in, lineOf(score, 0, period), capHiddenWord(in.cluster, drawn));
+    const double half = score.width() / 2 - 1;
+    drawCapBars(canvas, in, Registry::ZooKeeper, {score.left(), score.top() + period, half, bars});
+    drawCapBars(canvas, in, capRivalOf(cap), {score.right() - half, score.top() + period, half, bars});
 }
 
 }  // namespace zab

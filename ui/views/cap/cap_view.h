@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Cap view.
+// The CAP view: ZooKeeper on the left, Eureka on the right, and between them the clients that ask both.
 #pragma once
 
 #include "ui/views/kit/parts.h"

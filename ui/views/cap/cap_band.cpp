@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/cap/cap_band.h"
+
+#include "ui/scene/stage_words.h"
+#include "ui/text/eureka_words.h"
+#include "ui/views/cap/cap_answers.h"
+
+namespace zab {
+namespace {
+
+ViewInput withoutCapFocus(const ViewInput& in) { return {in.cluster, in.trace, in.options, nullptr}; }
+
+/// Eureka and ZooKeeper share the ids of their machines, so an event names both.
+bool isEurekaInFocus(const ViewInput& in) {
+    return in.focus && (isOfEureka(*in.focus) || in.focus->message >= MessageType::EurekaRegister);
+}
+
+void drawCapFrame(Canvas& canvas, const ViewInput& in, const CapBand& band) {
+    const std::vector<const ServerView*>& servers = band.side->servers;
+    const auto up = std::ranges::count_if(servers, [](const ServerView* s) { return s->votes() && isRunning(*s); });
+    const bool isCounted = !servers.empty() && std::ranges::all_of(in.cluster.servers, [](const ServerView& s) {
+        return s.group == 0;  // with groups, a quorum is not a number of servers
+    });
+    const bool hasQuorum = up >= in.cluster.needed;
+    const QColor tint = canvas.color(!isCounted ? Ink::Surface : hasQuorum ? Ink::Leading : Ink::Down);
+    canvas.begin(keyOf("cap side", servers.empty() ? 0 : servers.front()->id.value), {}, band.frame);
+    canvas.box(band.frame, {mixed(canvas.color(Ink::Surface), tint, 0.04), canvas.color(Ink::Border), {}}, Edge::Thin,
+               0.8);
+    if (band.label.isEmpty()) return;
+    const CapColumns label = capColumnsOf(band.label);
+    Type type = softType(canvas);
+    type.font = FontRole::Strong;
+    if (servers.empty()) canvas.text(band.label, {ViewText::tr("These clients reach every side")}, type);
+    const QString quorum = hasQuorum ? ViewText::tr("%1 of %2: a quorum") : ViewText::tr("%1 of %2: no quorum");
+    if (isCounted) canvas.text(label.zooKeeper, {quorum.arg(up).arg(in.cluster.voters)}, type);
+    canvas.text(label.rival, {selfPreservationWord(in.cluster.cap, servers), {}}, type);
+}
+
+void drawEurekaCard(Canvas& canvas, const ViewInput& in, const CapServerView& server, const QRectF& card) {
+    const QString id = serverWord(server.id);
+    canvas.begin(keyOf("eureka", server.id.value), {HitKind::Eureka, server.id}, card);
+    if (canvas.hasWords()) canvas.describe(ViewText::tr("Eureka at %1").arg(id), eurekaSentence(server));
+    const Tone tone = !server.eureka          ? canvas.tinted(Ink::Down)
+                      : server.selfPreserving ? canvas.tinted(Ink::Looking)
+                                              : canvas.plain();
+    canvas.box(card, tone, isEurekaInFocus(in) && in.isFocus(server.id) ? Edge::Bold : Edge::Normal);
+    const bool isTall = card.height() >= 3.4;
+    const QRectF head = lineOf(card, 0, isTall ? 2.1 : card.height(), card.width() < 8 ? 0.45 : 0.7);
+    Type type{TextSize::Large, FontRole::Strong};
+    if (canvas.widthOf(id, type) > head.width()) type.size = TextSize::Body;
+    QRectF rest = head.adjusted(canvas.userText(head, id, type) + 0.4, 0.1, 0, 0);
+    const bool isShielded = server.eureka && server.selfPreserving;
+    const QString state = server.eureka ? leasesWord(static_cast<int>(server.leases.size())) : QStringLiteral("DOWN");
+    if ((isShielded || !server.eureka) && rest.width() >= 1) {
+        canvas.icon({rest.left() + 0.55, head.center().y()}, 1.1, isShielded ? "shield" : "crash", tone.text);
+        rest.setLeft(rest.left() + 1.5);
+    }
+    canvas.text(isTall ? lineOf(head, 2, 1.1) : rest, {state, {}}, {TextSize::Small, FontRole::Strong});
+}
+
+std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& side, const CapColumns& head) {
+    const std::vector<QRectF> cards = capGridOf(side.servers.size(), head.zooKeeper, 3.4);
+    std::vector<const ServerView*> shown = side.servers;
+    shown.resize(cards.size());
+    const auto leader = std::ranges::find(side.servers, in.cluster.leader, &ServerView::id);
+    if (leader != side.servers.end() && std::ranges::count(shown, *leader) == 0) shown.back() = *leader;
+    for (std::size_t i = 0; i < cards.size(); ++i) {
+        drawServerCard(canvas, isEurekaInFocus(in) ? withoutCapFocus(in) : in, *shown[i], cards[i]);
+        if (const CapServerView* eureka = eurekaAt(in.cluster.cap, shown[i]->id))
+            drawEurekaCard(canvas, in, *eureka, cards[i].translated(head.rival.left() - head.zooKeeper.left(), 0));
+    }
+    return cards.size();
+}
+
+/// Empty while nothing is wrong with it.
+QString capTroubleWord(const CapClient& cap, const QRectF& card) {
+    const ClientView& client = *cap.process;
+    if (!client.alive) return ViewText::tr("crashed");
+    if (client.frozen) return StageText::tr("frozen");
+    if (client.cut) return ViewText::tr("cut off");
+    if (cap.service->provides.empty() && !cap.service->addresses.empty()) return ViewText::tr("stopped");
+    if (!client.expired) return {};
+    return card.width() >= 11 ? StageText::tr("session expired") : ViewText::tr("expired");
+}
+
+void drawCapClient(Canvas& canvas, const ViewInput& in, const CapClient& client, const QRectF& card) {
+    const std::vector<std::string>& addresses = client.service->addresses;
+    const QString address = addresses.empty() ? QString() : QString::fromStdString(addresses.front());
+    const QString trouble = capTroubleWord(client, card);
+    const bool isTall = card.height() >= 3.4;
+    const auto drawRole = [&](const QRectF& room) {
+        if (!isTall) return;
+        const QRectF line = lineOf(room, 0, 1.1).adjusted(-0.2, 0, 0.4, 0);
+        const SimTime every = client.service->every;
+        const QString asks = ViewText::tr("asks every %1 s").arg(static_cast<double>(every.us) / 1e6);
+        const QString role = ViewText::tr("consumer");
+        if (!address.isEmpty()) canvas.userText(line, address, {TextSize::Small, FontRole::MonoStrong});
+        else canvas.text(line, {every.us > 0 ? asks : role, role, {}}, {TextSize::Small});
+    };
+    drawClientCard(canvas, hasCapAnswerInFocus(in, client) ? withoutCapFocus(in) : in, *client.process, card,
+                   trouble.isEmpty() && !isTall ? address : trouble, drawRole);
+}
+
+void drawCapConsumer(Canvas& canvas, const ViewInput& in, const CapClient& client, const QRectF& row) {
+    CapColumns columns = capColumnsOf(row);
+    const double inset = std::max(0.0, (columns.clients.width() - 12) / 2);
+    const QRectF card = columns.clients.adjusted(inset, 0, -inset, 0);
+    drawCapClient(canvas, in, client, card);
+    if (client.hasCopyRow) {
+        columns.zooKeeper.setHeight((row.height() - kCapGap) / 2);
+        drawCapAnswer(canvas, in, client, Registry::ZooKeeperCache,
+                      columns.zooKeeper.translated(0, columns.zooKeeper.height() + kCapGap), card.left());
+    }
+    drawCapAnswer(canvas, in, client, Registry::ZooKeeper, columns.zooKeeper, card.left());
+    drawCapAnswer(canvas, in, client, capRivalOf(in.cluster.cap), columns.rival, card.right());
+}
+
+}  // namespace
+
+CapDrawn drawCapBand(Canvas& canvas, const ViewInput& in, const CapBand& band) {
+    const CapSide& side = *band.side;
+    const CapColumns head = capColumnsOf(band.head);
+    drawCapFrame(canvas, in, band);
+    const std::size_t servers = drawCapServers(canvas, in, side, head);
+    const std::vector<QRectF> cards = capGridOf(side.providers.size(), head.clients, 6);
+    for (std::size_t i = 0; i < cards.size(); ++i) drawCapClient(canvas, in, side.providers[i], cards[i]);
+    for (std::size_t i = 0; i < band.consumers.size(); ++i)
+        drawCapConsumer(canvas, in, side.consumers[i], band.consumers[i]);
+    return {servers, cards.size() + band.consumers.size()};
+}
+
+QString selfPreservationWord(const CapView& cap, const std::vector<const ServerView*>& servers) {
+    int up = 0, on = 0;
+    for (const ServerView* server : servers) {
+        const CapServerView* eureka = eurekaAt(cap, server->id);
+        if (!eureka || !eureka->eureka) continue;
+        ++up;
+        on += eureka->selfPreserving ? 1 : 0;
+    }
+    if (on == 0) return up == 0 ? QString() : ViewText::tr("self-preservation: off");
+    return on == up ? ViewText::tr("self-preservation: on")
+                    : ViewText::tr("self-preservation: on at %1 of %2").arg(on).arg(up);
+}
+
+}  // namespace zab

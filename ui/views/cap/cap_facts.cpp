@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/cap/cap_facts.h"
+
+#include <algorithm>
+
+namespace zab {
+namespace {
+
+bool isCapConsumer(const CapClientView& client) {
+    return client.addresses.empty() || client.every.us > 0 ||
+           std::ranges::any_of(client.answers, [](const auto& answer) { return answer.has_value(); });
+}
+
+}  // namespace
+
+std::vector<CapSide> capSidesOf(const ClusterView& cluster) {
+    const CapView& cap = cluster.cap;
+    std::vector<CapSide> sides(cap.sides.size() + 1);
+    const auto sideAt = [&](ServerId at) -> CapSide& {
+        const auto found = std::ranges::find_if(cap.sides, [&](const std::vector<ServerId>& servers) {
+            return cap.sides.size() == 1 || std::ranges::count(servers, at) > 0;
+        });
+        return sides[static_cast<std::size_t>(found - cap.sides.begin())];
+    };
+    for (const ServerView& server : cluster.servers) sideAt(server.id).servers.push_back(&server);
+    for (const CapClientView& service : cap.clients) {
+        const auto process = std::ranges::find(cluster.clients, service.id, &ClientView::id);
+        if (process == cluster.clients.end()) continue;
+        CapClient client{&*process, &service, false};
+        client.hasCopyRow = cap.eureka && client.answerOf(Registry::ZooKeeperCache);
+        CapSide& side = sideAt(service.at);
+        (isCapConsumer(service) ? side.consumers : side.providers).push_back(client);
+    }
+    if (sides.back().providers.empty() && sides.back().consumers.empty()) sides.pop_back();
+    return sides;
+}
+
+Registry capRivalOf(const CapView& cap) { return cap.eureka ? Registry::Eureka : Registry::ZooKeeperCache; }
+
+}  // namespace zab

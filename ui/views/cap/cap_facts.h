@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Who is on which side of the partition.
+#pragma once
+
+#include "engine/lab/cluster_view.h"
+
+namespace zab {
+
+struct CapClient {
+    const ClientView* process = nullptr;
+    const CapClientView* service = nullptr;
+    /// It also has answers from its own copy of ZooKeeper's list, which take a second row.
+    bool hasCopyRow = false;
+
+    const std::optional<LookupAnswer>& answerOf(Registry registry) const {
+        return service->answers.at(static_cast<std::size_t>(registry));
+    }
+};
+
+struct CapSide {
+    std::vector<const ServerView*> servers;  ///< none: the clients that reach every side
+    std::vector<CapClient> providers, consumers;
+};
+
+std::vector<CapSide> capSidesOf(const ClusterView& cluster);
+/// What ZooKeeper is compared with: Eureka, or else the clients' own copies of ZooKeeper's list.
+Registry capRivalOf(const CapView& cap);
+
+}  // namespace zab

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where the CAP view puts things. Each side of the partition is a band across both registries, so that one line cuts
+// both.
+#pragma once
+
+#include "ui/views/cap/cap_facts.h"
+
+#include <QRectF>
+
+namespace zab {
+
+/// A row across the view.
+struct CapColumns {
+    QRectF zooKeeper, clients, rival;
+};
+CapColumns capColumnsOf(const QRectF& row);
+
+struct CapBand {
+    const CapSide* side = nullptr;
+    QRectF frame;
+    QRectF label;                   ///< empty if there is no room for it
+    QRectF head;                    ///< of the servers and the providers
+    std::vector<QRectF> consumers;  ///< of the first ones; twice as high for one with a copy row
+};
+inline constexpr double kCapGap = 0.4;
+
+/// Leaves out the sides and consumers that do not fit.
+std::vector<CapBand> capBandsOf(const std::vector<CapSide>& sides, const QRectF& area);
+/// The places of up to `count` cards, in the middle of `area`.
+std::vector<QRectF> capGridOf(std::size_t count, const QRectF& area, double leastWidth);
+
+}  // namespace zab
