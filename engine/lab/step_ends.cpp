@@ -21,14 +21,31 @@ bool isStepOfWrite(const Event& e) {
     if (e.kind == EventKind::PacketSent) return e.message == Ack;
     if (e.kind == EventKind::PacketDelivered)
         return isAmong(e.message, {ClientRequest, Request, Proposal, Ack, Commit, Inform, ClientReply});
-    return e.kind == EventKind::AckCounted || e.kind == EventKind::Committed;
+    return e.kind == EventKind::AckCounted || e.kind == EventKind::Committed ||
+           isAmong(e.rule, {RuleId::WriteForwarded, RuleId::AckAlreadyCommitted, RuleId::ReadLocal,
+                            RuleId::ReadWaitsForOwnWrite});
+}
+
+/// Every vote that a server counts or replies to. The votes that it discards during its last wait change no picture.
+bool isStepOfElection(const Event& e) {
+    using enum RuleId;
+    return e.kind == EventKind::VoteChanged || e.kind == EventKind::VoteTallied ||
+           isAmong(e.rule, {VoteHigherEpochWins, VoteNewerZxidWins, VoteHigherIdWins, RoundOlderIgnored,
+                            NotificationLookingAnswered, ElectionJoinsRunningRound, ElectionJoinsOutOfElection});
+}
+
+/// The Election view draws no clients and no writes.
+bool isAboutClients(const Event& e) {
+    using enum EventKind;
+    if (e.kind == Violation) return false;
+    return e.actor.isClient() || e.peer.isClient() || isAmong(e.kind, {ProposalMade, Committed, SessionExpired}) ||
+           e.rule == RuleId::RequestFails;
 }
 
 /// What a view stops at besides the key moments.
 bool isStepOfView(StepSize size, const Event& e) {
     using enum EventKind;
     switch (size) {
-        case StepSize::OfElection: return e.kind == VoteChanged || e.rule == RuleId::ElectionQuorumWaits;
         case StepSize::OfWrites: return isStepOfWrite(e);
         case StepSize::OfLogs: return isAmong(e.kind, {LogAppended, LogTruncated, SnapshotLoaded}) || lacksWrites(e);
         case StepSize::OfTree:
@@ -67,6 +84,7 @@ bool stopsStep(StepSize size, const Event& e, const Trace& trace) {
             return (e.kind == PacketDelivered && e.message == MessageType::Notification) || beginsOrEndsRound(e, trace);
         case StepSize::Exchange:
         case StepSize::Round: return beginsOrEndsRound(e, trace);
+        case StepSize::OfElection: return isStepOfElection(e) || (!isAboutClients(e) && isMilestone(trace, e.id));
         default: return isStepOfView(size, e) || isMilestone(trace, e.id);
     }
 }

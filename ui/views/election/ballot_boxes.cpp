@@ -4,6 +4,7 @@
 #include "ui/scene/stage_words.h"
 #include "ui/views/election/election_facts.h"
 #include "ui/views/election/vote_ring.h"
+#include "ui/views/writes/folded_servers.h"
 
 namespace zab {
 namespace {
@@ -16,6 +17,15 @@ struct BallotColumns {
         return {row.left() + head + pitch * static_cast<double>(column), row.top(), pitch * 0.9, row.height()};
     }
 };
+
+QString voteOrStateWords(const ServerView& server) { return isRunning(server) ? voteWords(server) : stateWord(server); }
+
+/// A vote that was discarded or only replied to leaves the box as it was.
+bool isBallotOfStep(const ViewInput& in, ServerId server, ServerId from) {
+    const Event* handled = handledVote(in);
+    return handled && handled->actor == ActorId(server) && handled->peer == ActorId(from) &&
+           anyEffectOf(in, *handled, [](const Event& e) { return e.kind == EventKind::VoteRecorded; });
+}
 
 void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, const BallotBox& box, ServerId from,
                 const QRectF& cell) {
@@ -31,13 +41,13 @@ void drawBallot(Canvas& canvas, const ViewInput& in, const ServerView& server, c
     const bool agrees = vote->vote.leader == box.choice;
     Tone tone = agrees ? canvas.solid(Ink::Vote, Ink::OnVote) : canvas.plain();
     if (vote->state != ServerState::Looking) tone = canvas.tinted(Ink::Following);
-    const Event* handled = handledVote(in);
-    const bool isNew = handled && handled->actor == ActorId(server.id) && handled->peer == ActorId(from);
+    if (box.isPast) tone = {canvas.color(Ink::Raised), canvas.color(Ink::Line), canvas.color(Ink::TextSoft)};
+    const bool isNew = isBallotOfStep(in, server.id, from);
     if (isNew) tone.edge = canvas.color(Ink::Text);
-    canvas.box(cell, tone, isNew ? Edge::Normal : Edge::Thin, 0.35);
+    canvas.box(cell, tone, isNew ? Edge::Bold : Edge::Thin, 0.35);
     canvas.text(cell, {candidate, shortIdWord(vote->vote.leader), {}},
-                {cell.width() < 2.4 ? TextSize::Small : TextSize::Body, agrees ? FontRole::Strong : FontRole::Body,
-                 Qt::AlignHCenter});
+                {cell.width() < 2.4 ? TextSize::Small : TextSize::Body,
+                 agrees && !box.isPast ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter});
 }
 
 /// The count, and below it either the way to the quorum or the wait for a better vote.
@@ -48,23 +58,27 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
     const QString count = ViewText::tr("%n votes for %1", nullptr, box.count).arg(serverWord(box.choice));
     const SimTime left = std::max(SimTime(), server.finalizeDeadline - in.cluster.now);
     const QString wait = ViewText::tr("waits %1 ms").arg((left.us + 999) / 1000);
-    const QString state = !isLooking          ? voteWords(server)
+    const QString state = box.isPast          ? ViewText::tr("back in round %1").arg(box.round)
+                          : !isLooking        ? voteWords(server)
                           : server.finalizing ? wait
                                               : ViewText::tr("needs %1").arg(server.needed);
     canvas.begin(keyOf("tally", server.id.value), {HitKind::Tally, server.id}, room);
     canvas.describe(ViewText::tr("Count of %1").arg(serverWord(server.id)), count + QLatin1Char('\n') + state);
-    const bool hasQuorum = !isLooking || server.finalizing;
+    const bool hasQuorum = !box.isPast && (!isLooking || server.finalizing);
     const QColor color = canvas.color(hasQuorum ? Ink::LeadingText : Ink::TextSoft);
     const QString brief = ViewText::tr("%n votes", nullptr, box.count);
     if (!hasTwoLines) {
-        canvas.text(room, {ViewText::tr("%1, %2").arg(brief, state), brief},
-                    {TextSize::Small, hasQuorum ? FontRole::Strong : FontRole::Body, Qt::AlignLeft, color});
+        canvas.text(
+            room,
+            {ViewText::tr("%1, %2").arg(brief, state), box.isPast ? ViewText::tr("round %1").arg(box.round) : brief},
+            {TextSize::Small, hasQuorum ? FontRole::Strong : FontRole::Body, Qt::AlignLeft, color});
         return;
     }
     const double middle = room.height() / 2;
-    canvas.text(lineOf(room, middle - 1.15, 1.15), {count, brief}, {TextSize::Body, FontRole::Strong});
+    canvas.text(lineOf(room, middle - 1.15, 1.15), {count, brief},
+                box.isPast ? softType(canvas, TextSize::Body) : Type{TextSize::Body, FontRole::Strong});
     const QRectF second = lineOf(room, middle + 0.05, 1.1);
-    canvas.text(second, {state, {}},
+    canvas.text(second, {state, box.isPast ? ViewText::tr("round %1").arg(box.round) : QString(), {}},
                 {TextSize::Small, hasQuorum ? FontRole::Strong : FontRole::Body, Qt::AlignLeft, color});
     if (!server.finalizing || server.finalizeWait.us <= 0 || room.width() < 8.5) return;
     QRectF bar(second.left() + 6.6, second.center().y() - 0.25, room.width() - 6.6, 0.5);
@@ -82,8 +96,7 @@ void drawBallotRow(Canvas& canvas, const ViewInput& in, const ServerView& server
     if (!withCard) canvas.userText(head, serverWord(server.id), {TextSize::Large, FontRole::Strong});
     const std::optional<BallotBox> box = ballotBoxOf(in, server);
     if (!box) {
-        canvas.text(row.adjusted(columns.head, 0, 0, 0), {isRunning(server) ? voteWords(server) : stateWord(server)},
-                    softType(canvas, TextSize::Body));
+        canvas.text(row.adjusted(columns.head, 0, 0, 0), {voteOrStateWords(server)}, softType(canvas, TextSize::Body));
         return;
     }
     for (std::size_t i = 0; i < columns.voters.size(); ++i)
@@ -94,7 +107,7 @@ void drawBallotRow(Canvas& canvas, const ViewInput& in, const ServerView& server
 }  // namespace
 
 void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bool withCards) {
-    constexpr double kTop = 3.5, kLowestRow = 1.55, kFooter = 1.3;
+    constexpr double kTop = 3.5, kLowestRow = 1.55;
     drawHeading(canvas, lineOf(area, 0, kHeadingHeight), ViewText::tr("Ballot boxes"),
                 ViewText::tr("the votes each server has heard"));
     BallotColumns columns;
@@ -115,13 +128,14 @@ void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bo
 
     double height = area.height() - kTop;
     if (kLowestRow * static_cast<double>(rows.size()) > height) {
-        height -= kFooter;
-        const auto fitting = static_cast<std::size_t>(std::max(1.0, height / kLowestRow));
-        canvas.text(lineOf(area, area.height() - kFooter, kFooter),
-                    {ViewText::tr("%n more servers are not shown", nullptr, static_cast<int>(rows.size() - fitting))},
-                    softType(canvas));
+        height -= kFoldedHeight + 0.1;
         std::stable_partition(rows.begin(), rows.end(), [](const ServerView* s) { return isRunning(*s); });
-        rows.resize(fitting);
+        const auto end = rows.begin() + static_cast<std::ptrdiff_t>(std::max(1.0, height / kLowestRow));
+        std::vector<const ServerView*> folded(end, rows.end());
+        std::ranges::sort(folded, {}, &ServerView::id);
+        drawFoldedServers(canvas, in, folded, voteOrStateWords,
+                          lineOf(area, area.height() - kFoldedHeight, kFoldedHeight));
+        rows.erase(end, rows.end());
     }
     const bool hasWords = columns.pitch >= 4;
     if (!hasWords)
@@ -133,7 +147,7 @@ void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bo
                     {hasWords ? ViewText::tr("from %1").arg(id) : id, id, shortIdWord(columns.voters[i]), {}},
                     softType(canvas, TextSize::Small, Qt::AlignHCenter));
     }
-    const double pitch = std::min(3.5, height / std::max<double>(1, std::ssize(rows)));
+    const double pitch = std::min(4.2, height / std::max<double>(1, std::ssize(rows)));
     QRectF row = lineOf(table, kTop, pitch - (pitch > 2.8 ? 0.5 : 0.2));
     for (const ServerView* server : rows) {
         drawBallotRow(canvas, in, *server, columns, row, withCards);

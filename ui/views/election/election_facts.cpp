@@ -4,6 +4,7 @@
 #include "engine/zab/rules.h"
 #include "ui/views/kit/parts.h"
 
+#include <climits>
 #include <map>
 
 namespace zab {
@@ -17,7 +18,6 @@ std::optional<Field> decidingField(RuleId rule) {
         case RuleId::VoteNewerZxidWins: return Field::Zxid;
         case RuleId::VoteHigherIdWins:
         case RuleId::WithoutVoteOrder: return Field::MyId;
-        case RuleId::VoteSameCandidate: return Field::None;
         default: return std::nullopt;
     }
 }
@@ -63,7 +63,6 @@ std::optional<VoteComparison> comparisonAt(const ViewInput& in, const Event& e, 
     const VoteView received{serverOfOperand(arrival->args[2]), Zxid{arrival->args[0]}, arrival->args[4],
                             arrival->args[3]};
     VoteComparison comparison{e.id, e.actor.server(), arrival->peer.server(), *own, received, decides};
-    if (decides == Field::None) comparison.own = received;
     if (decides == Field::Epoch) comparison.receivedWins = received.peerEpoch == e.args[2];
     if (decides == Field::MyId) comparison.receivedWins = received.leader == serverOfOperand(e.args[0]);
     if (decides == Field::Zxid) {
@@ -79,7 +78,10 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
     BallotBox box;
     for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
         const Event& e = in.trace.at(id);
-        if (e.actor != ActorId(server)) continue;
+        if (e.actor != ActorId(server)) {
+            box.isPast = box.isPast || (e.kind == EventKind::RoundStarted && !elected);
+            continue;
+        }
         if (e.kind == EventKind::LeaderElected) elected = voteOfEvent(e);
         if (e.kind == EventKind::VoteRecorded)
             votes.emplace(e.peer.server(),
@@ -89,6 +91,9 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
         if (!elected) break;
         if (e.kind == EventKind::RoundStarted) votes.emplace(server, HeardVote{server, VoteView{server, {}}});
         else if (elected->leader == server) votes.emplace(server, HeardVote{server, *elected});
+        const ServerView* leader = in.server(elected->leader);
+        box.isPast = box.isPast || !leader || !isRunning(*leader);
+        box.round = elected->round;
         box.choice = elected->leader;
         for (const auto& [from, vote] : votes) {
             box.votes.push_back(vote);
@@ -99,31 +104,75 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
     return std::nullopt;
 }
 
+/// nullptr if neither the step nor the answer to a question is about a server.
+const ServerView* serverToExplain(const ViewInput& in, const Event* handled) {
+    if (!in.options.evidence.empty()) return in.server(in.options.evidence.front().actor.server());
+    const Event* e = handled ? handled : in.focus;
+    return e ? in.server(e->actor.server()) : nullptr;
+}
+
+/// Higher is better: a comparison that the present candidate won, that changed a vote, that this server made.
+int explanationRank(const ViewInput& in, const Event& comparison, const ServerView* subject) {
+    const ServerView* server = subject ? subject : in.server(comparison.actor.server());
+    const bool isForCandidate = server && server->vote.leader == serverOfOperand(comparison.args[0]);
+    const EventId next = comparison.id + 1;
+    const bool changesVote = in.trace.has(next) && in.trace.at(next).kind == EventKind::VoteChanged;
+    return (isForCandidate ? 4 : 0) + (changesVote ? 2 : 0) +
+           (subject && comparison.actor == ActorId(subject->id) ? 1 : 0);
+}
+
 }  // namespace
 
 const Event* handledVote(const ViewInput& in) {
     if (in.focus) return arrivalBefore(in, *in.focus);
-    const EventId last = in.trace.size() - 1;
-    return in.trace.has(last) && !isLessonText(in.trace.at(last).kind) ? arrivalBefore(in, in.trace.at(last)) : nullptr;
+    EventId last = in.trace.size() - 1;
+    if (in.trace.has(last) && in.trace.at(last).kind == EventKind::Say) --last;  // it tells of the step before it
+    const bool isNow = in.trace.has(last) && in.trace.at(last).time == in.cluster.now;
+    return isNow && !isLessonText(in.trace.at(last).kind) ? arrivalBefore(in, in.trace.at(last)) : nullptr;
+}
+
+bool isReplyWithLeader(const Event& vote) { return static_cast<ServerState>(vote.args[5]) != ServerState::Looking; }
+
+const ServerView* leaderBeforeNewcomer(const ViewInput& in) {
+    const ServerView* leader = in.server(in.cluster.leader);
+    if (!leader || leader->life != ServerLife::Up) return nullptr;
+    const auto loyal = std::ranges::count_if(in.cluster.servers, [leader](const ServerView& s) {
+        return isRunning(s) && s.votes() && s.state != ServerState::Looking && s.leader == leader->id;
+    });
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent() && loyal >= leader->needed; --id) {
+        const Event& e = in.trace.at(id);
+        if (e.kind == EventKind::RoundStarted) return leader;
+        if (e.kind == EventKind::LeaderEstablished) break;
+    }
+    return nullptr;
 }
 
 std::optional<VoteComparison> shownComparison(const ViewInput& in) {
     const Event* handled = handledVote(in);
+    const ServerView* subject = serverToExplain(in, handled);
+    std::optional<VoteComparison> best;
+    int bestRank = -1;
+    bool hasPassedStart = false;
     for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
         const Event& e = in.trace.at(id);
-        if (e.kind == EventKind::ServerCrashed || e.kind == EventKind::QuorumLost) break;
+        hasPassedStart = hasPassedStart || e.kind == EventKind::RoundStarted;
+        if (e.kind == EventKind::ServerCrashed || e.kind == EventKind::QuorumLost ||
+            (e.kind == EventKind::LeaderEstablished && hasPassedStart))
+            break;
         const std::optional<Field> decides = decidingField(e.rule);
+        if (!decides) continue;
         const bool isOfThisStep = handled && id > handled->id && e.actor == handled->actor;
-        if (!decides || (*decides == Field::None && !isOfThisStep)) continue;
-        if (const auto comparison = comparisonAt(in, e, *decides)) return comparison;
+        const int rank = isOfThisStep ? INT_MAX : explanationRank(in, e, subject);
+        if (rank <= bestRank) continue;
+        if (const auto comparison = comparisonAt(in, e, *decides)) best = comparison, bestRank = rank;
     }
-    return std::nullopt;
+    return best;
 }
 
 std::optional<BallotBox> ballotBoxOf(const ViewInput& in, const ServerView& server) {
     if (!isRunning(server) || server.observer) return std::nullopt;
     if (server.state != ServerState::Looking) return lastBallotBox(in, server.id);
-    BallotBox box{server.heard, server.vote.leader, server.tally};
+    BallotBox box{server.heard, server.vote.leader, server.tally, server.round};
     for (const HeardVote& vote : server.settled)
         if (std::ranges::count(box.votes, vote.from, &HeardVote::from) == 0) box.votes.push_back(vote);
     return box;

@@ -12,25 +12,41 @@ struct VoteComparison {
         Epoch,
         Zxid,
         MyId,
-        None,  ///< the votes agree
     };
     EventId event = kNoEvent;
     ServerId server, sender;
     VoteView own, received;
-    Field decides = Field::None;
+    Field decides = Field::MyId;
     bool receivedWins = false;
 };
 
-/// The comparison of the step just taken, or else the last one of this election that had a winner.
+/// The comparison of the step just taken. If that had no winner, the one of this election that best explains the vote
+/// of the server that the step or the answer is about.
 std::optional<VoteComparison> shownComparison(const ViewInput& in);
 
 /// The arrival of the vote that the step just taken has handled; nullptr if there is none.
 const Event* handledVote(const ViewInput& in);
 
+/// Among the events that the receiver of this vote has had since.
+template <class Predicate>
+bool anyEffectOf(const ViewInput& in, const Event& arrival, Predicate matches) {
+    for (EventId id = arrival.id + 1; id < in.trace.size(); ++id)
+        if (in.trace.at(id).actor == arrival.actor && matches(in.trace.at(id))) return true;
+    return false;
+}
+
+/// Of a PacketSent or PacketDelivered of a vote: its sender is not LOOKING, and names its leader.
+bool isReplyWithLeader(const Event& vote);
+
+/// The leader, if it had its quorum before the newest server started to look for one, and still has it; else nullptr.
+const ServerView* leaderBeforeNewcomer(const ViewInput& in);
+
 struct BallotBox {
     std::vector<HeardVote> votes;  ///< by sender
     ServerId choice;
     int count = 0;  ///< of the votes for its choice
+    Round round = 0;
+    bool isPast = false;  ///< its leader is gone, or another server has started to look for one since
 };
 
 /// Of a LOOKING server. A server that has decided throws its box away, so that one is read from the trace; none if the

@@ -2,15 +2,14 @@
 #include "ui/views/election/vote_ring.h"
 
 #include "ui/scene/stage_words.h"
-#include "ui/views/election/election_facts.h"
-#include "ui/views/kit/ring.h"
+#include "ui/views/election/votes_in_flight.h"
 
 namespace zab {
 namespace {
 
 QSizeF ringCardSize(const ViewInput& in, QSizeF area) {
     const bool isFew = in.cluster.servers.size() <= 5;
-    return {std::min(12.2, area.width() / (isFew ? 2.9 : 3.3)), isFew && area.height() >= 22 ? 5.6 : 5.0};
+    return {std::min(12.8, area.width() / (isFew ? 2.9 : 3.3)), isFew && area.height() >= 22 ? 5.6 : 5.0};
 }
 
 void drawRingCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card) {
@@ -22,44 +21,12 @@ void drawRingCard(Canvas& canvas, const ViewInput& in, const ServerView& server,
         if (half >= 1)
             canvas.text(lineOf(room, 0, half),
                         {ViewText::tr("epoch %1, zxid %2").arg(server.currentEpoch).arg(zxidWord(zxid)), history, {}});
-        canvas.text(half >= 1 ? lineOf(room, half, half) : room, {voteWords(server), {}},
-                    {TextSize::Body, FontRole::Strong});
+        const QRectF last = half >= 1 ? lineOf(room, half, half) : room;
+        const double used = canvas.text(last, {voteWords(server), {}}, {TextSize::Body, FontRole::Strong});
+        if (isLooking)
+            canvas.text(last.adjusted(used + 0.4, 0.1, 0, 0), {ViewText::tr("round %1").arg(server.round), {}},
+                        softType(canvas, TextSize::Small, Qt::AlignRight));
     });
-}
-
-void drawVoteDots(Canvas& canvas, const ViewInput& in, const Ring& ring) {
-    for (const PacketView& packet : in.cluster.packets) {
-        if (packet.type != MessageType::Notification || packet.held) continue;
-        const QLineF way = ring.wayBetween(packet.from.server(), packet.to.server());
-        if (way.isNull()) continue;
-        const QPointF side = (way.normalVector().unitVector().p2() - way.p1()) * 0.3;
-        const QPointF center = way.pointAt(0.12 + 0.76 * shareOfWay(packet, in.cluster.now)) + side;
-        beginMessage(canvas, in, packet, {center - QPointF(0.5, 0.5), QSizeF(1, 1)});
-        canvas.travels(way.p1(), way.p2());
-        canvas.circle(center, 0.36, packet.stale ? canvas.plain() : canvas.solid(Ink::Vote, Ink::OnVote), Edge::Thin);
-    }
-}
-
-/// The one vote that the step is about gets an arrow and words.
-void drawHandledVote(Canvas& canvas, const Event& arrival, const Ring& ring) {
-    const QLineF way = ring.wayBetween(arrival.peer.server(), arrival.actor.server());
-    if (way.isNull()) return;
-    const QString words = ViewText::tr("vote for %1").arg(serverWord(ServerId{static_cast<int>(arrival.args[2])}));
-    const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
-    QRectF pill(0, 0, canvas.widthOf(words, type) + 1.2, 1.6);
-    pill.moveCenter(way.center());
-    const QPointF inward = QLineF(way.center(), ring.center()).length() > 1
-                               ? QLineF(way.center(), ring.center()).unitVector().p2() - way.center()
-                               : QPointF();
-    for (int i = 0; i < 24 && ring.touchesCard(pill); ++i) pill.translate(inward * 0.4);
-    canvas.begin(keyOf("handled", arrival.id), {.kind = HitKind::Decision, .event = arrival.id}, pill);
-    canvas.describe(
-        words,
-        ViewText::tr("from %1 to %2").arg(serverWord(arrival.peer.server()), serverWord(arrival.actor.server())));
-    canvas.arrow(way.p1(), way.p2(), canvas.color(Ink::Vote), Edge::Bold);
-    if (ring.touchesCard(pill)) return;
-    canvas.box(pill, canvas.solid(Ink::Vote, Ink::OnVote), Edge::Thin, 0.8);
-    canvas.text(pill, {words}, type);
 }
 
 }  // namespace
@@ -95,8 +62,7 @@ void drawVoteRing(Canvas& canvas, const ViewInput& in, const QRectF& area) {
         if (const QLineF way = ring.wayBetween(link.a, link.b); way.length() > 2)
             drawScissors(canvas, in, link, way.center());
     for (const ServerView& server : in.cluster.servers) drawRingCard(canvas, in, server, ring.cardOf(server.id));
-    drawVoteDots(canvas, in, ring);
-    if (const Event* arrival = handledVote(in)) drawHandledVote(canvas, *arrival, ring);
+    drawVotesInFlight(canvas, in, ring);
 }
 
 }  // namespace zab

@@ -7,12 +7,7 @@
 namespace zab {
 namespace {
 
-constexpr double kCounterHeight = 5.9, kCounterGap = 0.5;
-
-bool isAboutProposal(const Event* e, Zxid zxid) {
-    return e && Zxid{e->args[0]} == zxid &&
-           (e->kind == EventKind::ProposalMade || e->kind == EventKind::AckCounted || e->kind == EventKind::Committed);
-}
+constexpr double kCounterHeight = 5.4, kCounterGap = 0.4;
 
 /// During a reconfig, both server lists need their quorum.
 QString ackCountWords(const ProposalView& proposal) {
@@ -26,7 +21,8 @@ QString ackCountWords(const ProposalView& proposal) {
 }
 
 /// One lamp for each voter. The leader's own ACK counts too.
-void drawAckLamps(Canvas& canvas, const ServerView& leader, const ProposalView& proposal, const QRectF& line) {
+void drawAckLamps(Canvas& canvas, const ViewInput& in, const ServerView& leader, const ProposalView& proposal,
+                  const QRectF& line) {
     const double pitch = std::min(2.7, line.width() / std::max<double>(1, std::ssize(leader.counts)));
     const double radius = std::min(line.height(), pitch - 0.15) / 2;
     QPointF center(line.left() + radius, line.center().y());
@@ -43,6 +39,7 @@ void drawAckLamps(Canvas& canvas, const ServerView& leader, const ProposalView& 
         if (canvas.hasWords())
             canvas.describe(ViewText::tr("ACK %1 from %2").arg(zxidWord(proposal.zxid), serverWord(voter)),
                             hasAcked ? ViewText::tr("counted") : ViewText::tr("not counted"));
+        if (hasAcked && focusedZxid(in, leader.id) == proposal.zxid && in.focus->peer == ActorId(voter)) canvas.focus();
         canvas.circle(center, radius, hasAcked ? canvas.solid(Ink::Ack, Ink::OnAck) : canvas.plain(),
                       hasAcked ? Edge::Thin : Edge::Dashed);
         canvas.text(bounds.adjusted(0.1, 0, -0.1, 0), {serverWord(voter), shortIdWord(voter), {}},
@@ -61,11 +58,11 @@ void drawCounter(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
                  box);
     canvas.describe(ViewText::tr("Proposal %1").arg(zxid), count + QLatin1Char('\n') + state);
     Tone tone = canvas.plain();
-    const bool isFocus = in.isFocus(leader.id) && isAboutProposal(in.focus, proposal.zxid);
+    const bool isFocus = focusedZxid(in, leader.id) == proposal.zxid;
     if (isFocus) tone.edge = canvas.color(Ink::Leading);
     canvas.box(box, tone, isFocus ? Edge::Bold : Edge::Thin, 0.45);
 
-    const QRectF top = lineOf(box, 0.25, 1.6, 0.6), bottom = lineOf(box, 4.2, 1.5, 0.6);
+    const QRectF top = lineOf(box, 0.2, 1.5, 0.6), bottom = lineOf(box, 3.85, 1.4, 0.6);
     const double used = canvas.userText(top, zxid, {TextSize::Large, FontRole::MonoStrong});
     const auto entry = std::ranges::find(leader.log, proposal.zxid, &LogCell::zxid);
     if (entry != leader.log.end() && top.width() - used > 4)
@@ -76,7 +73,14 @@ void drawCounter(Canvas& canvas, const ViewInput& in, const ServerView& leader, 
     const QString full = ViewText::tr("%1, %2 needed").arg(count).arg(proposal.needed);
     canvas.text(bottom.adjusted(0, 0, -taken - 0.4, 0), {proposal.lists.empty() ? full : count, count, {}},
                 {TextSize::Body, FontRole::Strong});
-    drawAckLamps(canvas, leader, proposal, lineOf(box, 1.95, 2.15, 0.6));
+    drawAckLamps(canvas, in, leader, proposal, lineOf(box, 1.75, 2.05, 0.6));
+}
+
+/// The view lists only the oldest proposals, but the leader's log ends with the newest.
+int hiddenWrites(const ServerView& leader, int listed) {
+    const std::int64_t unlisted =
+        leader.log.empty() ? 0 : leader.log.back().zxid.value - leader.outstanding.back().zxid.value;
+    return listed + static_cast<int>(std::max<std::int64_t>(0, unlisted));
 }
 
 }  // namespace
@@ -88,12 +92,20 @@ void drawAckCounters(Canvas& canvas, const ViewInput& in, const ServerView& lead
     const std::vector<AckCounter> counters = ackCounters(in, leader, room);
     const auto hidden = static_cast<int>(std::ssize(leader.outstanding) -
                                          std::ranges::count(counters, false, &AckCounter::isCommitted));
-    const QString more = ViewText::tr("more are waiting");
-    const QString rule = ViewText::tr("a commit needs %1 of %2").arg(leader.needed).arg(leader.voters);
     canvas.begin(keyOf("acks"));
+    if (counters.empty() && hidden == 0) {
+        if (area.height() >= 4)
+            canvas.paragraph(area.adjusted(0, 0.5, 0, 0),
+                             in.cluster.clients.empty() ? ViewText::tr("Click Write to see a write get its ACKs.")
+                                                        : ViewText::tr("No write is waiting for ACKs."),
+                             softType(canvas));
+        return;
+    }
     const QRectF title = lineOf(area, 0, kTitle - 0.3);
     const double used = canvas.text(title, {ViewText::tr("ACKs")}, {TextSize::Body, FontRole::Strong});
-    canvas.text(title.adjusted(used + 0.5, 0, 0, 0), {hidden > 0 ? more : rule, {}}, softType(canvas));
+    const QString remark = hidden > 0 ? ViewText::tr("%n more writes wait", nullptr, hiddenWrites(leader, hidden))
+                                      : ViewText::tr("a commit needs %1 of %2").arg(leader.needed).arg(leader.voters);
+    canvas.text(title.adjusted(used + 0.5, 0, 0, 0), {remark, {}}, softType(canvas));
     QRectF box = lineOf(area, kTitle, kCounterHeight);
     for (const AckCounter& counter : counters) {
         drawCounter(canvas, in, leader, counter, box);
