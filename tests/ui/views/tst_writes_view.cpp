@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Writes view over random runs: it can be read, and its queues and ACK counters are the engine's.
 #include "tests/ui/views/view_fixture.h"
+#include "ui/scene/stage_words.h"
 
 using namespace zab;
 
@@ -38,8 +39,95 @@ class TestWritesView : public ViewFixture {
 
     const tests::Moments m_moments = tests::randomMoments();
 
+    static std::string settled(int servers) {
+        return "servers " + std::to_string(servers) +
+               "\nseed 9\nshow /a\nstart all\nrun until quiet\nC1 connect S1\nrun until quiet\n";
+    }
+    static StageScene sceneAfter(const std::string& script) {
+        return sceneOf(ViewKind::Writes, tests::momentAfter(script));
+    }
+    static bool shows(const StageScene& scene, HitKind kind, Zxid zxid) {
+        return std::ranges::any_of(thingsOf(scene, kind),
+                                   [zxid](const ShapeGroup* t) { return t->target.zxid == zxid; });
+    }
+    static bool hasFocusOn(const StageScene& scene, HitKind kind) {
+        return std::ranges::any_of(thingsOf(scene, kind), &ShapeGroup::isFocus);
+    }
+
 private slots:
     void everyPictureCanBeRead() { expectLegible(ViewKind::Writes, m_moments); }
+
+    void everyCaptionOfItsLessonsCanBeRead() {
+        tests::Moments moments;
+        for (const char* name : {"05-majority-of-disks", "06-one-queue-each", "07-fourth-server", "11-old-reads"})
+            tests::addTextsOfFile(moments, QStringLiteral(ZAB_SOURCE_DIR "/resources/lessons/%1.lab").arg(name));
+        expectLegible(ViewKind::Writes, moments);
+    }
+
+    void theLeadersCrashMovesNoCardAndKeepsItsCommitsInFlight() {
+        const std::string script = settled(5) + "C1 create /a\nrun until commit\n";
+        const StageScene before = sceneAfter(script), after = sceneAfter(script + "crash S5\n");
+        QCOMPARE(textOf(after).count("COMMIT 1.2"), 4);
+        for (const StageScene& later : {after, sceneAfter(script + "crash S5\nrun 50ms\n")})
+            for (const ShapeGroup* card : thingsOf(before, HitKind::Server))
+                QCOMPARE(later.find(card->target)->bounds, card->bounds);
+    }
+
+    void theLastCommitStaysInViewAndHiddenEntriesAreCounted() {
+        std::string script = settled(5);
+        for (const char name : std::string("abcdefgh")) script += std::string("C1 create /") + name + " async\n";
+        const StageScene scene = sceneAfter(script + "run until commit\nrun 1 events\n");
+        QVERIFY(shows(scene, HitKind::Proposal, Zxid::make(1, 2)));
+        QVERIFY(shows(scene, HitKind::LogCell, Zxid::make(1, 2)));
+        QVERIFY2(textOf(scene).contains("Only 1.2–1.5 of each log is shown") && textOf(scene).contains("+4"),
+                 qPrintable(textOf(scene)));
+    }
+
+    void anEntryOnASlowDiskIsDrawnAsBeingWrittenEvenAfterItsCommit() {
+        const StageScene scene = sceneAfter(settled(3) + "fsync S2 2s\nC1 create /a\nrun 100ms\n");
+        const auto isDashed = [&scene](int server) {
+            const HitTarget entry{.kind = HitKind::LogCell, .server = ServerId{server}, .zxid = Zxid::make(1, 2)};
+            return !scene.find(entry)->shapes.front().dash.isEmpty();
+        };
+        QVERIFY(isDashed(2) && !isDashed(1) && !isDashed(3));
+    }
+
+    void cuttingALinkKeepsTheCounters() {
+        const StageScene scene = sceneAfter(settled(3) + "C1 create /a\nrun until commit\ncut S1-S2\n");
+        QVERIFY(shows(scene, HitKind::Proposal, Zxid::make(1, 2)));
+    }
+
+    void manyFollowersAreFoldedByStateAndNamed() {
+        const QString text = textOf(sceneAfter(settled(15) + "crash S8 S9\nrun 1s\n"));
+        QVERIFY2(text.contains("S7, S10–S14 FOLLOWING") && text.contains("S8–S9 DOWN"), qPrintable(text));
+    }
+
+    void aReadTurnsAroundAtItsServer() {
+        const std::string script = settled(3) + "C1 create /a\nrun until quiet\n";
+        QVERIFY(!textOf(sceneAfter(script)).contains("local read"));
+        const StageScene scene = sceneAfter(script + "C1 get /a\nrun until rule ReadLocal\n");
+        QVERIFY(textOf(scene).contains("local read"));
+        QVERIFY(hasFocusOn(scene, HitKind::Value));
+    }
+
+    void theAckOfTheStepHasTheFocus() {
+        const std::string script = settled(3) + "fsync S3 1s\nC1 create /a\n";
+        QVERIFY(hasFocusOn(sceneAfter(script + "run until rule AckBelowQuorum\n"), HitKind::AckLamp));
+        QVERIFY(hasFocusOn(sceneAfter(script + "run until rule WriteForwarded\n"), HitKind::Packet));
+    }
+
+    void eachValueIsTheOneInItsServersTree() {
+        int values = 0;
+        for (const tests::Moment& moment : m_moments) {
+            const StageScene scene = sceneOf(ViewKind::Writes, moment);
+            for (const ShapeGroup* value : thingsOf(scene, HitKind::Value)) {
+                const Znode* znode = moment.cluster.servers.at(value->target.server.value - 1).tree.find("/a");
+                QVERIFY2(value->state == (znode ? holdingWord("/a", znode->data) : "no /a"), whereIs(moment));
+                values += znode ? 1 : 0;
+            }
+        }
+        QVERIFY(values > 0);
+    }
 
     void eachQueueHoldsWhatWasSentAndNotYetReceivedInOrder() {
         std::size_t cells = 0;

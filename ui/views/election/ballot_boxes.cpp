@@ -58,7 +58,7 @@ void drawTally(Canvas& canvas, const ViewInput& in, const ServerView& server, co
     const QString count = ViewText::tr("%n votes for %1", nullptr, box.count).arg(serverWord(box.choice));
     const SimTime left = std::max(SimTime(), server.finalizeDeadline - in.cluster.now);
     const QString wait = ViewText::tr("waits %1 ms").arg((left.us + 999) / 1000);
-    const QString state = box.isPast          ? ViewText::tr("back in round %1").arg(box.round)
+    const QString state = box.isPast          ? ViewText::tr("decided in round %1").arg(box.round)
                           : !isLooking        ? voteWords(server)
                           : server.finalizing ? wait
                                               : ViewText::tr("needs %1").arg(server.needed);
@@ -107,7 +107,7 @@ void drawBallotRow(Canvas& canvas, const ViewInput& in, const ServerView& server
 }  // namespace
 
 void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bool withCards) {
-    constexpr double kTop = 3.5, kLowestRow = 1.55;
+    constexpr double kTop = 3.7, kLowestRow = 1.55;
     drawHeading(canvas, lineOf(area, 0, kHeadingHeight), ViewText::tr("Ballot boxes"),
                 ViewText::tr("the votes each server has heard"));
     BallotColumns columns;

@@ -104,13 +104,6 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
     return std::nullopt;
 }
 
-/// nullptr if neither the step nor the answer to a question is about a server.
-const ServerView* serverToExplain(const ViewInput& in, const Event* handled) {
-    if (!in.options.evidence.empty()) return in.server(in.options.evidence.front().actor.server());
-    const Event* e = handled ? handled : in.focus;
-    return e ? in.server(e->actor.server()) : nullptr;
-}
-
 /// Higher is better: a comparison that the present candidate won, that changed a vote, that this server made.
 int explanationRank(const ViewInput& in, const Event& comparison, const ServerView* subject) {
     const ServerView* server = subject ? subject : in.server(comparison.actor.server());
@@ -149,7 +142,8 @@ const ServerView* leaderBeforeNewcomer(const ViewInput& in) {
 
 std::optional<VoteComparison> shownComparison(const ViewInput& in) {
     const Event* handled = handledVote(in);
-    const ServerView* subject = serverToExplain(in, handled);
+    const Event* step = handled ? handled : in.focus;
+    const ServerView* subject = step ? in.server(step->actor.server()) : nullptr;
     std::optional<VoteComparison> best;
     int bestRank = -1;
     bool hasPassedStart = false;
@@ -162,7 +156,8 @@ std::optional<VoteComparison> shownComparison(const ViewInput& in) {
         const std::optional<Field> decides = decidingField(e.rule);
         if (!decides) continue;
         const bool isOfThisStep = handled && id > handled->id && e.actor == handled->actor;
-        const int rank = isOfThisStep ? INT_MAX : explanationRank(in, e, subject);
+        const bool isEvidence = !in.options.evidence.empty() && in.options.selected.event == id;
+        const int rank = isOfThisStep || isEvidence ? INT_MAX : explanationRank(in, e, subject);
         if (rank <= bestRank) continue;
         if (const auto comparison = comparisonAt(in, e, *decides)) best = comparison, bestRank = rank;
     }

@@ -20,8 +20,8 @@ struct VoteComparison {
     bool receivedWins = false;
 };
 
-/// The comparison of the step just taken. If that had no winner, the one of this election that best explains the vote
-/// of the server that the step or the answer is about.
+/// The comparison of the step just taken, or the one that decided a question. Otherwise the one of this election that
+/// best explains the vote of the server that the step is about.
 std::optional<VoteComparison> shownComparison(const ViewInput& in);
 
 /// The arrival of the vote that the step just taken has handled; nullptr if there is none.

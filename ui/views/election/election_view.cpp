@@ -36,14 +36,14 @@ void drawElection(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const auto count = static_cast<double>(in.cluster.servers.size());
     const QRectF left(area.topLeft(), QSizeF(std::min(area.width() * 0.5, area.width() - 34), area.height()));
     const QRectF ring = left.adjusted(0.3, kHeadingHeight + 0.4, -0.3, -0.2);
-    const double boxesHeight = 3.6 + 1.9 * count;
+    const double boxesHeight = 3.8 + 1.9 * count;
     if (hasRoomForRing(in, ring.size())) {
         QRectF right = area.adjusted(left.width() + 2.4, 0, 0, 0);
         drawRoundHeading(canvas, in, lineOf(left, 0, kHeadingHeight));
         canvas.line({{left.right() + 1.2, area.top() + 0.5}, {left.right() + 1.2, area.bottom()}},
                     canvas.color(Ink::Border), Edge::Thin);
         drawVoteRing(canvas, in, ring);
-        const double comparison = std::min(kComparisonHeight, right.height() - 3.6 - 1.6 * count);
+        const double comparison = std::min(kComparisonHeight, right.height() - 3.8 - 1.6 * count);
         if (comparison >= 8.7) {
             drawVoteComparison(canvas, in, lineOf(right, 0, comparison));
             right.setTop(right.top() + comparison);

@@ -52,7 +52,8 @@ void drawComparisonTable(Canvas& canvas, const VoteComparison& comparison, bool 
     const double names = std::clamp(table.width() * 0.33, 9.0, 13.0), line = table.height() / 4;
     const double pitch = std::min(9.0, (table.width() - names) / 3);
     const QRectF words(table.left(), table.top() + line, names - 0.3, line);
-    canvas.begin(keyOf("comparison"), {.kind = HitKind::Decision, .event = comparison.event}, table);
+    canvas.begin(keyOf("comparison"), {.kind = HitKind::Decision, .event = comparison.event},
+                 table.adjusted(-0.3, 0.1, 0, -0.1));
     canvas.describe(title, outcome);
     canvas.userText(words, ViewText::tr("its vote: %1").arg(serverWord(comparison.own.leader)),
                     {TextSize::Body, comparison.receivedWins ? FontRole::Body : FontRole::Strong});

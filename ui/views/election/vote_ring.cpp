@@ -12,6 +12,15 @@ QSizeF ringCardSize(const ViewInput& in, QSizeF area) {
     return {std::min(12.8, area.width() / (isFew ? 2.9 : 3.3)), isFew && area.height() >= 22 ? 5.6 : 5.0};
 }
 
+/// Its round, or the epoch that it has chosen as leader and not yet begun.
+QString ringCardRemark(const ServerView& server) {
+    if (!isRunning(server)) return {};
+    const bool hasChosen = server.state == ServerState::Leading && std::ssize(server.epochReported) >= server.needed;
+    if (hasChosen && server.epochCandidate > server.currentEpoch)
+        return ViewText::tr("new epoch %1").arg(server.epochCandidate);
+    return ViewText::tr("round %1").arg(server.round);
+}
+
 void drawRingCard(Canvas& canvas, const ViewInput& in, const ServerView& server, const QRectF& card) {
     drawServerCard(canvas, in, server, card, [&](const QRectF& room) {
         const bool isLooking = isRunning(server) && server.state == ServerState::Looking;
@@ -23,9 +32,8 @@ void drawRingCard(Canvas& canvas, const ViewInput& in, const ServerView& server,
                         {ViewText::tr("epoch %1, zxid %2").arg(server.currentEpoch).arg(zxidWord(zxid)), history, {}});
         const QRectF last = half >= 1 ? lineOf(room, half, half) : room;
         const double used = canvas.text(last, {voteWords(server), {}}, {TextSize::Body, FontRole::Strong});
-        if (isLooking)
-            canvas.text(last.adjusted(used + 0.4, 0.1, 0, 0), {ViewText::tr("round %1").arg(server.round), {}},
-                        softType(canvas, TextSize::Small, Qt::AlignRight));
+        canvas.text(last.adjusted(used + 0.4, 0.1, 0, 0), {ringCardRemark(server), {}},
+                    softType(canvas, TextSize::Small, Qt::AlignRight));
     });
 }
 

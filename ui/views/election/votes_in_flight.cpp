@@ -7,7 +7,7 @@
 namespace zab {
 namespace {
 
-constexpr std::size_t kMostLabeledVotes = 10;
+constexpr std::size_t kMostLabeledVotes = 12;
 constexpr double kVotePillHeight = 1.5, kVoteTipLength = 0.95;
 
 /// Finds places on the links where a vote covers nothing.

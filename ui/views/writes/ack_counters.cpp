@@ -25,6 +25,7 @@ void drawAckLamps(Canvas& canvas, const ViewInput& in, const ServerView& leader,
                   const QRectF& line) {
     const double pitch = std::min(2.7, line.width() / std::max<double>(1, std::ssize(leader.counts)));
     const double radius = std::min(line.height(), pitch - 0.15) / 2;
+    const Tone missing{canvas.color(Ink::Surface), canvas.color(Ink::TextSoft), canvas.color(Ink::TextSoft)};
     QPointF center(line.left() + radius, line.center().y());
     for (const ServerId voter : leader.counts) {
         const bool hasAcked = std::ranges::count(proposal.acks, voter) > 0;
@@ -40,7 +41,7 @@ void drawAckLamps(Canvas& canvas, const ViewInput& in, const ServerView& leader,
             canvas.describe(ViewText::tr("ACK %1 from %2").arg(zxidWord(proposal.zxid), serverWord(voter)),
                             hasAcked ? ViewText::tr("counted") : ViewText::tr("not counted"));
         if (hasAcked && focusedZxid(in, leader.id) == proposal.zxid && in.focus->peer == ActorId(voter)) canvas.focus();
-        canvas.circle(center, radius, hasAcked ? canvas.solid(Ink::Ack, Ink::OnAck) : canvas.plain(),
+        canvas.circle(center, radius, hasAcked ? canvas.solid(Ink::Ack, Ink::OnAck) : missing,
                       hasAcked ? Edge::Thin : Edge::Dashed);
         canvas.text(bounds.adjusted(0.1, 0, -0.1, 0), {serverWord(voter), shortIdWord(voter), {}},
                     {TextSize::Small, hasAcked ? FontRole::Strong : FontRole::Body, Qt::AlignHCenter});

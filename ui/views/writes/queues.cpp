@@ -36,7 +36,7 @@ void drawQueueCell(Canvas& canvas, const ViewInput& in, const PacketView& packet
     canvas.text(lineOf(room, 0.15, half - 0.1), {name, shorter, name.left(1)}, type);
     Type number{TextSize::Large, FontRole::MonoStrong, Qt::AlignHCenter};
     if (half < 1.7 || canvas.widthOf(zxid, number) > room.width()) number.size = TextSize::Body;
-    canvas.userText(lineOf(room, half - 0.2, half), zxid, number);
+    canvas.userText(lineOf(room, half - 0.1, half), zxid, number);
 }
 
 /// Cells get narrower before any is left out. The last cell then counts the rest.

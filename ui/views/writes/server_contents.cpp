@@ -38,7 +38,10 @@ void drawWritesLog(Canvas& canvas, const ViewInput& in, const ServerView& server
     for (const LogCell& entry : server.log) {
         if (!isShown(entry)) continue;
         const auto column = static_cast<double>(std::ranges::find(window.zxids, entry.zxid) - window.zxids.begin());
-        drawLogEntry(canvas, server.id, entry,
+        // A COMMIT can overtake a slow disk. Here the disks count, and the tree shows what is applied.
+        LogCell shown = entry;
+        if (entry.zxid > server.lastSynced) shown.look = std::min(entry.look, LogLook::Appended);
+        drawLogEntry(canvas, server.id, shown,
                      {cells.left() + column * window.pitch, line.top(), window.pitch - 0.3, line.height()});
         if (!isLeading(server) && entry.zxid == focusedZxid(in, server.id)) canvas.focus();
     }

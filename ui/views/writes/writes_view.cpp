@@ -112,7 +112,7 @@ void drawWritesFooter(Canvas& canvas, const ViewInput& in, const LogWindow& wind
 }  // namespace
 
 void drawWrites(Canvas& canvas, const ViewInput& in, const QRectF& area) {
-    constexpr double kFooter = 1.3, kHighestRow = 14.5;
+    constexpr double kFooter = 1.3, kHighestRow = 17;
     const ServerView* leader = leaderOfWrites(in);
     const ClientSeats seats = clientSeats(in);
     const LearnerRows rows = learnerRowsOf(in, leader, seats, area.height() - kFooter);
