@@ -16,12 +16,7 @@ void Picture::add(const Picture& part, QPointF at) {
     size = size.expandedTo(part.size + QSizeF(at.x(), at.y()));
 }
 
-Picture pictureOf(StageScene scene, const Theme& theme) {
-    Picture picture{scene.size, theme.color(Ink::Surface), std::move(scene.still)};
-    for (std::vector<ShapeGroup>* above : {&scene.packets, &scene.bubbles})
-        std::ranges::move(*above, std::back_inserter(picture.groups));
-    return picture;
-}
+Picture pictureOf(StageScene scene, const Theme& theme) { return {scene.size, theme.color(Ink::Surface), std::move(scene.still)}; }
 
 QImage imageOf(const Picture& picture, double scale, StagePainter& painter) {
     QImage image((picture.size * scale).toSize(), QImage::Format_RGB32);

@@ -107,8 +107,6 @@ void StagePainter::clear() {
     m_letters.clear();
     m_stamps.clear();
     m_icons.clear();
-    m_rects.clear();
-    m_written.clear();
 }
 
 void StagePainter::paint(QPainter& painter, const std::vector<ShapeGroup>& groups) {
@@ -145,35 +143,6 @@ void StagePainter::paintAsVectors(QPainter& painter, const Shape& shape) {
     painter.setPen(shape.color);
     painter.setFont(fontOf(shape));
     painter.drawText(baselineOf(shape).p1(), shape.text);
-}
-
-/// False where it is one of a kind, or too large to be kept.
-bool StagePainter::paintKept(QPainter& painter, const Shape& shape) {
-    constexpr double kLargest = 420;
-    constexpr qsizetype kMost = 200;
-    if (shape.radius <= 0 || !shape.dash.isEmpty() || shape.rect.width() > kLargest || shape.rect.height() > kLargest) return false;
-    const QTransform& t = painter.transform();
-    if (t.type() > QTransform::TxTranslate) return false;
-    const double ratio = painter.deviceTransform().m11(), edge = std::ceil(shape.strokeWidth / 2) + 1;
-    const auto rgba = [](const QColor& c) { return c.isValid() ? QString::number(c.rgba(), 16) : QString(); };
-    const QString key = QStringLiteral("%1 %2 %3 %4 %5 %6 %7").arg(shape.rect.width()).arg(shape.rect.height()).arg(shape.radius).arg(rgba(shape.fill), rgba(shape.stroke)).arg(shape.strokeWidth).arg(ratio);
-    auto it = m_rects.find(key);
-    if (it == m_rects.end()) {
-        if (m_rects.size() > kMost) m_rects.clear();
-        QPixmap picture((QSizeF(shape.rect.size()) * ratio + QSizeF(2, 2) * edge * ratio).toSize() + QSize(1, 1));
-        picture.setDevicePixelRatio(ratio);
-        picture.fill(Qt::transparent);
-        QPainter p(&picture);
-        p.setRenderHint(QPainter::Antialiasing);
-        p.setPen(penOf(shape));
-        p.setBrush(brushOf(shape));
-        p.drawRoundedRect(QRectF(QPointF(edge, edge), shape.rect.size()), shape.radius, shape.radius);
-        p.end();
-        it = m_rects.insert(key, picture);
-    }
-    const QPointF shift(t.dx(), t.dy()), at = (shape.rect.topLeft() + shift - QPointF(edge, edge)) * ratio;
-    painter.drawPixmap(QPointF(std::round(at.x()), std::round(at.y())) / ratio - shift, *it);
-    return true;
 }
 
 bool StagePainter::copies(const Shape& shape) {
@@ -223,38 +192,6 @@ void StagePainter::paintMoving(QPainter& painter, const std::vector<ShapeGroup>&
         for (const Shape& shape : group.shapes)
             if (shape.kind != ShapeKind::Rect || !paintPill(painter, shape)) paint(painter, shape);
         if (group.opacity < 1) painter.setOpacity(1);
-    }
-}
-
-StagePainter::Written StagePainter::write(std::vector<Shape> labels, const QTransform& device, double ratio) {
-    QRectF all;
-    for (const Shape& label : labels) all = all.united(label.rect);
-    const QRect area = device.mapRect(all).toAlignedRect().adjusted(-2, -2, 2, 2);
-    QPixmap picture(area.size());
-    picture.fill(labels.front().on);
-    QPainter p(&picture);
-    p.setRenderHint(QPainter::Antialiasing);
-    p.setTransform(device * QTransform::fromTranslate(-area.x(), -area.y()));
-    for (const Shape& label : labels) paintLabel(p, label);
-    p.end();
-    picture.setDevicePixelRatio(ratio);
-    return {std::move(labels), device, picture, area.topLeft()};
-}
-
-void StagePainter::paintWritten(QPainter& painter, const std::vector<ShapeGroup>& groups) {
-    std::vector<Written> before = std::exchange(m_written, {});
-    const QTransform& device = painter.deviceTransform();
-    for (const ShapeGroup& group : groups) {
-        std::vector<Shape> labels;
-        for (const Shape& shape : group.shapes) {
-            if (shape.kind == ShapeKind::Label) labels.push_back(shape);
-            else if (shape.kind != ShapeKind::Rect || !paintPill(painter, shape)) paint(painter, shape);
-        }
-        if (labels.empty()) continue;
-        const auto kept = std::find_if(before.begin(), before.end(), [&](const Written& w) { return w.device == device && w.labels == labels; });
-        m_written.push_back(kept != before.end() ? std::move(*kept) : write(std::move(labels), device, device.m11()));
-        if (kept != before.end()) before.erase(kept);
-        painter.drawPixmap(device.inverted().map(QPointF(m_written.back().at)), m_written.back().picture);
     }
 }
 
@@ -323,7 +260,6 @@ bool StagePainter::paintPill(QPainter& painter, const Shape& shape) {
 }
 
 void StagePainter::paintRect(QPainter& painter, const Shape& shape) {
-    if (m_keepsRects && !shape.squareBottom && !shape.hatch.isValid() && paintKept(painter, shape)) return;
     if (!paintSmall(painter, shape)) paintAnew(painter, shape);
 }
 

@@ -26,10 +26,6 @@ public:
     void paintAsVectors(QPainter& painter, const Shape& shape);
     /// The same for what moves, and so lies between the pixels anew each time: by arithmetic of its own. Only for pictures that are painted as a whole.
     void paintMoving(QPainter& painter, const std::vector<ShapeGroup>& groups);
-    /// The same for groups whose labels stand well inside one colour: they are written once on it and then copied, until one of them changes.
-    void paintWritten(QPainter& painter, const std::vector<ShapeGroup>& groups);
-    /// Rounded rectangles of one look and size are painted once and then copied, to whole pixels: for pictures with hundreds of them.
-    void setKeepsRects(bool on) { m_keepsRects = on; }
     /// It is painted once, and from then on copied.
     static bool copies(const Shape& shape);
     /// Forget fonts, texts and icons (the theme, the font or the screen changed).
@@ -38,7 +34,6 @@ public:
 private:
     void paintRect(QPainter& painter, const Shape& shape);
     bool paintPill(QPainter& painter, const Shape& shape);
-    bool paintKept(QPainter& painter, const Shape& shape);
     bool paintSmall(QPainter& painter, const Shape& shape);
     void paintLabel(QPainter& painter, const Shape& shape);
     void paintIcon(QPainter& painter, const Shape& shape);
@@ -70,13 +65,6 @@ private:
             return qHashMulti(seed, s.width, s.height, s.radius, s.pen, s.x, s.y, s.fill, s.stroke, s.hatch, s.hatchStep, s.dash, s.gap);
         }
     };
-    /// The labels of a group on their ground, and all that the picture depends on.
-    struct Written {
-        std::vector<Shape> labels;
-        QTransform device;
-        QPixmap picture;
-        QPoint at;
-    };
     /// The colours of a pill's edge, from its ground outwards, in steps of a sixteenth of a pixel.
     struct Shades {
         QRgb ground, edge;
@@ -85,18 +73,14 @@ private:
         std::array<QRgb, 16 * 12> colors;
     };
     const Shades* shades(QRgb ground, QRgb edge, float inner, float outer);
-    Written write(std::vector<Shape> labels, const QTransform& device, double ratio);
     Prepared prepare(const Shape& shape, int pixels);
     QHash<int, QFont> m_fonts;
     QCache<TextKey, Prepared> m_texts{2000};      ///< labels with running numbers push one another out
     QHash<int, Letters> m_letters;
     QCache<Stamp, QPixmap> m_stamps{8'000'000};   ///< so many bytes
     QHash<QString, QPixmap> m_icons;
-    QHash<QString, QPixmap> m_rects;
-    std::vector<Written> m_written;   ///< of the last picture
     std::vector<QRgb> m_pixels;   ///< of the pill that is being painted
     std::vector<Shades> m_shades;   ///< most pills look like one of the last few
-    bool m_keepsRects = false;
 };
 
 }  // namespace zab

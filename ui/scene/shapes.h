@@ -13,7 +13,6 @@
 #include <QString>
 
 #include <memory>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -48,14 +47,11 @@ struct Shape {
     bool operator==(const Shape&) const = default;
     /// All that it paints, with its pen.
     QRectF extent() const;
-    /// A rectangle that has the whole area inside its edge: what it paints there is its fill, if it has one.
-    bool surrounds(const QRectF& area) const;
 };
 
 enum class HitKind {
-    None, Stage, Server, Link, Packet, QueueCell, LogCell, HeardLamp, Vote, Tally, AckLamp, Proposal, Barrier, Client, Decision,
-    ClientPile,   ///< clients of a server for which there is no room: "+15"
-    Queue,  ///< the panel of a leader's outstanding proposals
+    None, Stage, Server, Link, Packet, LogCell, HeardLamp, Tally, AckLamp, Proposal, Client, Decision,
+    ClientPile,   ///< clients for which there is no room: "+15"
     Eureka, ///< the Eureka server beside a ZooKeeper server
     Property, Variant,   ///< a violated property; a rule that is switched off, or a defect
     Value,   ///< what a server holds at a znode
@@ -65,21 +61,21 @@ enum class HitKind {
     Toggle,  ///< folds or unfolds something: a click toggles its `path` in StageOptions::toggled
     Button,  ///< any other thing that carries out a command
     // An opened client
-    ClientCard, ClientClose, ClientThread, ClientCall, ClientHost, ClientAuth, ClientEvent, ClientCallback, ClientWatch, WatchStep,
+    ClientThread, ClientCall, ClientEvent, ClientCallback, WatchStep,
     // A recipe
-    RecipePart, RecipeZnode, RecipeToken, RecipeArrow, RecipeResource, RecipeTitle
+    RecipePart, RecipeZnode, RecipeArrow, RecipeResource, RecipeTitle
 };
 
 /// What one would click. Unused fields stay zero; comparable, so it also names a selection.
 struct HitTarget {
     HitKind kind = HitKind::None;
-    ServerId server{};             ///< Server and everything in its card; Link: the smaller id; ClientHost: which of its list
+    ServerId server{};             ///< Server and everything in its card; Link: the smaller id
     ServerId other{};              ///< Link: the larger id; HeardLamp, AckLamp: whose
-    std::uint64_t sequence = 0;    ///< Packet, QueueCell; ClientCall: xid; ClientThread: 1 sends, 2 calls back; ClientAuth: which; WatchStep: 1, 2 or 3
+    std::uint64_t sequence = 0;    ///< Packet; ClientCall: xid; ClientThread: 1 sends, 2 calls back; WatchStep: 1, 2 or 3
     Zxid zxid{};                   ///< LogCell, Proposal, AckLamp
     ClientId client{};
     EventId event = kNoEvent;      ///< Decision; Packet: its PacketSent event; Proposal: the last decision about it; WatchStep: what happened
-    std::string path{};            ///< ClientWatch, WatchStep: kind and path of the watch; Property, Variant: its name; Value: the znode
+    std::string path{};            ///< WatchStep: kind and path of the watch; Property, Variant: its name; Value: the znode
     bool operator==(const HitTarget&) const = default;
     explicit operator bool() const { return kind != HitKind::None; }
 };
@@ -104,20 +100,11 @@ struct ShapeGroup {
     void translate(QPointF by);
 };
 
-/// Where a picture of `now` differs from one of `before`; a rectangle for each shape that changed, and for each group that came or went.
-std::vector<QRectF> changedAreas(std::span<const ShapeGroup> before, std::span<const ShapeGroup> now);
-
 /// The picture of one moment, from back to front.
 struct StageScene {
     QSizeF size;
-    double scale = 1;                  ///< of the cards
-    std::vector<ShapeGroup> still;     ///< links, cards, clients, panel, headline: change with the view only
-    std::size_t ground = 0;            ///< so many of them, the first ones, lie under all cards and seldom change
-    std::vector<ShapeGroup> packets;   ///< queue cells and packets in flight: move with time
-    std::vector<ShapeGroup> bubbles;   ///< decisions
-    std::vector<QRectF> answers;       ///< where the answers of clients are written: nothing is to cover them
-    bool isRoll = false;               ///< too low for cards: it only names the servers and their states
-    bool moves = false;                ///< something in flight: a later time gives another picture
+    double scale = 1;                  ///< its em, in 16 pixels
+    std::vector<ShapeGroup> still;
 
     /// The topmost thing at that place; nullptr = empty stage.
     const ShapeGroup* at(QPointF p) const;

@@ -42,12 +42,13 @@ public:
     QAccessible::Role role() const override {
         switch (m_target.kind) {
             case HitKind::Server:
-            case HitKind::ClientCard:
             case HitKind::ClientThread: return QAccessible::Grouping;
             case HitKind::ClientPile: return QAccessible::ButtonMenu;
             case HitKind::Property:
             case HitKind::Variant:
-            case HitKind::ClientClose: return QAccessible::PushButton;
+            case HitKind::Button:
+            case HitKind::Scissors:
+            case HitKind::Toggle: return QAccessible::PushButton;
             case HitKind::Decision: return QAccessible::StaticText;
             case HitKind::Tally: return QAccessible::ProgressBar;
             case HitKind::Stage:

@@ -24,6 +24,8 @@ void connectStage(Shell& shell, TwinStages& stages) {
     QObject::connect(&shell.documents, &Documents::opened, &stage, [&stage] {
         stage.set(&StageOptions::opened, {});
         stage.set(&StageOptions::toggled, {});
+        stage.set(&StageOptions::treePan, {});
+        stage.set(&StageOptions::treeZoom, 0);
     });
     QObject::connect(&stage, &StageView::menuBegun, &shell, [&shell](QMenu* menu, ActorId of) {
         if (of != ActorId()) return;

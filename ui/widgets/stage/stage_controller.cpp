@@ -40,7 +40,7 @@ StageController::StageController(const Workbench& bench, StageView& stage, QObje
     connect(&stage, &StageView::pointedAt, this, [this](const HitTarget& t) {
         m_points = static_cast<bool>(t);
         m_bench.lens.pointAt(selectionOf(t));
-        if (other()) other()->m_stage.set(&StageOptions::hovered, t.kind == HitKind::Packet || t.kind == HitKind::QueueCell ? HitTarget() : t);   // packets have other numbers there
+        if (other()) other()->m_stage.set(&StageOptions::hovered, t.kind == HitKind::Packet ? HitTarget() : t);   // packets have other numbers there
     });
     connect(&bench.lens, &Lens::pointedChanged, this, &StageController::showPointed);
     connect(&stage, &StageView::serversMoved, this, [this] {
@@ -127,36 +127,24 @@ Selection StageController::selectionOf(const HitTarget& t) {
         case HitKind::Stage: return {};
         case HitKind::Power: return t.client ? Selection::ofClient(t.client) : Selection::ofServer(t.server);
         case HitKind::Server:
-        case HitKind::Vote:
         case HitKind::Tally:
         case HitKind::HeardLamp:
         case HitKind::ClientPile:
-        case HitKind::Eureka:
-        case HitKind::Barrier: return Selection::ofServer(t.server);
+        case HitKind::Eureka: return Selection::ofServer(t.server);
         case HitKind::Link:
-        case HitKind::Scissors:
-        case HitKind::Queue: return t.other ? Selection::ofLink(t.server, t.other) : Selection::ofServer(t.server);
-        case HitKind::Packet:
-        case HitKind::QueueCell: return Selection::ofPacket(t.sequence, t.event);
+        case HitKind::Scissors: return Selection::ofLink(t.server, t.other);
+        case HitKind::Packet: return Selection::ofPacket(t.sequence, t.event);
         case HitKind::LogCell:
         case HitKind::Proposal:
         case HitKind::AckLamp: return Selection::ofProposal(t.server, t.zxid);
         case HitKind::Answer:
         case HitKind::Client:
-        case HitKind::ClientCard:
-        case HitKind::ClientThread:
-        case HitKind::ClientClose: return Selection::ofClient(t.client);
-        case HitKind::ClientHost:
-            if (t.event < 0) return Selection::ofServer(t.server);   // the client has had nothing to do with it
-            return Selection::ofEvent(t.event);
+        case HitKind::ClientThread: return Selection::ofClient(t.client);
         case HitKind::ClientCall:
-        case HitKind::ClientAuth:
         case HitKind::ClientEvent:
         case HitKind::ClientCallback:
-        case HitKind::ClientWatch:
         case HitKind::WatchStep: return t.event >= 0 ? Selection::ofEvent(t.event) : Selection::ofClient(t.client);
-        case HitKind::Decision:
-        case HitKind::RecipeToken: return Selection::ofEvent(t.event);
+        case HitKind::Decision: return Selection::ofEvent(t.event);
         case HitKind::RecipePart:
         case HitKind::RecipeArrow: return Selection::ofRecipePart(t.client, t.path);
         case HitKind::Property: return Selection::ofProperty(t.path);
@@ -193,8 +181,7 @@ void StageController::showView() {
 
 void StageController::onClick(const HitTarget& t) {
     const EventId request = t.kind == HitKind::ClientCall ? requestOf(t.client, t.sequence) : kNoEvent;
-    if (t.kind == HitKind::ClientClose) m_bench.lens.select({});
-    else m_bench.lens.select(request == kNoEvent ? selectionOf(t) : Selection::ofEvent(request));
+    m_bench.lens.select(request == kNoEvent ? selectionOf(t) : Selection::ofEvent(request));
     if (t.kind == HitKind::Server) m_bench.lens.setTreeServer(t.server);
     m_chosen = {t, m_bench.lens.selection()};
 }

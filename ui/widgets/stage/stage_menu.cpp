@@ -48,14 +48,11 @@ void StageView::Private::addInspect(QMenu* menu, const HitTarget& target) {
     switch (target.kind) {
         case HitKind::Server:
         case HitKind::Link:
-        case HitKind::Vote:
         case HitKind::Tally:
         case HitKind::HeardLamp:
-        case HitKind::Barrier:
         case HitKind::Eureka:
         case HitKind::Property:
-        case HitKind::Variant:
-        case HitKind::Queue: return;   // of everybody
+        case HitKind::Variant: return;   // of everybody
         default: break;
     }
     QAction* part = menu->addAction(themedIcon(QStringLiteral("client"), theme), StageView::tr("Its part in a recipe"));
@@ -246,19 +243,13 @@ QMenu* StageView::menuFor(const HitTarget& target) {
             if (const LinkView* link = d->link(target.server, target.other)) d->fillLinkMenu(menu, *link);
             break;
         case HitKind::Packet:
-        case HitKind::QueueCell:
             if (const PacketView* packet = d->packet(target.sequence)) d->fillPacketMenu(menu, *packet);
             break;
         case HitKind::Client:
-        case HitKind::ClientCard:
-        case HitKind::ClientClose:
         case HitKind::ClientThread:
         case HitKind::ClientCall:
-        case HitKind::ClientHost:
-        case HitKind::ClientAuth:
         case HitKind::ClientEvent:
         case HitKind::ClientCallback:
-        case HitKind::ClientWatch:
         case HitKind::WatchStep: d->fillClientMenu(menu, target.client); break;
         case HitKind::Decision: break;
         default:
