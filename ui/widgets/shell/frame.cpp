@@ -244,7 +244,7 @@ void Frame::apply(const WindowLayout& layout) {
     for (QWidget* drawer : {static_cast<QWidget*>(m_sidePanels), m_bottomDrawer})
         setTextPixels(*drawer, layout.fullScreen ? layout.textPixels : 0);
     applyPanels(before.value_or(WindowLayout()));
-    m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_viewCard, layout.textPixels);
+    m_overlay->setAnchor(layout.home ? *static_cast<QWidget*>(this) : *m_views, layout.textPixels);
     if (!focus || !focus->isVisibleTo(&m_window)) focusView();
     // Last, because a new theme and a new window size change the state again.
     if (!before || before->fullScreen != layout.fullScreen) applyPresenting(layout.fullScreen);

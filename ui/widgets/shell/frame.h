@@ -40,6 +40,7 @@ public:
 
     /// Holds the view and nothing else.
     QWidget& viewArea() const;
+    MessageOverlay& overlay() const { return *m_overlay; }
     /// Gives the keys back to the run.
     void focusView();
     /// Follows the layout, the available panels and the buttons' conditions.

@@ -12,8 +12,12 @@
 #include <QTimer>
 
 #include <array>
+#include <QStyle>
+#include <limits>
 
 namespace zab {
+
+constexpr QMargins kMessageMargins(8, 8, 8, 8);
 
 class MessageOverlay::Box : public QFrame {
 public:
@@ -95,6 +99,8 @@ void MessageOverlay::showMessages() {
     });
     for (const UserMessage& message : m_messages.all()) {
         Box*& box = m_boxes[message.owner];
+        if (!box && m_boxes.size() == 1)  // later, because the view may not have seen the same batch yet
+            QTimer::singleShot(0, this, &MessageOverlay::chooseCorner);
         if (!box) box = new Box(m_messages, message.owner, m_parent);
         setTextPixels(*box, m_textPixels);
         box->display(message);
@@ -102,19 +108,35 @@ void MessageOverlay::showMessages() {
     placeBoxes();
 }
 
-// From the edge upward, the most severe first: whatever finds no room is the least important.
+// The corner is kept while any message is shown, so that its buttons do not move away from the pointer.
+void MessageOverlay::chooseCorner() {
+    if (!m_anchor || !m_coverage || m_messages.all().empty()) return;
+    const Box& box = *m_boxes.at(m_messages.all().back().owner);
+    double least = std::numeric_limits<double>::max();
+    Qt::Alignment best;
+    for (const Qt::AlignmentFlag edge : {Qt::AlignBottom, Qt::AlignTop})
+        for (const Qt::AlignmentFlag side : {Qt::AlignHCenter, Qt::AlignRight, Qt::AlignLeft}) {
+            const QRect area(m_anchor->mapToGlobal(QPoint()), m_anchor->size());
+            const double hidden = m_coverage(QStyle::alignedRect(Qt::LeftToRight, edge | side, box.size(), area - kMessageMargins));
+            if (hidden < least) least = hidden, best = edge | side;
+        }
+    m_corner = best;
+    placeBoxes();
+}
+
+// From the edge inward, the most severe first: whatever finds no room is the least important.
 void MessageOverlay::placeBoxes() {
-    constexpr int kGap = 8;
     if (!m_anchor) return;
-    const QRect area(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size());
-    int bottom = area.bottom();
+    const QRect area = QRect(m_anchor->mapTo(&m_parent, QPoint()), m_anchor->size()) - kMessageMargins;
+    QRect room = area;
     for (auto message = m_messages.all().rbegin(); message != m_messages.all().rend(); ++message) {
         Box& box = *m_boxes.at(message->owner);
-        const QSize size = box.sizeWithin(area.size() - QSize(2 * kGap, 2 * kGap));
-        bottom -= size.height() + kGap;
-        box.setGeometry(QRect(QPoint(area.center().x() - size.width() / 2, bottom), size));
-        box.setVisible(bottom >= area.top());
+        const QSize size = box.sizeWithin(area.size());
+        box.setGeometry(QStyle::alignedRect(Qt::LeftToRight, m_corner, size, room));
+        box.setVisible(size.height() <= room.height());
         box.raise();
+        const int used = size.height() + kMessageMargins.top();
+        room -= m_corner & Qt::AlignTop ? QMargins(0, used, 0, 0) : QMargins(0, 0, 0, used);
     }
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows the messages over the lower edge of the view, so that none of them resizes anything.
+// Shows the messages over the edge of the view, so that none of them resizes anything.
 #pragma once
 
 #include "ui/widgets/shell/messages.h"
@@ -15,8 +15,11 @@ public:
     /// The messages become children of `parent`.
     MessageOverlay(Messages& messages, QWidget& parent);
 
-    /// `anchor` is the widget whose lower edge they cover.
+    /// `anchor` is the widget whose edge they cover.
     void setAnchor(QWidget& anchor, int textPixels);
+    /// Says how much a box at that place, in global coordinates, would hide. A new message goes where that is least.
+    using Coverage = std::function<double(const QRect&)>;
+    void setCoverage(Coverage coverage) { m_coverage = std::move(coverage); }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -24,12 +27,15 @@ protected:
 private:
     class Box;
     void showMessages();
+    void chooseCorner();
     void placeBoxes();
 
     Messages& m_messages;
     QWidget& m_parent;
     QPointer<QWidget> m_anchor;
     int m_textPixels = 0;
+    Coverage m_coverage;
+    Qt::Alignment m_corner = Qt::AlignBottom | Qt::AlignHCenter;
     std::map<std::string, Box*> m_boxes;
 };
 

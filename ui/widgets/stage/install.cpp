@@ -7,6 +7,7 @@
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/widgets/stage/view_chooser.h"
+#include "ui/widgets/shell/message_overlay.h"
 
 #include <QMenu>
 #include <QSettings>
@@ -54,6 +55,20 @@ void keepStageState(Shell& shell, TwinStages& stages) {
     });
 }
 
+/// The area of the texts that a box at `place` would hide. Buttons count four times, because they could not be clicked.
+double hiddenBy(const QRect& place, const StageView& stage) {
+    if (!stage.isVisible()) return 0;
+    const QRectF box(stage.mapFromGlobal(place.topLeft()), place.size());
+    const auto areaOf = [&box](const QRectF& rect) { return (rect & box).width() * (rect & box).height(); };
+    double hidden = 0;
+    for (const ShapeGroup& thing : stage.scene().still) {
+        if (thing.command) hidden += 4 * areaOf(thing.bounds);
+        for (const Shape& shape : thing.shapes)
+            if (shape.kind == ShapeKind::Label) hidden += areaOf(shape.rect) * (thing.target ? 2 : 1);
+    }
+    return hidden;
+}
+
 void addReduceMotion(Shell& shell, TwinStages& stages) {
     const QString key = QStringLiteral("window/reducesMotion");
     shell.actions.add({.id = "view.reduceMotion",
@@ -89,6 +104,7 @@ void installStage(Shell& shell) {
                       [stages] { stages->stage().resetLayout(); });
     shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Tab and arrow keys in a view"),
                              QT_TRANSLATE_NOOP("Shell", "Select one thing after another. Enter opens its menu."));
+    shell.frame.overlay().setCoverage([stages](const QRect& place) { return hiddenBy(place, stages->stage()); });
     connectStage(shell, *stages);
     keepStageState(shell, *stages);
     new Presenting(shell);
