@@ -28,7 +28,7 @@ QString leadersTitle(const ClusterView& cluster) {
 
 QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
     if (std::ranges::none_of(in.cluster.servers, isRunning))
-        return in.options.powerButtons ? ViewText::tr("Click a power button to start a server.") : QString();
+        return in.options.powerButtons ? ViewText::tr("No server is running. A power button starts one.") : QString();
     if (voterListsDiffer(in.cluster)) return ViewText::tr("The servers have different lists of voters.");
     const SideQuorum quorum = quorumOfSide(in, servers);
     const QString words = quorum.exists     ? ViewText::tr("%1 of %2 voters up: a quorum")
