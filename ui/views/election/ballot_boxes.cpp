@@ -117,7 +117,7 @@ void drawBallotBoxes(Canvas& canvas, const ViewInput& in, const QRectF& area, bo
         if (withCards || !server.observer) rows.push_back(&server);
     }
     const bool isMany = columns.voters.size() > 7;
-    columns.head = withCards ? (area.width() >= 52 && !isMany ? 12.5 : 6.2) : 3;
+    columns.head = withCards ? (area.width() >= (columns.voters.size() <= 5 ? 46 : 52) && !isMany ? 12.5 : 6.2) : 3;
     columns.tally = area.width() < 46 && isMany ? 5.5 : area.width() < 36 ? 8.6 : 10;
     columns.pitch =
         std::min(4.6, (area.width() - columns.head - columns.tally) / std::max<double>(1, std::ssize(columns.voters)));

@@ -10,6 +10,7 @@ namespace {
 
 /// Room for the signs of hidden entries, before and after the cells of a log.
 constexpr double kEarlierEntriesWidth = 1.1, kLaterEntriesWidth = 1.5;
+constexpr double kChipOverhang = 0.36;  ///< into the margin of the card
 constexpr double kServerChipHeight = 1.55, kContentsLabelHeight = 1.35;
 
 bool isInLogWindow(const LogCell& entry, const LogWindow& window) {
@@ -57,7 +58,7 @@ public:
         width = std::min(width, m_room.width());
         const bool wraps = m_next.x() + width > m_room.right() + 0.01;
         const QPointF corner = wraps ? QPointF(m_room.left(), m_next.y() + kServerChipHeight + 0.25) : m_next;
-        if (corner.y() + kServerChipHeight > m_room.bottom() + 0.1) return {};
+        if (corner.y() + kServerChipHeight > m_room.bottom() + kChipOverhang) return {};
         m_next = corner + QPointF(width + 0.3, 0);
         m_height = corner.y() + kServerChipHeight - m_room.top();
         return {corner, QSizeF(width, kServerChipHeight)};
@@ -142,7 +143,7 @@ double drawServerContents(Canvas& canvas, const ViewInput& in, const ServerView&
     };
     // Where only one line fits, the znode that the lesson follows matters more than the log.
     const bool hasChips = !in.options.paths.empty() || server.slowDisk.us > 0;
-    if (in.options.paths.empty() || room.height() >= 3.2) {
+    if (in.options.paths.empty() || room.height() >= 2.85) {
         const double log =
             std::clamp(room.height() - (hasChips ? kServerChipHeight + 0.25 : 0), 1.4, isTall ? 2.5 : 2.1);
         label("log label", ViewText::tr("log"));

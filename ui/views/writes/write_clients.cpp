@@ -14,6 +14,13 @@ QString clientAnswerWords(const ClientView& client) {
     return QString::fromStdString(client.lastReply);
 }
 
+/// The operation alone says more than a call with its middle cut out.
+QString fittingCall(const Canvas& canvas, const ClientView& client, double width) {
+    const QString call = QString::fromStdString(client.lastCall);
+    const bool isReadable = width >= 9 || canvas.widthOf(call, {TextSize::Small, FontRole::Mono}) <= width;
+    return isReadable ? call : call.section(QLatin1Char(' '), 0, 0);
+}
+
 QString moreClientsWords(std::size_t others) {
     return others > 0 ? ViewText::tr("and %n more clients", nullptr, static_cast<int>(others)) : QString();
 }
@@ -26,7 +33,7 @@ void drawClientCall(Canvas& canvas, const ClientView& client, std::size_t others
             canvas.userText(lineOf(room, kPitch * line++ - 0.1, kPitch), text, type);
     };
     if (room.height() >= 2 * kPitch - 0.25)
-        write(QString::fromStdString(client.lastCall), {TextSize::Small, FontRole::Mono});
+        write(fittingCall(canvas, client, room.width()), {TextSize::Small, FontRole::Mono});
     write(clientAnswerWords(client), {TextSize::Body, FontRole::Strong});
     write(moreClientsWords(others), softType(canvas));
 }
@@ -107,7 +114,7 @@ void drawClientAbove(Canvas& canvas, const ViewInput& in, ServerId server, const
         const Type answer{TextSize::Small, FontRole::Strong, Qt::AlignRight};
         const double used =
             canvas.userText(room.adjusted(room.width() * 0.4, 0, 0, 0), clientAnswerWords(client), answer);
-        canvas.userText(room.adjusted(0, 0, -used - 0.5, 0), QString::fromStdString(client.lastCall),
+        canvas.userText(room.adjusted(0, 0, -used - 0.5, 0), fittingCall(canvas, client, room.width() - used - 0.5),
                         {TextSize::Small, FontRole::Mono});
     });
     const QRectF pill(x - 5.3, way.center().y() - 0.65, 4.7, 1.3);

@@ -19,8 +19,9 @@ struct WriteColumns {
 WriteColumns writeColumnsOf(const QRectF& area, bool hasClients) {
     const bool isWide = area.width() >= 64;
     const double leader = std::clamp(area.width() * 0.245, 13.0, 21.0);
-    const double clients = !hasClients ? 0 : isWide ? area.width() * 0.205 : 5;
-    const double learners = !isWide && hasClients ? std::max(8.0, area.width() * 0.19) : area.width() * 0.215;
+    const bool isNarrow = area.width() < 47;  // too narrow for a client's reply, and for a state beside its server's id
+    const double clients = !hasClients ? 0 : isWide ? area.width() * 0.205 : isNarrow ? 5 : 8.2;
+    const double learners = isNarrow && hasClients ? 8 : std::max(11.6, area.width() * 0.215);
     WriteColumns columns;
     columns.leader = {area.topLeft(), QSizeF(leader, area.height())};
     columns.clients = area.adjusted(area.width() - clients, 0, 0, 0);
