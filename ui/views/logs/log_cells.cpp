@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/logs/log_cells.h"
 
-#include "engine/zab/rules.h"
 #include "ui/scene/stage_words.h"
 
 namespace zab {
@@ -31,6 +30,10 @@ QString entryStateWord(EntryState state) {
 void drawEntryBox(Canvas& canvas, const QRectF& box, EntryState state, Ink ink, double radius) {
     Tone tone = canvas.tinted(state == EntryState::Doomed ? Ink::Down : ink);
     if (state == EntryState::Committed) tone = canvas.solid(ink, Theme::textInkOn(ink));
+    if (state == EntryState::Committed && ink == Ink::Sync) {  // small black letters are hard to read on this purple
+        const QColor darker = tone.fill.darker(120);
+        tone = {darker, darker, Qt::white};
+    }
     if (state == EntryState::NotCommitted) tone.fill = canvas.color(Ink::Surface);
     canvas.box(box, tone, state == EntryState::NotOnDisk ? Edge::Dashed : Edge::Normal, radius);
 }
@@ -45,7 +48,7 @@ QRectF drawEntryZxid(Canvas& canvas, const QRectF& cell, Zxid zxid, int lines, c
     const double below = kEntryLine * std::clamp(static_cast<int>((cell.height() - own - 0.1) / kEntryLine), 0, lines);
     const QRectF line = lineOf(cell, (cell.height() - own - below) / 2, own);
     const double half = canvas.userText(line, word, type) / 2 + 0.3;
-    if (isStruck) canvas.line({line.center() - QPointF(half, 0), line.center() + QPointF(half, 0)}, color);
+    if (isStruck) canvas.line({line.center() - QPointF(half, 0), line.center() + QPointF(half, 0)}, color, Edge::Thin);
     return {cell.left() + 0.2, line.bottom(), cell.width() - 0.4, below + 0.01};
 }
 
@@ -57,9 +60,9 @@ void drawEntryWrite(Canvas& canvas, const QRectF& line, const LogCell& entry) {
 }
 
 /// A committed entry needs no word: the commit point has it. Where only one line fits, a removal comes first.
-void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, EntryState state) {
+void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, EntryState state, bool wasCopied) {
     const bool isDoomed = state == EntryState::Doomed;
-    QRectF room = drawEntryZxid(canvas, cell, entry.zxid, state == EntryState::Committed ? 1 : 2,
+    QRectF room = drawEntryZxid(canvas, cell, entry.zxid, state == EntryState::Committed && !wasCopied ? 1 : 2,
                                 isDoomed ? canvas.color(Ink::Text) : QColor(), isDoomed);
     if (room.height() >= (isDoomed ? 2 : 1) * kEntryLine) {
         drawEntryWrite(canvas, lineOf(room, 0, kEntryLine), entry);
@@ -67,12 +70,14 @@ void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, En
     }
     if (room.height() < kEntryLine) return;
     if (isDoomed) canvas.box(room, canvas.solid(Ink::Down, Ink::OnDown), Edge::Thin, 0.25);
-    canvas.text(room, {entryStateWord(state), isDoomed ? ViewText::tr("remove") : QString(), {}},
+    const QString word = state == EntryState::Committed ? ViewText::tr("copied") : entryStateWord(state);
+    canvas.text(room, {word, isDoomed ? ViewText::tr("remove") : QString(), {}},
                 {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
 }
 
-void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const ServerView& server, const LogCell& entry,
-                    const QRectF& cell, double leaderY) {
+void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, const LogCell& entry, const QRectF& cell,
+                    double leaderY) {
+    const ServerView& server = *row.server;
     const EntryState state = entryStateOf(entry, server);
     canvas.begin(keyOf("entry", server.id.value, entry.zxid.value),
                  {.kind = HitKind::LogCell, .server = server.id, .zxid = entry.zxid}, cell);
@@ -86,26 +91,51 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const ServerView& serve
     if (entry.doomed) canvas.travels(cell.center(), cell.center() + QPointF(0, cell.height() / 2));
     else if (server.leader) canvas.travels({cell.center().x(), leaderY}, cell.center());
     drawEntryBox(canvas, cell, state, epochInk(entry.zxid.epoch()), 0.45);
-    drawEntryWords(canvas, cell, entry, state);
+    drawEntryWords(canvas, cell, entry, state, row.wasCopied(entry.zxid));
     const bool isPlanned = in.focus && in.focus->kind == EventKind::SyncPlanned && in.focus->peer == ActorId(server.id);
     if ((in.isFocus(server.id) && focusedEntryOf(in) == entry.zxid) || (isPlanned && entry.doomed)) canvas.focus();
 }
 
-/// The place of an entry that is not there: it is in flight, or has been removed.
-void drawEntryPlace(Canvas& canvas, const QRectF& cell, Zxid zxid, const QString& word, bool isRemoved) {
-    Tone tone = canvas.plain();
-    tone.text = canvas.color(isRemoved ? Ink::DownText : Ink::TextSoft);
-    if (isRemoved) tone.edge = canvas.color(Ink::Down);
+/// Smaller than an entry and round, so that nobody takes it for a part of the log.
+void drawIncomingEntry(Canvas& canvas, const ViewInput& in, const PacketView& packet, const QRectF& cell) {
+    const double height = std::min(cell.height(), 2 * kEntryLine + 0.3);
+    const QRectF pill = lineOf(cell, (cell.height() - height) / 2, height, std::max(0.0, cell.width() / 2 - 3.1));
+    const bool hasState = height >= 2 * kEntryLine;
+    beginMessage(canvas, in, packet, pill);
+    const QColor soft = canvas.color(Ink::TextSoft);
+    canvas.box(pill, {canvas.color(Ink::Surface), soft, soft}, Edge::Dashed, height / 2);
+    const QRectF line = lineOf(pill, height / 2 - (hasState ? 1 : 0.5) * kEntryLine, kEntryLine);
+    canvas.userText(line, zxidWord(packet.zxid), {TextSize::Small, FontRole::Mono, Qt::AlignHCenter});
+    if (!hasState) return;
+    canvas.text(line.translated(0, kEntryLine - 0.1),
+                {packet.held ? ViewText::tr("blocked") : ViewText::tr("in flight"), {}},
+                {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
+}
+
+void drawRemovedEntry(Canvas& canvas, const ViewInput& in, ServerId server, Zxid zxid, const QRectF& cell) {
+    const Tone tone{canvas.color(Ink::Surface), canvas.color(Ink::Down), canvas.color(Ink::DownText)};
+    canvas.begin(keyOf("removed entry", server.value, zxid.value), {}, cell);
     canvas.box(cell, tone, Edge::Dashed, 0.45);
-    const QRectF room = drawEntryZxid(canvas, cell, zxid, 1, tone.text, isRemoved);
+    const QRectF room = drawEntryZxid(canvas, cell, zxid, 1, tone.text, true);
     if (room.height() >= kEntryLine)
-        canvas.text(room, {word, {}}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+        canvas.text(room, {ViewText::tr("removed"), {}}, {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
+    if (in.isFocus(server) && in.focus->kind == EventKind::LogTruncated) canvas.focus();
 }
 
 // --- What a row has in a column --------------------------------------------------------------------------------------
 
 /// Neighbors from `Folded` on are drawn as one bar.
-enum class LogContent : std::uint8_t { Entry, Incoming, Removed, Folded, Snapshot, NewSnapshot, Missing, Nothing };
+enum class LogContent : std::uint8_t {
+    Entry,
+    Incoming,
+    Removed,
+    Folded,
+    FoldedCopies,
+    Snapshot,
+    NewSnapshot,
+    Missing,
+    Nothing
+};
 
 const PacketView* incomingAt(const LogRow& row, Zxid zxid) {
     const auto found = std::ranges::find(row.incoming, zxid, &PacketView::zxid);
@@ -125,6 +155,8 @@ LogContent logContentOf(const LogRow& row, const LogColumn& column) {
     const bool isInSnapshot = column.first <= server.diskSnapshot && server.diskSnapshot > Zxid::make(1, 0);
     if (isInSnapshot && (isAfterLog || column.last < server.log.front().zxid)) return LogContent::Snapshot;
     if (!isAfterLog) return LogContent::Missing;
+    const bool copies = row.recovery.mode == SyncMode::Diff && !row.recovery.isOver;
+    if (copies && column.kind == LogColumn::Kind::Folded && row.wasCopied(column.last)) return LogContent::FoldedCopies;
     return row.newSnapshot && column.first <= *row.newSnapshot ? LogContent::NewSnapshot : LogContent::Nothing;
 }
 
@@ -161,8 +193,7 @@ void drawSnapshotBar(Canvas& canvas, const ViewInput& in, const LogRow& row, boo
         canvas.text(line.translated(0, 1.4),
                     {isInFlight ? ViewText::tr("in flight") : entryStateWord(EntryState::NotOnDisk), {}},
                     {TextSize::Small, FontRole::Body, Qt::AlignHCenter});
-    const bool isOfSnapshot = in.isFocus(row.server->id) && (in.focus->kind == EventKind::SnapshotLoaded ||
-                                                             in.focus->rule == RuleId::CuredLogBeginsAnew);
+    const bool isOfSnapshot = in.isFocus(row.server->id) && isAboutSnapshot(*in.focus);
     if (isOfSnapshot && isNew == row.newSnapshot.has_value()) canvas.focus();
 }
 
@@ -171,16 +202,9 @@ void drawSingleColumn(Canvas& canvas, const ViewInput& in, const LogRow& row, Zx
     const ServerView& server = *row.server;
     const LogCell* entry = entryAt(server.log, zxid);
     if (!entry) entry = entryAt(server.received, zxid);
-    if (entry) {
-        drawEntryOfRow(canvas, in, server, *entry, cell, leaderY);
-    } else if (const PacketView* packet = incomingAt(row, zxid)) {
-        beginMessage(canvas, in, *packet, cell);
-        drawEntryPlace(canvas, cell, zxid, packet->held ? ViewText::tr("blocked") : ViewText::tr("in flight"), false);
-    } else {
-        canvas.begin(keyOf("removed entry", server.id.value, zxid.value), {}, cell);
-        drawEntryPlace(canvas, cell, zxid, ViewText::tr("removed"), true);
-        if (in.isFocus(server.id) && in.focus->kind == EventKind::LogTruncated) canvas.focus();
-    }
+    if (entry) drawEntryOfRow(canvas, in, row, *entry, cell, leaderY);
+    else if (const PacketView* packet = incomingAt(row, zxid)) drawIncomingEntry(canvas, in, *packet, cell);
+    else drawRemovedEntry(canvas, in, server.id, zxid, cell);
 }
 
 }  // namespace
@@ -203,10 +227,14 @@ void drawLogCells(Canvas& canvas, const ViewInput& in, const LogRow& row, const 
             drawSingleColumn(canvas, in, row, last.first, box, lane.leaderY);
         } else if (content == LogContent::Folded) {
             drawFoldedEntries(canvas, row, columns[first].first, last.last, box);
+        } else if (content == LogContent::FoldedCopies) {
+            canvas.begin(keyOf("folded copies", row.server->id.value, columns[first].first.value), {}, box);
+            canvas.box(box, canvas.plain(), Edge::Dashed, 0.45);
+            canvas.text(box, {QStringLiteral("…")}, softType(canvas, TextSize::Body, Qt::AlignHCenter));
         } else if (content == LogContent::Missing) {
             canvas.begin(keyOf("missing entries", row.server->id.value, columns[first].first.value), {}, box);
-            canvas.line({{box.left(), box.center().y()}, {box.right(), box.center().y()}},
-                        canvas.color(Ink::LineStrong), Edge::Dashed);
+            canvas.line({{box.left(), box.center().y()}, {box.right(), box.center().y()}}, canvas.color(Ink::TextSoft),
+                        Edge::Dashed);
         } else if (content != LogContent::Nothing) {
             const bool isNew = content == LogContent::NewSnapshot;
             const bool isInFlight = isNew && row.server->sync == SyncMode::None;

@@ -7,7 +7,7 @@
 namespace zab {
 namespace {
 
-constexpr double kLogColumnGap = 0.6, kWidestLogColumn = 8.6, kFoldedLogColumn = 3.2;
+constexpr double kWidestLogColumn = 10, kFoldedLogColumn = 3.2;
 
 enum class ColumnRank : std::uint8_t { Ordinary, LastCommitted, EndOfLog, Removed, Newest };
 

@@ -6,6 +6,8 @@
 
 namespace zab {
 
+inline constexpr double kLogColumnGap = 0.8;
+
 struct LogColumn {
     enum class Kind : std::uint8_t {
         Entry,

@@ -64,7 +64,7 @@ void drawCommitPoint(Canvas& canvas, const ViewInput& in, const std::vector<LogC
     const auto column = std::ranges::find_if(
         columns, [committed](const LogColumn& c) { return c.kind == LogColumn::Kind::Entry && c.first == committed; });
     if (column == columns.end()) return;
-    const double x = column->right + 0.3;
+    const double x = column->right + kLogColumnGap / 2;
     const QString words = ViewText::tr("committed up to %1").arg(zxidWord(committed));
     const Type type{TextSize::Body, FontRole::Strong};
     QRectF flag(0, line.top(), std::min(canvas.widthOf(words, type) + 2.6, line.width()), line.height());

@@ -2,6 +2,7 @@
 #include "ui/views/logs/log_rows.h"
 
 #include "engine/lab/milestone.h"
+#include "engine/zab/rules.h"
 #include "ui/views/kit/parts.h"
 
 #include <map>
@@ -24,18 +25,19 @@ std::vector<Zxid> entriesRemovedBy(const Event& plan) {
 std::map<ServerId, LogRecovery> recentRecoveries(const ViewInput& in) {
     std::map<ServerId, LogRecovery> recoveries;
     std::set<ActorId> changedRole, truncated;
-    bool hasWritten = false;
+    bool hasMovedOn = false;
     for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
         const Event& e = in.trace.at(id);
-        if (e.kind == EventKind::ProposalMade) hasWritten = true;
+        if (e.kind == EventKind::ProposalMade || e.kind == EventKind::ServerStarted) hasMovedOn = true;
         if (e.kind == EventKind::StateChanged) changedRole.insert(e.actor);
         if (e.kind == EventKind::LogTruncated) truncated.insert(e.actor);
         if (e.kind != EventKind::SyncPlanned || !lacksWrites(e) || changedRole.contains(e.peer)) continue;
         const ServerView* learner = in.server(e.peer.server());
-        if (!learner || !isRunning(*learner) || (learner->serving ? hasWritten : !learner->plannedBy)) continue;
-        recoveries.try_emplace(learner->id,
-                               LogRecovery{static_cast<SyncMode>(e.args[0]), e.actor.server(), learner->serving,
-                                           truncated.contains(e.peer) ? entriesRemovedBy(e) : std::vector<Zxid>()});
+        if (!learner || !isRunning(*learner) || (learner->serving ? hasMovedOn : !learner->plannedBy)) continue;
+        recoveries.try_emplace(
+            learner->id,
+            LogRecovery{static_cast<SyncMode>(e.args[0]), e.actor.server(), learner->serving, Zxid{e.args[2]},
+                        Zxid{e.args[5]}, truncated.contains(e.peer) ? entriesRemovedBy(e) : std::vector<Zxid>()});
     }
     return recoveries;
 }
@@ -105,6 +107,10 @@ std::optional<Zxid> focusedEntryOf(const ViewInput& in) {
     if (isCopy || kind == EventKind::LogAppended || kind == EventKind::Committed || kind == EventKind::ProposalMade)
         return Zxid{in.focus->args[0]};
     return std::nullopt;
+}
+
+bool isAboutSnapshot(const Event& e) {
+    return e.kind == EventKind::SnapshotLoaded || e.rule == RuleId::CuredLogBeginsAnew;
 }
 
 std::vector<LogRow> logRowsOf(const ViewInput& in, std::size_t most) {

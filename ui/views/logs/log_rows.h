@@ -8,11 +8,13 @@
 
 namespace zab {
 
-/// A recovery that changes a log. It stays in the picture until the next write, so that a class sees what it did.
+/// A recovery that changes a log. It stays in the picture until the next write or start, so that a class sees what it
+/// did.
 struct LogRecovery {
     SyncMode mode = SyncMode::None;
     ServerId leader;
     bool isOver = false;
+    Zxid had = {}, got = {};         ///< where its log and the leader's ended when the leader decided
     std::vector<Zxid> removed = {};  ///< by TRUNC; the newest few
 };
 
@@ -23,6 +25,9 @@ struct LogRow {
     std::optional<Zxid> newSnapshot = {};
     LogRecovery recovery = {};
 
+    bool wasCopied(Zxid zxid) const {
+        return recovery.mode == SyncMode::Diff && recovery.had < zxid && zxid <= recovery.got;
+    }
     /// How far its disk reaches.
     Zxid end() const;
     /// How many entries from `first` to `last` its log has; nothing if there may be some, but the number is unknown.
@@ -35,6 +40,7 @@ const LogCell* entryAt(const std::vector<LogCell>& entries, Zxid zxid);
 const ServerView* leaderOfLogs(const ViewInput& in);
 /// The entry that the step is about, in the log of the event's actor.
 std::optional<Zxid> focusedEntryOf(const ViewInput& in);
+bool isAboutSnapshot(const Event& e);
 /// By id. Of more than `most` servers, those are left out whose logs say nothing new.
 std::vector<LogRow> logRowsOf(const ViewInput& in, std::size_t most);
 

@@ -94,6 +94,18 @@ QString logObstacleOf(const ViewInput& in, const ServerView& server, const Serve
     return server.slowDisk.us > 0 ? ViewText::tr("slow disk") : QString();
 }
 
+/// A step that changes a log marks the log and no card. A plan is about the learner, not the leader that made it.
+std::optional<Event> eventOfCardIn(const ViewInput& in) {
+    if (!in.focus || focusedEntryOf(in) || in.focus->kind == EventKind::LogTruncated || isAboutSnapshot(*in.focus))
+        return std::nullopt;
+    Event event = *in.focus;
+    if (event.kind != EventKind::SyncPlanned) return event;
+    const ServerView* learner = in.server(event.peer.server());
+    if (!learner || std::ranges::any_of(learner->log, &LogCell::doomed)) return std::nullopt;
+    event.actor = event.peer;
+    return event;
+}
+
 void drawLogCard(Canvas& canvas, const ViewInput& in, const LogRow& row, const ServerView* leader, const QRectF& card) {
     drawServerCard(canvas, in, *row.server, card, [&](const QRectF& room) {
         if (room.height() < 1) return;
@@ -162,9 +174,8 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     drawEpochBands(canvas, in, columns, layout.bands, layout.lanes);
     drawCommitPoint(canvas, in, columns, layout.commitLine, layout.lanes);
     if (leader) drawLinksOfLogs(canvas, in, rows, leaderRow, layout);
-    // A step about a log marks the log, not the card of the server where it happened.
-    const bool isAboutLog = focusedEntryOf(in) || (in.focus && in.focus->kind == EventKind::SyncPlanned);
-    const ViewInput ofCards{in.cluster, in.trace, in.options, isAboutLog ? nullptr : in.focus};
+    const std::optional<Event> ofCard = eventOfCardIn(in);
+    const ViewInput ofCards{in.cluster, in.trace, in.options, ofCard ? &*ofCard : nullptr};
     for (std::size_t i = 0; i < rows.size(); ++i) {
         drawLogCard(canvas, ofCards, rows[i], leader,
                     {layout.cards.left(), layout.topOf(i), layout.cards.width(), layout.cellHeight});
