@@ -86,12 +86,23 @@ void drawLogsHeader(Canvas& canvas, const ViewInput& in, const std::vector<LogRo
 
 /// Why its log does not grow like the others; empty if nothing is in the way.
 QString logObstacleOf(const ViewInput& in, const ServerView& server, const ServerView* leader) {
-    if (const auto reason = in.options.reasons.find(server.id.value); reason != in.options.reasons.end())
-        return reason->second;
+    if (const QString refusal = refusalWord(server.refusal); !refusal.isEmpty()) return refusal;
     if (server.dataDirFull || server.dataLogDirFull) return ViewText::tr("disk full");
     const LinkView* link = leader ? linkBetween(in.cluster, leader->id, server.id) : nullptr;
     if (link && (link->cutAB || link->cutBA)) return ViewText::tr("cut off from %1").arg(serverWord(leader->id));
     return server.slowDisk.us > 0 ? ViewText::tr("slow disk") : QString();
+}
+
+/// A step that changes a log marks the log and no card. A plan is about the learner, not the leader that made it.
+std::optional<Event> eventOfCardIn(const ViewInput& in) {
+    if (!in.focus || focusedEntryOf(in) || in.focus->kind == EventKind::LogTruncated || isAboutSnapshot(*in.focus))
+        return std::nullopt;
+    Event event = *in.focus;
+    if (event.kind != EventKind::SyncPlanned) return event;
+    const ServerView* learner = in.server(event.peer.server());
+    if (!learner || std::ranges::any_of(learner->log, &LogCell::doomed)) return std::nullopt;
+    event.actor = event.peer;
+    return event;
 }
 
 void drawLogCard(Canvas& canvas, const ViewInput& in, const LogRow& row, const ServerView* leader, const QRectF& card) {
@@ -162,9 +173,8 @@ void drawLogs(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     drawEpochBands(canvas, in, columns, layout.bands, layout.lanes);
     drawCommitPoint(canvas, in, columns, layout.commitLine, layout.lanes);
     if (leader) drawLinksOfLogs(canvas, in, rows, leaderRow, layout);
-    // A step about a log marks the log, not the card of the server where it happened.
-    const bool isAboutLog = focusedEntryOf(in) || (in.focus && in.focus->kind == EventKind::SyncPlanned);
-    const ViewInput ofCards{in.cluster, in.trace, in.options, isAboutLog ? nullptr : in.focus};
+    const std::optional<Event> ofCard = eventOfCardIn(in);
+    const ViewInput ofCards{in.cluster, in.trace, in.options, ofCard ? &*ofCard : nullptr};
     for (std::size_t i = 0; i < rows.size(); ++i) {
         drawLogCard(canvas, ofCards, rows[i], leader,
                     {layout.cards.left(), layout.topOf(i), layout.cards.width(), layout.cellHeight});
