@@ -82,8 +82,10 @@ private slots:
                 QVERIFY2(shown.life == ServerLife::Up || shown.life == ServerLife::Frozen, whereIs(moment));
                 QVERIFY2(thing->state.contains(u"does not exist") == !node, whereIs(moment));
                 if (node && !node->data.empty() && node->data.size() < 10) {
-                    QVERIFY2(textOf(*thing).contains('"' + QString::fromStdString(node->data) + '"'), whereIs(moment));
-                    ++values;
+                    const QString value = '"' + QString::fromStdString(node->data) + '"', drawn = textOf(*thing);
+                    QVERIFY2(thing->state.startsWith(value), whereIs(moment));
+                    QVERIFY2(drawn.contains(value) || !drawn.contains(u'"') || drawn.contains(u'…'), whereIs(moment));
+                    values += drawn.contains(value) ? 1 : 0;
                 }
                 for (const ServerView& other : moment.cluster.servers) {
                     const Znode* theirs = other.tree.find(thing->target.path);

@@ -61,7 +61,7 @@ QString keyOfEvent(ClientId client, const ClientEventView& event, std::span<cons
 QRectF drawThreadFrame(Canvas& canvas, const HitTarget& target, const QRectF& box, const QString& name,
                        const QString& state, const QString& shortState) {
     canvas.begin(keyOf("thread", target.client.value, static_cast<std::int64_t>(target.sequence)), target, box);
-    canvas.describe(ViewText::tr("%1 of %2").arg(name, clientWord(target.client)), state);
+    canvas.describe(ViewText::tr("%2's %1").arg(name, clientWord(target.client)), state);
     canvas.box(box, {canvas.color(Ink::Surface), canvas.color(Ink::Line), canvas.color(Ink::Text)}, Edge::Thin, 0.4);
     const QRectF line = lineOf(box, 0.2, 1.35, 0.6);
     const double used = canvas.text(line, {name}, {TextSize::Body, FontRole::Strong});
@@ -207,8 +207,12 @@ std::vector<WatchRegistration> watchRowsOf(const ViewInput& in, const ClientView
                 std::ranges::count(client.watches, watch.path, &ClientWatchView::path) > 0)
                 add(watch);
     if (rows.empty())
-        for (const ClientWatchView& watch : client.watches)
-            add({static_cast<WatchRegistration::Kind>(watch.kind), watch.path});
+        for (const ClientWatchView& watch : client.watches) {
+            WatchRegistration row;
+            row.kind = static_cast<WatchRegistration::Kind>(watch.kind);
+            row.path = watch.path;
+            add(row);
+        }
     std::ranges::stable_sort(rows, {}, &WatchRegistration::path);
     return rows;
 }
@@ -240,7 +244,8 @@ void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watc
         rest.setRight(chip.left() - 0.3);
     }
     canvas.begin(keyOf("client watch", name));
-    canvas.icon({rest.left() + 0.7, rest.center().y()}, 1.1, "observer", canvas.color(Ink::OnClient));
+    const bool isUsedUp = watch.queued != kNoEvent && watch.kind < WatchRegistration::Kind::Persistent;
+    if (!isUsedUp) canvas.icon({rest.left() + 0.7, rest.center().y()}, 1.1, "observer", canvas.color(Ink::OnClient));
     rest.setLeft(rest.left() + 1.6);
     const double used = canvas.userText(rest, shortPathWord(watch.path), {TextSize::Small, FontRole::MonoStrong});
     canvas.text(rest.adjusted(used + 0.5, 0, 0, 0), {ViewText::tr("%1 watch").arg(QString::fromStdString(kind)), {}},

@@ -26,7 +26,8 @@ SessionWords countdownWords(const ClientView& client, SimTime left, SimTime time
     const double share = std::min(1.0, static_cast<double>(left.us) / static_cast<double>(timeout.us));
     const QString brief = ViewText::tr("%1 left").arg(time);
     if (isSilentClient(client))
-        return {ViewText::tr("silent: session expires in %1 (timeout %2)").arg(time, limit),
+        return {left > timeout ? ViewText::tr("silent: session expires in %1").arg(time)
+                               : ViewText::tr("silent: session expires in %1 (timeout %2)").arg(time, limit),
                 ViewText::tr("session expires in %1").arg(time), brief, share};
     const QString full = left > timeout ? ViewText::tr("session: %1 left (timeout %2, rounded up to a tick)")
                                         : ViewText::tr("session: %1 left (timeout %2, renewed by pings)");

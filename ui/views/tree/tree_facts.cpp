@@ -123,7 +123,8 @@ QString shortPathWord(const std::string& path) {
 }
 
 QString quotedData(std::string_view data, qsizetype letters) {
-    const QString text = QString::fromUtf8(data.data(), std::min(std::ssize(data), 4 * letters + 4)).simplified();
+    const QString text =
+        QString::fromUtf8(data.data(), std::min<qsizetype>(std::ssize(data), 4 * letters + 4)).simplified();
     return QLatin1Char('"') + (text.size() > letters ? text.left(letters) + QChar(u'…') : text) + QLatin1Char('"');
 }
 

@@ -38,7 +38,7 @@ void placeZnodes(TreeLayout& layout, QSizeF room) {
     const Outline& outline = layout.outline;
     const double column = (room.width() - kRootSide - kFoldMargin) / std::max(1, outline.depth);
     const double width = std::clamp(column * 0.8, m.leastWidth, m.mostWidth);
-    const double branch = std::clamp(column - width, kLeastBranch, 4.5);
+    const double branch = std::clamp(column - width, kLeastBranch, 7.0);
     layout.pitch = std::clamp(room.height() / outline.rows(), m.leastPitch, m.mostPitch);
     layout.extent = {0, 0, kRootSide + outline.depth * (width + branch) + kFoldMargin,
                      std::max(kRootSide, outline.rows() * layout.pitch)};

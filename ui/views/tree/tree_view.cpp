@@ -47,33 +47,44 @@ struct TreeNotification {
     const SessionCard* card = nullptr;
     QString text;  ///< empty where the lane only has room for an icon
     QRectF pill;
-    QPolygonF way;  ///< from the znode to the pill
+    QPolygonF way;  ///< from the znode to the arrow at the client
 };
+
+/// `rest` counts the notifications behind it. The pill is beside its znode if there is room, and else at the client.
+TreeNotification placeNotification(const Canvas& canvas, const TreeLayout& tree, const SessionCard& card,
+                                   const PacketView& packet, const QString& rest, bool isFirstOfZnode) {
+    const auto widthOf = [&canvas](const QString& text) {
+        return text.isEmpty() ? 1.7 : canvas.widthOf(text, {TextSize::Small, FontRole::Strong}) + 1.4;
+    };
+    const QPointF port = card.socketPort();
+    const QString event = QString::fromStdString(packet.watchEvent);
+    QString text = event + QLatin1Char(' ') + shortPathWord(packet.watchPath) + rest;
+    QPolygonF way = tree.wayOut(tree.outline.nearest(packet.watchPath));
+    const bool isBeside = isFirstOfZnode && way.size() == 2 && tree.detail != ZnodeDetail::Name &&
+                          way.front().x() + widthOf(text) + 1.5 <= tree.right;
+    if (!isBeside && widthOf(text) + 4 > port.x() - tree.right) text = event + rest;
+    if (!isBeside && widthOf(text) + 1.3 > port.x() - tree.right) text.clear();
+    QRectF pill(port.x() - 1.1 - widthOf(text), port.y() - 0.85, widthOf(text), 1.7);
+    if (isBeside) pill.moveCenter((way.front() + way.back()) / 2);
+    const QPointF bend = way.isEmpty() ? QPointF(tree.right, port.y()) : way.takeLast();
+    way << levelCurve(bend, {isBeside ? port.x() - 1.1 : std::max(pill.left(), bend.x() + 1.5), port.y()});
+    return {&packet, &card, text, pill, way};
+}
 
 std::vector<TreeNotification> notificationsFor(const Canvas& canvas, const ViewInput& in, const TreeLayout& tree,
                                                const SessionColumn& column) {
-    const Type type{TextSize::Small, FontRole::Strong};
     std::vector<TreeNotification> notifications;
+    std::set<std::size_t> znodes;
     for (const SessionCard& card : column.cards) {
         const auto isForIt = [&card](const PacketView& p) {
             return !p.watchPath.empty() && p.to == ActorId(card.client->id);
         };
         const auto packet = std::ranges::find_if(in.cluster.packets, isForIt);
         if (packet == in.cluster.packets.end()) continue;
-        const QPointF port = card.socketPort();
         const auto behind = std::ranges::count_if(in.cluster.packets, isForIt) - 1;
-        const QString event = QString::fromStdString(packet->watchEvent),
-                      rest = behind > 0 ? QStringLiteral(" +%1").arg(behind) : QString();
-        const double lane = port.x() - tree.right;
-        QString text = event + QLatin1Char(' ') + shortPathWord(packet->watchPath) + rest;
-        if (canvas.widthOf(text, type) + 5 > lane) text = event + rest;
-        if (canvas.widthOf(text, type) + 3 > lane) text.clear();
-        const double width = text.isEmpty() ? 1.7 : canvas.widthOf(text, type) + 1.4;
-        const QRectF pill(port.x() - 1.1 - width, port.y() - 0.85, width, 1.7);
-        QPolygonF way = tree.wayOut(tree.outline.nearest(packet->watchPath));
-        const QPointF bend = way.isEmpty() ? QPointF(tree.right, port.y()) : way.takeLast();
-        way << levelCurve(bend, {pill.left(), port.y()});
-        notifications.push_back({&*packet, &card, text, pill, way});
+        notifications.push_back(placeNotification(canvas, tree, card, *packet,
+                                                  behind > 0 ? QStringLiteral(" +%1").arg(behind) : QString(),
+                                                  znodes.insert(tree.outline.nearest(packet->watchPath)).second));
     }
     return notifications;
 }
@@ -125,7 +136,7 @@ void drawTree(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const QRectF body = area.adjusted(0, kHeadingHeight + 0.9, 0, 0);
     const bool hasClients = std::ranges::any_of(in.cluster.clients, hasEverConnected);
     const double clientsWidth = hasClients ? std::clamp(body.width() * 0.42, 17.0, 31.0) : 0;
-    const double lane = hasClients ? std::clamp((body.width() - 50) * 0.35, 3.0, 12.0) : 0;
+    const double lane = hasClients ? std::clamp((body.width() - 50) * 0.44, 3.0, 14.0) : 0;
     const QRectF treeArea = body.adjusted(0, 0, -clientsWidth - lane, 0);
     const ClientView* opened = clientToOpen(in);
     TreeLayout tree;
