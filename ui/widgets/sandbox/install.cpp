@@ -13,18 +13,32 @@
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 
+#include <QMenu>
+
 namespace zab {
 namespace {
 
-void connectView(StageView& stage, CallActions& calls) {
+void connectView(Shell& shell, CallActions& calls) {
+    StageView& stage = shell.part<TwinStages>().stage();
+    // Auto would follow the write to the Writes view, away from the znode that the user is editing.
+    const auto stayInTree = [&shell] {
+        const std::string tree(viewName(ViewKind::Tree));
+        if (shell.mode.layout().view == tree) shell.mode.set(&WindowState::chosenView, tree);
+    };
     QObject::connect(&stage, &StageView::menuBegun, &calls, &CallActions::fillFor);
-    QObject::connect(&stage, &StageView::partMenuBegun, &calls, [&calls](QMenu* menu, const HitTarget& target) {
-        if (target.kind == HitKind::Value) calls.fillForZnodeOn(menu, target.server, target.path);
-    });
-    QObject::connect(&stage, &StageView::targetDoubleClicked, &calls, [&stage, &calls](const HitTarget& target) {
-        if (target.kind == HitKind::Value) calls.edit(target.server, target.path);
-        if (target.kind == HitKind::Client) stage.openClient(target.client);
-    });
+    QObject::connect(&stage, &StageView::partMenuBegun, &calls,
+                     [&calls, stayInTree](QMenu* menu, const HitTarget& target) {
+                         if (target.kind != HitKind::Value) return;
+                         calls.fillForZnodeOn(menu, target.server, target.path);
+                         QObject::connect(menu, &QMenu::triggered, &calls, stayInTree);
+                     });
+    QObject::connect(&stage, &StageView::targetDoubleClicked, &calls,
+                     [&stage, &calls, stayInTree](const HitTarget& target) {
+                         if (target.kind == HitKind::Client) stage.openClient(target.client);
+                         if (target.kind != HitKind::Value) return;
+                         stayInTree();
+                         calls.edit(target.server, target.path);
+                     });
 }
 
 }  // namespace
@@ -33,7 +47,7 @@ void installSandbox(Shell& shell) {
     shell.actions.addMenu({"client", QT_TRANSLATE_NOOP("Shell", "Choose a request"), {"simulate", 16}});
     auto* requests = new Requests(shell);
     auto* calls = new CallActions(shell, *requests);
-    connectView(shell.part<TwinStages>().stage(), *calls);
+    connectView(shell, *calls);
     QObject::connect(&shell.part<TreePanel>(), &TreePanel::menuBegun, calls, &CallActions::fillForZnode);
     new QuickActions(shell, *requests, *calls);
     new FaultActions(shell);

@@ -272,6 +272,7 @@ void TestClientFlow::aDoubleClickEditsAValue() {
     rest();
     give("run 1s");
     QTRY_COMPARE(m_window->feed().view()->servers[2].tree.find("/b")->data, std::string("by hand"));
+    QCOMPARE(stage().kinds().front(), ViewKind::Tree);
 }
 
 void TestClientFlow::theMenuOfAZnodeActsOnIt() {
@@ -285,12 +286,14 @@ void TestClientFlow::theMenuOfAZnodeActsOnIt() {
     rest();
     give("run 1s");
     QTRY_VERIFY(!m_window->feed().view()->servers[2].tree.find("/b"));
+    QCOMPARE(stage().kinds().front(), ViewKind::Tree);
 }
 
 void TestClientFlow::aLargeTreeUnfoldsPansAndZooms() {
     beats(3);
     for (int i = 10; i < 70; ++i) give("C2 create /b/n" + std::to_string(i));
     give("run 1s");
+    trigger("show.tree");
     const auto drawn = [this] {
         return std::ranges::count(stage().scene().still, HitKind::Value, [](const ShapeGroup& g) { return g.target.kind; });
     };
