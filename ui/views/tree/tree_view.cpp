@@ -60,9 +60,10 @@ TreeNotification placeNotification(const Canvas& canvas, const TreeLayout& tree,
     const QString event = QString::fromStdString(packet.watchEvent);
     QString text = event + QLatin1Char(' ') + shortPathWord(packet.watchPath) + rest;
     QPolygonF way = tree.wayOut(tree.outline.nearest(packet.watchPath));
-    const bool isBeside = isFirstOfZnode && way.size() == 2 && tree.detail != ZnodeDetail::Name &&
-                          way.front().x() + widthOf(text) + 1.5 <= tree.right;
-    if (!isBeside && widthOf(text) + 4 > port.x() - tree.right) text = event + rest;
+    const bool hasOwnRow = isFirstOfZnode && way.size() == 2 && tree.detail != ZnodeDetail::Name;
+    const double beside = hasOwnRow ? tree.right - way.front().x() - 1.5 : 0;
+    const bool isBeside = widthOf(event + rest) <= beside;
+    if (widthOf(text) > (isBeside ? beside : port.x() - tree.right - 4)) text = event + rest;
     if (!isBeside && widthOf(text) + 1.3 > port.x() - tree.right) text.clear();
     QRectF pill(port.x() - 1.1 - widthOf(text), port.y() - 0.85, widthOf(text), 1.7);
     if (isBeside) pill.moveCenter((way.front() + way.back()) / 2);
