@@ -68,7 +68,8 @@ void drawLockOwners(Canvas& canvas, const LockPicture& picture) {
         const QRectF tie(x, picture.znodes.bottom(), 0, lockBandHeight(picture));
         canvas.begin(keyOf("lock owner", column.client.value), {}, tie);
         const bool holds = column.is(RecipeState::Holding);
-        canvas.line({tie.topLeft(), tie.bottomLeft()}, canvas.color(holds ? Ink::Leading : Ink::Line), Edge::Dashed);
+        canvas.line({tie.topLeft(), tie.bottomLeft()}, canvas.color(holds ? Ink::Leading : Ink::LineStrong),
+                    Edge::Dashed);
     }
 }
 
@@ -97,6 +98,9 @@ void drawLockWakePill(Canvas& canvas, const LockPicture& picture, const QPolygon
     QRectF pill(0, 0, canvas.widthOf(words, type) + 1.1, kLockPillHeight);
     if (way.size() == 2) pill.moveCenter(QLineF(way[0], way[1]).pointAt(isInFlight ? 0.3 : 0.45));
     else pill.moveCenter(way[1] + QPointF(pill.width() / 2 - 1, 0));
+    const LockLink& last = picture.line.notifications.back();
+    if (last.client > last.znode && std::ranges::count(picture.line.watches, last.znode, &LockLink::znode) > 0)
+        pill.moveLeft(lockColumnX(picture, last.znode, 0.7) + 0.7);  // clear of the watches' arrow
     pill.moveLeft(std::max(picture.znodes.left(), std::min(pill.left(), picture.znodes.right() - pill.width())));
     canvas.begin(keyOf("lock wake", wake.path), {}, pill);
     canvas.travels(way.first(), way.last());

@@ -15,7 +15,10 @@ using LockPresence = LockColumn::Presence;
 class LockColumnMaker {
 public:
     LockColumnMaker(const ViewInput& in, const RecipeView& recipe)
-        : m_recipe(recipe), m_server(in.server(recipe.server)), m_isLine(isChain(recipe.kind)) {}
+        : m_recipe(recipe),
+          m_clients(in.cluster.clients),
+          m_server(in.server(recipe.server)),
+          m_isLine(isChain(recipe.kind)) {}
 
     std::vector<LockColumn> make() {
         if (!m_isLine) add(m_recipe.path, presenceOfParent()).data = m_recipe.data;
@@ -26,6 +29,7 @@ public:
         for (const RecipePartView& part : m_recipe.parts)
             if (!seat(part)) m_loose.push_back(&part);
         addWakeSource();
+        seatDead();
         for (const RecipePartView& part : m_recipe.parts)
             if (!m_isLine && part.state == RecipeState::Waiting && !part.watches.empty() && !find(part.watches))
                 add(part.watches, LockPresence::Awaited);
@@ -76,7 +80,17 @@ private:
         if (wake.path.empty() || find(wake.path)) return;
         LockColumn& column = add(wake.path, LockPresence::Deleted);
         column.owner = wake.owner, column.isEphemeral = true;
-        if (std::ranges::count(m_recipe.parts, wake.owner, &RecipePartView::client) == 0) column.client = wake.owner;
+    }
+
+    /// A client that has crashed takes no part, but is shown below the znode that it has left behind.
+    void seatDead() {
+        for (LockColumn& column : m_columns) {
+            if (column.client || !column.owner) continue;
+            const auto client = std::ranges::find(m_clients, column.owner, &ClientView::id);
+            const bool isDead = client != m_clients.end() && !client->alive;
+            if (isDead && std::ranges::count(m_columns, column.owner, &LockColumn::client) == 0)
+                column.client = column.owner;
+        }
     }
 
     /// Clients without a znode go to the end of a line. In other recipes they use the room below persistent znodes.
@@ -92,6 +106,7 @@ private:
     }
 
     const RecipeView& m_recipe;
+    const std::vector<ClientView>& m_clients;
     const ServerView* m_server;
     bool m_isLine;
     std::vector<LockColumn> m_columns;
@@ -124,7 +139,8 @@ int dropDoneColumns(std::vector<LockColumn>& columns, const RecipeView& recipe, 
 /// A member of a group, or a client that follows a service, watches the parent, which its recipe does not note.
 std::string_view pathWatchedBy(const ViewInput& in, const RecipeView& recipe, const RecipePartView& part) {
     if (isChain(recipe.kind)) return part.state == RecipeState::Waiting ? part.watches : std::string_view();
-    if (part.state == RecipeState::Done || part.state == RecipeState::Lost) return {};
+    const bool hasPassed = recipe.kind == RecipeKind::Barrier && part.state == RecipeState::Holding;
+    if (hasPassed || part.state == RecipeState::Done || part.state == RecipeState::Lost) return {};
     if (!part.watches.empty() && part.watches != part.znode) return part.watches;
     const auto client = std::ranges::find(in.cluster.clients, part.client, &ClientView::id);
     const bool watchesParent = client != in.cluster.clients.end() &&

@@ -20,7 +20,7 @@ struct LockColumn {
     bool isEphemeral = false;
 
     ClientId client = {};                  ///< 0: the column has no card
-    const RecipePartView* part = nullptr;  ///< nullptr if the client has died and its session has ended
+    const RecipePartView* part = nullptr;  ///< nullptr for a client that has crashed and is not in line
     int place = 0;                         ///< among those who wait in line, from 1
 
     int foldedZnodes = 0, foldedClients = 0;  ///< the column stands for that many others

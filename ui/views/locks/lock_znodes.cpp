@@ -43,7 +43,8 @@ LockZnodeNote noteOfLockZnode(const RecipeView& recipe, const LockColumn& column
 }
 
 Tone toneOfLockZnode(const Canvas& canvas, const RecipeView& recipe, const LockColumn& column) {
-    if (!column.exists()) return {canvas.color(Ink::Surface), canvas.color(Ink::Line), canvas.color(Ink::TextSoft)};
+    if (!column.exists())
+        return {canvas.color(Ink::Surface), canvas.color(Ink::LineStrong), canvas.color(Ink::TextSoft)};
     if (isOrphanZnode(recipe, column) || column.is(RecipeState::Lost)) return canvas.tinted(Ink::Down);
     if (isChain(recipe.kind) && column.is(RecipeState::Holding)) return canvas.tinted(Ink::Leading);
     if (!column.isEphemeral) return canvas.plain();

@@ -100,7 +100,7 @@ void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
 }
 
 void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& recipe, const QRectF& area) {
-    const double roominess = std::clamp((area.height() - 14.5) / 12.5, 0.0, 1.15);
+    const double roominess = std::clamp((area.height() - 14.5) / 12.5, 0.0, 1.4);
     const auto height = [roominess](double least, double usual) { return std::lerp(least, usual, roominess); };
     const auto columnsOf = [&area](double pitch) {
         return std::clamp<std::size_t>(static_cast<std::size_t>(area.width() / pitch), 4, kLockMostColumns);

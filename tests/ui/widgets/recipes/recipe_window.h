@@ -3,9 +3,9 @@
 #pragma once
 
 #include "tests/ui/widgets/window_fixture.h"
-#include "ui/widgets/recipes/recipe_canvas.h"
 #include "ui/widgets/recipes/recipe_panel.h"
 
+#include <QMenu>
 #include <QTimer>
 #include <QToolButton>
 
@@ -15,9 +15,7 @@ inline const std::string kChain = "/locks/chain", kHerd = "/locks/herd";
 
 class RecipeWindow : public WindowFixture {
 protected:
-    void showLocksView();
     RecipePanel& panel() const { return part<RecipePanel>(); }
-    RecipeCanvas& canvas() const { return panel().canvas(); }
     void open(const char* scenario, int beats);
     void restUntilDrawn();
     void carryOut(const char* line);
@@ -25,21 +23,20 @@ protected:
     const RecipePartView* partOf(const std::string& path, int client) const;
     const ShapeGroup* shape(HitKind kind, int client) const;
     void clickShape(HitKind kind, int client);
-    void chooseAct(RecipeActs::Act act) { m_window->findChild<RecipeActs*>()->action(act)->trigger(); }
+    void clickButton(const QString& label, int client);
+    /// From the menu of the part that is selected in the view.
+    void chooseAct(RecipeActs::Act act);
+    ClientId selectedInView() const { return stage().selection().client; }
 };
-
-inline void RecipeWindow::showLocksView() {
-    makeWindow({1600, 1000});
-    canvas().setAnimated(false);
-    QVERIFY(shell().show("recipe"));
-}
 
 inline void RecipeWindow::open(const char* scenario, int beats) {
     QVERIFY(m_window->documents().open(QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/") + QLatin1String(scenario)));
     playAtFullSpeed();
     for (int i = 0; i < beats; ++i) m_window->client().nextBeat();
     restUntilDrawn();
-    shell().show("recipe");   // another document forgets the chosen view
+    shell().show("locks");   // another document forgets the chosen view
+    shell().show("recipes");
+    restUntilDrawn();
 }
 
 /// The panel draws a new state a moment after it has arrived.
@@ -68,7 +65,7 @@ inline const RecipePartView* RecipeWindow::partOf(const std::string& path, int c
 }
 
 inline const ShapeGroup* RecipeWindow::shape(HitKind kind, int client) const {
-    for (const ShapeGroup& g : panel().canvas().scene().still)
+    for (const ShapeGroup& g : stage().scene().still)
         if (g.target.kind == kind && g.target.client.value == client) return &g;
     return nullptr;
 }
@@ -77,8 +74,24 @@ inline void RecipeWindow::clickShape(HitKind kind, int client) {
     const ShapeGroup* group = shape(kind, client);
     QVERIFY(group);
     const QPointF at = kind == HitKind::RecipePart ? group->bounds.topLeft() + QPointF(12, 8) : group->bounds.center();
-    QTest::mouseClick(canvas().viewport(), Qt::LeftButton, {}, canvas().toViewport(at).toPoint());
+    QTest::mouseClick(&stage(), Qt::LeftButton, {}, at.toPoint());
     restUntilDrawn();
+}
+
+inline void RecipeWindow::clickButton(const QString& label, int client) {
+    const QRectF card = shape(HitKind::RecipePart, client)->bounds;
+    const auto& things = stage().scene().still;
+    const auto found = std::ranges::find_if(things, [&](const ShapeGroup& g) { return g.name == label && card.contains(g.bounds); });
+    QVERIFY(found != things.end());
+    QTest::mouseClick(&stage(), Qt::LeftButton, {}, found->bounds.center().toPoint());
+    restUntilDrawn();
+}
+
+inline void RecipeWindow::chooseAct(RecipeActs::Act act) {
+    const std::unique_ptr<QMenu> menu(stage().menuFor(stage().selection()));
+    QAction* action = panel().acts().action(act);
+    QVERIFY(menu->actions().contains(action) && action->isEnabled());
+    action->trigger();
 }
 
 }  // namespace zab

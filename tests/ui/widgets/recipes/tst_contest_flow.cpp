@@ -20,7 +20,7 @@ class TestContestFlow : public RecipeWindow {
     Q_OBJECT
 
 private slots:
-    void init() { showLocksView(); }
+    void init() { makeWindow({1600, 1000}); }
     void cleanup() { dropWindow(); }
     void aContestIsStarted();
     void everyRecipeIsStartedByTheDialog_data();
@@ -77,11 +77,11 @@ void TestContestFlow::everyRecipeIsStartedByTheDialog_data() {
     QTest::newRow("read/write lock") << int(RecipeKind::ReadWriteLock) << "/locks/table" << (lock.mid(1) << "Readers before each writer") << -1;   // as they come: one writer or some readers
     QTest::newRow("election") << int(RecipeKind::Election) << "/election" << lock.mid(1) << 1;
     QTest::newRow("barrier") << int(RecipeKind::Barrier) << "/barrier" << QStringList{"the first client puts the barrier up", "Clients"} << 0;
-    QTest::newRow("double barrier") << int(RecipeKind::DoubleBarrier) << "/room" << QStringList{"Opens when there are", "Clients"} << 8;
+    QTest::newRow("double barrier") << int(RecipeKind::DoubleBarrier) << "/room" << QStringList{"Opens when there are", "Clients"} << 4;
     QTest::newRow("queue") << int(RecipeKind::Queue) << "/queue" << QStringList{"Clients that put elements in", "Elements of each", "Elements taken by each of the others", "Znodes"} << 0;
-    QTest::newRow("group") << int(RecipeKind::Group) << "/group" << QStringList{"Name", "Members"} << 8;
-    QTest::newRow("configuration") << int(RecipeKind::Config) << "/config" << QStringList{"Data at first", "the first client makes the znode"} << 8;
-    QTest::newRow("service") << int(RecipeKind::Service) << "/services/orders" << QStringList{"Clients that provide it", "Address"} << 8;
+    QTest::newRow("group") << int(RecipeKind::Group) << "/group" << QStringList{"Name", "Members"} << 4;
+    QTest::newRow("configuration") << int(RecipeKind::Config) << "/config" << QStringList{"Data at first", "the first client makes the znode"} << 4;
+    QTest::newRow("service") << int(RecipeKind::Service) << "/services/orders" << QStringList{"Clients that provide it", "Address"} << 4;
 }
 
 void TestContestFlow::everyRecipeIsStartedByTheDialog() {
@@ -104,10 +104,10 @@ void TestContestFlow::everyRecipeIsStartedByTheDialog() {
     const RecipeView* r = recipe(path.toStdString());
     QVERIFY(r);
     QCOMPARE(int(r->kind), kind);
-    QCOMPARE(r->parts.size(), std::size_t(8));
+    QCOMPARE(r->parts.size(), std::size_t(4));
     if (holding < 0) QVERIFY(countOf(*r, RecipeState::Holding) > 0);
     else QCOMPARE(countOf(*r, RecipeState::Holding), holding);
-    QCOMPARE(shape(HitKind::RecipePart, 8) != nullptr, true);
+    QCOMPARE(shape(HitKind::RecipePart, 4) != nullptr, true);
     // Every act that is offered is understood and carried out.
     QSignalSpy notices(&m_window->feed(), &TraceFeed::noticed);
     QMenu* menu = m_window->findChild<QToolButton*>(QStringLiteral("recipeMore"))->menu();
@@ -188,20 +188,11 @@ void TestContestFlow::theDeadStandInLine() {
 }
 
 void TestContestFlow::theFirstRecipeComesToTheFront() {
-    const auto inFront = [this] { return !canvas().viewport()->visibleRegion().isEmpty(); };
-    const auto playLesson = [this] {
-        QVERIFY(m_window->documents().open(QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/lock-chain-and-herd.lab")));
-        restUntilDrawn();
-        for (int i = 0; i < 2; ++i) m_window->client().nextBeat();
-        restUntilDrawn();
-    };
-    QVERIFY(shell().show(kDefaultView));
-    playLesson();
-    QTRY_VERIFY(inFront());
-    // What a person has chosen stays.
-    trigger("show.overview");
-    playLesson();
-    QVERIFY(!inFront());
+    QVERIFY(m_window->documents().open(QStringLiteral(ZAB_SOURCE_DIR "/resources/scenarios/lock-chain-and-herd.lab")));
+    playAtFullSpeed();
+    for (int i = 0; i < 2; ++i) m_window->client().nextBeat();
+    restUntilDrawn();
+    QVERIFY(stage().kinds() == std::vector{ViewKind::Locks});
 }
 
 QTEST_MAIN(TestContestFlow)

@@ -6,9 +6,7 @@
 #include "ui/text/event_text.h"
 #include "ui/text/recipe_words.h"
 #include "ui/widgets/controls/appearance.h"
-#include "ui/widgets/inspect/tree_panel.h"
 #include "ui/widgets/recipes/contest_dialog.h"
-#include "ui/widgets/recipes/recipe_canvas.h"
 #include "ui/widgets/recipes/recipe_comparison.h"
 #include "ui/widgets/recipes/recipe_panel.h"
 #include "ui/widgets/recipes/recipe_plots.h"
@@ -27,7 +25,6 @@
 #include <QSpinBox>
 #include <QTextBrowser>
 #include <QToolButton>
-#include <QTreeView>
 #include <QtTest>
 
 #include <algorithm>
@@ -40,7 +37,7 @@ class TestRecipeFlow : public RecipeWindow {
     Q_OBJECT
 
 private slots:
-    void init() { showLocksView(); }
+    void init() { makeWindow({1600, 1000}); }
     void cleanup() { dropWindow(); }
     void releaseByAClick();
     void fromAWaiterToItsZnodeAndBack();
@@ -50,17 +47,18 @@ private slots:
     void theTableIsItsTwin();
     void oneAgainstAllButOne();
     void pausedHolderIsStoppedByTheFence();
-    void keysWalkTheChain();
+    void releaseByKeys();
+    void aTabShowsAnotherRecipe();
 
 private:
-    const ShapeGroup* onStage(HitKind kind, std::function<bool(const ShapeGroup&)> fits);
+    const ShapeGroup* onStage(const char* view, HitKind kind, std::function<bool(const ShapeGroup&)> fits);
     void clickOnStage(const ShapeGroup* group);
     void follow(const Selection& target);
     bool recipeInFront() const;
 };
 
-const ShapeGroup* TestRecipeFlow::onStage(HitKind kind, std::function<bool(const ShapeGroup&)> fits) {
-    trigger("show.overview");
+const ShapeGroup* TestRecipeFlow::onStage(const char* view, HitKind kind, std::function<bool(const ShapeGroup&)> fits) {
+    shell().show(view);
     for (const auto* layer : {&stage().scene().still, &stage().scene().packets})
         for (const ShapeGroup& g : *layer)
             if (g.target.kind == kind && fits(g)) return &g;
@@ -89,28 +87,31 @@ void TestRecipeFlow::follow(const Selection& target) {
     restUntilDrawn();
 }
 
-bool TestRecipeFlow::recipeInFront() const { return !panel().visibleRegion().isEmpty(); }
+bool TestRecipeFlow::recipeInFront() const { return shell().isShown("locks"); }
 
 void TestRecipeFlow::releaseByAClick() {
     open("lock-chain-and-herd.lab", 2);
     QCOMPARE(panel().path(), kChain);
-    QCOMPARE(canvas().scene().still.empty(), false);
     const RecipePartView* holder = partOf(kChain, 1);
     QVERIFY(holder && holder->state == RecipeState::Holding);
     clickShape(HitKind::RecipePart, 1);
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({1}, kChain));
     QCOMPARE(panel().subject(), ClientId{1});
-    chooseAct(RecipeActs::End);
+    clickButton("Release", 1);
     carryOut("run until quiet");
     QVERIFY2(partOf(kChain, 1)->state == RecipeState::Done, "C1 has given it back");
     QVERIFY(partOf(kChain, 2) && partOf(kChain, 2)->state == RecipeState::Holding);
     QVERIFY(shape(HitKind::RecipePart, 2)->state.startsWith(QStringLiteral("holds")));
     QCOMPARE(recipe(kChain)->turns.back().notifications, 1);
+    clickButton("Give up", 3);
+    carryOut("run until quiet");
+    QVERIFY(partOf(kChain, 3)->state == RecipeState::Done);
+    clickButton("Crash C2", 2);
+    QVERIFY(isDead(*partOf(kChain, 2)));
 }
 
 void TestRecipeFlow::fromAWaiterToItsZnodeAndBack() {
     open("lock-chain-and-herd.lab", 2);
-    trigger("details");
     clickShape(HitKind::RecipePart, 5);
     QTRY_COMPARE(details().inspection().badge, QStringLiteral("C5"));
     const Inspection seen = details().inspection();
@@ -124,12 +125,7 @@ void TestRecipeFlow::fromAWaiterToItsZnodeAndBack() {
     int acks = 0;
     for (const auto& a : seen.also) acks += a.target.kind == Selection::Kind::Event && trace.at(a.target.event).kind == EventKind::AckCounted ? 1 : 0;
     QVERIFY(acks >= 1);
-    // The tree has gone along.
-    trigger("show.tree");
-    const auto* tree = part<TreePanel>().findChild<QTreeView*>();
     const std::string znode = partOf(kChain, 5)->znode;
-    QCOMPARE(tree->currentIndex().data().toString(), QString::fromStdString(znode).section('/', -1));
-    trigger("show.recipe");
     // By the znode to the znode, and from there back to the waiter.
     clickShape(HitKind::RecipeZnode, 5);
     QCOMPARE(m_window->lens().selection().path, znode);
@@ -141,11 +137,7 @@ void TestRecipeFlow::fromAWaiterToItsZnodeAndBack() {
         if (p.waitsFor == ClientId{5}) behind = p.client;
     QVERIFY(behind);
     QVERIFY(std::any_of(back.begin(), back.end(), [&](const auto& a) { return a.target == Selection::ofRecipePart(behind, kChain); }));
-    QCOMPARE(canvas().selected(), ClientId{5});
-    // The token leads to the event that told of the znode, and the part stays framed.
-    clickShape(HitKind::RecipeToken, 5);
-    QCOMPARE(m_window->lens().selection().event, partOf(kChain, 5)->created);
-    QCOMPARE(canvas().selected(), ClientId{5});
+    QCOMPARE(selectedInView(), ClientId{5});
 }
 
 void TestRecipeFlow::fromAQueueCellToTheWaiterAndDownAgain() {
@@ -164,14 +156,14 @@ void TestRecipeFlow::fromAQueueCellToTheWaiterAndDownAgain() {
     // Up: the cell is clicked, and one key more shows the waiter in its recipe, with the keys on the chain.
     QVERIFY(shell().show(kDefaultView));
     QVERIFY(!recipeInFront());
-    clickOnStage(onStage(HitKind::QueueCell, [&](const ShapeGroup& g) { return g.target.sequence == cell.packet; }));
+    clickOnStage(onStage("writes", HitKind::Packet, [&](const ShapeGroup& g) { return g.target.sequence == cell.packet; }));
     QTRY_VERIFY(m_window->lens().selection() == cell);
     QTest::keyClick(m_window.get(), Qt::Key_J, Qt::ControlModifier);
     restUntilDrawn();
     QVERIFY(m_window->lens().selection() == waiter);
     QVERIFY(recipeInFront());
-    QCOMPARE(canvas().selected(), ClientId{9});
-    QVERIFY(canvas().hasFocus());
+    QCOMPARE(selectedInView(), ClientId{9});
+    QVERIFY(stage().hasFocus());
     // Down to the same cell by its link, and up again by the link there.
     QTRY_COMPARE(details().inspection().badge, QStringLiteral("C9"));
     follow(cell);
@@ -193,14 +185,14 @@ void TestRecipeFlow::fromAnAckRowToWhoAsked() {
     carryOut("run 20ms");
     // Nobody has acknowledged, so no znode has this transaction: it belongs to who has asked for it.
     QVERIFY(partOf(kChain, 9) && !partOf(kChain, 9)->token.value);
-    const ShapeGroup* lamp = onStage(HitKind::AckLamp, [](const ShapeGroup& g) { return g.target.server == ServerId{3}; });
+    const ShapeGroup* lamp = onStage("writes", HitKind::AckLamp, [](const ShapeGroup& g) { return g.target.server == ServerId{3}; });
     clickOnStage(lamp);
     QCOMPARE(m_window->lens().selection().kind, Selection::Kind::Proposal);
     const HitTarget seen = stage().selection();
     QTRY_VERIFY(!details().inspection().also.empty());
     follow(Selection::ofRecipePart({9}, kChain));
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({9}, kChain));
-    QCOMPARE(canvas().selected(), ClientId{9});
+    QCOMPARE(selectedInView(), ClientId{9});
     // The same from the menu of the lamp.
     m_window->lens().select({});
     restUntilDrawn();
@@ -221,8 +213,7 @@ void TestRecipeFlow::fromTheTreeAndTheStageToTheWaiter() {
     restUntilDrawn();
     jump();
     QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({4}, kChain));
-    clickOnStage(onStage(HitKind::Client, [](const ShapeGroup& g) { return g.target.client == ClientId{6}; }));
-    QVERIFY(m_window->lens().selection() == Selection::ofClient({6}));
+    m_window->lens().select(Selection::ofClient({6}));
     jump();
     QCOMPARE(m_window->lens().selection().client, ClientId{6});
     QCOMPARE(m_window->lens().selection().kind, Selection::Kind::RecipePart);
@@ -287,12 +278,11 @@ void TestRecipeFlow::pausedHolderIsStoppedByTheFence() {
     QVERIFY(partOf(kChain, 1)->state == RecipeState::Holding);   // it does not know
     QVERIFY(partOf(kChain, 2)->state == RecipeState::Holding);
     QVERIFY(shape(HitKind::RecipePart, 1)->state.contains(QStringLiteral("newer token")));
-    QVERIFY(shape(HitKind::RecipePart, 1)->state.contains(QStringLiteral("frozen")));
     clickShape(HitKind::RecipePart, 2);
     chooseAct(RecipeActs::Use);   // C2 writes to the resource
     carryOut("run 100ms");
     QCOMPARE(recipe(kChain)->accepted, 1);
-    QVERIFY(std::any_of(canvas().scene().still.begin(), canvas().scene().still.end(), [](const ShapeGroup& g) { return g.target.kind == HitKind::RecipeResource; }));
+    QVERIFY(std::any_of(stage().scene().still.begin(), stage().scene().still.end(), [](const ShapeGroup& g) { return g.target.kind == HitKind::RecipeResource; }));
     carryOut("thaw C1");
     carryOut("run until C1 lost /locks/chain");
     clickShape(HitKind::RecipePart, 1);
@@ -303,19 +293,25 @@ void TestRecipeFlow::pausedHolderIsStoppedByTheFence() {
     QCOMPARE(recipe(kChain)->rejected, 1);
 }
 
-void TestRecipeFlow::keysWalkTheChain() {
+void TestRecipeFlow::releaseByKeys() {
     open("lock-chain-and-herd.lab", 2);
-    canvas().setFocus();
-    QTest::keyClick(&canvas(), Qt::Key_Right);
-    restUntilDrawn();
-    QCOMPARE(canvas().selected(), ClientId{1});
-    QTest::keyClick(&canvas(), Qt::Key_Right);
-    restUntilDrawn();
-    QCOMPARE(canvas().selected(), ClientId{2});
-    QTest::keyClick(&canvas(), Qt::Key_Left);
-    restUntilDrawn();
-    QCOMPARE(canvas().selected(), ClientId{1});
-    QVERIFY(m_window->lens().selection() == Selection::ofRecipePart({1}, kChain));
+    stage().setFocus(Qt::TabFocusReason);
+    m_window->lens().select(Selection::ofRecipePart({1}, kChain));
+    QTest::keyClick(&stage(), Qt::Key_Tab);
+    QTest::keyClick(&stage(), Qt::Key_Backtab);
+    QTest::keyClick(&stage(), Qt::Key_Down);
+    QTest::keyClick(&stage(), Qt::Key_Return);   // Release
+    carryOut("run until quiet");
+    QVERIFY(partOf(kChain, 2)->state == RecipeState::Holding);
+}
+
+void TestRecipeFlow::aTabShowsAnotherRecipe() {
+    open("lock-chain-and-herd.lab", 20);
+    clickShape(HitKind::RecipePart, 2);
+    QCOMPARE(stage().selection().path, kHerd);
+    clickOnStage(stage().scene().find({.kind = HitKind::RecipeTitle, .path = kChain}));
+    QCOMPARE(shape(HitKind::RecipePart, 2)->target.path, kChain);
+    QCOMPARE(panel().path(), kChain);
 }
 
 QTEST_MAIN(TestRecipeFlow)
