@@ -56,6 +56,7 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
 QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
     const bool hasToken = isChain(recipe.kind) && part.token.value != 0 && part.state != RecipeState::Done;
     if (hasToken && recipe.lastUse.client) return ViewText::tr("token %1").arg(zxidWord(part.token));
+    if (part.role.empty() && part.state == RecipeState::Done) return {};
     if (part.role == "discover") return ViewText::tr("instances: %1").arg(part.instances.size());
     if (recipe.kind == RecipeKind::DoubleBarrier)
         return part.state == RecipeState::Waiting && part.watches.ends_with("/ready")
