@@ -3,6 +3,7 @@
 
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/recipe_words.h"
+#include "ui/views/locks/shown_recipe.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/compared_cells.h"
 #include "ui/widgets/controls/elided_label.h"
@@ -49,7 +50,7 @@ void RecipeFutures::showRecipe(const std::string& path, RecipePanel::Page page) 
     RecipeTurnModel turns[2];
     RecipeListModel lists[2];
     for (std::size_t side = 0; side < 2; ++side) {
-        const RecipeView* recipe = recipeIn(*views[side], path);
+        const RecipeView* recipe = recipeOfTarget(*views[side], {.kind = HitKind::RecipeTitle, .path = path});
         const QString name = QLatin1String(side == 0 ? "A" : "B");
         m_titles[side]->setText(name + QStringLiteral(" · ") +
                                 (recipe ? recipeSummary(*recipe) : tr("no such recipe")));
