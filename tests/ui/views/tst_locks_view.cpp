@@ -14,10 +14,9 @@ const std::string kStarted = "servers 3\nstart all\nrun until leader\nrun until 
 
 /// C1 holds /l, and the others wait.
 std::string lineOfClients(int clients, const std::string& manner = {}) {
-    const std::string last = "C" + std::to_string(clients);
-    return kStarted + "C1-" + last + " connect\nrun until quiet\nC1 lock /l" + manner +
-           "\nrun until quiet\nC2 lock /l" + manner + "\nrun until quiet\nC3-" + last + " lock /l" + manner +
-           "\nrun until quiet\n";
+    std::string script = kStarted + "C1-C" + std::to_string(clients) + " connect\nrun until quiet\n";
+    for (int i = 1; i <= clients; ++i) script += "C" + std::to_string(i) + " lock /l" + manner + "\nrun until quiet\n";
+    return script;
 }
 
 /// A moment for each press of Next, until the run is quiet.

@@ -68,7 +68,7 @@ void drawHandoverBar(Canvas& canvas, const QRectF& row, bool isHerd, bool isShow
         isHerd ? ViewText::tr("all watch the holder (herd)") : ViewText::tr("each watches the one before it");
     const QString count = ViewText::tr("%1 of %2 waiting").arg(handover.woken).arg(handover.waiting);
     const Type type{isWide ? TextSize::Body : TextSize::Small, isShown ? FontRole::Strong : FontRole::Body};
-    const double nameWidth = isWide ? 17 : 14.5;
+    const double nameWidth = isWide ? 17 : 16;
     const QRectF track(row.left() + nameWidth, row.top() + 0.15, isWide ? 26 : row.width() - nameWidth - 10,
                        row.height() - 0.3);
     canvas.begin(keyOf("handover", isHerd ? 1 : 0), {}, row);
