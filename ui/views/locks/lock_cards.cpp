@@ -56,6 +56,7 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
 QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
     const bool hasToken = isChain(recipe.kind) && part.token.value != 0 && part.state != RecipeState::Done;
     if (hasToken && recipe.lastUse.client) return ViewText::tr("token %1").arg(zxidWord(part.token));
+    if (part.role.empty() && part.state == RecipeState::Done) return {};
     if (part.role == "discover") return ViewText::tr("instances: %1").arg(part.instances.size());
     if (recipe.kind == RecipeKind::DoubleBarrier)
         return part.state == RecipeState::Waiting && part.watches.ends_with("/ready")
@@ -64,7 +65,7 @@ QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
     const QString role = part.role == "provide" ? QString() : recipeRoleWord(part.role);
     if (part.detail.empty() || isChain(recipe.kind) || part.role == "provide") return role;
     const QString detail = QString::fromStdString(part.detail.substr(0, 200));
-    return role.isEmpty() ? ViewText::tr("sees %1").arg(detail) : role + QLatin1Char(' ') + detail;
+    return role.isEmpty() ? ViewText::tr("sees %1").arg(detail) : QStringLiteral("%1 \"%2\"").arg(role, detail);
 }
 
 void drawLockPlate(Canvas& canvas, const QRectF& plate, const LockStanding& standing, const QString& note) {
