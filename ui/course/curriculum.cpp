@@ -32,7 +32,7 @@ constexpr CourseIdea kCourseIdeas[] = {
     {4, 4, QT_TRANSLATE_NOOP("Course", "One thread talks, one thread calls back.")},
     {5, 4, QT_TRANSLATE_NOOP("Course", "Watch the one before you, then read again.")},
     {5, 4, QT_TRANSLATE_NOOP("Course", "A frozen client still thinks it has the lock; a token stops it.")},
-    {5, 4, QT_TRANSLATE_NOOP("Course", "In a partition: no answer, or perhaps a wrong one.")},
+    {5, 6, QT_TRANSLATE_NOOP("Course", "In a partition: no answer, or perhaps a wrong one.")},
     {6, 4, QT_TRANSLATE_NOOP("Course", "The data first, then the list of servers.")},
     {6, 4, QT_TRANSLATE_NOOP("Course", "Two lists of servers can have two leaders.")},
 };

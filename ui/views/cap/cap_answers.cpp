@@ -66,64 +66,68 @@ QString capAnswerSentence(const LookupAnswer& answer, const QStringList& remarks
     return lines.join(u'\n');
 }
 
-double capChipWidth(const Canvas& canvas, const JudgedInstance& instance) {
-    const QString mistake = capMistakeWord(instance.verdict);
-    return canvas.widthOf(QString::fromStdString(instance.address), kCapAddressType) + 2 * kCapChipMargin +
-           (mistake.isEmpty() ? 0 : canvas.widthOf(mistake, kCapMistakeType) + kCapChipMargin);
-}
+struct CapChip {
+    QString address, mistake;
+    CapVerdict verdict;
+    double width;
+};
 
-void drawCapChip(Canvas& canvas, const JudgedInstance& instance, const QRectF& chip, bool isOld) {
-    const bool isMissing = instance.verdict == CapVerdict::Missing;
-    Tone tone = canvas.plain();
-    if (instance.verdict != CapVerdict::Right && !isMissing && !isOld)
-        tone = canvas.solid(Ink::Looking, Ink::OnLooking);
-    if (isMissing || isOld) tone.text = canvas.color(Ink::TextSoft);
-    canvas.box(chip, tone, isMissing ? Edge::Dashed : Edge::Thin, 0.35);
-    const QRectF room = chip.adjusted(kCapChipMargin, 0, 0, 0);
-    const double used = canvas.text(room, {QString::fromStdString(instance.address)}, kCapAddressType);
-    canvas.text(room.adjusted(used + kCapChipMargin, 0, 0, 0), {capMistakeWord(instance.verdict)}, kCapMistakeType);
-}
-
-/// Row by row; returns the places of those that fit. The last row keeps `reserve` em free.
-std::vector<QRectF> capChipPlaces(const Canvas& canvas, const std::vector<const JudgedInstance*>& list,
-                                  const QRectF& room, double reserve) {
-    std::vector<QRectF> places;
-    const double height = std::min(1.5, room.height()), pitch = height + 0.25;
-    QRectF chip(room.topLeft(), QSizeF(0, height));
-    const auto isLastRow = [&] { return chip.bottom() + pitch > room.bottom() + 0.01; };
-    const auto fits = [&] { return chip.right() <= room.right() - (isLastRow() ? reserve : 0); };
-    for (const JudgedInstance* instance : list) {
-        chip.setWidth(capChipWidth(canvas, *instance));
-        if (!fits() && !isLastRow()) chip.moveTopLeft({room.left(), chip.top() + pitch});
-        if (!fits()) break;
-        places.push_back(chip);
-        chip.moveLeft(chip.right() + kCapChipGap);
-    }
-    return places;
-}
-
-void drawCapList(Canvas& canvas, const std::vector<JudgedInstance>& instances, const QRectF& room, bool isOld) {
-    const QRectF firstRow(room.topLeft(), QSizeF(room.width(), std::min(1.5, room.height())));
-    if (instances.empty()) canvas.text(firstRow, {ViewText::tr("no instances"), {}}, softType(canvas));
+/// Without `hasReasons`, the fill alone marks an instance that should not be listed.
+std::vector<CapChip> capChipsOf(const Canvas& canvas, const std::vector<JudgedInstance>& instances, bool hasReasons) {
+    constexpr std::size_t kMostChips = 16;  // more never fit
     std::vector<const JudgedInstance*> list;
     list.reserve(instances.size());
     for (const JudgedInstance& instance : instances) list.push_back(&instance);
-    const auto moreWord = [](std::size_t count) { return ViewText::tr("+%1 more").arg(count); };
-    std::vector<QRectF> places = capChipPlaces(canvas, list, room, 0);
-    if (places.size() < list.size()) {  // the mistakes matter most
+    if (!hasReasons)  // some may be left out, and the mistakes matter most
         std::stable_partition(list.begin(), list.end(), [](const auto* i) { return i->verdict != CapVerdict::Right; });
-        places = capChipPlaces(canvas, list, room, canvas.widthOf(moreWord(list.size()), softType(canvas)) + 0.5);
+    list.resize(std::min(list.size(), kMostChips));
+    std::vector<CapChip> chips;
+    for (const JudgedInstance* instance : list) {
+        const QString address = QString::fromStdString(instance->address);
+        const QString mistake =
+            hasReasons || instance->verdict == CapVerdict::Missing ? capMistakeWord(instance->verdict) : QString();
+        const double width = canvas.widthOf(address, kCapAddressType) + 2 * kCapChipMargin +
+                             (mistake.isEmpty() ? 0 : canvas.widthOf(mistake, kCapMistakeType) + kCapChipMargin);
+        chips.push_back({address, mistake, instance->verdict, width});
     }
-    for (std::size_t i = 0; i < places.size(); ++i) drawCapChip(canvas, *list[i], places[i], isOld);
-    if (places.size() == list.size()) return;
-    if (places.empty()) {
-        const auto named = std::ranges::count_if(list, [](const auto* i) { return i->verdict != CapVerdict::Missing; });
-        canvas.text(firstRow, {ViewText::tr("%1 listed").arg(named), {}}, softType(canvas));
-        return;
+    return chips;
+}
+
+void drawCapChip(Canvas& canvas, const CapChip& chip, const QRectF& place, bool isOld) {
+    const bool isMissing = chip.verdict == CapVerdict::Missing;
+    Tone tone = canvas.plain();
+    if (chip.verdict != CapVerdict::Right && !isMissing && !isOld) tone = canvas.solid(Ink::Looking, Ink::OnLooking);
+    if (isMissing || isOld) tone.text = canvas.color(Ink::TextSoft);
+    canvas.box(place, tone, isMissing ? Edge::Dashed : Edge::Thin, 0.35);
+    const QRectF room = place.adjusted(kCapChipMargin, 0, 0, 0);
+    const double used = canvas.text(room, {chip.address}, kCapAddressType);
+    canvas.text(room.adjusted(used + kCapChipMargin, 0, 0, 0), {chip.mistake}, kCapMistakeType);
+}
+
+std::size_t capChipsThatFit(const std::vector<CapChip>& chips, double width) {
+    std::size_t count = 0;
+    for (; count < chips.size() && chips[count].width <= width; ++count) width -= chips[count].width + kCapChipGap;
+    return count;
+}
+
+void drawCapList(Canvas& canvas, const std::vector<JudgedInstance>& instances, QRectF row, bool isOld) {
+    if (instances.empty()) canvas.text(row, {ViewText::tr("no instances"), {}}, softType(canvas));
+    const auto moreWord = [](std::size_t count) { return ViewText::tr("+%1 more").arg(count); };
+    std::vector<CapChip> chips = capChipsOf(canvas, instances, true);
+    if (capChipsThatFit(chips, row.width()) < instances.size()) chips = capChipsOf(canvas, instances, false);
+    std::size_t shown = capChipsThatFit(chips, row.width());
+    if (shown < instances.size())
+        shown =
+            capChipsThatFit(chips, row.width() - canvas.widthOf(moreWord(instances.size()), softType(canvas)) - 0.5);
+    for (std::size_t i = 0; i < shown; ++i) {
+        drawCapChip(canvas, chips[i], {row.topLeft(), QSizeF(chips[i].width, row.height())}, isOld);
+        row.setLeft(row.left() + chips[i].width + kCapChipGap);
     }
-    QRectF rest = places.back();
-    rest.setCoords(rest.right() + kCapChipGap, rest.top(), room.right(), rest.bottom());
-    canvas.text(rest, {moreWord(list.size() - places.size()), {}}, softType(canvas));
+    if (shown == instances.size()) return;
+    const auto listed =
+        std::ssize(instances) - std::ranges::count(instances, CapVerdict::Missing, &JudgedInstance::verdict);
+    canvas.text(row, {shown > 0 ? moreWord(instances.size() - shown) : ViewText::tr("%1 listed").arg(listed), {}},
+                softType(canvas));
 }
 
 /// Returns the rest of the line.
@@ -189,12 +193,11 @@ void drawCapAnswer(Canvas& canvas, const ViewInput& in, const CapClient& client,
         const QString both = ago.isEmpty() || call.isEmpty() ? ago + call : ViewText::tr("%1, %2").arg(call, ago);
         rest.adjust(0, 0, -canvas.text(rest, {isLow || isOld ? ago : both, call, {}}, remark) - 0.4, 0);
     }
-    const QRectF list =
-        isLow ? rest : room.adjusted(0, line.bottom() - room.top() + (cell.height() < 3.8 ? 0 : 0.3), 0, 0);
+    const QRectF list = isLow ? rest : lineOf(room, cell.height() < 3.8 ? 1.4 : 1.8, 1.45);
     if (answer->instances) drawCapList(canvas, *answer->instances, list, isOld);
     else
-        canvas.text(lineOf(list, 0, std::min(1.5, list.height())), {capRefusalWord(answer->rule), {}},
-                    remark.color.isValid() ? softType(canvas) : Type{TextSize::Small});
+        canvas.text(list, {capRefusalWord(answer->rule), {}},
+                    {TextSize::Small, FontRole::Body, Qt::AlignLeft, remark.color});
     canvas.begin(keyOf("lookup arrow", id.value, static_cast<int>(registry)));
     drawCapArrow(canvas, cell, clientX, tone.edge, answer->instances != nullptr);
 }

@@ -65,7 +65,13 @@ std::size_t drawCapServers(Canvas& canvas, const ViewInput& in, const CapSide& s
     const auto leader = std::ranges::find(side.servers, in.cluster.leader, &ServerView::id);
     if (leader != side.servers.end() && std::ranges::count(shown, *leader) == 0) shown.back() = *leader;
     for (std::size_t i = 0; i < cards.size(); ++i) {
-        drawServerCard(canvas, isEurekaInFocus(in) ? withoutCapFocus(in) : in, *shown[i], cards[i]);
+        const auto drawService = [&](const QRectF& room) {
+            if (room.height() < 1 || !isRunning(*shown[i])) return;
+            canvas.text(lineOf(room, 0, 1.1),
+                        {shown[i]->serving ? ViewText::tr("serving") : ViewText::tr("not serving"), {}},
+                        {TextSize::Small});
+        };
+        drawServerCard(canvas, isEurekaInFocus(in) ? withoutCapFocus(in) : in, *shown[i], cards[i], drawService);
         if (const CapServerView* eureka = eurekaAt(in.cluster.cap, shown[i]->id))
             drawEurekaCard(canvas, in, *eureka, cards[i].translated(head.rival.left() - head.zooKeeper.left(), 0));
     }
@@ -88,6 +94,8 @@ void drawCapClient(Canvas& canvas, const ViewInput& in, const CapClient& client,
     const QString address = addresses.empty() ? QString() : QString::fromStdString(addresses.front());
     const QString trouble = capTroubleWord(client, card);
     const bool isTall = card.height() >= 3.4;
+    const QString place = client.service->at ? ViewText::tr("at %1").arg(serverWord(client.service->at)) : QString();
+    const QString usual = isTall || address.isEmpty() ? place : address;
     const auto drawRole = [&](const QRectF& room) {
         if (!isTall) return;
         const QRectF line = lineOf(room, 0, 1.1).adjusted(-0.2, 0, 0.4, 0);
@@ -98,7 +106,7 @@ void drawCapClient(Canvas& canvas, const ViewInput& in, const CapClient& client,
         else canvas.text(line, {every.us > 0 ? asks : role, role, {}}, {TextSize::Small});
     };
     drawClientCard(canvas, hasCapAnswerInFocus(in, client) ? withoutCapFocus(in) : in, *client.process, card,
-                   trouble.isEmpty() && !isTall ? address : trouble, drawRole);
+                   trouble.isEmpty() ? usual : trouble, drawRole);
 }
 
 void drawCapConsumer(Canvas& canvas, const ViewInput& in, const CapClient& client, const QRectF& row) {

@@ -22,7 +22,7 @@ QString capPercentWord(const CapBar& bar) {
 
 void drawCapBar(Canvas& canvas, const CapBar& bar, const QRectF& line, double nameWidth) {
     const bool isWide = line.width() >= 30;
-    const double percentWidth = 3.2, countWidth = isWide ? 12 : 0;
+    const double percentWidth = 3.2, countWidth = isWide ? 10.5 : 0;
     const QString counted = bar.whole > 0 ? bar.counted.arg(bar.part).arg(bar.whole) : ViewText::tr("none yet");
     canvas.begin(bar.key, {}, line);
     canvas.text(line, {bar.name}, {isWide ? TextSize::Body : TextSize::Small});

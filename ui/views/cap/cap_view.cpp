@@ -58,7 +58,7 @@ QString capHiddenWord(const ClusterView& cluster, const CapDrawn& drawn) {
     return parts.isEmpty() ? QString() : ViewText::tr("Not shown: %1").arg(parts.front());
 }
 
-/// In the place of Eureka's servers, or of the clients.
+/// In the place of Eureka's servers.
 void drawCapAdvice(Canvas& canvas, const ViewInput& in, const CapBand& band) {
     const CapView& cap = in.cluster.cap;
     const CapColumns head = capColumnsOf(band.head);
