@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The CAP view over random runs and its lesson: it can be read, and its answers and bars are those of the trace.
+#include "engine/document/run_place.h"
+#include "engine/script/played_run.h"
+#include "tests/ui/views/view_fixture.h"
+#include "ui/bridge/moment_text.h"
+
+using namespace zab;
+
+class TestCapView : public ViewFixture {
+    Q_OBJECT
+
+    static tests::Moments momentsOfFile(const char* name) {
+        tests::Moments moments;
+        tests::addTextsOfFile(moments, QStringLiteral(ZAB_SOURCE_DIR "/resources/%1.lab").arg(QLatin1String(name)));
+        return moments;
+    }
+
+    static std::string randomFault(Prng& random, std::int64_t servers, std::int64_t clients) {
+        const std::string server = "S" + std::to_string(1 + random.below(servers));
+        switch (random.below(6)) {
+            case 0: return "crash " + server;
+            case 1: return "C" + std::to_string(1 + random.below(clients)) + " crash";
+            case 2: return "heal all";
+            default: return "cut " + server;
+        }
+    }
+
+    /// Odd clients provide, even ones look up, and every fifth is beside no server.
+    static void addRegistryRun(tests::Moments& moments, std::uint64_t seed, std::int64_t servers,
+                               std::int64_t clients) {
+        Prng random(seed);
+        Lab lab(tests::scriptOf("servers " + std::to_string(servers) +
+                                "\nsession-timeout 4s\neureka\nset eurekaFetch 2s\nset eurekaCache 1s\n")
+                    .scenario);
+        const auto give = [&lab](const std::string& line) {
+            bool hasFailed = false;
+            const auto parsed = parseLine(line, lab.scenario());
+            if (const auto* statement = std::get_if<Statement>(&parsed)) carryOut(*statement, lab, hasFailed);
+        };
+        const auto look = [&] {
+            moments.push_back(tests::momentOf(lab, QStringLiteral("registries%1-step%2").arg(seed).arg(lab.step())));
+        };
+        give("start all");
+        give("run 1s");
+        look();
+        for (std::int64_t i = 1; i <= clients; ++i) {
+            const std::string client = "C" + std::to_string(i);
+            if (i % 5 != 0) give(client + " at S" + std::to_string(1 + random.below(servers)));
+            give(client + " connect");
+            if (i == 4) give(client + " discover /s");
+            give(client + (i % 2 == 0 ? " lookup /s every 2s" : " provide /s \"host" + std::to_string(i) + ":80\""));
+        }
+        for (int act = 0; act < 5; ++act) {
+            give("run " + std::to_string(500 + random.below(3000)) + "ms");
+            look();
+            give(randomFault(random, servers, clients));
+        }
+    }
+
+    static tests::Moments registryMoments() {
+        tests::Moments moments;
+        constexpr std::array<std::pair<int, int>, 6> kSizes{{{1, 2}, {3, 4}, {3, 7}, {5, 6}, {7, 24}, {15, 10}}};
+        std::uint64_t seed = 0;
+        for (const auto& [servers, clients] : kSizes) addRegistryRun(moments, ++seed, servers, clients);
+        return moments;
+    }
+
+    /// What the trace says, without the observer's bookkeeping.
+    struct Told {
+        std::map<std::pair<int, Registry>, QStringList> last;  ///< the verdict, and then the instances
+        std::map<Registry, LookupCounts> counts;
+    };
+    static Told toldIn(const tests::Moment& moment) {
+        Told told;
+        std::map<std::pair<int, std::int64_t>, Registry> registries;
+        const LookupScore& period = moment.cluster.cap.score;
+        for (EventId id = 0; id < moment.trace.size(); ++id) {
+            const Event& e = moment.trace.at(id);
+            const int client = e.actor.client().value;
+            if (e.kind == EventKind::LookupStarted) registries[{client, e.args[0]}] = static_cast<Registry>(e.args[1]);
+            if (e.kind == EventKind::LinkCut && e.time == period.partitioned) told.counts.clear();
+            if (e.kind != EventKind::LookupJudged && e.kind != EventKind::LookupRefused) continue;
+            const Registry registry = registries.at({client, e.args[0]});
+            const bool isRefused = e.kind == EventKind::LookupRefused, isFresh = e.rule == RuleId::LookupFresh;
+            QStringList& last = told.last[{client, registry}] = {isRefused ? "No answer"
+                                                                 : isFresh ? "Right list"
+                                                                           : "Stale list"};
+            if (!isRefused)
+                last << QString::fromStdString(moment.trace.text(moment.trace.at(e.cause).text)).split(u' ').mid(1);
+            LookupCounts& counts = told.counts[registry];
+            if (!period.healed || e.time < *period.healed)
+                ++(isRefused ? counts.refused : isFresh ? counts.fresh : counts.stale);
+        }
+        return told;
+    }
+
+    static const ShapeGroup* answerIn(const StageScene& scene, int client, Registry registry) {
+        return scene.find(
+            {.kind = HitKind::Answer, .client = ClientId{client}, .path = std::string(registryName(registry))});
+    }
+    static const ShapeGroup& barIn(const StageScene& scene, const char* name, Registry registry) {
+        return *std::ranges::find(scene.still,
+                                  QStringLiteral("%1 %2 0").arg(QLatin1String(name)).arg(static_cast<int>(registry)),
+                                  &ShapeGroup::key);
+    }
+    /// How much of its track is filled.
+    static double shareOf(const ShapeGroup& bar) {
+        return bar.shapes.at(2).rect.width() / bar.shapes.at(1).rect.width();
+    }
+
+    const tests::Moments m_lesson = momentsOfFile("lessons/18-consistent-or-available");
+    const tests::Moments m_random = registryMoments();
+
+private slots:
+    void everyPictureCanBeRead() {
+        tests::Moments moments = tests::randomMoments();
+        for (const tests::Moments& more :
+             {m_lesson, m_random, momentsOfFile("questions/registry-gone"), momentsOfFile("scenarios/cap-partition")})
+            moments.insert(moments.end(), more.begin(), more.end());
+        expectLegible(ViewKind::Cap, moments);
+    }
+
+    void eachAnswerIsTheLastOneOfTheTrace() {
+        int answers = 0;
+        for (const tests::Moment& moment : m_random) {
+            const StageScene scene = sceneOf(ViewKind::Cap, moment);
+            for (const auto& [asker, words] : toldIn(moment).last) {
+                const ShapeGroup* answer = answerIn(scene, asker.first, asker.second);
+                if (!answer) continue;
+                ++answers;
+                QVERIFY2(textOf(*answer).contains(words.front()), whereIs(moment));
+                QStringList listed;
+                for (const QString& line : answer->state.split(u'\n'))
+                    if (line.startsWith(u"host") && !line.endsWith(u"not listed")) listed << line.section(u' ', 0, 0);
+                QVERIFY2(std::ranges::is_permutation(listed, words.mid(1)), whereIs(moment));
+            }
+        }
+        QVERIFY(answers > 100);
+    }
+
+    void theBarsCountTheLookupsOfThePartition() {
+        for (const tests::Moment& moment : m_random) {
+            const StageScene scene = sceneOf(ViewKind::Cap, moment);
+            for (const auto& [registry, counts] : toldIn(moment).counts) {
+                if (registry == Registry::ZooKeeperCache || counts.answered() == 0) continue;
+                const ShapeGroup &availability = barIn(scene, "availability", registry),
+                                 &staleness = barIn(scene, "staleness", registry);
+                QVERIFY2(textOf(availability)
+                             .endsWith(QString(" %1 of %2 answered").arg(counts.answered()).arg(counts.asked())),
+                         whereIs(moment));
+                QVERIFY2(textOf(staleness).endsWith(
+                             QString(" %1 of %2 lists stale").arg(counts.stale).arg(counts.answered())),
+                         whereIs(moment));
+                QCOMPARE(shareOf(availability),
+                         static_cast<double>(counts.answered()) / static_cast<double>(counts.asked()));
+            }
+        }
+    }
+
+    void everyoneIsDrawnOnItsSideOrCounted() {
+        for (const tests::Moment& moment : m_random) {
+            const StageScene scene = sceneOf(ViewKind::Cap, moment);
+            const CapView& cap = moment.cluster.cap;
+            const auto bandOf = [&scene](const HitTarget& target) {
+                return std::ranges::find_if(scene.still, [&](const ShapeGroup& band) {
+                    return band.key.startsWith(u"cap side") && band.bounds.contains(scene.find(target)->bounds);
+                });
+            };
+            for (const ShapeGroup* card : thingsOf(scene, HitKind::Server))
+                QVERIFY2(bandOf(card->target) == bandOf({HitKind::Eureka, card->target.server}), whereIs(moment));
+            const std::vector<const ShapeGroup*> clients = thingsOf(scene, HitKind::Client);
+            for (const ShapeGroup* card : clients) {
+                const HitTarget server{HitKind::Server,
+                                       std::ranges::find(cap.clients, card->target.client, &CapClientView::id)->at};
+                QVERIFY2(!scene.find(server) || bandOf(server) == bandOf(card->target), whereIs(moment));
+            }
+            const std::size_t hidden = cap.clients.size() - clients.size();
+            QVERIFY2(hidden == 0 || textOf(scene).contains(QString(" %1 client").arg(hidden)), whereIs(moment));
+        }
+    }
+
+    void inTheLessonEachRegistryWinsAndLoses() {
+        const StageScene last = sceneOf(ViewKind::Cap, m_lesson.back());
+        QVERIFY(textOf(last).contains(u"healed after"));
+        for (const char* bar : {"availability", "staleness"})
+            QVERIFY(shareOf(barIn(last, bar, Registry::Eureka)) > shareOf(barIn(last, bar, Registry::ZooKeeper)) + 0.2);
+        QVERIFY(std::ranges::any_of(m_lesson, [](const tests::Moment& moment) {
+            const StageScene scene = sceneOf(ViewKind::Cap, moment);
+            const auto says = [&](int client, Registry registry, const char* words) {
+                return textOf(*answerIn(scene, client, registry)).contains(QLatin1String(words));
+            };
+            return says(2, Registry::ZooKeeper, "No answer") && says(2, Registry::Eureka, "reached shop1:80") &&
+                   says(4, Registry::ZooKeeper, "reached shop5:80") && says(4, Registry::Eureka, "reached nobody");
+        }));
+    }
+
+    void withoutEurekaItSaysWhereToGetOne() {
+        QVERIFY(textOf(sceneOf(ViewKind::Cap, tests::momentAfter("servers 3\nstart all\n"))).contains(u"lesson 18"));
+    }
+
+    /// The code was made when the lesson ended after its first round.
+    void anOldShareCodeFindsTheSameRun() {
+        const auto read = readMoment(QStringLiteral("zab1:BVZyN9IYltieAA"));
+        const ToldRun& told = std::get<SharedMoment>(read).runs.front();
+        QCOMPARE(told.shipped, "lessons/18-consistent-or-available");
+        PlayedRun run(told.script());
+        QVERIFY(follow(run, told.cursor, {}));
+        QCOMPARE(fingerprintOf(run), told.fingerprint);
+        QCOMPARE(run.lab.trace().digest(), 0xf14dfe8c4fb9e096U);
+    }
+};
+
+QTEST_MAIN(TestCapView)
+#include "tst_cap_view.moc"
