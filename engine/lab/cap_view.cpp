@@ -62,6 +62,16 @@ CapClientView clientView(const World& world, const ServiceObserver& observer, Cl
     return v;
 }
 
+bool takesPart(const World& world, const CapClientView& c) {
+    if (c.at || !c.provides.empty() || c.every.us > 0 || c.fetched) return true;
+    const Client::State state = world.clients()[static_cast<std::size_t>(c.id.value - 1)]->client.state();
+    const bool hasAsked = std::ranges::any_of(c.answers, [](const auto& answer) { return answer.has_value(); });
+    if (state == Client::State::Dead) return hasAsked || !c.addresses.empty();   // a crash is no reason to vanish
+    const auto& ofEureka = c.answers[static_cast<std::size_t>(Registry::Eureka)];
+    if (ofEureka && ofEureka->outcome != LookupOutcome::Refused) return false;   // it had a copy, and has shut down
+    return hasAsked && state != Client::State::Closed;
+}
+
 }  // namespace
 
 CapView buildCap(const World& world, const ServiceObserver& observer) {
@@ -81,11 +91,7 @@ CapView buildCap(const World& world, const ServiceObserver& observer) {
         CapClientView c = clientView(world, observer, id);
         c.addresses = std::move(addresses[id]);
         if (!c.at && !world.service(id)) continue;
-        // A client that has closed its session has left. One that has crashed stays, so that it can be restarted.
-        const Client::State state = world.clients()[static_cast<std::size_t>(i - 1)]->client.state();
-        const bool tookPart = !c.addresses.empty() || std::ranges::any_of(c.answers, [](const auto& a) { return a.has_value(); });
-        const bool idle = !c.at && c.provides.empty() && c.every.us == 0 && !c.fetched;
-        if (idle && (!tookPart || state == Client::State::Closed)) continue;
+        if (!takesPart(world, c)) continue;
         v.lookupEvery = std::max(v.lookupEvery, c.every);
         v.clients.push_back(std::move(c));
     }
