@@ -45,7 +45,7 @@ QJsonObject benchView(ViewKind kind, const std::vector<BenchMoment>& moments, co
         QPainter on(&picture);
         on.fillRect(picture.rect(), theme.color(Ink::Surface));
         on.setRenderHint(QPainter::Antialiasing);
-        painter.paintMoving(on, scene.still);
+        painter.paintMoving(on, scene.things);
     };
     StageOptions options;
     options.words = false;

@@ -71,90 +71,6 @@
         <translation>不限位置</translation>
     </message>
     <message>
-        <source>ZooKeeper, cached</source>
-        <translation>ZooKeeper，缓存</translation>
-    </message>
-    <message>
-        <source>The network is not cut like that any more.</source>
-        <translation>网络现在已经不是这样断开的了。</translation>
-    </message>
-    <message>
-        <source>Side</source>
-        <translation>一侧</translation>
-    </message>
-    <message>
-        <source>Registry</source>
-        <translation>注册中心</translation>
-    </message>
-    <message>
-        <source>Lookups</source>
-        <translation>查找</translation>
-    </message>
-    <message>
-        <source>Available</source>
-        <translation>可用</translation>
-    </message>
-    <message>
-        <source>Fresh</source>
-        <translation>最新</translation>
-    </message>
-    <message>
-        <source>Stale</source>
-        <translation>过时</translation>
-    </message>
-    <message>
-        <source>Refused</source>
-        <translation>拒绝</translation>
-    </message>
-    <message>
-        <source>Retried</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>Median age</source>
-        <translation>过时时长中位数</translation>
-    </message>
-    <message>
-        <source>Oldest</source>
-        <translation>最旧</translation>
-    </message>
-    <message>
-        <source>Who was asked</source>
-        <translation>问的是谁</translation>
-    </message>
-    <message>
-        <source>How many lookups there were</source>
-        <translation>查找的次数</translation>
-    </message>
-    <message>
-        <source>How many of them were answered</source>
-        <translation>其中得到应答的比例</translation>
-    </message>
-    <message>
-        <source>The answer named just the instances that live and can be reached from there</source>
-        <translation>给出的正好是存活且能连上的实例</translation>
-    </message>
-    <message>
-        <source>The answer named one that is gone or cannot be reached, or lacked one</source>
-        <translation>给出了已消失或连不上的实例，或者缺了实例</translation>
-    </message>
-    <message>
-        <source>No connection, or no answer in time</source>
-        <translation>没有连接，或没有及时应答</translation>
-    </message>
-    <message>
-        <source>A wrong instance was called before the right one</source>
-        <translation>先调用了错误的实例，才调到正确的</translation>
-    </message>
-    <message>
-        <source>Of the stale answers: how old the oldest mistake was</source>
-        <translation>过时应答中：最老的错误有多久</translation>
-    </message>
-    <message>
-        <source>The oldest mistake in any answer</source>
-        <translation>所有应答中最老的错误</translation>
-    </message>
-    <message>
         <source>self-preservation</source>
         <translation>自我保护</translation>
     </message>
@@ -229,10 +145,6 @@
     <message>
         <source>lease %1</source>
         <translation>租约 %1</translation>
-    </message>
-    <message>
-        <source>The servers that the client can reach</source>
-        <translation>与客户端所在位置连通的服务器</translation>
     </message>
     <message>
         <source>%1, needs &gt;%2</source>
@@ -8732,16 +8644,8 @@
         <translation>myid 能起作用，只因为大家的历史都相同。它什么时候不起作用，见第 1、2 课。</translation>
     </message>
     <message>
-        <source>Yes, it waits for five</source>
-        <translation>会，要等齐五个</translation>
-    </message>
-    <message>
         <source>Every server must have a write before it counts.</source>
         <translation>每台服务器都写完，写入才算数。</translation>
-    </message>
-    <message>
-        <source>No, it waits for two</source>
-        <translation>不会，只等两个</translation>
     </message>
     <message>
         <source>One more disk besides the leader&apos;s is always enough.</source>
@@ -8750,10 +8654,6 @@
     <message>
         <source>there are only three servers, so two are a quorum</source>
         <translation>只有三台服务器，两台就已过半</translation>
-    </message>
-    <message>
-        <source>No, it waits for three</source>
-        <translation>不会，只等三个</translation>
     </message>
     <message>
         <source>Point at the five disks. Those who know two-phase commit take all five: ask what one broken server would do then.</source>
@@ -9444,14 +9344,6 @@
         <translation>直到超时，C1 也没连上别的服务器</translation>
     </message>
     <message>
-        <source>Which servers know the session of C1? Look at the first entry of each log.</source>
-        <translation>哪些服务器知道 C1 的会话？看看每份日志的第一条。</translation>
-    </message>
-    <message>
-        <source>Point at the owner of /here, and at the line from C1 to S3. Many take a session for a TCP connection.</source>
-        <translation>指出 /here 的所有者，以及 C1 到 S3 的连线。很多人把会话当成了 TCP 连接。</translation>
-    </message>
-    <message>
         <source>An ephemeral znode goes the moment its client does.</source>
         <translation>客户端一断开，临时节点立刻消失。</translation>
     </message>
@@ -9462,10 +9354,6 @@
     <message>
         <source>The connection of C1 has closed once before. Can a server tell the two cases apart?</source>
         <translation>C1 的连接刚才也断过一次。服务器分得清这两种情况吗？</translation>
-    </message>
-    <message>
-        <source>Point at how long C1 has been silent. Expect no, since the server sees the connection close. Ask what that means for a lock.</source>
-        <translation>指出 C1 已经多久没有消息。很多人会说不在，因为服务器看到连接关了。再问：这对分布式锁意味着什么？</translation>
     </message>
     <message>
         <source>A watch has three steps: a client registers it, the server triggers it, and the client calls its watcher.</source>
@@ -10995,6 +10883,58 @@
         <source>Sandbox</source>
         <translation>沙盒</translation>
     </message>
+    <message>
+        <source>Yes, for all five</source>
+        <translation>会，等全部五个</translation>
+    </message>
+    <message>
+        <source>No, for two, its own included</source>
+        <translation>不会，连它自己的共等两个</translation>
+    </message>
+    <message>
+        <source>No, for three, its own included</source>
+        <translation>不会，连它自己的共等三个</translation>
+    </message>
+    <message>
+        <source>Which servers know the session of C1? Look at the first entry of each log in the Logs view.</source>
+        <translation>哪些服务器知道 C1 的会话？在日志视图中看看每份日志的第一条。</translation>
+    </message>
+    <message>
+        <source>Point at the line from /here to C1, and at the server that C1 is connected to. Many take a session for a TCP connection.</source>
+        <translation>指出 /here 到 C1 的连线，以及 C1 所连接的服务器。很多人把会话当成了 TCP 连接。</translation>
+    </message>
+    <message>
+        <source>Point at the session of C1. Expect no, since the server sees the connection close. Ask what that means for a lock.</source>
+        <translation>指出 C1 的会话。很多人会说不在，因为服务器看到连接关了。再问：这对分布式锁意味着什么？</translation>
+    </message>
+    <message>
+        <source>The gray answers of C2 are from the partition, and its session has expired. The bars count only two lookups, so a longer round follows.</source>
+        <translation>C2 的灰色应答来自网络分区期间，C2 的会话也已过期。条形图只统计了两次查找，所以接下来还有更长的一轮。</translation>
+    </message>
+    <message>
+        <source>A second round. C2 has a new session, and both customers now ask both registries every 2 seconds.</source>
+        <translation>第二轮。C2 有了新会话，两位顾客现在每 2 秒向两个注册中心各查找一次。</translation>
+    </message>
+    <message>
+        <source>The same partition again. Eureka wins in the room of S1: its stale list leads C2 to shop1. ZooKeeper gives C2 no answer.</source>
+        <translation>同样的网络分区。在 S1 的机房 Eureka 胜出：过时的列表仍让 C2 找到 shop1。ZooKeeper 没有给 C2 应答。</translation>
+    </message>
+    <message>
+        <source>shop3 has crashed, and shop5 has opened. Here ZooKeeper wins: it leads C4 to shop5. With Eureka&apos;s list, C4 reaches nobody.</source>
+        <translation>shop3 崩溃了，shop5 开张了。这边 ZooKeeper 胜出：它让 C4 找到 shop5。按 Eureka 的列表，C4 一个也调不通。</translation>
+    </message>
+    <message>
+        <source>Be fair: C4 will get shop5 from Eureka within seconds. With Eureka&apos;s default intervals, that takes up to a minute.</source>
+        <translation>公平地说：几秒之内 C4 就会从 Eureka 得到 shop5。按 Eureka 的默认间隔，这最多要一分钟。</translation>
+    </message>
+    <message>
+        <source>Healed. Eureka answered every lookup, but with stale lists. ZooKeeper was right more often, but left C2 without answers.</source>
+        <translation>网络已恢复。Eureka 每次都应答，但列表过时。ZooKeeper 正确的次数更多，却让 C2 得不到应答。</translation>
+    </message>
+    <message>
+        <source>Point at the bars. ZooKeeper&apos;s lists are stale too, until a session expires. Ask which is worse for a shop, and which for a lock.</source>
+        <translation>指着条形图。会话过期之前，ZooKeeper 的列表同样过时。问一问：找商店时哪种更糟？用锁时呢？</translation>
+    </message>
 </context>
 <context>
     <name>Milestone</name>
@@ -12318,10 +12258,6 @@
         <translation>%A 位于 %P 旁边：它会和那台机器一起被断开。</translation>
     </message>
     <message>
-        <source>%1 %</source>
-        <translation>%1%</translation>
-    </message>
-    <message>
         <source>%A learns what is new at %T.</source>
         <translation>%A 得知 %T 的新情况。</translation>
     </message>
@@ -12401,10 +12337,6 @@
         <translation>显示此帮助，然后退出。</translation>
     </message>
     <message>
-        <source>Open the cards of these clients, such as C1,C2.</source>
-        <translation>打开这些客户端的卡片，例如 C1,C2。</translation>
-    </message>
-    <message>
         <source>--open takes clients such as C1,C2, not &apos;%1&apos;.</source>
         <translation>--open 需要客户端，例如 C1,C2，而不是“%1”。</translation>
     </message>
@@ -12429,16 +12361,28 @@
         <translation>.lab 文档或脚本，或者分享码（zab1:…）。不指定时 ZabLab 打开首页。</translation>
     </message>
     <message>
-        <source>Show this view (overview, tree, recipe, cap) or panel (details, timeline, event, console, plot, property, future).</source>
-        <translation>显示这个视图（overview、tree、recipe、cap）或面板（details、timeline、event、console、plot、property、future）。</translation>
-    </message>
-    <message>
         <source>Start presenting.</source>
         <translation>启动后进入演示模式。</translation>
     </message>
     <message>
-        <source>--panel takes overview, tree, recipe, cap, details, timeline, event, console, plot, property or future, not &apos;%1&apos;.</source>
-        <translation>--panel 只能是 overview、tree、recipe、cap、details、timeline、event、console、plot、property 或 future，不能是“%1”。</translation>
+        <source>Show the threads of these clients in the Tree view, such as C1,C2.</source>
+        <translation>在树视图中显示这些客户端的线程，例如 C1,C2。</translation>
+    </message>
+    <message>
+        <source>Show this view: overview, election, writes, logs, tree, locks or cap.</source>
+        <translation>显示这个视图：overview、election、writes、logs、tree、locks 或 cap。</translation>
+    </message>
+    <message>
+        <source>Open this panel: details, timeline, event, console, plot, property, future, znodes, recipes or registries.</source>
+        <translation>打开这个面板：details、timeline、event、console、plot、property、future、znodes、recipes 或 registries。</translation>
+    </message>
+    <message>
+        <source>--panel takes details, timeline, event, console, plot, property, future, znodes, recipes or registries, not &apos;%1&apos;.</source>
+        <translation>--panel 可以是 details、timeline、event、console、plot、property、future、znodes、recipes 或 registries，不能是“%1”。</translation>
+    </message>
+    <message>
+        <source>--view takes overview, election, writes, logs, tree, locks or cap, not &apos;%1&apos;.</source>
+        <translation>--view 可以是 overview、election、writes、logs、tree、locks 或 cap，不能是“%1”。</translation>
     </message>
 </context>
 <context>
@@ -12800,64 +12744,8 @@
         <translation>%1 对 %2</translation>
     </message>
     <message>
-        <source>newest token %1</source>
-        <translation>最新令牌 %1</translation>
-    </message>
-    <message>
-        <source>writes accepted %1</source>
-        <translation>接受写入 %1</translation>
-    </message>
-    <message>
-        <source>rejected %1</source>
-        <translation>拒绝 %1</translation>
-    </message>
-    <message>
-        <source>last written by %1</source>
-        <translation>最后写入者 %1</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <translation>资源</translation>
-    </message>
-    <message>
-        <source>%1 waits for %2</source>
-        <translation>%1 等待 %2</translation>
-    </message>
-    <message>
-        <source>watches %1</source>
-        <translation>监听 %1</translation>
-    </message>
-    <message>
-        <source>no. %1</source>
-        <translation>编号 %1</translation>
-    </message>
-    <message>
-        <source>session %1</source>
-        <translation>会话 %1</translation>
-    </message>
-    <message>
         <source>token %1</source>
         <translation>令牌 %1</translation>
-    </message>
-    <message>
-        <source>fencing token of %1</source>
-        <translation>%1 的防护令牌</translation>
-    </message>
-    <message>
-        <source>%1: the zxid with which its znode was created</source>
-        <translation>%1：创建它的 znode 的 zxid</translation>
-    </message>
-    <message>
-        <source>znode of %1</source>
-        <translation>%1 的 znode</translation>
-    </message>
-    <message>
-        <source>%1 in %2</source>
-        <translation>%2 中的 %1</translation>
-    </message>
-    <message>
-        <source>, frozen</source>
-        <translation>，冻结</translation>
     </message>
     <message>
         <source>waits for %1</source>
@@ -12988,66 +12876,6 @@
         <translation>%1，竞争者：%2，轮次：%3</translation>
     </message>
     <message>
-        <source>Barrier</source>
-        <translation>屏障</translation>
-    </message>
-    <message>
-        <source>%1 is not there: nobody waits</source>
-        <translation>%1 不存在：谁也不用等</translation>
-    </message>
-    <message>
-        <source>Double barrier</source>
-        <translation>双重屏障</translation>
-    </message>
-    <message>
-        <source>open: the znode ready is there</source>
-        <translation>已打开：znode ready 存在</translation>
-    </message>
-    <message>
-        <source>closed: the znode ready is not there</source>
-        <translation>未打开：znode ready 不存在</translation>
-    </message>
-    <message>
-        <source>Configuration</source>
-        <translation>配置</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;, version %2</source>
-        <translation>“%1”，版本 %2</translation>
-    </message>
-    <message>
-        <source>%1 is not there</source>
-        <translation>%1 不存在</translation>
-    </message>
-    <message>
-        <source>Queue %1</source>
-        <translation>队列 %1</translation>
-    </message>
-    <message>
-        <source>elements: %1</source>
-        <translation>元素：%1</translation>
-    </message>
-    <message>
-        <source>Elements: %1</source>
-        <translation>元素：%1</translation>
-    </message>
-    <message>
-        <source>the lowest goes first</source>
-        <translation>编号最小的先出</translation>
-    </message>
-    <message>
-        <source>further elements</source>
-        <translation>其余元素</translation>
-    </message>
-    <message>
-        <source>element %1</source>
-        <translation>元素 %1</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot;</source>
-        <translation>“%1”</translation>
-    </message>
-    <message>
         <source>In line</source>
         <translation>排队中</translation>
     </message>
@@ -13126,18 +12954,6 @@
     <message>
         <source>, </source>
         <translation>，</translation>
-    </message>
-    <message>
-        <source>believes</source>
-        <translation>自以为</translation>
-    </message>
-    <message>
-        <source>%1 exists: arriving clients wait</source>
-        <translation>%1 存在：新来的客户端都要等待</translation>
-    </message>
-    <message>
-        <source>Resource protected by %1</source>
-        <translation>%1 保护的资源</translation>
     </message>
     <message>
         <source>%1 is gone, but its znode is still first</source>
@@ -15085,10 +14901,6 @@
         <translation>解释所选对象为什么是现在这样</translation>
     </message>
     <message>
-        <source>Tree</source>
-        <translation>节点树</translation>
-    </message>
-    <message>
         <source>Events</source>
         <translation>事件</translation>
     </message>
@@ -15191,10 +15003,6 @@
     <message>
         <source>One caption of the lesson</source>
         <translation>课程的一条讲解</translation>
-    </message>
-    <message>
-        <source>One key moment</source>
-        <translation>一个关键时刻</translation>
     </message>
     <message>
         <source>Step size</source>
@@ -15313,10 +15121,6 @@
         <translation>提示</translation>
     </message>
     <message>
-        <source>Locks</source>
-        <translation>分布式锁</translation>
-    </message>
-    <message>
         <source>Start a recipe…</source>
         <translation>启动典型应用…</translation>
     </message>
@@ -15331,18 +15135,6 @@
     <message>
         <source>Goes from a packet, an ACK, a session or a znode to the waiting client that it belongs to</source>
         <translation>从数据包、ACK、会话或 znode 转到它所属的等待中的客户端</translation>
-    </message>
-    <message>
-        <source>Arrow keys in the Locks view</source>
-        <translation>锁视图中的方向键</translation>
-    </message>
-    <message>
-        <source>Go from waiter to waiter. Ctrl and the mouse wheel zoom.</source>
-        <translation>在等待者之间移动。Ctrl 加滚轮可以缩放。</translation>
-    </message>
-    <message>
-        <source>CAP</source>
-        <translation>CAP</translation>
     </message>
     <message>
         <source>Faults</source>
@@ -15545,24 +15337,12 @@
         <translation>底部面板</translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>总览</translation>
-    </message>
-    <message>
         <source>Show pings</source>
         <translation>显示 ping</translation>
     </message>
     <message>
-        <source>Detailed cards and decisions</source>
-        <translation>详细卡片和决定</translation>
-    </message>
-    <message>
         <source>Put the servers back in their places</source>
         <translation>把服务器放回原位</translation>
-    </message>
-    <message>
-        <source>Tab and arrow keys in the Overview</source>
-        <translation>总览中的 Tab 和方向键</translation>
     </message>
     <message>
         <source>Select one thing after another. Enter opens its menu.</source>
@@ -15652,129 +15432,77 @@
         <source>Dark</source>
         <translation>深色</translation>
     </message>
+    <message>
+        <source>Znodes</source>
+        <translation>znode 列表</translation>
+    </message>
+    <message>
+        <source>One key moment of the view</source>
+        <translation>当前视图的一个关键时刻</translation>
+    </message>
+    <message>
+        <source>One vote</source>
+        <translation>一张选票</translation>
+    </message>
+    <message>
+        <source>One exchange of votes</source>
+        <translation>一次选票交换</translation>
+    </message>
+    <message>
+        <source>One election round</source>
+        <translation>一轮选举</translation>
+    </message>
+    <message>
+        <source>Recipes</source>
+        <translation>典型应用</translation>
+    </message>
+    <message>
+        <source>Registries</source>
+        <translation>注册中心</translation>
+    </message>
+    <message>
+        <source>Reduce motion</source>
+        <translation>减少动画</translation>
+    </message>
+    <message>
+        <source>Shows each step at once, without animation</source>
+        <translation>每一步都立即显示，不播放动画</translation>
+    </message>
+    <message>
+        <source>Picture</source>
+        <translation>画面</translation>
+    </message>
+    <message>
+        <source>Tab and arrow keys in a view</source>
+        <translation>视图中的 Tab 键和方向键</translation>
+    </message>
+    <message>
+        <source>Auto</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>The view follows the lesson or the action, until you choose one</source>
+        <translation>视图跟随课程或操作切换，直到你自己选定一个</translation>
+    </message>
+    <message>
+        <source>Split</source>
+        <translation>分屏</translation>
+    </message>
+    <message>
+        <source>One view</source>
+        <translation>一个视图</translation>
+    </message>
+    <message>
+        <source>Two views</source>
+        <translation>两个视图</translation>
+    </message>
+    <message>
+        <source>Four views</source>
+        <translation>四个视图</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
-    <message>
-        <source>Decision of %1</source>
-        <translation>%1 的判定</translation>
-    </message>
-    <message>
-        <source>log empty</source>
-        <translation>日志为空</translation>
-    </message>
-    <message>
-        <source>transaction %1 in the log of %2</source>
-        <translation>%2 事务日志中的事务 %1</translation>
-    </message>
-    <message>
-        <source>proposal %1</source>
-        <translation>提议 %1</translation>
-    </message>
-    <message>
-        <source>%1/%2</source>
-        <translation>%1/%2</translation>
-    </message>
-    <message>
-        <source>commit</source>
-        <translation>提交</translation>
-    </message>
-    <message>
-        <source>waits</source>
-        <translation>等待</translation>
-    </message>
-    <message>
-        <source>counted</source>
-        <translation>已计数</translation>
-    </message>
-    <message>
-        <source>not yet</source>
-        <translation>还没有</translation>
-    </message>
-    <message>
-        <source>outstanding proposals of %1</source>
-        <translation>%1 的待提交提议</translation>
-    </message>
-    <message>
-        <source>Outstanding proposals</source>
-        <translation>待提交提议</translation>
-    </message>
-    <message>
-        <source>vote of %1 heard by %2</source>
-        <translation>%2 收到的 %1 的选票</translation>
-    </message>
-    <message>
-        <source>for %1 with zxid %2</source>
-        <translation>投给 %1，zxid %2</translation>
-    </message>
-    <message>
-        <source>not heard</source>
-        <translation>未收到</translation>
-    </message>
-    <message>
-        <source>%1 of %2 · needs %3</source>
-        <translation>%1/%2 票 · 需 %3</translation>
-    </message>
-    <message>
-        <source>%1 of %2 · leads in %3</source>
-        <translation>%1/%2 票 · %3 后领导</translation>
-    </message>
-    <message>
-        <source>%1 of %2 · follows in %3</source>
-        <translation>%1/%2 票 · %3 后跟随</translation>
-    </message>
-    <message>
-        <source>%1/%2 ✓</source>
-        <translation>%1/%2 ✓</translation>
-    </message>
-    <message>
-        <source>tally of %1 for %2</source>
-        <translation>%1 统计 %2 的票数</translation>
-    </message>
-    <message>
-        <source>%1 of %2 votes, needs %3</source>
-        <translation>%2 票中得 %1 票，需 %3 票</translation>
-    </message>
-    <message>
-        <source>vote of %1</source>
-        <translation>%1 的选票</translation>
-    </message>
-    <message>
-        <source>for %1 with zxid %2 of epoch %3, round %4</source>
-        <translation>投给 %1，zxid %2，epoch %3，第 %4 轮</translation>
-    </message>
-    <message>
-        <source>my vote</source>
-        <translation>我投</translation>
-    </message>
-    <message>
-        <source>%1 · epoch %2</source>
-        <translation>%1 · epoch %2</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>reported</source>
-        <translation>已上报</translation>
-    </message>
-    <message>
-        <source>promised</source>
-        <translation>已承诺</translation>
-    </message>
-    <message>
-        <source>disk keeps</source>
-        <translation>磁盘留存</translation>
-    </message>
-    <message>
-        <source>on disk %1</source>
-        <translation>已落盘 %1</translation>
-    </message>
-    <message>
-        <source>committed %1</source>
-        <translation>已提交 %1</translation>
-    </message>
     <message>
         <source>zxid %1</source>
         <translation>zxid %1</translation>
@@ -15784,67 +15512,16 @@
         <translation>第 %1 轮</translation>
     </message>
     <message>
-        <source>serves clients</source>
-        <translation>对外服务</translation>
-    </message>
-    <message>
-        <source>not serving yet</source>
-        <translation>尚未服务</translation>
-    </message>
-    <message>
         <source>follows %1</source>
         <translation>跟随 %1</translation>
-    </message>
-    <message>
-        <source>→ %1  %2</source>
-        <translation>→ %1  %2</translation>
-    </message>
-    <message>
-        <source>Server %1</source>
-        <translation>服务器 %1</translation>
-    </message>
-    <message>
-        <source>Client %1</source>
-        <translation>客户端 %1</translation>
-    </message>
-    <message>
-        <source>Link %1 to %2</source>
-        <translation>链路 %1 – %2</translation>
     </message>
     <message>
         <source>loses %1 %</source>
         <translation>丢包 %1%</translation>
     </message>
-    <message numerus="yes">
-        <source>%n more packets wait in this queue</source>
-        <translation>
-            <numerusform>此队列中还有 %n 个数据包在等待</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source> Place %1 of %2 in the queue.</source>
-        <translation>队列中第 %1 个，共 %2 个。</translation>
-    </message>
-    <message>
-        <source>stale %1</source>
-        <translation>旧 %1</translation>
-    </message>
-    <message>
-        <source>req</source>
-        <comment>short for request</comment>
-        <translation>请求</translation>
-    </message>
     <message>
         <source>reply</source>
         <translation>应答</translation>
-    </message>
-    <message>
-        <source>no quorum: %1 of the %2 needed are up</source>
-        <translation>未过半：需要 %2 台，只有 %1 台在运行</translation>
-    </message>
-    <message>
-        <source>Ensemble</source>
-        <translation>集群</translation>
     </message>
     <message>
         <source>epoch %1</source>
@@ -16052,272 +15729,14 @@
         <translation>重复 %1%</translation>
     </message>
     <message>
-        <source>data</source>
-        <translation>数据</translation>
-    </message>
-    <message>
-        <source>exist</source>
-        <translation>exist</translation>
-    </message>
-    <message>
-        <source>child</source>
-        <translation>子节点</translation>
-    </message>
-    <message>
-        <source>persistent</source>
-        <translation>持久</translation>
-    </message>
-    <message>
-        <source>recursive</source>
-        <translation>递归</translation>
-    </message>
-    <message>
-        <source>client registers</source>
-        <translation>客户端注册</translation>
-    </message>
-    <message>
-        <source>server triggers</source>
-        <translation>服务器处理</translation>
-    </message>
-    <message>
-        <source>client calls back</source>
-        <translation>客户端回调</translation>
-    </message>
-    <message>
-        <source>not there yet</source>
-        <translation>还不存在</translation>
-    </message>
-    <message>
-        <source>DEAD</source>
-        <translation>已崩溃</translation>
-    </message>
-    <message>
-        <source>Client %1, opened</source>
-        <translation>客户端 %1（已打开）</translation>
-    </message>
-    <message>
-        <source>Close the card of %1</source>
-        <translation>关闭 %1 的卡片</translation>
-    </message>
-    <message>
-        <source>session %1</source>
-        <translation>会话 %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%2 的%1</translation>
-    </message>
-    <message>
-        <source>call xid %1 of %2: %3</source>
-        <translation>%2 的调用 xid %1：%3</translation>
-    </message>
-    <message>
-        <source>written, waits for its reply</source>
-        <translation>已写出，等待应答</translation>
-    </message>
-    <message>
-        <source>not yet written</source>
-        <translation>还未写出</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>等待</translation>
-    </message>
-    <message>
-        <source>event %1 %2 waits at %3</source>
-        <translation>事件 %1 %2 在 %3 等待</translation>
-    </message>
-    <message>
-        <source>%1 in the queue of the EventThread</source>
-        <translation>在 EventThread 队列中排第 %1</translation>
-    </message>
-    <message>
-        <source>no callback runs</source>
-        <translation>没有回调在执行</translation>
-    </message>
-    <message>
-        <source>callback of %1: %2</source>
-        <translation>%1 的回调：%2</translation>
-    </message>
-    <message>
-        <source>until %1</source>
-        <translation>到 %1</translation>
-    </message>
-    <message>
-        <source>%1 watch of %2 on %3</source>
-        <translation>%2 对 %3 的%1监听</translation>
-    </message>
-    <message>
-        <source>used up</source>
-        <translation>已失效</translation>
-    </message>
-    <message>
-        <source>step %1 of 3, %2: %3 watch on %4</source>
-        <translation>第 %1 步（共 3 步），%2：对 %4 的%3监听</translation>
-    </message>
-    <message>
-        <source>at %1</source>
-        <translation>在 %1</translation>
-    </message>
-    <message>
-        <source>waits for its turn</source>
-        <translation>排队等待</translation>
-    </message>
-    <message>
-        <source>on its way</source>
-        <translation>在路上</translation>
-    </message>
-    <message>
-        <source>Watches</source>
-        <translation>监听</translation>
-    </message>
-    <message>
-        <source>%1, and the default watcher</source>
-        <translation>%1 个，另有默认 Watcher</translation>
-    </message>
-    <message>
-        <source>none asked for yet</source>
-        <translation>还没有注册</translation>
-    </message>
-    <message>
-        <source>ended</source>
-        <translation>已结束</translation>
-    </message>
-    <message>
-        <source>outgoing</source>
-        <translation>待发送</translation>
-    </message>
-    <message>
-        <source>pending</source>
-        <translation>待应答</translation>
-    </message>
-    <message>
-        <source>a callback takes %1</source>
-        <translation>每次回调耗时 %1</translation>
-    </message>
-    <message>
-        <source>callbacks take no time</source>
-        <translation>回调不占时间</translation>
-    </message>
-    <message>
         <source>frozen</source>
         <translation>已冻结</translation>
-    </message>
-    <message>
-        <source>, for its watchers %1</source>
-        <translation>，交给 Watcher：%1</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>an event, the watcher that is called</comment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1: %2, %3 of %4</source>
-        <comment>an event, the watcher that is called</comment>
-        <translation>%1：%2，第 %3/%4 个</translation>
-    </message>
-    <message>
-        <source>sleeps %1, then tries %2</source>
-        <translation>休眠 %1，然后试 %2</translation>
-    </message>
-    <message>
-        <source>%1, number %2 of %3 in the list of %4</source>
-        <translation>%1，在 %4 的服务器列表中排第 %2（共 %3）</translation>
-    </message>
-    <message>
-        <source>asked for a connection</source>
-        <translation>正在请求连接</translation>
-    </message>
-    <message>
-        <source>tried at %1, after the sleep</source>
-        <translation>休眠之后，于 %1 尝试</translation>
-    </message>
-    <message>
-        <source>the next one if the connection is lost</source>
-        <translation>连接丢失时的下一个</translation>
-    </message>
-    <message>
-        <source>waits for its turn in the list</source>
-        <translation>在列表中等待轮到它</translation>
-    </message>
-    <message>
-        <source>servers</source>
-        <translation>服务器</translation>
-    </message>
-    <message>
-        <source>auth</source>
-        <translation>认证</translation>
-    </message>
-    <message>
-        <source>has not said who it is</source>
-        <translation>尚未认证</translation>
-    </message>
-    <message>
-        <source>%1 says that it is %2</source>
-        <translation>%1 声明自己是 %2</translation>
-    </message>
-    <message>
-        <source>said again on every new connection, with xid -4, before anything else</source>
-        <translation>每次新连接都先重新认证，xid 为 -4</translation>
-    </message>
-    <message>
-        <source>default watcher</source>
-        <translation>默认 Watcher</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n watchers</source>
-        <translation>
-            <numerusform>%n 个 Watcher</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>default</source>
-        <comment>watcher</comment>
-        <translation>默认</translation>
-    </message>
-    <message>
-        <source>calls</source>
-        <translation>回调</translation>
-    </message>
-    <message>
-        <source>%1 (%2 not shown), and the default watcher</source>
-        <translation>%1 个（%2 个未显示），另有默认 Watcher</translation>
-    </message>
-    <message>
-        <source>its session has expired</source>
-        <translation>它的会话已过期</translation>
-    </message>
-    <message>
-        <source>replies so far: %1</source>
-        <translation>已收到应答：%1</translation>
     </message>
     <message numerus="yes">
         <source>%n more clients at %1</source>
         <translation>
             <numerusform>%1 处还有 %n 个客户端</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>no session</source>
-        <translation>没有会话</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
-        <source>%1 · self-preservation</source>
-        <translation>%1 · 自我保护</translation>
-    </message>
-    <message>
-        <source>self-preservation: %1</source>
-        <comment>so many leases</comment>
-        <translation>自我保护：%1</translation>
-    </message>
-    <message>
-        <source>Eureka at %1</source>
-        <translation>%1 处的 Eureka</translation>
     </message>
     <message>
         <source>replies it waits for: %1</source>
@@ -16330,26 +15749,6 @@
     <message>
         <source>violated: %1</source>
         <translation>被违反：%1</translation>
-    </message>
-    <message>
-        <source>Property %1</source>
-        <translation>性质 %1</translation>
-    </message>
-    <message>
-        <source>violated since event %1</source>
-        <translation>自事件 %1 起被违反</translation>
-    </message>
-    <message>
-        <source>Broken seal, %1</source>
-        <translation>破损的封印，%1</translation>
-    </message>
-    <message>
-        <source>disk</source>
-        <translation>磁盘</translation>
-    </message>
-    <message>
-        <source>none: no proposal is waiting</source>
-        <translation>无：没有提议在等待</translation>
     </message>
     <message>
         <source>disk full</source>
@@ -16406,100 +15805,6 @@
         <translation>等磁盘</translation>
     </message>
     <message>
-        <source>read %1</source>
-        <comment>has read</comment>
-        <translation>读到 %1</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>没有应答</translation>
-    </message>
-    <message>
-        <source>no answer yet</source>
-        <translation>尚无应答</translation>
-    </message>
-    <message>
-        <source>no instance</source>
-        <translation>没有实例</translation>
-    </message>
-    <message>
-        <source>reached %1</source>
-        <translation>上次调通 %1</translation>
-    </message>
-    <message>
-        <source>calling %1 …</source>
-        <translation>正在调用 %1 …</translation>
-    </message>
-    <message>
-        <source>silent for %1 s</source>
-        <translation>已 %1 秒没有消息</translation>
-    </message>
-    <message>
-        <source>what %1 knows</source>
-        <translation>%1 知道的内容</translation>
-    </message>
-    <message>
-        <source>disk %1</source>
-        <comment>a duration</comment>
-        <translation>磁盘 %1</translation>
-    </message>
-    <message>
-        <source>void: not in the history that SNAP brought</source>
-        <translation>已作废：SNAP 带来的历史中没有这个事务</translation>
-    </message>
-    <message>
-        <source>ACKs: %1 so far, %2 needed</source>
-        <translation>已有 %1 个确认，需要 %2 个</translation>
-    </message>
-    <message>
-        <source>committed; ACKs: %1, %2 needed</source>
-        <translation>已提交；%1 个确认，需要 %2 个</translation>
-    </message>
-    <message>
-        <source>ACK from %1 for %2</source>
-        <translation>%1 对 %2 的确认</translation>
-    </message>
-    <message>
-        <source>not needed for the quorum</source>
-        <translation>没有它也已过半</translation>
-    </message>
-    <message>
-        <source>Last commit</source>
-        <translation>最近一次提交</translation>
-    </message>
-    <message>
-        <source>+%1 newer</source>
-        <translation>另有 %1 个更新的</translation>
-    </message>
-    <message>
-        <source>; that is a quorum, and a better vote still has 200 ms to arrive</source>
-        <translation>；已过半，再等 200 ms，看有没有更好的选票</translation>
-    </message>
-    <message>
-        <source>sends to %1</source>
-        <translation>发送给 %1</translation>
-    </message>
-    <message>
-        <source>learners: %1</source>
-        <translation>learner：%1 个</translation>
-    </message>
-    <message>
-        <source>epoch %1 → %2</source>
-        <translation>epoch %1 → %2</translation>
-    </message>
-    <message>
-        <source>NEWLEADER ACK</source>
-        <translation>NEWLEADER</translation>
-    </message>
-    <message>
-        <source>synced</source>
-        <translation>已同步</translation>
-    </message>
-    <message>
-        <source>cannot join: %1</source>
-        <translation>无法加入：%1</translation>
-    </message>
-    <message>
         <source>watch %1</source>
         <translation>监听 %1</translation>
     </message>
@@ -16523,14 +15828,6 @@
     <message>
         <source>znode %1 at %2</source>
         <translation>%2 上的 znode %1</translation>
-    </message>
-    <message>
-        <source>runs until %1; other events wait until then</source>
-        <translation>执行到 %1；其间到来的事件都要等待</translation>
-    </message>
-    <message>
-        <source>stays; watchers: %1</source>
-        <translation>有效；Watcher：%1</translation>
     </message>
     <message>
         <source>%1 is elected but frozen</source>
@@ -16593,34 +15890,6 @@
         <translation>正在写 %1</translation>
     </message>
     <message>
-        <source>differs in the other future</source>
-        <translation>与另一分支有差异</translation>
-    </message>
-    <message>
-        <source>no %1 here</source>
-        <translation>此分支没有 %1</translation>
-    </message>
-    <message>
-        <source>it has decided the question</source>
-        <translation>它决定了这道题的答案</translation>
-    </message>
-    <message>
-        <source>observer: its vote does not count</source>
-        <translation>observer：选票不计入</translation>
-    </message>
-    <message>
-        <source>no writes</source>
-        <translation>无写入</translation>
-    </message>
-    <message>
-        <source>%1 decides</source>
-        <translation>%1 的判定</translation>
-    </message>
-    <message>
-        <source>%1: ignored</source>
-        <translation>%1：已忽略</translation>
-    </message>
-    <message>
         <source>switched off: %1</source>
         <translation>已关闭：%1</translation>
     </message>
@@ -16635,25 +15904,12 @@
         </translation>
     </message>
     <message>
-        <source>no member: its vote does not count</source>
-        <translation>不是成员：它的选票不计数</translation>
-    </message>
-    <message>
         <source>no member</source>
         <translation>非成员</translation>
     </message>
     <message>
         <source>real client at %1</source>
         <translation>真实客户端 %1</translation>
-    </message>
-    <message>
-        <source>a real program</source>
-        <translation>真实程序</translation>
-    </message>
-    <message>
-        <source>of %1</source>
-        <comment>behind the name of a server: so many voters has its list</comment>
-        <translation>共%1台</translation>
     </message>
     <message>
         <source>lists differ</source>
@@ -16668,30 +15924,9 @@
         <translation>%1 个待应用</translation>
     </message>
     <message>
-        <source>ACKs from the current list: %1 so far, %2 needed; from the other list: %3 so far, %4 needed</source>
-        <translation>现行列表的 ACK：已有 %1 个，需要 %2 个；另一列表：已有 %3 个，需要 %4 个</translation>
-    </message>
-    <message>
         <source>throttled: %1</source>
         <comment>so many clients</comment>
         <translation>%1 个被限流</translation>
-    </message>
-    <message>
-        <source>voters in its list: %1</source>
-        <translation>它的列表中有 %1 个投票者</translation>
-    </message>
-    <message>
-        <source>list of %1</source>
-        <comment>so many voters</comment>
-        <translation>列表 %1 台</translation>
-    </message>
-    <message>
-        <source>frozen; packets waiting: %1, calls for later: %2</source>
-        <translation>已冻结；等待的数据包：%1 个，待发的调用：%2 个</translation>
-    </message>
-    <message>
-        <source>has no vote yet</source>
-        <translation>还没有投票权</translation>
     </message>
     <message>
         <source>Crash %1</source>
@@ -16807,6 +16042,1583 @@
     <message>
         <source>Differs now:</source>
         <translation>此刻的差异：</translation>
+    </message>
+</context>
+<context>
+    <name>View</name>
+    <message>
+        <source>Right list</source>
+        <translation>列表正确</translation>
+    </message>
+    <message>
+        <source>Stale list</source>
+        <translation>列表过时</translation>
+    </message>
+    <message>
+        <source>No answer</source>
+        <translation>没有应答</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <translation>已下线</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>连不上</translation>
+    </message>
+    <message>
+        <source>not listed</source>
+        <translation>未列出</translation>
+    </message>
+    <message>
+        <source>the lookup timed out</source>
+        <translation>查找超时</translation>
+    </message>
+    <message>
+        <source>it has never fetched a list</source>
+        <translation>从未拉取过列表</translation>
+    </message>
+    <message>
+        <source>not connected to a server</source>
+        <translation>没有连上服务器</translation>
+    </message>
+    <message>
+        <source>calling…</source>
+        <translation>正在调用…</translation>
+    </message>
+    <message>
+        <source>reached nobody</source>
+        <translation>一个也没调通</translation>
+    </message>
+    <message>
+        <source>reached %1</source>
+        <translation>调通 %1</translation>
+    </message>
+    <message>
+        <source>reached %1 on try %2</source>
+        <translation>第 %2 次调通 %1</translation>
+    </message>
+    <message>
+        <source>no instances</source>
+        <translation>没有实例</translation>
+    </message>
+    <message>
+        <source>+%1 more</source>
+        <translation>另有 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 listed</source>
+        <translation>列出 %1 个</translation>
+    </message>
+    <message>
+        <source>Own copy: %1</source>
+        <translation>本地缓存：%1</translation>
+    </message>
+    <message>
+        <source>The client&apos;s own copy</source>
+        <translation>客户端的本地缓存</translation>
+    </message>
+    <message>
+        <source>%1: last answer to %2</source>
+        <translation>%1：给 %2 的最近一次应答</translation>
+    </message>
+    <message>
+        <source>no lookup yet</source>
+        <translation>尚未查找</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1 前</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>These clients reach every side</source>
+        <translation>这些客户端能连上每一侧</translation>
+    </message>
+    <message>
+        <source>%1 of %2: a quorum</source>
+        <translation>%2 台中的 %1 台：已过半</translation>
+    </message>
+    <message>
+        <source>%1 of %2: no quorum</source>
+        <translation>%2 台中的 %1 台：未过半</translation>
+    </message>
+    <message>
+        <source>Eureka at %1</source>
+        <translation>%1 上的 Eureka</translation>
+    </message>
+    <message>
+        <source>crashed</source>
+        <translation>已崩溃</translation>
+    </message>
+    <message>
+        <source>cut off</source>
+        <translation>被切断</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>在 %1 旁</translation>
+    </message>
+    <message>
+        <source>asks every %1 s</source>
+        <translation>每 %1 s 查找一次</translation>
+    </message>
+    <message>
+        <source>consumer</source>
+        <translation>消费者</translation>
+    </message>
+    <message>
+        <source>self-preservation: off</source>
+        <translation>自我保护：关</translation>
+    </message>
+    <message>
+        <source>self-preservation: on</source>
+        <translation>自我保护：开</translation>
+    </message>
+    <message>
+        <source>self-preservation: on at %1 of %2</source>
+        <translation>自我保护：%2 台中 %1 台开启</translation>
+    </message>
+    <message>
+        <source>none yet</source>
+        <translation>暂无</translation>
+    </message>
+    <message>
+        <source>During the partition</source>
+        <translation>网络分区期间</translation>
+    </message>
+    <message>
+        <source>During the whole run</source>
+        <translation>整个运行期间</translation>
+    </message>
+    <message>
+        <source>healed after %1</source>
+        <translation>%1 后恢复</translation>
+    </message>
+    <message>
+        <source>%1 so far</source>
+        <translation>已持续 %1</translation>
+    </message>
+    <message>
+        <source>Availability</source>
+        <translation>可用率</translation>
+    </message>
+    <message>
+        <source>%1 of %2 answered</source>
+        <translation>%2 次中应答 %1 次</translation>
+    </message>
+    <message>
+        <source>Staleness</source>
+        <translation>过时率</translation>
+    </message>
+    <message>
+        <source>%1 of %2 lists stale</source>
+        <translation>%2 份中 %1 份过时</translation>
+    </message>
+    <message>
+        <source>This run has no Eureka: open lesson 18, or start one in the Registries panel.</source>
+        <translation>本次运行没有 Eureka：请打开第 18 课，或在“注册中心”面板中新建。</translation>
+    </message>
+    <message>
+        <source>clients ask a server every time</source>
+        <translation>客户端每次都询问服务器</translation>
+    </message>
+    <message>
+        <source>clients keep a copy of the list</source>
+        <translation>客户端缓存列表</translation>
+    </message>
+    <message>
+        <source>updated by watches</source>
+        <translation>靠监听更新</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers</source>
+        <translation>
+            <numerusform>%n 台服务器</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients</source>
+        <translation>
+            <numerusform>%n 个客户端</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not shown: %1</source>
+        <translation>未显示：%1</translation>
+    </message>
+    <message>
+        <source>Add providers and consumers in the Registries panel.</source>
+        <translation>请在“注册中心”面板中添加提供者和消费者。</translation>
+    </message>
+    <message>
+        <source>Vote of %1 in the ballot box of %2</source>
+        <translation>%2 的票箱中来自 %1 的选票</translation>
+    </message>
+    <message>
+        <source>vote for %1</source>
+        <translation>投给 %1</translation>
+    </message>
+    <message>
+        <source>not heard yet</source>
+        <translation>尚未收到</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n votes for %1</source>
+        <translation>
+            <numerusform>%1 得 %n 票</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>waits %1 ms</source>
+        <translation>等待 %1 ms</translation>
+    </message>
+    <message>
+        <source>decided in round %1</source>
+        <translation>第 %1 轮的结果</translation>
+    </message>
+    <message>
+        <source>needs %1</source>
+        <translation>需要 %1 票</translation>
+    </message>
+    <message>
+        <source>Count of %1</source>
+        <translation>%1 的计票</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n votes</source>
+        <translation>
+            <numerusform>%n 票</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>round %1</source>
+        <translation>第 %1 轮</translation>
+    </message>
+    <message>
+        <source>Ballot boxes</source>
+        <translation>票箱</translation>
+    </message>
+    <message>
+        <source>the votes each server has heard</source>
+        <translation>每台服务器收到的选票</translation>
+    </message>
+    <message>
+        <source>from</source>
+        <translation>来自</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>来自 %1</translation>
+    </message>
+    <message>
+        <source>No election</source>
+        <translation>没有选举</translation>
+    </message>
+    <message>
+        <source>%1 is the leader</source>
+        <translation>%1 是 leader</translation>
+    </message>
+    <message>
+        <source>The votes are in</source>
+        <translation>投票已结束</translation>
+    </message>
+    <message>
+        <source>Round %1</source>
+        <translation>第 %1 轮</translation>
+    </message>
+    <message>
+        <source>Rounds %1 to %2</source>
+        <translation>第 %1 至 %2 轮</translation>
+    </message>
+    <message>
+        <source>a leader needs %1 of %2 votes</source>
+        <translation>当选需要 %2 票中的 %1 票</translation>
+    </message>
+    <message>
+        <source>all servers are down</source>
+        <translation>所有服务器都未运行</translation>
+    </message>
+    <message>
+        <source>decides</source>
+        <translation>决定胜负</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>无需比较</translation>
+    </message>
+    <message>
+        <source>equal</source>
+        <translation>相同</translation>
+    </message>
+    <message>
+        <source>ignored</source>
+        <translation>被忽略</translation>
+    </message>
+    <message>
+        <source>How %1 decides</source>
+        <translation>%1 如何决定</translation>
+    </message>
+    <message>
+        <source>How %1 decided</source>
+        <translation>%1 是如何决定的</translation>
+    </message>
+    <message>
+        <source>%1 is the better candidate</source>
+        <translation>%1 是更好的候选者</translation>
+    </message>
+    <message>
+        <source>its vote: %1</source>
+        <translation>自己的选票：%1</translation>
+    </message>
+    <message>
+        <source>received: %1</source>
+        <translation>收到的选票：%1</translation>
+    </message>
+    <message>
+        <source>%1 already leads</source>
+        <translation>%1 已经是 leader</translation>
+    </message>
+    <message>
+        <source>A server that is not LOOKING does not vote again. It tells the newcomer who leads, and the newcomer follows.</source>
+        <translation>不在 LOOKING 状态的服务器不会重新投票，只告诉新来的服务器谁是 leader，新来的服务器随即跟随。</translation>
+    </message>
+    <message>
+        <source>%1 is not LOOKING</source>
+        <translation>%1 不在 LOOKING 状态</translation>
+    </message>
+    <message>
+        <source>It compares no votes. It only replies that %1 was elected.</source>
+        <translation>它不比较选票，只应答 %1 已经当选。</translation>
+    </message>
+    <message>
+        <source>A vote from round %1</source>
+        <translation>来自第 %1 轮的选票</translation>
+    </message>
+    <message>
+        <source>%1 is in round %2, so it neither compares nor counts this vote.</source>
+        <translation>%1 已在第 %2 轮，所以这张选票既不比较，也不计入。</translation>
+    </message>
+    <message>
+        <source>How votes are compared</source>
+        <translation>如何比较选票</translation>
+    </message>
+    <message>
+        <source>When a server receives a different vote, you see here which one wins, and why.</source>
+        <translation>服务器收到不同的选票时，这里会显示哪一张胜出，以及原因。</translation>
+    </message>
+    <message>
+        <source>new epoch %1</source>
+        <translation>新 epoch %1</translation>
+    </message>
+    <message>
+        <source>zxid %1</source>
+        <translation>zxid %1</translation>
+    </message>
+    <message>
+        <source>epoch %1, zxid %2</source>
+        <translation>epoch %1，zxid %2</translation>
+    </message>
+    <message>
+        <source>elected</source>
+        <translation>已当选</translation>
+    </message>
+    <message>
+        <source>follows %1</source>
+        <translation>跟随 %1</translation>
+    </message>
+    <message>
+        <source>has no vote</source>
+        <translation>没有投票权</translation>
+    </message>
+    <message>
+        <source>votes for %1</source>
+        <translation>投给 %1</translation>
+    </message>
+    <message>
+        <source>%1 leads</source>
+        <translation>%1 是 leader</translation>
+    </message>
+    <message>
+        <source>for %1</source>
+        <translation>投 %1</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>This decided the question.</source>
+        <translation>这决定了问题的答案。</translation>
+    </message>
+    <message>
+        <source>This differs in the other branch.</source>
+        <translation>这在另一个分支中不同。</translation>
+    </message>
+    <message>
+        <source>new session</source>
+        <translation>新建会话</translation>
+    </message>
+    <message>
+        <source>close session</source>
+        <translation>关闭会话</translation>
+    </message>
+    <message>
+        <source>failed write</source>
+        <translation>失败的写入</translation>
+    </message>
+    <message>
+        <source>Server %1</source>
+        <translation>服务器 %1</translation>
+    </message>
+    <message>
+        <source>Crash %1</source>
+        <translation>使 %1 崩溃</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>重启 %1</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation>客户端 %1</translation>
+    </message>
+    <message>
+        <source>Link between %1 and %2</source>
+        <translation>%1 与 %2 之间的链路</translation>
+    </message>
+    <message>
+        <source>Heal the link between %1 and %2</source>
+        <translation>恢复 %1 与 %2 之间的链路</translation>
+    </message>
+    <message>
+        <source>Cut the link between %1 and %2</source>
+        <translation>切断 %1 与 %2 之间的链路</translation>
+    </message>
+    <message>
+        <source>%1 in the log of %2</source>
+        <translation>%2 日志中的 %1</translation>
+    </message>
+    <message>
+        <source>applied</source>
+        <translation>已应用</translation>
+    </message>
+    <message>
+        <source>on disk</source>
+        <translation>已落盘</translation>
+    </message>
+    <message>
+        <source>writing</source>
+        <translation>写盘中</translation>
+    </message>
+    <message>
+        <source>a znode that is not shown</source>
+        <translation>未显示的 znode</translation>
+    </message>
+    <message>
+        <source>%1 watches %2</source>
+        <translation>%1 监听 %2</translation>
+    </message>
+    <message>
+        <source>A notification about %2 is in flight to %1</source>
+        <translation>关于 %2 的通知正在发往 %1</translation>
+    </message>
+    <message>
+        <source>%1 was notified about %2</source>
+        <translation>%1 已收到关于 %2 的通知</translation>
+    </message>
+    <message>
+        <source>watches</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>thinks it leads</source>
+        <translation>自以为当选</translation>
+    </message>
+    <message>
+        <source>thinks it holds</source>
+        <translation>自以为持有</translation>
+    </message>
+    <message>
+        <source>stale</source>
+        <translation>过时</translation>
+    </message>
+    <message>
+        <source>LEADS</source>
+        <translation>已当选</translation>
+    </message>
+    <message>
+        <source>READS</source>
+        <translation>读取中</translation>
+    </message>
+    <message>
+        <source>WRITES</source>
+        <translation>写入中</translation>
+    </message>
+    <message>
+        <source>HOLDS IT</source>
+        <translation>持有锁</translation>
+    </message>
+    <message>
+        <source>HOLDS</source>
+        <translation>持有</translation>
+    </message>
+    <message>
+        <source>asking</source>
+        <translation>申请中</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>waiting, #%1</source>
+        <translation>等待，第 %1 位</translation>
+    </message>
+    <message>
+        <source>unsure</source>
+        <translation>不确定</translation>
+    </message>
+    <message>
+        <source>session lost</source>
+        <translation>会话已失效</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>已失去</translation>
+    </message>
+    <message>
+        <source>leaving</source>
+        <translation>正在离开</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>token %1</source>
+        <translation>令牌 %1</translation>
+    </message>
+    <message>
+        <source>instances: %1</source>
+        <translation>实例：%1</translation>
+    </message>
+    <message>
+        <source>needs %1 clients</source>
+        <translation>需要 %1 个客户端</translation>
+    </message>
+    <message>
+        <source>sees %1</source>
+        <translation>看到 %1</translation>
+    </message>
+    <message>
+        <source>frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>已断开</translation>
+    </message>
+    <message>
+        <source>Thaw</source>
+        <translation>解冻</translation>
+    </message>
+    <message>
+        <source>Ask again</source>
+        <translation>再次申请</translation>
+    </message>
+    <message>
+        <source>Give up</source>
+        <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>释放</translation>
+    </message>
+    <message>
+        <source>Resign</source>
+        <translation>退出选举</translation>
+    </message>
+    <message>
+        <source>Leave</source>
+        <translation>离开</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%2 中的 %1</translation>
+    </message>
+    <message>
+        <source>znodes</source>
+        <translation>znode</translation>
+    </message>
+    <message>
+        <source>clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>write accepted, token not checked</source>
+        <translation>写入已接受，未检查令牌</translation>
+    </message>
+    <message>
+        <source>write with token %1 accepted</source>
+        <translation>带令牌 %1 的写入已接受</translation>
+    </message>
+    <message>
+        <source>write with token %1 refused</source>
+        <translation>带令牌 %1 的写入被拒绝</translation>
+    </message>
+    <message>
+        <source>accepted</source>
+        <translation>已接受</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>largest token seen: %1</source>
+        <translation>见过的最大令牌：%1</translation>
+    </message>
+    <message>
+        <source>writes: %1 accepted, %2 refused</source>
+        <translation>写入：接受 %1 次，拒绝 %2 次</translation>
+    </message>
+    <message>
+        <source>Protected resource</source>
+        <translation>受保护的资源</translation>
+    </message>
+    <message>
+        <source>Resource</source>
+        <translation>资源</translation>
+    </message>
+    <message>
+        <source>all watch the holder (herd)</source>
+        <translation>都监听持有者（羊群效应）</translation>
+    </message>
+    <message>
+        <source>each watches the one before it</source>
+        <translation>各自监听前一个</translation>
+    </message>
+    <message>
+        <source>%1 of %2 waiting</source>
+        <translation>%2 个等待者中的 %1 个</translation>
+    </message>
+    <message>
+        <source>this lock</source>
+        <translation>当前的锁</translation>
+    </message>
+    <message>
+        <source>counted separately</source>
+        <translation>另行统计</translation>
+    </message>
+    <message>
+        <source>Last handover woke %1 of %2. Without the herd: %3 of %4.</source>
+        <translation>上次交接唤醒了 %2 个中的 %1 个。无羊群效应时：%4 个中的 %3 个。</translation>
+    </message>
+    <message>
+        <source>Last handover woke %1 of %2. With a herd: %3 of %4.</source>
+        <translation>上次交接唤醒了 %2 个中的 %1 个。有羊群效应时：%4 个中的 %3 个。</translation>
+    </message>
+    <message>
+        <source>Clients woken by the last handover</source>
+        <translation>上次交接唤醒的客户端</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>does not exist</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>不存在</translation>
+    </message>
+    <message>
+        <source>orphan of %1</source>
+        <translation>%1 遗留</translation>
+    </message>
+    <message>
+        <source>orphan</source>
+        <translation>遗留</translation>
+    </message>
+    <message>
+        <source>owner %1</source>
+        <translation>属于 %1</translation>
+    </message>
+    <message>
+        <source>of an old session</source>
+        <translation>属于旧会话</translation>
+    </message>
+    <message>
+        <source>children: %1</source>
+        <translation>子节点：%1</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>存在</translation>
+    </message>
+    <message>
+        <source>no server is running: znodes as the clients remember them</source>
+        <translation>没有服务器在运行：以下是客户端记得的 znode</translation>
+    </message>
+    <message>
+        <source>ephemeral sequential znodes</source>
+        <translation>临时顺序节点</translation>
+    </message>
+    <message>
+        <source>done and not shown: %1</source>
+        <translation>已完成且未显示：%1</translation>
+    </message>
+    <message>
+        <source>watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>No client has asked for a lock: choose &quot;Start a recipe…&quot; in the Tools menu.</source>
+        <translation>还没有客户端申请锁：请在“工具”菜单中选择“启动典型应用…”。</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>not committed</source>
+        <translation>未提交</translation>
+    </message>
+    <message>
+        <source>not on disk yet</source>
+        <translation>尚未落盘</translation>
+    </message>
+    <message>
+        <source>will be removed</source>
+        <translation>将被删除</translation>
+    </message>
+    <message>
+        <source>copied</source>
+        <translation>已复制</translation>
+    </message>
+    <message>
+        <source>remove</source>
+        <translation>待删除</translation>
+    </message>
+    <message>
+        <source>blocked</source>
+        <translation>受阻</translation>
+    </message>
+    <message>
+        <source>in flight</source>
+        <translation>传输中</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>已删除</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more entries</source>
+        <translation>
+            <numerusform>另有 %n 个条目</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>older entries</source>
+        <translation>更早的条目</translation>
+    </message>
+    <message>
+        <source>more</source>
+        <translation>更多</translation>
+    </message>
+    <message>
+        <source>snapshot up to %1</source>
+        <translation>快照（到 %1）</translation>
+    </message>
+    <message>
+        <source>snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>epoch %1</translation>
+    </message>
+    <message>
+        <source>led by %1</source>
+        <translation>leader 曾是 %1</translation>
+    </message>
+    <message>
+        <source>no writes yet</source>
+        <translation>尚无写入</translation>
+    </message>
+    <message>
+        <source>committed up to %1</source>
+        <translation>已提交到 %1</translation>
+    </message>
+    <message>
+        <source>epoch</source>
+        <translation>epoch</translation>
+    </message>
+    <message>
+        <source>counter</source>
+        <translation>计数器</translation>
+    </message>
+    <message>
+        <source>newest zxid</source>
+        <translation>最新的 zxid</translation>
+    </message>
+    <message>
+        <source>%1 · 32 bits</source>
+        <translation>%1 · 32 位</translation>
+    </message>
+    <message>
+        <source>DIFF: %1 got the missing entries from %2</source>
+        <translation>DIFF：%1 已从 %2 获得缺少的条目</translation>
+    </message>
+    <message>
+        <source>DIFF: %1 gets the missing entries from %2</source>
+        <translation>DIFF：%1 从 %2 获取缺少的条目</translation>
+    </message>
+    <message>
+        <source>TRUNC: %1 removed the entries that %2 does not have</source>
+        <translation>TRUNC：%1 已删除 %2 没有的条目</translation>
+    </message>
+    <message>
+        <source>TRUNC: %1 removes the entries that %2 does not have</source>
+        <translation>TRUNC：%1 删除 %2 没有的条目</translation>
+    </message>
+    <message>
+        <source>SNAP: %1 replaced its log with a snapshot from %2</source>
+        <translation>SNAP：%1 已用 %2 的快照替换日志</translation>
+    </message>
+    <message>
+        <source>SNAP: %1 replaces its log with a snapshot from %2</source>
+        <translation>SNAP：%1 用 %2 的快照替换日志</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>来自 %2 的 %1</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>same zxid, same column; one color for each epoch</source>
+        <translation>同一 zxid 在同一列；每个 epoch 一种颜色</translation>
+    </message>
+    <message>
+        <source>disk full</source>
+        <translation>磁盘已满</translation>
+    </message>
+    <message>
+        <source>cut off from %1</source>
+        <translation>与 %1 不通</translation>
+    </message>
+    <message>
+        <source>slow disk</source>
+        <translation>慢磁盘</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more servers are not shown</source>
+        <translation>
+            <numerusform>另有 %n 台服务器未显示</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are empty. Click Write to add an entry.</source>
+        <translation>日志为空。点击“写入”添加一个条目。</translation>
+    </message>
+    <message>
+        <source>The logs are empty. Click a power button to start a server.</source>
+        <translation>日志为空。点击电源按钮启动一台服务器。</translation>
+    </message>
+    <message>
+        <source>keeps writing</source>
+        <translation>持续写入</translation>
+    </message>
+    <message>
+        <source>replies: %1</source>
+        <translation>应答：%1</translation>
+    </message>
+    <message>
+        <source>no reply yet</source>
+        <translation>尚无应答</translation>
+    </message>
+    <message>
+        <source>read “%1”</source>
+        <translation>读到“%1”</translation>
+    </message>
+    <message>
+        <source>no server</source>
+        <translation>没有服务器</translation>
+    </message>
+    <message>
+        <source>refused by %1</source>
+        <translation>被 %1 拒绝</translation>
+    </message>
+    <message>
+        <source>trying %1</source>
+        <translation>正在尝试 %1</translation>
+    </message>
+    <message>
+        <source>has seen zxid %1</source>
+        <translation>见过 zxid %1</translation>
+    </message>
+    <message>
+        <source>Last call of %1</source>
+        <translation>%1 的最近一次调用</translation>
+    </message>
+    <message>
+        <source>list: %1</source>
+        <translation>列表：%1</translation>
+    </message>
+    <message>
+        <source>list of %1</source>
+        <translation>列表 %1 台</translation>
+    </message>
+    <message>
+        <source>frozen while %1</source>
+        <translation>在 %1 时冻结</translation>
+    </message>
+    <message>
+        <source>not in the list</source>
+        <translation>不在列表中</translation>
+    </message>
+    <message>
+        <source>slow disk: %1</source>
+        <translation>慢磁盘：%1</translation>
+    </message>
+    <message>
+        <source>stepping down</source>
+        <translation>正在退位</translation>
+    </message>
+    <message>
+        <source>not serving yet</source>
+        <translation>尚未服务</translation>
+    </message>
+    <message>
+        <source>group %1</source>
+        <translation>第 %1 组</translation>
+    </message>
+    <message>
+        <source>weight %1</source>
+        <translation>权重 %1</translation>
+    </message>
+    <message>
+        <source>last zxid %1</source>
+        <translation>最新 zxid %1</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>没有 leader</translation>
+    </message>
+    <message>
+        <source>%1 leaders</source>
+        <translation>%1 个 leader</translation>
+    </message>
+    <message>
+        <source>The leader %1 is frozen</source>
+        <translation>leader %1 已冻结</translation>
+    </message>
+    <message>
+        <source>%1 runs standalone</source>
+        <translation>%1 以单机模式运行</translation>
+    </message>
+    <message>
+        <source>%1 is elected</source>
+        <translation>%1 当选</translation>
+    </message>
+    <message>
+        <source>No server is running. A power button starts one.</source>
+        <translation>没有服务器在运行。电源按钮可以启动服务器。</translation>
+    </message>
+    <message>
+        <source>The servers have different lists of voters.</source>
+        <translation>各服务器的投票者列表不一致。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters up: a quorum</source>
+        <translation>%2 个投票者中 %1 个在运行：已够</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters up, but cut links leave no quorum</source>
+        <translation>%2 个投票者中 %1 个在运行，但链路切断，未过半</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters up: no quorum</source>
+        <translation>%2 个投票者中 %1 个在运行：未过半</translation>
+    </message>
+    <message>
+        <source>a quorum</source>
+        <translation>过半</translation>
+    </message>
+    <message>
+        <source>no quorum</source>
+        <translation>未过半</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters: a quorum</source>
+        <translation>%2 个投票者中的 %1 个：已够</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voters: no quorum</source>
+        <translation>%2 个投票者中的 %1 个：未过半</translation>
+    </message>
+    <message>
+        <source>Heal the partition</source>
+        <translation>恢复分区的网络</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages</source>
+        <translation>
+            <numerusform>%n 条消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n values</source>
+        <translation>
+            <numerusform>%n 个值</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages wait at cut links</source>
+        <translation>
+            <numerusform>%n 条消息在切断的链路上等待</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not shown: %1</source>
+        <translation>未显示：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages wait</source>
+        <translation>
+            <numerusform>%n 条消息在等待</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 hidden</source>
+        <translation>隐藏 %1 项</translation>
+    </message>
+    <message>
+        <source>%2&apos;s %1</source>
+        <translation>%2 的 %1</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>另有 %1 个</translation>
+    </message>
+    <message>
+        <source>The last reply to %1</source>
+        <translation>给 %1 的最近一次应答</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>应用程序</translation>
+    </message>
+    <message>
+        <source>last reply:</source>
+        <translation>最近的应答：</translation>
+    </message>
+    <message>
+        <source>frozen; packets in its socket: %1</source>
+        <translation>已冻结；套接字中的数据包：%1</translation>
+    </message>
+    <message>
+        <source>has exited</source>
+        <translation>已退出</translation>
+    </message>
+    <message>
+        <source>sleeps, then tries %1</source>
+        <translation>休眠，然后尝试 %1</translation>
+    </message>
+    <message>
+        <source>connects to %1</source>
+        <translation>正在连接 %1</translation>
+    </message>
+    <message>
+        <source>talks to %1: calls, replies, pings</source>
+        <translation>与 %1 通信：调用、应答、心跳</translation>
+    </message>
+    <message>
+        <source>talks to %1</source>
+        <translation>与 %1 通信</translation>
+    </message>
+    <message>
+        <source>sent, and waits for its reply</source>
+        <translation>已发送，等待应答</translation>
+    </message>
+    <message>
+        <source>not sent yet</source>
+        <translation>尚未发送</translation>
+    </message>
+    <message>
+        <source>idle; its last callback:</source>
+        <translation>空闲；最近一次回调：</translation>
+    </message>
+    <message>
+        <source>idle</source>
+        <translation>空闲</translation>
+    </message>
+    <message>
+        <source>busy with watcher %1</source>
+        <translation>正在执行 Watcher %1</translation>
+    </message>
+    <message>
+        <source>busy with a callback</source>
+        <translation>正在执行回调</translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation>还剩 %1</translation>
+    </message>
+    <message>
+        <source>%1 waiting</source>
+        <translation>%1 个在等待</translation>
+    </message>
+    <message>
+        <source>busy</source>
+        <translation>忙碌</translation>
+    </message>
+    <message>
+        <source>waits for the EventThread</source>
+        <translation>等待 EventThread</translation>
+    </message>
+    <message>
+        <source>its callback is running</source>
+        <translation>它的回调正在执行</translation>
+    </message>
+    <message>
+        <source>its callback has ended</source>
+        <translation>它的回调已结束</translation>
+    </message>
+    <message>
+        <source>1 registered</source>
+        <translation>1 已注册</translation>
+    </message>
+    <message>
+        <source>2 triggered</source>
+        <translation>2 已触发</translation>
+    </message>
+    <message>
+        <source>3 called</source>
+        <translation>3 已回调</translation>
+    </message>
+    <message>
+        <source>Watch on %1: %2</source>
+        <translation>%1 上的监听：%2</translation>
+    </message>
+    <message>
+        <source>not yet</source>
+        <translation>还没有</translation>
+    </message>
+    <message>
+        <source>%1 watch</source>
+        <translation>%1 监听</translation>
+    </message>
+    <message>
+        <source>silent: session expires in %1</source>
+        <translation>没有消息：会话将在 %1 后过期</translation>
+    </message>
+    <message>
+        <source>silent: session expires in %1 (timeout %2)</source>
+        <translation>没有消息：会话将在 %1 后过期（超时 %2）</translation>
+    </message>
+    <message>
+        <source>session expires in %1</source>
+        <translation>会话将在 %1 后过期</translation>
+    </message>
+    <message>
+        <source>session: %1 left (timeout %2, rounded up to a tick)</source>
+        <translation>会话：还剩 %1（超时 %2，向上取整到 tick）</translation>
+    </message>
+    <message>
+        <source>session: %1 left (timeout %2, renewed by pings)</source>
+        <translation>会话：还剩 %1（超时 %2，由心跳续期）</translation>
+    </message>
+    <message>
+        <source>session: %1 left</source>
+        <translation>会话：还剩 %1</translation>
+    </message>
+    <message>
+        <source>no session</source>
+        <translation>没有会话</translation>
+    </message>
+    <message>
+        <source>session open</source>
+        <translation>会话有效</translation>
+    </message>
+    <message>
+        <source>read-only session</source>
+        <translation>只读会话</translation>
+    </message>
+    <message>
+        <source>session ended</source>
+        <translation>会话已结束</translation>
+    </message>
+    <message>
+        <source>session open: only a leader can end it</source>
+        <translation>会话有效：只有 leader 能结束它</translation>
+    </message>
+    <message>
+        <source>session ended, but not yet on %1</source>
+        <translation>会话已结束，但 %1 上还没有</translation>
+    </message>
+    <message>
+        <source>session unknown on %1</source>
+        <translation>%1 不知道这个会话</translation>
+    </message>
+    <message>
+        <source>CRASHED</source>
+        <translation>已崩溃</translation>
+    </message>
+    <message>
+        <source>FROZEN</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>CUT OFF</source>
+        <translation>已断网</translation>
+    </message>
+    <message>
+        <source>CONNECTED to %1</source>
+        <translation>CONNECTED 到 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more clients</source>
+        <translation>
+            <numerusform>还有 %n 个客户端</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>Znodes</source>
+        <translation>znode 列表</translation>
+    </message>
+    <message>
+        <source>at zxid %1</source>
+        <translation>截至 zxid %1</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 已停机</translation>
+    </message>
+    <message>
+        <source>Znodes on %1</source>
+        <translation>%1 上的 znode</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more znodes out of view</source>
+        <translation>
+            <numerusform>视图外还有 %n 个 znode</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>drag to pan, scroll to zoom</source>
+        <translation>拖动可平移，滚动可缩放</translation>
+    </message>
+    <message>
+        <source>No znodes yet. Right-click the root to create one.</source>
+        <translation>还没有 znode。右键单击根节点即可创建。</translation>
+    </message>
+    <message>
+        <source>No znodes yet.</source>
+        <translation>还没有 znode。</translation>
+    </message>
+    <message>
+        <source>All servers are down. Start one to see its znodes.</source>
+        <translation>所有服务器都已停机。启动一台即可看到它的 znode。</translation>
+    </message>
+    <message>
+        <source>old session</source>
+        <translation>旧会话</translation>
+    </message>
+    <message>
+        <source>ephemeral</source>
+        <translation>临时节点</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n children</source>
+        <translation>
+            <numerusform>%n 个子节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>%1 on %2, recursive</source>
+        <translation>%1 在 %2，递归</translation>
+    </message>
+    <message>
+        <source>%1 on %2, persistent</source>
+        <translation>%1 在 %2，持久</translation>
+    </message>
+    <message>
+        <source>%1 on %2, children</source>
+        <translation>%1 在 %2，子节点</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 在 %2</translation>
+    </message>
+    <message>
+        <source>Watch: %1</source>
+        <translation>监听：%1</translation>
+    </message>
+    <message>
+        <source>Double-click to write a new value.</source>
+        <translation>双击可写入新值。</translation>
+    </message>
+    <message>
+        <source>Znode %1</source>
+        <translation>znode %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n watches</source>
+        <translation>
+            <numerusform>%n 个监听</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>differs on %1</source>
+        <translation>在 %1 上不同</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers differ</source>
+        <translation>
+            <numerusform>%n 台服务器不同</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Fold %1</source>
+        <translation>折叠 %1</translation>
+    </message>
+    <message>
+        <source>Unfold %1</source>
+        <translation>展开 %1</translation>
+    </message>
+    <message>
+        <source>Show fewer</source>
+        <translation>收起</translation>
+    </message>
+    <message>
+        <source>The Znodes panel lists all of them.</source>
+        <translation>znode 面板会列出全部。</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>总览</translation>
+    </message>
+    <message>
+        <source>Election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Tree</source>
+        <translation>znode 树</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>CAP</source>
+        <translation>CAP</translation>
+    </message>
+    <message>
+        <source>old %1/%2, new %3/%4</source>
+        <comment>ACKs of ACKs needed, in the old and the new server list</comment>
+        <translation>旧 %1/%2，新 %3/%4</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ACKs</source>
+        <translation>
+            <numerusform>%n 个 ACK</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>ACK %1 from %2</source>
+        <translation>%2 对 %1 的 ACK</translation>
+    </message>
+    <message>
+        <source>counted</source>
+        <translation>已计入</translation>
+    </message>
+    <message>
+        <source>not counted</source>
+        <translation>未计入</translation>
+    </message>
+    <message>
+        <source>Proposal %1</source>
+        <translation>提议 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2 needed</source>
+        <translation>%1，需要 %2 个</translation>
+    </message>
+    <message>
+        <source>Click Write to see a write get its ACKs.</source>
+        <translation>单击“写入”，看一次写入如何得到 ACK。</translation>
+    </message>
+    <message>
+        <source>No write is waiting for ACKs.</source>
+        <translation>没有写入在等待 ACK。</translation>
+    </message>
+    <message>
+        <source>ACKs</source>
+        <translation>ACK</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more writes wait</source>
+        <translation>
+            <numerusform>另有 %n 次写入在等待</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a commit needs %1 of %2</source>
+        <translation>提交需要 %2 个中的 %1 个</translation>
+    </message>
+    <message>
+        <source>in different states</source>
+        <translation>状态各不相同</translation>
+    </message>
+    <message>
+        <source>link cut</source>
+        <translation>链路被切断</translation>
+    </message>
+    <message>
+        <source>takes %1</source>
+        <translation>需要 %1</translation>
+    </message>
+    <message>
+        <source>FIFO queue for %1</source>
+        <translation>%1 的 FIFO 队列</translation>
+    </message>
+    <message>
+        <source>first out</source>
+        <translation>先出</translation>
+    </message>
+    <message>
+        <source>no connection</source>
+        <translation>没有连接</translation>
+    </message>
+    <message>
+        <source>empty log</source>
+        <translation>日志为空</translation>
+    </message>
+    <message>
+        <source>log ends at %1</source>
+        <translation>日志止于 %1</translation>
+    </message>
+    <message>
+        <source>log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>tree</source>
+        <translation>znode 树</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n calls waiting</source>
+        <translation>
+            <numerusform>%n 个调用在等待</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more clients</source>
+        <translation>
+            <numerusform>另有 %n 个客户端</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>local read</source>
+        <translation>本地读取</translation>
+    </message>
+    <message>
+        <source>connecting</source>
+        <translation>连接中</translation>
+    </message>
+    <message>
+        <source>Nothing can be written until a leader is elected.</source>
+        <translation>选出 leader 之前无法写入。</translation>
+    </message>
+    <message>
+        <source>Only %1 of each log is shown</source>
+        <translation>每份日志只显示 %1</translation>
+    </message>
+</context>
+<context>
+    <name>ViewText</name>
+    <message>
+        <source>serving</source>
+        <translation>正在服务</translation>
+    </message>
+    <message>
+        <source>not serving</source>
+        <translation>不提供服务</translation>
+    </message>
+    <message>
+        <source>the lowest number holds the lock</source>
+        <translation>编号最小者持有锁</translation>
+    </message>
+    <message>
+        <source>readers share the lock, a writer holds it alone</source>
+        <translation>读者共享锁，写者独占锁</translation>
+    </message>
+    <message>
+        <source>the lowest number leads</source>
+        <translation>编号最小者当选</translation>
+    </message>
+    <message>
+        <source>clients wait while the znode exists</source>
+        <translation>znode 存在期间客户端等待</translation>
+    </message>
+    <message>
+        <source>clients start together and finish together</source>
+        <translation>客户端同时开始，同时结束</translation>
+    </message>
+    <message>
+        <source>the lowest number is taken first</source>
+        <translation>编号最小者先被取走</translation>
+    </message>
+    <message>
+        <source>each member has an ephemeral znode</source>
+        <translation>每个成员有一个临时 znode</translation>
+    </message>
+    <message>
+        <source>clients read again after each change</source>
+        <translation>每次变更后客户端重新读取</translation>
+    </message>
+    <message>
+        <source>each instance has an ephemeral znode</source>
+        <translation>每个实例有一个临时 znode</translation>
     </message>
 </context>
 <context>
@@ -18562,6 +19374,16 @@ zxids and ACKs, and the lesson&apos;s questions.</source>
         <source>Write the answer key: the same page with the answers</source>
         <translation>生成答案：带答案的同一份练习</translation>
     </message>
+    <message>
+        <source>--view takes overview, election, writes, logs, tree, locks or cap, not &apos;%1&apos;.</source>
+        <translation>--view 可以是 overview、election、writes、logs、tree、locks 或 cap，不能是“%1”。</translation>
+    </message>
+    <message>
+        <source>overview, election, writes, logs, tree, locks or cap
+(default: the view that the lesson chooses, or that fits the action)</source>
+        <translation>overview、election、writes、logs、tree、locks 或 cap
+（默认：课程选定的视图，或与当前操作相符的视图）</translation>
+    </message>
 </context>
 <context>
     <name>zab::Actions</name>
@@ -18907,64 +19729,20 @@ zxids and ACKs, and the lesson&apos;s questions.</source>
 <context>
     <name>zab::CapPanel</name>
     <message>
-        <source>This run has no Eureka. The bench shows one service in two registries, ZooKeeper and Eureka, under the same cut, crash and healing.</source>
-        <translation>这次运行里没有 Eureka。实验台展示同一个服务在 ZooKeeper 和 Eureka 两个注册中心里，面对同样的网络分区、崩溃和恢复。</translation>
-    </message>
-    <message>
-        <source>Open the scenario</source>
-        <translation>打开场景</translation>
-    </message>
-    <message>
-        <source>Whose lookups the plots show</source>
-        <translation>图中显示哪一侧的查找</translation>
-    </message>
-    <message>
-        <source>Answers</source>
-        <translation>应答</translation>
-    </message>
-    <message>
-        <source>Registries</source>
-        <translation>注册中心</translation>
-    </message>
-    <message>
         <source>Clients</source>
         <translation>客户端</translation>
     </message>
     <message>
-        <source>%1: lookups over time</source>
-        <translation>%1：查找随时间的变化</translation>
+        <source>This run has no Eureka. Start one that registers the same service in ZooKeeper and in Eureka.</source>
+        <translation>本次运行没有 Eureka。可以新建一次运行，把同一个服务同时注册到 ZooKeeper 和 Eureka。</translation>
     </message>
     <message>
-        <source>Over virtual time in seconds</source>
-        <translation>横轴为虚拟时间（秒）</translation>
+        <source>New run with Eureka</source>
+        <translation>新建带 Eureka 的运行</translation>
     </message>
     <message>
-        <source>fresh</source>
-        <translation>最新</translation>
-    </message>
-    <message>
-        <source>stale</source>
-        <translation>过时</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>拒绝</translation>
-    </message>
-    <message>
-        <source>Plots</source>
-        <translation>曲线图</translation>
-    </message>
-    <message>
-        <source>Lookups over time (s):</source>
-        <translation>各时段的查找次数（秒）：</translation>
-    </message>
-    <message>
-        <source>Clients beside %1</source>
-        <translation>%1 旁的客户端</translation>
-    </message>
-    <message>
-        <source>Above: A, %1. Below: B, %2</source>
-        <translation>上：A，%1。下：B，%2</translation>
+        <source>Servers</source>
+        <translation>服务器</translation>
     </message>
 </context>
 <context>
@@ -19354,14 +20132,6 @@ zxids and ACKs, and the lesson&apos;s questions.</source>
     <message>
         <source>How ZooKeeper works, §%1</source>
         <translation>ZooKeeper 的工作原理，§%1</translation>
-    </message>
-    <message>
-        <source>Violated: %1</source>
-        <translation>被违反：%1</translation>
-    </message>
-    <message>
-        <source>Why?</source>
-        <translation>为什么？</translation>
     </message>
 </context>
 <context>
@@ -20505,30 +21275,6 @@ S%1 多一次写入</translation>
         <translation>只学习已提交的事务，没有投票权</translation>
     </message>
     <message>
-        <source>A transaction in its log</source>
-        <translation>日志中的事务</translation>
-    </message>
-    <message>
-        <source>waits for the disk</source>
-        <translation>等待写盘</translation>
-    </message>
-    <message>
-        <source>appended, not yet safe: a crash may lose it</source>
-        <translation>已写入，尚不安全：崩溃可能丢失</translation>
-    </message>
-    <message>
-        <source>on disk: fsync has returned, so it may be acknowledged</source>
-        <translation>已落盘：fsync 已返回，可以确认</translation>
-    </message>
-    <message>
-        <source>committed: a quorum has it on disk</source>
-        <translation>已提交：过半服务器已落盘</translation>
-    </message>
-    <message>
-        <source>applied: clients of this server see it</source>
-        <translation>已应用：该服务器的客户端可见</translation>
-    </message>
-    <message>
         <source>A packet, with an arrow to where it goes</source>
         <translation>数据包，箭头指向去处</translation>
     </message>
@@ -20569,26 +21315,6 @@ S%1 多一次写入</translation>
         <translation>客户端的请求与应答</translation>
     </message>
     <message>
-        <source>Lamps, one for each voter</source>
-        <translation>指示灯，每个投票者一盏</translation>
-    </message>
-    <message>
-        <source>filled: votes for the same leader; a ring: for another</source>
-        <translation>实心：投给同一个 leader；空环：投给别的</translation>
-    </message>
-    <message>
-        <source>a watch of an opened client: 1 it registers, 2 the server triggers, 3 it calls back</source>
-        <translation>已打开客户端的监听：1 注册，2 服务器处理，3 回调</translation>
-    </message>
-    <message>
-        <source>the Eureka server beside it: up, with so many leases</source>
-        <translation>旁边的 Eureka 服务器：运行中，持有这么多租约</translation>
-    </message>
-    <message>
-        <source>the same in self-preservation: nothing is evicted</source>
-        <translation>同上，处于自我保护：不剔除任何实例</translation>
-    </message>
-    <message>
         <source>Properties, and rules that are switched off</source>
         <translation>性质，以及关闭的规则</translation>
     </message>
@@ -20613,32 +21339,8 @@ S%1 多一次写入</translation>
         <translation>ELECTION、DISCOVERY、SYNCHRONIZATION：崩溃恢复；BROADCAST：消息广播</translation>
     </message>
     <message>
-        <source>a slow disk, and how long an fsync takes</source>
-        <translation>慢磁盘，以及一次 fsync 所需的时间</translation>
-    </message>
-    <message>
-        <source>a PROPOSAL with its COMMIT right after it</source>
-        <translation>PROPOSAL 和紧随其后的 COMMIT</translation>
-    </message>
-    <message>
-        <source>the ACKs for a proposal; with ✓: the quorum that committed it</source>
-        <translation>对提议的确认；带 ✓：使它得以提交的过半确认</translation>
-    </message>
-    <message>
-        <source>a client with a thick edge is beside that server and is cut off with it, whichever server it uses</source>
-        <translation>带粗边的客户端与那台服务器位于一处：无论由谁服务，都随那台服务器一起被切断</translation>
-    </message>
-    <message>
-        <source>in a server&apos;s card: what its tree holds, grey while it does not serve; beside a client: what it has read</source>
-        <translation>在服务器卡片中：它的树里的值，不提供服务时为灰色；在客户端旁：它读到的值</translation>
-    </message>
-    <message>
         <source>Two futures side by side</source>
         <translation>两个分支并排对比</translation>
-    </message>
-    <message>
-        <source>a yellow ground or ring: this differs in the other future now</source>
-        <translation>黄色底色或圆环：此处目前与另一分支不同</translation>
     </message>
     <message>
         <source>Lines of the time line</source>
@@ -20687,6 +21389,10 @@ S%1 多一次写入</translation>
     <message>
         <source>a moment that you have marked (M)</source>
         <translation>你标记的时刻（M）</translation>
+    </message>
+    <message>
+        <source>a yellow ring: this differs in the other branch</source>
+        <translation>黄色外框：此处与另一个分支不同</translation>
     </message>
 </context>
 <context>
@@ -21596,17 +22302,6 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
-    <name>zab::RecipeCanvas</name>
-    <message>
-        <source>No client has asked yet.</source>
-        <translation>还没有客户端发出请求。</translation>
-    </message>
-    <message>
-        <source>No recipe is running yet. Start one, or type a line such as: C1 lock /locks/a</source>
-        <translation>还没有运行典型应用。请启动一个，或输入一行，例如：C1 lock /locks/a</translation>
-    </message>
-</context>
-<context>
     <name>zab::RecipeComparison</name>
     <message>
         <source>First recipe</source>
@@ -21626,10 +22321,6 @@ S%1 多一次写入</translation>
     <message>
         <source>no such recipe</source>
         <translation>没有这个典型应用</translation>
-    </message>
-    <message>
-        <source>Who waits for whom in %1</source>
-        <translation>%1 中谁在等谁</translation>
     </message>
     <message>
         <source>The recipe in A and in B</source>
@@ -21670,10 +22361,6 @@ S%1 多一次写入</translation>
 <context>
     <name>zab::RecipePanel</name>
     <message>
-        <source>Who waits for whom</source>
-        <translation>谁在等谁</translation>
-    </message>
-    <message>
         <source>Table</source>
         <translation>表格</translation>
     </message>
@@ -21698,28 +22385,12 @@ S%1 多一次写入</translation>
         <translation>典型应用的显示方式</translation>
     </message>
     <message>
-        <source>Larger picture</source>
-        <translation>放大图</translation>
-    </message>
-    <message>
-        <source>Smaller picture</source>
-        <translation>缩小图</translation>
-    </message>
-    <message>
-        <source>Fit the picture</source>
-        <translation>图适应窗口</translation>
-    </message>
-    <message>
         <source>Starts clients in a recipe: a lock, an election, a barrier, a queue and so on</source>
         <translation>让客户端参加一个典型应用：锁、选举、屏障、队列等</translation>
     </message>
     <message>
         <source>More</source>
         <translation>更多</translation>
-    </message>
-    <message>
-        <source>Everything that can be done here, and the size of the picture</source>
-        <translation>这里能做的一切，以及图的大小</translation>
     </message>
     <message>
         <source>Start a recipe…</source>
@@ -21732,6 +22403,10 @@ S%1 多一次写入</translation>
     <message>
         <source>This is not part of a lock or of any other recipe.</source>
         <translation>它不属于锁或其他典型应用。</translation>
+    </message>
+    <message>
+        <source>Everything that can be done here</source>
+        <translation>这里能做的一切</translation>
     </message>
 </context>
 <context>
@@ -22261,22 +22936,6 @@ S%1 多一次写入</translation>
         <translation>重置布局</translation>
     </message>
     <message>
-        <source>Stage</source>
-        <translation>演示区</translation>
-    </message>
-    <message>
-        <source>No ensemble yet: open a lesson or a scenario</source>
-        <translation>还没有集群：请打开课程或场景</translation>
-    </message>
-    <message>
-        <source>Close its card</source>
-        <translation>关闭它的卡片</translation>
-    </message>
-    <message>
-        <source>Open: its threads, queues and watches</source>
-        <translation>打开：它的线程、队列和监听</translation>
-    </message>
-    <message>
         <source>Move to another server</source>
         <translation>移到另一台服务器</translation>
     </message>
@@ -22323,15 +22982,6 @@ S%1 多一次写入</translation>
     <message>
         <source>Goes to the waiter whose request, transaction or znode this is</source>
         <translation>到发出这个请求、事务或拥有这个 znode 的等待者</translation>
-    </message>
-    <message>
-        <source>dead</source>
-        <translation>已崩溃</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a client, its state</comment>
-        <translation>%1：%2</translation>
     </message>
     <message>
         <source>Disk: its files</source>
@@ -22440,6 +23090,18 @@ S%1 多一次写入</translation>
     <message>
         <source>by its network: cut it off, and let the timeout pass</source>
         <translation>通过网络：切断它，等待超时</translation>
+    </message>
+    <message>
+        <source>Show its threads and watches</source>
+        <translation>查看它的线程和监听</translation>
+    </message>
+    <message>
+        <source>Show here</source>
+        <translation>在这里显示</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>视图</translation>
     </message>
 </context>
 <context>

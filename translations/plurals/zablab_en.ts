@@ -42,4 +42,140 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>View</name>
+    <message numerus="yes">
+        <source>%n servers</source>
+        <translation>
+            <numerusform>%n server</numerusform>
+            <numerusform>%n servers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n clients</source>
+        <translation>
+            <numerusform>%n client</numerusform>
+            <numerusform>%n clients</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n votes for %1</source>
+        <translation>
+            <numerusform>%n vote for %1</numerusform>
+            <numerusform>%n votes for %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n votes</source>
+        <translation>
+            <numerusform>%n vote</numerusform>
+            <numerusform>%n votes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more entries</source>
+        <translation>
+            <numerusform>%n more entry</numerusform>
+            <numerusform>%n more entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more servers are not shown</source>
+        <translation>
+            <numerusform>%n more server is not shown</numerusform>
+            <numerusform>%n more servers are not shown</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages</source>
+        <translation>
+            <numerusform>%n message</numerusform>
+            <numerusform>%n messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n values</source>
+        <translation>
+            <numerusform>%n value</numerusform>
+            <numerusform>%n values</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages wait at cut links</source>
+        <translation>
+            <numerusform>%n message waits at a cut link</numerusform>
+            <numerusform>%n messages wait at cut links</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages wait</source>
+        <translation>
+            <numerusform>%n message waits</numerusform>
+            <numerusform>%n messages wait</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more clients</source>
+        <translation>
+            <numerusform>%n more client</numerusform>
+            <numerusform>%n more clients</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more znodes out of view</source>
+        <translation>
+            <numerusform>%n more znode out of view</numerusform>
+            <numerusform>%n more znodes out of view</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n children</source>
+        <translation>
+            <numerusform>%n child</numerusform>
+            <numerusform>%n children</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n watches</source>
+        <translation>
+            <numerusform>%n watch</numerusform>
+            <numerusform>%n watches</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n servers differ</source>
+        <translation>
+            <numerusform>%n server differs</numerusform>
+            <numerusform>%n servers differ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ACKs</source>
+        <translation>
+            <numerusform>%n ACK</numerusform>
+            <numerusform>%n ACKs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more writes wait</source>
+        <translation>
+            <numerusform>%n more write waits</numerusform>
+            <numerusform>%n more writes wait</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n calls waiting</source>
+        <translation>
+            <numerusform>%n call waiting</numerusform>
+            <numerusform>%n calls waiting</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more clients</source>
+        <translation>
+            <numerusform>and %n more client</numerusform>
+            <numerusform>and %n more clients</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

@@ -137,7 +137,7 @@ bool Film::play(const Pulse& pulse, const std::function<bool(const QImage&, int)
         const int hold = holdOf(still, i == 0 || i + 1 == m_stills.size() ? nullptr : &m_stills[i - 1]);
         const Picture words = wordsPicture(still, m_look, 2);
         StageScene after;
-        after.still = stagePicture(still, m_look).groups;
+        after.things = stagePicture(still, m_look).groups;
         const int frames = i == 0 ? 1 : hold > kFilmFrameMs ? kMotionFrames : 2;
         for (int frame = 1; frame <= frames; ++frame) {
             Picture picture = pictureOf(sceneBetween(before, after, static_cast<double>(frame) / frames), m_look.theme);

@@ -16,7 +16,9 @@ void Picture::add(const Picture& part, QPointF at) {
     size = size.expandedTo(part.size + QSizeF(at.x(), at.y()));
 }
 
-Picture pictureOf(StageScene scene, const Theme& theme) { return {scene.size, theme.color(Ink::Surface), std::move(scene.still)}; }
+Picture pictureOf(StageScene scene, const Theme& theme) {
+    return {scene.size, theme.color(Ink::Surface), std::move(scene.things)};
+}
 
 QImage imageOf(const Picture& picture, double scale, StagePainter& painter) {
     QImage image((picture.size * scale).toSize(), QImage::Format_RGB32);

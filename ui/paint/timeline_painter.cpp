@@ -33,9 +33,9 @@ bool paintAsRows(QPainter& painter, QPointF a, QPointF b, const QColor& color) {
 
 void paintTimeline(QPainter& painter, StagePainter& shapes, const StageScene& scene) {
     double length = 0;
-    for (const ShapeGroup& group : scene.still)
+    for (const ShapeGroup& group : scene.things)
         if (group.target.kind == HitKind::Packet) length += std::max(group.bounds.width(), group.bounds.height());
-    for (const ShapeGroup& group : scene.still) {
+    for (const ShapeGroup& group : scene.things) {
         for (const Shape& shape : group.shapes) {
             const bool thin = length > kMostWidePixels && isPlainLine(shape),
                        smooth = !thin || length <= kMostSmoothPixels;

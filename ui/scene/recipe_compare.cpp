@@ -52,7 +52,7 @@ StageScene buildComparison(const RecipeView* left, const RecipeView* right, cons
             mark.hatchStep = 5 * s;
         }
         draw.label(g, box.adjusted(18 * s, 0, 0, 0), r ? g.name + QStringLiteral(": ") + g.state : g.name, {FontRole::Strong, theme.color(Ink::Text), ground});
-        scene.still.push_back(std::move(g));
+        scene.things.push_back(std::move(g));
     }
     const PerRelease cost[] = {left ? perRelease(*left) : PerRelease(), right ? perRelease(*right) : PerRelease()};
     const QString names[] = {RecipeText::tr("Notifications per release"), RecipeText::tr("Reads per release"), RecipeText::tr("Packets per release")};
@@ -81,7 +81,7 @@ StageScene buildComparison(const RecipeView* left, const RecipeView* right, cons
             }
             if (!low) draw.label(g, QRectF(track.right() + 8 * s, y, tail - 8 * s, bar), numberWord(values[k]), {FontRole::MonoStrong, theme.color(Ink::Text), ground});
         }
-        scene.still.push_back(std::move(g));
+        scene.things.push_back(std::move(g));
     }
     return scene;
 }

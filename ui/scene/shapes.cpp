@@ -53,7 +53,7 @@ double distanceTo(const QPolygonF& path, QPointF p) {
 const ShapeGroup* StageScene::at(QPointF p) const {
     const ShapeGroup* near = nullptr;
     double least = 7;   // a line is hard to hit
-    for (auto it = still.rbegin(); it != still.rend(); ++it) {
+    for (auto it = things.rbegin(); it != things.rend(); ++it) {
         if (!it->target || it->target.kind == HitKind::Stage) continue;
         if (it->path.isEmpty()) {
             if (it->bounds.contains(p)) return &*it;
@@ -69,8 +69,8 @@ const ShapeGroup* StageScene::at(QPointF p) const {
 }
 
 const ShapeGroup* StageScene::find(const HitTarget& target) const {
-    const auto found = std::ranges::find(still, target, &ShapeGroup::target);
-    return found == still.end() ? nullptr : &*found;
+    const auto found = std::ranges::find(things, target, &ShapeGroup::target);
+    return found == things.end() ? nullptr : &*found;
 }
 
 }  // namespace zab

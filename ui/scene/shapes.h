@@ -104,7 +104,7 @@ struct ShapeGroup {
 struct StageScene {
     QSizeF size;
     double scale = 1;                  ///< its em, in 16 pixels
-    std::vector<ShapeGroup> still;
+    std::vector<ShapeGroup> things;
 
     /// The topmost thing at that place; nullptr = empty stage.
     const ShapeGroup* at(QPointF p) const;

@@ -78,7 +78,7 @@ private:
     /// `count` of them side by side; `edge` gives the place where each begins.
     std::vector<Column> columnsOf(int count, const std::function<double(int)>& edge) const;
 
-    ShapeGroup& group() { return m_scene.still.emplace_back(); }
+    ShapeGroup& group() { return m_scene.things.emplace_back(); }
     ShapeGroup& thing(HitKind kind, const Event& e);
     void write(ShapeGroup& g, const QRectF& box, const QString& text, Ink ink, Ink on,
                FontRole role = FontRole::SmallStrong) const;

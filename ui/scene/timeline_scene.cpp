@@ -377,7 +377,7 @@ StageScene timelineScene(const Timeline& line, const TimelineOptions& options, c
 const ShapeGroup* timelineThingAt(const StageScene& scene, QPointF point) {
     const ShapeGroup* found = nullptr;
     double nearest = 4;
-    for (const ShapeGroup& g : scene.still) {
+    for (const ShapeGroup& g : scene.things) {
         if (!g.target || !g.bounds.contains(point)) continue;
         double distance = g.target.kind == HitKind::Decision ? 0 : 4;
         if (g.path.size() == 2) {

@@ -72,13 +72,13 @@ StageScene buildSplit(const std::vector<ViewKind>& kinds, const ClusterView& clu
     if (kinds.size() == 1) return buildView(kinds.front(), cluster, trace, options, theme, size);
     StageScene all;
     all.size = size;
-    all.still.push_back(paneDividers(kinds.size(), size, theme.color(Ink::Line)));
+    all.things.push_back(paneDividers(kinds.size(), size, theme.color(Ink::Line)));
     for (std::size_t i = 0; i < kinds.size(); ++i) {
         const QRectF pane = splitPane(i, kinds.size(), size);
-        for (ShapeGroup& thing : buildView(kinds[i], cluster, trace, options, theme, pane.size()).still) {
+        for (ShapeGroup& thing : buildView(kinds[i], cluster, trace, options, theme, pane.size()).things) {
             thing.translate(pane.topLeft());
             if (!thing.key.isEmpty()) thing.key += QLatin1Char('@') + QString::number(i);
-            all.still.push_back(std::move(thing));
+            all.things.push_back(std::move(thing));
         }
     }
     return all;

@@ -11,7 +11,7 @@ namespace {
 
 std::vector<const ShapeGroup*> all(const StageScene& scene, HitKind kind) {
     std::vector<const ShapeGroup*> groups;
-    for (const ShapeGroup& g : scene.still)
+    for (const ShapeGroup& g : scene.things)
         if (g.target.kind == kind) groups.push_back(&g);
     return groups;
 }
@@ -51,7 +51,7 @@ void TestRecipeCompare::comparisonIsNumbersAndBars() {
             for (std::size_t k = i + 1; k < texts.size(); ++k) QVERIFY(!texts[i].intersects(texts[k]));
         }
     }
-    QVERIFY(!buildComparison(nullptr, nullptr, Theme::dark(), {300, 100}).still.empty());
+    QVERIFY(!buildComparison(nullptr, nullptr, Theme::dark(), {300, 100}).things.empty());
 }
 
 QTEST_MAIN(TestRecipeCompare)

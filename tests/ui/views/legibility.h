@@ -12,7 +12,7 @@ namespace zab::tests {
 
 inline std::vector<const Shape*> shapesOf(const StageScene& scene) {
     std::vector<const Shape*> shapes;
-    for (const ShapeGroup& thing : scene.still)
+    for (const ShapeGroup& thing : scene.things)
         for (const Shape& shape : thing.shapes) shapes.push_back(&shape);
     return shapes;
 }
@@ -41,7 +41,7 @@ inline QString faultOfLabel(const std::vector<const Shape*>& shapes, std::size_t
 }
 
 inline bool passesBehindServer(const ShapeGroup& link, const StageScene& scene) {
-    for (const ShapeGroup& card : scene.still)
+    for (const ShapeGroup& card : scene.things)
         for (qsizetype i = 1; card.target.kind == HitKind::Server && i < link.path.size(); ++i)
             if (lineCrosses({link.path[i - 1], link.path[i]}, card.bounds.adjusted(3, 3, -3, -3))) return true;
     return false;
@@ -56,7 +56,7 @@ inline QStringList faultsOf(const StageScene& scene, const Theme& theme) {
             faults << QStringLiteral("\"%1\" %2").arg(shapes[i]->text, fault);
     }
     QSet<QString> keys;
-    for (const ShapeGroup& thing : scene.still) {
+    for (const ShapeGroup& thing : scene.things) {
         if (!thing.key.isEmpty() && keys.contains(thing.key)) faults << "two things have the key " + thing.key;
         keys << thing.key;
         if (thing.target && thing.name.isEmpty()) faults << thing.key + " has no accessible name";

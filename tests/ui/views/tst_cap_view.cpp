@@ -100,7 +100,7 @@ class TestCapView : public ViewFixture {
             {.kind = HitKind::Answer, .client = ClientId{client}, .path = std::string(registryName(registry))});
     }
     static const ShapeGroup& barIn(const StageScene& scene, const char* name, Registry registry) {
-        return *std::ranges::find(scene.still,
+        return *std::ranges::find(scene.things,
                                   QStringLiteral("%1 %2 0").arg(QLatin1String(name)).arg(static_cast<int>(registry)),
                                   &ShapeGroup::key);
     }
@@ -163,7 +163,7 @@ private slots:
             const StageScene scene = sceneOf(ViewKind::Cap, moment);
             const CapView& cap = moment.cluster.cap;
             const auto bandOf = [&scene](const HitTarget& target) {
-                return std::ranges::find_if(scene.still, [&](const ShapeGroup& band) {
+                return std::ranges::find_if(scene.things, [&](const ShapeGroup& band) {
                     return band.key.startsWith(u"cap side") && band.bounds.contains(scene.find(target)->bounds);
                 });
             };

@@ -93,7 +93,7 @@ private slots:
                 QVERIFY2(std::exchange(previous, path.substr(path.size() - 10)) <= path.substr(path.size() - 10),
                          whereIs(moment));
             }
-            for (const ShapeGroup& thing : scene.still)
+            for (const ShapeGroup& thing : scene.things)
                 if (thing.key.startsWith(u"lock fold") && textOf(thing).endsWith(u"znodes"))
                     children += textOf(thing).section(' ', 0, 0).toUInt();
             QVERIFY2(children == tree.children(recipe->path).size(), whereIs(moment));
@@ -162,7 +162,7 @@ private slots:
     void aLongLineFoldsAroundTheSelection() {
         tests::Moment moment = tests::momentAfter(lineOfClients(60));
         const std::vector<RecipePartView>& parts = moment.cluster.recipes.front().parts;
-        QVERIFY(locksOf(moment).still.size() <= locksOf(tests::momentAfter(lineOfClients(10))).still.size());
+        QVERIFY(locksOf(moment).things.size() <= locksOf(tests::momentAfter(lineOfClients(10))).things.size());
         QVERIFY(textOf(locksOf(moment)).contains(u"+53 clients"));
         QCOMPARE(textOfPart(locksOf(moment), parts.back().client.value, "/l"), "waiting, #59");
         moment.options.selected = {.kind = HitKind::RecipePart, .client = parts[30].client, .path = "/l"};

@@ -111,7 +111,7 @@ private slots:
         QVERIFY(scene.find({.kind = HitKind::LogCell, .server = ServerId{1}, .zxid = Zxid::make(1, 2)}));
         qint64 entries = std::ranges::count(thingsOf(scene, HitKind::LogCell), ServerId{3},
                                             [](const ShapeGroup* cell) { return cell->target.server; });
-        for (const ShapeGroup& thing : scene.still)
+        for (const ShapeGroup& thing : scene.things)
             if (thing.key.startsWith(u"folded entries 3 ")) entries += textOf(thing).section(u' ', 0, 0).toInt();
         QCOMPARE(entries, 802);
         QVERIFY(textOf(scene).contains("committed up to 1.802"));

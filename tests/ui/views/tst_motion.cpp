@@ -23,8 +23,8 @@ class TestMotion : public ViewFixture {
         return canvas.finish();
     }
     static const ShapeGroup* thingIn(const StageScene& scene, const QString& key) {
-        const auto found = std::ranges::find(scene.still, key, &ShapeGroup::key);
-        return found == scene.still.end() ? nullptr : &*found;
+        const auto found = std::ranges::find(scene.things, key, &ShapeGroup::key);
+        return found == scene.things.end() ? nullptr : &*found;
     }
     static double xOf(const StageScene& scene, const QString& key) {
         return thingIn(scene, key)->shapes.front().rect.center().x() / (16 * scene.scale);

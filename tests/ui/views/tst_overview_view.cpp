@@ -22,10 +22,10 @@ class TestOverviewView : public ViewFixture {
     }
     /// nullptr without a partition.
     static const ShapeGroup* sideAround(const StageScene& scene, const HitTarget& target) {
-        const auto side = std::ranges::find_if(scene.still, [&](const ShapeGroup& thing) {
+        const auto side = std::ranges::find_if(scene.things, [&](const ShapeGroup& thing) {
             return thing.key.startsWith(u"side") && thing.bounds.contains(scene.find(target)->bounds);
         });
-        return side == scene.still.end() ? nullptr : &*side;
+        return side == scene.things.end() ? nullptr : &*side;
     }
     static QString titleOfSide(const StageScene& scene, int server) {
         const ShapeGroup* side = sideAround(scene, {HitKind::Server, ServerId{server}});

@@ -18,8 +18,8 @@ class TestTreeView : public ViewFixture {
         return scene.find({.kind = HitKind::Value, .server = ServerId{1}, .path = path});
     }
     static QString textOfKey(const StageScene& scene, const char* key) {
-        const auto found = std::ranges::find(scene.still, QString::fromLatin1(key), &ShapeGroup::key);
-        return found == scene.still.end() ? QString() : textOf(*found);
+        const auto found = std::ranges::find(scene.things, QString::fromLatin1(key), &ShapeGroup::key);
+        return found == scene.things.end() ? QString() : textOf(*found);
     }
     static tests::Moment withChildren(int count) {
         tests::Moment moment = after("C1 create /big\nrun until quiet\n");

@@ -158,7 +158,7 @@ private slots:
                 const ServerView& leader = moment.cluster.servers.at(lamp->target.server.value - 1);
                 const auto open = std::ranges::find(leader.outstanding, lamp->target.zxid, &ProposalView::zxid);
                 const bool isOpen = open != leader.outstanding.end();
-                const QString counter = textOf(*std::ranges::find_if(scene.still, [lamp](const ShapeGroup& thing) {
+                const QString counter = textOf(*std::ranges::find_if(scene.things, [lamp](const ShapeGroup& thing) {
                     return thing.target.kind == HitKind::Proposal && thing.target.zxid == lamp->target.zxid;
                 }));
                 QVERIFY2(counter.contains(isOpen ? "waiting" : "committed"), whereIs(moment));

@@ -25,7 +25,7 @@ protected:
     }
     static std::vector<const ShapeGroup*> thingsOf(const StageScene& scene, HitKind kind) {
         std::vector<const ShapeGroup*> things;
-        for (const ShapeGroup& thing : scene.still)
+        for (const ShapeGroup& thing : scene.things)
             if (thing.target.kind == kind) things.push_back(&thing);
         return things;
     }
@@ -38,7 +38,7 @@ protected:
     }
     static QString textOf(const StageScene& scene) {
         QStringList all;
-        for (const ShapeGroup& thing : scene.still) all << textOf(thing);
+        for (const ShapeGroup& thing : scene.things) all << textOf(thing);
         return all.join(QLatin1Char(' ')).simplified();
     }
     /// For QVERIFY2.

@@ -50,7 +50,7 @@ Tone Canvas::solid(Ink ink, Ink text) const { return {color(ink), color(ink), co
 // --- Things ----------------------------------------------------------------------------------------------------------
 
 void Canvas::begin(const QString& key, const HitTarget& target, const QRectF& bounds) {
-    ShapeGroup& thing = m_scene.still.emplace_back();
+    ShapeGroup& thing = m_scene.things.emplace_back();
     thing.key = key;
     thing.target = target;
     thing.bounds = toPixels(bounds);
@@ -58,20 +58,20 @@ void Canvas::begin(const QString& key, const HitTarget& target, const QRectF& bo
 
 void Canvas::describe(const QString& name, const QString& state) {
     if (!m_hasWords) return;
-    m_scene.still.back().name = name;
-    m_scene.still.back().state = state;
+    m_scene.things.back().name = name;
+    m_scene.things.back().state = state;
 }
 
-void Canvas::focus() { m_scene.still.back().isFocus = true; }
+void Canvas::focus() { m_scene.things.back().isFocus = true; }
 
 void Canvas::onClick(Command command) {
-    m_scene.still.back().command = std::make_shared<const Command>(std::move(command));
+    m_scene.things.back().command = std::make_shared<const Command>(std::move(command));
 }
 
-void Canvas::travels(QPointF from, QPointF to) { m_scene.still.back().route = QLineF(from * m_em, to * m_em); }
+void Canvas::travels(QPointF from, QPointF to) { m_scene.things.back().route = QLineF(from * m_em, to * m_em); }
 
 void Canvas::follows(const QPolygonF& path) {
-    ShapeGroup& thing = m_scene.still.back();
+    ShapeGroup& thing = m_scene.things.back();
     for (const QPointF& point : path) thing.path << point * m_em;
     thing.bounds = thing.path.boundingRect();
 }
@@ -79,7 +79,7 @@ void Canvas::follows(const QPolygonF& path) {
 // --- Shapes ----------------------------------------------------------------------------------------------------------
 
 Shape& Canvas::add(ShapeKind kind, Edge edge) {
-    Shape& shape = m_scene.still.back().shapes.emplace_back();
+    Shape& shape = m_scene.things.back().shapes.emplace_back();
     shape.kind = kind;
     shape.strokeWidth = m_em * (edge == Edge::Bold ? 0.25 : edge == Edge::Normal ? 0.14 : 0.095);
     if (edge == Edge::Bold) focus();
@@ -113,8 +113,8 @@ void Canvas::arrow(QPointF from, QPointF to, const QColor& color, Edge edge) {
     const QPointF neck = to - along * head;
     line({from, neck}, color, edge);
     line({to, neck + across, neck - across}, {}, Edge::Thin);
-    m_scene.still.back().shapes.back().closed = true;
-    m_scene.still.back().shapes.back().fill = color;
+    m_scene.things.back().shapes.back().closed = true;
+    m_scene.things.back().shapes.back().fill = color;
 }
 
 void Canvas::icon(QPointF center, double side, const char* name, const QColor& color) {
@@ -143,7 +143,7 @@ Shape& Canvas::write(const QRectF& box, const QString& text, const Type& type) {
     if (type.align & Qt::AlignLeft) place.moveLeft(room.left());
     if (type.align & Qt::AlignRight) place.moveRight(room.right());
     QColor on = color(Ink::Surface), ink = color(Ink::Text);
-    for (const Shape& under : m_scene.still.back().shapes)
+    for (const Shape& under : m_scene.things.back().shapes)
         if (under.kind == ShapeKind::Rect && under.fill.isValid() && under.rect.contains(place.center()))
             on = under.fill, ink = under.color.isValid() ? under.color : ink;
     Shape& label = add(ShapeKind::Label, Edge::Thin);
@@ -162,7 +162,7 @@ double Canvas::text(const QRectF& box, std::initializer_list<QString> wordings, 
         if (widthOf(wording, type) <= box.width()) return write(box, wording, type).rect.width() / m_em;
     }
     const double width = userText(box, *std::prev(wordings.end()), type);
-    m_scene.still.back().shapes.back().important = true;
+    m_scene.things.back().shapes.back().important = true;
     return width;
 }
 

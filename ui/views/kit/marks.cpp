@@ -30,7 +30,7 @@ ShapeGroup ringAround(const ShapeGroup& thing, const char* why, const QColor& co
 /// The log entry or the value if the view draws it, and otherwise its server or client.
 ShapeGroup* thingOf(const Evidence::Spot& spot, StageScene& scene) {
     ShapeGroup* whole = nullptr;
-    for (ShapeGroup& thing : scene.still) {
+    for (ShapeGroup& thing : scene.things) {
         const HitTarget& t = thing.target;
         if ((t.kind == HitKind::Client ? ActorId(t.client) : ActorId(t.server)) != spot.actor) continue;
         if ((t.kind == HitKind::LogCell && t.zxid == spot.zxid) || (t.kind == HitKind::Value && t.path == spot.path))
@@ -74,8 +74,8 @@ void dimThing(ShapeGroup& thing, const QColor& surface) {
 }
 
 void showFocus(StageScene& scene, const Theme& theme, std::vector<ShapeGroup>& rings) {
-    if (std::ranges::none_of(scene.still, &ShapeGroup::isFocus)) return;
-    for (ShapeGroup& thing : scene.still) {
+    if (std::ranges::none_of(scene.things, &ShapeGroup::isFocus)) return;
+    for (ShapeGroup& thing : scene.things) {
         if (!thing.isFocus) {
             if (thing.target.kind != HitKind::Property && !thing.command) dimThing(thing, theme.color(Ink::Surface));
             continue;
@@ -104,7 +104,7 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
         rings.push_back(ringAround(*thing, "evidence ", theme.color(Ink::Looking), scene.scale));
         if (options.words) addToState(*thing, ViewText::tr("This decided the question."));
     }
-    for (ShapeGroup& thing : scene.still) {
+    for (ShapeGroup& thing : scene.things) {
         const HitTarget& t = thing.target;
         if (t && (t == options.selected || (t == options.hovered && t.kind != HitKind::Link)))
             rings.push_back(ringAround(
@@ -117,7 +117,7 @@ void addMarks(StageScene& scene, const ViewInput& in, const Theme& theme) {
         else if (t.kind == HitKind::Client) addToState(thing, differenceLines(*options.differences, t.client));
         else if (differs) addToState(thing, ViewText::tr("This differs in the other branch."));
     }
-    std::ranges::move(rings, std::back_inserter(scene.still));
+    std::ranges::move(rings, std::back_inserter(scene.things));
 }
 
 }  // namespace zab

@@ -60,7 +60,7 @@ ShapeGroup partlyAbsent(ShapeGroup thing, QPointF end, double absence) {
 
 QHash<QString, const ShapeGroup*> thingsByKey(const StageScene& scene) {
     QHash<QString, const ShapeGroup*> things;
-    for (const ShapeGroup& thing : scene.still)
+    for (const ShapeGroup& thing : scene.things)
         if (!thing.key.isEmpty()) things.insert(thing.key, &thing);
     return things;
 }
@@ -77,14 +77,14 @@ StageScene sceneBetween(const StageScene& before, const StageScene& after, doubl
     StageScene scene;
     scene.size = after.size;
     scene.scale = after.scale;
-    scene.still.reserve(shown.still.size());
-    for (const ShapeGroup& thing : shown.still) {
+    scene.things.reserve(shown.things.size());
+    for (const ShapeGroup& thing : shown.things) {
         const ShapeGroup* other = others.value(thing.key);
-        if (thing.key.isEmpty()) scene.still.push_back(thing);
+        if (thing.key.isEmpty()) scene.things.push_back(thing);
         else if (other)
-            scene.still.push_back(thingBetween(hasLanded ? *other : thing, hasLanded ? thing : *other, time));
-        else if (hasLanded) scene.still.push_back(partlyAbsent(thing, thing.route.p1(), 1 - eased(time, kLanding, 1)));
-        else scene.still.push_back(partlyAbsent(thing, thing.route.p2(), eased(time, 0, kLanding)));
+            scene.things.push_back(thingBetween(hasLanded ? *other : thing, hasLanded ? thing : *other, time));
+        else if (hasLanded) scene.things.push_back(partlyAbsent(thing, thing.route.p1(), 1 - eased(time, kLanding, 1)));
+        else scene.things.push_back(partlyAbsent(thing, thing.route.p2(), eased(time, 0, kLanding)));
     }
     return scene;
 }

@@ -29,7 +29,7 @@ protected:
         QPainter p(this);
         p.fillRect(rect(), theme.color(Ink::Surface));
         p.setRenderHint(QPainter::Antialiasing);
-        painter.paint(p, scene().still);
+        painter.paint(p, scene().things);
     }
 
 private:
@@ -82,7 +82,7 @@ void RecipeComparison::fill() {
 
 QString RecipeComparison::text() const {
     QStringList lines;
-    for (const ShapeGroup& g : m_bars->scene().still) lines << g.name + QStringLiteral(": ") + g.state;
+    for (const ShapeGroup& g : m_bars->scene().things) lines << g.name + QStringLiteral(": ") + g.state;
     return lines.join(QLatin1Char('\n'));
 }
 

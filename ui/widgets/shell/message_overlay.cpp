@@ -11,8 +11,8 @@
 #include <QProgressBar>
 #include <QTimer>
 
-#include <array>
 #include <QStyle>
+#include <array>
 #include <limits>
 
 namespace zab {
@@ -117,7 +117,8 @@ void MessageOverlay::chooseCorner() {
     for (const Qt::AlignmentFlag edge : {Qt::AlignBottom, Qt::AlignTop})
         for (const Qt::AlignmentFlag side : {Qt::AlignHCenter, Qt::AlignRight, Qt::AlignLeft}) {
             const QRect area(m_anchor->mapToGlobal(QPoint()), m_anchor->size());
-            const double hidden = m_coverage(QStyle::alignedRect(Qt::LeftToRight, edge | side, box.size(), area - kMessageMargins));
+            const double hidden =
+                m_coverage(QStyle::alignedRect(Qt::LeftToRight, edge | side, box.size(), area - kMessageMargins));
             if (hidden < least) least = hidden, best = edge | side;
         }
     m_corner = best;

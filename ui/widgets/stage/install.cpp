@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/stage/install.h"
 
+#include "ui/widgets/shell/message_overlay.h"
 #include "ui/widgets/shell/shell.h"
 #include "ui/widgets/stage/presenting.h"
 #include "ui/widgets/stage/stage_controller.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/twin_stages.h"
 #include "ui/widgets/stage/view_chooser.h"
-#include "ui/widgets/shell/message_overlay.h"
 
 #include <QMenu>
 #include <QSettings>
@@ -61,7 +61,7 @@ double hiddenBy(const QRect& place, const StageView& stage) {
     const QRectF box(stage.mapFromGlobal(place.topLeft()), place.size());
     const auto areaOf = [&box](const QRectF& rect) { return (rect & box).width() * (rect & box).height(); };
     double hidden = 0;
-    for (const ShapeGroup& thing : stage.scene().still) {
+    for (const ShapeGroup& thing : stage.scene().things) {
         if (thing.command) hidden += 4 * areaOf(thing.bounds);
         for (const Shape& shape : thing.shapes)
             if (shape.kind == ShapeKind::Label) hidden += areaOf(shape.rect) * (thing.target ? 2 : 1);

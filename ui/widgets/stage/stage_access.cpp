@@ -17,7 +17,7 @@ public:
     const StageScene& scene() const override { return m_view->scene(); }
     std::vector<const ShapeGroup*> things() const override {
         std::vector<const ShapeGroup*> all;
-        for (const ShapeGroup& g : scene().still)
+        for (const ShapeGroup& g : scene().things)
             if (!g.name.isEmpty()) all.push_back(&g);
         return all;
     }

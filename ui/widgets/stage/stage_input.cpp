@@ -25,7 +25,7 @@ QPoint besideCard(const QRect& card, int width, const QRect& window) {
 /// How far the tree at that point is panned, and how far it can be, in pixels. None if there is no tree.
 std::optional<std::pair<QPointF, QSizeF>> treePanAt(const StageScene& scene, QPointF point) {
     const ShapeGroup* window = nullptr;
-    for (const ShapeGroup& thing : scene.still) {
+    for (const ShapeGroup& thing : scene.things) {
         if (thing.key.startsWith(kTreeWindowKey) && thing.bounds.contains(point)) window = &thing;
         if (window && thing.key.startsWith(kTreeExtentKey))
             return std::pair(window->bounds.topLeft() - thing.bounds.topLeft(),
@@ -68,7 +68,7 @@ std::size_t StageView::Private::paneAt(QPointF point) const {
 std::map<ServerId, QRectF> StageView::Private::cards() const {
     const QRectF pane = paneOf(paneAt(pressAt));
     std::map<ServerId, QRectF> found;
-    for (const ShapeGroup& thing : scene.still)
+    for (const ShapeGroup& thing : scene.things)
         if (thing.target.kind == HitKind::Server && pane.contains(thing.bounds.center()))
             found.emplace(thing.target.server, thing.bounds);
     return found;

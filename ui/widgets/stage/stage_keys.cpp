@@ -13,7 +13,7 @@ namespace zab {
 // Servers come first and links last. Power buttons are left out, because the menu of their card has their command.
 std::vector<const ShapeGroup*> StageView::Private::stops() const {
     std::vector<const ShapeGroup*> found;
-    for (const ShapeGroup& thing : scene.still) {
+    for (const ShapeGroup& thing : scene.things) {
         const HitKind kind = thing.target.kind;
         if (thing.name.isEmpty() || kind == HitKind::None || kind == HitKind::Stage || kind == HitKind::Power) continue;
         if (scene.find(thing.target) == &thing) found.push_back(&thing);  // a split may show it twice

@@ -44,7 +44,7 @@ void StageView::setView(std::shared_ptr<const ClusterView> view, const Trace& tr
 
 // A step may also change the view. Both belong to one motion, which starts from the last scene that was built.
 void StageView::Private::startMotion(bool isBack) {
-    if (!isAnimated || !q->isVisible() || !view || scene.still.empty()) return;
+    if (!isAnimated || !q->isVisible() || !view || scene.things.empty()) return;
     motion.start(std::exchange(scene, {}), isBack, view->playing);
     frame.start();
 }
@@ -114,6 +114,8 @@ bool StageView::partitionMode() const { return d->partitioning; }
 
 void StageView::resetLayout() {
     set(&StageOptions::moved, {});
+    set(&StageOptions::treePan, {});
+    set(&StageOptions::treeZoom, 0);
     emit serversMoved();
 }
 
@@ -141,8 +143,8 @@ void StageView::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.fillRect(rect(), d->theme.color(Ink::Surface));
     p.setRenderHint(QPainter::Antialiasing);
-    if (d->motion.isRunning()) d->painter.paintMoving(p, d->motion.frame(d->scene).still);
-    else d->painter.paintMoving(p, d->scene.still);
+    if (d->motion.isRunning()) d->painter.paintMoving(p, d->motion.frame(d->scene).things);
+    else d->painter.paintMoving(p, d->scene.things);
     d->paintCut(p);
     d->paintFocus(p);
 }

@@ -25,7 +25,7 @@ public:
     std::vector<const ShapeGroup*> things() const override {
         std::vector<const ShapeGroup*> all;
         const double top = m_view.frame().overview.bottom();
-        for (const ShapeGroup& g : scene().still)
+        for (const ShapeGroup& g : scene().things)
             if (g.target && g.bounds.top() > top) all.push_back(&g);
         std::stable_sort(all.begin(), all.end(),
                          [](const ShapeGroup* a, const ShapeGroup* b) { return a->target.event < b->target.event; });
@@ -150,7 +150,7 @@ QString TimelineView::summary() const {
 HitTarget TimelineView::selected() const {
     HitTarget last;  // the one that is lit lies on top
     const double top = frame().overview.bottom();
-    for (const ShapeGroup& g : scene().still)
+    for (const ShapeGroup& g : scene().things)
         if (g.target.event != kNoEvent && g.target.event == m_options.selected && g.bounds.top() > top) last = g.target;
     return last;
 }

@@ -175,8 +175,8 @@ void TestPropertyFlow::theNameOfAFallenPropertyIsRead() {
     QVERIFY2(std::any_of(model().lamps().begin(), model().lamps().end(), [&](const PropertyLamp& l) { return !l.holds() && told.startsWith(propertyName(l.property)); }), qPrintable(told));
     // Every view has the alert, which leads to the reason.
     const auto alert = [this] {
-        const auto found = std::ranges::find(stage().scene().still, HitKind::Property, [](const ShapeGroup& g) { return g.target.kind; });
-        return found == stage().scene().still.end() ? QRectF() : found->bounds;
+        const auto found = std::ranges::find(stage().scene().things, HitKind::Property, [](const ShapeGroup& g) { return g.target.kind; });
+        return found == stage().scene().things.end() ? QRectF() : found->bounds;
     };
     trigger("show.tree");
     QTest::mouseClick(&stage(), Qt::LeftButton, {}, alert().center().toPoint());

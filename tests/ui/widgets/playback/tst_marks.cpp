@@ -35,7 +35,7 @@ const ShapeGroup& card(const StageScene& scene, int id) { return *scene.find({Hi
 
 /// `why`: "differs " or "selected ".
 bool hasRing(const StageScene& scene, const char* why, const ShapeGroup& thing) {
-    return std::ranges::count(scene.still, why + thing.key, &ShapeGroup::key) > 0;
+    return std::ranges::count(scene.things, why + thing.key, &ShapeGroup::key) > 0;
 }
 
 }  // namespace
@@ -63,7 +63,7 @@ private slots:
 
     void whatIsEqualIsNotMarked() {
         for (const StageScene& scene : stages("servers 3\n" + kWritten, "servers 3\n" + kWritten))
-            for (const ShapeGroup& thing : scene.still) QVERIFY(!thing.key.startsWith("differs"));
+            for (const ShapeGroup& thing : scene.things) QVERIFY(!thing.key.startsWith("differs"));
     }
 
     void aStateThatDiffersIsRingedAndTheRestIsTold() {
@@ -86,7 +86,7 @@ private slots:
         compareWith(BranchInfo::kLesson);
         QTRY_VERIFY(panel().findChild<RecipeFutures*>());
         auto* futures = panel().findChild<RecipeFutures*>();
-        QVERIFY(std::ranges::any_of(stage().scene().still, [](const ShapeGroup& g) {
+        QVERIFY(std::ranges::any_of(stage().scene().things, [](const ShapeGroup& g) {
             return g.target.client == ClientId{2} && g.state.contains("differs");
         }));
         panel().showPage(RecipePanel::Table);
@@ -120,9 +120,9 @@ private slots:
         m_window->client().openScript(zab::tests::scriptOf("servers 3\nstart all\nrun 1ms\n"));
         m_window->client().playScript();
         rest();
-        const auto found = std::ranges::find(stage().scene().still, HitKind::Packet,
+        const auto found = std::ranges::find(stage().scene().things, HitKind::Packet,
                                              [](const ShapeGroup& g) { return g.target.kind; });
-        QVERIFY(found != stage().scene().still.end());
+        QVERIFY(found != stage().scene().things.end());
         const ShapeGroup packet = *found;
         m_window->lens().pointAt(Selection::ofEvent(packet.target.event));
         QVERIFY(hasRing(stage().scene(), "selected ", packet));

@@ -279,7 +279,7 @@ private:
     }
     QString rings() const {
         QString servers;
-        for (const ShapeGroup& g : stage().scene().still)
+        for (const ShapeGroup& g : stage().scene().things)
             if (g.state.contains("decided the question")) servers += QStringLiteral("S%1").arg(g.target.server.value);
         return servers;
     }

@@ -65,7 +65,7 @@ inline const RecipePartView* RecipeWindow::partOf(const std::string& path, int c
 }
 
 inline const ShapeGroup* RecipeWindow::shape(HitKind kind, int client) const {
-    for (const ShapeGroup& g : stage().scene().still)
+    for (const ShapeGroup& g : stage().scene().things)
         if (g.target.kind == kind && g.target.client.value == client) return &g;
     return nullptr;
 }
@@ -80,7 +80,7 @@ inline void RecipeWindow::clickShape(HitKind kind, int client) {
 
 inline void RecipeWindow::clickButton(const QString& label, int client) {
     const QRectF card = shape(HitKind::RecipePart, client)->bounds;
-    const auto& things = stage().scene().still;
+    const auto& things = stage().scene().things;
     const auto found = std::ranges::find_if(things, [&](const ShapeGroup& g) { return g.name == label && card.contains(g.bounds); });
     QVERIFY(found != things.end());
     QTest::mouseClick(&stage(), Qt::LeftButton, {}, found->bounds.center().toPoint());

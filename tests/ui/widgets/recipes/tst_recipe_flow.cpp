@@ -59,7 +59,7 @@ private:
 
 const ShapeGroup* TestRecipeFlow::onStage(const char* view, HitKind kind, std::function<bool(const ShapeGroup&)> fits) {
     shell().show(view);
-    for (const auto* layer : {&stage().scene().still, &stage().scene().packets})
+    for (const auto* layer : {&stage().scene().things, &stage().scene().packets})
         for (const ShapeGroup& g : *layer)
             if (g.target.kind == kind && fits(g)) return &g;
     return nullptr;
@@ -282,7 +282,7 @@ void TestRecipeFlow::pausedHolderIsStoppedByTheFence() {
     chooseAct(RecipeActs::Use);   // C2 writes to the resource
     carryOut("run 100ms");
     QCOMPARE(recipe(kChain)->accepted, 1);
-    QVERIFY(std::any_of(stage().scene().still.begin(), stage().scene().still.end(), [](const ShapeGroup& g) { return g.target.kind == HitKind::RecipeResource; }));
+    QVERIFY(std::any_of(stage().scene().things.begin(), stage().scene().things.end(), [](const ShapeGroup& g) { return g.target.kind == HitKind::RecipeResource; }));
     carryOut("thaw C1");
     carryOut("run until C1 lost /locks/chain");
     clickShape(HitKind::RecipePart, 1);

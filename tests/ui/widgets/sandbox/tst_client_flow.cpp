@@ -64,7 +64,7 @@ void TestClientFlow::beats(int n) {
 }
 
 const ShapeGroup* TestClientFlow::shape(HitKind kind, std::uint64_t sequence, const std::string& path) {
-    for (const ShapeGroup& g : stage().scene().still)
+    for (const ShapeGroup& g : stage().scene().things)
         if (g.target.kind == kind && g.target.client == ClientId{1} && g.target.sequence == sequence && g.target.path == path) return &g;
     return nullptr;
 }
@@ -295,10 +295,10 @@ void TestClientFlow::aLargeTreeUnfoldsPansAndZooms() {
     give("run 1s");
     trigger("show.tree");
     const auto drawn = [this] {
-        return std::ranges::count(stage().scene().still, HitKind::Value, [](const ShapeGroup& g) { return g.target.kind; });
+        return std::ranges::count(stage().scene().things, HitKind::Value, [](const ShapeGroup& g) { return g.target.kind; });
     };
     const auto treeCorner = [this] {
-        return std::ranges::find(stage().scene().still, QString(kTreeWindowKey), &ShapeGroup::key)->bounds.topLeft().toPoint() + QPoint(5, 5);
+        return std::ranges::find(stage().scene().things, QString(kTreeWindowKey), &ShapeGroup::key)->bounds.topLeft().toPoint() + QPoint(5, 5);
     };
     const auto drag = [&](QPoint by) {
         const QPoint from = treeCorner();

@@ -232,7 +232,7 @@ private:
         shell().show("overview");
         rest();
         QPoint at;
-        for (const ShapeGroup& g : stage().scene().still) {
+        for (const ShapeGroup& g : stage().scene().things) {
             if (g.target.kind == HitKind::Client && g.target.client == actor.client()) at = g.bounds.center().toPoint();
             if (g.target.kind == HitKind::Server && g.target.server == actor.server())
                 at = g.bounds.topLeft().toPoint() + QPoint(20, 14);

@@ -15,19 +15,19 @@ const std::string kServing =
 /// A line for each server and client, with all that is written at it; all else is in the line that begins with "-".
 QString writtenIn(const StageScene& scene) {
     QMap<QString, QString> lines;
-for (const ShapeGroup& g : scene.still) {
-            const QString who = g.target.client   ? QString("C%1").arg(g.target.client.value)
-                                : g.target.server ? QString("S%1").arg(g.target.server.value)
-                                                  : "-";
-            for (const Shape& shape : g.shapes)
-                if (shape.kind == ShapeKind::Label) lines[who] = lines.value(who, who) + "|" + shape.text;
-        }
+    for (const ShapeGroup& g : scene.things) {
+        const QString who = g.target.client   ? QString("C%1").arg(g.target.client.value)
+                            : g.target.server ? QString("S%1").arg(g.target.server.value)
+                                              : "-";
+        for (const Shape& shape : g.shapes)
+            if (shape.kind == ShapeKind::Label) lines[who] = lines.value(who, who) + "|" + shape.text;
+    }
     return lines.values().join('\n');
 }
 
 QStringList smallerThan(double pixels, const StageScene& scene) {
     QStringList texts;
-    for (const ShapeGroup& g : scene.still)
+    for (const ShapeGroup& g : scene.things)
         for (const Shape& shape : g.shapes)
             if (shape.kind == ShapeKind::Label && shape.fontPixels < pixels) texts << shape.text;
     return texts;
@@ -106,7 +106,8 @@ private slots:
     void snapMakesOnlyTheLostCellVoid() {
         play(
             "as in 3.8.6 ZOOKEEPER-2846\n" + kServing +
-            "cut S3\nC1 create /lost\nrun 50ms\ncrash S3\nrun until leader S2\nrun 5s\nC3 connect S2\nrun 1s\nheal all\n", "logs");
+                "cut S3\nC1 create /lost\nrun 50ms\ncrash S3\nrun until leader S2\nrun 5s\nC3 connect S2\nrun 1s\nheal all\n",
+            "logs");
         QCOMPARE(named(HitKind::LogCell, "void"), QStringList());
         const QStringList lost{"1.3 in the log of S3"};
         type({"start S3", "run until S3 FOLLOWING", "run 1s"});
@@ -178,7 +179,8 @@ private slots:
             rest();
             QCOMPARE(m_window->size(), screen);
             QCOMPARE(smallerThan(screen.height() / 40.0, stage().scene()).join('|'), QString());
-            if (progress().asks && screen.height() == 768) qWarning().noquote() << "DUMP" << lesson << viewName(stage().kinds().front()).data() << written();
+            if (progress().asks && screen.height() == 768)
+                qWarning().noquote() << "DUMP" << lesson << viewName(stage().kinds().front()).data() << written();
             if (false)
                 for (const QString& pattern : needed.takeFirst()) QVERIFY(sees(pattern));
         }
@@ -209,7 +211,7 @@ private:
     }
     QStringList named(HitKind kind, const char* state) const {
         QStringList names;
-        for (const ShapeGroup& g : stage().scene().still)
+        for (const ShapeGroup& g : stage().scene().things)
             if (g.target.kind == kind && g.state.startsWith(state)) names << g.name;
         return names;
     }

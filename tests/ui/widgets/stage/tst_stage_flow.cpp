@@ -156,7 +156,7 @@ private slots:
         QCOMPARE(std::set(stage().kinds().begin(), stage().kinds().end()).size(), 4U);
         QCOMPARE(shown(), "tree");
         clickPower(2);
-        QVERIFY(std::ranges::count_if(stage().scene().still,
+        QVERIFY(std::ranges::count_if(stage().scene().things,
                                       [](const ShapeGroup& g) { return g.name == "Restart S2"; }) > 1);
         trigger("view.split.1");
         QCOMPARE(stage().kinds().size(), 1U);

@@ -50,7 +50,7 @@ private slots:
     void aCrashRightAfterAQuestionIsSeenInTheOverview() {
         open("ask \"And now?\"\ncrash S3\nrun 1s\n");
         int signs = 0;
-        for (const ShapeGroup& g : m_view->scene().still)
+        for (const ShapeGroup& g : m_view->scene().things)
             for (const Shape& shape : g.shapes) {
                 if (shape.kind != ShapeKind::Icon || shape.text != "crash" ||
                     !m_view->frame().overview.contains(shape.rect.center()))
@@ -103,11 +103,11 @@ private slots:
                 options.span = line.placeOf(line.end(), measure);
                 options.words = true;
                 const StageScene scene = timelineScene(line, options, m_look.theme());
-                QVERIFY(scene.still.size() < 500 && shows(scene, "crash"));
+                QVERIFY(scene.things.size() < 500 && shows(scene, "crash"));
                 const auto looks = [](const ShapeGroup& g) {
                     return g.name == "S1: LOOKING" && g.bounds.left() > 100 && g.bounds.width() >= 3;
                 };
-                QCOMPARE(std::any_of(scene.still.begin(), scene.still.end(), looks), kept > 5000);
+                QCOMPARE(std::any_of(scene.things.begin(), scene.things.end(), looks), kept > 5000);
                 if (measure == AxisMeasure::Time) QCOMPARE(shows(scene, "No longer in memory"), kept == 5000);
             }
         }
@@ -144,7 +144,7 @@ private slots:
     void aCrowdOfLongLinesIsPaintedWhereItIs() {
         StageScene scene;
         for (int i = 0; i < 40; ++i) {
-            ShapeGroup& g = scene.still.emplace_back();
+            ShapeGroup& g = scene.things.emplace_back();
             g.target.kind = HitKind::Packet;
             g.bounds = {0, i * 20 + 0.5, 1000, i % 3 * 5.0};
             ShapeBuilder(m_look.theme(), 1)
@@ -158,7 +158,7 @@ private slots:
         QPainter painter(&picture);
         StagePainter shapes;
         paintTimeline(painter, shapes, scene);
-        for (const ShapeGroup& g : scene.still) {
+        for (const ShapeGroup& g : scene.things) {
             for (const double part : {0.01, 0.42, 0.99}) {
                 const QPointF on = QLineF(g.shapes[0].points[0], g.shapes[0].points[1]).pointAt(part);
                 QCOMPARE(picture.pixelColor(qFloor(on.x()), qFloor(on.y())), QColor(Qt::black));
@@ -198,7 +198,7 @@ private slots:
         QTest::mouseMove(m_view, to);
         QTest::mouseRelease(m_view, Qt::LeftButton, Qt::ShiftModifier, to);
         QRectF words;
-        for (const ShapeGroup& g : m_view->scene().still)
+        for (const ShapeGroup& g : m_view->scene().things)
             if (!g.shapes.empty() && "range: " + g.shapes.back().text == m_view->summary()) words = g.bounds;
         QVERIFY(m_view->frame().ruler.contains(words));
     }
@@ -294,7 +294,7 @@ private slots:
         QTest::mouseClick(m_view, Qt::LeftButton, {}, named("Who leads next?").bounds.center().toPoint());
         rest();
         QVERIFY(progress().asks);
-        for (const ShapeGroup& g : m_view->scene().still) QVERIFY(g.target.event < trace().size());
+        for (const ShapeGroup& g : m_view->scene().things) QVERIFY(g.target.event < trace().size());
     }
 
     void keysWalkZoomAndMeasure() {
@@ -344,7 +344,7 @@ private:
         return 0;
     }
     static bool shows(const StageScene& scene, const QString& text) {
-        for (const ShapeGroup& g : scene.still)
+        for (const ShapeGroup& g : scene.things)
             if (std::any_of(g.shapes.begin(), g.shapes.end(),
                             [&](const Shape& shape) { return shape.text.startsWith(text); }))
                 return true;
@@ -365,7 +365,7 @@ private:
             if (button->text() == word && button->isVisible()) QTest::mouseClick(button, Qt::LeftButton);
     }
     ShapeGroup named(const QString& name) const {
-        for (const ShapeGroup& g : m_view->scene().still)
+        for (const ShapeGroup& g : m_view->scene().things)
             if (g.name.startsWith(name)) return g;
         return {};
     }
