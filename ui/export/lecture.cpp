@@ -59,8 +59,8 @@ Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude) {
     for (std::size_t i = 1; i < places.size(); ++i)
         chapter.stops.push_back(stopAtEndOf(reel, {places[i - 1], places[i]}, true));
     const Stop& end = chapter.stops.back();
-    if (chapter.stops.size() > 1 && end.moments.empty() && !isAtText(end.things) && noteOf(end.things).isEmpty() &&
-        sentenceOf(end.things) == sentenceOf(chapter.stops.rbegin()[1].things))
+    if (chapter.stops.size() > 1 && end.moments.empty() && !isAtText(end.still) && noteOf(end.still).isEmpty() &&
+        sentenceOf(end.still) == sentenceOf(chapter.stops.rbegin()[1].things))
         chapter.stops.pop_back();
     return chapter;
 }
@@ -80,7 +80,7 @@ QString asMarkdownText(const QString& text) {
 
 QString markdownOfMoments(const Stop& stop) {
     QString out;
-    for (const auto& [time, sentence] : linesOf(stop.moments, stop.things.trace))
+    for (const auto& [time, sentence] : linesOf(stop.moments, stop.still.trace))
         out += QStringLiteral("- `%1` %2\n").arg(timeText(time), asMarkdownText(sentence));
     return out.isEmpty() ? out : out + QLatin1Char('\n');
 }
@@ -183,9 +183,9 @@ QByteArray markdownOf(const Lecture& lecture) {
             out += QStringLiteral("> %1\n\n").arg(asMarkdownText(QString::fromStdString(branch.note)));
         for (const Stop& stop : chapter.stops) {
             out += markdownOfMoments(stop);
-            const bool hasCaption = !branch.tells && stop.things.trace.size() > 0;  // among texts it would pass for one
-            if (hasCaption || isAtText(stop.things) || !noteOf(stop.things).isEmpty())
-                out += markdownOfStop(stop.things);
+            const bool hasCaption = !branch.tells && stop.still.trace.size() > 0;  // among texts it would pass for one
+            if (hasCaption || isAtText(stop.still) || !noteOf(stop.still).isEmpty())
+                out += markdownOfStop(stop.still);
         }
     }
     for (const QString& sentence : lecture.closingWords())

@@ -25,7 +25,7 @@ struct Chapter {
     bool isCut = false;             ///< it has more than Reel::kMostStops
     bool isOfEarlierClass = false;  ///< the same lesson was given once more after it
 
-    const BranchInfo& branch() const { return stops.front().things.progress.branch; }
+    const BranchInfo& branch() const { return stops.front().still.progress.branch; }
 };
 
 struct Lecture {

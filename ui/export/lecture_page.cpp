@@ -170,7 +170,7 @@ private:
         std::vector<std::size_t> places;
         for (const auto& [place, still] : stop.pictures) places.push_back(place);
         const auto lines = [&](std::size_t from, std::size_t to) {
-            return linesOf(std::span(stop.moments).subspan(from, to - from), stop.things.trace);
+            return linesOf(std::span(stop.moments).subspan(from, to - from), stop.still.trace);
         };
         QString out;
         std::size_t told = 0;
@@ -190,8 +190,8 @@ private:
                                 before);
         }
         std::vector<ToldLine> rest = lines(told, stop.moments.size());
-        if (!rest.empty() && rest.back().sentence == sentenceOf(stop.things)) rest.pop_back();
-        return out + stopMarkup(stop.things, earlierMarkup(rest));
+        if (!rest.empty() && rest.back().sentence == sentenceOf(stop.still)) rest.pop_back();
+        return out + stopMarkup(stop.still, earlierMarkup(rest));
     }
 
     static QString earlierMarkup(const std::vector<ToldLine>& lines) {
@@ -222,7 +222,7 @@ private:
         if (!noteOf(still).isEmpty()) words += webElement("p", noteOf(still), webClass("note"));
         if (isOpen || isRevealed) words += optionsMarkup(still, *asking->question, isRevealed);
         words += earlier + webDetails(ExportText::tr("The picture in words"), webList("ul", inWords), "in-words");
-        if (&still == &m_lecture.chapters.back().stops.back().things)
+        if (&still == &m_lecture.chapters.back().stops.back().still)
             for (const QString& sentence : m_lecture.closingWords())
                 words += webElement("p", sentence, webClass("note"));
         const char* kind = still.progress.asks ? "text question" : "text";
