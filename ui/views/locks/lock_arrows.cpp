@@ -119,6 +119,7 @@ void drawLockArrows(Canvas& canvas, const LockPicture& picture) {
     drawLockOwners(canvas, picture);
     for (const LockLink& link : notifications) {
         beginLockLink(canvas, picture, link, false, wayOf(link));
+        if (picture.isFocusOnWake()) canvas.focus();
         drawLockWay(canvas, wayOf(link), canvas.color(Ink::LookingText), link.isInFlight ? Edge::Dashed : Edge::Normal);
     }
     for (const LockLink& link : picture.line.watches) drawLockWatch(canvas, picture, link);

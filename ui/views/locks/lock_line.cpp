@@ -161,7 +161,8 @@ void addLockLinks(LockLine& line, const ViewInput& in, const RecipeView& recipe)
         if (isNotified) line.notifications.push_back({i, byPath.at(wake.path), 1, isInFlight});
         const auto watched = byPath.find(pathWatchedBy(in, recipe, *column.part));
         if (watched == byPath.end() || (isInFlight && watched->first == wake.path)) continue;
-        if (line.columns[watched->second].presence != LockPresence::Deleted)
+        const bool hasYetToFire = watched->first == wake.path && !isNotified;  // its server has not applied the change
+        if (hasYetToFire || line.columns[watched->second].presence != LockPresence::Deleted)
             line.watches.push_back({i, watched->second});
     }
 }

@@ -295,12 +295,14 @@ void TestRecipeFlow::pausedHolderIsStoppedByTheFence() {
 
 void TestRecipeFlow::releaseByKeys() {
     open("lock-chain-and-herd.lab", 2);
-    stage().setFocus(Qt::TabFocusReason);
-    m_window->lens().select(Selection::ofRecipePart({1}, kChain));
-    QTest::keyClick(&stage(), Qt::Key_Tab);
-    QTest::keyClick(&stage(), Qt::Key_Backtab);
-    QTest::keyClick(&stage(), Qt::Key_Down);
-    QTest::keyClick(&stage(), Qt::Key_Return);   // Release
+    stage().setFocus();
+    const auto isOnRelease = [this] {
+        const ShapeGroup* thing = stage().scene().find(stage().selection());
+        return thing && thing->name == u"Release";
+    };
+    for (int i = 0; i < 80 && !isOnRelease(); ++i) QTest::keyClick(&stage(), Qt::Key_Tab);
+    QVERIFY(isOnRelease());
+    QTest::keyClick(&stage(), Qt::Key_Return);
     carryOut("run until quiet");
     QVERIFY(partOf(kChain, 2)->state == RecipeState::Holding);
 }
