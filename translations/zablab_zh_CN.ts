@@ -17573,6 +17573,10 @@
         <source>Only %1 of each log is shown</source>
         <translation>每份日志只显示 %1</translation>
     </message>
+    <message>
+        <source>down</source>
+        <translation>宕机</translation>
+    </message>
 </context>
 <context>
     <name>ViewText</name>

@@ -60,7 +60,7 @@ Chapter chapterOf(Reel& reel, Passage passage, Prelude prelude) {
         chapter.stops.push_back(stopAtEndOf(reel, {places[i - 1], places[i]}, true));
     const Stop& end = chapter.stops.back();
     if (chapter.stops.size() > 1 && end.moments.empty() && !isAtText(end.still) && noteOf(end.still).isEmpty() &&
-        sentenceOf(end.still) == sentenceOf(chapter.stops.rbegin()[1].things))
+        sentenceOf(end.still) == sentenceOf(chapter.stops.rbegin()[1].still))
         chapter.stops.pop_back();
     return chapter;
 }
@@ -184,8 +184,7 @@ QByteArray markdownOf(const Lecture& lecture) {
         for (const Stop& stop : chapter.stops) {
             out += markdownOfMoments(stop);
             const bool hasCaption = !branch.tells && stop.still.trace.size() > 0;  // among texts it would pass for one
-            if (hasCaption || isAtText(stop.still) || !noteOf(stop.still).isEmpty())
-                out += markdownOfStop(stop.still);
+            if (hasCaption || isAtText(stop.still) || !noteOf(stop.still).isEmpty()) out += markdownOfStop(stop.still);
         }
     }
     for (const QString& sentence : lecture.closingWords())

@@ -4,7 +4,7 @@
 #include "ui/scene/stage_words.h"
 #include "ui/views/election/election_facts.h"
 #include "ui/views/election/vote_ring.h"
-#include "ui/views/writes/folded_servers.h"
+#include "ui/views/kit/folded_servers.h"
 
 namespace zab {
 namespace {

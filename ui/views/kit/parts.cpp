@@ -159,10 +159,13 @@ void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& clien
     const double used = drawId(canvas, head, id);
     canvas.text(head.adjusted(used + 0.5, 0.1, 0, 0), {state, {}}, {TextSize::Small, FontRole::Strong});
     if (drawContent) drawContent(roomBelow(card, head.bottom()));
-    if (!hasPower) return;
+    if (hasPower) drawClientPower(canvas, client, powerCenterOf(card, head));
+}
+
+void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center) {
     const bool isOn = client.alive && !client.expired;
-    drawPower(canvas, {.kind = HitKind::Power, .client = client.id}, powerCenterOf(card, head), isOn,
-              (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(id),
+    drawPower(canvas, {.kind = HitKind::Power, .client = client.id}, center, isOn,
+              (isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(clientWord(client.id)),
               isOn ? Command(CrashClient{client.id}) : Command(ConnectClient{client.id, {}, {}}));
 }
 

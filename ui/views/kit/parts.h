@@ -44,6 +44,7 @@ double drawServerStrip(Canvas& canvas, const ViewInput& in, const QRectF& line);
 /// The same for a client: id, `state` after it, and a power button if the card is at least 6 em wide.
 void drawClientCard(Canvas& canvas, const ViewInput& in, const ClientView& client, const QRectF& card,
                     const QString& state, const CardContent& drawContent = {});
+void drawClientPower(Canvas& canvas, const ClientView& client, QPointF center);
 /// A button that carries out a command. Pictures for files have no buttons.
 void drawButton(Canvas& canvas, const ViewInput& in, const QRectF& rect, const QString& key, const QString& label,
                 Command command, bool isMain = false);

@@ -103,17 +103,6 @@ void drawLockCardHead(Canvas& canvas, const QRectF& head, const ClientView& clie
     canvas.text(rest.adjusted(1.4, 0, 0, 0), {word, {}}, {TextSize::Small, FontRole::Strong});
 }
 
-void drawLockPower(Canvas& canvas, const ClientView& client, QPointF center) {
-    const bool isOn = client.alive && !client.expired;
-    canvas.begin(keyOf("power", 0, client.id.value), {.kind = HitKind::Power, .client = client.id},
-                 {center - QPointF(1, 1) * kButtonRadius, QSizeF(2, 2) * kButtonRadius});
-    canvas.describe((isOn ? ViewText::tr("Crash %1") : ViewText::tr("Restart %1")).arg(clientWord(client.id)));
-    canvas.onClick(isOn ? Command(CrashClient{client.id}) : Command(ConnectClient{client.id, {}, {}}));
-    const Tone tone = isOn ? canvas.plain() : canvas.solid(Ink::Text, Ink::Surface);
-    canvas.circle(center, kButtonRadius, tone, Edge::Thin);
-    canvas.icon(center, 1.1, "power", tone.text);
-}
-
 void drawLockButton(Canvas& canvas, const LockPicture& picture, const RecipePartView& part, const ClientView& client,
                     const QRectF& rect) {
     const QString key = keyOf("lock button", client.id.value);
@@ -165,7 +154,7 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
                         recipePartSentence(recipe, *column.part));
     drawLockPlate(canvas, plate, standing, column.part ? noteOfLockPart(recipe, *column.part) : QString());
     if (!obeys) return;
-    drawLockPower(canvas, client, {card.right() - margin - kButtonRadius, head.center().y()});
+    drawClientPower(canvas, client, {card.right() - margin - kButtonRadius, head.center().y()});
     if (column.part) drawLockButton(canvas, picture, *column.part, client, button);
 }
 

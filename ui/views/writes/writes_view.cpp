@@ -2,8 +2,8 @@
 #include "ui/views/writes/writes_view.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/views/kit/folded_servers.h"
 #include "ui/views/writes/ack_counters.h"
-#include "ui/views/writes/folded_servers.h"
 #include "ui/views/writes/queues.h"
 #include "ui/views/writes/server_contents.h"
 #include "ui/views/writes/write_clients.h"

@@ -106,7 +106,7 @@ void StageView::Private::press(ShapeGroup thing) {
         return startMotion(false);
     }
     choose(thing.target);
-    emit q->inspectRequested(thing.target);
+    if (thing.target.kind != HitKind::RecipeTitle) emit q->inspectRequested(thing.target);  // it only chooses a recipe
 }
 
 void StageView::mousePressEvent(QMouseEvent* e) {

@@ -108,7 +108,7 @@ private slots:
         type("run 60s");
         compareWith(BranchInfo::kLesson);
         const auto* table =
-            qobject_cast<QTableView*>(m_window->findChild<CapPanel*>()->findChild<QTabWidget*>()->widget(1));
+            qobject_cast<QTableView*>(m_window->findChild<CapPanel*>()->findChild<QTabWidget*>()->widget(0));
         QTRY_COMPARE(table->model()->index(1, 0).data().toString(), "down");
         QVERIFY(table->model()->index(0, 0).data(ComparedModel::DiffersRole).toBool());
         compareWith(BranchInfo::kNone);

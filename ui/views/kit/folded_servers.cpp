@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/views/writes/folded_servers.h"
+#include "ui/views/kit/folded_servers.h"
 
 #include "ui/scene/stage_words.h"
 #include "ui/text/server_names.h"
