@@ -3,7 +3,7 @@
 
 #include "app/bench_figures.h"
 #include "engine/lab/lab.h"
-#include "ui/paint/stage_painter.h"
+#include "ui/paint/frame_painter.h"
 #include "ui/views/kit/motion.h"
 #include "ui/views/views.h"
 
@@ -40,12 +40,10 @@ Script benchScript(const std::string& text) { return std::get<Script>(parseScrip
 /// A new moment is built and painted. A frame of the motion between two moments is blended and painted.
 QJsonObject benchView(ViewKind kind, const std::vector<BenchMoment>& moments, const Theme& theme) {
     QImage picture(1920, 1080, QImage::Format_RGB32);
-    StagePainter painter;
+    FramePainter painter;
     const auto paint = [&](const StageScene& scene) {
         QPainter on(&picture);
-        on.fillRect(picture.rect(), theme.color(Ink::Surface));
-        on.setRenderHint(QPainter::Antialiasing);
-        painter.paintMoving(on, scene.things);
+        painter.paint(on, scene, theme.color(Ink::Surface));
     };
     StageOptions options;
     options.words = false;

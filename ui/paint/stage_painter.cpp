@@ -18,8 +18,6 @@ namespace zab {
 
 namespace {
 
-constexpr float kSteps = 16;   // of a pixel, for what is mixed at the edge of a pill
-
 QPainterPath outline(const Shape& shape) {
     QPainterPath path;
     if (!shape.squareBottom) {
@@ -183,79 +181,6 @@ bool StagePainter::paintSmall(QPainter& painter, const Shape& shape) {
         kept = m_stamps.object(stamp);
     }
     painter.drawPixmap(shape.rect.topLeft() + (corner - at - QPointF(edge, edge)) / ratio, *kept);
-    return true;
-}
-
-void StagePainter::paintMoving(QPainter& painter, const std::vector<ShapeGroup>& groups) {
-    for (const ShapeGroup& group : groups) {
-        if (group.opacity < 1) painter.setOpacity(group.opacity);
-        for (const Shape& shape : group.shapes)
-            if (shape.kind != ShapeKind::Rect || !paintPill(painter, shape)) paint(painter, shape);
-        if (group.opacity < 1) painter.setOpacity(1);
-    }
-}
-
-/// nullptr where the frame is too wide.
-const StagePainter::Shades* StagePainter::shades(QRgb ground, QRgb edge, float inner, float outer) {
-    constexpr std::size_t kMost = 24;
-    const auto known = std::find_if(m_shades.begin(), m_shades.end(), [&](const Shades& s) { return s.ground == ground && s.edge == edge && s.inner == inner && s.outer == outer; });
-    if (known != m_shades.end()) return &*known;
-    Shades s{ground, edge, inner, outer, static_cast<int>((outer - inner + 1) * kSteps) + 2, {}};
-    if (inner < 0 || s.count > static_cast<int>(s.colors.size())) return nullptr;
-    for (int i = 0; i < s.count; ++i) {
-        const float away = inner - 0.5F + static_cast<float>(i) / kSteps, in = std::clamp(inner + 0.5F - away, 0.0F, 1.0F);
-        const float around = outer > inner ? std::clamp(outer + 0.5F - away, 0.0F, 1.0F) * (1 - in) : 0;
-        const auto mixed = [&](int a, int b) { return static_cast<int>(static_cast<float>(a) * in + static_cast<float>(b) * around + 0.5F); };
-        s.colors[static_cast<std::size_t>(i)] = qRgba(mixed(qRed(ground), qRed(edge)), mixed(qGreen(ground), qGreen(edge)), mixed(qBlue(ground), qBlue(edge)), mixed(255, 255));
-    }
-    if (m_shades.size() == kMost) m_shades.erase(m_shades.begin(), m_shades.begin() + kMost / 2);
-    return &m_shades.emplace_back(s);
-}
-
-/// False where it is not of one opaque colour, with or without a frame of another one, or too large to be quicker so.
-bool StagePainter::paintPill(QPainter& painter, const Shape& shape) {
-    constexpr double kHighest = 100, kWidest = 600;
-    const bool pen = shape.stroke.isValid() && shape.strokeWidth > 0;
-    if (shape.radius <= 0 || shape.squareBottom || shape.hatch.isValid() || !shape.dash.isEmpty()) return false;
-    if (!shape.fill.isValid() || shape.fill.alpha() < 255 || (pen && shape.stroke.alpha() < 255)) return false;
-    const QTransform& device = painter.deviceTransform();
-    const double ratio = device.m11(), half = pen ? shape.strokeWidth / 2 * ratio : 0;
-    if (device.type() > QTransform::TxScale || ratio != device.m22() || ratio <= 0) return false;
-    const QRectF body(device.map(shape.rect.topLeft()), shape.rect.size() * ratio), all = body.adjusted(-half, -half, half, half);
-    if (all.height() > kHighest || all.width() > kWidest || body.height() <= 2 * half + 1 || body.width() <= 2 * half + 1) return false;
-
-    const QPoint corner(static_cast<int>(std::floor(all.left())), static_cast<int>(std::floor(all.top())));
-    const int width = static_cast<int>(std::ceil(all.right())) - corner.x(), height = static_cast<int>(std::ceil(all.bottom())) - corner.y();
-    // A pixel's colour depends on how far it is from the lines or the point around which the corners are drawn.
-    const double radius = std::min({shape.radius * ratio, body.width() / 2, body.height() / 2});
-    const float inner = static_cast<float>(radius - half), begin = inner - 0.5F;
-    const QRgb ground = shape.fill.rgb();
-    const Shades* edge = shades(ground, pen ? shape.stroke.rgb() : ground, inner, static_cast<float>(radius + half));
-    if (!edge) return false;
-    const QPointF middle = body.center() - corner;
-    const float x0 = static_cast<float>(middle.x()) - 0.5F, y0 = static_cast<float>(middle.y()) - 0.5F;
-    const float straightX = static_cast<float>(body.width() / 2 - radius), straightY = static_cast<float>(body.height() / 2 - radius);
-    // The first row is the ground alone, for the others to copy: that is quicker than to fill them.
-    m_pixels.resize(static_cast<std::size_t>(width) * static_cast<std::size_t>(height + 1));
-    std::fill_n(m_pixels.begin(), width, ground);
-    QRgb* row = m_pixels.data() + width;
-    for (int y = 0; y < height; ++y, row += width) {
-        const float dy = std::max(0.0F, std::abs(static_cast<float>(y) - y0) - straightY);
-        const auto pixel = [&](int x) {
-            const float dx = std::max(0.0F, std::abs(static_cast<float>(x) - x0) - straightX);
-            return edge->colors[static_cast<std::size_t>(std::clamp(static_cast<int>((std::sqrt(dx * dx + dy * dy) - begin) * kSteps + 0.5F), 0, edge->count - 1))];
-        };
-        // From both ends inwards: a few mixed pixels, and then the same up to the middle.
-        const float same = straightX + (dy < begin ? std::sqrt(begin * begin - dy * dy) : 0);
-        const int from = std::clamp(static_cast<int>(std::ceil(x0 - same)), 0, width), to = std::clamp(static_cast<int>(x0 + same) + 1, from, width);
-        for (int x = 0; x < from; ++x) row[x] = pixel(x);
-        if (dy < begin) std::copy_n(m_pixels.begin(), to - from, row + from);
-        else if (from < to) std::fill(row + from, row + to, pixel(from));
-        for (int x = to; x < width; ++x) row[x] = pixel(x);
-    }
-    QImage picture(reinterpret_cast<uchar*>(m_pixels.data() + width), width, height, width * 4, QImage::Format_ARGB32_Premultiplied);
-    picture.setDevicePixelRatio(ratio);
-    painter.drawImage(shape.rect.topLeft() + (QPointF(corner) - body.topLeft()) / ratio, picture);
     return true;
 }
 

@@ -24,8 +24,6 @@ public:
     void paint(QPainter& painter, const Shape& shape);
     /// The same without any copied picture, for paper.
     void paintAsVectors(QPainter& painter, const Shape& shape);
-    /// The same for what moves, and so lies between the pixels anew each time: by arithmetic of its own. Only for pictures that are painted as a whole.
-    void paintMoving(QPainter& painter, const std::vector<ShapeGroup>& groups);
     /// It is painted once, and from then on copied.
     static bool copies(const Shape& shape);
     /// Forget fonts, texts and icons (the theme, the font or the screen changed).
@@ -33,7 +31,6 @@ public:
 
 private:
     void paintRect(QPainter& painter, const Shape& shape);
-    bool paintPill(QPainter& painter, const Shape& shape);
     bool paintSmall(QPainter& painter, const Shape& shape);
     void paintLabel(QPainter& painter, const Shape& shape);
     void paintIcon(QPainter& painter, const Shape& shape);
@@ -65,22 +62,12 @@ private:
             return qHashMulti(seed, s.width, s.height, s.radius, s.pen, s.x, s.y, s.fill, s.stroke, s.hatch, s.hatchStep, s.dash, s.gap);
         }
     };
-    /// The colours of a pill's edge, from its ground outwards, in steps of a sixteenth of a pixel.
-    struct Shades {
-        QRgb ground, edge;
-        float inner, outer;   ///< radius of the ground and of the frame around it
-        int count;
-        std::array<QRgb, 16 * 12> colors;
-    };
-    const Shades* shades(QRgb ground, QRgb edge, float inner, float outer);
     Prepared prepare(const Shape& shape, int pixels);
     QHash<int, QFont> m_fonts;
     QCache<TextKey, Prepared> m_texts{2000};      ///< labels with running numbers push one another out
     QHash<int, Letters> m_letters;
     QCache<Stamp, QPixmap> m_stamps{8'000'000};   ///< so many bytes
     QHash<QString, QPixmap> m_icons;
-    std::vector<QRgb> m_pixels;   ///< of the pill that is being painted
-    std::vector<Shades> m_shades;   ///< most pills look like one of the last few
 };
 
 }  // namespace zab

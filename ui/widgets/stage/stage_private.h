@@ -2,7 +2,7 @@
 // What the parts of StageView share: the picture, and what the mouse and the keyboard are doing.
 #pragma once
 
-#include "ui/paint/stage_painter.h"
+#include "ui/paint/frame_painter.h"
 #include "ui/widgets/stage/stage_view.h"
 #include "ui/widgets/stage/step_motion.h"
 
@@ -23,7 +23,7 @@ struct StageView::Private {
 
     StageScene scene;
     enum class Built : std::uint8_t { No, Picture, Words } built = Built::No;
-    StagePainter painter;
+    FramePainter painter;
     bool isAnimated = true;
     StepMotion motion;
     QTimer frame;

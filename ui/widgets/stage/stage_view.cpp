@@ -141,10 +141,11 @@ void StageView::Private::build(Built wanted) {
 void StageView::paintEvent(QPaintEvent*) {
     d->build(Private::Built::Picture);
     QPainter p(this);
-    p.fillRect(rect(), d->theme.color(Ink::Surface));
+    const QColor& ground = d->theme.color(Ink::Surface);
+    if (!d->view) p.fillRect(rect(), ground);
+    else if (d->motion.isRunning()) d->painter.paint(p, d->motion.frame(d->scene), ground);
+    else d->painter.paint(p, d->scene, ground);
     p.setRenderHint(QPainter::Antialiasing);
-    if (d->motion.isRunning()) d->painter.paintMoving(p, d->motion.frame(d->scene).things);
-    else d->painter.paintMoving(p, d->scene.things);
     d->paintCut(p);
     d->paintFocus(p);
 }

@@ -59,9 +59,8 @@ private:
 
 const ShapeGroup* TestRecipeFlow::onStage(const char* view, HitKind kind, std::function<bool(const ShapeGroup&)> fits) {
     shell().show(view);
-    for (const auto* layer : {&stage().scene().things, &stage().scene().packets})
-        for (const ShapeGroup& g : *layer)
-            if (g.target.kind == kind && fits(g)) return &g;
+    for (const ShapeGroup& g : stage().scene().things)
+        if (g.target.kind == kind && fits(g)) return &g;
     return nullptr;
 }
 
