@@ -23,7 +23,7 @@ struct BenchMoment {
 std::vector<BenchMoment> benchMoments(const Script& script, int frames, int stride, std::size_t packets = 0) {
     Lab lab(script.scenario);
     bool hasFailed = false;
-    for (const Statement& statement : script.statements) carryOut(statement, lab, hasFailed);
+    for (const Statement& statement : script.statements) ZAB_CHECK(carryOut(statement, lab, hasFailed).empty());
     std::vector<BenchMoment> moments;
     for (int tries = 0; std::ssize(moments) <= frames; ++tries) {
         for (int i = 0; i < stride; ++i) lab.stepInput();
@@ -75,8 +75,10 @@ QJsonObject benchViews(const Theme& theme, const std::vector<ServerView>& largeT
     runs["load"] = benchMoments(benchRun(15, 256), frames, 50, kBenchPackets);
     runs["election"] = benchMoments(benchScript("servers 15\nstart all\n"), frames, 5);
     runs["lock"] = benchMoments(
-        benchScript("servers 5\nstart all\nrun 1s\nC1-C200 lock /l\nrun 1s\nC1 get /l\ncut S1\n"), frames, 5);
-    std::string lookups = "servers 5\neureka\nstart all\nrun 1s\nC1 provide /s \"a:80\"\n";
+        benchScript(
+            "servers 5\nstart all\nrun 1s\nC1-C200 connect\nrun 1s\nC1-C200 lock /l\nrun 1s\nC1 get /l\ncut S1\n"),
+        frames, 5);
+    std::string lookups = "servers 5\neureka\nstart all\nrun 1s\nC1-C200 connect\nrun 1s\nC1 provide /s \"a:80\"\n";
     for (int client = 2; client <= 200; ++client) lookups += "C" + std::to_string(client) + " lookup /s every 1s\n";
     runs["lookups"] = benchMoments(benchScript(lookups + "run 2s\ncut S1\n"), frames, 20);
     runs["znodes"] = benchMoments(benchRun(static_cast<int>(largeTrees.size()), 8), frames, 5);

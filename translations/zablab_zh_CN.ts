@@ -10884,18 +10884,6 @@
         <translation>沙盒</translation>
     </message>
     <message>
-        <source>Yes, for all five</source>
-        <translation>会，等全部五个</translation>
-    </message>
-    <message>
-        <source>No, for two, its own included</source>
-        <translation>不会，连它自己的共等两个</translation>
-    </message>
-    <message>
-        <source>No, for three, its own included</source>
-        <translation>不会，连它自己的共等三个</translation>
-    </message>
-    <message>
         <source>Which servers know the session of C1? Look at the first entry of each log in the Logs view.</source>
         <translation>哪些服务器知道 C1 的会话？在日志视图中看看每份日志的第一条。</translation>
     </message>
@@ -10934,6 +10922,42 @@
     <message>
         <source>Point at the bars. ZooKeeper&apos;s lists are stale too, until a session expires. Ask which is worse for a shop, and which for a lock.</source>
         <translation>指着条形图。会话过期之前，ZooKeeper 的列表同样过时。问一问：找商店时哪种更糟？用锁时呢？</translation>
+    </message>
+    <message>
+        <source>Yes, it waits for five</source>
+        <translation>会，要等齐五个</translation>
+    </message>
+    <message>
+        <source>No, it waits for two</source>
+        <translation>不会，只等两个</translation>
+    </message>
+    <message>
+        <source>No, it waits for three</source>
+        <translation>不会，只等三个</translation>
+    </message>
+    <message>
+        <source>Which servers know the session of C1? Look at the first entry of each log.</source>
+        <translation>哪些服务器知道 C1 的会话？看看每份日志的第一条。</translation>
+    </message>
+    <message>
+        <source>Point at the owner of /here, and at the line from C1 to S3. Many take a session for a TCP connection.</source>
+        <translation>指出 /here 的所有者，以及 C1 到 S3 的连线。很多人把会话当成了 TCP 连接。</translation>
+    </message>
+    <message>
+        <source>Point at how long C1 has been silent. Expect no, since the server sees the connection close. Ask what that means for a lock.</source>
+        <translation>指出 C1 已经多久没有消息。很多人会说不在，因为服务器看到连接关了。再问：这对分布式锁意味着什么？</translation>
+    </message>
+    <message>
+        <source>Yes, five with its own</source>
+        <translation>会，连自己共五个</translation>
+    </message>
+    <message>
+        <source>No, two with its own</source>
+        <translation>不会，连自己共两个</translation>
+    </message>
+    <message>
+        <source>No, three with its own</source>
+        <translation>不会，连自己共三个</translation>
     </message>
 </context>
 <context>
@@ -11141,6 +11165,10 @@
     <message>
         <source>%1 is disconnected, and goes on with what it knew last of %2. That may have changed.</source>
         <translation>%1 连接已断，继续使用它最后知道的 %2，而这可能已经变了。</translation>
+    </message>
+    <message>
+        <source>%1 has caught up with %2 and serves clients.</source>
+        <translation>%1 已追上 %2，开始为客户端服务。</translation>
     </message>
 </context>
 <context>
@@ -16720,7 +16748,7 @@
     </message>
     <message>
         <source>%1 of %2 waiting</source>
-        <translation>%2 个等待者中的 %1 个</translation>
+        <translation>%1 / %2 个</translation>
     </message>
     <message>
         <source>this lock</source>
@@ -16944,11 +16972,11 @@
     </message>
     <message>
         <source>The logs are empty. Click Write to add an entry.</source>
-        <translation>日志为空。点击“写入”添加一个条目。</translation>
+        <translation>日志为空。单击“写入”添加一个条目。</translation>
     </message>
     <message>
         <source>The logs are empty. Click a power button to start a server.</source>
-        <translation>日志为空。点击电源按钮启动一台服务器。</translation>
+        <translation>日志为空。单击电源按钮启动一台服务器。</translation>
     </message>
     <message>
         <source>keeps writing</source>
@@ -17211,18 +17239,6 @@
         <translation>它的回调已结束</translation>
     </message>
     <message>
-        <source>1 registered</source>
-        <translation>1 已注册</translation>
-    </message>
-    <message>
-        <source>2 triggered</source>
-        <translation>2 已触发</translation>
-    </message>
-    <message>
-        <source>3 called</source>
-        <translation>3 已回调</translation>
-    </message>
-    <message>
         <source>Watch on %1: %2</source>
         <translation>%1 上的监听：%2</translation>
     </message>
@@ -17296,7 +17312,7 @@
     </message>
     <message>
         <source>CUT OFF</source>
-        <translation>已断网</translation>
+        <translation>链路被切断</translation>
     </message>
     <message>
         <source>CONNECTED to %1</source>
@@ -17576,6 +17592,34 @@
     <message>
         <source>down</source>
         <translation>宕机</translation>
+    </message>
+    <message>
+        <source>crashed, znode stays</source>
+        <translation>已崩溃，znode 还在</translation>
+    </message>
+    <message>
+        <source>never commits</source>
+        <translation>永不提交</translation>
+    </message>
+    <message>
+        <source>1. registered</source>
+        <translation>1. 已注册</translation>
+    </message>
+    <message>
+        <source>2. triggered</source>
+        <translation>2. 已触发</translation>
+    </message>
+    <message>
+        <source>3. called</source>
+        <translation>3. 已回调</translation>
+    </message>
+    <message>
+        <source>sent: %1</source>
+        <translation>已发送：%1</translation>
+    </message>
+    <message>
+        <source>%1 (children)</source>
+        <translation>%1（子节点）</translation>
     </message>
 </context>
 <context>

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <map>
-#include <mutex>
 
 namespace zab {
 namespace {
@@ -35,10 +34,8 @@ RecipeHandover playLockTrial(bool isNaive, int waiting) {
 }  // namespace
 
 RecipeHandover handoverInTrial(bool isNaive, int waiting) {
-    static std::mutex mutex;
-    static std::map<std::pair<bool, int>, RecipeHandover> played;
+    thread_local std::map<std::pair<bool, int>, RecipeHandover> played;
     const std::pair key(isNaive, std::clamp(waiting, 1, kMostWaitingInTrial));
-    const std::scoped_lock guard(mutex);
     if (!played.contains(key)) played[key] = playLockTrial(key.first, key.second);
     return played[key];
 }

@@ -80,8 +80,7 @@ private:
 
 ViewKind Look::kindAt(const Batch& still) const {
     if (kind) return *kind;
-    const std::string chosen = view ? view->view : std::string();
-    return viewNamed(chosen == "recipe" ? "locks" : chosen).value_or(still.progress.view);
+    return viewNamed(view ? view->view : std::string()).value_or(still.progress.view);
 }
 
 Picture stagePicture(const Batch& still, const Look& look) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace zab {
 namespace {
@@ -31,6 +32,11 @@ public:
         view.moved.erase(0);
         std::erase(view.opened, ClientId());
         if (!view.treeServer) view.treeServer = ServerId{1};
+        // Earlier releases had one picture, which is the Overview now, and three panels that are views now.
+        if (view.panel == "tree" || view.panel == "recipe" || view.panel == "cap")
+            view.view = std::exchange(view.panel, {});
+        if (view.view == "recipe") view.view = "locks";
+        if (view.view.empty() && !m_isAuto) view.view = "overview";
         return view;
     }
 
@@ -69,7 +75,7 @@ private:
         if (word == "open") view.opened.push_back(client());
         if (word == "follows") view.followed = text();
         if (word == "shows") view.view = text();
-        if (word == "compact" || word == "detailed") view.compact = word == "compact";
+        if (word == "auto") m_isAuto = true;
         if (word == "details") view.details = true;
         if (word == "panel") view.panel = text();
         if (word == "axis")
@@ -81,6 +87,7 @@ private:
 
     QByteArrayList m_words;
     int m_servers;
+    bool m_isAuto = false;
 };
 
 }  // namespace
@@ -104,14 +111,16 @@ std::string formatView(const ViewState& view) {
     for (const auto& [server, at] : view.moved)
         words << "moved" << 'S' + number(server) << number(qRound(at.x() * 1000)) << number(qRound(at.y() * 1000));
     if (!view.followed.empty()) add("follows", asOneWord(view.followed));
-    if (!view.view.empty()) add("shows", asOneWord(view.view));
-    if (view.compact) words << (*view.compact ? "compact" : "detailed");
+    if (view.view.empty()) words << "auto";
+    else add("shows", asOneWord(view.view));
     if (view.details) words << "details";
     if (!view.panel.empty()) add("panel", asOneWord(view.panel));
     if (view.axis) words << "axis" << number(view.axis->measure) << number(view.axis->from) << number(view.axis->span);
     return words.join(' ').toStdString();
 }
 
-ViewState parseView(const std::string& words, int servers) { return ViewReader(words, servers).read(); }
+ViewState parseView(const std::string& words, int servers) {
+    return words.empty() ? ViewState() : ViewReader(words, servers).read();
+}
 
 }  // namespace zab

@@ -23,7 +23,6 @@ struct ViewState {
     Selection selection;
     ServerId treeServer{1};
     bool pings = false;
-    std::optional<bool> compact;  ///< small cards and no bubbles; none in files of earlier releases
     std::vector<ClientId> opened;
     std::map<int, QPointF> moved;  ///< as StageOptions has them; written to a thousandth
     std::string followed;          ///< the znode that every server shows

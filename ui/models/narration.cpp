@@ -69,10 +69,19 @@ const Event* newestMilestone(const Trace& trace, EventId first) {
     return bestOfNewest(trace, first, [&](const Event& e) { return isMilestone(trace, e.id) ? importance(e) : 0; });
 }
 
+/// A synchronization that has begun may have ended since, which is no key moment of its own.
+QString milestoneNow(const Event& milestone, const Trace& trace) {
+    for (EventId id = milestone.id; milestone.kind == EventKind::SyncPlanned && id < trace.size(); ++id)
+        if (trace.at(id).kind == EventKind::ServerServing && trace.at(id).actor == milestone.peer)
+            return QCoreApplication::translate("Milestone", "%1 has caught up with %2 and serves clients.")
+                .arg(actorText(milestone.peer), actorText(milestone.actor));
+    return milestoneSentence(milestone, trace);
+}
+
 /// By one rule in both futures, whether one is a lesson or not: two sentences are read as a difference.
 QString twinHeadline(const Trace& trace, SimTime now, const std::optional<Caption>& caption) {
     const Event* milestone = newestMilestone(trace, std::max(trace.firstKept(), trace.size() - kNarrated));
-    if (milestone && (!caption || now - milestone->time <= kNews)) return milestoneSentence(*milestone, trace);
+    if (milestone && (!caption || now - milestone->time <= kNews)) return milestoneNow(*milestone, trace);
     return caption ? captionText(*caption) : QString();
 }
 
@@ -121,7 +130,7 @@ QString stepCaptionOf(const TraceFeed& feed, StepSize size) {
         if (focus && !isMilestone(trace, focus->id)) return narrate(*focus, trace);
     }
     const bool isFresh = n.milestone && feed.view()->now - n.milestone->time <= kNews;
-    if (!n.text && isFresh && !progress.branch.tells) return milestoneSentence(*n.milestone, trace);
+    if (!n.text && isFresh && !progress.branch.tells) return milestoneNow(*n.milestone, trace);
     return headlineOf(n, feed);
 }
 
@@ -138,7 +147,7 @@ QString headlineOf(const Narration& n, const Trace& trace, SimTime now, const Pr
     if (trace.size() == 0) return QCoreApplication::translate("Lesson", progress.title.c_str());
     if (progress.comparison) return twinHeadline(trace, now, progress.caption);
     if (progress.caption && !(inLesson && (n.milestone || n.question))) return captionText(*progress.caption);
-    if (n.milestone) return milestoneSentence(*n.milestone, trace);
+    if (n.milestone) return milestoneNow(*n.milestone, trace);
     if (progress.asking) return lessonText(progress.asking->question->text);
     return n.question && inLesson ? narrate(*n.question, trace) : QString();
 }

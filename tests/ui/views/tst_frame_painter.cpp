@@ -21,8 +21,8 @@ class TestFramePainter : public ViewFixture {
         return largest;
     }
 
-    const tests::Moment m_moment =
-        tests::momentAfter("servers 5\nstart all\nrun 1s\nC1-C3 lock /l\nrun 1s\ncut S1\nC2 create /a\nrun 3ms\n");
+    const tests::Moment m_moment = tests::momentAfter(
+        "servers 5\nstart all\nrun 1s\nC1-C3 connect\nC1-C3 lock /l\nrun 1s\ncut S1\nC2 create /a\nrun 3ms\n");
 
 private slots:
     void everyViewLooksAsInAnExport() {

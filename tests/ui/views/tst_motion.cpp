@@ -77,7 +77,7 @@ private slots:
 
     void aViewLineHoldsFromTheNextStepOn() {
         const std::vector<ViewKind> views = viewsAtCaptions(
-            "servers 3\nview logs\nstart all\nrun 1s\nsay \"a\"\nview tree\nsay \"b\"\nrun 1s\nsay \"c\"\nview auto\nC1 lock /l\nrun 1s\nsay \"d\"\n");
+            "servers 3\nview logs\nstart all\nrun 1s\nsay \"a\"\nview tree\nsay \"b\"\nrun 1s\nsay \"c\"\nview auto\nC1 connect\nC1 lock /l\nrun 1s\nsay \"d\"\n");
         QVERIFY((views == std::vector{ViewKind::Logs, ViewKind::Tree, ViewKind::Tree, ViewKind::Locks}));
     }
 
@@ -90,7 +90,7 @@ private slots:
     }
 
     void anUnknownViewIsRefusedWithTheNames() {
-        const auto parsed = parseScript("view stage\n", "t.lab");
+        const auto parsed = parseScript("servers 3\nview stage\n", "t.lab");
         QVERIFY(std::get<ScriptError>(parsed).text().find("overview, election") != std::string::npos);
     }
 

@@ -9,7 +9,10 @@ namespace {
 
 QSizeF ringCardSize(const ViewInput& in, QSizeF area) {
     const bool isFew = in.cluster.servers.size() <= 5;
-    return {std::min(12.8, area.width() / (isFew ? 2.9 : 3.3)), isFew && area.height() >= 22 ? 5.6 : 5.0};
+    const double width = std::min(12.8, area.width() / (isFew ? 2.9 : 3.3));
+    const bool hasStateLine = width < 11.4;  // a narrow card puts its state below its id
+    if (isFew && hasStateLine && area.height() >= 20) return {width, 6.15};
+    return {width, isFew && area.height() >= 22 ? 5.6 : 5.0};
 }
 
 /// Its round, or the epoch that it has chosen as leader and not yet begun.

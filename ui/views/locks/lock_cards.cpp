@@ -35,6 +35,8 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
         return LockStanding{full, brief, card, {canvas.color(Ink::Surface), {}, canvas.color(Ink::Text)}, icon};
     };
     const Tone waiting{canvas.color(Ink::Client), canvas.color(Ink::OnClient), canvas.color(Ink::Text)};
+    if (!client.alive && column.exists() && column.owner == column.client)
+        return quiet(ViewText::tr("crashed, znode stays"), ViewText::tr("crashed"), canvas.tinted(Ink::Down), "crash");
     if (!client.alive) return quiet(ViewText::tr("crashed"), {}, canvas.tinted(Ink::Down), "crash");
     switch (column.part ? column.part->state : RecipeState::Done) {
         case RecipeState::Holding: return standingOfHolder(canvas, recipe, column);

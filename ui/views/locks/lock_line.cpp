@@ -165,6 +165,9 @@ void addLockLinks(LockLine& line, const ViewInput& in, const RecipeView& recipe)
         if (hasYetToFire || line.columns[watched->second].presence != LockPresence::Deleted)
             line.watches.push_back({i, watched->second});
     }
+    // Once a herd watches again, its old notifications would only cross the new watches.
+    if (wake.notified.size() > 1 && wake.received.size() == wake.notified.size() && !line.watches.empty())
+        line.notifications.clear();
 }
 
 /// The columns that stay, most important first: the front of the line, the selection, the last wake, and the end.

@@ -60,7 +60,8 @@ void drawEntryWrite(Canvas& canvas, const QRectF& line, const LogCell& entry) {
 }
 
 /// A committed entry needs no word: the commit point has it. Where only one line fits, a removal comes first.
-void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, EntryState state, bool wasCopied) {
+void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, EntryState state, bool wasCopied,
+                    bool isPassedOver) {
     const bool isDoomed = state == EntryState::Doomed;
     QRectF room = drawEntryZxid(canvas, cell, entry.zxid, state == EntryState::Committed && !wasCopied ? 1 : 2,
                                 isDoomed ? canvas.color(Ink::Text) : QColor(), isDoomed);
@@ -70,7 +71,8 @@ void drawEntryWords(Canvas& canvas, const QRectF& cell, const LogCell& entry, En
     }
     if (room.height() < kEntryLine) return;
     if (isDoomed) canvas.box(room, canvas.solid(Ink::Down, Ink::OnDown), Edge::Thin, 0.25);
-    const QString word = state == EntryState::Committed ? ViewText::tr("copied") : entryStateWord(state);
+    QString word = state == EntryState::Committed ? ViewText::tr("copied") : entryStateWord(state);
+    if (isPassedOver) word = ViewText::tr("never commits");
     canvas.text(room, {word, isDoomed ? ViewText::tr("remove") : QString(), {}},
                 {TextSize::Small, FontRole::Strong, Qt::AlignHCenter});
 }
@@ -91,7 +93,8 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
     if (entry.doomed) canvas.travels(cell.center(), cell.center() + QPointF(0, cell.height() / 2));
     else if (server.leader) canvas.travels({cell.center().x(), leaderY}, cell.center());
     drawEntryBox(canvas, cell, state, epochInk(entry.zxid.epoch()), 0.45);
-    drawEntryWords(canvas, cell, entry, state, row.wasCopied(entry.zxid));
+    drawEntryWords(canvas, cell, entry, state, row.wasCopied(entry.zxid),
+                   state == EntryState::NotCommitted && entry.zxid < in.cluster.committed);
     const bool isPlanned = in.focus && in.focus->kind == EventKind::SyncPlanned && in.focus->peer == ActorId(server.id);
     if ((in.isFocus(server.id) && focusedEntryOf(in) == entry.zxid) || (isPlanned && entry.doomed)) canvas.focus();
 }

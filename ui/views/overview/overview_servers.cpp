@@ -92,11 +92,17 @@ QString clientOfSession(const ClusterView& cluster, SessionId session) {
     return client == cluster.clients.end() ? QString() : clientWord(client->id);
 }
 
+/// A server that does not serve has replayed its whole log, so there only a commit settles a write.
+bool isUnsettled(const ServerView& server, const LogCell& entry, const std::string& path) {
+    if (entry.path != path || entry.voided) return false;
+    return !isRunning(server) || (server.serving ? entry.look != LogLook::Applied : !entry.committed);
+}
+
 /// The most telling first.
 QStringList remarksOnValue(const ViewInput& in, const ServerView& server, const std::string& path, const Znode* znode) {
     QStringList remarks;
     for (const LogCell& entry : server.log)
-        if (entry.path == path && !entry.voided && (!isRunning(server) || entry.look != LogLook::Applied))
+        if (isUnsettled(server, entry, path))
             remarks = {(entry.look >= LogLook::Fsynced ? StageText::tr("in log: %1") : StageText::tr("writing %1"))
                            .arg(zxidWord(entry.zxid))};
     for (const WatchView& watch : server.watches) {
@@ -127,9 +133,12 @@ void drawValue(Canvas& canvas, const ViewInput& in, const ServerView& server, co
         canvas.describe(StageText::tr("znode %1 at %2").arg(name, serverWord(server.id)),
                         (QStringList{text} + remarks).join(QLatin1Char('\n')));
     // A tree that serves nobody may hold what was never committed.
+    const bool isInDoubt = znode && !server.serving && std::ranges::any_of(server.log, [&](const LogCell& entry) {
+                               return isUnsettled(server, entry, path);
+                           });
     Tone tone = canvas.plain();
     tone.edge = canvas.color(znode ? Ink::LineStrong : Ink::Line);
-    canvas.box(row, tone, znode && !server.serving ? Edge::Dashed : Edge::Thin, 0.35);
+    canvas.box(row, tone, isInDoubt ? Edge::Dashed : Edge::Thin, 0.35);
     const QRectF line = row.adjusted(0.4, 0, -0.4, 0);
     const double used =
         canvas.userText(line, text, znode ? Type{TextSize::Body, FontRole::Strong} : softType(canvas, TextSize::Body));

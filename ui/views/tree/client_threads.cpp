@@ -219,7 +219,7 @@ std::vector<WatchRegistration> watchRowsOf(const ViewInput& in, const ClientView
 
 void drawWatchRow(Canvas& canvas, ClientId client, const WatchRegistration& watch, bool hasSteps, const QRectF& line) {
     constexpr std::array kKinds{"data", "exist", "child", "persistent", "recursive"};
-    const std::array steps{ViewText::tr("1 registered"), ViewText::tr("2 triggered"), ViewText::tr("3 called")};
+    const std::array steps{ViewText::tr("1. registered"), ViewText::tr("2. triggered"), ViewText::tr("3. called")};
     const std::string kind = kKinds.at(static_cast<std::size_t>(watch.kind)), name = kind + ' ' + watch.path;
     const Type type{TextSize::Small, FontRole::Strong, Qt::AlignHCenter};
     QRectF rest = line;

@@ -57,6 +57,14 @@ QString connectionWord(const ClientView& client) {
     return client.connected ? ViewText::tr("CONNECTED to %1").arg(serverWord(client.server)) : state;
 }
 
+/// Its oldest call without a reply, which is the change that the tree is about to show.
+QString openCallWords(const ClientView& client) {
+    if (client.pending.empty() || !client.alive) return {};
+    const ClientCallView& call = client.pending.front();
+    return ViewText::tr("sent: %1")
+        .arg((QString::fromStdString(call.op) + QLatin1Char(' ') + shortPathWord(call.path)).trimmed());
+}
+
 void drawSessionBar(Canvas& canvas, const ClientView& client, const QRectF& bar, double share) {
     const double radius = bar.height() / 2;
     canvas.box(bar, {canvas.color(Ink::Surface), {}, {}}, Edge::Thin, radius);
@@ -66,7 +74,7 @@ void drawSessionBar(Canvas& canvas, const ClientView& client, const QRectF& bar,
 
 void drawSessionCard(Canvas& canvas, const ViewInput& in, const SessionCard& card, const SessionWords& words) {
     const ClientView& client = *card.client;
-    const QString state = connectionWord(client);
+    const QString state = connectionWord(client), call = openCallWords(client);
     const bool isOneLine = card.rect.height() < kSessionCardHeight;
     drawClientCard(canvas, in, client, card.rect, state, [&](const QRectF& room) {
         if (canvas.hasWords())
@@ -75,11 +83,14 @@ void drawSessionCard(Canvas& canvas, const ViewInput& in, const SessionCard& car
         if (isOneLine) {
             const double used = canvas.widthOf(clientWord(client.id), {TextSize::Large, FontRole::Strong}) +
                                 canvas.widthOf(state, {TextSize::Small, FontRole::Strong});
-            canvas.text(card.rect.adjusted(used + 1.8, 0.1, in.options.powerButtons ? -2.5 : -0.7, 0),
-                        {words.medium, words.brief, {}}, {TextSize::Small, FontRole::Body, Qt::AlignRight});
+            const QRectF rest = card.rect.adjusted(used + 1.8, 0.1, in.options.powerButtons ? -2.5 : -0.7, 0);
+            if (canvas.text(rest, {call, {}}, {TextSize::Small, FontRole::Strong, Qt::AlignRight}) == 0)
+                canvas.text(rest, {words.medium, words.brief, {}}, {TextSize::Small, FontRole::Body, Qt::AlignRight});
             return;
         }
-        canvas.text(lineOf(room, -0.1, 1.2), {words.full, words.medium, words.brief, {}}, {TextSize::Small});
+        if (!call.isEmpty() && !card.isOpen)
+            canvas.userText(lineOf(room, -0.1, 1.2), call, {TextSize::Small, FontRole::Strong});
+        else canvas.text(lineOf(room, -0.1, 1.2), {words.full, words.medium, words.brief, {}}, {TextSize::Small});
         if (words.share) drawSessionBar(canvas, client, lineOf(room, 1.35, 0.6), *words.share);
     });
     if (card.isOpen)

@@ -128,13 +128,17 @@ void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box) {
     const std::string& path = facts.item.path;
     if (const WatchesOnZnode& watches = facts.watches; watches.count > 0) {
         QStringList clients, wordings;
-        for (const PlacedWatch& watch : watches.first) clients << clientWord(watch.client);
+        QStringList withKinds;
+        for (const PlacedWatch& watch : watches.first) {
+            clients << clientWord(watch.client);
+            withKinds << (watch.child ? ViewText::tr("%1 (children)").arg(clients.back()) : clients.back());
+        }
         clients.removeDuplicates();
         if (watches.first.size() == watches.count) {
             if (clients.size() == 1)
                 wordings << placedWatchWord(watches.first.front())
                          << ViewText::tr("%1 on %2").arg(clients.front(), serverWord(watches.first.front().server));
-            wordings << clients.join(QLatin1Char(' '));
+            wordings << withKinds.join(QStringLiteral(", ")) << clients.join(QLatin1Char(' '));
         }
         wordings << ViewText::tr("%n watches", nullptr, static_cast<int>(watches.count));
         canvas.begin(keyOf("watches", path));

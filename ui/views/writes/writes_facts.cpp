@@ -72,12 +72,16 @@ struct ClientPast {
 
 std::map<ClientId, ClientPast> clientPasts(const ViewInput& in) {
     std::map<ClientId, ClientPast> pasts;
+    EventId lastWrite = kNoEvent;
     for (EventId id = in.oldestEvent(); id < in.trace.size(); ++id) {
         const Event& e = in.trace.at(id);
         if (sendsRequest(e)) pasts[e.actor.client()] = {id, e.peer.server(), false};
         else if (repliesToRead(e)) pasts[e.peer.client()].hasReadLocally = true;
         else if (e.kind == EventKind::ClientConnected) pasts[e.actor.client()].lastServer = e.peer.server();
+        else if (e.kind == EventKind::ProposalMade) lastWrite = id;
     }
+    for (auto& [client, past] : pasts)  // a read is old news once a write has followed it
+        past.hasReadLocally = past.hasReadLocally && past.lastRequest > lastWrite;
     return pasts;
 }
 

@@ -41,7 +41,8 @@ QFrame#message { background: {highlight}; border: 1px solid {lineStrong}; border
 QFrame#message[problem="true"] { background: {surface}; border: 2px solid {down}; }
 QLabel#title { font-weight: 700; }
 zab--FrameButton, QFrame#card zab--FrameButton { background: {surface}; color: {text}; border: 1px solid {border}; border-radius: 8px; padding: 0; font-weight: 600; }
-zab--FrameButton:hover, zab--FrameButton:checked { background: {raised}; border-color: {lineStrong}; }
+zab--FrameButton:hover { background: {raised}; border-color: {lineStrong}; }
+zab--FrameButton:checked { background: {accent}; border-color: {accent}; color: {onAccent}; }
 zab--FrameButton:pressed { background: {track}; }
 zab--FrameButton:disabled { color: {soft}; border-color: {raised}; }
 zab--FrameButton[primary="true"] { background: {text}; border-color: {text}; color: {surface}; }

@@ -12,7 +12,7 @@ void installHome(Shell& shell) {
     shell.actions.add(
         {.id = "home", .label = QT_TRANSLATE_NOOP("Shell", "Home"), .keys = "Alt+Home", .menu = {"file", 0}}, [&shell] {
             shell.bench.client.post(Pause{});
-            shell.messages.expire(UserMessage::Until::NextRequest);
+            shell.messages.withdraw("run");
             shell.mode.set(&WindowState::presents, false);
             shell.mode.set(&WindowState::isHome, true);
         });

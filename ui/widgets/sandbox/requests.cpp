@@ -45,8 +45,8 @@ Requests::Requests(Shell& shell) : QObject(&shell), m_shell(shell) {
     const Workbench& bench = shell.bench;
     connect(&bench.client, &LabClient::runOpened, this, &Requests::dismiss);
     connect(&bench.client, &LabClient::asked, this, [this] {  // the user has taken over
+        m_isTakenOver = m_isTakenOver || m_startedPlay;
         m_pausesAfter = m_startedPlay = m_skips = false;
-        m_isTakenOver = true;
         if (m_errand && m_isSent && m_errand->isAnswered(*m_shell.bench.feed.view())) dismiss();
     });
     connect(&bench.feed, &TraceFeed::batchArrived, this, &Requests::follow);

@@ -181,7 +181,7 @@ void Frame::addPanel(PanelSpec spec) {
 
 const PanelSpec* Frame::panel(const std::string& id) const {
     const auto found =
-        std::ranges::find(m_panels, id == "recipe" ? "locks" : id, &PanelSpec::id);  // its name in older files
+        std::ranges::find(m_panels, id == "recipe" ? "locks" : id, &PanelSpec::id);  // --panel still takes that name
     return found == m_panels.end() ? nullptr : &*found;
 }
 

@@ -37,6 +37,7 @@ Shell::Shell(const Workbench& workbench, QMainWindow& mainWindow)
 void Shell::connectRun() {
     connect(&bench.client, &LabClient::asked, this, [this] {
         messages.expire(UserMessage::Until::NextRequest);
+        messages.withdraw("run");
         mode.set(&WindowState::isHome, false);
     });
     connect(&bench.client, &LabClient::runOpened, this, [this] {
@@ -122,7 +123,7 @@ void Shell::onNotice(const Notice& notice) {
     if (notice.kind == Kind::Refused || notice.kind == Kind::Stopped) {
         const bool isQuiet = notice.text == Phrase(say::onlyPings) || notice.text == Phrase(say::nothingIsPending);
         messages.post({"run", text(), isQuiet ? UserMessage::Level::Hint : UserMessage::Level::Problem,
-                       UserMessage::Until::NextRequest});
+                       isQuiet ? UserMessage::Until::Timeout : UserMessage::Until::NextRequest});
     }
     if (notice.kind == Kind::BrokenLesson || notice.kind == Kind::OtherWay) {
         const UserMessage* earlier = messages.find("script");
@@ -190,7 +191,6 @@ ViewState Shell::viewState() const {
     return view;
 }
 
-// In files of earlier releases, `panel` may name what is a view now.
 void Shell::showViewState(const ViewState& view) {
     bench.lens.setTreeServer(view.treeServer);
     bench.lens.select(view.selection);

@@ -246,6 +246,7 @@ QMenu* StageView::menuFor(const HitTarget& target) {
             if (const PacketView* packet = d->packet(target.sequence)) d->fillPacketMenu(menu, *packet);
             break;
         case HitKind::Client:
+        case HitKind::Answer:
         case HitKind::ClientThread:
         case HitKind::ClientCall:
         case HitKind::ClientEvent:

@@ -143,7 +143,7 @@ private:
         countClick();
     }
     void nextUntil(const std::function<bool()>& isThere) {
-        for (int i = 0; i < 20 && !isThere(); ++i) click("run.next");
+        for (int i = 0; i < 80 && !isThere(); ++i) click("run.next");
         QVERIFY(isThere());
     }
 

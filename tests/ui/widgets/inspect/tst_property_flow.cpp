@@ -117,7 +117,7 @@ void TestPropertyFlow::equalZxidsWithOtherTreesAreToldApart() {
     m_window->documents().open(std::get<Script>(std::move(parsed)));
     m_window->client().toViolation();
     QTRY_VERIFY_WITH_TIMEOUT(lamp(Property::LocalPrimaryOrder) && !lamp(Property::LocalPrimaryOrder)->holds(), 10000);
-    trigger("show.tree");
+    trigger("show.znodes");
     const auto told = [this] {
         for (const QLabel* label : m_window->findChildren<QLabel*>())
             if (label->text() == QStringLiteral("S1 at 1.3 · S3 at 1.3 too, with another tree")) return true;

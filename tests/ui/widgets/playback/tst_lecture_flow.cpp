@@ -84,6 +84,8 @@ private slots:
     void aCaptionTellsTheStateOfAFutureOfOnesOwn() {
         toTheCrash();
         for (const int server : {3, 4, 5}) m_window->client().execute(CrashServer{ServerId{server}});
+        rest();
+        shell().show("overview");  // which steps by key moments
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right);
         QVERIFY2(caption().startsWith("C1 has lost"),
                  qPrintable(caption()));  // a key moment comes first while it is fresh

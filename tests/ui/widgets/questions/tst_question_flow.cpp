@@ -37,7 +37,7 @@ private slots:
         QCOMPARE(tile(1).accessibleDescription(), "wrong; Misconception: Small ids win.; 12 of 22");
         QCOMPARE(tile(2).accessibleDescription(), "right; 9 of 22");
         QCOMPARE(onScreen(tile(2)), place);
-        QCOMPARE(rings(), "S2S2");
+        QCOMPARE(rings(), "S2");
         QCOMPARE(message("question"), "Option 1 is a misconception: “Small ids win.”");
         press(Qt::Key_Y);
         QTRY_COMPARE(details().inspection().event, poll().question()->evidence.event);

@@ -238,7 +238,7 @@ private slots:
         goTo("sandbox");
         const SimTime crash = view().now;
         clickPower(5);
-        for (int i = 0; i < 20 && view().leader != ServerId{4}; ++i) click("run.next");
+        for (int i = 0; i < 80 && view().leader != ServerId{4}; ++i) click("run.next");
         QCOMPARE(view().leader, ServerId{4});
         const SimTime end = view().now;
         const EventId events = m_window->feed().trace().size();

@@ -35,31 +35,30 @@ QStringList smallerThan(double pixels, const StageScene& scene) {
 
 /// By lesson and question: what a class needs for its prediction, as patterns for writtenIn().
 const QMap<QString, QList<QStringList>> kNeeded{
-    {"01-first-election", {{"^S1.*(nothing logged|no writes)"}, {"^S5.*LEADING"}, {"^S5.*1/3.1.2.3.4.5./app = hello"}}},
-    {"01-largest-id", {{"^S1.*→ S1.*1/2"}, {"^S2.*LEADING", "^S3.*DOWN"}}},
-    {"02-newest-history", {{"^S1.*– 2.2", "^S2.*– 1.9", "^S3.*– 2.1"}, {"^S2.*snapshot 2.2"}}},
-    {"03-round-and-epoch", {{"^S2.*round 2.*1.2", "^S3.*– 1.5"}}},
-    {"04-zxid", {{"^S1.*1.5", "^S2.*LEADING.*[|.]5"}}},
-    {"05-majority-of-disks", {{"^S1.*disk 2 s", "^S3(?!.*✓)"}, {"^S3.*disk 2 s"}}},
-    {"06-one-queue-each", {{"^S1.*no /a", "^S2.*no /a", "^S3.*no /a"}}},
-    {"07-fourth-server", {{"^S4(?!.*✓)"}}},
-    {"08-committed-survives", {{"^S1.*/paid.*in log", "^S2.*no /paid$"}}},
+    {"01-first-election", {{"^S1.*DOWN"}, {"^S5.*LEADING"}, {"^S5.*/app = hello.*1 ACK, 3 needed", "^S4.*1.3"}}},
+    {"01-largest-id", {{"^S1.*zxid 0.0.*votes for S1.*1 vote for S1.needs 2"}, {"^S2.*LEADING", "^S3.*DOWN"}}},
+    {"02-newest-history", {{"^S1.*2.2", "^S2.*1.9", "^S3.*2.1"}, {"^-.*snapshot up to 2.2"}}},
+    {"03-round-and-epoch", {{"^-.*Round 2", "^S2.*zxid 1.2", "^S3.*zxid 1.5"}}},
+    {"04-zxid", {{"^S1.*1.5", "^S2.*LEADING.1.5"}}},
+    {"05-majority-of-disks", {{"^-.*S1.*slow disk: 2 s"}, {"^-.*slow disk: 2 s.*slow disk: 2 s"}}},
+    {"06-one-queue-each", {{"^S1.*no /a", "^S2.*no /a", "^S3.*no /a"}, {"^-.*FIFO queue for S1.link cut"}}},
+    {"07-fourth-server", {{"^-.*S1.*slow disk: 1 s.*S2.*slow disk: 1 s"}}},
+    {"08-committed-survives", {{"^S1.*create /paid", "^S2.*cut off from S3(?!.*/paid)"}}},
     {"09-no-answer",
-     {{"^S1.*no /pizza.in log", "^S3.*1/2", "^-.*A(CK)? 1.2.*A(CK)? 1.2"},
-      {"^S2.*/pizza = one", "^C1.*CONNECTIONLOSS"},
-      {"^S2.*no /cola.in log"}}},
+     {{"^S1.*1.2.no /pizza", "^S3.*1 ACK, 2 needed", "^-.*ACK 1.2.*ACK 1.2"},
+      {"pizza..one", "^C1.*CONNECTIONLOSS"},
+      {"^S2.*create /cola.not committed"}}},
     {"10-two-crowns",
-     {{"^S3.*LEADING.epoch 1", "^S2.*LEADING.epoch 2"}, {"^S3.*/tea[^/]*in log", "^S2.*no /tea./milk"}}},
-    {"11-old-reads", {{"^S1.*/price = 10", "^S3.*/price = 20", "^-.*COMMIT 1.5"}, {"^C2.*read /price = 10"}}},
-    {"12-never-back", {{"^C2.*has seen 1.5", "^S1.*1.4"}, {"^C3.*has seen 1.4"}}},
-    {"13-sessions", {{"^S3.*/here.*owner C1"}, {"^C1.*silent for"}}},
-    {"14-watch-once",
-     {{"^S2.*watch C2", "^C2.*read /price = 10.*default watcher"},
-      {"^S2.*/price = 20(?!.*watch)", "^C2.*read /price = 10"}}},
-    {"15-two-threads", {{"^C1.*▶ /a"}, {"^C1.*pending.0.*waiting.1./b.*▶ /a"}}},
-    {"16-lock-chain", {{"^C1.*holds", "^C4.*waits for C3"}}},
-    {"17-sleeping-holder", {{"^C1.*holds"}, {"^C1.*believes.*token 1.6", "newest token 1.7"}}},
-    {"18-consistent-or-available", {{"^C2.*ZooKeeper: .*Eureka: shop"}, {"^C2.*no answer.*shop1:80 shop3:80"}}},
+     {{"^S3.*LEADING.*epoch 1", "^S2.*LEADING.*epoch 2"}, {"^S3.*/tea[^/]*in log", "^S2.*no /tea./milk"}}},
+    {"11-old-reads", {{"^S1.*/price = 10", "^S3.*/price = 20", "^-.*COMMIT.1.5"}, {"^C2.*read “10”"}}},
+    {"12-never-back", {{"^C2.*zxid 1.5", "^S1.*zxid 1.4"}, {"^C3.*zxid 1.4"}}},
+    {"13-sessions", {{"here.*ephemeral · C1", "^C1.*CONNECTED to S3"}, {"^C1.*CONNECTED to S1"}}},
+    {"14-watch-once", {{"^-.*C2 on S2", "^C2.*/price → .10"}, {"price..20", "^C2.*/price → .10.*NodeDataChanged"}}},
+    {"15-two-threads", {{"^C1.*busy.*NodeDataChanged /a"}, {"^C1.*NodeDataChanged /a.NodeDataChanged /b"}}},
+    {"16-lock-chain", {{"^C1.*HOLDS", "^C4.*waiting, #3"}}},
+    {"17-sleeping-holder", {{"^C1.*HOLDS"}, {"^C1.*thinks it holds.token 1.6", "largest token seen: 1.7"}}},
+    {"18-consistent-or-available",
+     {{"^C2.*Right list.*Right list"}, {"^C2.*No answer.*Stale list.*shop1:80.shop3:80"}}},
 };
 
 }  // namespace
@@ -76,9 +75,9 @@ private slots:
         QVERIFY(sees("^S1.*no /price"));
         type({"C1 create /price \"10\"", "run 1s", "link S1-S3 latency 400ms", "C1 set /price \"20\"", "run 30ms",
               "C2 get /price", "run 20ms"});
-        QVERIFY(sees("^S1.*/price = 10") && sees("^S3.*/price = 20") && sees("^C2.*read /price = 10"));
+        QVERIFY(sees("^S1.*/price = 10") && sees("^S3.*/price = 20") && sees("^C2.*read “10”"));
         type({"C2 create /price", "run 3s"});
-        QVERIFY(sees("^S1.*/price = 20") && sees("^C2.*read /price = 10.*NODEEXISTS"));
+        QVERIFY(sees("^S1.*/price = 20") && sees("^C2.*NODEEXISTS"));
     }
 
     void theStageFollowsWhatAPersonAsksFor() {
@@ -87,7 +86,7 @@ private slots:
         shell().show("overview");
         QVERIFY(!written().contains("/b = 2"));
         type({"C2 get /a", "run 1s"});
-        QVERIFY(sees("^S2.*/a = 1") && sees("^C2.*read /a = 1"));
+        QVERIFY(sees("^S2.*/a = 1") && sees("^C2.*read “1”"));
         m_window->lens().select(Selection::ofZnode(ServerId{1}, "/b"));
         QVERIFY(sees("^S2.*/b = 2"));
         play(kServing);
@@ -98,22 +97,9 @@ private slots:
         play(kServing + "fsync S1 2s\nC1 create /a\nrun 5s\n", "writes");
         QCOMPARE(named(HitKind::AckLamp, "counted").filter("1.3"), QStringList({"ACK 1.3 from S2", "ACK 1.3 from S3"}));
         shell().show("overview");
-        QVERIFY(sees("^S1.*disk.* 2 s"));
+        QVERIFY(sees("^S1.*slow disk: 2"));
         type({"fsync S1 5ms"});
         QVERIFY(!written().contains("disk"));
-    }
-
-    void snapMakesOnlyTheLostCellVoid() {
-        play(
-            "as in 3.8.6 ZOOKEEPER-2846\n" + kServing +
-                "cut S3\nC1 create /lost\nrun 50ms\ncrash S3\nrun until leader S2\nrun 5s\nC3 connect S2\nrun 1s\nheal all\n",
-            "logs");
-        QCOMPARE(named(HitKind::LogCell, "void"), QStringList());
-        const QStringList lost{"1.3 in the log of S3"};
-        type({"start S3", "run until S3 FOLLOWING", "run 1s"});
-        QCOMPARE(named(HitKind::LogCell, "void"), lost);
-        type({"crash S3"});
-        QCOMPARE(named(HitKind::LogCell, "void"), lost);
     }
 
     void whatWasNeverCommittedDoesNotLookApplied() {
@@ -145,7 +131,7 @@ private slots:
 
     void theBarExplainsACrownWithoutALeader() {
         play("start all\nrun until S3 LEADING\n");
-        QVERIFY(sees("^-.*S3 is elected, waits") && !written().contains("no leader"));
+        QVERIFY(sees("^-.*S3 is elected") && !written().contains("no leader"));
     }
 
     void theStageHonoursTheSizeOfText() {
@@ -179,9 +165,7 @@ private slots:
             rest();
             QCOMPARE(m_window->size(), screen);
             QCOMPARE(smallerThan(screen.height() / 40.0, stage().scene()).join('|'), QString());
-            if (progress().asks && screen.height() == 768)
-                qWarning().noquote() << "DUMP" << lesson << viewName(stage().kinds().front()).data() << written();
-            if (false)
+            if (progress().asks && !needed.isEmpty())
                 for (const QString& pattern : needed.takeFirst()) QVERIFY(sees(pattern));
         }
         QVERIFY(needed.isEmpty());

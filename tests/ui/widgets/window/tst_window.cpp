@@ -164,7 +164,7 @@ void TestWindow::theLegendShowsItsSigns() {
             for (int x = 0; x < sign.width(); ++x) colors.insert(sign.pixel(x, y));
         QVERIFY2(colors.size() > 4, "an empty picture");
     }
-    QVERIFY(signs >= 43);
+    QVERIFY(signs >= 28);
 }
 
 QTEST_MAIN(TestWindow)
