@@ -89,7 +89,7 @@ void addReduceMotion(Shell& shell, TwinStages& stages) {
 
 void installStage(Shell& shell) {
     auto* stages = new TwinStages(shell.bench, shell.actions);
-    shell.actions.addMenu({"view.options", QT_TRANSLATE_NOOP("Shell", "Picture"), {"view", 40}});
+    shell.actions.addMenu({"view.options", QT_TRANSLATE_NOOP("Shell", "Appearance"), {"view", 40}});
     new ViewChooser(shell, *stages);
     const auto hidesPings = [stages] { return stages->stage().options().hidePings; };
     shell.actions.add({.id = "view.pings",

@@ -24,7 +24,7 @@ ViewChooser::ViewChooser(Shell& shell, TwinStages& stages) : QObject(&shell), m_
          .label = QT_TRANSLATE_NOOP("Shell", "Auto"),
          .tip = QT_TRANSLATE_NOOP("Shell", "The view follows the lesson or the action, until you choose one"),
          .keys = "Alt+Shift+A",
-         .menu = {"view.options", -1},
+         .menu = {"view", 1},
          .button = {ButtonPlace::Bar::Top, 0},
          .isChecked = isAuto},
         [&shell, isAuto] { shell.mode.set(&WindowState::chosenView, isAuto() ? shell.mode.layout().view : ""); });

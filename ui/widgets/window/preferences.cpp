@@ -11,7 +11,7 @@ namespace {
 void addTextSizes(Shell& shell) {
     Appearance& look = shell.bench.appearance;
     const auto isEnlarged = [&look] { return look.textPercent() > Appearance::kNormalText; };
-    shell.actions.addMenu({"view.text", QT_TRANSLATE_NOOP("Shell", "Text size"), {"view", 50}});
+    shell.actions.addMenu({"view.text", QT_TRANSLATE_NOOP("Shell", "Text size"), {"view.options", 10}});
     shell.actions.add({.id = "text.larger",
                        .label = QT_TRANSLATE_NOOP("Shell", "Larger text"),
                        .keys = "Ctrl++; Ctrl+=",
@@ -33,7 +33,7 @@ void addTextSizes(Shell& shell) {
 
 void addThemesAndLanguages(Shell& shell) {
     Appearance& look = shell.bench.appearance;
-    shell.actions.addMenu({"view.theme", QT_TRANSLATE_NOOP("Shell", "Theme"), {"view", 51}});
+    shell.actions.addMenu({"view.theme", QT_TRANSLATE_NOOP("Shell", "Theme"), {"view.options", 11}});
     const auto addTheme = [&](const char* id, Text label, Appearance::Mode mode) {
         shell.actions.add({.id = id,
                            .label = std::move(label),

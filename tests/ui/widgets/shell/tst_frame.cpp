@@ -262,11 +262,11 @@ private:
     void goTo(const QString& place) {
         playAtFullSpeed();
         trigger(place == "sandbox" ? "sandbox.open" : "lesson.0");
-        for (int i = 0; i < 20 && place == "lesson" && progress().asking; ++i) trigger("run.next");
+        for (int i = 0; i < 80 && place == "lesson" && progress().asking; ++i) trigger("run.next");
         if (place == "home") trigger("home");
         if (place == "presenting") present();
         if (place == "question") {
-            for (int i = 0; i < 20 && !progress().asking; ++i) trigger("run.next");
+            for (int i = 0; i < 80 && !progress().asking; ++i) trigger("run.next");
             QVERIFY(shell().mode.layout().options);
         }
         if (place == "branch") {
