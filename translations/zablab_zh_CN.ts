@@ -15497,10 +15497,6 @@
         <translation>每一步都立即显示，不播放动画</translation>
     </message>
     <message>
-        <source>Picture</source>
-        <translation>画面</translation>
-    </message>
-    <message>
         <source>Tab and arrow keys in a view</source>
         <translation>视图中的 Tab 键和方向键</translation>
     </message>
@@ -15527,6 +15523,10 @@
     <message>
         <source>Four views</source>
         <translation>四个视图</translation>
+    </message>
+    <message>
+        <source>Appearance</source>
+        <translation>外观</translation>
     </message>
 </context>
 <context>

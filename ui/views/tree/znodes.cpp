@@ -131,7 +131,7 @@ void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box) {
         QStringList withKinds;
         for (const PlacedWatch& watch : watches.first) {
             clients << clientWord(watch.client);
-            withKinds << (watch.child ? ViewText::tr("%1 (children)").arg(clients.back()) : clients.back());
+            withKinds << (watch.watch->child ? ViewText::tr("%1 (children)").arg(clients.back()) : clients.back());
         }
         clients.removeDuplicates();
         if (watches.first.size() == watches.count) {

@@ -103,8 +103,10 @@ private slots:
     }
 
     void snapMakesOnlyTheLostEntryVoid() {
-        play("as in 3.8.6 ZOOKEEPER-2846\n" + kServing +
-             "cut S3\nC1 create /lost\nrun 50ms\ncrash S3\nrun until leader S2\nrun 5s\nC3 connect S2\nrun 1s\nheal all\n", "logs");
+        play(
+            "as in 3.8.6 ZOOKEEPER-2846\n" + kServing +
+                "cut S3\nC1 create /lost\nrun 50ms\ncrash S3\nrun until leader S2\nrun 5s\nC3 connect S2\nrun 1s\nheal all\n",
+            "logs");
         const auto voided = [this] { return std::ranges::count(view().servers[2].log, true, &LogCell::voided); };
         QCOMPARE(voided(), 0);
         type({"start S3", "run until S3 FOLLOWING", "run 1s"});
