@@ -16071,9 +16071,57 @@
         <source>Differs now:</source>
         <translation>此刻的差异：</translation>
     </message>
+    <message>
+        <source>Main difference: %1. In A: %2. In B: %3.</source>
+        <translation>主要区别：%1。A：%2。B：%3。</translation>
+    </message>
 </context>
 <context>
-    <name>View</name>
+    <name>ViewText</name>
+    <message>
+        <source>serving</source>
+        <translation>正在服务</translation>
+    </message>
+    <message>
+        <source>not serving</source>
+        <translation>不提供服务</translation>
+    </message>
+    <message>
+        <source>the lowest number holds the lock</source>
+        <translation>编号最小者持有锁</translation>
+    </message>
+    <message>
+        <source>readers share the lock, a writer holds it alone</source>
+        <translation>读者共享锁，写者独占锁</translation>
+    </message>
+    <message>
+        <source>the lowest number leads</source>
+        <translation>编号最小者当选</translation>
+    </message>
+    <message>
+        <source>clients wait while the znode exists</source>
+        <translation>znode 存在期间客户端等待</translation>
+    </message>
+    <message>
+        <source>clients start together and finish together</source>
+        <translation>客户端同时开始，同时结束</translation>
+    </message>
+    <message>
+        <source>the lowest number is taken first</source>
+        <translation>编号最小者先被取走</translation>
+    </message>
+    <message>
+        <source>each member has an ephemeral znode</source>
+        <translation>每个成员有一个临时节点</translation>
+    </message>
+    <message>
+        <source>clients read again after each change</source>
+        <translation>每次变更后客户端重新读取</translation>
+    </message>
+    <message>
+        <source>each instance has an ephemeral znode</source>
+        <translation>每个实例有一个临时节点</translation>
+    </message>
     <message>
         <source>Right list</source>
         <translation>列表正确</translation>
@@ -16181,6 +16229,10 @@
     <message>
         <source>crashed</source>
         <translation>已崩溃</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>宕机</translation>
     </message>
     <message>
         <source>cut off</source>
@@ -16491,6 +16543,10 @@
         <translation>从 %1 到 %2</translation>
     </message>
     <message>
+        <source>in different states</source>
+        <translation>状态各不相同</translation>
+    </message>
+    <message>
         <source>This decided the question.</source>
         <translation>这决定了问题的答案。</translation>
     </message>
@@ -16605,6 +16661,10 @@
     <message>
         <source>HOLDS</source>
         <translation>持有</translation>
+    </message>
+    <message>
+        <source>crashed, znode stays</source>
+        <translation>已崩溃，znode 还在</translation>
     </message>
     <message>
         <source>asking</source>
@@ -16845,6 +16905,10 @@
     <message>
         <source>copied</source>
         <translation>已复制</translation>
+    </message>
+    <message>
+        <source>never commits</source>
+        <translation>永不提交</translation>
     </message>
     <message>
         <source>remove</source>
@@ -17239,6 +17303,18 @@
         <translation>它的回调已结束</translation>
     </message>
     <message>
+        <source>1. registered</source>
+        <translation>1. 已注册</translation>
+    </message>
+    <message>
+        <source>2. triggered</source>
+        <translation>2. 已触发</translation>
+    </message>
+    <message>
+        <source>3. called</source>
+        <translation>3. 已回调</translation>
+    </message>
+    <message>
         <source>Watch on %1: %2</source>
         <translation>%1 上的监听：%2</translation>
     </message>
@@ -17317,6 +17393,10 @@
     <message>
         <source>CONNECTED to %1</source>
         <translation>CONNECTED 到 %1</translation>
+    </message>
+    <message>
+        <source>sent: %1</source>
+        <translation>已发送：%1</translation>
     </message>
     <message numerus="yes">
         <source>%n more clients</source>
@@ -17411,6 +17491,10 @@
     <message>
         <source>Znode %1</source>
         <translation>znode %1</translation>
+    </message>
+    <message>
+        <source>%1 (children)</source>
+        <translation>%1（子节点）</translation>
     </message>
     <message numerus="yes">
         <source>%n watches</source>
@@ -17522,10 +17606,6 @@
         <translation>提交需要 %2 个中的 %1 个</translation>
     </message>
     <message>
-        <source>in different states</source>
-        <translation>状态各不相同</translation>
-    </message>
-    <message>
         <source>link cut</source>
         <translation>链路被切断</translation>
     </message>
@@ -17588,85 +17668,6 @@
     <message>
         <source>Only %1 of each log is shown</source>
         <translation>每份日志只显示 %1</translation>
-    </message>
-    <message>
-        <source>down</source>
-        <translation>宕机</translation>
-    </message>
-    <message>
-        <source>crashed, znode stays</source>
-        <translation>已崩溃，znode 还在</translation>
-    </message>
-    <message>
-        <source>never commits</source>
-        <translation>永不提交</translation>
-    </message>
-    <message>
-        <source>1. registered</source>
-        <translation>1. 已注册</translation>
-    </message>
-    <message>
-        <source>2. triggered</source>
-        <translation>2. 已触发</translation>
-    </message>
-    <message>
-        <source>3. called</source>
-        <translation>3. 已回调</translation>
-    </message>
-    <message>
-        <source>sent: %1</source>
-        <translation>已发送：%1</translation>
-    </message>
-    <message>
-        <source>%1 (children)</source>
-        <translation>%1（子节点）</translation>
-    </message>
-</context>
-<context>
-    <name>ViewText</name>
-    <message>
-        <source>serving</source>
-        <translation>正在服务</translation>
-    </message>
-    <message>
-        <source>not serving</source>
-        <translation>不提供服务</translation>
-    </message>
-    <message>
-        <source>the lowest number holds the lock</source>
-        <translation>编号最小者持有锁</translation>
-    </message>
-    <message>
-        <source>readers share the lock, a writer holds it alone</source>
-        <translation>读者共享锁，写者独占锁</translation>
-    </message>
-    <message>
-        <source>the lowest number leads</source>
-        <translation>编号最小者当选</translation>
-    </message>
-    <message>
-        <source>clients wait while the znode exists</source>
-        <translation>znode 存在期间客户端等待</translation>
-    </message>
-    <message>
-        <source>clients start together and finish together</source>
-        <translation>客户端同时开始，同时结束</translation>
-    </message>
-    <message>
-        <source>the lowest number is taken first</source>
-        <translation>编号最小者先被取走</translation>
-    </message>
-    <message>
-        <source>each member has an ephemeral znode</source>
-        <translation>每个成员有一个临时 znode</translation>
-    </message>
-    <message>
-        <source>clients read again after each change</source>
-        <translation>每次变更后客户端重新读取</translation>
-    </message>
-    <message>
-        <source>each instance has an ephemeral znode</source>
-        <translation>每个实例有一个临时 znode</translation>
     </message>
 </context>
 <context>

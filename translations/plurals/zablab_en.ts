@@ -43,7 +43,7 @@
     </message>
 </context>
 <context>
-    <name>View</name>
+    <name>ViewText</name>
     <message numerus="yes">
         <source>%n servers</source>
         <translation>

@@ -38,6 +38,12 @@ QString TwinWords::summary(const TraceFeed& shown, const std::vector<DifferenceW
     return tr("Both futures are equal here. They part at %1.").arg(timeText(parting->time));
 }
 
+QString TwinWords::mainDifference(const TraceFeed& shown) {
+    const std::vector<DifferenceWords> all = differences(shown);
+    if (all.empty()) return summary(shown, all);
+    return tr("Main difference: %1. In A: %2. In B: %3.").arg(all.front().subject, all.front().a, all.front().b);
+}
+
 QString TwinWords::clocks(const TraceFeed& shown) {
     const SimTime a = twinAt(shown, 0).view()->now, b = twinAt(shown, 1).view()->now;
     const QString when = a == b

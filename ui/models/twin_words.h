@@ -22,6 +22,8 @@ struct TwinWords {
     static std::vector<DifferenceWords> differences(const TraceFeed& shown);
     /// The first few differences as a sentence; without any, where the futures part.
     static QString summary(const TraceFeed& shown, const std::vector<DifferenceWords>& differences);
+    /// The most important difference as a sentence; the same as summary() if there is none.
+    static QString mainDifference(const TraceFeed& shown);
     /// What both have come to, and their two clocks; empty while they just have one clock.
     static QString clocks(const TraceFeed& shown);
     /// All that the eye would catch, for a screen reader.

@@ -23,13 +23,13 @@ struct ViewSpec {
 
 const ViewSpec& specOf(ViewKind kind) {
     static constexpr std::array<ViewSpec, kAllViews.size()> kSpecs{{
-        {QT_TRANSLATE_NOOP("View", "Overview"), drawOverview},
-        {QT_TRANSLATE_NOOP("View", "Election"), drawElection},
-        {QT_TRANSLATE_NOOP("View", "Writes"), drawWrites},
-        {QT_TRANSLATE_NOOP("View", "Logs"), drawLogs},
-        {QT_TRANSLATE_NOOP("View", "Tree"), drawTree},
-        {QT_TRANSLATE_NOOP("View", "Locks"), drawLocks},
-        {QT_TRANSLATE_NOOP("View", "CAP"), drawCap},
+        {QT_TRANSLATE_NOOP("ViewText", "Overview"), drawOverview},
+        {QT_TRANSLATE_NOOP("ViewText", "Election"), drawElection},
+        {QT_TRANSLATE_NOOP("ViewText", "Writes"), drawWrites},
+        {QT_TRANSLATE_NOOP("ViewText", "Logs"), drawLogs},
+        {QT_TRANSLATE_NOOP("ViewText", "Tree"), drawTree},
+        {QT_TRANSLATE_NOOP("ViewText", "Locks"), drawLocks},
+        {QT_TRANSLATE_NOOP("ViewText", "CAP"), drawCap},
     }};
     return kSpecs.at(static_cast<std::size_t>(kind));
 }

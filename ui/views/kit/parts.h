@@ -9,9 +9,9 @@
 
 namespace zab {
 
-/// The translation context of all views.
+/// The translation context of all views. It has the name of the class, which lupdate takes where it misses the macro.
 struct ViewText {
-    Q_DECLARE_TR_FUNCTIONS(View)
+    Q_DECLARE_TR_FUNCTIONS(ViewText)
 };
 
 inline constexpr double kHeadingHeight = 2.2, kButtonRadius = 0.85;

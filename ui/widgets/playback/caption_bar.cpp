@@ -75,7 +75,7 @@ QString CaptionBar::currentCaption() const {
     const TraceFeed& feed = m_shell.bench.feed;
     if (!feed.progress().comparison) return stepCaptionOf(feed, m_run.engineSize().value_or(StepSize::Milestone));
     const QString clocks = TwinWords::clocks(feed);  // each branch has its own caption below its picture
-    return clocks.isEmpty() ? TwinWords::summary(feed, TwinWords::differences(feed)) : clocks;
+    return clocks.isEmpty() ? TwinWords::mainDifference(feed) : clocks;
 }
 
 void CaptionBar::refresh() {

@@ -48,6 +48,7 @@ private slots:
         QCOMPARE(down(kB), "2");
         QVERIFY(at(kA).sentence() != at(kB).sentence());
         QVERIFY2(differs().startsWith("Differs now: leader"), qPrintable(differs()));
+        QVERIFY2(caption().startsWith("Main difference: leader. In A: "), qPrintable(caption()));
         const SimTime before = view(kA).now;
         for (int i = 0; i < 3; ++i) press(Qt::Key_Right, Qt::ShiftModifier);
         QVERIFY(view(kA).now > before);
