@@ -144,21 +144,39 @@ void FramePainter::paint(QPainter& painter, const StageScene& scene, const QColo
     painter.drawImage(0, 0, m_frame);
 }
 
+// Band by band, because a band stays in the processor's cache while its shapes are painted, and a whole frame does not.
 void FramePainter::paintInto(QImage& image, const StageScene& scene, const QColor& ground) {
-    const double ratio = m_ratio;
-    image.setDevicePixelRatio(ratio);
-    image.fill(ground);
+    constexpr int kBandRows = 96;
+    std::vector<std::vector<std::pair<const Shape*, double>>> bands(
+        static_cast<std::size_t>(image.height() / kBandRows + 1));
+    const auto bandAt = [&](double y) {
+        return std::clamp<qsizetype>(qFloor(y * m_ratio / kBandRows), 0, std::ssize(bands) - 1);
+    };
+    for (const ShapeGroup& thing : scene.things)
+        for (const Shape& shape : thing.shapes) {
+            const QRectF extent = shape.extent();
+            for (qsizetype band = bandAt(extent.top()); band <= bandAt(extent.bottom()); ++band)
+                bands[static_cast<std::size_t>(band)].emplace_back(&shape, thing.opacity);
+        }
+    image.setDevicePixelRatio(m_ratio);
     Pixels pixels(image);
     QPainter painter(&image);  // for icons and arrowheads; it draws at once, so the order is kept
     painter.setRenderHint(QPainter::Antialiasing);
-    for (const ShapeGroup& thing : scene.things) {
-        pixels.setOpacity(thing.opacity);
-        if (thing.opacity != painter.opacity()) painter.setOpacity(thing.opacity);
-        for (const Shape& shape : thing.shapes) {
-            if (shape.kind == ShapeKind::Rect) paintBox(pixels, shape, ratio);
-            else if (shape.kind == ShapeKind::Polyline && !shape.closed) paintSegments(pixels, shape, ratio);
-            else if (shape.kind == ShapeKind::Label) paintLabel(pixels, shape, ratio);
-            else m_others.paint(painter, shape);
+    for (int top = 0; top < image.height(); top += kBandRows) {
+        const int rows = std::min(kBandRows, image.height() - top);
+        pixels.setRows(top, rows);
+        pixels.setOpacity(1);
+        pixels.fill(image.rect(), ground.rgb());
+        painter.scale(1 / m_ratio, 1 / m_ratio);  // the band is in device pixels
+        painter.setClipRect(0, top, image.width(), rows);
+        painter.resetTransform();
+        for (const auto& [shape, opacity] : bands[static_cast<std::size_t>(top / kBandRows)]) {
+            pixels.setOpacity(opacity);
+            if (opacity != painter.opacity()) painter.setOpacity(opacity);
+            if (shape->kind == ShapeKind::Rect) paintBox(pixels, *shape, m_ratio);
+            else if (shape->kind == ShapeKind::Polyline && !shape->closed) paintSegments(pixels, *shape, m_ratio);
+            else if (shape->kind == ShapeKind::Label) paintLabel(pixels, *shape, m_ratio);
+            else m_others.paint(painter, *shape);
         }
     }
 }

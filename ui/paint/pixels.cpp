@@ -57,16 +57,21 @@ void Pixels::line(const QLineF& line, double width, QRgb color, double dash, dou
     QPointF a = isSteep ? line.p1().transposed() : line.p1(), b = isSteep ? line.p2().transposed() : line.p2();
     if (a.x() > b.x()) std::swap(a, b);
     if (b.x() - a.x() < 0.5) return;
-    const QSize size = isSteep ? m_all.size().transposed() : m_all.size();
+    const QRect area = isSteep ? QRect(m_all.topLeft().transposed(), m_all.size().transposed()) : m_all;
     const double slope = (b.y() - a.y()) / (b.x() - a.x()), stretch = std::hypot(1.0, slope),
                  half = width * stretch / 2;
     const QRgb pixel = scaledPixel(qPremultiply(color), m_opacity);
-    double inPeriod = 0;
-    for (int x = std::max(0, qRound(a.x())); x < std::min(size.width(), qRound(b.x())); ++x) {
-        if ((inPeriod += stretch) > dash + gap) inPeriod -= dash + gap;
-        if (gap > 0 && inPeriod > dash) continue;
+    double from = std::max<double>(a.x(), area.left()), to = std::min<double>(b.x(), area.right() + 1);
+    if (std::abs(slope) > 0.01) {  // where it enters and leaves the area across
+        const double one = a.x() + (area.top() - half - 1 - a.y()) / slope,
+                     other = a.x() + (area.bottom() + half + 2 - a.y()) / slope;
+        from = std::max(from, std::min(one, other));
+        to = std::min(to, std::max(one, other));
+    }
+    for (int x = qRound(from), end = qRound(to); x < end; ++x) {
+        if (gap > 0 && std::fmod((x + 0.5 - a.x()) * stretch, dash + gap) > dash) continue;
         const double middle = a.y() + (x + 0.5 - a.x()) * slope, top = middle - half, bottom = middle + half;
-        for (int y = std::max(0, static_cast<int>(top)); y < bottom && y < size.height(); ++y) {
+        for (int y = std::max(area.top(), static_cast<int>(top)); y < bottom && y <= area.bottom(); ++y) {
             const double covered = std::min(bottom, y + 1.0) - std::max<double>(top, y);
             blendPixel(isSteep ? row(x)[y] : row(y)[x], scaledPixel(pixel, static_cast<uint>(covered * 256)));
         }

@@ -14,6 +14,8 @@ public:
 
     /// From 0 to 1, for all that is drawn next.
     void setOpacity(double opacity) { m_opacity = static_cast<uint>(qRound(opacity * 256)); }
+    /// Only these rows are drawn from now on.
+    void setRows(int first, int count) { m_all = QRect(0, first, m_all.width(), count); }
     void fill(const QRect& rect, QRgb color);
     /// `picture` is premultiplied.
     void copy(QPoint to, const QImage& picture, const QRect& part);

@@ -11,7 +11,8 @@ class TestFramePainter : public ViewFixture {
     /// In blocks of 8 pixels, because the quick painter moves an edge by up to half a pixel.
     static int largestDifference(const QImage& one, const QImage& other) {
         const auto blocksOf = [](const QImage& image) {
-            return image.scaled((image.deviceIndependentSize() / 8).toSize(), Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+            return image.scaled((image.deviceIndependentSize() / 8).toSize(), Qt::IgnoreAspectRatio,
+                                Qt::SmoothTransformation);
         };
         const QImage a = blocksOf(one), b = blocksOf(other);
         int largest = 0;
