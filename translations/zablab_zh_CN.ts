@@ -17492,10 +17492,6 @@
         <source>Znode %1</source>
         <translation>znode %1</translation>
     </message>
-    <message>
-        <source>%1 (children)</source>
-        <translation>%1（子节点）</translation>
-    </message>
     <message numerus="yes">
         <source>%n watches</source>
         <translation>
@@ -17668,6 +17664,10 @@
     <message>
         <source>Only %1 of each log is shown</source>
         <translation>每份日志只显示 %1</translation>
+    </message>
+    <message>
+        <source>data: %1</source>
+        <translation>数据：%1</translation>
     </message>
 </context>
 <context>

@@ -128,21 +128,24 @@ void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box) {
     const std::string& path = facts.item.path;
     if (const WatchesOnZnode& watches = facts.watches; watches.count > 0) {
         QStringList clients, wordings;
-        QStringList withKinds;
+        QStringList onData, onChildren, byKind;
         for (const PlacedWatch& watch : watches.first) {
             clients << clientWord(watch.client);
-            withKinds << (watch.watch->child ? ViewText::tr("%1 (children)").arg(clients.back()) : clients.back());
+            (watch.watch->child ? onChildren : onData) << clients.back();
         }
+        if (!onData.isEmpty()) byKind << ViewText::tr("data: %1").arg(onData.join(QLatin1Char(' ')));
+        if (!onChildren.isEmpty()) byKind << ViewText::tr("children: %1").arg(onChildren.join(QLatin1Char(' ')));
         clients.removeDuplicates();
         if (watches.first.size() == watches.count) {
             if (clients.size() == 1)
                 wordings << placedWatchWord(watches.first.front())
                          << ViewText::tr("%1 on %2").arg(clients.front(), serverWord(watches.first.front().server));
-            wordings << withKinds.join(QStringLiteral(", ")) << clients.join(QLatin1Char(' '));
+            wordings << byKind.join(QStringLiteral(" · "));
+            if (onChildren.isEmpty()) wordings << clients.join(QLatin1Char(' '));
         }
         wordings << ViewText::tr("%n watches", nullptr, static_cast<int>(watches.count));
         canvas.begin(keyOf("watches", path));
-        drawZnodeTag(canvas, lineOf(box, -1, kZnodeTagHeight).translated(0.5, 0), "observer",
+        drawZnodeTag(canvas, lineOf(box, -1, kZnodeTagHeight).adjusted(-1, 0, 0.5, 0), "observer",
                      canvas.solid(Ink::OnClient, Ink::Surface), wordings);
     }
     if (facts.dissenters.empty()) return;
