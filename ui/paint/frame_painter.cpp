@@ -84,7 +84,7 @@ const QImage& FramePainter::pictureOf(const Corners& corners) {
     painter.drawEllipse(QRectF(picture->rect()).adjusted(inset, inset, -inset, -inset));
     painter.end();
     m_corners.insert(corners, picture);
-    return *picture;
+    return *m_corners.object(corners);
 }
 
 void FramePainter::paintBox(Pixels& pixels, const Shape& shape, double ratio) {

@@ -64,7 +64,8 @@ inline void addRandomRun(Moments& moments, std::uint64_t seed) {
         if (const auto* statement = std::get_if<Statement>(&parsed)) carryOut(*statement, lab, hasFailed);
     };
     const auto stepAndLook = [&] {
-        for (std::int64_t left = 1 + random.below(4 * lab.scenario().ensemble.serverCount()); left > 0; --left)
+        for (std::int64_t left = 1 + random.below(std::int64_t{4} * lab.scenario().ensemble.serverCount()); left > 0;
+             --left)
             lab.stepInput();
         look();
     };

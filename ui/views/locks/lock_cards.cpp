@@ -64,7 +64,7 @@ QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
         return part.state == RecipeState::Waiting && part.watches.ends_with("/ready")
                    ? ViewText::tr("needs %1 clients").arg(part.options.count)
                    : QString();
-    const QString role = part.role == "provide" ? QString() : recipeRoleWord(part.role);
+    QString role = part.role == "provide" ? QString() : recipeRoleWord(part.role);
     if (part.detail.empty() || isChain(recipe.kind) || part.role == "provide") return role;
     const QString detail = QString::fromStdString(part.detail.substr(0, 200));
     return role.isEmpty() ? ViewText::tr("sees %1").arg(detail) : QStringLiteral("%1 \"%2\"").arg(role, detail);

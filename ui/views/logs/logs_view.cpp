@@ -86,7 +86,7 @@ void drawLogsHeader(Canvas& canvas, const ViewInput& in, const std::vector<LogRo
 
 /// Why its log does not grow like the others; empty if nothing is in the way.
 QString logObstacleOf(const ViewInput& in, const ServerView& server, const ServerView* leader) {
-    if (const QString refusal = refusalWord(server.refusal); !refusal.isEmpty()) return refusal;
+    if (QString refusal = refusalWord(server.refusal); !refusal.isEmpty()) return refusal;
     if (server.dataDirFull || server.dataLogDirFull) return ViewText::tr("disk full");
     const LinkView* link = leader ? linkBetween(in.cluster, leader->id, server.id) : nullptr;
     if (link && (link->cutAB || link->cutBA)) return ViewText::tr("cut off from %1").arg(serverWord(leader->id));

@@ -92,9 +92,10 @@ void drawThreadQueue(Canvas& canvas, const QRectF& queue, const std::vector<Thre
         return;
     }
     const double slot = (queue.width() + kGap) / std::floor(queue.width() / 5);
-    for (double x = queue.right() + kGap - slot; x > room.left() - 0.01; x -= slot)
-        canvas.box({x, queue.top(), slot - kGap, queue.height()}, {canvas.color(Ink::Raised), {}, {}}, Edge::Thin,
-                   queue.height() / 2);
+    const auto leftOf = [&](int place) { return queue.right() + kGap - place * slot; };
+    for (int place = 1; leftOf(place) > room.left() - 0.01; ++place)
+        canvas.box({leftOf(place), queue.top(), slot - kGap, queue.height()}, {canvas.color(Ink::Raised), {}, {}},
+                   Edge::Thin, queue.height() / 2);
 }
 
 void drawMainThread(Canvas& canvas, const ClientView& client, const QRectF& box) {

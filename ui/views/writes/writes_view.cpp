@@ -63,7 +63,7 @@ void drawLeaderColumn(Canvas& canvas, const ViewInput& in, const ServerView* lea
 /// What sets a learner apart for more than a moment. Its place in the log does not, or rows would change at each step.
 QString learnerCondition(const ViewInput& in, const ServerView* leader, const ServerView& learner) {
     const LinkView* link = leader ? linkBetween(in.cluster, leader->id, learner.id) : nullptr;
-    const QString state = stateWord(learner);
+    QString state = stateWord(learner);
     if (!isRunning(learner)) return state;
     if (link && (link->cutAB || link->cutBA)) return ViewText::tr("%1, %2").arg(state, ViewText::tr("link cut"));
     return learner.slowDisk.us > 0 ? ViewText::tr("%1, %2").arg(state, ViewText::tr("slow disk")) : state;
