@@ -123,9 +123,9 @@ private slots:
         const auto found = std::ranges::find(stage().scene().things, HitKind::Packet,
                                              [](const ShapeGroup& g) { return g.target.kind; });
         QVERIFY(found != stage().scene().things.end());
-        const ShapeGroup packet = *found;
-        m_window->lens().pointAt(Selection::ofEvent(packet.target.event));
-        QVERIFY(hasRing(stage().scene(), "selected ", packet));
+        const HitTarget packet = found->target;
+        m_window->lens().pointAt(Selection::ofEvent(packet.event));
+        QVERIFY(hasRing(stage().scene(), "selected ", *stage().scene().find(packet)));
         const QPointF at = card(stage().scene(), 2).bounds.topLeft() + QPointF(20, 8);
         QMouseEvent move(QEvent::MouseMove, at, at, Qt::NoButton, {}, {});
         QCoreApplication::sendEvent(&stage(), &move);
