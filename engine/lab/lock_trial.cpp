@@ -4,7 +4,8 @@
 #include "engine/lab/lab.h"
 
 #include <algorithm>
-#include <map>
+#include <array>
+#include <optional>
 
 namespace zab {
 namespace {
@@ -34,10 +35,12 @@ RecipeHandover playLockTrial(bool isNaive, int waiting) {
 }  // namespace
 
 RecipeHandover handoverInTrial(bool isNaive, int waiting) {
-    thread_local std::map<std::pair<bool, int>, RecipeHandover> played;
-    const std::pair key(isNaive, std::clamp(waiting, 1, kMostWaitingInTrial));
-    if (!played.contains(key)) played[key] = playLockTrial(key.first, key.second);
-    return played[key];
+    thread_local std::array<std::array<std::optional<RecipeHandover>, kMostWaitingInTrial>, 2> played;
+    static_assert(std::is_trivially_destructible_v<decltype(played)>);
+    const int count = std::clamp(waiting, 1, kMostWaitingInTrial);
+    std::optional<RecipeHandover>& known = played[isNaive ? 1 : 0][static_cast<std::size_t>(count - 1)];
+    if (!known) known = playLockTrial(isNaive, count);
+    return *known;
 }
 
 }  // namespace zab

@@ -17,10 +17,7 @@ ShownIds& idsOfProcess() {
     return shown;
 }
 
-std::shared_ptr<const MyIds>& idsOfThread() {
-    thread_local std::shared_ptr<const MyIds> ids;
-    return ids;
-}
+thread_local const std::shared_ptr<const MyIds>* idsOfThread = nullptr;
 
 }  // namespace
 
@@ -30,14 +27,14 @@ void useMyIds(const MyIds& myIds) {
 }
 
 std::shared_ptr<const MyIds> shownMyIds() {
-    if (idsOfThread()) return idsOfThread();
+    if (idsOfThread) return *idsOfThread;
     const std::lock_guard lock(idsOfProcess().mutex);
     return idsOfProcess().ids;
 }
 
 MyIdsScope::MyIdsScope(const MyIds& myIds)
-    : m_outer(std::exchange(idsOfThread(), std::make_shared<const MyIds>(myIds))) {}
+    : m_ids(std::make_shared<const MyIds>(myIds)), m_outer(std::exchange(idsOfThread, &m_ids)) {}
 
-MyIdsScope::~MyIdsScope() { idsOfThread() = std::move(m_outer); }
+MyIdsScope::~MyIdsScope() { idsOfThread = m_outer; }
 
 }  // namespace zab

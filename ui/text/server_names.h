@@ -22,7 +22,8 @@ public:
     ~MyIdsScope();
 
 private:
-    std::shared_ptr<const MyIds> m_outer;
+    std::shared_ptr<const MyIds> m_ids;
+    const std::shared_ptr<const MyIds>* m_outer;
 };
 
 }  // namespace zab
