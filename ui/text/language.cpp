@@ -28,7 +28,11 @@ private:
 
 }  // namespace
 
-QString Language::ofSystem() { return QLocale::system().language() == QLocale::Chinese ? QStringLiteral("zh_CN") : QStringLiteral("en"); }
+// The display language counts. On Windows and macOS, the locale itself is only the format of dates and numbers.
+QString Language::ofSystem() {
+    const bool isChinese = QLocale(QLocale::system().uiLanguages().value(0)).language() == QLocale::Chinese;
+    return isChinese ? QStringLiteral("zh_CN") : QStringLiteral("en");
+}
 
 bool Language::exists(const QString& language) { return language == QLatin1String("en") || language == QLatin1String("zh_CN"); }
 
