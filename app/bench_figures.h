@@ -2,6 +2,7 @@
 // What the measurements of both programs share: the run, the clock, and the two figures that stand for many.
 #pragma once
 
+#include "engine/platform/process.h"
 #include "engine/script/script.h"
 
 #include <QJsonObject>
@@ -11,11 +12,6 @@
 #include <optional>
 #include <variant>
 #include <vector>
-
-#if defined(__GLIBC__) && __GLIBC_PREREQ(2, 33)
-#include <malloc.h>
-#define ZAB_KNOWS_MEMORY
-#endif
 
 namespace zab {
 
@@ -38,18 +34,8 @@ double millisecondsOf(Work work) {
     return static_cast<double>(std::clock() - begin) * 1000 / CLOCKS_PER_SEC;
 }
 
-/// Bytes that are allocated now; nothing where the library does not tell.
-inline std::optional<double> usedBytes() {
-#ifdef ZAB_KNOWS_MEMORY
-    const struct mallinfo2 memory = mallinfo2();
-    return static_cast<double>(memory.uordblks + memory.hblkhd);
-#else
-    return std::nullopt;
-#endif
-}
-
 inline QJsonValue bytesSince(std::optional<double> before) {
-    const std::optional<double> now = usedBytes();
+    const std::optional<double> now = platform::allocatedBytes();
     return before && now ? QJsonValue(*now - *before) : QJsonValue();
 }
 

@@ -5,6 +5,7 @@
 #include "app/zablab_bench_views.h"
 #include "app/zablab_headless.h"
 #include "engine/host/lab_host.h"
+#include "engine/platform/console.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
@@ -76,7 +77,7 @@ QJsonObject handOver(Appearance& look, EventId events) {
     for (int i = 0; i < kFrames / 4; ++i) {
         run(kEventsOfFrame);
         std::optional<Batch> batch = slot.take();
-        const std::optional<double> before = usedBytes();
+        const std::optional<double> before = platform::allocatedBytes();
         given.push_back(
             millisecondsOf([&] { ask(Pause{}); }));  // there is nothing to pause: what is left is to hand over
         bytes = bytesSince(before);
@@ -189,7 +190,7 @@ int benchWindow(Appearance& look, EventId events) {
                           {"views", views},
                           {"timeline", timeline(look, events)},
                           {"treeSwitch", treeSwitch(look, static_cast<int>(events / 10))}};
-    std::fputs(QJsonDocument(out).toJson(QJsonDocument::Compact).constData(), stdout);
+    platform::print(stdout, QJsonDocument(out).toJson(QJsonDocument::Compact).toStdString());
     return 0;
 }
 

@@ -2,6 +2,7 @@
 #include "app/zablab_headless.h"
 
 #include "engine/files/files.h"
+#include "engine/platform/console.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/narration/narrator.h"
@@ -25,10 +26,7 @@ namespace {
 
 constexpr int kSettleMs = 300;          ///< for panels that update a few times a second
 
-void print(FILE* where, const QString& line) {
-    std::fputs((line + QLatin1Char('\n')).toUtf8().constData(), where);
-    std::fflush(where);
-}
+void print(FILE* where, const QString& line) { platform::print(where, line.toStdString() + '\n'); }
 
 /// In the format that the name's ending gives. Prints the reason if it fails.
 bool saveScreenshot(MainWindow& window, const QString& file) {
@@ -40,7 +38,7 @@ bool saveScreenshot(MainWindow& window, const QString& file) {
     } else {
         const std::error_code error = files::writeFile(file.toStdString(), encoded.data().toStdString(), {.mayOverwriteInPlace = true});
         if (!error) return true;
-        why = QString::fromLocal8Bit(error.message().c_str());
+        why = QString::fromStdString(error.message());
     }
     print(stderr, QCoreApplication::translate("Headless", "Cannot write to '%1': %2.").arg(QDir::toNativeSeparators(file), why));
     return false;
@@ -74,9 +72,8 @@ private:
         const Trace& trace = m_window.feed().trace();
         for (EventId id = first; id < end; ++id) {
             const Event& e = trace.at(id);
-            if (isLessonText(e.kind) || importance(e) >= kChangeOfState) std::fputs(inColumns(entryOf(e, trace)).toUtf8().constData(), stdout);
+            if (isLessonText(e.kind) || importance(e) >= kChangeOfState) platform::print(stdout, inColumns(entryOf(e, trace)).toStdString());
         }
-        std::fflush(stdout);
     }
 
     void onNotice(const Notice& notice) {
@@ -108,7 +105,7 @@ private:
 
 void quietOffscreen(QtMsgType type, const QMessageLogContext& context, const QString& text) {
     if (text.contains(QLatin1String("propagateSizeHints"))) return;
-    std::fprintf(stderr, "%s\n", qPrintable(qFormatLogMessage(type, context, text)));
+    print(stderr, qFormatLogMessage(type, context, text));
 }
 
 std::optional<QSize> parsePictureSize(const QString& text) {
@@ -147,7 +144,7 @@ void goTo(MainWindow& window, const PictureOptions& options) {
 int playHeadless(MainWindow& window, const QString& folder, const PictureOptions& options) {
     const QDir dir(folder);
     if (const std::error_code error = files::makeFolder(dir.path().toStdString())) {
-        const QString why = QString::fromLocal8Bit(error.message().c_str());
+        const QString why = QString::fromStdString(error.message());
         print(stderr, QCoreApplication::translate("Headless", "Cannot create the folder '%1': %2.").arg(QDir::toNativeSeparators(folder), why));
         return 2;
     }

@@ -3,6 +3,8 @@
 #include "app/zablab_bench.h"
 #include "app/zablab_headless.h"
 #include "app/zablab_options.h"
+#include "engine/platform/console.h"
+#include "engine/platform/desktop.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/text/language.h"
@@ -58,6 +60,12 @@ void addOwnFonts() {
     for (const QString& name : fonts.entryList(QDir::Files)) QFontDatabase::addApplicationFont(fonts.filePath(name));
 }
 
+/// A click on the icon starts the program in its own folder, or in the root. Save and Export should not propose those.
+void startInDocuments() {
+    if (QDir::current().isRoot() || QDir::current() == QDir(QCoreApplication::applicationDirPath()))
+        QDir::setCurrent(QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));
+}
+
 int openWindow(const Options& options) {
     Appearance look;
     applySettings(look, options);
@@ -71,6 +79,8 @@ int openWindow(const Options& options) {
     if (!options.headless.isEmpty()) return playHeadless(window, options.headless, options.pictures);
     if (options.opensHome()) window.shell().actions.action("home").trigger();
     if (!options.screenshot.isEmpty()) return takePicture(window, options.screenshot, options.pictures);
+    platform::leaveConsole();
+    if (options.file.isEmpty()) startInDocuments();
     window.restoreSettings();
     window.part<DocumentActions>().keepJournal(QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation) + QStringLiteral("/journal"));
     showWindow(window, options.pictures);
@@ -81,6 +91,8 @@ int openWindow(const Options& options) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    platform::openConsole();
+    platform::keepSettingsInFile();
     QCoreApplication::setApplicationName(QStringLiteral("ZabLab"));
     QCoreApplication::setOrganizationName(QStringLiteral("ZabLab"));
     QCoreApplication::setApplicationVersion(QStringLiteral(ZAB_VERSION));

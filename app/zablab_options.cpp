@@ -2,6 +2,7 @@
 #include "app/zablab_options.h"
 
 #include "app/bench_figures.h"
+#include "engine/platform/console.h"
 #include "ui/text/language.h"
 #include "engine/lab/view_kind.h"
 
@@ -110,11 +111,11 @@ std::optional<int> readOptions(const QStringList& arguments, Options& options) {
     addOptions(parser);
     if (!parser.parse(withoutQtOptions(arguments))) return complain(parser.errorText());
     if (parser.isSet(QStringLiteral("help"))) {
-        std::fputs(parser.helpText().toUtf8().constData(), stdout);
+        platform::print(stdout, parser.helpText().toStdString());
         return 0;
     }
     if (parser.isSet(QStringLiteral("version"))) {
-        std::printf("%s %s\n", qPrintable(QCoreApplication::applicationName()), qPrintable(QCoreApplication::applicationVersion()));
+        platform::ConsoleStream(stdout) << QCoreApplication::applicationName() << ' ' << QCoreApplication::applicationVersion() << '\n';
         return 0;
     }
     if (const QString wrong = problemOf(parser); !wrong.isEmpty()) return complain(wrong);
@@ -133,7 +134,7 @@ std::optional<int> readOptions(const QStringList& arguments, Options& options) {
 }
 
 int complain(const QString& sentence) {
-    std::fprintf(stderr, "zablab: %s\n", sentence.toUtf8().constData());
+    platform::reportError("zablab", sentence);
     return 2;
 }
 

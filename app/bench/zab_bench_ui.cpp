@@ -49,7 +49,7 @@ QJsonObject copy(const Lab& lab) {
     times.reserve(kCopies);
     std::optional<Lab> other;
     for (int i = 0; i < kCopies; ++i) times.push_back(millisecondsOf([&] { other.emplace(lab); }));
-    const std::optional<double> before = usedBytes();
+    const std::optional<double> before = platform::allocatedBytes();
     Lab branch = lab;
     const QJsonValue bytes = bytesSince(before);
     const double goesOn = millisecondsOf([&] { goOn(branch, lab.trace().size() + kBranch); });
@@ -80,7 +80,7 @@ QJsonObject longRun(EventId events) {
         text += "C1 load outstanding 10 total 2000\nrun 5m\ncrash " + server;
         text += "\nrun 1m\nstart " + server + "\nrun 4m\n";
     }
-    const std::optional<double> before = usedBytes();
+    const std::optional<double> before = platform::allocatedBytes();
     auto run = std::make_unique<PlayedRun>(std::get<Script>(parseScript(text, "bench")));
     Lab& lab = run->lab;
     lab.keepNewest(2 * events);

@@ -4,10 +4,10 @@
 #include "app/bench/zab_bench.h"
 #include "app/bench_figures.h"
 #include "app/cli/zab_syntax.h"
+#include "engine/platform/console.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
-#include <QTextStream>
 
 namespace zab {
 namespace {
@@ -54,7 +54,7 @@ const Syntax<BenchWords>& uiBenchSyntax() {
 }
 
 void printFigures(const QJsonObject& figures) {
-    QTextStream(stdout) << QString::fromUtf8(QJsonDocument(figures).toJson(QJsonDocument::Indented));
+    platform::ConsoleStream(stdout) << QString::fromUtf8(QJsonDocument(figures).toJson(QJsonDocument::Indented));
 }
 
 }  // namespace

@@ -3,6 +3,8 @@
 #include "app/cli/zab_chaos.h"
 #include "app/cli/zab_syntax.h"
 #include "engine/hunt/small_runs.h"
+#include "engine/platform/console.h"
+#include "engine/platform/process.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -163,11 +165,11 @@ QString chaosHelp() { return helpOf(Reader::syntax()); }
 ChaosCommand parseChaosOptions(const QStringList& words, QString& problem) { return Reader(words, problem).read(); }
 
 int chaos(const ChaosCommand& command) {
-    QTextStream err(stderr), out(stdout);
+    platform::ConsoleStream err(stderr), out(stdout);
     QElapsedTimer clock, sinceProgress;
     clock.start();
     sinceProgress.start();
-    const double processor = processorSeconds();
+    const double processor = platform::processorSeconds();
     const ChaosOptions& o = command.options;
     const ChaosResult result = runChaos(o, [&](const ChaosProgress& p) {
         if (sinceProgress.elapsed() < kProgressEveryMs) return true;
@@ -177,7 +179,7 @@ int chaos(const ChaosCommand& command) {
         err.flush();
         return true;
     });
-    printCounts(result.counts, static_cast<double>(clock.elapsed()) / 1000, processorSeconds() - processor, out);
+    printCounts(result.counts, static_cast<double>(clock.elapsed()) / 1000, platform::processorSeconds() - processor, out);
     list(out, QCoreApplication::translate("zab", "Event types that never occurred:"), result.coverage.kindsNeverHit(), [](EventKind k) { return eventSchema(k).name; });
     list(out, QCoreApplication::translate("zab", "Rules that were never applied:"), result.coverage.rulesNeverHit(), [](RuleId r) { return ruleInfo(r).id; });
     ShortRuns shortRuns(o);

@@ -4,13 +4,13 @@
 #include "app/cli/zab_files.h"
 #include "app/cli/zab_syntax.h"
 #include "engine/lesson/lesson_check.h"
+#include "engine/platform/console.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
 #include "ui/text/text_ids.h"
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QTextStream>
 #include <QTranslator>
 
 namespace zab {
@@ -43,7 +43,7 @@ public:
             counts << QString::number(count);
         counts << (m_chineseOf ? QString::number(m_sum.texts)
                                : QCoreApplication::translate("zab", "not checked (--one-language)"));
-        QTextStream(stdout)
+        platform::ConsoleStream(stdout)
             << filled(
                    QCoreApplication::translate(
                        "zab",
@@ -72,7 +72,7 @@ private:
     }
 
     void tell(const LessonCheck& check) {
-        QTextStream out(stdout);
+        platform::ConsoleStream out(stdout);
         for (const LessonCheck::Finding& finding : check.findings) {
             QStringList branches;
             for (const std::string& name : finding.branches) branches << lessonText(name);

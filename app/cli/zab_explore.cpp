@@ -4,6 +4,8 @@
 
 #include "app/cli/zab_files.h"
 #include "engine/hunt/coverage.h"
+#include "engine/platform/console.h"
+#include "engine/platform/process.h"
 #include "engine/zab/rules.h"
 #include "ui/text/engine_text.h"
 
@@ -94,11 +96,11 @@ int exploreFile(const ExploreWords& words) {
     ExploreOptions options = words.options;
     options.budgets = script->scenario.explore.value_or(ExploreBudgets());
     overrideBudgets(options.budgets, words);
-    QTextStream out(stdout);
+    platform::ConsoleStream out(stdout);
     QElapsedTimer clock;
     clock.start();
     qint64 told = 0;
-    const double processor = processorSeconds();
+    const double processor = platform::processorSeconds();
     const ExploreResult result = explore(*script, options, [&](const ExploreProgress& p) {
         if (words.quiet || clock.elapsed() - told < 1000) return true;
         told = clock.elapsed();
@@ -107,7 +109,7 @@ int exploreFile(const ExploreWords& words) {
     });
     if (result.end != ExploreResult::End::BadInput && !words.quiet) {
         printProgress(out, result.totals, static_cast<double>(clock.elapsed()) / 1000.0);
-        out << QCoreApplication::translate("zab", "CPU time: %1 s").arg(processorSeconds() - processor, 0, 'f', 2) << '\n';
+        out << QCoreApplication::translate("zab", "CPU time: %1 s").arg(platform::processorSeconds() - processor, 0, 'f', 2) << '\n';
         if (result.renamings > 1)
             out << QCoreApplication::translate("zab", "Some servers are interchangeable, so up to %1 states count as one (use --symmetry off to count them separately).").arg(result.renamings)
                 << '\n';

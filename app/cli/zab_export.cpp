@@ -2,8 +2,9 @@
 #include "app/cli/zab_export.h"
 
 #include "app/cli/zab_files.h"
-#include "app/cli/zab_signals.h"
 #include "engine/files/files.h"
+#include "engine/platform/console.h"
+#include "engine/platform/signals.h"
 #include "engine/script/played_branches.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/export/film.h"
@@ -19,7 +20,6 @@
 
 #include <QBuffer>
 #include <QDir>
-#include <QTextStream>
 
 namespace zab {
 namespace {
@@ -37,7 +37,7 @@ public:
         m_texts.use(m_language);
         const Made made = make();
         m_texts.use(Language::ofSystem());
-        endIfInterrupted();
+        platform::endIfInterrupted();
         if (const auto* why = std::get_if<QString>(&made)) return badInput(*why);
         if (!write(m_words.out, std::get<QByteArray>(made))) return badInput(m_problem);
         if (!m_isWhole)
@@ -50,14 +50,15 @@ public:
     }
 
 private:
-    static void remark(const QString& sentence) { QTextStream(stderr) << printable(sentence) << '\n'; }
+    static void remark(const QString& sentence) { platform::ConsoleStream(stderr) << printable(sentence) << '\n'; }
 
     Pulse pulse() {
-        deferSignals();
+        platform::deferSignals();
         return [this](double part) {
             const int percent = static_cast<int>(part * 100);
-            if (m_words.progress && percent > m_percent) QTextStream(stderr) << (m_percent = percent) << "%\n";
-            return !isInterrupted();
+            if (m_words.progress && percent > m_percent)
+                platform::ConsoleStream(stderr) << (m_percent = percent) << "%\n";
+            return !platform::isInterrupted();
         };
     }
 
@@ -169,7 +170,7 @@ private:
     bool write(const QString& path, const QByteArray& bytes) {
         const QString why = path == QLatin1String("-") ? QString() : writeWholeFile(path, bytes);
         if (path == QLatin1String("-"))
-            std::fwrite(bytes.constData(), 1, static_cast<std::size_t>(bytes.size()), stdout);
+            platform::print(stdout, {bytes.constData(), static_cast<std::size_t>(bytes.size())});
         if (!why.isEmpty()) m_problem = QCoreApplication::translate("zab", "Cannot write to '%1': %2.").arg(path, why);
         return why.isEmpty();
     }
@@ -183,7 +184,7 @@ private:
         }
         const std::map<QString, QByteArray> pages = lectureSite(m_language, m_texts, pulse());
         m_texts.use(Language::ofSystem());
-        endIfInterrupted();
+        platform::endIfInterrupted();
         for (const auto& [name, page] : pages)
             if (!write(QDir(m_words.out).filePath(name), page)) return badInput(m_problem);
         return kAllGood;

@@ -9,23 +9,22 @@
 #include "app/cli/zab_options.h"
 #include "app/cli/zab_run.h"
 #include "app/cli/zab_serve.h"
-#include "app/cli/zab_signals.h"
 #include "app/cli/zab_worksheet.h"
 #include "engine/base/check.h"
-#include "engine/serve/epoll_dispatcher.h"
+#include "engine/files/files.h"
+#include "engine/platform/console.h"
+#include "engine/platform/desktop.h"
+#include "engine/platform/event_loop.h"
+#include "engine/platform/signals.h"
 #include "ui/text/language.h"
 
 #include <QCoreApplication>
-#include <QFile>
 #include <QFileInfo>
 #include <QGuiApplication>
-#include <QTextStream>
 
 #include <cstdio>
-#include <filesystem>
 #include <memory>
 #include <new>
-#include <system_error>
 
 namespace zab {
 namespace {
@@ -67,7 +66,7 @@ QString wholeHelp() {
 }
 
 int printHelp(const QString& help) {
-    QTextStream(stdout) << help;
+    platform::ConsoleStream(stdout) << help;
     return kAllGood;
 }
 
@@ -78,7 +77,7 @@ int dispatch(const QStringList& words, Language& texts) {
         words.first() == QLatin1String("help"))
         return printHelp(wholeHelp());
     if (words.first() == QLatin1String("--version")) {
-        QTextStream(stdout) << "zab " << QCoreApplication::applicationVersion() << '\n';
+        platform::ConsoleStream(stdout) << "zab " << QCoreApplication::applicationVersion() << '\n';
         return kAllGood;
     }
     for (const Subcommand& command : kSubcommands) {
@@ -106,15 +105,9 @@ int guarded(const QStringList& words, Language& texts) {
 
 /// A picture needs fonts, and so Qt Gui, but no display. All else does without the time that fonts take to load.
 std::unique_ptr<QCoreApplication> applicationFor(int& argc, char** argv) {
-    if (argc > 1 && qstrcmp(argv[1], "serve") == 0) dispatchByEpoll(), endAtFailedAllocation();
+    if (argc > 1 && qstrcmp(argv[1], "serve") == 0) platform::prepareEventLoopForManySockets(), endAtFailedAllocation();
     if (argc < 2 || (qstrcmp(argv[1], "worksheet") != 0 && qstrcmp(argv[1], "export") != 0)) return std::make_unique<MemoryGuarded<QCoreApplication>>(argc, argv);
-#ifdef Q_OS_LINUX   // elsewhere there is always a display, and only its own platform knows the fonts
-    qputenv("QT_QPA_PLATFORM", "offscreen");
-    qunsetenv("QT_QPA_PLATFORMTHEME");
-    qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString& text) {   // without a desktop Qt misses a folder that zab does not need
-        if (!text.contains(QLatin1String("XDG_RUNTIME_DIR"))) QTextStream(stderr) << text << '\n';
-    });
-#endif
+    platform::drawWithoutDisplay();
     return std::make_unique<MemoryGuarded<QGuiApplication>>(argc, argv);
 }
 
@@ -125,13 +118,10 @@ bool isLabFile(const QString& path) {
     return !target.isEmpty() && (path.endsWith(QLatin1String(".lab"), Qt::CaseInsensitive) || target.endsWith(QLatin1String(".lab"), Qt::CaseInsensitive));
 }
 
-bool isSameFile(const QString& a, const QString& b) {
-    std::error_code missing;
-    return std::filesystem::equivalent(QFile::encodeName(a).toStdString(), QFile::encodeName(b).toStdString(), missing);
-}
+bool isSameFile(const QString& a, const QString& b) { return files::isSameFile(a.toStdString(), b.toStdString()); }
 
 int badInput(const QString& sentence) {
-    QTextStream(stderr) << "zab: " << printable(sentence) << '\n';
+    platform::ConsoleStream(stderr) << "zab: " << printable(sentence) << '\n';
     return kBadInput;
 }
 
@@ -149,7 +139,8 @@ QStringList inWords(const QStringList& arguments) {
 }  // namespace zab
 
 int main(int argc, char** argv) {
-    zab::letWritesFail();
+    zab::platform::openConsole();
+    zab::platform::letWritesFail();
     zab::watchMemory();
     const std::unique_ptr<QCoreApplication> app = zab::applicationFor(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("zab"));
@@ -157,5 +148,5 @@ int main(int argc, char** argv) {
     zab::Language texts;
     texts.use(zab::Language::ofSystem());
     zab::translateMemorySentence();
-    return zab::guarded(zab::inWords(QCoreApplication::arguments().mid(1)), texts);
+    return zab::guarded(zab::inWords(zab::platform::expandWildcards(QCoreApplication::arguments().mid(1))), texts);
 }

@@ -2,6 +2,7 @@
 #include "app/cli/zab_memory.h"
 
 #include "app/cli/zab_options.h"
+#include "engine/platform/console.h"
 
 #include <QCoreApplication>
 
@@ -59,8 +60,9 @@ void endAtFailedAllocation() { std::set_new_handler(endOutOfMemory); }
 void endOutOfMemory() {
     static std::mutex firstThread;  // never unlocked: other threads wait here for the exit
     firstThread.lock();
-    std::fflush(stdout);
-    std::fprintf(stderr, "zab: %s\n", translatedNoMemory[0] != '\0' ? translatedNoMemory : kNoMemory);
+    platform::print(stderr, "zab: ");
+    platform::print(stderr, translatedNoMemory[0] != '\0' ? translatedNoMemory : kNoMemory);
+    platform::print(stderr, "\n");
     std::_Exit(kBadInput);
 }
 

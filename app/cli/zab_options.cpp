@@ -5,7 +5,6 @@
 
 #include <QCoreApplication>
 
-#include <ctime>
 
 namespace zab {
 bool WordReader::hasValue() const {
@@ -49,8 +48,6 @@ void WordReader::refuseLabFile(const QString& out) {
         "zab", "'%1' is a .lab file, so this command will not overwrite it. Choose another name.");
     fail(sentence.arg(out));
 }
-
-double processorSeconds() { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; }
 
 QString fromStd(std::string_view text) { return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size())); }
 

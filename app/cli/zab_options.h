@@ -52,7 +52,6 @@ bool isLabFile(const QString& path);
 /// One sentence on standard error; returns kBadInput.
 int badInput(const QString& sentence);
 
-double processorSeconds();               ///< of all threads of this process until now, whatever else the machine is busy with
 /// False, and one sentence why, if the run could not be written as a file.
 bool writeRun(const QString& name, const std::string& text, QString& problem);
 QString fromStd(std::string_view text);

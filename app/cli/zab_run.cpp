@@ -3,11 +3,12 @@
 #include "app/cli/zab_run.h"
 
 #include "app/cli/zab_files.h"
-#include "app/cli/zab_signals.h"
 #include "engine/compare/difference.h"
 #include "engine/files/files.h"
 #include "engine/lesson/options.h"
 #include "engine/lesson/question.h"
+#include "engine/platform/console.h"
+#include "engine/platform/signals.h"
 #include "engine/script/played_branches.h"
 #include "engine/trace/json.h"
 #include "ui/narration/narrator.h"
@@ -132,7 +133,7 @@ private:
     const RunOptions& m_options;
     const Lab& m_lab;
     const Examiner& m_examiner;
-    QTextStream m_out;
+    platform::ConsoleStream m_out;
     Transcript m_transcript;
     files::AppendFile m_file;
     std::error_code m_error;
@@ -161,7 +162,7 @@ void tellViolations(const Lab& lab, const Script& script, const QString& file) {
     };
     if (std::any_of(script.statements.begin(), script.statements.end(), speaksOfIt)) return;
     for (const ViolationFound& v : lab.checker().violations())
-        QTextStream(stderr) << printable(QCoreApplication::translate("zab", "%1: %2 is violated at %3 (event %4).")
+        platform::ConsoleStream(stderr) << printable(QCoreApplication::translate("zab", "%1: %2 is violated at %3 (event %4).")
                                              .arg(file, fromStd(propertyInfo(v.property).id), timeText(lab.trace().timeOfViolation(v.event)))
                                              .arg(v.event))
                             << '\n';
@@ -169,7 +170,7 @@ void tellViolations(const Lab& lab, const Script& script, const QString& file) {
 
 /// A saved run that goes another way than when it was saved is played all the same.
 void tellNotes(ScriptPlayer& player, const QString& file) {
-    QTextStream err(stderr);
+    platform::ConsoleStream err(stderr);
     for (const Phrase& note : player.takeNotes()) err << printable(file + QStringLiteral(": ") + engineSentence(note)) << '\n';
     if (player.leftOut() > 1) err << printable(QCoreApplication::translate("zab", "%1: %2 commands were skipped in total.").arg(file).arg(player.leftOut())) << '\n';
 }
@@ -205,8 +206,8 @@ int playAndTell(PlayedRun& run, RunOptions options, const QString& name) {
     Teller teller(options, lab, examiner);
     const std::size_t settled = lastStepBack(player.script());
     bool holds = true, written = teller.open();
-    deferSignals();
-    while (written && holds && !isInterrupted() && !player.atEnd()) {
+    platform::deferSignals();
+    while (written && holds && !platform::isInterrupted() && !player.atEnd()) {
         examiner.lookAhead(run);
         const Unit unit = player.next();
         holds = unit != Unit::Failed;
@@ -217,7 +218,7 @@ int playAndTell(PlayedRun& run, RunOptions options, const QString& name) {
     written = written && teller.tell() && teller.close();
     teller.finish();
     if (!written) return badInput(teller.problem());
-    endIfInterrupted();
+    platform::endIfInterrupted();
 
     QTextStream& out = teller.out();
     if (!options.quiet && !teller.toStdout() && holds) printEnd(lab, player.script(), out);
@@ -226,19 +227,19 @@ int playAndTell(PlayedRun& run, RunOptions options, const QString& name) {
     tellViolations(lab, player.script(), place);
     const auto inBranch = [&](const Phrase& why) { return name.isEmpty() ? engineSentence(why) : QStringLiteral("%1 (%2)").arg(engineSentence(why), name); };
     if (holds) {   // else a question may be broken only by the line that has failed
-        for (const Phrase& why : examiner.problems()) QTextStream(stderr) << printable(inBranch(why)) << '\n';
+        for (const Phrase& why : examiner.problems()) platform::ConsoleStream(stderr) << printable(inBranch(why)) << '\n';
         return examiner.problems().empty() ? kAllGood : kExpectationFailed;
     }
     const QString problem = inBranch(player.problem());
     if (player.isBadInput()) return badInput(problem);
-    QTextStream(stderr) << printable(problem) << '\n';
+    platform::ConsoleStream(stderr) << printable(problem) << '\n';
     return kExpectationFailed;
 }
 
 void tellDifferences(const PlayedRun& a, const PlayedRun& b) {
     constexpr std::size_t kMostLines = 12;
     const std::vector<DifferenceWords> all = differenceWords(differencesOf(a.lab, b.lab));
-    QTextStream out(stdout);
+    platform::ConsoleStream out(stdout);
     out << "\n== " << QCoreApplication::translate("zab", "At the end: %1 | %2").arg(spokenName(a.player.script()), spokenName(b.player.script())) << " ==\n";
     for (std::size_t i = 0; i < std::min(all.size(), kMostLines); ++i) out << printable(QCoreApplication::translate("zab", "%1: %2 | %3").arg(all[i].subject, all[i].a, all[i].b)) << '\n';
     if (all.empty()) out << QCoreApplication::translate("zab", "No differences.") << '\n';
@@ -253,8 +254,8 @@ int compareEnds(const std::deque<PlayedRun>& runs, const RunOptions& options) {
     }
     const std::vector<BranchFailure> failed = failedComparisons(runs);
     if (!options.quiet && comparisons > 0)
-        QTextStream(stdout) << '\n' << QCoreApplication::translate("zab", "Comparisons that hold: %1 of %2.").arg(comparisons - failed.size()).arg(comparisons) << '\n';
-    for (const auto& [why, branch] : failed) QTextStream(stderr) << printable(engineSentence(why)) << '\n';
+        platform::ConsoleStream(stdout) << '\n' << QCoreApplication::translate("zab", "Comparisons that hold: %1 of %2.").arg(comparisons - failed.size()).arg(comparisons) << '\n';
+    for (const auto& [why, branch] : failed) platform::ConsoleStream(stderr) << printable(engineSentence(why)) << '\n';
     return failed.empty() ? kAllGood : kExpectationFailed;
 }
 
@@ -274,7 +275,7 @@ int runFile(const RunOptions& options) {
     for (Script& script : branchesOf(std::move(*read))) {
         if (options.seed) script.scenario.seed = *options.seed;
         const QString name = isAlone ? QString() : spokenName(script);
-        if (!isAlone && !options.quiet) QTextStream(stdout) << (runs.empty() ? "" : "\n") << "== " << name << " ==\n";
+        if (!isAlone && !options.quiet) platform::ConsoleStream(stdout) << (runs.empty() ? "" : "\n") << "== " << name << " ==\n";
         result = std::max(result, playAndTell(runs.emplace_back(std::move(script)), options, name));
         if (result == kBadInput) break;
     }

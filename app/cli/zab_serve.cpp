@@ -2,7 +2,9 @@
 #include "app/cli/zab_serve.h"
 
 #include "app/cli/zab_options.h"
-#include "app/cli/zab_signals.h"
+#include "engine/platform/console.h"
+#include "engine/platform/process.h"
+#include "engine/platform/signals.h"
 #include "engine/serve/console_line.h"
 #include "engine/zab/rules.h"
 #include "ui/text/engine_text.h"
@@ -10,15 +12,6 @@
 #include <QCoreApplication>
 #include <QHostAddress>
 #include <QScopedValueRollback>
-#include <QSocketNotifier>
-#include <QTextStream>
-
-#include <csignal>
-
-#ifdef Q_OS_UNIX
-#include <sys/resource.h>
-#include <unistd.h>
-#endif
 
 namespace zab {
 namespace {
@@ -31,16 +24,8 @@ public:
     explicit ServeConsole(Serving& serving) : m_serving(serving) {}
 
     void open() {
-#ifdef Q_OS_UNIX
-        std::signal(SIGTTIN, SIG_IGN);  // a job in the background has no input, and goes on
-        auto* input = new QSocketNotifier(STDIN_FILENO, QSocketNotifier::Read, this);
-        connect(input, &QSocketNotifier::activated, this, [this, input] {
-            char bytes[4096];
-            const ssize_t count = ::read(STDIN_FILENO, bytes, sizeof bytes);
-            if (count <= 0) input->setEnabled(false);
-            take(count > 0 ? QByteArray(bytes, count) : QByteArray("\n"));
-        });
-#endif
+        // The end of the input also ends its last line.
+        platform::watchStandardInput(*this, [this](const QByteArray& bytes) { take(bytes.isEmpty() ? "\n" : bytes); });
     }
 
     /// While a line is carried out it becomes the answer: a line has one.
@@ -95,7 +80,7 @@ private:
         }
         return *m_trouble;
     }
-    static void answer(const QString& text) { QTextStream(stderr) << "ok " << text << '\n'; }
+    static void answer(const QString& text) { platform::ConsoleStream(stderr) << "ok " << text << '\n'; }
     ServerId refusingOne(const Command& command) const {
         if (const auto* start = std::get_if<StartServers>(&command))
             for (const ServerId server : start->servers)
@@ -112,14 +97,6 @@ private:
     bool m_hasQuit = false;
 };
 
-void makeRoomForSockets() {
-#ifdef Q_OS_UNIX
-    std::signal(SIGPIPE, SIG_IGN);  // whoever started it may have gone
-    if (rlimit files{}; getrlimit(RLIMIT_NOFILE, &files) == 0)
-        files.rlim_cur = files.rlim_max, setrlimit(RLIMIT_NOFILE, &files);
-#endif
-}
-
 }  // namespace
 
 int serve(const QStringList& words) {
@@ -127,13 +104,14 @@ int serve(const QStringList& words) {
     ServingOptions options = parseServeOptions(words, problem);
     if (!problem.isEmpty()) return badInput(problem);
     const QString address = fromStd(options.gateway.address);
-    makeRoomForSockets();
-    deferSignals();
+    platform::raiseDescriptorLimit();
+    platform::outliveTerminal();
+    platform::deferSignals();
     Serving serving(std::move(options));
     ServeConsole console(serving);
     int code = kAllGood;
     QObject::connect(&serving, &Serving::serves, [](const QString& connectString) {
-        QTextStream(stdout) << "serving " << connectString << Qt::endl;
+        platform::ConsoleStream(stdout) << "serving " << connectString << Qt::endl;
     });
     QObject::connect(&serving, &Serving::complains,
                      [&code](const Phrase& what) { badInput(engineSentence(what)), code = kExpectationFailed; });
@@ -141,7 +119,7 @@ int serve(const QStringList& words) {
     QObject::connect(&serving, &Serving::fails, qApp, &QCoreApplication::quit, Qt::QueuedConnection);
     if (const Phrase why = serving.start(); !why.empty()) return badInput(engineSentence(why));
     if (!QHostAddress(address).isLoopback())
-        QTextStream(stderr)
+        platform::ConsoleStream(stderr)
             << "zab: "
             << QCoreApplication::translate(
                    "zab", "Anyone who can reach %1 can read and change all znodes: there is no login or encryption.")
@@ -150,7 +128,7 @@ int serve(const QStringList& words) {
     QTimer::singleShot(0, &console, &ServeConsole::open);
     QTimer signalLook;
     QObject::connect(&signalLook, &QTimer::timeout, [] {
-        if (isInterrupted()) QCoreApplication::quit();
+        if (platform::isInterrupted()) QCoreApplication::quit();
     });
     signalLook.start(100);
     QCoreApplication::exec();

@@ -3,15 +3,14 @@
 
 #include "app/cli/zab_options.h"
 #include "engine/base/phrases.h"
+#include "engine/platform/console.h"
 #include "engine/script/script.h"
 #include "ui/text/engine_text.h"
-
-#include <QTextStream>
 
 namespace zab {
 
 void tellWarnings(const Script& script) {
-    QTextStream err(stderr);
+    platform::ConsoleStream err(stderr);
     for (const ScriptError& warning : script.warnings) {
         const ScriptError marked{warning.file, warning.line, warning.column, say::warningAbout(warning.message)};
         err << "zab: " << printable(engineSentence(marked.phrase())) << '\n';

@@ -3,12 +3,12 @@
 
 #include "app/cli/zab_files.h"
 #include "app/cli/zab_syntax.h"
+#include "engine/platform/console.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/language.h"
 #include "ui/text/worksheet_file.h"
 
 #include <QCoreApplication>
-#include <QTextStream>
 
 namespace zab {
 namespace {
@@ -77,7 +77,7 @@ int writeWorksheetOfFile(const QStringList& words, Language& texts) {
         return badInput(
             QCoreApplication::translate("zab", "Cannot write the worksheet to '%1': %2.").arg(read.out, reason));
     if (flaw.isEmpty()) return kAllGood;
-    QTextStream(stderr) << printable(flaw) << '\n';
+    platform::ConsoleStream(stderr) << printable(flaw) << '\n';
     return kExpectationFailed;
 }
 

@@ -9,7 +9,7 @@ namespace zab::files {
 namespace {
 
 using Producer = std::function<void(const Sink&)>;
-using system::Kind;
+using platform::Kind;
 
 constexpr std::string_view kTemporaryEnding = ".zab-tmp";
 
@@ -17,24 +17,24 @@ constexpr std::string_view kTemporaryEnding = ".zab-tmp";
 std::string temporaryPathFor(const std::string& path) {
     constexpr std::size_t kMostKept = 100;  // of a name that may have the greatest allowed length
     static std::atomic<std::uint64_t> count = 0;
-    auto [temporary, name] = system::splitPath(path);
+    auto [temporary, name] = platform::splitPath(path);
     const auto isUnusual = [](char c) { return static_cast<unsigned char>(c) > 127; };  // a cut would split it
     name.resize(std::min(name.size(), kMostKept));
     std::replace_if(name.begin(), name.end(), isUnusual, '_');
-    temporary.append(".").append(name).append(".").append(std::to_string(system::processId()));
+    temporary.append(".").append(name).append(".").append(std::to_string(platform::processId()));
     return temporary.append("-").append(std::to_string(++count)).append(kTemporaryEnding);
 }
 
 /// Removes the file unless it has been renamed, also when an exception passes.
 struct TemporaryFile {
     std::string path;
-    system::Handle handle;
+    platform::Handle handle;
 
     ~TemporaryFile() {
         std::ignore = handle.close();
-        if (!path.empty()) std::ignore = system::remove(path);
+        if (!path.empty()) std::ignore = platform::remove(path);
     }
-    std::error_code createBeside(const std::string& target, const system::Status& model) {
+    std::error_code createBeside(const std::string& target, const platform::Status& model) {
         for (;;) {
             std::string name = temporaryPathFor(target);
             const std::error_code error = handle.createNew(name, model);
@@ -44,7 +44,7 @@ struct TemporaryFile {
     }
 };
 
-std::error_code writeAll(const system::Handle& handle, const Producer& produce) {
+std::error_code writeAll(const platform::Handle& handle, const Producer& produce) {
     std::error_code error;
     produce([&](std::string_view piece) {
         if (!error) error = handle.write(piece);
@@ -52,17 +52,17 @@ std::error_code writeAll(const system::Handle& handle, const Producer& produce) 
     return error;
 }
 
-std::error_code replaceAtomically(const std::string& path, const system::Status& old, const Producer& produce,
+std::error_code replaceAtomically(const std::string& path, const platform::Status& old, const Producer& produce,
                                   bool syncs) {
     TemporaryFile temporary;
     std::error_code error = temporary.createBeside(path, old);
     if (!error) error = writeAll(temporary.handle, produce);
     if (!error && syncs) error = temporary.handle.syncAll();
     if (!error) error = temporary.handle.close();
-    if (!error) error = system::rename(temporary.path, path);
+    if (!error) error = platform::rename(temporary.path, path);
     if (error) return error;
     temporary.path.clear();
-    return syncs ? system::syncFolder(system::splitPath(path).first) : std::error_code();
+    return syncs ? platform::syncFolder(platform::splitPath(path).first) : std::error_code();
 }
 
 std::error_code writeInPlace(const std::string& path, const Producer& produce, bool syncs) {
@@ -88,15 +88,15 @@ std::error_code writeFile(const std::string& path, std::string_view bytes, Write
 }
 
 std::error_code writeFile(const std::string& path, const Producer& produce, WriteOptions options) {
-    system::Status old;
+    platform::Status old;
     std::string target = path;
     bool isDescriptor = false;
-    if (const std::error_code error = system::status(path, old)) return error;
+    if (const std::error_code error = platform::status(path, old)) return error;
     if (old.kind == Kind::Folder) return std::make_error_code(std::errc::is_a_directory);
-    if (const std::error_code error = system::followLinks(target, isDescriptor)) return error;
+    if (const std::error_code error = platform::followLinks(target, isDescriptor)) return error;
     if (old.kind == Kind::Stream || isDescriptor) return writeInPlace(path, produce, options.syncs);
     // A rename would not ask whether the file is write-protected.
-    if (const std::error_code error = old.kind == Kind::Regular ? system::checkWritable(target) : std::error_code())
+    if (const std::error_code error = old.kind == Kind::Regular ? platform::checkWritable(target) : std::error_code())
         return error;
     const std::error_code error = replaceAtomically(target, old, produce, options.syncs);
     const bool overwrites = options.mayOverwriteInPlace && old.kind == Kind::Regular && forbidsReplacing(error);
@@ -105,7 +105,7 @@ std::error_code writeFile(const std::string& path, const Producer& produce, Writ
 
 std::error_code removeTemporaryFiles(const std::string& folder, std::string_view prefix) {
     std::vector<std::string> names;
-    if (const std::error_code error = system::listFolder(folder, names)) return error;
+    if (const std::error_code error = platform::listFolder(folder, names)) return error;
     const std::string start = "." + std::string(prefix), place = folder + "/";
     for (const std::string& name : names) {
         if (!name.starts_with(start) || !name.ends_with(kTemporaryEnding)) continue;
@@ -115,45 +115,49 @@ std::error_code removeTemporaryFiles(const std::string& folder, std::string_view
 }
 
 std::error_code removeFile(const std::string& path) {
-    const std::error_code error = system::remove(path);
+    const std::error_code error = platform::remove(path);
     if (error == std::errc::no_such_file_or_directory) return {};
-    return error ? error : system::syncFolder(system::splitPath(path).first);
+    return error ? error : platform::syncFolder(platform::splitPath(path).first);
 }
 
 std::error_code makeFolder(const std::string& path) {
     if (path.empty()) return std::make_error_code(std::errc::no_such_file_or_directory);
-    system::Status status;
-    if (const std::error_code error = system::status(path, status)) return error;
-    const std::string parent = system::splitPath(path).first;
+    platform::Status status;
+    if (const std::error_code error = platform::status(path, status)) return error;
+    const std::string parent = platform::splitPath(path).first;
     if (status.kind == Kind::Missing) {
         if (const std::error_code error = parent == path ? std::error_code() : makeFolder(parent)) return error;
-        std::error_code error = system::makeFolder(path);
-        if (error == std::errc::file_exists) error = system::status(path, status);  // another process was faster
+        std::error_code error = platform::makeFolder(path);
+        if (error == std::errc::file_exists) error = platform::status(path, status);  // another process was faster
         else status.kind = Kind::Folder;
         if (error) return error;
     }
     if (status.kind != Kind::Folder) return std::make_error_code(std::errc::not_a_directory);
-    return system::syncFolder(parent);  // also if it existed: its maker may have been killed before this step
+    return platform::syncFolder(parent);  // also if it existed: its maker may have been killed before this step
 }
 
 std::error_code syncExisting(const std::string& path) {
-    system::Status status;
-    if (const std::error_code error = system::status(path, status)) return error;
-    if (status.kind == Kind::Folder) return system::syncFolder(path);
-    system::Handle file;
-    const std::error_code error = file.openForReading(path);
-    return error ? error : file.syncData();
+    platform::Status status;
+    if (const std::error_code error = platform::status(path, status)) return error;
+    return status.kind == Kind::Folder ? platform::syncFolder(path) : platform::syncFile(path);
+}
+
+bool isSameFile(const std::string& a, const std::string& b) {
+    platform::Status first, second;
+    if (platform::status(a, first) || platform::status(b, second)) return false;
+    const auto isStored = [](Kind kind) { return kind == Kind::Regular || kind == Kind::Folder; };
+    return isStored(first.kind) && isStored(second.kind) && first.identity == second.identity;
 }
 
 std::error_code exists(const std::string& path, bool& isThere) {
-    system::Status status;
-    const std::error_code error = system::status(path, status);
+    platform::Status status;
+    const std::error_code error = platform::status(path, status);
     isThere = status.kind != Kind::Missing;
     return error;
 }
 
 std::error_code listFolder(const std::string& path, std::vector<std::string>& names) {
-    const std::error_code error = system::listFolder(path, names);
+    const std::error_code error = platform::listFolder(path, names);
     std::sort(names.begin(), names.end());
     return error;
 }
@@ -168,14 +172,14 @@ std::error_code InputFile::read(std::string& bytes, std::size_t count) {
 }
 
 std::error_code InputFile::skipToLast(std::size_t count) {
-    system::Status status;
+    platform::Status status;
     const std::error_code error = m_handle.status(status);
     return error ? error : m_handle.seek(std::max<std::int64_t>(0, status.size - static_cast<std::int64_t>(count)));
 }
 
 std::error_code AppendFile::open(const std::string& path) {
-    system::Status before, status;
-    std::error_code error = system::status(path, before);
+    platform::Status before, status;
+    std::error_code error = platform::status(path, before);
     if (!error) error = m_handle.openForWriting(path);
     if (!error) error = m_handle.status(status);
     m_isRegular = status.kind == Kind::Regular;
@@ -185,8 +189,8 @@ std::error_code AppendFile::open(const std::string& path) {
     if (!error && before.kind == Kind::Missing) {
         std::string target = path;
         bool isDescriptor = false;
-        error = system::followLinks(target, isDescriptor);
-        if (!error) error = system::syncFolder(system::splitPath(target).first);
+        error = platform::followLinks(target, isDescriptor);
+        if (!error) error = platform::syncFolder(platform::splitPath(target).first);
     }
     if (error) std::ignore = m_handle.close();
     return error;
@@ -246,7 +250,7 @@ std::error_code AppendFile::close(bool syncs) {
 }
 
 FileLock::~FileLock() {
-    if (!m_path.empty()) std::ignore = system::remove(m_path);  // a file that stays locks nothing
+    if (!m_path.empty()) platform::removeAndClose(m_path, m_handle);  // a file that stays locks nothing
 }
 
 std::error_code FileLock::acquireFolder(const std::string& folder) {
@@ -257,11 +261,11 @@ std::error_code FileLock::acquireFolder(const std::string& folder) {
 std::error_code FileLock::acquire(const std::string& path) {
     // The previous holder may remove the file between the open and the lock. That file's lock would exclude nobody.
     for (;;) {
-        system::Status locked, named;
+        platform::Status locked, named;
         std::error_code error = m_handle.openForWriting(path);
         if (!error) error = m_handle.lock();
         if (!error) error = m_handle.status(locked);
-        if (!error) error = system::status(path, named);
+        if (!error) error = platform::status(path, named);
         if (error) {
             std::ignore = m_handle.close();
             return error;

@@ -3,7 +3,7 @@
 // the system's error. Nothing is buffered, so no flush can be forgotten. Paths are UTF-8.
 #pragma once
 
-#include "engine/files/system.h"
+#include "engine/platform/file_system.h"
 
 #include <functional>
 
@@ -38,6 +38,8 @@ using Sink = std::function<void(std::string_view)>;
 
 /// A missing file is no error.
 [[nodiscard]] std::error_code exists(const std::string& path, bool& isThere);
+/// Whether both names lead to one existing file or folder.
+bool isSameFile(const std::string& a, const std::string& b);
 /// The names in a folder, sorted.
 [[nodiscard]] std::error_code listFolder(const std::string& path, std::vector<std::string>& names);
 
@@ -51,7 +53,7 @@ public:
     [[nodiscard]] std::error_code skipToLast(std::size_t count);
 
 private:
-    system::Handle m_handle;
+    platform::Handle m_handle;
 };
 
 /// A file that only grows: a transaction log, a record, a trace. It may be a pipe or a device.
@@ -78,7 +80,7 @@ public:
     [[nodiscard]] std::error_code close(bool syncs = true);
 
 private:
-    system::Handle m_handle;
+    platform::Handle m_handle;
     std::int64_t m_size = 0, m_allocated = 0;
     bool m_isRegular = false, m_isDirty = false;
 };
@@ -94,11 +96,11 @@ public:
 
     /// Creates the lock file if it is missing; its content means nothing. Does not wait: see isLockTaken().
     [[nodiscard]] std::error_code acquire(const std::string& path);
-    /// Locks a folder itself, which nobody can mistake for a stale file. Some network file systems cannot do this.
+    /// Locks a folder itself, which nobody can mistake for a stale file. Windows and some network file systems cannot.
     [[nodiscard]] std::error_code acquireFolder(const std::string& folder);
 
 private:
-    system::Handle m_handle;
+    platform::Handle m_handle;
     std::string m_path;  ///< empty while the lock is not held
 };
 

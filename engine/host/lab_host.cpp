@@ -4,6 +4,7 @@
 #include "engine/base/phrases.h"
 #include "engine/lab/plot_history.h"
 #include "engine/lab/view_of_action.h"
+#include "engine/platform/process.h"
 #include "engine/script/lexer.h"
 #include "engine/serve/gateway.h"
 
@@ -11,19 +12,8 @@
 #include <exception>
 #include <utility>
 
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
-
 namespace zab {
 namespace {
-
-/// A long run is hundreds of megabytes. What the allocator keeps of them for later goes back to the system.
-void giveBackMemory() {
-#ifdef __GLIBC__
-    malloc_trim(0);
-#endif
-}
 
 constexpr std::chrono::milliseconds kSlice{16};
 constexpr int kDropMs = 1000;
@@ -108,7 +98,7 @@ void LabHost::begin(std::uint64_t run) {
     m_beside.id = BranchInfo::kNone;
     m_run = run;
     m_notices.clear();
-    QTimer::singleShot(kDropMs, this, giveBackMemory);   // by then the window has dropped the old run as well
+    QTimer::singleShot(kDropMs, this, platform::releaseFreeMemory);   // by then the window has dropped the old run as well
     m_network = std::make_unique<LoopbackNetwork>(lab().scenario().ensemble.serverCount());
     attach();
     m_gateway.reset();

@@ -2,6 +2,7 @@
 #include "engine/serve/four_letters.h"
 
 #include "engine/base/split.h"
+#include "engine/platform/process.h"
 #include "engine/world/world.h"
 
 #include <QDateTime>
@@ -10,10 +11,6 @@
 
 #include <algorithm>
 #include <sstream>
-
-#ifdef Q_OS_UNIX
-#include <sys/resource.h>
-#endif
 
 namespace zab {
 namespace {
@@ -364,14 +361,8 @@ private:
                    std::ranges::count_if(membership().members, [](const auto& m) { return !m.second.observer; }));
         if (hasExtraFigures())
             figure("digest", tree.digest()), figure("fsync_threshold_exceed_count", m_port.stats.slowFsyncs);
-#ifdef Q_OS_UNIX
-        rlimit files{};
-        getrlimit(RLIMIT_NOFILE, &files);
-        figure("open_file_descriptor_count",
-               QDir(QStringLiteral("/dev/fd"), {}, QDir::NoSort, QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot)
-                   .count());
-        figure("max_file_descriptor_count", files.rlim_cur);
-#endif
+        if (const std::optional<platform::DescriptorUse> use = platform::descriptorUse())
+            figure("open_file_descriptor_count", use->open), figure("max_file_descriptor_count", use->limit);
         if (const Leading* l = leading()) leaderFigures(*l);
     }
     /// Those that a read-only server has opened by itself.

@@ -1,54 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/serve/tcp_stream.h"
 
-#include <QHostAddress>
+#include "engine/platform/sockets.h"
 
 #include <algorithm>
 #include <utility>
 
-#ifdef Q_OS_WIN
-#include <winsock2.h>
-#include <ws2tcpip.h>
-#else
-#include <fcntl.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
-#include <cerrno>
-#endif
-
 namespace zab {
 namespace {
 
-constexpr int kReadChunk = 64 * 1024, kLargestSend = 1 << 30;
-
-#ifdef MSG_NOSIGNAL
-constexpr int kSendFlags = MSG_NOSIGNAL;
-#else
-constexpr int kSendFlags = 0;
-#endif
-
-#ifdef Q_OS_WIN
-SOCKET nativeOf(qintptr descriptor) { return static_cast<SOCKET>(descriptor); }
-bool wouldBlock() { return WSAGetLastError() == WSAEWOULDBLOCK; }
-void closeNative(SOCKET socket) { closesocket(socket); }
-void stopBlocking(SOCKET socket) {
-    u_long on = 1;
-    ioctlsocket(socket, FIONBIO, &on);
-}
-#else
-int nativeOf(qintptr descriptor) { return static_cast<int>(descriptor); }
-bool wouldBlock() { return errno == EAGAIN || errno == EINTR; }
-void closeNative(int socket) { ::close(socket); }
-void stopBlocking(int socket) { fcntl(socket, F_SETFL, fcntl(socket, F_GETFL) | O_NONBLOCK); }
-#endif
-
-void switchOn(qintptr descriptor, int level, int option) {
-    const int on = 1;
-    setsockopt(nativeOf(descriptor), level, option, reinterpret_cast<const char*>(&on), sizeof on);
-}
+constexpr std::size_t kReadChunk = std::size_t{64} * 1024;
 
 /// Drops the first `done` bytes of a buffer, and gives a large one back when it is empty.
 void dropFront(std::string& buffer, std::size_t& done) {
@@ -60,11 +21,7 @@ void dropFront(std::string& buffer, std::size_t& done) {
 
 TcpStream::TcpStream(qintptr descriptor)
     : m_descriptor(descriptor), m_readable(descriptor, QSocketNotifier::Read), m_writable(QSocketNotifier::Write) {
-    stopBlocking(nativeOf(descriptor));
-    switchOn(descriptor, IPPROTO_TCP, TCP_NODELAY);
-#ifdef SO_NOSIGPIPE
-    switchOn(descriptor, SOL_SOCKET, SO_NOSIGPIPE);
-#endif
+    platform::prepareSocket(descriptor);
     m_writable.setSocket(descriptor);
     QObject::connect(&m_readable, &QSocketNotifier::activated, &m_readable, [this] { receive(), changed(); });
     QObject::connect(&m_writable, &QSocketNotifier::activated, &m_writable, [this] { send(), changed(); });
@@ -74,17 +31,10 @@ TcpStream::~TcpStream() {
     if (m_discards && !m_hasInputEnded) receive();
     m_readable.setEnabled(false);
     m_writable.setEnabled(false);
-    closeNative(nativeOf(m_descriptor));
+    platform::closeSocket(m_descriptor);
 }
 
-std::string TcpStream::peerAddress() const {
-    sockaddr_storage peer{};
-    socklen_t size = sizeof peer;
-    getpeername(nativeOf(m_descriptor), reinterpret_cast<sockaddr*>(&peer), &size);
-    const int port = ntohs(reinterpret_cast<const sockaddr_in*>(&peer)->sin_port);
-    const QHostAddress host(reinterpret_cast<const sockaddr*>(&peer));
-    return host.toString().toStdString() + ":" + std::to_string(port);
-}
+std::string TcpStream::peerAddress() const { return platform::peerAddressOf(m_descriptor); }
 
 bool TcpStream::has(std::size_t bytes) {
     if (input().size() >= bytes) return true;
@@ -105,21 +55,21 @@ void TcpStream::receive() {
     const std::size_t enough = std::max<std::size_t>(m_wanted, kReadChunk);
     dropFront(m_in, m_taken);
     for (bool hasMore = true; hasMore && m_in.size() < enough;) {
-        const auto count = ::recv(nativeOf(m_descriptor), bytes, kReadChunk, 0);
-        m_hasInputEnded = count == 0 || (count < 0 && !wouldBlock());
-        m_isReset = m_isReset || (count < 0 && m_hasInputEnded);
-        if (count > 0 && !m_discards) m_in.append(bytes, static_cast<std::size_t>(count));
-        hasMore = count == kReadChunk && !m_discards;
+        const platform::Transfer got = platform::receiveFrom(m_descriptor, bytes);
+        m_hasInputEnded = got.state != platform::Transfer::State::Open;
+        m_isReset = m_isReset || got.state == platform::Transfer::State::Reset;
+        if (!m_discards) m_in.append(bytes, got.bytes);
+        hasMore = got.mayHaveMore && !(m_discards && got.bytes == kReadChunk);  // a flood must not hold up the others
     }
     m_readable.setEnabled(!m_hasInputEnded && m_in.size() < enough);
 }
 
 void TcpStream::send() {
     if (unsentBytes() > 0 && !m_isReset) {
-        const int size = static_cast<int>(std::min<std::size_t>(unsentBytes(), kLargestSend));
-        const auto count = ::send(nativeOf(m_descriptor), m_out.data() + m_sent, size, kSendFlags);
-        m_isReset = count < 0 && !wouldBlock();
-        if (count > 0) m_sent += static_cast<std::size_t>(count), m_totalSent += count;
+        const platform::Transfer sent = platform::sendTo(m_descriptor, std::string_view(m_out).substr(m_sent));
+        m_isReset = sent.state == platform::Transfer::State::Reset;
+        m_sent += sent.bytes;
+        m_totalSent += static_cast<std::int64_t>(sent.bytes);
     }
     if (m_isReset) m_sent = m_out.size();
     if (m_sent >= unsentBytes()) dropFront(m_out, m_sent);  // not after every send, which would be quadratic

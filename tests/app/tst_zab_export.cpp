@@ -146,6 +146,7 @@ private slots:
     }
 
     void aLinkToALabFileIsNotWrittenOver() {
+        if (QSysInfo::kernelType() == "winnt") QSKIP("on Windows, only administrators can make symbolic links");
         const QString link = m_folder.filePath("link.md");
         QVERIFY(QFile::link(fileWith(m_folder, "servers 1\n"), link));
         QCOMPARE(callZab({"export", ZAB_SOURCE_DIR "/resources/lessons/04-zxid.lab", "--markdown", link}).code, 2);

@@ -13,7 +13,8 @@ struct SourceFile {
     QStringList lines() const { return text.split('\n'); }
     QString folder() const { return path.section('/', 0, -2); }
     bool isCpp() const { return path.endsWith(".h") || path.endsWith(".cpp"); }
-    bool isPureEngine() const { return path.startsWith("engine/") && !path.startsWith("engine/host/") && !path.startsWith("engine/serve/") && !path.startsWith("engine/files/"); }
+    bool isPureEngine() const { return path.startsWith("engine/") && !path.startsWith("engine/host/") && !path.startsWith("engine/serve/") && !path.startsWith("engine/files/") && !isPlatform(); }
+    bool isPlatform() const { return path.startsWith("engine/platform/"); }
 };
 
 using Problems = QStringList;
@@ -49,6 +50,7 @@ Problems linesMatching(const SourceFile& file, const QStringList& lines, const Q
 /// Where a folder stands. A file includes its own folder and folders that stand lower; neighbours do not know each other.
 const QHash<QString, int>& levels() {
     static const QHash<QString, int> table{
+        {"engine/platform", -2}, {"engine/platform/posix", -1}, {"engine/platform/windows", -1},
         {"engine/base", 0},
         {"engine/wire", 1},   {"engine/files", 1},
         {"engine/tree", 2},   {"engine/zab", 2},
@@ -114,6 +116,25 @@ Problems oneBridge(const SourceFile& file) {
     if (!file.path.startsWith("ui/") || file.path.startsWith("ui/bridge/")) return {};
     return linesMatching(file, codeLines(file), "\\b(Lab|World|LabHost|ScriptPlayer|ServerNode|LoopbackNetwork)\\b",
                          "only ui/bridge holds the engine: %1");
+}
+
+Problems onePlatformFolder(const SourceFile& file) {
+    if (!file.isCpp() || file.isPlatform() || file.path.startsWith("tests/")) return {};
+    return linesMatching(file, file.lines(),
+                         R"(^\s*#\s*(if|elif).*(Q_OS_|WIN32|__APPLE__|__linux__|__GLIBC__)|#include <(sys/|unistd|fcntl|csignal|windows|winsock))",
+                         "code for one operating system belongs in engine/platform: %1");
+}
+
+Problems trivialThreadLocals(const SourceFile& file) {
+    if (!file.isCpp() || file.text.contains("is_trivially_destructible")) return {};
+    return linesMatching(file, codeLines(file), R"(\bthread_local\b[^*]*$)",
+                         "MinGW frees a thread's variables before it destroys them, so use a pointer or assert that there is no destructor: %1");
+}
+
+Problems oneConsole(const SourceFile& file) {
+    if (!file.isCpp() || file.isPlatform() || file.path.startsWith("tests/") || file.path.startsWith("docs/")) return {};
+    return linesMatching(file, codeLines(file), R"(\b(f?printf|f?puts|fwrite)\(|QTextStream ?\w*\(std(out|err))",
+                         "a Windows console needs platform::print or platform::ConsoleStream: %1");
 }
 
 // --- the pure engine --------------------------------------------------------------------------------------------------
@@ -300,6 +321,9 @@ QList<NamedRule> rules() {
     return {
         {"layers", layers, {"engine/zab/x.h", spdx + "#include \"engine/tree/paths.h\"\n"}},
         {"one bridge", oneBridge, {"ui/models/x.h", "QString titleOf(const Lab& lab);\n"}},
+        {"one platform folder", onePlatformFolder, {"ui/phones/x.cpp", "#ifdef Q_OS_UNIX\n"}},
+        {"trivial thread-locals", trivialThreadLocals, {"ui/text/x.cpp", "thread_local std::string name;\n"}},
+        {"one console", oneConsole, {"app/cli/x.cpp", "QTextStream out(stdout);\n"}},
         {"standard library only", standardLibraryOnly, {"engine/zab/x.cpp", "#include <QString>\n"}},
         {"no clock", noClockNoChance, {"engine/world/x.cpp", "auto t = std::chrono::steady_clock::now();\n"}},
         {"no chance", noClockNoChance, {"engine/world/x.cpp", "std::uniform_int_distribution<int> d(1, 6);\n"}},

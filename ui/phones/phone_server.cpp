@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/phones/phone_server.h"
 
+#include "engine/platform/process.h"
+#include "engine/platform/socket_address.h"
 #include "ui/phones/small_png.h"
 
 #include <QThread>
@@ -8,10 +10,6 @@
 #include <QtEndian>
 
 #include <microhttpd.h>
-#ifdef Q_OS_UNIX
-#include <netinet/in.h>
-#include <sys/resource.h>
-#endif
 
 #include <algorithm>
 #include <atomic>
@@ -30,12 +28,8 @@ constexpr int kPhoneShutBothWays = 2;  // SHUT_RDWR, and Windows' SD_BOTH
 
 /// The window has to be able to save a file whatever the phones do.
 int phoneConnectionsAllowed(int wanted) {
-#ifdef Q_OS_UNIX
-    rlimit files{};
-    if (getrlimit(RLIMIT_NOFILE, &files) == 0 && files.rlim_cur < 1024)
-        return std::min(wanted, int(files.rlim_cur) / 2);
-#endif
-    return wanted;
+    const std::optional<platform::DescriptorUse> use = platform::descriptorUse();
+    return use && use->limit < 1024 ? std::min(wanted, static_cast<int>(use->limit) / 2) : wanted;
 }
 
 PhoneRequest phoneRequestOf(MHD_Connection* connection, const char* method, const char* path) {
@@ -159,7 +153,9 @@ std::unique_ptr<PhoneServer> PhoneServer::listen(const QHostAddress& address, co
     Private& own = *server->d;
     own.limits = limits;
     own.limits.connections = phoneConnectionsAllowed(limits.connections);
-    for (int port = limits.firstPort; port < limits.firstPort + limits.ports && port <= 0xffff; ++port) {
+    for (int tried = 0; tried <= limits.ports; ++tried) {
+        // At last any port will do: Hyper-V reserves whole blocks of them.
+        int port = tried < limits.ports ? limits.firstPort + tried : 0;
         sockaddr_in place{};
         place.sin_family = AF_INET;
         place.sin_port = qToBigEndian(quint16(port));
@@ -170,6 +166,7 @@ std::unique_ptr<PhoneServer> PhoneServer::listen(const QHostAddress& address, co
             unsigned(own.limits.connections + kPhoneSpareConnections), MHD_OPTION_CONNECTION_MEMORY_LIMIT,
             kPhoneRequestBytes, MHD_OPTION_LISTEN_BACKLOG_SIZE, 1024U, MHD_OPTION_END);
         if (!own.daemon) continue;
+        if (port == 0) port = MHD_get_daemon_info(own.daemon, MHD_DAEMON_INFO_BIND_PORT)->port;
         own.site = std::make_unique<PhoneSite>(QStringLiteral("%1:%2").arg(address.toString()).arg(port).toLatin1());
         own.thread.reset(QThread::create(&PhoneServer::serve, server.get()));
         own.thread->setObjectName(QStringLiteral("phones"));

@@ -13,7 +13,7 @@ QString writeWholeFile(const QString& path, const QByteArray& bytes) {
         return QCoreApplication::translate("File", "It is not a regular file");
     const std::string_view content(bytes.constData(), static_cast<std::size_t>(bytes.size()));
     const std::error_code error = files::writeFile(path.toStdString(), content);
-    return error ? QString::fromLocal8Bit(error.message().c_str()) : QString();
+    return error ? QString::fromStdString(error.message()) : QString();
 }
 
 }  // namespace zab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lecture through the real window: saved, killed, recovered, opened elsewhere, copied as a moment, exported.
 #include "tests/app/zab_process.h"
+#include "tests/size_limit.h"
 #include "tests/ui/widgets/questions/question_window.h"
 #include "ui/bridge/journal.h"
 #include "ui/lens/view_state.h"
@@ -14,9 +15,6 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QSvgRenderer>
-
-#include <sys/resource.h>
-#include <csignal>
 
 using namespace zab;
 
@@ -268,24 +266,21 @@ private slots:
     }
 
     void onAFullDiskARecoveredJournalStays() {
+        if (!tests::SizeLimit::kIsAvailable) QSKIP("this system cannot limit the size of files");
         const QTemporaryDir folder;
         const QString old = tests::fileWith(
             folder, "# \nversion 3\nfuture 1\n bookmark 0s after 0 \"mine\"\nservers 3\nend\n", "old.lab");
         toTheQuestion();
         part<DocumentActions>().keepJournal(folder.path());
         rest();
-        rlimit usual{};
-        getrlimit(RLIMIT_FSIZE, &usual);
-        const rlimit full{20, usual.rlim_max};
-        std::signal(SIGXFSZ, SIG_IGN);
-        setrlimit(RLIMIT_FSIZE, &full);
+        std::optional<tests::SizeLimit> fullDisk(20);
         clickText("Recover");
         bool isThrough = false;
         QTest::qWait(50);
         m_window->documents().fetchText([&](const QByteArray&) { isThrough = true; });
         const bool warns =
             QTest::qWaitFor([&] { return isThrough && message("journal").contains("Cannot write to"); }, 30'000);
-        setrlimit(RLIMIT_FSIZE, &usual);
+        fullDisk.reset();
         QVERIFY(warns && QFile::exists(old));
         QCOMPARE(progress().branch.bookmarks.at(0).note, "mine");
     }

@@ -16,7 +16,8 @@ class TestStudyFlow : public QuestionWindow {
 
 private slots:
     void initTestCase() {
-        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_settings.path());
+        QSettings::setDefaultFormat(QSettings::IniFormat);
+        QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_settings.path());
     }  // other tests clear theirs meanwhile
     void init() {
         QSettings().clear();

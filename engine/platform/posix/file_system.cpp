@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/files/system.h"
+#include "engine/platform/file_system.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -15,7 +15,7 @@
 #include <memory>
 #include <tuple>
 
-namespace zab::files::system {
+namespace zab::platform {
 namespace {
 
 constexpr std::uint32_t kUsualPermissions = 0666;  // before the umask
@@ -29,6 +29,11 @@ auto uninterrupted(const auto& call) {
     auto result = call();
     while (result < 0 && errno == EINTR) result = call();
     return result;
+}
+
+std::error_code openInto(std::intptr_t& native, const std::string& path, int flags, std::uint32_t permissions) {
+    native = uninterrupted([&] { return ::open(path.c_str(), flags | O_CLOEXEC | O_NOCTTY, permissions); });
+    return errorIf(native < 0);
 }
 
 Status statusOf(const struct stat& native) {
@@ -49,16 +54,14 @@ bool holdsDescriptors(const std::string& folder) {
 
 Handle::~Handle() { std::ignore = close(); }
 
-std::error_code Handle::open(const std::string& path, int flags, std::uint32_t permissions) {
-    if (const std::error_code error = close()) return error;
-    m_native = uninterrupted([&] { return ::open(path.c_str(), flags | O_CLOEXEC | O_NOCTTY, permissions); });
-    return errorIf(!isOpen());
+std::error_code Handle::openForReading(const std::string& path) {
+    const std::error_code error = close();
+    return error ? error : openInto(m_native, path, O_RDONLY, 0);
 }
 
-std::error_code Handle::openForReading(const std::string& path) { return open(path, O_RDONLY, 0); }
-
 std::error_code Handle::openForWriting(const std::string& path) {
-    return open(path, O_WRONLY | O_CREAT, kUsualPermissions);
+    const std::error_code error = close();
+    return error ? error : openInto(m_native, path, O_WRONLY | O_CREAT, kUsualPermissions);
 }
 
 std::error_code Handle::openStandardOutput() {
@@ -70,7 +73,8 @@ std::error_code Handle::openStandardOutput() {
 std::error_code Handle::createNew(const std::string& path, const Status& model) {
     const bool hasModel = model.kind != Kind::Missing;
     const std::uint32_t permissions = hasModel ? model.permissions : kUsualPermissions;
-    if (const std::error_code error = open(path, O_WRONLY | O_CREAT | O_EXCL, permissions)) return error;
+    if (const std::error_code error = close()) return error;
+    if (const std::error_code error = openInto(m_native, path, O_WRONLY | O_CREAT | O_EXCL, permissions)) return error;
     if (!hasModel) return {};
     // Only root may give a file away, and some file systems have neither owners nor permissions. The file is then
     // no more open than its model, because the umask only takes permissions away.
@@ -180,7 +184,18 @@ std::error_code rename(const std::string& from, const std::string& to) {
 
 std::error_code remove(const std::string& path) { return errorIf(::unlink(path.c_str()) != 0); }
 
+void removeAndClose(const std::string& path, Handle& handle) {
+    ::unlink(path.c_str());
+    std::ignore = handle.close();
+}
+
 std::error_code makeFolder(const std::string& path) { return errorIf(::mkdir(path.c_str(), 0777) != 0); }
+
+std::error_code syncFile(const std::string& path) {
+    Handle file;
+    const std::error_code error = file.openForReading(path);
+    return error ? error : file.syncData();
+}
 
 std::error_code syncFolder(const std::string& path) {
     Handle folder;
@@ -214,4 +229,4 @@ std::pair<std::string, std::string> splitPath(const std::string& path) {
 
 std::int64_t processId() { return ::getpid(); }
 
-}  // namespace zab::files::system
+}  // namespace zab::platform

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/serve/epoll_dispatcher.h"
+#include "engine/platform/event_loop.h"
 
 #include <QAbstractEventDispatcher>
 #include <QCoreApplication>
@@ -18,7 +18,7 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-namespace zab {
+namespace zab::platform {
 namespace {
 
 class EpollDispatcher : public QAbstractEventDispatcher {
@@ -147,9 +147,9 @@ private:
 
 }  // namespace
 
-void dispatchByEpoll() { QCoreApplication::setEventDispatcher(new EpollDispatcher); }
+void prepareEventLoopForManySockets() { QCoreApplication::setEventDispatcher(new EpollDispatcher); }
 
-}  // namespace zab
+}  // namespace zab::platform
 #else
-void zab::dispatchByEpoll() {}
+void zab::platform::prepareEventLoopForManySockets() {}
 #endif

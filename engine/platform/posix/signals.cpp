@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/cli/zab_signals.h"
+#include "engine/platform/signals.h"
 
 #include <csignal>
 #include <initializer_list>
 
-namespace zab {
+namespace zab::platform {
 namespace {
 
 volatile std::sig_atomic_t notedSignal = 0;
@@ -27,10 +27,11 @@ void endIfInterrupted() {
     if (isInterrupted()) std::raise(notedSignal);
 }
 
-void letWritesFail() {
-#ifdef SIGXFSZ
-    std::signal(SIGXFSZ, SIG_IGN);
-#endif
+void letWritesFail() { std::signal(SIGXFSZ, SIG_IGN); }
+
+void outliveTerminal() {
+    std::signal(SIGPIPE, SIG_IGN);
+    std::signal(SIGTTIN, SIG_IGN);
 }
 
-}  // namespace zab
+}  // namespace zab::platform

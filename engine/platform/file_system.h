@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The system calls behind files.h. A port to another operating system implements this header and nothing else.
+// The system calls behind engine/files/files.h. Paths are UTF-8.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace zab::files::system {
+namespace zab::platform {
 
 enum class Kind { Missing, Regular, Folder, Stream };  ///< Stream: a pipe, a socket or a device
 
@@ -53,8 +53,6 @@ public:
     [[nodiscard]] std::error_code close();
 
 private:
-    std::error_code open(const std::string& path, int flags, std::uint32_t permissions);
-
     std::intptr_t m_native = -1;
 };
 
@@ -67,7 +65,11 @@ private:
 /// Atomically replaces an existing file.
 [[nodiscard]] std::error_code rename(const std::string& from, const std::string& to);
 [[nodiscard]] std::error_code remove(const std::string& path);
+/// Removes a lock file, if it can, and releases it. It never removes a file that another process has locked.
+void removeAndClose(const std::string& path, Handle& handle);
 [[nodiscard]] std::error_code makeFolder(const std::string& path);
+/// Returns when the file's content is on disk, whoever wrote it.
+[[nodiscard]] std::error_code syncFile(const std::string& path);
 /// Returns when the folder's names are on disk.
 [[nodiscard]] std::error_code syncFolder(const std::string& path);
 [[nodiscard]] std::error_code listFolder(const std::string& path, std::vector<std::string>& names);
@@ -75,4 +77,4 @@ private:
 std::pair<std::string, std::string> splitPath(const std::string& path);
 std::int64_t processId();
 
-}  // namespace zab::files::system
+}  // namespace zab::platform

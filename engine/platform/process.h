@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What this process uses and may use: processor time, memory, and file descriptors.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+namespace zab::platform {
+
+/// The processor time of all threads so far, however busy the computer is.
+double processorSeconds();
+
+/// The bytes that are allocated now, where the C library reports them.
+std::optional<double> allocatedBytes();
+/// Gives the memory that the allocator keeps for later back to the system.
+void releaseFreeMemory();
+
+struct DescriptorUse {
+    std::uint64_t open = 0, limit = 0;
+};
+/// Nothing on Windows, which has no such limit.
+std::optional<DescriptorUse> descriptorUse();
+void raiseDescriptorLimit();
+
+}  // namespace zab::platform
