@@ -22588,8 +22588,8 @@ S%1 多一次写入</translation>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Cannot open a port on %1. Choose another address, or close the program that is using the ports.</source>
-        <translation>无法在 %1 上打开端口：请选择其他地址，或关闭占用端口的程序。</translation>
+        <source>Cannot open a port on %1. Choose another address.</source>
+        <translation>无法在 %1 上打开端口：请选择其他地址。</translation>
     </message>
     <message>
         <source>Phones cannot connect. Only a browser on this computer can follow along and vote.</source>

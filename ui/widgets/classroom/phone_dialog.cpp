@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/classroom/phone_dialog.h"
 
+#include "ui/phones/local_addresses.h"
+
 #include <QDialogButtonBox>
 #include <QEvent>
 #include <QLabel>
 #include <QListWidget>
-#include <QNetworkInterface>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -31,12 +32,7 @@ PhoneDialog::PhoneDialog(QWidget* parent)
         item->setData(kPhoneInterfaceRole, name);
     };
     add(QHostAddress::LocalHost, {});
-    for (const QNetworkInterface& card : QNetworkInterface::allInterfaces()) {
-        if (!card.flags().testFlags(QNetworkInterface::IsUp | QNetworkInterface::IsRunning)) continue;
-        for (const QNetworkAddressEntry& entry : card.addressEntries())
-            if (entry.ip().protocol() == QAbstractSocket::IPv4Protocol && !entry.ip().isLoopback())
-                add(entry.ip(), card.humanReadableName());
-    }
+    for (const LocalAddress& local : localAddresses()) add(local.address, local.adapter);
     m_list->setCurrentRow(0);
     m_list->setSizeAdjustPolicy(QAbstractScrollArea::AdjustToContents);
     m_heading->setBuddy(m_list);
@@ -91,10 +87,7 @@ void PhoneDialog::retranslate() {
         item.setText(tr("%1: %2").arg(name, item.data(kPhoneAddressRole).toString()));
     }
     const QString where = address().toString();
-    if (m_failed)
-        m_sentence->setText(
-            tr("Cannot open a port on %1. Choose another address, or close the program that is using the ports.")
-                .arg(where));
+    if (m_failed) m_sentence->setText(tr("Cannot open a port on %1. Choose another address.").arg(where));
     else if (address().isLoopback())
         m_sentence->setText(tr("Phones cannot connect. Only a browser on this computer can follow along and vote."));
     else

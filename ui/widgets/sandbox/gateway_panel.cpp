@@ -3,6 +3,7 @@
 
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
+#include "ui/phones/local_addresses.h"
 #include "ui/text/event_text.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/controls/room_font.h"
@@ -16,7 +17,6 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
-#include <QNetworkInterface>
 #include <QPushButton>
 #include <QTcpServer>
 
@@ -31,9 +31,8 @@ int firstGatewayPort(int usual, int servers) {
 }
 
 QString addressForOthers() {
-    for (const QHostAddress& address : QNetworkInterface::allAddresses())
-        if (address.protocol() == QAbstractSocket::IPv4Protocol && !address.isLoopback()) return address.toString();
-    return QStringLiteral("127.0.0.1");
+    const std::vector<LocalAddress> local = localAddresses();
+    return local.empty() ? QStringLiteral("127.0.0.1") : local.front().address.toString();
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 // The phones of a class, from the switch to the tap. Everything listens on and connects to 127.0.0.1.
 #include "tests/ui/widgets/classroom/phone_clients.h"
 #include "tests/ui/widgets/window_fixture.h"
+#include "ui/phones/local_addresses.h"
 #include "ui/phones/phone_server.h"
 #include "ui/phones/qr_code.h"
 #include "ui/phones/small_png.h"
@@ -86,17 +87,38 @@ private slots:
         QCOMPARE(phone.state().status, 404);  // another word
     }
 
-    void aTakenPortIsPassedAndNoPortIsASentence() {
+    void aTakenPortIsPassedAndAnyFreeOneIsTheLastResort() {
+        const PhoneLimits usual;
+        const auto isUsual = [&usual](const QString& url) {
+            return QUrl(url).port() >= usual.firstPort && QUrl(url).port() < usual.firstPort + usual.ports;
+        };
         std::vector<std::unique_ptr<PhoneServer>> others;
-        while (auto other = askingServer()) others.push_back(std::move(other));
-        QVERIFY(others.size() > 1);
+        do others.push_back(askingServer());
+        while (isUsual(others.back()->url()) && std::ssize(others) <= usual.ports);
+        QVERIFY(others.size() > 2 && !isUsual(others.back()->url()));
+        QCOMPARE(SocketPhone(others.back()->url()).state().status, 200);
+        const int freed = QUrl(others[1]->url()).port();
+        others[1].reset();
         makeHall();
-        QVERIFY(!switchOn());
-        QVERIFY(dialog()->findChild<QLabel*>("phoneSentence")->text().startsWith("Cannot open a port on 127.0.0.1"));
-        const int last = QUrl(others.back()->url()).port();
-        others.pop_back();
         QVERIFY(switchOn());
-        QCOMPARE(QUrl(room().url()).port(), last);
+        QCOMPARE(QUrl(room().url()).port(), freed);
+    }
+
+    void anAddressWithoutAPortIsASentence() {
+        makeHall();
+        trigger("phones");
+        emit dialog()->chosen(QHostAddress());
+        QVERIFY(dialog()->findChild<QLabel*>("phoneSentence")->text().startsWith("Cannot open a port on"));
+    }
+
+    void theRealNetworkIsOfferedFirst() {
+        const std::vector<LocalAddress> offered =
+            likeliestFirst({{QHostAddress("169.254.7.7"), "Ethernet"},
+                            {QHostAddress("172.20.0.1"), "vEthernet (WSL)"},
+                            {QHostAddress("192.168.56.1"), "VMware Network Adapter VMnet1"},
+                            {QHostAddress("10.1.2.3"), "WLAN"}});
+        QCOMPARE(offered.front().adapter, "WLAN");
+        QCOMPARE(offered.back().adapter, "Ethernet");
     }
 
     void theCodeCoversUntilAKey() {
