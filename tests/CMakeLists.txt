@@ -10,10 +10,10 @@ endif()
 # Every test is linked once for a change: by the quicker linker that binutils bring.
 include(CheckLinkerFlag)
 check_linker_flag(CXX -fuse-ld=gold ZAB_HAS_GOLD)
-if(ZAB_HAS_GOLD)
+if(ZAB_HAS_GOLD AND NOT WIN32)
     add_link_options(-fuse-ld=gold)
 endif()
-if(ZAB_UNITY AND UNIX)
+if(ZAB_UNITY AND CMAKE_HOST_UNIX)
     include(bundles.cmake)
 elseif(NOT ZAB_PURE_ENGINE)
     file(CONFIGURE OUTPUT test_header.cpp CONTENT "// Carries the precompiled header.\n")
@@ -25,6 +25,18 @@ endif()
 
 if(TARGET Qt6::lupdate)
     set(lupdate "$<TARGET_FILE:Qt6::lupdate>")
+endif()
+
+# A test whose name ends in _posix or _windows is for that system alone. A cross-build runs its tests under Wine, which
+# cannot start the build's own tools; the tests that do so check the sources, and not a system.
+if(WIN32)
+    set(otherSystems "_posix\\.cpp$")
+else()
+    set(otherSystems "_windows\\.cpp$")
+endif()
+if(WIN32 AND CMAKE_CROSSCOMPILING)
+    set(emulator wine)
+    string(APPEND otherSystems "|/tst_(install|translations|tidy)\\.cpp$")
 endif()
 
 # What a program of tests needs; the arguments of zab_tests say which.
@@ -52,6 +64,7 @@ function(zab_tests)
     cmake_parse_arguments(arg "" "EXCEPT;SHARED" "GLOB;LINK;RUNS" ${ARGN})
     list(TRANSFORM arg_GLOB PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${arg_GLOB})
+    list(FILTER sources EXCLUDE REGEX "${otherSystems}")
     if(arg_EXCEPT)
         list(FILTER sources EXCLUDE REGEX "${arg_EXCEPT}")
     endif()
@@ -66,7 +79,8 @@ function(zab_tests)
             zab_equip(${name} "${source}")
         endif()
         # Qt Test's watchdog is a thread of its own, which the thread sanitizer would blame.
-        add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_BINARY_DIR}/${name}" $<$<BOOL:${ZAB_PURE_ENGINE}>:-nocrashhandler> COMMAND_EXPAND_LISTS)
+        add_test(NAME ${name} COMMAND ${emulator} "${CMAKE_CURRENT_BINARY_DIR}/${name}${CMAKE_EXECUTABLE_SUFFIX}"
+            $<$<BOOL:${ZAB_PURE_ENGINE}>:-nocrashhandler> COMMAND_EXPAND_LISTS)
         # No screen, no settings of the person who runs them, one language to start from.
         set_tests_properties(${name} PROPERTIES TIMEOUT 900 ENVIRONMENT
             "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/home")
@@ -133,6 +147,19 @@ if(ZAB_PYTHON AND UNIX AND NOT ZAB_PURE_ENGINE)
         add_dependencies(tst_data_dir_faults failing_disk)
     endif()
     # Its scripts count on the clock: a session of 400 ms does not outlive a busy machine.
+    set_tests_properties(tst_transcripts PROPERTIES RUN_SERIAL ON)
+endif()
+
+# Under Wine, the same real clients talk to zab.exe. The other Python tests need Linux's own tools, or look into /proc.
+if(ZAB_PYTHON AND emulator)
+    file(GENERATE OUTPUT zab CONTENT "#!/bin/sh\nexec wine '$<TARGET_FILE:zab>' \"$@\"\n"
+        FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
+    foreach(name IN ITEMS connections data_dir data_dir_recovery four_letters gateway kazoo transcripts zoo_cfg_files)
+        add_custom_target(tst_${name} DEPENDS zab)
+        add_test(NAME tst_${name} COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/clients/tst_${name}.py")
+        set_tests_properties(tst_${name} PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77
+            ENVIRONMENT "ZAB=${CMAKE_CURRENT_BINARY_DIR}/zab;ZAB_UNDER_WINE=1")
+    endforeach()
     set_tests_properties(tst_transcripts PROPERTIES RUN_SERIAL ON)
 endif()
 
