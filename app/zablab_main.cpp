@@ -8,6 +8,7 @@
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/moment_text.h"
 #include "ui/text/language.h"
+#include "ui/theme/icons.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/files/share_codes.h"
@@ -17,8 +18,7 @@
 
 #include <QApplication>
 #include <QDir>
-#include <QFontDatabase>
-#include <QIcon>
+#include <QRegularExpression>
 #include <QSettings>
 #include <QStandardPaths>
 
@@ -29,12 +29,18 @@ namespace {
 using namespace zab;
 
 /// Said when Qt finds no way to open a window; made while texts can still be translated. Empty: nothing is being opened.
-QString noDisplay;
+QString noDisplay, noPlugin;
 
 /// Qt ends a program that finds no display by abort. Here it ends with one sentence; what Qt warns of before belongs to it.
-void quietWhileOpening(QtMsgType type, const QMessageLogContext&, const QString&) {
+void quietWhileOpening(QtMsgType type, const QMessageLogContext&, const QString& text) {
+    static QString warnings;
+    warnings += text + QLatin1Char('\n');
     if (type != QtFatalMsg) return;
-    complain(noDisplay);
+    // Qt "could not load" a plugin both if a library is missing and if the plugin has complained of the display.
+    const QRegularExpression failed(warnings.contains(QLatin1String("display")) ? "not find the Qt platform plugin \"(.*?)\""
+                                                                                : "the Qt platform plugin \"(.*?)\"");
+    const QString plugin = failed.match(warnings).captured(1);
+    complain(plugin.isEmpty() ? noDisplay : noPlugin.arg(plugin));
     std::_Exit(2);
 }
 
@@ -45,6 +51,8 @@ std::optional<int> beforeTheWindow(int argc, char** argv, Options& options) {
     texts.use(wantedLanguage(QCoreApplication::arguments()));
     noDisplay = QCoreApplication::translate("Options", "Cannot open a window: no usable display was found. Use "
                                                        "'zablab --headless DIR' to run without one.");
+    noPlugin = QCoreApplication::translate("Options", "Cannot open a window: Qt's platform plugin '%1' is missing or cannot be loaded. "
+                                                      "Install it, or install ZabLab again with all its files.");
     return readOptions(QCoreApplication::arguments(), options);
 }
 
@@ -52,12 +60,6 @@ void applySettings(Appearance& look, const Options& options) {
     look.setLanguage(options.language);
     if (!options.theme.isEmpty()) look.setMode(Appearance::modeByName(options.theme));
     else if (!options.wantsPictures()) look.setMode(static_cast<Appearance::Mode>(qBound(0, QSettings().value(QStringLiteral("window/theme"), 0).toInt(), 2)));
-}
-
-/// A folder that runs without being installed brings its fonts along.
-void addOwnFonts() {
-    const QDir fonts(QCoreApplication::applicationDirPath() + QStringLiteral("/../share/zablab/fonts"));
-    for (const QString& name : fonts.entryList(QDir::Files)) QFontDatabase::addApplicationFont(fonts.filePath(name));
 }
 
 /// A click on the icon starts the program in its own folder, or in the root. Save and Export should not propose those.
@@ -104,8 +106,7 @@ int main(int argc, char** argv) {
     const QApplication app(argc, argv);
     qInstallMessageHandler(nullptr);
     if (options.checkDisplay) return 0;
-    addOwnFonts();
     QGuiApplication::setDesktopFileName(QStringLiteral("zablab"));
-    QGuiApplication::setWindowIcon(QIcon(QStringLiteral(":/icons/zablab.svg")));
+    QGuiApplication::setWindowIcon(coloredIcon(QStringLiteral("zablab")));
     return openWindow(options);
 }

@@ -17,6 +17,7 @@
 #include "ui/text/own_translations.h"
 #include "ui/text/server_names.h"
 #include "ui/text/whole_file.h"
+#include "ui/theme/fonts.h"
 
 #include <QBuffer>
 #include <QDir>
@@ -40,6 +41,11 @@ public:
         platform::endIfInterrupted();
         if (const auto* why = std::get_if<QString>(&made)) return badInput(*why);
         if (!write(m_words.out, std::get<QByteArray>(made))) return badInput(m_problem);
+        // The other formats hold text, which the reader's own fonts will show.
+        const bool drawsText = QStringList{"png", "pdf", "gif", "webm"}.contains(m_words.format);
+        if (const MissingFont missing = drawsText ? missingFont(m_language) : MissingFont::None;
+            missing != MissingFont::None)
+            remark(missingFontAdvice(missing));
         if (!m_isWhole)
             remark(QCoreApplication::translate(
                 "zab",

@@ -7,6 +7,7 @@
 #include "ui/text/engine_text.h"
 #include "ui/text/language.h"
 #include "ui/text/worksheet_file.h"
+#include "ui/theme/fonts.h"
 
 #include <QCoreApplication>
 
@@ -76,6 +77,10 @@ int writeWorksheetOfFile(const QStringList& words, Language& texts) {
     if (!reason.isEmpty())
         return badInput(
             QCoreApplication::translate("zab", "Cannot write the worksheet to '%1': %2.").arg(read.out, reason));
+    if (read.out.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)) {
+        const MissingFont missing = missingFont(read.language.isEmpty() ? Language::ofSystem() : read.language);
+        if (missing != MissingFont::None) QTextStream(stderr) << missingFontAdvice(missing) << '\n';
+    }
     if (flaw.isEmpty()) return kAllGood;
     platform::ConsoleStream(stderr) << printable(flaw) << '\n';
     return kExpectationFailed;

@@ -12,7 +12,7 @@ rm -rf "$folder"
 cmake --install "$build" --prefix "$folder" --strip >/dev/null
 plugins=$(qtpaths6 --query QT_INSTALL_PLUGINS)
 for plugin in platforms/libq{xcb,offscreen,wayland-generic,wayland-egl} xcbglintegrations/lib{qxcb-glx,qxcb-egl}-integration \
-    imageformats/libqsvg iconengines/libqsvgicon platforminputcontexts/lib{compose,ibus}platforminputcontextplugin \
+    platforminputcontexts/lib{compose,ibus}platforminputcontextplugin \
     wayland-shell-integration/libxdg-shell wayland-graphics-integration-client/libqt-plugin-wayland-egl \
     wayland-decoration-client/libbradient; do
     install -D "$plugins/$plugin.so" "$folder/plugins/$plugin.so"

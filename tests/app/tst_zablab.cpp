@@ -106,6 +106,14 @@ private slots:
         }
     }
 
+    void aMissingPluginIsNamed() {
+        const Result missing = zablab({}, kNoPlatform);
+        QVERIFY2(missing.err.contains("plugin 'nowhere' is missing"), qPrintable(missing.err));
+#ifdef Q_OS_LINUX
+        QVERIFY(zablab({}, {{"QT_QPA_PLATFORM", "xcb"}}).err.contains("no usable display"));
+#endif
+    }
+
     void aDisplayIsFound() { QCOMPARE(zablab({"--check-display"}, {{"QT_QPA_PLATFORM", "offscreen"}}).exitCode, 0); }
 
     void optionsOfQtGoToQt() {

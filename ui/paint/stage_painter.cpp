@@ -7,7 +7,6 @@
 
 #include <QFontMetricsF>
 #include <QPainterPath>
-#include <QSvgRenderer>
 
 #include <algorithm>
 #include <array>
@@ -136,7 +135,7 @@ void StagePainter::paint(QPainter& painter, const Shape& shape) {
 
 void StagePainter::paintAsVectors(QPainter& painter, const Shape& shape) {
     if (shape.kind == ShapeKind::Rect) return paintAnew(painter, shape);
-    if (shape.kind == ShapeKind::Icon) return QSvgRenderer(iconSource(shape.text).replace("currentColor", shape.color.name().toLatin1())).render(&painter, shape.rect);
+    if (shape.kind == ShapeKind::Icon) return zab::paintIcon(painter, shape.text, shape.rect, shape.color);
     if (shape.kind != ShapeKind::Label) return paint(painter, shape);
     painter.setPen(shape.color);
     painter.setFont(fontOf(shape));

@@ -3,6 +3,7 @@
 
 #include "ui/paint/shape_geometry.h"
 #include "ui/text/markup.h"
+#include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 
 #include <QRegularExpression>
@@ -22,13 +23,6 @@ QString svgAttribute(const char* name, const QString& value) {
 QString svgAttribute(const char* name, double value) { return svgAttribute(name, svgNumber(value)); }
 
 QString svgPoint(QPointF point) { return svgNumber(point.x()) + QLatin1Char(' ') + svgNumber(point.y()); }
-
-QString svgFamilies(FontRole role) {
-    const QFont font = Theme::light().font(role);
-    return QStringLiteral("'%1',%2").arg(
-        font.families().join(QLatin1String("','")),
-        QLatin1String(font.styleHint() == QFont::Monospace ? "monospace" : "sans-serif"));
-}
 
 SvgElement withPen(SvgElement element, const Shape& shape) {
     if (!shape.stroke.isValid() || shape.strokeWidth <= 0) return element;
@@ -84,7 +78,7 @@ SvgElement labelElement(const Shape& shape) {
     if (shape.text.size() > 1) text.geometry += svgAttribute("textLength", line.dx());
     text.style.emplace_back("font-size", QStringLiteral("%1px").arg(font.pixelSize()));
     if (font.bold()) text.style.emplace_back("font-weight", QStringLiteral("bold"));
-    if (font.styleHint() == QFont::Monospace) text.style.emplace_back("font-family", svgFamilies(shape.font));
+    if (font.styleHint() == QFont::Monospace) text.style.emplace_back("font-family", cssFamilies(Typeface::Mono));
     return text;
 }
 
@@ -118,7 +112,7 @@ QString asAttributes(const SvgElement& element) {
 
 QString svgDefaults() {
     return QStringLiteral(R"( fill="none" stroke-linecap="round" stroke-linejoin="round" xml:space="preserve")") +
-           svgAttribute("font-family", svgFamilies(FontRole::Body));
+           svgAttribute("font-family", cssFamilies(Typeface::Sans));
 }
 
 }  // namespace

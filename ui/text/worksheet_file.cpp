@@ -2,6 +2,7 @@
 #include "ui/text/worksheet_file.h"
 
 #include "ui/text/whole_file.h"
+#include "ui/theme/fonts.h"
 
 #include <QAbstractTextDocumentLayout>
 #include <QBuffer>
@@ -44,13 +45,14 @@ QByteArray worksheetPdf(const QString& html, const QString& title) {
     const QRectF page(0, 0, pdf.width(), pdf.height() - kFooter), footer(0, page.height(), page.width(), kFooter);
     QTextDocument document;
     document.documentLayout()->setPaintDevice(&pdf);
+    document.setDefaultFont(fontWith(Typeface::Sans));
     document.setDocumentMargin(0);
     document.setHtml(html);
     document.setPageSize(page.size());
     keepTablesWhole(document);
 
     QPainter painter(&pdf);
-    QFont small = document.lastBlock().charFormat().font();
+    QFont small = document.defaultFont();
     small.setPointSize(8);
     painter.setFont(small);
     for (int i = 0; i < document.pageCount(); ++i) {

@@ -6,6 +6,7 @@
 #include "ui/text/event_text.h"
 #include "ui/text/markup.h"
 #include "ui/text/property_words.h"
+#include "ui/theme/fonts.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -19,8 +20,7 @@ namespace {
 
 /// Paper is white whatever the theme is, and a copier knows no colours: an answer is bold as well.
 constexpr const char* kSheetStyle = R"(
-body { font-family: Inter, "Noto Sans", "Segoe UI", "DejaVu Sans", "Noto Sans CJK SC", "Microsoft YaHei", "PingFang SC", "WenQuanYi Micro Hei", sans-serif;
-  font-size: 10pt; color: #000; background-color: #fff; }
+body { font-family: %1; font-size: 10pt; color: #000; background-color: #fff; }
 h1 { font-size: 15pt; margin-top: 8px; margin-bottom: 4px; }
 h2 { font-size: 12pt; margin-top: 12px; margin-bottom: 2px; }
 p { margin-top: 3px; margin-bottom: 3px; }
@@ -31,7 +31,7 @@ td, th { padding: 2px 5px; text-align: left; vertical-align: middle; }
 .bar { background-color: #ddd; padding: 4px 5px; }
 .line { border-bottom: 1px solid #999; padding-top: 9px; }
 .note { color: #444; font-size: 8.5pt; }
-.code { font-family: "JetBrains Mono", "DejaVu Sans Mono", "WenQuanYi Micro Hei", monospace; color: #444; font-size: 8.5pt; }
+.code { font-family: %2; color: #444; font-size: 8.5pt; }
 .answer { color: #a01010; font-weight: bold; }
 )";
 /// QTextDocument has no use for these.
@@ -58,7 +58,8 @@ public:
             QStringLiteral(
                 "<!DOCTYPE html>\n<html lang=\"%1\"><head><meta charset=\"utf-8\"><title>%2</title><style>%3</style><style media=\"all\">%4</style></head><body>\n"),
             {QLocale().language() == QLocale::Chinese ? QStringLiteral("zh-CN") : QStringLiteral("en"),
-             asXmlText(title()), kSheetStyle, kBrowserStyle});
+             asXmlText(title()), QString(kSheetStyle).arg(cssFamilies(Typeface::Sans), cssFamilies(Typeface::Mono)),
+             kBrowserStyle});
         head();
         setup();
         steps();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/theme.h"
 
+#include "ui/theme/fonts.h"
+
 #include <algorithm>
 
 namespace zab {
@@ -219,17 +221,8 @@ double Theme::fontPixels(FontRole role) const {
 }
 
 QFont Theme::font(FontRole role, double scale) const {
-    static const QStringList sans{QStringLiteral("Inter"), QStringLiteral("Noto Sans"), QStringLiteral("Segoe UI"),
-                                  QStringLiteral("SF Pro Text"), QStringLiteral("Helvetica Neue"), QStringLiteral("DejaVu Sans"),
-                                  QStringLiteral("Noto Sans CJK SC"), QStringLiteral("Microsoft YaHei"),
-                                  QStringLiteral("PingFang SC"), QStringLiteral("WenQuanYi Micro Hei")};
-    static const QStringList mono{QStringLiteral("JetBrains Mono"), QStringLiteral("Noto Sans Mono"), QStringLiteral("Cascadia Mono"),
-                                  QStringLiteral("SF Mono"), QStringLiteral("Menlo"), QStringLiteral("DejaVu Sans Mono"),
-                                  QStringLiteral("Noto Sans CJK SC"), QStringLiteral("WenQuanYi Micro Hei")};
     const FontSpec& s = spec(role);
-    QFont font;
-    font.setFamilies(s.mono ? mono : sans);
-    font.setStyleHint(s.mono ? QFont::Monospace : QFont::SansSerif);
+    QFont font = fontWith(s.mono ? Typeface::Mono : Typeface::Sans);
     font.setWeight(s.weight);
     font.setPixelSize(std::max(1, qRound(s.pixels * scale * m_textScale)));
     return font;

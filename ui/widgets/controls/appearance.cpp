@@ -17,6 +17,9 @@ Appearance::Appearance(QObject* parent) : QObject(parent), m_systemDark(systemIs
     QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
     qApp->installEventFilter(this);
     apply();
+    // A new style, as the first style sheet is, brings back the fonts that Windows and macOS have for menus, lists,
+    // tooltips and message boxes. Setting the application's font discards them.
+    QApplication::setFont(QApplication::font());
 }
 
 bool Appearance::systemIsDark() const {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/controls/style.h"
 
+#include "ui/theme/icons.h"
+
 #include <QHash>
 
 namespace zab {
 namespace {
 
-// Names in braces are inks.
+// Names in braces are inks and icons.
 constexpr const char* kSheet = R"(
 QMainWindow, QSplitter::handle, zab--HomePage, QWidget#homeContent { background: {window}; }
 QMenuBar { background: {surface}; padding: 0 6px; }
@@ -18,7 +20,7 @@ QMenu::item:selected { background: {accent}; color: {onAccent}; }
 QMenu::item:disabled { color: {soft}; }
 QMenu::icon { padding-left: 8px; }
 QMenu::indicator:non-exclusive { width: 12px; height: 12px; margin-left: 8px; border: 1px solid {lineStrong}; border-radius: 3px; background: {raised}; }
-QMenu::indicator:non-exclusive:checked { background: {accent}; border-color: {onAccent}; image: url(:/icons/{tick}.svg); }
+QMenu::indicator:non-exclusive:checked { background: {accent}; border-color: {onAccent}; image: {tick}; }
 QMenu::separator { height: 1px; background: {border}; margin: 5px 8px; }
 QPushButton { background: {surface}; border: 1px solid {border}; border-radius: 8px; padding: 5px 10px; color: {text}; }
 QPushButton:hover { background: {raised}; border-color: {lineStrong}; }
@@ -66,9 +68,9 @@ QHeaderView { background: {surface}; }
 QHeaderView::section { background: {surface}; color: {soft}; border: 0; border-bottom: 1px solid {border}; padding: 4px 6px; font-weight: 400; }
 QCheckBox { spacing: 7px; padding: 3px 5px; outline: 0; }
 QCheckBox::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 4px; background: {raised}; }
-QCheckBox::indicator:checked { background: {accent}; border-color: {accent}; image: url(:/icons/{tick}.svg); }
+QCheckBox::indicator:checked { background: {accent}; border-color: {accent}; image: {tick}; }
 QListView::indicator { width: 14px; height: 14px; border: 1px solid {lineStrong}; border-radius: 4px; background: {raised}; }
-QListView::indicator:checked { background: {accent}; border-color: {accent}; image: url(:/icons/{tick}.svg); }
+QListView::indicator:checked { background: {accent}; border-color: {accent}; image: {tick}; }
 QFrame#card QToolButton { background: {text}; color: {surface}; border: 0; border-radius: 10px; padding: 8px 18px; }
 QFrame#card QToolButton:hover { background: {soft}; }
 QFrame#card QToolButton[plain="true"] { background: {surface}; color: {text}; border: 1px solid {border}; border-radius: 7px; padding: 3px 8px; }
@@ -76,21 +78,21 @@ QFrame#card QToolButton[plain="true"]:hover { background: {raised}; border-color
 QFrame#card QToolButton[plain="true"]:disabled { color: {soft}; border-color: {raised}; }
 QFrame#card QToolButton[plain="true"]:focus { border-color: {accent}; }
 QFrame#card QToolButton[popupMode="2"] { padding-right: 22px; }
-QFrame#card QPushButton::menu-indicator, QFrame#card QToolButton::menu-indicator { image: url(:/icons/chevron-down.svg); width: 12px; height: 12px; subcontrol-origin: padding; subcontrol-position: center right; right: 6px; }
+QFrame#card QPushButton::menu-indicator, QFrame#card QToolButton::menu-indicator { image: {chevronDown}; width: 12px; height: 12px; subcontrol-origin: padding; subcontrol-position: center right; right: 6px; }
 QLineEdit, QComboBox { background: {raised}; border: 1px solid {border}; border-radius: 7px; padding: 4px 8px; color: {text}; selection-background-color: {accent}; selection-color: {onAccent}; }
 QLineEdit:focus, QComboBox:focus { border-color: {accent}; }
 QComboBox::drop-down { border: 0; width: 20px; }
-QComboBox::down-arrow { image: url(:/icons/chevron-down.svg); width: 12px; height: 12px; }
+QComboBox::down-arrow { image: {chevronDown}; width: 12px; height: 12px; }
 QSpinBox, QDoubleSpinBox { background: {raised}; border: 1px solid {border}; border-radius: 7px; padding: 3px 2px 3px 7px; color: {text}; selection-background-color: {accent}; selection-color: {onAccent}; }
 QSpinBox:focus, QDoubleSpinBox:focus { border-color: {accent}; }
 QSpinBox:disabled, QDoubleSpinBox:disabled, QComboBox:disabled { color: {soft}; background: {window}; }
 QSpinBox::up-button, QSpinBox::down-button, QDoubleSpinBox::up-button, QDoubleSpinBox::down-button { border: 0; width: 18px; background: transparent; }
-QSpinBox::up-arrow, QDoubleSpinBox::up-arrow { image: url(:/icons/chevron-up.svg); width: 10px; height: 10px; }
-QSpinBox::down-arrow, QDoubleSpinBox::down-arrow { image: url(:/icons/chevron-down.svg); width: 10px; height: 10px; }
+QSpinBox::up-arrow, QDoubleSpinBox::up-arrow { image: {chevronUp}; width: 10px; height: 10px; }
+QSpinBox::down-arrow, QDoubleSpinBox::down-arrow { image: {chevronDown}; width: 10px; height: 10px; }
 QTabWidget::pane { border: 1px solid {border}; border-radius: 7px; background: {window}; }
 QProgressBar { background: {track}; border: 0; border-radius: 4px; max-height: 8px; }
 QProgressBar::chunk { background: {accent}; border-radius: 4px; }
-QPushButton[choice="true"]::menu-indicator { image: url(:/icons/chevron-down.svg); width: 12px; height: 12px; subcontrol-origin: padding; subcontrol-position: center right; right: 6px; }
+QPushButton[choice="true"]::menu-indicator { image: {chevronDown}; width: 12px; height: 12px; subcontrol-origin: padding; subcontrol-position: center right; right: 6px; }
 QComboBox QAbstractItemView { border: 1px solid {border}; selection-background-color: {accent}; selection-color: {onAccent}; }
 QSlider::groove:horizontal { height: 4px; border-radius: 2px; background: {track}; }
 QSlider::sub-page:horizontal { height: 4px; border-radius: 2px; background: {text}; }
@@ -119,7 +121,9 @@ QString styleSheet(const Theme& theme) {
         {QStringLiteral("track"), Ink::Track},       {QStringLiteral("highlight"), Ink::Highlight},
     };
     QString sheet = QString::fromLatin1(kSheet);
-    sheet.replace(QLatin1String("{tick}"), QLatin1String(theme.color(Ink::OnAccent).lightness() > 127 ? "tick-white" : "tick-black"));
+    sheet.replace(QLatin1String("{tick}"), styleSheetIcon(QLatin1String(theme.color(Ink::OnAccent).lightness() > 127 ? "tick-white" : "tick-black")));
+    sheet.replace(QLatin1String("{chevronDown}"), styleSheetIcon(QStringLiteral("chevron-down")));
+    sheet.replace(QLatin1String("{chevronUp}"), styleSheetIcon(QStringLiteral("chevron-up")));
     for (auto it = inks.begin(); it != inks.end(); ++it)
         sheet.replace(QLatin1Char('{') + it.key() + QLatin1Char('}'), theme.color(it.value()).name());
     return sheet;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/help/manual_window.h"
 
+#include "ui/theme/fonts.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/help/manual_pages.h"
 
@@ -128,6 +129,8 @@ void ManualWindow::dress() {
     QTextCharFormat link;
     link.setForeground(theme.color(Ink::Accent));
     link.setFontUnderline(false);
+    QTextCharFormat code;   // Qt gives it the system's font
+    code.setFontFamilies(fontWith(Typeface::Mono).families());
     for (QTextBlock b = document.begin(); b.isValid(); b = b.next()) {
         if (QTextCursor cursor(b); !cursor.currentTable()) {
             const int level = b.blockFormat().headingLevel();
@@ -142,11 +145,13 @@ void ManualWindow::dress() {
         }
         for (auto it = b.begin(); !it.atEnd(); ++it) {
             const QTextFragment part = it.fragment();
-            if (!part.charFormat().isAnchor()) continue;
+            const bool isCode = part.charFormat().fontFixedPitch() || b.blockFormat().hasProperty(QTextFormat::BlockCodeLanguage);
+            if (!part.charFormat().isAnchor() && !isCode) continue;
             QTextCursor cursor(&document);
             cursor.setPosition(part.position());
             cursor.setPosition(part.position() + part.length(), QTextCursor::KeepAnchor);
-            cursor.mergeCharFormat(link);
+            if (part.charFormat().isAnchor()) cursor.mergeCharFormat(link);
+            if (isCode) cursor.mergeCharFormat(code);
         }
     }
     for (QTextFrame* frame : document.rootFrame()->childFrames()) {

@@ -5,6 +5,7 @@
 #include "engine/tree/paths.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
+#include "ui/theme/icons.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
@@ -74,7 +75,7 @@ void CallDialog::offer(const std::string& data, const DataTree& tree, QAction& o
     auto* menu = new QMenu(this);
     for (const std::string& path : paths)
         menu->addAction(QString::fromStdString(path).replace(QLatin1Char('&'), QLatin1String("&&")), this, [this, path] { m_path->setText(QString::fromStdString(path)); });
-    QAction* list = m_path->addAction(QIcon(QStringLiteral(":/icons/chevron-down.svg")), QLineEdit::TrailingPosition);
+    QAction* list = m_path->addAction(coloredIcon(QStringLiteral("chevron-down")), QLineEdit::TrailingPosition);
     list->setText(tr("Choose a znode (↓)"));
     list->setShortcut(Qt::Key_Down);
     connect(list, &QAction::triggered, this, [this, menu] { menu->popup(m_path->mapToGlobal(m_path->rect().bottomLeft())); });

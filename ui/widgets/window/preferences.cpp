@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/window/preferences.h"
 
+#include "ui/theme/fonts.h"
 #include "ui/widgets/shell/shell.h"
 
 #include <QSettings>
@@ -57,12 +58,24 @@ void addThemesAndLanguages(Shell& shell) {
     }
 }
 
+void reportMissingFont(Shell& shell) {
+    Appearance& look = shell.bench.appearance;
+    const MissingFont missing = missingFont(look.language());
+    UserMessage message{.owner = "fonts", .text = missingFontAdvice(missing), .level = UserMessage::Level::Problem};
+    if (missing == MissingFont::Chinese)
+        message.offers = {{QStringLiteral("Use English"), [&look] { look.setLanguage(QStringLiteral("en")); }}};
+    if (missing == MissingFont::All) qWarning("%s", qPrintable(message.text));  // the window cannot show it
+    shell.messages.post(std::move(message));
+}
+
 }  // namespace
 
 void installPreferences(Shell& shell) {
     addTextSizes(shell);
     addThemesAndLanguages(shell);
     Appearance& look = shell.bench.appearance;
+    reportMissingFont(shell);
+    QObject::connect(&look, &Appearance::languageChanged, &shell, [&shell] { reportMissingFont(shell); });
     QObject::connect(&shell, &Shell::restoringSettings, &shell, [&shell, &look] {
         const QString key = QStringLiteral("window/textPercent");
         look.setTextPercent(QSettings().value(key, Appearance::kNormalText).toInt());

@@ -12,9 +12,8 @@
 #include <QFileDialog>
 #include <QInputDialog>
 #include <QMessageBox>
-#include <QPainter>
 #include <QPushButton>
-#include <QSvgRenderer>
+#include <QStandardPaths>
 
 using namespace zab;
 
@@ -240,19 +239,20 @@ private slots:
     }
 
     void theStageOnASlideLooksAsOnTheScreen() {
+        const QString renderer = QStandardPaths::findExecutable("rsvg-convert");
+        if (renderer.isEmpty()) QSKIP("rsvg-convert (librsvg2-bin) is not installed");
         const QTemporaryDir folder;
         giveALecture();
         QTRY_VERIFY(!tile(1).isVisible());
         const QImage screen = stage().grab().toImage().convertToFormat(QImage::Format_RGB32);
         part<ExportAction>().start({ExportDialog::Choice::Kind::Stage, "svg", "svg", {}}, folder.filePath("stage.svg"));
         QTRY_VERIFY_WITH_TIMEOUT(message("export").startsWith("Exported"), 60'000);
-        QImage slide(screen.size(), QImage::Format_RGB32);
-        QPainter painter(&slide);
-        const QString svg = QString(tests::contentOf(folder.filePath("stage.svg")))
-                                .replace(QRegularExpression("(font-family=.)'([^']*)'[-', \\w]*"),
-                                         "\\1\\2");  // Qt knows no lists of fonts
-        QSvgRenderer(svg.toUtf8()).render(&painter);
-        painter.end();
+        QCOMPARE(
+            QProcess::execute(renderer, {"-w", QString::number(screen.width()), "-h", QString::number(screen.height()),
+                                         "-o", folder.filePath("slide.png"), folder.filePath("stage.svg")}),
+            0);
+        const QImage slide(folder.filePath("slide.png"));
+        QCOMPARE(slide.size(), screen.size());
         int inked = 0, other = 0;
         const auto fromAfar = [](const QImage& image) {
             return image.scaled(image.size() / 6, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
