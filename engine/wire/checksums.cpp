@@ -14,6 +14,13 @@ const std::uint8_t* unsignedBytes(std::string_view bytes) {
     return reinterpret_cast<const std::uint8_t*>(bytes.data());
 }
 
+/// Nettle 3 asks how much of the hash to write. Nettle 4 always writes all of it.
+template <typename State>
+void finishSha1(State& state, std::uint8_t* hash) {
+    if constexpr (requires { sha1_digest(&state, hash); }) sha1_digest(&state, hash);
+    else sha1_digest(&state, SHA1_DIGEST_SIZE, hash);
+}
+
 }  // namespace
 
 // To libdeflate a null pointer asks for the first value.
@@ -30,7 +37,7 @@ std::string sha1InBase64(std::string_view bytes) {
     std::array<std::uint8_t, SHA1_DIGEST_SIZE> hash{};
     sha1_init(&state);
     sha1_update(&state, bytes.size(), unsignedBytes(bytes));
-    sha1_digest(&state, hash.size(), hash.data());
+    finishSha1(state, hash.data());
     std::string text(BASE64_ENCODE_RAW_LENGTH(hash.size()), '\0');
     base64_encode_raw(text.data(), hash.size(), hash.data());
     return text;
