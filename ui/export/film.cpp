@@ -188,7 +188,7 @@ Made Film::webm(const Pulse& pulse) const {
     ffmpeg.start(
         program,
         QProcess::splitCommand(
-            u"-nostdin -v error -progress pipe:1 -f concat -i list -vsync vfr -c:v libvpx-vp9 -pix_fmt yuv420p -crf 32 -b:v 0 -g 60 -deadline good -cpu-used 5 -bitexact film.webm"));
+            u"-nostdin -v error -progress pipe:1 -f concat -i list -fps_mode vfr -c:v libvpx-vp9 -pix_fmt yuv420p -crf 32 -b:v 0 -g 60 -deadline good -cpu-used 5 -bitexact film.webm"));
     for (double done = 0; ffmpeg.state() != QProcess::NotRunning; ffmpeg.waitForFinished(100)) {
         while (ffmpeg.canReadLine())
             if (const QByteArray line = ffmpeg.readLine(); line.startsWith("frame="))
