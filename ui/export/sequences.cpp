@@ -23,7 +23,7 @@ QString asMermaidText(const QString& text) {
             out += QLatin1String("<br/>"), filled = 0;
         filled += isWide ? 2 : 1;
         const bool isPlain = c.unicode() >= 0xa0 || c.isLetterOrNumber() || QStringView(u" .,/?!'=").contains(c);
-        out += isPlain ? QString(c) : QStringLiteral("#%1;").arg(c.unicode());
+        out += isPlain ? QString(c) : QStringLiteral("#%1;").arg(int{c.unicode()});
     }
     return out;
 }

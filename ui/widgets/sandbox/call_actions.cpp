@@ -138,7 +138,7 @@ void CallActions::edit(ServerId server, const std::string& path) {
 void CallActions::fillForServer(QMenu* menu, ServerId server) {
     const auto add = [&](const char* icon, const QString& text, Qt::Key key, const auto& work) {
         QAction* action = menu->addAction(themedIcon(QLatin1String(icon), m_bench.appearance.theme()),
-                                          text + QLatin1Char('\t') + QChar(key), this, work);
+                                          text + QLatin1Char('\t') + QKeySequence(key).toString(), this, work);
         connect(new QShortcut(key, menu), &QShortcut::activated, action,
                 [menu, action] {  // the window's keys rest while a menu is open
                     menu->close();

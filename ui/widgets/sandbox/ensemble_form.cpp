@@ -62,8 +62,8 @@ EnsembleForm::EnsembleForm(EnsemblePlan& plan, const Theme& theme)
                QKeySequence(Qt::CTRL | Qt::Key_N).toString(QKeySequence::NativeText));
     addServers();
     const int row = m_grid->rowCount();
-    addHeading(row, 0, kFormHalf, tr("Observers"), QChar(Qt::Key_O));
-    addHeading(row, kFormHalf, kFormHalf, tr("Clients"), QChar(Qt::Key_C));
+    addHeading(row, 0, kFormHalf, tr("Observers"), QStringLiteral("O"));
+    addHeading(row, kFormHalf, kFormHalf, tr("Clients"), QStringLiteral("C"));
     addCounter(row + 1, 0, QStringLiteral("observers"), &EnsemblePlan::observers);
     addCounter(row + 1, kFormHalf, QStringLiteral("clients"), &EnsemblePlan::clients);
     addDisks();
