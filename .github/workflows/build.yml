@@ -1,0 +1,179 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Builds, tests and packages ZabLab on each system with the same ./lab commands that people use.
+name: Build
+
+on:
+  push:
+    branches: [main]
+    tags: ["v*"]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  linux:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-24.04
+    container: ${{ matrix.container }}
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: debian-12, container: "debian:12", strict: "true" }
+          - { name: debian-13, container: "debian:13", strict: "" }
+          - { name: ubuntu-24.04, container: "", strict: "" }
+    env:
+      STRICT: ${{ matrix.strict }}  # with CI set, ./lab makes warnings errors, which only the reference compiler decides
+    steps:
+      - name: Install Git
+        if: matrix.container != ''
+        run: |
+          apt-get update -q
+          apt-get install -q -y --no-install-recommends git ca-certificates
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Build and test
+        run: CI=$STRICT ./lab test
+      - name: Package
+        run: ./lab package
+      - name: Run the packages outside the checkout
+        run: |
+          packages=$PWD/build/packages
+          cd "$(mktemp -d)"
+          tar -xf "$packages"/*.tar.xz --strip-components 1
+          ./zablab --headless portable share/zablab/lessons/01-first-election.lab
+          root=$(command -v sudo || true)
+          ${root:+"$root"} apt-get install -q -y --no-install-recommends "$packages"/*.deb
+          zablab --headless installed /usr/share/zablab/lessons/01-first-election.lab
+      - uses: actions/upload-artifact@v4
+        with:
+          name: zablab-${{ matrix.name }}
+          path: |
+            build/packages/*.deb
+            build/packages/*.tar.xz
+          if-no-files-found: error
+
+  windows-build:
+    name: windows (cross-build and Wine)
+    runs-on: ubuntu-24.04
+    container: debian:12
+    timeout-minutes: 240
+    steps:
+      - name: Install Git
+        run: |
+          apt-get update -q
+          apt-get install -q -y --no-install-recommends git ca-certificates zstd
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Restore Qt and the other libraries
+        id: libraries
+        uses: actions/cache/restore@v4
+        with:
+          path: ~/.cache/zablab
+          key: windows-libraries-${{ hashFiles('app/package/windows/**') }}
+          restore-keys: windows-libraries-
+      - name: Package
+        run: ./lab package windows
+      # They take an hour to compile, so they are saved before a test can fail.
+      - name: Save Qt and the other libraries
+        if: steps.libraries.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v4
+        with:
+          path: ~/.cache/zablab
+          key: ${{ steps.libraries.outputs.cache-primary-key }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: zablab-windows
+          path: |
+            build/packages/zablab-*-windows-x86_64.zip
+            build/packages/zablab-*-windows-x86_64-setup.exe
+          if-no-files-found: error
+      - name: Test under Wine
+        run: |
+          chown "$(id -u)" "$HOME"  # Wine refuses a home folder that belongs to the runner's user
+          ./lab test windows
+
+  windows:
+    needs: windows-build
+    if: ${{ !cancelled() }}  # a failure under Wine says nothing about Windows
+    runs-on: windows-latest
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: pwsh
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: zablab-windows
+          path: build/packages
+      - name: Run the lessons from the zip file, in a folder with a Chinese name
+        run: |
+          $PSNativeCommandUseErrorActionPreference = $true
+          $zip = Get-Item build/packages/zablab-*-windows-x86_64.zip
+          $folder = Join-Path $env:RUNNER_TEMP '课堂 演示'
+          Expand-Archive $zip $folder
+          Set-Location (Join-Path $folder $zip.BaseName)
+          $lessons = Get-Item resources/lessons/*.lab
+          if (-not $lessons) { throw 'The zip file has no lessons.' }
+          foreach ($lesson in $lessons) {
+            ./zab.exe check $lesson.FullName
+            ./zab.exe run $lesson.FullName --quiet --digest
+          }
+          $words = '--headless', 'pictures', 'resources/lessons/01-first-election.lab'
+          $app = Start-Process ./zablab.exe $words -Wait -PassThru
+          if ($app.ExitCode -ne 0) { throw "zablab.exe ended with $($app.ExitCode)." }
+          if (-not (Test-Path pictures/*.png)) { throw 'zablab.exe saved no screenshots.' }
+      - name: Install silently
+        run: |
+          $PSNativeCommandUseErrorActionPreference = $true
+          $folder = Join-Path $env:RUNNER_TEMP 'installed'
+          $setup = Get-Item build/packages/zablab-*-windows-x86_64-setup.exe
+          $installer = Start-Process $setup.FullName '/S', "/D=$folder" -Wait -PassThru
+          if ($installer.ExitCode -ne 0) { throw "The installer ended with $($installer.ExitCode)." }
+          if (-not (Test-Path Registry::HKEY_CLASSES_ROOT\.lab)) { throw 'The .lab file type is not registered.' }
+          & "$folder/zab.exe" run "$folder/resources/lessons/01-first-election.lab" --quiet --digest
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Install the libraries
+        run: >-
+          brew install cmake ninja ccache pkgconf qtbase qttools qttranslations
+          libmicrohttpd qrencode giflib libdeflate nettle font-inter font-jetbrains-mono font-dejavu
+      - name: Get QCustomPlot, which Homebrew does not have
+        env:
+          SHA512: 2e49a9b3f7ab03bcd580e5f3c3ae0d5e8c57d3ccce0ceed9862cde7ea23e2f3672a963af988be60e504cb5aa50bc462e4b28acf577eae41cc6fea2802642dc19
+        run: |
+          cd "$(mktemp -d)"
+          curl --fail --location --retry 3 --remote-name https://www.qcustomplot.com/release/2.1.1/QCustomPlot.tar.gz
+          echo "$SHA512  QCustomPlot.tar.gz" | shasum -a 512 --check
+          tar -xf QCustomPlot.tar.gz --strip-components 1
+          echo "ZAB_QCUSTOMPLOT_SOURCE=$PWD" >>"$GITHUB_ENV"
+      - name: Build and package
+        run: CI='' ./lab package
+      - uses: actions/upload-artifact@v4
+        with:
+          name: zablab-macos
+          path: build/packages/*.dmg
+          if-no-files-found: error
+      - name: Test
+        run: ./lab test

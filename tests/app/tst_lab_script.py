@@ -1,0 +1,168 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""./lab on each system: a copy of it runs with a made-up os-release, and with tools that only note how they were called."""
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+DEBIAN_12 = 'ID=debian\nVERSION_ID="12"\n'
+DEBIAN_13 = 'ID=debian\nVERSION_ID="13"\n'
+UBUNTU = 'ID=ubuntu\nID_LIKE=debian\nVERSION_ID="24.04"\n'
+MINT = 'ID=linuxmint\nID_LIKE="ubuntu debian"\nVERSION_ID="22"\n'
+FEDORA = "ID=fedora\nVERSION_ID=42\n"
+MANJARO = "ID='manjaro'\nID_LIKE='arch'\n"
+MACOS = None
+HARMLESS_TOOLS = "bash cat dirname env getconf grep mkdir rm sed touch tr".split()
+CONFIGURES = '[ "$1" = --build ] || { touch build/build.ninja; echo "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" >build/CMakeCache.txt; }'
+
+
+class Clone:
+    """Nothing else is on its PATH, so it cannot reach a real package manager."""
+
+    def __init__(self, case, release):
+        folder = tempfile.TemporaryDirectory(prefix="my clone ")
+        case.addCleanup(folder.cleanup)
+        self.top = pathlib.Path(folder.name).resolve()
+        for name in "lab", "CMakeLists.txt":
+            shutil.copy(ROOT / name, self.top)
+        if release:
+            (self.top / "os-release").write_text(release)
+        (self.top / "bin").mkdir()
+        for name in HARMLESS_TOOLS:
+            # macOS's own bash is the old one that ./lab has to run on.
+            (self.top / "bin" / name).symlink_to(shutil.which(name, path="/bin:/usr/bin") or shutil.which(name))
+        for name in "apt-get", "dpkg-query", "dnf", "pacman", "brew", "sudo":
+            self.fake(f"bin/{name}")
+        for name in "windows/package.sh", "windows/test.sh", "macos/package.sh":
+            self.fake(f"app/package/{name}")
+        self.fake("build/zablab")
+        self.fake("bin/id", "echo 0")
+        self.fake("bin/uname", f'[ "$1" = -m ] && echo arm64 || echo {"Linux" if release else "Darwin"}')
+        self.fake("bin/cmake", CONFIGURES)
+        self.fake("bin/ctest", "echo This plugin does not support raise; echo 100% tests passed")
+
+    def fake(self, name, then=""):
+        path = self.top / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(f'#!/bin/sh\necho "{name.removeprefix("bin/")} $*" >>"{self.top}/calls"\n{then}\n')
+        path.chmod(0o755)
+
+    def lab(self, *words):
+        (self.top / "calls").write_text("")
+        variables = {"PATH": str(self.top / "bin"), "ZAB_OS_RELEASE": str(self.top / "os-release")}
+        done = subprocess.run([self.top / "lab", *words], env=variables, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              text=True, timeout=60, check=False)
+        self.said = done.stdout
+        return done.returncode
+
+    def calls(self, *starts):
+        return [line for line in (self.top / "calls").read_text().splitlines() if line.startswith(starts)]
+
+    def installed(self):
+        return {word for line in self.calls("apt-get install") for word in line.split()[2:] if word[0] != "-"}
+
+    def installers(self):
+        return self.calls("apt-get", "dnf", "pacman", "brew", "sudo")
+
+
+class Lab(unittest.TestCase):
+    def test_debian_and_its_relatives_install_what_is_missing(self):
+        for release in DEBIAN_12, DEBIAN_13, UBUNTU, MINT:
+            with self.subTest(release):
+                clone = Clone(self, release)
+                clone.fake("bin/dpkg-query", "printf 'cmake=installed git=not-installed '; exit 1")
+                self.assertEqual(clone.lab("test"), 0, clone.said)
+                self.assertLessEqual({"git", "qt6-base-dev", "python3-kazoo"}, clone.installed())
+                self.assertNotIn("cmake", clone.installed())
+
+    def test_nothing_is_installed_twice(self):
+        clone = Clone(self, DEBIAN_12)
+        clone.fake("bin/dpkg-query", "shift 2; printf '%s=installed ' \"$@\"")
+        self.assertEqual((clone.lab("test"), clone.installers()), (0, []))
+
+    def test_other_systems_are_told_the_command_only_when_something_is_missing(self):
+        for release, command in (FEDORA, "sudo dnf install gcc-c++"), (MANJARO, "sudo pacman -S --needed gcc"), \
+                (MACOS, "brew install cmake"), ("ID=gentoo\n", "docs/install.md"):
+            with self.subTest(command):
+                clone = Clone(self, release)
+                (clone.top / "bin/cmake").unlink()
+                self.assertEqual((clone.lab("run"), clone.installers()), (1, []))
+                self.assertIn(command, clone.said)
+                self.assertEqual("ZAB_QCUSTOMPLOT_SOURCE" in clone.said, release in (MANJARO, MACOS))
+                clone.fake("bin/cmake", "echo Could not find Qt6; exit 1")
+                self.assertEqual((clone.lab("test"), clone.installers()), (1, []))
+                self.assertIn("Could not find Qt6", clone.said)
+                self.assertIn(command, clone.said)
+                clone.fake("bin/cmake", CONFIGURES)
+                self.assertEqual((clone.lab("test"), clone.installers()), (0, []))
+                self.assertNotIn("install", clone.said)
+
+    def test_the_workflow_installs_what_a_mac_user_is_told(self):
+        clone = Clone(self, MACOS)
+        clone.fake("bin/cmake", "exit 1")
+        clone.lab("run")
+        command = next(line for line in clone.said.splitlines() if "brew" in line).split("run:  ")[1]
+        self.assertIn(command, " ".join((ROOT / ".github/workflows/build.yml").read_text().split()))
+
+    def test_a_moved_clone_is_configured_anew_with_the_oldest_cmake(self):
+        clone = Clone(self, FEDORA)
+        clone.lab("test")
+        (clone.top / "build/CMakeCache.txt").write_text("CMAKE_HOME_DIRECTORY:INTERNAL=/elsewhere\n")
+        clone.fake("bin/cmake", f'[ "$1" = --build ] || [ ! -e build/CMakeCache.txt ] || exit 1\n{CONFIGURES}')
+        self.assertEqual(clone.lab("test"), 0, clone.said)
+        self.assertEqual(clone.calls("cmake")[0], "cmake --preset release")
+        clone.lab("test")
+        self.assertEqual(clone.calls("cmake --preset"), [])
+
+    def test_the_result_of_the_tests_comes_through(self):
+        clone = Clone(self, FEDORA)
+        self.assertEqual(clone.lab("test", "tst_a", "tst_b"), 0)
+        self.assertTrue(clone.calls("ctest")[0].endswith("--tests-regex ^(tst_a|tst_b)$"))
+        self.assertNotIn("plugin", clone.said)
+        clone.fake("bin/ctest", "echo 3:tst_a >Testing/Temporary/LastTestsFailed.log; echo 1 tests failed; exit 8")
+        (clone.top / "build/Testing/Temporary").mkdir(parents=True)
+        self.assertEqual(clone.lab("test"), 1)
+        self.assertIn("/lab test tst_a", clone.said)
+
+    def test_only_the_windows_commands_pay_for_windows(self):
+        clone = Clone(self, DEBIAN_12)
+        for words, wanted in (("run",), set()), (("test",), set()), (("package", "windows"), {"nsis"}), \
+                (("test", "windows"), {"nsis", "wine"}):
+            self.assertEqual(clone.lab(*words), 0, clone.said)
+            self.assertEqual(clone.installed() & {"nsis", "wine"}, wanted)
+            self.assertIn("qt6-base-dev", clone.installed())
+
+    def test_the_windows_commands_hand_over(self):
+        clone = Clone(self, DEBIAN_12)
+        clone.lab("package", "windows")
+        self.assertEqual(clone.calls("app/", "cmake"), ["app/package/windows/package.sh "])
+        clone.fake("app/package/windows/test.sh", "exit 7")
+        self.assertEqual(clone.lab("test", "windows", "tst_a", "tst_b"), 7)
+        self.assertEqual(clone.calls("app/", "cmake"), ["app/package/windows/test.sh tst_a tst_b"])
+
+    def test_the_cross_build_needs_debian_12(self):
+        for release in DEBIAN_13, UBUNTU, FEDORA, MACOS:
+            for command in "package", "test":
+                clone = Clone(self, release)
+                self.assertEqual((clone.lab(command, "windows"), clone.installers(), clone.calls("app/")), (1, [], []))
+                self.assertEqual(clone.said, "lab: the cross-build for Windows needs Debian 12.\n")
+
+    def test_macos_runs_the_bundle_and_packages_a_disk_image(self):
+        clone = Clone(self, MACOS)
+        self.assertEqual(clone.lab("package"), 0, clone.said)
+        self.assertRegex(clone.calls("app/package/macos/package.sh")[0], r"/build/packages/zablab-[0-9.]+-macos-arm64\.dmg$")
+        # The app outlasts the build of zab in the background, which would otherwise write into a deleted folder.
+        clone.fake("build/zablab.app/Contents/MacOS/zablab", f'until grep -q "target zab$" "{clone.top}/calls"; do :; done')
+        self.assertEqual(clone.lab("run", "my.lab"), 0, clone.said)
+        self.assertEqual(clone.calls("build/"), ["build/zablab.app/Contents/MacOS/zablab my.lab"])
+
+    def test_what_cannot_be_packaged_is_refused(self):
+        clone = Clone(self, FEDORA)
+        self.assertEqual((clone.lab("package"), clone.calls("cmake")), (1, []))
+        self.assertEqual(clone.lab("package", "widnows"), 2)
+        self.assertIn('unknown command "package widnows"', clone.said)
+
+
+unittest.main(verbosity=2)
