@@ -1,34 +1,48 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What an installed ZabLab consists of, and the Debian package made of it (cpack -G DEB). `./lab package` calls both.
+
+# zab_install_texts(lessons manual license): the folder for the lessons, and the one for the READMEs, the license and docs/.
+function(zab_install_texts lessons manual license)
+    install(DIRECTORY resources/lessons resources/scenarios resources/exhibits resources/questions DESTINATION "${lessons}"
+        FILES_MATCHING PATTERN "*.lab")
+    install(FILES README.md README.zh_CN.md ${license} DESTINATION "${manual}")
+    install(DIRECTORY docs DESTINATION "${manual}" PATTERN tools EXCLUDE)
+endfunction()
+
+# On Windows and macOS the texts lie as they do in a clone, so the manual's links to ../resources hold.
+if(WIN32)
+    install(TARGETS zab zablab RUNTIME DESTINATION .)
+    zab_install_texts(resources . LICENSE)
+    return()
+elseif(APPLE)
+    include("${CMAKE_CURRENT_LIST_DIR}/macos/bundle.cmake")
+    zab_install_texts(zablab.app/Contents/Resources/resources zablab.app/Contents/Resources LICENSE)
+    return()
+endif()
+
 include(GNUInstallDirs)
 set(CMAKE_INSTALL_DOCDIR "${CMAKE_INSTALL_DATAROOTDIR}/doc/zablab")
+install(TARGETS zab zablab RUNTIME)
+zab_install_texts("${CMAKE_INSTALL_DATADIR}/zablab" "${CMAKE_INSTALL_DOCDIR}" app/package/copyright)
 
-install(TARGETS zab RUNTIME)
-install(TARGETS zablab BUNDLE DESTINATION . RUNTIME)
-install(DIRECTORY resources/lessons resources/scenarios resources/exhibits resources/questions DESTINATION "${CMAKE_INSTALL_DATADIR}/zablab" FILES_MATCHING PATTERN "*.lab")
-install(FILES README.md README.zh_CN.md app/package/copyright DESTINATION "${CMAKE_INSTALL_DOCDIR}")
-install(DIRECTORY docs DESTINATION "${CMAKE_INSTALL_DOCDIR}" PATTERN tools EXCLUDE)
-
-if(UNIX AND NOT APPLE)
-    # Manuals and the list of changes are compressed, as Debian demands it.
-    find_program(GZIP gzip REQUIRED)
-    function(zab_install_compressed source destination)
-        get_filename_component(name "${source}" NAME)
-        string(REPLACE "CHANGELOG.md" "changelog" name "${name}.gz")
-        execute_process(COMMAND "${GZIP}" -9nc "${source}" OUTPUT_FILE "${PROJECT_BINARY_DIR}/${name}" COMMAND_ERROR_IS_FATAL ANY)
-        install(FILES "${PROJECT_BINARY_DIR}/${name}" DESTINATION "${destination}")
-    endfunction()
-    zab_install_compressed("${CMAKE_CURRENT_LIST_DIR}/zab.1" "${CMAKE_INSTALL_MANDIR}/man1")
-    zab_install_compressed("${CMAKE_CURRENT_LIST_DIR}/zablab.1" "${CMAKE_INSTALL_MANDIR}/man1")
-    zab_install_compressed("${PROJECT_SOURCE_DIR}/CHANGELOG.md" "${CMAKE_INSTALL_DOCDIR}")
-    # The manual links to the lessons as ../resources.
-    file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/links")
-    file(CREATE_LINK ../../zablab "${PROJECT_BINARY_DIR}/links/resources" SYMBOLIC)
-    install(FILES "${PROJECT_BINARY_DIR}/links/resources" DESTINATION "${CMAKE_INSTALL_DOCDIR}")
-    install(FILES app/package/zablab.desktop DESTINATION "${CMAKE_INSTALL_DATADIR}/applications")
-    install(FILES app/package/zablab.xml DESTINATION "${CMAKE_INSTALL_DATADIR}/mime/packages")
-    install(FILES resources/icons/zablab.svg DESTINATION "${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps")
-endif()
+# Manuals and the list of changes are compressed, as Debian demands it.
+find_program(GZIP gzip REQUIRED)
+function(zab_install_compressed source destination)
+    get_filename_component(name "${source}" NAME)
+    string(REPLACE "CHANGELOG.md" "changelog" name "${name}.gz")
+    execute_process(COMMAND "${GZIP}" -9nc "${source}" OUTPUT_FILE "${PROJECT_BINARY_DIR}/${name}" COMMAND_ERROR_IS_FATAL ANY)
+    install(FILES "${PROJECT_BINARY_DIR}/${name}" DESTINATION "${destination}")
+endfunction()
+zab_install_compressed("${CMAKE_CURRENT_LIST_DIR}/zab.1" "${CMAKE_INSTALL_MANDIR}/man1")
+zab_install_compressed("${CMAKE_CURRENT_LIST_DIR}/zablab.1" "${CMAKE_INSTALL_MANDIR}/man1")
+zab_install_compressed("${PROJECT_SOURCE_DIR}/CHANGELOG.md" "${CMAKE_INSTALL_DOCDIR}")
+# The manual links to the lessons as ../resources.
+file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/links")
+file(CREATE_LINK ../../zablab "${PROJECT_BINARY_DIR}/links/resources" SYMBOLIC)
+install(FILES "${PROJECT_BINARY_DIR}/links/resources" DESTINATION "${CMAKE_INSTALL_DOCDIR}")
+install(FILES app/package/zablab.desktop DESTINATION "${CMAKE_INSTALL_DATADIR}/applications")
+install(FILES app/package/zablab.xml DESTINATION "${CMAKE_INSTALL_DATADIR}/mime/packages")
+install(FILES resources/icons/zablab.svg DESTINATION "${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps")
 
 set(ZAB_MAINTAINER "ZabLab <zablab@zablab.invalid>" CACHE STRING "Who answers for the package: a name and an address")
 set(CPACK_GENERATOR DEB)

@@ -6,6 +6,16 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+namespace {
+
+#ifdef Q_OS_MACOS
+const QString kPrograms = "zablab.app/Contents/MacOS/", kLessons = "zablab.app/Contents/Resources/resources/lessons/";
+#else
+const QString kPrograms = "bin/", kLessons = "share/zablab/lessons/";
+#endif
+
+}  // namespace
+
 class TestInstall : public QObject {
     Q_OBJECT
 
@@ -17,13 +27,13 @@ private slots:
     }
 
     void theCommandLinePlaysALesson() {
-        run(m_dir.filePath("bin/zab"), {"run", "share/zablab/lessons/01-first-election.lab", "--digest"});
+        run(m_dir.filePath(kPrograms + "zab"), {"run", kLessons + "01-first-election.lab", "--digest"});
         QVERIFY2(m_exitCode == 0, qPrintable(m_said));
         QVERIFY2(m_said.contains("S5"), qPrintable(m_said));  // who leads
     }
 
     void theWindowPlaysALesson() {
-        run(m_dir.filePath("bin/zablab"), {"--headless", "pictures", "share/zablab/lessons/01-first-election.lab"});
+        run(m_dir.filePath(kPrograms + "zablab"), {"--headless", "pictures", kLessons + "01-first-election.lab"});
         QVERIFY2(m_exitCode == 0, qPrintable(m_said));
         QVERIFY(QDir(m_dir.filePath("pictures")).entryList({"*.png"}).size() > 3);
     }
