@@ -4,6 +4,7 @@
 #include "ui/widgets/authoring/lesson_recorder.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/files/export_action.h"
+#include "ui/widgets/files/finder_files.h"
 #include "ui/widgets/files/share_codes.h"
 #include "ui/widgets/shell/shell.h"
 
@@ -28,6 +29,7 @@ void installFiles(Shell& shell) {
     auto* files = new DocumentActions(shell);
     new ExportAction(shell);
     new ShareCodes(shell);
+    new FinderFiles(shell);
     QAction* quit = shell.actions.add(
         {.id = "quit", .label = QT_TRANSLATE_NOOP("Shell", "Quit"), .keys = "Ctrl+Q", .menu = {"file", 40}},
         [&shell] { shell.window.close(); });

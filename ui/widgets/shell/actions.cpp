@@ -3,6 +3,7 @@
 
 #include "engine/base/check.h"
 #include "ui/widgets/controls/calm_menu.h"
+#include "ui/widgets/shell/system_keys.h"
 
 #include <QMenuBar>
 #include <QRegularExpression>
@@ -36,7 +37,7 @@ QList<QAction*> addEntries(QMenu& menu, std::span<const MenuEntry> entries) {
     const auto addSubmenu = [&](const QString& title, std::span<const MenuEntry> children) {
         auto* submenu = new CalmMenu(title, &menu);
         addEntries(*submenu, children);
-        added << menu.addMenu(submenu);
+        added.emplace_back(menu.addMenu(submenu))->setMenuRole(QAction::NoRole);
     };
     for (const MenuEntry& entry : entries.first(fitting)) {
         const QString text = QString(entry.text).replace(QLatin1Char('&'), QLatin1String("&&"));
@@ -45,6 +46,7 @@ QList<QAction*> addEntries(QMenu& menu, std::span<const MenuEntry> entries) {
             continue;
         }
         QAction* action = added.emplace_back(menu.addAction(text));
+        action->setMenuRole(QAction::NoRole);
         action->setEnabled(static_cast<bool>(entry.run));
         action->setCheckable(entry.isChecked.has_value());
         action->setChecked(entry.isChecked.value_or(false));
@@ -80,6 +82,8 @@ QAction& Actions::action(const std::string& id) {
     if (!action) {
         action = new QAction(this);
         action->setObjectName(QString::fromStdString(id));
+        // Without a stated role, macOS moves entries that begin with "About" or "Config" into the application menu.
+        action->setMenuRole(QAction::NoRole);
     }
     return *action;
 }
@@ -93,7 +97,7 @@ QMenu& Actions::menu(const std::string& id) {
 QAction* Actions::add(ActionSpec spec, std::function<void()> run) {
     ZAB_CHECK(std::ranges::count(m_specs, spec.id, &ActionSpec::id) == 0);
     QAction* added = &action(spec.id);
-    if (!spec.keys.empty()) added->setShortcuts(QKeySequence::listFromString(QString::fromStdString(spec.keys)));
+    added->setShortcuts(keysOnSystem(spec, QOperatingSystemVersion::currentType()));
     added->setAutoRepeat(spec.repeats);
     added->setCheckable(static_cast<bool>(spec.isChecked));
     m_window.addAction(added);
@@ -108,6 +112,7 @@ QAction* Actions::add(ActionSpec spec, std::function<void()> run) {
 void Actions::addMenu(MenuSpec spec) {
     const MenuSpec& added = m_menuSpecs.emplace_back(std::move(spec));
     menu(added.id).setTitle(added.title());
+    menu(added.id).menuAction()->setMenuRole(QAction::NoRole);
     if (added.entries) connect(&menu(added.id), &QMenu::aboutToShow, this, [this, &added] { listEntries(added); });
 }
 
