@@ -3,6 +3,7 @@
 
 #include <QDir>
 #include <QFontDatabase>
+#include <QFontInfo>
 #include <QFontMetrics>
 #include <QGuiApplication>
 
@@ -63,7 +64,8 @@ MissingFont missingFont(const QString& language) {
     const auto hasAll = [&metrics](QStringView signs) {
         return std::all_of(signs.begin(), signs.end(), [&metrics](QChar sign) { return metrics.inFont(sign); });
     };
-    if (QFontDatabase::families().isEmpty()) return MissingFont::All;
+    // Without fonts Qt draws boxes, which have no family.
+    if (QFontInfo(fontWith(Typeface::Sans)).family().isEmpty()) return MissingFont::All;
     if (language.startsWith(u"zh") && !hasAll(u"选举节点")) return MissingFont::Chinese;
     return hasAll(u"←↑→↓≠✓☐☒◐") ? MissingFont::None : MissingFont::Symbols;
 }
