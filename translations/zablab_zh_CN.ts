@@ -5786,6 +5786,17 @@
     </message>
 </context>
 <context>
+    <name>Fonts</name>
+    <message>
+        <source>No fonts were found, so text cannot be shown. Install the fonts Inter, JetBrains Mono, and DejaVu Sans.</source>
+        <translation>未找到任何字体，无法显示文字。请安装 Inter、JetBrains Mono 和 DejaVu Sans 字体。</translation>
+    </message>
+    <message>
+        <source>Some symbols appear as boxes, because no installed font has them. Install the font DejaVu Sans, then start ZabLab again.</source>
+        <translation>已安装的字体缺少部分符号，这些符号会显示为方框。请安装 DejaVu Sans 字体，然后重新启动 ZabLab。</translation>
+    </message>
+</context>
+<context>
     <name>Headless</name>
     <message>
         <source>
@@ -12815,6 +12826,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>--view takes overview, election, writes, logs, tree, locks, or cap, not &apos;%1&apos;.</source>
         <translation>--view 可以是 overview、election、writes、logs、tree、locks 或 cap，不能是“%1”。</translation>
+    </message>
+    <message>
+        <source>Cannot open a window: Qt&apos;s platform plugin &apos;%1&apos; is missing or cannot be loaded. Install it, or install ZabLab again with all its files.</source>
+        <translation>无法打开窗口：Qt 平台插件“%1”缺失或无法加载。请安装该插件，或重新完整安装 ZabLab。</translation>
     </message>
 </context>
 <context>
