@@ -62,7 +62,7 @@ QString printable(const QString& text) {
     QString out;
     out.reserve(text.size());
     for (const QChar c : text) {
-        const char16_t u = c.unicode();
+        const int u = c.unicode();
         const bool direction = (u >= 0x202a && u <= 0x202e) || (u >= 0x2066 && u <= 0x2069);   // turns round what stands behind it
         const bool control = u < 0x20 || (u >= 0x7f && u < 0xa0);
         if (control) out += QStringLiteral("\\x%1").arg(u, 2, 16, QLatin1Char('0'));
