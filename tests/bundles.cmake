@@ -16,6 +16,10 @@ function(zab_bundle target)
     endforeach()
     list(REMOVE_DUPLICATES headers)
     list(FILTER headers EXCLUDE REGEX "s_list\\.h")  # lists of macro calls, which belong where they stand
+    # What the output of a newer moc includes must not land in a test's namespace either.
+    foreach(header IN ITEMS <QtCore/qtmochelpers.h> <QtCore/qxptype_traits.h>)
+        list(APPEND headers "#if __has_include(${header})\n#include ${header}\n#endif")
+    endforeach()
     list(JOIN headers "\n" headers)
     file(CONFIGURE OUTPUT ${target}.cpp @ONLY CONTENT
         "@headers@\n@tests@int main(int argc, char** argv) {\n    const std::string_view name = argv[0];\n@calls@    return 2;\n}\n")
