@@ -69,6 +69,9 @@ else()
     find_package(ZLIB 1.2.9 REQUIRED)
     find_package(GIF 5.1 REQUIRED)
     pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.74)
+    if(WIN32)
+        target_link_libraries(PkgConfig::MICROHTTPD INTERFACE ws2_32)  # a static library brings none of its own
+    endif()
     pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
     if(NOT ZAB_QCUSTOMPLOT_SOURCE AND DEFINED ENV{ZAB_QCUSTOMPLOT_SOURCE})
         set_property(CACHE ZAB_QCUSTOMPLOT_SOURCE PROPERTY VALUE "$ENV{ZAB_QCUSTOMPLOT_SOURCE}")
@@ -221,6 +224,7 @@ if(NOT ZAB_PURE_ENGINE)
     zab_batch(zab_export export COLD GLOB ui/export/*)
 
     zab_library(zab_ui zab_ui_core Qt6::Widgets QCustomPlotQt6::QCustomPlotQt6 PkgConfig::MICROHTTPD PkgConfig::QRENCODE)
+    zab_batch(zab_ui phone_server COLD GLOB ui/phones/phone_server)  # its library includes the system's headers, too
     zab_batch(zab_ui panels COLD GLOB ui/phones/* ui/widgets/controls/* ui/widgets/stage/* ui/widgets/inspect/* ui/widgets/timeline/*
         ui/widgets/recipes/* ui/widgets/hunt/* ui/widgets/authoring/*)
     zab_batch(zab_ui frame COLD GLOB ui/widgets/*)

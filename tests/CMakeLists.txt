@@ -5,7 +5,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}")
 
 # The code of the tests runs once and is compiled for every change: no optimisation, and what nearly every test includes is compiled once for all.
 if(CMAKE_CXX_COMPILER_ID MATCHES "GNU|Clang" AND CMAKE_BUILD_TYPE STREQUAL "Release")
-    add_compile_options(-O0)
+    add_compile_options($<IF:$<BOOL:${WIN32}>,-Og,-O0>)  # at -O0, the names of all templates overflow a Windows object file
 endif()
 # Every test is linked once for a change: by the quicker linker that binutils bring.
 include(CheckLinkerFlag)

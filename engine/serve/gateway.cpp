@@ -2,6 +2,7 @@
 #include "engine/serve/gateway.h"
 
 #include "engine/base/phrases.h"
+#include "engine/platform/error_text.h"
 #include "engine/serve/four_letters.h"
 #include "engine/world/world.h"
 
@@ -69,7 +70,7 @@ Phrase Gateway::open(int servers) {
         const auto taken = std::ranges::find_if(m_ports, [this](Port& port) { return !listen(port); });
         if (taken != m_ports.end() && --tries == 0)
             return say::cannotListen(m_options.address + ":" + std::to_string(taken->port),
-                                     taken->listener->errorString().toStdString());
+                                     platform::asReason(taken->listener->errorString()).toStdString());
         if (taken != m_ports.end()) continue;
         m_options.firstPort = first;
         return {};

@@ -2,6 +2,7 @@
 #include "ui/text/lab_file.h"
 
 #include "engine/document/document.h"
+#include "engine/platform/error_text.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -21,13 +22,13 @@ std::optional<std::string> readLabFile(const QString& name, QString& problem) {
     QFile file(name);
     // By its descriptor, because Qt makes a FILE* nonblocking and then takes an empty pipe for the end.
     constexpr QIODevice::OpenMode kMode = QIODevice::ReadOnly | QIODevice::Unbuffered;
-    if (!(isInput ? file.open(0, kMode) : file.open(kMode))) return fail(file.errorString());
+    if (!(isInput ? file.open(0, kMode) : file.open(kMode))) return fail(platform::asReason(file.errorString()));
 
     std::string bytes, block(std::size_t{1} << 16, '\0');
     if (file.size() <= Document::kMostBytes) bytes.reserve(static_cast<std::size_t>(file.size()));
     for (bool fits = file.size() <= Document::kMostBytes; fits;) {
         const qint64 count = file.read(block.data(), std::ssize(block));
-        if (count < 0) return fail(file.errorString());
+        if (count < 0) return fail(platform::asReason(file.errorString()));
         if (count == 0) return bytes;
         fits = std::ssize(bytes) + count <= Document::kMostBytes;
         if (fits) bytes.append(block, 0, static_cast<std::size_t>(count));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/platform/file_system.h"
 
-#include <QString>
+#include "engine/platform/error_text.h"
 
 #include <windows.h>
 
@@ -22,9 +22,8 @@ public:
         wchar_t text[512];
         const DWORD size = FormatMessageW(FORMAT_MESSAGE_FROM_SYSTEM | FORMAT_MESSAGE_IGNORE_INSERTS, nullptr,
                                           static_cast<DWORD>(code), 0, text, std::size(text), nullptr);
-        QString sentence = QString::fromWCharArray(text, size).simplified();
-        if (sentence.endsWith(u'.') || sentence.endsWith(u'\u3002')) sentence.chop(1);  // callers add their own
-        return size > 0 ? sentence.toStdString() : "Windows error " + std::to_string(code);
+        if (size == 0) return "Windows error " + std::to_string(code);
+        return asReason(QString::fromWCharArray(text, size)).toStdString();
     }
     std::error_condition default_error_condition(int code) const noexcept override {
         if (code == ERROR_SHARING_VIOLATION) return std::errc::device_or_resource_busy;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/questions/plan_menus.h"
 
+#include "engine/platform/error_text.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/whole_file.h"
 #include "ui/widgets/controls/save_dialog.h"
@@ -71,7 +72,7 @@ void PlanMenus::copyForChanging(const CourseLesson& lesson, const QString& task)
         const QString shown = QDir::toNativeSeparators(path);
         const QString why = from.open(QIODevice::ReadOnly)
                                 ? writeWholeFile(path, "# " + task.toUtf8() + '\n' + from.readAll())
-                                : from.errorString();
+                                : platform::asReason(from.errorString());
         if (!why.isEmpty()) return m_shell.messages.complain("plan", tr("Cannot write to %1: %2").arg(shown, why));
         m_shell.messages.post(
             {"plan", tr("Edit %1 in a text editor, predict what will happen, then open it with Ctrl+O.").arg(shown),
