@@ -42,7 +42,7 @@ endif()
 # What a program of tests needs; the arguments of zab_tests say which.
 function(zab_equip program)
     target_link_libraries(${program} PRIVATE ${arg_LINK} Qt6::Test)
-    if(arg_SHARED)
+    if(arg_SHARED AND NOT ZAB_PURE_ENGINE)
         target_link_libraries(${program} PRIVATE Qt6::Widgets)  # for the functions that QtTest has for them, used or not
     endif()
     if(arg_SHARED AND TARGET test_header)
@@ -88,7 +88,21 @@ function(zab_tests)
 endfunction()
 
 if(ZAB_PURE_ENGINE)
-    zab_tests(GLOB engine/tst_*.cpp EXCEPT "/tests/engine/host/" LINK zab_engine)
+    set(engine zab_engine)
+    if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_CXX_FLAGS MATCHES "-stdlib=libc[+][+]")
+        # Qt for Linux is built with libstdc++, so its library has these functions only for another std::string.
+        file(CONFIGURE OUTPUT libcxx_strings.cpp CONTENT [[
+#include <QString>
+QByteArray QByteArray::fromStdString(const std::string& s) { return QByteArray(s.data(), qsizetype(s.size())); }
+std::string QByteArray::toStdString() const { return std::string(constData(), std::size_t(size())); }
+std::string QString::toStdString() const { return toUtf8().toStdString(); }
+]])
+        add_library(libcxx_strings STATIC "${CMAKE_CURRENT_BINARY_DIR}/libcxx_strings.cpp")
+        target_link_libraries(libcxx_strings PRIVATE Qt6::Core)
+        list(APPEND engine libcxx_strings)
+    endif()
+    zab_tests(GLOB engine/script/tst_*.cpp engine/hunt/tst_*.cpp LINK ${engine} SHARED script_tests)
+    zab_tests(GLOB engine/tst_*.cpp EXCEPT "/tests/engine/(script|hunt|host|files)/" LINK ${engine} SHARED protocol_tests)
 else()
     zab_tests(GLOB engine/script/tst_*.cpp engine/hunt/tst_*.cpp engine/host/tst_*.cpp LINK zab_host SHARED script_tests)
     zab_tests(GLOB engine/tst_*.cpp EXCEPT "/tests/engine/(script|hunt|host)/" LINK zab_host SHARED protocol_tests)
