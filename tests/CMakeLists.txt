@@ -78,9 +78,7 @@ function(zab_tests)
             add_executable(${name} "${source}")
             zab_equip(${name} "${source}")
         endif()
-        # Qt Test's watchdog is a thread of its own, which the thread sanitizer would blame.
-        add_test(NAME ${name} COMMAND ${emulator} "${CMAKE_CURRENT_BINARY_DIR}/${name}${CMAKE_EXECUTABLE_SUFFIX}"
-            $<$<BOOL:${ZAB_PURE_ENGINE}>:-nocrashhandler> COMMAND_EXPAND_LISTS)
+        add_test(NAME ${name} COMMAND ${emulator} "${CMAKE_CURRENT_BINARY_DIR}/${name}${CMAKE_EXECUTABLE_SUFFIX}" ${testOptions})
         # No screen, no settings of the person who runs them, one language to start from.
         set_tests_properties(${name} PROPERTIES TIMEOUT 900 ENVIRONMENT
             "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/home;XDG_CACHE_HOME=${CMAKE_CURRENT_BINARY_DIR}/home")
@@ -88,6 +86,7 @@ function(zab_tests)
 endfunction()
 
 if(ZAB_PURE_ENGINE)
+    set(testOptions -nocrashhandler)  # Qt Test's watchdog is a thread of its own, which the thread sanitizer would blame
     set(engine zab_engine)
     if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_CXX_FLAGS MATCHES "-stdlib=libc[+][+]")
         # Qt for Linux is built with libstdc++, so its library has these functions only for another std::string.
