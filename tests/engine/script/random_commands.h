@@ -206,7 +206,10 @@ private:
         c.manner.async = c.request.op() != OpCode::Auth && chance(4);
         return c;
     }
-    Acl acl() { return chance(2) ? Acl() : Acl({{between(0, 31), {"digest", "bob:x="}}, {AclEntry::kRead, {"ip", "10.0.0.0/8"}}}); }
+    Acl acl() {
+        if (chance(2)) return Acl();
+        return Acl({{between(0, 31), {"digest", "bob:x="}}, {AclEntry::kRead, {"ip", "10.0.0.0/8"}}});
+    }
     Request change() {
         const std::int32_t after = chance(3) ? between(0, INT32_MAX) : -1;
         const bool isNull = chance(8);

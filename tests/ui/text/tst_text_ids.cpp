@@ -71,7 +71,7 @@ std::string codeAtStep(const Script& script, std::int64_t step, std::span<const 
     return packed({{toldRun(run, shipped)}, 0, {}});
 }
 
-const CourseLesson& lessonWithId(const QString& id) {
+CourseLesson lessonWithId(const QString& id) {
     return *std::ranges::find(courseLessons(), id, [](const CourseLesson& l) { return TextIds::idOfScript(l.path); });
 }
 
@@ -177,7 +177,7 @@ private slots:
         QSettings().setValue("answers/9ba096b34d01/right", true);  // a former wording of the introduction's ask2
         QSettings().setValue("answers/" + TextIds::digestOf("My own?") + "/right", false);
 
-        const CourseLesson& first = lessonWithId("lessons/largest-id");
+        const CourseLesson first = lessonWithId("lessons/largest-id");
         QCOMPARE(StudyRecord::resultOf(first.questions.at(0).text), Right);
         QCOMPARE(StudyRecord::resultOf(first.questions.at(1).text), Wrong);
         QCOMPARE(StudyRecord::resultOf("My own?"), Wrong);
