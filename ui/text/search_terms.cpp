@@ -36,7 +36,8 @@ struct TextUnit {
 
 /// Split at punctuation that no phrase spans. Spaces, hyphens and apostrophes only separate units.
 std::vector<std::vector<TextUnit>> clausesOfText(const QString& text) {
-    static const QRegularExpression unit(QStringLiteral(R"((\p{Han})|([\p{Latin}0-9]+)|[,;:.?!\n。、])"));
+    // Without "sc=", a script includes the punctuation that it uses, and that changes with the version of Unicode.
+    static const QRegularExpression unit(QStringLiteral(R"((\p{sc=Han})|([\p{sc=Latin}0-9]+)|[,;:.?!\n。、])"));
     std::vector<std::vector<TextUnit>> clauses(1);
     for (auto all = unit.globalMatch(text.normalized(QString::NormalizationForm_KC).toCaseFolded()); all.hasNext();) {
         const QRegularExpressionMatch match = all.next();

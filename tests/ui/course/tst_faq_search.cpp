@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A question in a student's own words finds its FAQ entry, and nonsense finds nothing.
 #include "ui/course/faq.h"
+#include "ui/text/search_terms.h"
 
 #include <QFile>
 #include <QTranslator>
@@ -71,6 +72,12 @@ private slots:
         for (const auto& [typed, id] : rows) QTest::newRow(typed) << id;
     }
     void aTermOrItsBeginningFindsItsEntryFirst() { QTEST(idsFound(QTest::currentDataTag()).value(0), "id"); }
+
+    void punctuationIsNoPartOfATerm() {
+        QStringList words;
+        for (const SearchTerm& term : searchTermsOf("苹果。香蕉、西瓜 · plum·pear")) words << term.word;
+        QCOMPARE(words, QStringList({"苹果", "香蕉", "西瓜", "plum", "pear"}));
+    }
 
     void nonsenseFindsNothing() {
         for (const char* typed :
