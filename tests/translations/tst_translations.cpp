@@ -171,7 +171,7 @@ private slots:
             {" — ", "the Chinese dash is ——"},
             {" watch(es)?( |，|。|：|$)", "a watch is 监听"},
             {"\\bwatcher\\b", "Watcher, as in Java"},
-            {"\\p{Han} +\\p{Han}", "no blank between Chinese words"},
+            {"(?!·)\\p{Han} +(?!·)\\p{Han}", "no blank between Chinese words"},  // · is Han from Unicode 16 on
             {"\\p{Han}[,;:?!]|\\p{Han}\\.(\\s|$)", "a Chinese mark behind a Chinese word"},
             {"[，。；：？！、（] | [，。；：？！、）]", "no blank beside a Chinese mark"},
         };

@@ -365,7 +365,7 @@ void TestRoom::theWindowsSizeComesBack() {
 void TestRoom::noBlanksBetweenChineseWords() {
     m_look.setLanguage(QStringLiteral("zh_CN"));
     QTest::qWait(60);
-    const QRegularExpression blank(QStringLiteral("\\p{Han} +\\p{Han}"));
+    const QRegularExpression blank(QStringLiteral("(?!·)\\p{Han} +(?!·)\\p{Han}"));  // · is Han from Unicode 16 on
     int chinese = 0;
     for (const QAction* action : m_window->findChildren<QAction*>()) {
         if (!action->isEnabled()) continue;   // some are about nobody yet
