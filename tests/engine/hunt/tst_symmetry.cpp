@@ -126,21 +126,27 @@ private:
 
 }  // namespace
 
+/// A bare list as a column would hand a std::function to Qt, which the preset libcxx cannot link.
+struct Alike {
+    QList<int> fromZero;
+};
+
 class TestSymmetry : public QObject {
     Q_OBJECT
 
 private slots:
     void orbitsAreCounted_data() {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QList<int>>("alike");   // servers, from 0
-        const auto row = [](const char* name, const std::string& text, const QList<int>& alike) { QTest::newRow(name) << QString::fromStdString(text) << alike; };
+        QTest::addColumn<Alike>("servers");
+        const auto row = [](const char* name, const std::string& text, const QList<int>& alike) { QTest::newRow(name) << QString::fromStdString(text) << Alike{alike}; };
         row("two followers", "servers 3\nexplore writes 1\n" + serving(3, "S3"), {0, 1});
         row("three that have no client", "servers 5\nexplore writes 1\n" + serving(5, "S2"), {0, 2, 3});
         row("four", "servers 5\nexplore writes 1\n" + serving(5, "S5"), {0, 1, 2, 3});
     }
     void orbitsAreCounted() {
         QFETCH(QString, text);
-        QFETCH(QList<int>, alike);
+        QFETCH(Alike, servers);
+        const QList<int>& alike = servers.fromZero;
         const Everything all(text.toStdString());
         std::set<std::string> seen, orbits;
         for (const State& s : all.states) {
