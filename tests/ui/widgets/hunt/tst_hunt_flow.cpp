@@ -337,7 +337,7 @@ void TestHuntFlow::theMenuOfRulesStaysOpen() {
             if (rules[i]->isChecked()) list << i;
         return list;
     };
-    // The button waits until its menu is closed.
+    // In Qt 6.4 the button waits until its menu is closed. In a newer Qt it returns at once.
     const auto inMenu = [&](const std::function<void()>& act) {
         int times = 0;
         QTimer::singleShot(0, menu, [&] {
@@ -346,7 +346,7 @@ void TestHuntFlow::theMenuOfRulesStaysOpen() {
             menu->close();
         });
         QTest::mouseClick(button, Qt::LeftButton);
-        QCOMPARE(times, 1);
+        QTRY_COMPARE(times, 1);
     };
     const auto click = [&](qsizetype rule) { QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(rules[rule]).center()); };
     const auto key = [&](Qt::Key k) { QTest::keyClick(menu, k); };
