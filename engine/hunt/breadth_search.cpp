@@ -25,7 +25,7 @@ std::optional<Property> BreadthSearch::run(std::vector<Move>& path) {
     for (std::size_t i = 1; i < m_workers.size(); ++i) threads.emplace_back([this, i] { work(i); });
     while (mayGoOn()) batch();
     m_done = true;
-    m_barrier.arrive_and_wait();
+    m_barrier.arriveAndWait();
     for (std::thread& t : threads) t.join();
     std::bitset<static_cast<std::size_t>(RuleId::Count_)> rules;
     for (const auto& w : m_workers) rules |= w->space.rules();
@@ -43,29 +43,29 @@ std::optional<Property> BreadthSearch::run(std::vector<Move>& path) {
 
 void BreadthSearch::work(std::size_t worker) {
     for (;;) {
-        m_barrier.arrive_and_wait();
+        m_barrier.arriveAndWait();
         if (m_done) return;
         expand(worker);
-        m_barrier.arrive_and_wait();
+        m_barrier.arriveAndWait();
         takeIn(worker);
-        m_barrier.arrive_and_wait();
-        m_barrier.arrive_and_wait();   // the first one arranges
+        m_barrier.arriveAndWait();
+        m_barrier.arriveAndWait();   // the first one arranges
         place(worker);
-        m_barrier.arrive_and_wait();
+        m_barrier.arriveAndWait();
     }
 }
 
 void BreadthSearch::batch() {
     m_to = std::min(m_from + kBatch, m_level.size() / m_slots);
-    m_barrier.arrive_and_wait();
+    m_barrier.arriveAndWait();
     expand(0);
-    m_barrier.arrive_and_wait();
+    m_barrier.arriveAndWait();
     takeIn(0);
-    m_barrier.arrive_and_wait();
+    m_barrier.arriveAndWait();
     arrange();
-    m_barrier.arrive_and_wait();
+    m_barrier.arriveAndWait();
     place(0);
-    m_barrier.arrive_and_wait();
+    m_barrier.arriveAndWait();
     settleBatch();
 }
 

@@ -6,11 +6,11 @@
 #include "engine/hunt/explore.h"
 #include "engine/hunt/stage.h"
 #include "engine/hunt/state_space.h"
+#include "engine/hunt/thread_barrier.h"
 #include "engine/hunt/visited.h"
 
 #include <array>
 #include <atomic>
-#include <barrier>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -69,7 +69,7 @@ private:
     Shared& m_shared;
     Visited m_visited;
     std::vector<std::unique_ptr<Worker>> m_workers;
-    std::barrier<> m_barrier;
+    ThreadBarrier m_barrier;
     std::size_t m_slots;
     std::vector<std::uint32_t> m_level, m_next;   ///< states, flat
     std::vector<Link> m_links;                    ///< of every state, by number
