@@ -16,8 +16,8 @@ void openConsole();
 /// Call it before a window opens, so that closing the borrowed console does not close the window.
 void leaveConsole();
 
-/// Writes to stdout or stderr, and flushes it. All output goes through here, because a Windows console shows Chinese
-/// correctly only if it gets UTF-16. A failure shows in ferror().
+/// Writes to stdout or stderr, and flushes it. Text for people goes through here, because a Windows console shows
+/// Chinese correctly only if it gets UTF-16. A failure shows in ferror().
 void print(std::FILE* stream, std::string_view bytes);
 
 /// A QTextStream for print().
@@ -47,6 +47,7 @@ void reportError(const char* program, const QString& sentence);
 QStringList expandWildcards(const QStringList& words);
 
 /// Calls `take` in the thread of `owner` with each piece of standard input, and at the end with an empty one.
+/// Call it only once.
 void watchStandardInput(QObject& owner, std::function<void(const QByteArray&)> take);
 
 }  // namespace zab::platform

@@ -3,17 +3,13 @@
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QSemaphore>
-#include <QStringEncoder>
+#include <QWinEventNotifier>
 
 #include <fcntl.h>
 #include <io.h>
 #include <windows.h>
 
 #include <algorithm>
-#include <memory>
-#include <mutex>
-#include <thread>
 #include <tuple>
 #include <utility>
 
@@ -53,42 +49,31 @@ void borrowConsole() {
     if (!hasError) std::ignore = std::freopen("CONOUT$", "w+", stderr);
 }
 
-/// Blocks until there is input. Empty at the end. A console delivers Chinese only as UTF-16.
-QByteArray readStandardInput(QStringEncoder& utf8) {
-    constexpr DWORD kMost = 4096;
+/// The event loop cannot wait for standard input, so a thread reads it, one piece at a time. Nothing can stop that
+/// thread, and the end of the process kills it wherever it is. It therefore uses only the kernel, and holds no lock
+/// of Qt or of the C library, which the main thread would wait for forever.
+struct InputPiece {
+    static constexpr DWORD kMost = 4096;
+    bool isFromConsole = false;  ///< a console delivers Chinese only as UTF-16
+    HANDLE isRead = nullptr, isTaken = nullptr;
+    char bytes[kMost] = {};
+    wchar_t text[kMost] = {};
+    DWORD count = 0;  ///< 0 at the end
+} inputPiece;
+
+DWORD WINAPI readStandardInput(void*) {
     constexpr wchar_t kCtrlZ = 0x1a;
-    const HANDLE input = GetStdHandle(STD_INPUT_HANDLE);
-    DWORD count = 0;
-    if (!isConsole(input)) {
-        char bytes[kMost];
-        return ReadFile(input, bytes, kMost, &count, nullptr) ? QByteArray(bytes, count) : QByteArray();
-    }
-    wchar_t text[kMost];
-    if (!ReadConsoleW(input, text, kMost, &count, nullptr) || count == 0 || text[0] == kCtrlZ) return {};
-    return utf8(QStringView(text, count));
-}
-
-/// Shared with the reading thread, which cannot be stopped and so outlives the owner.
-struct InputWatch {
-    std::mutex mutex;
-    QObject* owner = nullptr;
-    std::function<void(const QByteArray&)> take;
-    QSemaphore taken;
-};
-
-void passInputOn(const std::shared_ptr<InputWatch>& watch) {
-    QStringEncoder utf8(QStringEncoder::Utf8);
-    for (bool hasEnded = false; !hasEnded; watch->taken.acquire()) {  // one piece at a time, so memory stays bounded
-        const QByteArray bytes = readStandardInput(utf8);
-        hasEnded = bytes.isEmpty();
-        const std::lock_guard lock(watch->mutex);
-        if (!watch->owner) return;
-        const auto deliver = [watch, bytes] {
-            watch->take(bytes);
-            watch->taken.release();
-        };
-        QMetaObject::invokeMethod(watch->owner, deliver, Qt::QueuedConnection);
-    }
+    InputPiece& piece = inputPiece;
+    HANDLE input = GetStdHandle(STD_INPUT_HANDLE);
+    do {
+        const BOOL isRead = piece.isFromConsole
+                                ? ReadConsoleW(input, piece.text, InputPiece::kMost, &piece.count, nullptr)
+                                : ReadFile(input, piece.bytes, InputPiece::kMost, &piece.count, nullptr);
+        if (!isRead || piece.text[0] == kCtrlZ) piece.count = 0;
+        SetEvent(piece.isRead);
+        WaitForSingleObject(piece.isTaken, INFINITE);
+    } while (piece.count > 0);
+    return 0;
 }
 
 }  // namespace
@@ -131,14 +116,17 @@ QStringList expandWildcards(const QStringList& words) {
 }
 
 void watchStandardInput(QObject& owner, std::function<void(const QByteArray&)> take) {
-    const auto watch = std::make_shared<InputWatch>();
-    watch->owner = &owner;
-    watch->take = std::move(take);
-    QObject::connect(&owner, &QObject::destroyed, [watch] {
-        const std::lock_guard lock(watch->mutex);
-        watch->owner = nullptr;
+    InputPiece& piece = inputPiece;
+    piece.isFromConsole = isConsole(GetStdHandle(STD_INPUT_HANDLE));
+    piece.isRead = CreateEventW(nullptr, FALSE, FALSE, nullptr);
+    piece.isTaken = CreateEventW(nullptr, FALSE, FALSE, nullptr);
+    const auto* notifier = new QWinEventNotifier(piece.isRead, &owner);
+    QObject::connect(notifier, &QWinEventNotifier::activated, &owner, [&piece, take = std::move(take)] {
+        take(piece.isFromConsole ? QStringView(piece.text, piece.count).toUtf8()
+                                 : QByteArray(piece.bytes, piece.count));
+        SetEvent(piece.isTaken);
     });
-    std::thread(passInputOn, watch).detach();
+    CloseHandle(CreateThread(nullptr, 0, readStandardInput, nullptr, 0, nullptr));
 }
 
 }  // namespace zab::platform

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/platform/desktop.h"
 
+#include <QLoggingCategory>
 #include <QSettings>
 
 namespace zab::platform {
 
-void drawWithoutDisplay() {}
+// Warnings about the screen mean nothing to a program without a window.
+void drawWithoutDisplay() { QLoggingCategory::setFilterRules(QStringLiteral("qt.qpa.*=false")); }
 
 void keepSettingsInFile() { QSettings::setDefaultFormat(QSettings::IniFormat); }
 
