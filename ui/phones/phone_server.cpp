@@ -97,8 +97,9 @@ struct PhoneServer::Private {
     std::unique_ptr<QThread> thread;
     QThreadPool encoder;
 
-    /// The library sees the end of the socket and closes it.
+    /// The library sees the end of the socket and closes it. Windows does not report it, so there the timeout does.
     Lines::iterator end(Lines::iterator line) {
+        MHD_set_connection_option(line->first, MHD_CONNECTION_OPTION_TIMEOUT, 1U);
         shutdown(line->second.socket, kPhoneShutBothWays);
         return lines.erase(line);
     }
