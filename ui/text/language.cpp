@@ -28,16 +28,24 @@ private:
 
 }  // namespace
 
-// The display language counts. On Windows and macOS, the locale itself is only the format of dates and numbers.
+// On Windows and macOS, the system locale is only the format of dates and numbers, so the display language counts.
+// The usual variables override it there too.
 QString Language::ofSystem() {
-    const bool isChinese = QLocale(QLocale::system().uiLanguages().value(0)).language() == QLocale::Chinese;
+    QString name = QLocale::system().uiLanguages().value(0);
+    for (const char* variable : {"LANG", "LC_MESSAGES", "LC_ALL"})
+        if (!qEnvironmentVariableIsEmpty(variable)) name = qEnvironmentVariable(variable);
+    const bool isPlain = name == QLatin1String("C") || name == QLatin1String("POSIX");  // scripts rely on English there
+    if (!isPlain && !qEnvironmentVariableIsEmpty("LANGUAGE")) name = qEnvironmentVariable("LANGUAGE");
+    const bool isChinese = name.startsWith(QLatin1String("zh"));
     return isChinese ? QStringLiteral("zh_CN") : QStringLiteral("en");
 }
 
 bool Language::exists(const QString& language) { return language == QLatin1String("en") || language == QLatin1String("zh_CN"); }
 
 void Language::use(const QString& language) {
-    QLocale::setDefault(language == ofSystem() ? QLocale::system() : QLocale(language));   // dates and sizes in a file dialog
+    const QLocale system = QLocale::system(), own(language);
+    const bool fitsSystem = (system.language() == QLocale::Chinese) == (own.language() == QLocale::Chinese);
+    QLocale::setDefault(fitsSystem ? system : own);   // for dates and sizes, and for a script's own translations
     auto* former = m_own.findChild<QTranslator*>();
     if (!former) former = new FormerWordingTranslator(m_own);
     QCoreApplication::removeTranslator(former);

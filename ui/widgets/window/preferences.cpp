@@ -87,7 +87,8 @@ void installPreferences(Shell& shell) {
     QObject::connect(&shell, &Shell::savingSettings, &shell, [&look] {
         QSettings settings;
         settings.setValue(QStringLiteral("window/theme"), static_cast<int>(look.mode()));
-        settings.setValue(QStringLiteral("window/language"), look.language());
+        const QString key = QStringLiteral("window/language");  // without it, the language follows the system's
+        look.language() == Language::ofSystem() ? settings.remove(key) : settings.setValue(key, look.language());
     });
 }
 
