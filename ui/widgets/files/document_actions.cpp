@@ -17,6 +17,16 @@
 #include <QTimer>
 
 namespace zab {
+namespace {
+
+/// The first branch of a document may be a lesson that the user has left since.
+QString titleOfShown(const Document& document) {
+    const BranchInfo& shown = document.futures.at(static_cast<std::size_t>(document.shown)).info;
+    const bool hasTitle = shown.script && !shown.script->title.empty();
+    return hasTitle ? QCoreApplication::translate("Lesson", shown.script->title.c_str()) : branchName(shown);
+}
+
+}  // namespace
 
 DocumentActions::DocumentActions(Shell& shell)
     : QObject(&shell), m_shell(shell), m_bench(shell.bench), m_documents(shell.documents), m_window(shell.window) {
@@ -144,8 +154,7 @@ void DocumentActions::noteDraft(const std::string& lesson) {
 void DocumentActions::offerOrphan() {
     if (m_orphans.empty()) return m_shell.messages.withdraw("recovery");
     const Journal::Orphan& orphan = m_orphans.front();
-    const QString name =
-        orphan.path.isEmpty() ? branchName(orphan.document.futures.front().info) : QFileInfo(orphan.path).fileName();
+    const QString name = orphan.path.isEmpty() ? titleOfShown(orphan.document) : QFileInfo(orphan.path).fileName();
     const QString when = QLocale().toString(orphan.writtenAt(), QStringLiteral("yyyy-MM-dd HH:mm"));
     const auto discard = [this] {
         m_orphans.front().discard();

@@ -120,6 +120,7 @@ private slots:
         QFile file(m_window->documents().path());
         QVERIFY(file.open(QIODevice::Append) && file.write("# mine\n") > 0 && file.flush() &&
                 file.setFileTime(QDateTime::currentDateTime().addSecs(5), QFile::FileModificationTime));
+        file.close();
         action("file.save").trigger();
         answer(QMessageBox::Cancel);
         QVERIFY(tests::contentOf(file.fileName()).endsWith("# mine\n"));
@@ -263,6 +264,16 @@ private slots:
                 inked += qGray(
                     seen.pixel(x, y))<220, other += std::abs(qGray(seen.pixel(x, y)) - qGray(shown.pixel(x, y)))> 50;
         QVERIFY2(other < inked / 10, qPrintable(QStringLiteral("%1 of %2").arg(other).arg(inked)));
+    }
+
+    void theOfferToRecoverNamesWhatWasShown() {
+        const QTemporaryDir folder;
+        tests::fileWith(
+            folder,
+            "# \nversion 3\nshown 2\nfuture 1\ntitle \"Left\"\nservers 3\nend\nfuture 2\n bookmark 0s after 0 \"mine\"\ntitle \"Shown\"\nservers 1\nend\n",
+            "old.lab");
+        part<DocumentActions>().keepJournal(folder.path());
+        QVERIFY2(message("recovery").contains("“Shown”"), qPrintable(message("recovery")));
     }
 
     void onAFullDiskARecoveredJournalStays() {
