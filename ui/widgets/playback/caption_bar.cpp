@@ -118,12 +118,15 @@ void CaptionBar::fitCaption() {
     while (font.pixelSize() > std::max(1, m_textPixels) && overflows()) font.setPixelSize(font.pixelSize() - 1);
     m_caption->setToolTip(overflows() ? m_text : QString());
     while (shown.size() > 10 && overflows()) shown = shown.left(shown.size() * 19 / 20 - 1) + QChar(0x2026);
+    m_captionPixels = font.pixelSize();
     m_caption->setFont(font);
     m_caption->setText(shown);
 }
 
 bool CaptionBar::eventFilter(QObject*, QEvent* event) {
-    if (event->type() == QEvent::Resize) fitCaption();
+    // When Qt applies the style sheet again, it puts back the font that the label had the time before.
+    const bool hasLostFont = event->type() == QEvent::FontChange && m_caption->font().pixelSize() != m_captionPixels;
+    if (event->type() == QEvent::Resize || hasLostFont) fitCaption();
     return false;
 }
 

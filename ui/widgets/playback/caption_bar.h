@@ -43,7 +43,7 @@ private:
     QWidget *m_row, *m_buttons, *m_position;
     QWidget* m_options = nullptr;
     FrameButton *m_speed, *m_drawer;
-    int m_textPixels = 0;
+    int m_textPixels = 0, m_captionPixels = 0;
 };
 
 }  // namespace zab

@@ -41,6 +41,7 @@ private slots:
     void aCaptionThatIsTooLongIsCutWithDots();
     void noCaptionOfALessonIsCut();
     void theWindowsSizeComesBack();
+    void theCaptionKeepsItsSizeWhenQtRestyles();
     void noBlanksBetweenChineseWords();
     void oneSessionIsOne();
 
@@ -360,6 +361,15 @@ void TestRoom::theWindowsSizeComesBack() {
     m_window->restoreSettings();
     QCOMPARE(m_window->size(), size);
     QSettings().clear();
+}
+
+void TestRoom::theCaptionKeepsItsSizeWhenQtRestyles() {
+    trigger("present");
+    const auto* caption = m_window->findChild<QLabel*>("caption");
+    const int pixels = caption->font().pixelSize();
+    qApp->setStyleSheet(qApp->styleSheet());
+    QVERIFY(pixels > 24);
+    QCOMPARE(caption->font().pixelSize(), pixels);
 }
 
 void TestRoom::noBlanksBetweenChineseWords() {
