@@ -79,7 +79,7 @@ int writeWorksheetOfFile(const QStringList& words, Language& texts) {
             QCoreApplication::translate("zab", "Cannot write the worksheet to '%1': %2.").arg(read.out, reason));
     if (read.out.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)) {
         const MissingFont missing = missingFont(read.language.isEmpty() ? Language::ofSystem() : read.language);
-        if (missing != MissingFont::None) QTextStream(stderr) << missingFontAdvice(missing) << '\n';
+        if (missing != MissingFont::None) platform::ConsoleStream(stderr) << missingFontAdvice(missing) << '\n';
     }
     if (flaw.isEmpty()) return kAllGood;
     platform::ConsoleStream(stderr) << printable(flaw) << '\n';

@@ -45,16 +45,16 @@ QByteArray worksheetPdf(const QString& html, const QString& title) {
     const QRectF page(0, 0, pdf.width(), pdf.height() - kFooter), footer(0, page.height(), page.width(), kFooter);
     QTextDocument document;
     document.documentLayout()->setPaintDevice(&pdf);
-    document.setDefaultFont(fontWith(Typeface::Sans));
+    QFont base = fontWith(Typeface::Sans);
+    base.setPointSize(8);  // Qt sizes h1 and h2 as 2 and 1.5 times this, whatever the style sheet says
+    document.setDefaultFont(base);
     document.setDocumentMargin(0);
     document.setHtml(html);
     document.setPageSize(page.size());
     keepTablesWhole(document);
 
     QPainter painter(&pdf);
-    QFont small = document.defaultFont();
-    small.setPointSize(8);
-    painter.setFont(small);
+    painter.setFont(base);
     for (int i = 0; i < document.pageCount(); ++i) {
         if (i > 0) pdf.newPage();
         QAbstractTextDocumentLayout::PaintContext context;
