@@ -64,6 +64,7 @@ void applySettings(Appearance& look, const Options& options) {
 
 /// A click on the icon starts the program in its own folder, or in the root. Save and Export should not propose those.
 void startInDocuments() {
+    if (qEnvironmentVariableIsSet("TERM")) return;   // in a terminal, the user chose the folder
     if (QDir::current().isRoot() || QDir::current() == QDir(QCoreApplication::applicationDirPath()))
         QDir::setCurrent(QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));
 }

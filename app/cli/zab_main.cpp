@@ -72,6 +72,12 @@ int printHelp(const QString& help) {
 
 bool asksForHelp(const QStringList& words) { return words.contains(QLatin1String("--help")) || words.contains(QLatin1String("-h")); }
 
+/// Wildcards count only where a command takes files to read. In an option's value, they could pick a file to overwrite.
+QStringList withInputFiles(const QStringList& words) {
+    const qsizetype end = words.value(0) == QLatin1String("check") ? words.size() : 2;
+    return platform::expandWildcards(words.mid(0, end)) + words.mid(end);
+}
+
 int dispatch(const QStringList& words, Language& texts) {
     if (words.isEmpty() || words.first() == QLatin1String("--help") || words.first() == QLatin1String("-h") ||
         words.first() == QLatin1String("help"))
@@ -148,5 +154,5 @@ int main(int argc, char** argv) {
     zab::Language texts;
     texts.use(zab::Language::ofSystem());
     zab::translateMemorySentence();
-    return zab::guarded(zab::inWords(zab::platform::expandWildcards(QCoreApplication::arguments().mid(1))), texts);
+    return zab::guarded(zab::inWords(zab::withInputFiles(QCoreApplication::arguments().mid(1))), texts);
 }
