@@ -19,8 +19,7 @@ for plugin in platforms/libq{xcb,offscreen,wayland-generic,wayland-egl} xcbglint
 done
 printf '[Paths]\nPrefix = ..\nPlugins = plugins\nTranslations = translations\n' >"$folder/bin/qt.conf"
 install -D -m 644 -t "$folder/translations" "$(qtpaths6 --query QT_INSTALL_TRANSLATIONS)"/qtbase_zh_CN.qm
-fc-list : file | sed -nE 's/^(.*\/((Inter|JetBrainsMono)-(Regular|Medium|SemiBold|Bold)|DejaVuSans|wqy-microhei)\.(otf|ttf|ttc)): .*/\1/p' |
-    xargs install -D -m 644 -t "$folder/share/zablab/fonts"
+"$(dirname "$0")/fonts.sh" "$folder/share/zablab/fonts" "$folder/share/doc/licenses"
 
 mkdir -p "$folder/lib" "$folder/share/doc/licenses"
 find "$folder/bin" "$folder/plugins" -type f \( -perm -u+x -o -name '*.so' \) -exec ldd {} + |

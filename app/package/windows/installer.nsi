@@ -4,6 +4,7 @@
 Target amd64-unicode
 SetCompressor /SOLID lzma
 ManifestDPIAware true
+AllowSkipFiles off
 Name "ZabLab"
 BrandingText "ZabLab ${VERSION}"
 OutFile "${OUT}"
@@ -25,7 +26,10 @@ VIAddVersionKey /LANG=0 "LegalCopyright" "The authors of ZabLab. Licensed under 
 !define MULTIUSER_INSTALLMODE_INSTDIR "ZabLab"
 !define MULTIUSER_INSTALLMODE_INSTDIR_REGISTRY_KEY "${UNINSTALL_KEY}"
 !define MULTIUSER_INSTALLMODE_INSTDIR_REGISTRY_VALUENAME "InstallLocation"
+!define MULTIUSER_INSTALLMODE_DEFAULT_REGISTRY_KEY "${UNINSTALL_KEY}"
+!define MULTIUSER_INSTALLMODE_DEFAULT_REGISTRY_VALUENAME "InstallLocation"
 !include MultiUser.nsh
+!include FileFunc.nsh
 !include MUI2.nsh
 !include Integration.nsh
 
@@ -44,8 +48,31 @@ VIAddVersionKey /LANG=0 "LegalCopyright" "The authors of ZabLab. Licensed under 
 !insertmacro MUI_LANGUAGE "SimpChinese"
 LangString FILE_TYPE_NAME ${LANG_ENGLISH} "ZabLab document"
 LangString FILE_TYPE_NAME ${LANG_SIMPCHINESE} "ZabLab 文档"
+LangString STILL_RUNS ${LANG_ENGLISH} "ZabLab is still running. Close it, and try again."
+LangString STILL_RUNS ${LANG_SIMPCHINESE} "ZabLab 仍在运行。请先关闭它，然后重试。"
+
+; Windows lets nobody write to a program that is running. Stopping here leaves the installed copy whole.
+!macro StopIfRunning PROGRAM
+    ${If} ${FileExists} "${PROGRAM}"
+        ClearErrors
+        FileOpen $1 "${PROGRAM}" a
+        ${If} ${Errors}
+            MessageBox MB_OK|MB_ICONSTOP "$(STILL_RUNS)" /SD IDOK
+            Abort "$(STILL_RUNS)"
+        ${EndIf}
+        FileClose $1
+    ${EndIf}
+!macroend
 
 Function .onInit
+    ; NSIS drops a /D= that it cannot use, and would install somewhere else.
+    System::Call 'kernel32::GetCommandLine() t .r0'
+    ClearErrors
+    ${GetOptions} $0 "/D=" $1
+    ${IfNot} ${Errors}
+    ${AndIf} $INSTDIR == ""
+        Abort
+    ${EndIf}
     Push $INSTDIR  ; from /D=, which MULTIUSER_INIT would overwrite
     !insertmacro MULTIUSER_INIT
     Pop $0
@@ -65,6 +92,17 @@ Function un.onInit
 FunctionEnd
 
 Section
+    ; An earlier version goes first, because it may have files that this one does not.
+    ReadRegStr $0 SHCTX "${UNINSTALL_KEY}" "InstallLocation"
+    ${If} $0 != ""
+    ${AndIf} ${FileExists} "$0\uninstall.exe"
+        !insertmacro StopIfRunning "$0\zablab.exe"
+        !insertmacro StopIfRunning "$0\zab.exe"
+        ExecWait '"$0\uninstall.exe" /S _?=$0'
+        Delete "$0\uninstall.exe"
+        RMDir "$0"
+    ${EndIf}
+
     SetOutPath "$INSTDIR"
     File /r "${FOLDER}/*"
     WriteUninstaller "$INSTDIR\uninstall.exe"
@@ -89,6 +127,8 @@ SectionEnd
 
 ; Settings and study progress stay.
 Section Uninstall
+    !insertmacro StopIfRunning "$INSTDIR\zablab.exe"
+    !insertmacro StopIfRunning "$INSTDIR\zab.exe"
     !include "${REMOVE}"
     Delete "$INSTDIR\uninstall.exe"
     RMDir "$INSTDIR"
