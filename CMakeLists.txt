@@ -113,10 +113,14 @@ set(CMAKE_AUTOMOC OFF)
 # zab_moc(target group source...): makes <name>.moc of each source, to be included.
 function(zab_moc target group)
     set(made)
+    set(defines)
+    if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+        set(defines -DQ_OS_LINUX)  # moc reads no Qt header here, and would leave out the tests that are for Linux alone
+    endif()
     foreach(source IN LISTS ARGN)
         get_filename_component(name "${source}" NAME_WE)
         set(output "${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc")
-        add_custom_command(OUTPUT "${output}" COMMAND Qt6::moc -o "${output}" "${source}" DEPENDS "${source}" VERBATIM)
+        add_custom_command(OUTPUT "${output}" COMMAND Qt6::moc ${defines} -o "${output}" "${source}" DEPENDS "${source}" VERBATIM)
         list(APPEND made "${output}")
     endforeach()
     add_custom_target(${group}_moc DEPENDS ${made})  # as a part of the target it would wait for all that the target links

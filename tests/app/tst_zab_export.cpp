@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab export as a person calls it: every format, users' text that stays text, and the lecture in a real browser.
 #include "tests/app/export_fixture.h"
+#include "tests/systems.h"
 #include "tests/ui/widgets/classroom/phone_clients.h"
 
 #include <QImageReader>
@@ -146,7 +147,7 @@ private slots:
     }
 
     void aLinkToALabFileIsNotWrittenOver() {
-        if (QSysInfo::kernelType() == "winnt") QSKIP("on Windows, only administrators can make symbolic links");
+        if (tests::isWindows()) QSKIP("on Windows, only administrators can make symbolic links");
         const QString link = m_folder.filePath("link.md");
         QVERIFY(QFile::link(fileWith(m_folder, "servers 1\n"), link));
         QCOMPARE(callZab({"export", ZAB_SOURCE_DIR "/resources/lessons/04-zxid.lab", "--markdown", link}).code, 2);

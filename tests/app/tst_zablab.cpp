@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The desktop program from outside, where there is no display: what it says, in which language, and how it ends.
+#include "tests/systems.h"
+
 #include <QProcess>
 #include <QtTest>
 
@@ -91,6 +93,7 @@ private slots:
     }
 
     void noDisplayIsOneSentence() {
+        if (zab::tests::isWindows()) QSKIP("on Windows, Qt says so itself, in a message box");
         QList<QMap<QString, QString>> environments{kNoPlatform};
 #if defined(Q_OS_UNIX) && !defined(Q_OS_MACOS)
         environments << QMap<QString, QString>{} << QMap<QString, QString>{{"DISPLAY", ":987"}};
@@ -107,6 +110,7 @@ private slots:
     }
 
     void aMissingPluginIsNamed() {
+        if (zab::tests::isWindows()) QSKIP("on Windows, Qt says so itself, in a message box");
         const Result missing = zablab({}, kNoPlatform);
         QVERIFY2(missing.err.contains("plugin 'nowhere' is missing"), qPrintable(missing.err));
 #ifdef Q_OS_LINUX

@@ -16,6 +16,7 @@ from zkdiff.jute import Reader, Writer
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 ZAB = os.environ.get("ZAB", str(ROOT / "build" / "zab"))
 ALL = bool(os.environ.get("ZAB_ALL"))  # the full counts, for a run by hand
+WINE = bool(os.environ.get("ZAB_UNDER_WINE"))  # ZAB starts zab.exe
 ZOOKEEPER = pathlib.Path("/usr/share/zookeeper/bin")  # Debian's package `zookeeper`
 JARS = "/etc/zookeeper/conf:/usr/share/java/zookeeper.jar"
 SUPER = "DigestAuthenticationProvider.superDigest=" + proto.digest("super", "test")

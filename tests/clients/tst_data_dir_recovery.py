@@ -12,7 +12,7 @@ import subprocess
 import unittest
 import zlib
 
-from serving import ALL, ZAB, ZOOKEEPER, Case, Raw, RealZooKeeper, Serving, connected, main, until, word, zab
+from serving import ALL, WINE, ZAB, ZOOKEEPER, Case, Raw, RealZooKeeper, Serving, connected, main, until, word, zab
 
 LAST = 75  # the znode /nZ is created at zxid Z, and zxid 1 is the session
 EVERYTHING = frozenset(range(2, LAST + 1))
@@ -509,6 +509,7 @@ class Start(Case):
             with Serving("--data-dir", folder):
                 self.assertIn("another zab serve", self.start(folder).stderr)
 
+    @unittest.skipIf(WINE, "Windows refuses to remove it, but Linux goes behind Wine's back")
     def test_removing_the_lock_file_unlocks_nothing(self):
         folder = self.folder()
         with Serving("--data-dir", folder):
@@ -526,7 +527,7 @@ class Start(Case):
     def test_a_folder_that_cannot_be_made_has_a_reason(self):
         (file := self.folder() / "file").touch()
         done = self.start(file / "data")
-        self.assertEqual((done.returncode, "Not a directory" in done.stderr), (2, True))
+        self.assertEqual((done.returncode, ("Invalid name" if WINE else "Not a directory") in done.stderr), (2, True))
 
 
 main()

@@ -7,7 +7,7 @@ import socket
 import struct
 import time
 
-from serving import ALL, SUPER, Case, Raw, Serving, Writer, connected, creation, frame, main, proto, until, word, zab
+from serving import ALL, SUPER, WINE, Case, Raw, Serving, Writer, connected, creation, frame, main, proto, until, word, zab
 
 
 class Program(Case):
@@ -21,7 +21,7 @@ class Program(Case):
                 self.assertIn(part, done.stderr)
 
     def test_it_outlives_its_input_and_ends_by_a_signal(self):
-        for end in signal.SIGINT, signal.SIGTERM:
+        for end in [signal.SIGINT] if WINE else [signal.SIGINT, signal.SIGTERM]:  # Wine makes Ctrl+C of the first
             ensemble = self.keep(Serving())
             ensemble.process.stdin.close()
             self.assertEqual(self.keep(Raw(ensemble.addresses[0])).create("/a")[0], "Ok")

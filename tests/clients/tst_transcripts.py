@@ -4,7 +4,7 @@ import difflib
 import os
 from concurrent.futures import ThreadPoolExecutor
 
-from serving import ROOT, SUPER, Case, Serving, main
+from serving import ROOT, SUPER, WINE, Case, Serving, main
 from zkdiff.runner import Runner
 
 SETTINGS = ("tickTime=200 initLimit=50 syncLimit=25 minSessionTimeout=400 maxSessionTimeout=10000 maxClientCnxns=0 4lw.commands.whitelist=* "
@@ -15,6 +15,8 @@ def difference(script):
     with Serving(*SETTINGS) as ensemble:
         got = Runner(ensemble.addresses).run(script.read_text(encoding="utf-8"))
     want = script.with_suffix(".golden").read_text(encoding="utf-8")
+    if WINE:  # ZooKeeper, too, counts them only on Unix
+        want = "".join(line for line in want.splitlines(True) if "file_descriptor_count" not in line)
     return "".join(difflib.unified_diff(want.splitlines(True), got.splitlines(True), "ZooKeeper", f"ZAB_SCRIPT={script.stem}"))
 
 

@@ -20,7 +20,7 @@ private slots:
         process.setWorkingDirectory(top.path());
         process.start(QCoreApplication::applicationDirPath() + "/digests", scripts);
         QVERIFY2(process.waitForFinished(300000) && process.exitCode() == 0, process.readAllStandardError().constData());
-        const QByteArray played = process.readAllStandardOutput();
+        const QByteArray played = process.readAllStandardOutput().replace("\r\n", "\n");
 
         QFile file(top.filePath("tests/engine/script/digests.txt"));
         QVERIFY(file.open(QIODevice::ReadOnly));

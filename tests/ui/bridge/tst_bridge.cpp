@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window's side of the hand-over: the trace follows, stale batches are dropped, the lens tells once.
+#include "engine/platform/process.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
@@ -136,7 +137,7 @@ static qint64 memory() {
 }
 
 void TestBridge::aLongRunGivesItsMemoryBack() {
-    if (memory() == 0) QSKIP("this system does not say how much memory a process has");
+    if (memory() == 0 || !platform::allocatedBytes()) QSKIP("this system does not say how much memory a process has");
     EngineThread engine;
     LabClient client(engine);
     TraceFeed feed(engine, client);

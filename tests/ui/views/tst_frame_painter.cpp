@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The quick painter of the window draws the same picture as the painter of the exports, and stays inside its area.
+#include "tests/systems.h"
 #include "tests/ui/views/view_fixture.h"
 #include "ui/paint/frame_painter.h"
 
@@ -38,7 +39,8 @@ private slots:
                 FramePainter().paint(painter, scene, Theme::light().color(Ink::Surface));
                 painter.end();
                 const int difference = largestDifference(wanted, painted);
-                QVERIFY2(difference < 56,
+                // The edges of letters differ, most on Windows, where QPainter blends them with a higher gamma.
+                QVERIFY2(difference < (tests::isWindows() ? 80 : 56),
                          qPrintable(QString("%1 at %2: %3").arg(viewTitle(kind)).arg(ratio).arg(difference)));
             }
     }

@@ -2,6 +2,7 @@
 // The real window for the tests of its flows, and what a user does to it.
 #pragma once
 
+#include "engine/platform/desktop.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/inspect/details_panel.h"
 #include "ui/widgets/playback/caption_bar.h"
@@ -20,6 +21,8 @@ namespace zab {
 
 class WindowFixture : public QObject {
 protected:
+    WindowFixture() { platform::keepSettingsInFile(); }
+
     /// Shown and active, at the smallest size that the design is for, with nothing open and nothing animated.
     void makeWindow(const QSize& size = {1366, 768}) {
         m_window = std::make_unique<MainWindow>(m_look);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The phones of a class, from the switch to the tap. Everything listens on and connects to 127.0.0.1.
+#include "tests/systems.h"
 #include "tests/ui/widgets/classroom/phone_clients.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/phones/local_addresses.h"
@@ -273,10 +274,13 @@ private slots:
         SocketPhone phone(server->url());
         std::vector<std::unique_ptr<QTcpSocket>> idle(200);
         for (std::size_t i = 0; i < idle.size(); ++i) idle[i] = i % 2 ? phone.connection() : phone.send("GET /");
+        if (tests::isWindows()) SOON(phone.state().status == 200);  // an ended connection takes a second to go
         QCOMPARE(phone.state().status, 200);
         QCOMPARE(phone.vote(1), 200);
-        SOON(std::count_if(idle.begin(), idle.end(),
-                           [](const auto& line) { return line->state() == QAbstractSocket::ConnectedState; }) <= 20);
+        const auto isOpen = [](const auto& line) {
+            return line->state() == QAbstractSocket::ConnectedState && !line->waitForDisconnected(1);
+        };
+        SOON(std::count_if(idle.begin(), idle.end(), isOpen) <= 20);
     }
 
     void pagesAreBoundedAndFallSilent() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // On a computer without fonts: a package's own are found, a missing one is reported, and every widget gets ours.
 #include "tests/app/zab_process.h"
+#include "tests/systems.h"
 #include "tests/ui/widgets/window_fixture.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/help/manual_pages.h"
@@ -32,7 +33,9 @@ class TestFonts : public WindowFixture {
         QDirIterator files("/usr/share/fonts", {pattern}, QDir::Files, QDirIterator::Subdirectories);
         return files.hasNext() ? files.next() : QString();
     }
-    bool canHideFonts() const { return !m_inter.isEmpty() && !m_symbols.isEmpty() && !m_chinese.isEmpty(); }
+    bool canHideFonts() const {
+        return tests::isLinux() && !m_inter.isEmpty() && !m_symbols.isEmpty() && !m_chinese.isEmpty();
+    }
 
     const QString m_inter = fontFile("Inter-Regular.*"), m_symbols = fontFile("DejaVuSans.ttf"),
                   m_chinese = fontFile("wqy-microhei.ttc");
