@@ -55,7 +55,7 @@ std::error_code errorIf(bool hasFailed) { return hasFailed ? errorOf(GetLastErro
 /// A long path works only in full, and with the prefix that turns off the limit of 260 characters.
 std::wstring nativePath(const std::string& path) {
     constexpr std::size_t kLongestPlain = MAX_PATH - 13;  // a folder needs room for a short file name
-    const std::wstring given = QString::fromStdString(path).toStdWString();
+    std::wstring given = QString::fromStdString(path).toStdWString();
     std::wstring full(GetFullPathNameW(given.c_str(), 0, nullptr, nullptr), L'\0');
     full.resize(GetFullPathNameW(given.c_str(), static_cast<DWORD>(full.size()), full.data(), nullptr));
     if (full.size() <= kLongestPlain || full.starts_with(LR"(\\?\)")) return given;
