@@ -24,6 +24,7 @@ constexpr Operand kBarePacket[] = {{}, {"packet", T::Number}};
 constexpr Operand kCallPacket[] = {{}, {"packet", T::Number}, {"xid", T::Number}, {"op", T::Op}};
 constexpr Operand kReplyPacket[] = {{"zxid", T::Zxid}, {"packet", T::Number}, {"xid", T::Number}, {"op", T::Op}};
 constexpr Operand kXidPacket[] = {{}, {"packet", T::Number}, {"xid", T::Number}};
+constexpr Operand kInjected[] = {{"session", T::Session}, {"xid", T::Number}, {"op", T::Op}, {"error", T::Error}, {"fault", T::Number}};
 constexpr Operand kCut[] = {{"oneWay", T::Number}};
 constexpr Operand kConnection[] = {{"connection", T::Number}};
 constexpr Operand kTimer[] = {{"timer", T::Timer}};
@@ -94,7 +95,7 @@ constexpr EventSchema kSchemas[] = {
     {"lookupRefused", {}}, {"lookupJudged", {}}, {"instanceCalled", {}}, {"lookupDone", kDone},
     {"diskWiped", kZxid}, {"diskCopied", kZxid}, {"diskRestored", kZxid}, {"diskFull", kZxid}, {"diskFreed", kZxid}, {"zooCfgChanged", kZooCfg},
     {"clientCut", kCut}, {"clientHealed", {}},
-    {"ask", {}},
+    {"ask", {}}, {"faultInjected", kInjected}, {"clientClaims", {}}, {"clientYields", {}},
 };
 static_assert(std::size(kSchemas) == static_cast<std::size_t>(EventKind::Count_));
 

@@ -61,6 +61,8 @@ enum class EventKind : std::uint8_t {
     ZooCfgChanged,      ///< text = the voters that stand in it; the server reads it when it starts next
     ClientCut, ClientHealed,   ///< its whole network; of one line of it: LinkCut, LinkHealed
     Ask,                ///< a question of the lesson, at which play stops; text
+    FaultInjected,      ///< a RequestFault hits; actor = the client, peer = its server, text = the request's path
+    ClientClaims, ClientYields,   ///< what a real program says about a lock; text = the path; claims: peer = an earlier holder, if any
     Count_
 };
 

@@ -158,6 +158,10 @@ inline constexpr std::array<Row, kKinds> kRows{{
     {EventKind::ClientCut, 62, News::Never, Fault | OnAxis | OnLane, "scissors"},
     {EventKind::ClientHealed, 62, News::Never, OnAxis | OnLane, "heal"},
     {EventKind::Ask, 0, News::Never, Kept | OnRuler, "lesson"},
+    {EventKind::FaultInjected, 95, News::Always, Kept | Fault | Outcome | Note | OnAxis | OnLane | OnScrubber,
+     "scissors"},
+    {EventKind::ClientClaims, 70, News::Always, Note | OnLane},
+    {EventKind::ClientYields, 50, News::Always, Note},
 }};
 
 consteval bool rowsFollowKinds() {

@@ -25,7 +25,8 @@ Stage::Stage(const Script& script) : m_script(script), m_lab(settled(script.scen
         const auto* cut = std::get_if<CutLink>(command);
         const bool offline = cut && (cut->a.isClient() || cut->b.isClient());
         const bool drawn = std::holds_alternative<SetLink>(*command) || std::holds_alternative<SetFsync>(*command) || std::holds_alternative<SetClock>(*command) || std::holds_alternative<SetProcessorTime>(*command) || std::holds_alternative<SetLying>(*command) || std::holds_alternative<Demand>(*command) || std::holds_alternative<ClientLoad>(*command);
-        if (recipe || frozen || offline || drawn) m_problem = say::explorerKnowsNoSuchLine(s.line);
+        const bool aimed = std::holds_alternative<RequestFault>(*command) || std::holds_alternative<RefuseConnections>(*command) || std::holds_alternative<DelayClient>(*command);
+        if (recipe || frozen || offline || drawn || aimed) m_problem = say::explorerKnowsNoSuchLine(s.line);
     }
     if (m_problem.empty()) m_problem = play(m_script, m_lab);
     if (m_problem.empty()) witness();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands and whole documents as .lab lines: what the parser reads back as the same.
+#include "engine/script/fault_lines.h"
 #include "engine/script/lexer.h"
 #include "engine/script/request_lines.h"
 #include "engine/script/script.h"
@@ -127,6 +128,12 @@ struct Formatter {
     std::string operator()(const RealOpen& c) const { return script::realClientText(c); }
     std::string operator()(const RealSend& c) const { return script::realClientText(c); }
     std::string operator()(const RealHangUp& c) const { return name(c.client) + " hangs up"; }
+    std::string operator()(const ExpireSession& c) const { return "expire " + toString(c.who); }
+    std::string operator()(const DisconnectSession& c) const { return "disconnect " + toString(c.who); }
+    std::string operator()(const RefuseConnections& c) const { return (c.refuses ? "refuse " : "accept ") + list(c.servers); }
+    std::string operator()(const DelayClient& c) const { return "delay " + name(c.client) + " by " + timeText(c.by); }
+    std::string operator()(const RequestFault& c) const { return script::faultText(c); }
+    std::string operator()(const ClaimLock& c) const { return name(c.client) + (c.holds ? " claims " : " yields ") + pathText(c.path); }
     std::string operator()(const Say& c) const { return (c.asks() ? "ask " : c.kind == Say::Kind::Reveal ? "reveal " : "say ") + quoted(c.text); }
 };
 

@@ -40,17 +40,6 @@ std::int32_t takeAfter(LineReader& line) {
     return line.acceptWord("after") ? static_cast<std::int32_t>(line.number(say::howManyBefore, 0, INT32_MAX)) : -1;
 }
 
-std::int64_t takeHex(LineReader& line) {
-    const std::string& text = line.peek().text;
-    std::uint64_t bits = 0;
-    const bool isHex =
-        text.starts_with("0x") && text.size() > 2 && text.size() <= 18 &&
-        std::from_chars(text.data() + 2, text.data() + text.size(), bits, 16).ptr == text.data() + text.size();
-    if (!isHex) line.failExpected(say::aHexNumber);
-    line.take();
-    return static_cast<std::int64_t>(bits);
-}
-
 Acl takeAcl(LineReader& line) {
     const std::optional<Acl> acl =
         line.peek().kind == Token::Kind::String ? aclFromText(line.peek().text) : std::nullopt;
@@ -198,6 +187,17 @@ bool isReadAs(std::string_view text, const Request& request) {
 }
 
 }  // namespace
+
+std::int64_t takeHex(LineReader& line) {
+    const std::string& text = line.peek().text;
+    std::uint64_t bits = 0;
+    const bool isHex =
+        text.starts_with("0x") && text.size() > 2 && text.size() <= 18 &&
+        std::from_chars(text.data() + 2, text.data() + text.size(), bits, 16).ptr == text.data() + text.size();
+    if (!isHex) line.failExpected(say::aHexNumber);
+    line.take();
+    return static_cast<std::int64_t>(bits);
+}
 
 std::string pathText(const std::string& path) {
     const bool plain = !path.empty() && path[0] == '/' && path.back() != ',' && path.back() != ';' &&

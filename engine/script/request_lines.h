@@ -19,4 +19,7 @@ std::string realClientText(const RealSend& send);
 /// Without quotes where the lexer would read it as one word.
 std::string pathText(const std::string& path);
 
+/// "0x1f"
+std::int64_t takeHex(LineReader& line);
+
 }  // namespace zab::script

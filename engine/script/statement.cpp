@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands: what a person can do to the world.
+#include "engine/script/fault_lines.h"
 #include "engine/script/line_reader.h"
 #include "engine/script/request_lines.h"
 #include "engine/script/words.h"
@@ -185,6 +186,7 @@ Command parseClient(LineReader& line) {
     if (Command recipe; parseRecipe(line, client, last, recipe)) return recipe;
     if (last) line.fail(who, say::notForSeveralClients);
     if (auto real = parseRealClient(line, client)) return *real;
+    if (auto claim = parseClaim(line, client)) return *claim;
     if (line.acceptWord("callback")) return SetCallbackTime{client, line.time(say::timeOfCallback)};
     if (line.acceptWord("load")) return parseLoad(line, client);
     if (auto service = parseServiceCommand(line, client)) return *service;
@@ -240,6 +242,7 @@ Statement::What parseStatement(LineReader& line) {
     if (line.acceptWord("drop")) return line.isWord("packet") ? Command(DropPacket{packet(line)}) : Command(DropInput{parseInput(line, true)});
     if (line.acceptWord("duplicate")) return line.isWord("packet") ? Command(DuplicatePacket{packet(line)}) : Command(DuplicateInput{parseInput(line, true)});
     if (line.acceptWord("deliver")) return line.isWord("packet") ? Command(DeliverNext{packet(line)}) : Command(DeliverInput{parseInput(line, false)});
+    if (std::optional<Command> fault = parseFaultLine(line)) return std::move(*fault);
     if (line.acceptWord("delay")) return parseDelay(line);
     if (line.acceptWord("pass")) return Command(PassTime{line.time(say::theWait, usec(1))});
     if (line.acceptWord("client") || line.isClient() || line.isClientRange()) return parseClient(line);

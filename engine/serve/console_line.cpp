@@ -31,7 +31,7 @@ private:
         constexpr auto kAnyCase = QRegularExpression::CaseInsensitiveOption;
         static const QString faults = QStringLiteral(
             "crash|start|restart|freeze|thaw|partition|cut|heal|wipe|fill|free|copy|restore|clock|processor|fsync|link|"
-            "force timeout");
+            "force timeout|refuse|accept");
         static const QRegularExpression fault(QStringLiteral(R"(^(?:%1)\s)").arg(faults), kAnyCase);
         static const QRegularExpression leader(QStringLiteral(R"(\bleader\b)"), kAnyCase);
         // The first number without an S among the servers of a fault, unless it is a time or a percentage.
@@ -45,6 +45,8 @@ private:
             if (const ServerId server = m_serving.leader())
                 line.replace(leader, QString::fromStdString(m_serving.world().config().myIds.name(server)));
         }
+        static const QRegularExpression bareClient(QStringLiteral(R"(^(expire|disconnect|delay)\s+(\d+)\b)"), kAnyCase);
+        line.replace(bareClient, QStringLiteral("\\1 C\\2"));
         while (line.size() < 200 && bare.match(line).hasMatch()) line.replace(bare, QStringLiteral("\\1S\\2"));
         return line.toLower() == QLatin1String("heal") ? QStringLiteral("heal all") : line;
     }

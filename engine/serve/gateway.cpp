@@ -208,7 +208,8 @@ ClientId Gateway::numberFor(SessionId session) const {
         const SessionId its = host.client.session();
         if (session && its == session) return id;
         if (socket) continue;
-        if (host.cutUp != 0 || host.cutDown != 0 || host.at) continue;  // a fault is for the one that it was meant for
+        // A fault is for the one that it was meant for.
+        if (host.cutUp != 0 || host.cutDown != 0 || host.at || world.clientFaults().names(id)) continue;
         if (!unused && !(its && lives(its))) unused = id;
         deserted = id;
     }

@@ -34,8 +34,9 @@ bool beginsByStarting(const Script& script) {
 
 Serving::Serving(ServingOptions options)
     : m_options(std::move(options)),
-      m_gateway(m_options.gateway, {[this]() -> const World& { return world(); },
-                                    [this](const Command& c) { m_lab->execute(c); }, [this] { settle(); }}) {
+      m_gateway(m_options.gateway,
+                {[this]() -> const World& { return world(); },
+                 [this](const Command& c) { m_lab->execute(c), tellObserver(); }, [this] { settle(); }}) {
     m_timer.setSingleShot(true);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &Serving::pump);
@@ -188,6 +189,7 @@ Phrase Serving::execute(const Command& command) {
     if (!m_failure.empty()) return m_failure;
     if (Phrase why = m_gateway.refusal(command); !why.empty()) return why;
     Phrase why = m_lab->execute(command, formatCommand(command, world().config().myIds));
+    tellObserver();
     pump();
     return why.empty() ? m_failure : why;
 }
@@ -231,18 +233,6 @@ void Serving::pump() {
     m_timer.start(static_cast<int>(std::clamp<std::int64_t>(((due - wallTime()).us + 999) / 1000, 0, 60'000)));
 }
 
-ServerId Serving::leader() const {
-    const Replica* newest = nullptr;
-    for (const MemberConfig& m : world().config().members) {
-        const Host& host = world().host(m.id);
-        const Replica& replica = host.server.replica();
-        const bool leads = (host.life == Life::Up || host.life == Life::Frozen) && replica.serving() &&
-                           replica.state() == ServerState::Leading;
-        if (leads && (!newest || replica.disk().currentEpoch > newest->disk().currentEpoch)) newest = &replica;
-    }
-    return newest ? newest->self() : ServerId();
-}
-
 bool Serving::isServing() const {
     const auto isOnItsWay = [this](const MemberConfig& m) {
         return world().host(m.id).life == Life::Up && !world().host(m.id).server.replica().serving();
@@ -251,7 +241,7 @@ bool Serving::isServing() const {
                         world().now() > world().config().finalizeWait + sec(2));
 }
 
-/// Never a timer by which somebody is found silent: real clients need their time.
+/// Never a timer by which somebody is found silent: real clients need their time. Nor a delay that a test asked for.
 bool Serving::skipsNext() {
     const PendingInput* next = m_lab->peek();
     if (!next || (m_hasServed && !m_options.skipsWaits) || (playsScript() && m_player->nextDue() < next->due))
@@ -259,7 +249,8 @@ bool Serving::skipsNext() {
     if (!m_hasServed && !m_options.skipsWaits && isServing()) return false;
     if (!m_hasServed && m_waitsForLeader) return next->due < sec(2);
     const auto isWait = [this](const PendingInput& in) {
-        return !world().isVoid(in) &&
+        const bool isDelayed = world().clientFaults().delayBetween(in.from, in.to).us > 0;
+        return !world().isVoid(in) && !isDelayed &&
                (in.kind != InputKind::Timer || in.timer == TimerKind::FinalizeWait ||
                 in.timer == TimerKind::ConnectRetry || in.timer == TimerKind::Prepare || in.timer == TimerKind::Final);
     };
@@ -288,7 +279,7 @@ bool Serving::step(SimTime limit) {
     if (playsScript() && m_player->atEnd()) {
         m_player.reset();
         m_lab->setChecks(false);
-        m_lab->stopTracing();
+        if (!m_options.observer) m_lab->stopTracing();
     }
     bool hasMoved = false;
     if (playsScript()) {
@@ -298,8 +289,16 @@ bool Serving::step(SimTime limit) {
     } else {
         hasMoved = m_lab->stepInput(limit);
     }
+    tellObserver();
     if (m_dataDir && m_dataDir->hasNewPromise(world())) fail(m_dataDir->keep(world()));
     return hasMoved;
+}
+
+void Serving::tellObserver() {
+    if (!m_options.observer) return;
+    const Trace& trace = m_lab->trace();
+    for (m_observed = std::max(m_observed, trace.firstKept()); m_observed < trace.size(); ++m_observed)
+        m_options.observer(trace.at(m_observed), trace);
 }
 
 void Serving::keepFiles() {

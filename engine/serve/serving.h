@@ -21,6 +21,8 @@ struct ServingOptions {
     bool forceSync = true;
     bool trustsEmptySnapshot = false;  ///< snapshot.trust.empty
     QString record;                    ///< the file that gets all commands; empty: none
+    /// Sees every event, right after its step. Without it, no events are made after the end of the script.
+    std::function<void(const Event&, const Trace&)> observer;
     /// The record ends before it has more than ZabLab can open again.
     std::int64_t mostRecordBytes = Document::kMostBytes, mostRecordCommands = 2'000'000;
 };
@@ -39,8 +41,8 @@ public:
     /// Why one of these commands would not be carried out behind the others; empty if all would. O(servers + clients).
     Phrase wouldRefuse(const std::vector<Command>& commands) const;
     const World& world() const { return m_lab->world(); }
-    /// The server that leads and serves, of several that with the newest epoch; none if there is none.
-    ServerId leader() const;
+    ServerId leader() const { return world().leader(); }
+    std::int64_t steps() const { return m_lab->step(); }
     /// Ends the record and the files. Empty, or why they are not whole.
     Phrase finish();
     /// The line of the first expectation, or goal of a `run until`, that its script has not come to; 0: none.
@@ -75,6 +77,7 @@ private:
     void recordMoment();
     void endRecord();
     void keepFiles();
+    void tellObserver();
     void fail(Phrase why);
     SimTime wallTime() const { return usec(m_clock.nsecsElapsed() / 1000) + m_ahead; }
 
@@ -85,6 +88,7 @@ private:
     Gateway m_gateway;
     files::AppendFile m_record;
     std::int64_t m_recordedCommands = 0;
+    EventId m_observed = 0;
     QElapsedTimer m_clock;
     SimTime m_ahead;  ///< the waits that were skipped
     QTimer m_timer, m_recordTimer;

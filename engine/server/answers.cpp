@@ -52,7 +52,7 @@ void Server::Step::answerRead(Connection& c, const ClientCallBody& body) {
     }
     if (body.xid == kPingXid && body.request.op() == OpCode::Ping)
         return m_out.send(c.client, c.id, ClientPacket{MessageType::ClientPing, nullptr});
-    reply(c, body, answerOf(c, body.request));
+    reply(c, body, body.injectedError == ErrorCode::Ok ? answerOf(c, body.request) : Reply(body.injectedError));
 }
 
 // ZooKeeperServer.processPacket: it waits for nothing, and so its reply says nothing of the tree.

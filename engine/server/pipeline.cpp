@@ -33,7 +33,7 @@ void Server::Step::process(Connection& c, std::shared_ptr<const ClientCallBody> 
         m_out.ignored(RuleId::RequestOfClosingSession, {c.session.value}, c.client);
         return;
     }
-    if (needsCommit(body->request.op()) || !m_s.m_submitted.empty()) return submit(c, std::move(body));
+    if (needsCommit(*body) || !m_s.m_submitted.empty()) return submit(c, std::move(body));
     read(c, std::move(body));
 }
 
@@ -109,7 +109,7 @@ void Server::Step::completed(SessionId session, std::int32_t xid, Reply* r) {
 void Server::Step::release(SessionId session) {
     for (;;) {
         const auto queue = m_s.m_pending.find(queueOf(session));
-        if (queue == m_s.m_pending.end() || needsCommit(queue->second.front().call->request.op())) return;
+        if (queue == m_s.m_pending.end() || needsCommit(*queue->second.front().call)) return;
         const Waiting next = leave(queue);
         if (Connection* c = askedBy(next)) answerRead(*c, *next.call);
     }

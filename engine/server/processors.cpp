@@ -10,7 +10,7 @@ namespace zab {
 // Reads take no time there, but keep their place: a session's order must not change on the way to the CommitProcessor.
 void Server::Step::toPrepare(Submitted s) {
     std::list<Submitted>& queue = m_s.m_submitted;
-    const bool takesTime = needsCommit(s.request.call->request.op()) && m_s.timeOf(Processor::Prepare).us > 0;
+    const bool takesTime = needsCommit(*s.request.call) && m_s.timeOf(Processor::Prepare).us > 0;
     if (queue.empty() && !takesTime) return prepared(std::move(s));
     if (queue.empty()) m_out.timer(TimerKind::Prepare, m_now + m_s.timeOf(Processor::Prepare));
     else if (s.request.call->xid != kPingXid) m_out.decided(RuleId::RequestWaitsForPrepare, {std::ssize(queue)});
@@ -21,7 +21,7 @@ void Server::Step::toPrepare(Submitted s) {
 void Server::Step::prepareDone() {
     std::list<Submitted>& queue = m_s.m_submitted;
     for (bool isFirst = true; !queue.empty() && leading(); isFirst = false) {
-        if (!isFirst && needsCommit(queue.front().request.call->request.op()) && m_s.timeOf(Processor::Prepare).us > 0)
+        if (!isFirst && needsCommit(*queue.front().request.call) && m_s.timeOf(Processor::Prepare).us > 0)
             return m_out.timer(TimerKind::Prepare, m_now + m_s.timeOf(Processor::Prepare));
         Submitted s = std::move(queue.front());
         queue.pop_front();
@@ -37,7 +37,7 @@ void Server::Step::prepared(Submitted s) {
             s.owner,
             Forwarded{MessageType::Sync, std::make_shared<ForwardedCall>(s.request.session, s.request.call, s.ids)},
             m_out);
-    else if (goesToLeader(op) && op != OpCode::Sync) propose(std::move(s.request), s.owner, s.ids);
+    else if (goesToLeader(*s.request.call) && op != OpCode::Sync) propose(std::move(s.request), s.owner, s.ids);
     else if (Connection* c = askedBy(s.request)) read(*c, std::move(s.request.call));
 }
 

@@ -30,6 +30,10 @@ public:
     void snapshotDone(const EnsembleConfig& config, SimTime now, Zxid name, Effects& out);
     void fileWritten(const EnsembleConfig& config, SimTime now, Effects& out);
     void forceTimeout(const EnsembleConfig& config, SimTime now, Effects& out, bool votesDelivered = true);
+    /// It leads, and the session is alive.
+    bool canExpire(SessionId session) const;
+    /// As if the session's timeout had passed. Only if canExpire().
+    void expire(const EnsembleConfig& config, SimTime now, SessionId session, Effects& out);
     /// As Replica::crash.
     void crash(std::size_t lost, bool torn = false, bool power = false);
 

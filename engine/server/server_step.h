@@ -22,6 +22,7 @@ public:
     // Clients
     void clientPacket(ClientId client, ConnectionId connection, const Message& m);
     void sessionTick();
+    void expire(SessionId session, RuleId why);
     void containerCheck();
     void startReadOnly();
     void prepareDone();
@@ -83,7 +84,8 @@ private:
     /// Before 3.8.5 a check outside a multi is a write (ZOOKEEPER-2623).
     Route routeOf(OpCode op) const { return op == OpCode::Check && m_config.variants.answersAsBefore({3, 8, 5}) ? Route::Write : opInfo(op).route; }
     bool goesToLeader(OpCode op) const { return routeOf(op) >= Route::Leader; }
-    bool needsCommit(OpCode op) const { return goesToLeader(op) && !(op == OpCode::Sync && leading()); }
+    bool goesToLeader(const ClientCallBody& call) const { return call.injectedError == ErrorCode::Ok && goesToLeader(call.request.op()); }
+    bool needsCommit(const ClientCallBody& call) const { return goesToLeader(call) && !(call.request.op() == OpCode::Sync && leading()); }
     SessionId queueOf(SessionId session) const { return m_config.standalone() ? SessionId{} : session; }
     bool tooMuch(const Connection& c) const;
     void pauseIfTooMuch(Connection& c);

@@ -172,13 +172,27 @@ void Server::Step::sessionTick() {
     }
     for (const SessionId session : expired) {
         if (!leading()) return;   // the last one used up the counter
-        m_out.fromInput();
-        m_out.decided(RuleId::SessionExpires, {session.value});
-        Tracked& t = m_s.m_tracked[session];
-        m_out.note(EventKind::SessionExpired, {session.value, t.timeoutMs});
-        t.closing = true;   // SessionTrackerImpl.setSessionClosing: its end may have to wait
-        proposeOwn(session, ops::CloseSession{}, t.owner ? t.owner : self());
+        expire(session, RuleId::SessionExpires);
     }
+}
+
+void Server::Step::expire(SessionId session, RuleId why) {
+    m_out.fromInput();
+    m_out.decided(why, {session.value});
+    Tracked& t = m_s.m_tracked[session];
+    m_out.note(EventKind::SessionExpired, {session.value, t.timeoutMs});
+    t.closing = true;   // SessionTrackerImpl.setSessionClosing: its end may have to wait
+    proposeOwn(session, ops::CloseSession{}, t.owner ? t.owner : self());
+}
+
+bool Server::canExpire(SessionId session) const {
+    const auto* leading = std::get_if<Leading>(&m_replica.role());
+    const auto at = m_tracked.find(session);
+    return leading && !leading->closing && at != m_tracked.end() && !at->second.closing;
+}
+
+void Server::expire(const EnsembleConfig& config, SimTime now, SessionId session, Effects& out) {
+    Step(*this, config, now, out).expire(session, RuleId::SessionExpiresOnCommand);
 }
 
 // Without Seal::LeaderExpires: a follower believes its own clock, and no transaction tells the others.

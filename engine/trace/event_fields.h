@@ -17,6 +17,11 @@ struct Call {
     ErrorCode error() const { return static_cast<ErrorCode>(e.args[3]); }
 };
 
+/// FaultInjected. The error is the injected one, or that of the lost reply.
+struct Injected : Call {
+    std::int64_t fault() const { return e.args[4]; }  ///< a FaultKind
+};
+
 /// The kinds with the trait OfWrite, and the packets of a broadcast.
 struct Write {
     const Event& e;

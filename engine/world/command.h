@@ -9,6 +9,7 @@
 #include "engine/ops/request.h"
 #include "engine/server/processor.h"
 #include "engine/world/input_name.h"
+#include "engine/world/request_fault.h"
 
 #include <cstdint>
 #include <string>
@@ -86,6 +87,18 @@ struct RealOpen {
 };
 struct RealSend { ClientId client; std::int32_t xid = 0; Request request; bool operator==(const RealSend&) const = default; };
 struct RealHangUp { ClientId client; bool operator==(const RealHangUp&) const = default; };
+// Tests of a client program. A RequestFault is a command too.
+/// A session by its client, or else by its id.
+struct SessionName { ClientId client{}; SessionId session{}; bool operator==(const SessionName&) const = default; };
+std::string toString(const SessionName& name);   ///< "C201" or "0x100000a1b2c0000"
+struct ExpireSession { SessionName who; bool operator==(const ExpireSession&) const = default; };
+struct DisconnectSession { SessionName who; bool operator==(const DisconnectSession&) const = default; };
+/// New connections of clients only. Those that are open stay.
+struct RefuseConnections { std::vector<ServerId> servers; bool refuses = true; bool operator==(const RefuseConnections&) const = default; };
+/// Each packet from the client and to it takes that much longer; 0 ends it.
+struct DelayClient { ClientId client; SimTime by; bool operator==(const DelayClient&) const = default; };
+/// A real program says that it now holds the lock or the leadership at `path`, or that it no longer does.
+struct ClaimLock { ClientId client; std::string path; bool holds = true; bool operator==(const ClaimLock&) const = default; };
 // Recipes (§10)
 struct StartRecipe { ClientId client; RecipeOptions options; ClientId last{}; bool operator==(const StartRecipe&) const = default; };
 /// Gives back, resigns, leaves, stops: the word for it depends on the recipe.
@@ -111,7 +124,8 @@ struct Say {
 using AnyCommand = std::variant<StartServers, CrashServer, FreezeServer, ForceTimeout, SetFsync, SetLying, WipeDisk, CopyDisk, RestoreDisk, FillDisk, ChangeZooCfg, SetClock, CutLink, HealLink, Partition, HealAll,
                                 SetLink, DropPacket, DuplicatePacket, DeliverNext, DelayPacket, DeliverInput, DropInput, DuplicateInput, PassTime, ConnectClient,
                                 ClientCall, CloseClient, CrashClient, ClientLoad, SetCallbackTime, FreezeClient, StartRecipe, LeaveRecipe, UseResource, StandAt,
-                                LookupService, Demand, Say, RealOpen, RealSend, RealHangUp, SetProcessorTime>;
+                                LookupService, Demand, Say, RealOpen, RealSend, RealHangUp, SetProcessorTime, ExpireSession, DisconnectSession, RefuseConnections,
+                                DelayClient, RequestFault, ClaimLock>;
 
 /// Any of them. To copy, to compare and to destroy one is compiled once, in command.cpp: it is a third of what a test would have to compile.
 struct Command : AnyCommand {
@@ -119,7 +133,7 @@ struct Command : AnyCommand {
     Command();
     ZAB_DECLARE_OUT_OF_LINE(Command);
     /// Nobody in the lab has done it: it is an input, and no deed.
-    bool isOfRealClient() const { return std::holds_alternative<RealSend>(*this) || std::holds_alternative<RealOpen>(*this) || std::holds_alternative<RealHangUp>(*this); }
+    bool isOfRealClient() const { return std::holds_alternative<RealSend>(*this) || std::holds_alternative<RealOpen>(*this) || std::holds_alternative<RealHangUp>(*this) || std::holds_alternative<ClaimLock>(*this); }
     friend bool operator==(const Command& a, const Command& b);
     friend bool operator<(const Command& a, const Command& b) = delete;   // std::variant pretends to have an order where its types have none
 };

@@ -3,6 +3,7 @@
 #include "engine/base/check.h"
 #include "engine/world/client_commands.h"
 #include "engine/world/disk_commands.h"
+#include "engine/world/fault_commands.h"
 
 #include <algorithm>
 #include <utility>
@@ -38,20 +39,7 @@ public:
     Phrase operator()(const CrashServer& c) {
         if (auto why = notRunning(c.server); !why.empty()) return why;
         begin();
-        Host& h = m_w.editHost(c.server);
-        const TxnLog& log = h.server.replica().disk().log;
-        const std::size_t asked = c.keepUnsynced ? 0 : log.atRisk() - std::min(log.atRisk(), static_cast<std::size_t>(c.keep));
-        const std::size_t lost = std::max(asked, log.surelyLost());
-        const std::size_t reported = lost - std::min(lost, log.unsynced());
-        const bool power = !c.keepUnsynced && c.keep == 0;
-        const bool files = power && h.server.replica().disk().truth;
-        const EventId event = note(EventKind::ServerCrashed, c.server, {static_cast<std::int64_t>(lost), static_cast<std::int64_t>(reported), files});
-        const bool vanishes = !c.keepUnsynced;   // the machine, not only the process
-        m_w.endEureka(c.server, vanishes, m_trace, event);
-        m_w.processEnds(c.server, vanishes, m_trace, event);
-        h.server.crash(lost, c.torn, power);
-        h.life = Life::Down;
-        h.lastDecision = kNoEvent;
+        m_w.crash(c, m_command, m_trace);
         return {};
     }
     Phrase operator()(const FreezeServer& c) {
@@ -400,11 +388,35 @@ private:
     }
 };
 
+void World::crash(const CrashServer& c, EventId cause, Trace& trace) {
+    Host& h = editHost(c.server);
+    const TxnLog& txns = h.server.replica().disk().log;
+    const std::size_t asked = c.keepUnsynced ? 0 : txns.atRisk() - std::min(txns.atRisk(), static_cast<std::size_t>(c.keep));
+    const std::size_t lost = std::max(asked, txns.surelyLost());
+    const std::size_t reported = lost - std::min(lost, txns.unsynced());
+    const bool power = !c.keepUnsynced && c.keep == 0;
+    const bool files = power && h.server.replica().disk().truth;
+    Event e;
+    e.kind = EventKind::ServerCrashed;
+    e.actor = c.server;
+    e.args = {static_cast<std::int64_t>(lost), static_cast<std::int64_t>(reported), files};
+    const EventId event = log(trace, e, cause);
+    const bool vanishes = !c.keepUnsynced;   // the machine, not only the process
+    endEureka(c.server, vanishes, trace, event);
+    processEnds(c.server, vanishes, trace, event);
+    h.server.crash(lost, c.torn, power);
+    h.life = Life::Down;
+    h.lastDecision = kNoEvent;
+}
+
+[[gnu::noinline]] bool World::intercepts(PendingInput& in, Trace& trace) { return FaultCommands(*this, {}, trace).intercept(in); }
+
 Phrase World::apply(const Command& command, std::string_view line, Trace& trace) {
     return std::visit(
         [&](const auto& c) -> Phrase {
             if constexpr (requires(ClientCommands told) { told(c); }) return ClientCommands(*this, line, trace)(c);
             else if constexpr (requires(DiskCommands disk) { disk(c); }) return DiskCommands(*this, line, trace)(c);
+            else if constexpr (requires(FaultCommands faults) { faults(c); }) return FaultCommands(*this, line, trace)(c);
             else return ServerCommands(*this, line, trace)(c);
         },
         command);

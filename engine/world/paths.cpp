@@ -15,6 +15,18 @@ EnsembleConfig World::newestConfig() const {
     return newest ? newest->in(config()) : config();
 }
 
+ServerId World::leader() const {
+    const Replica* newest = nullptr;
+    for (const MemberConfig& m : config().members) {
+        const Host& h = host(m.id);
+        const Replica& replica = h.server.replica();
+        const bool leads = (h.life == Life::Up || h.life == Life::Frozen) && replica.serving() &&
+                           replica.state() == ServerState::Leading;
+        if (leads && (!newest || replica.disk().currentEpoch > newest->disk().currentEpoch)) newest = &replica;
+    }
+    return newest ? newest->self() : ServerId();
+}
+
 std::int64_t World::unsharedEntries() const {
     auto entries = static_cast<std::int64_t>(m_pending.capacity());
     for (const auto& line : m_lines) entries += std::ssize(line->held);

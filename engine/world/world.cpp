@@ -158,8 +158,10 @@ Event World::inputEvent(const PendingInput& in) const {
     const auto noRoom = [this](const PendingInput& done) {   // an fsync that ends in an error is not done
         return done.kind == InputKind::FsyncDone && host(done.to.server()).server.replica().disk().dataLogDirFull;
     };
+    const bool isLost = m_faults.watchesPackets() && intercepts(in, trace);
     m_effects.begin(in.to);
     m_input = kNoEvent;
+    if (isLost) return;
     if (in.kind == InputKind::ResourceWrite) return resourceAnswers(in, trace);
     if (in.to.isServer()) {
         Host& h = editHost(in.to.server());

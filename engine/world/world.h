@@ -13,6 +13,7 @@
 #include "engine/lookup/consumer.h"
 #include "engine/server/server.h"
 #include "engine/trace/trace.h"
+#include "engine/world/client_faults.h"
 #include "engine/world/command.h"
 #include "engine/world/input_name.h"
 #include "engine/world/pending_list.h"
@@ -162,6 +163,9 @@ public:
     const Line& line(ServerId from, ServerId to) const { return *m_lines[lineIndex(from, to)]; }
     const std::vector<Cow<ClientHost>>& clients() const { return m_clients; }
     const std::map<std::string, Resource>& resources() const { return *m_resources; }   ///< by the path of the lock
+    const ClientFaults& clientFaults() const { return m_faults; }
+    /// The server that leads and serves; of several, the one with the newest epoch. 0 if there is none.
+    ServerId leader() const;
     const PendingList& pending() const { return m_pending; }   ///< void timers included
     bool isVoid(const PendingInput& in) const;
     /// The input that `name` means, of those that may come next; nullptr if there is none. O(pending²) at worst.
@@ -180,6 +184,7 @@ private:
     friend class ServerCommands;
     friend class DiskCommands;
     friend class ClientCommands;
+    friend class FaultCommands;
     std::size_t lineIndex(ServerId from, ServerId to) const {
         return static_cast<std::size_t>((from.value - 1) * config().serverCount() + to.value - 1);
     }
@@ -236,6 +241,8 @@ private:
     void startFile(ServerId server, EventId cause);
     void finishFiles(ActorId actor, Trace& trace);
     void dropUnsent(ServerId server, bool http, bool vanishes, Trace& trace, EventId cause);
+    void crash(const CrashServer& c, EventId cause, Trace& trace);
+    bool intercepts(PendingInput& in, Trace& trace);
     void processEnds(ServerId server, bool vanishes, Trace& trace, EventId cause);
     bool connected(ServerId from, ServerId to) const;
     bool votesDelivered(ServerId server) const;
@@ -276,6 +283,7 @@ private:
         SimTime since;
     };
     std::vector<Unheard> m_unheard;
+    ClientFaults m_faults;
     OfHost<void(const PendingInput&)> m_tap;
     // The step being carried out; empty between inputs.
     Effects m_effects;

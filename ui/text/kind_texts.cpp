@@ -265,6 +265,12 @@ constexpr KindTexts kTexts[] = {
     {K::ClientHealed, QT_TRANSLATE_NOOP("EventKind", "client network restored"), QT_TRANSLATE_NOOP("Narration", "network restored"),
      QT_TRANSLATE_NOOP("Narration", "%A's network connection is restored.")},
     {K::Ask, QT_TRANSLATE_NOOP("EventKind", "question"), "%T", "%T"},
+    {K::FaultInjected, QT_TRANSLATE_NOOP("EventKind", "fault injected"), QT_TRANSLATE_NOOP("Narration", "fault at %3 %T"),
+     QT_TRANSLATE_NOOP("Narration", "A fault hits %A's %3 of %T.")},
+    {K::ClientClaims, QT_TRANSLATE_NOOP("EventKind", "lock claimed"), QT_TRANSLATE_NOOP("Narration", "says it holds %T"),
+     QT_TRANSLATE_NOOP("Narration", "%A says that it holds %T.")},
+    {K::ClientYields, QT_TRANSLATE_NOOP("EventKind", "lock given up"), QT_TRANSLATE_NOOP("Narration", "says it no longer holds %T"),
+     QT_TRANSLATE_NOOP("Narration", "%A says that it no longer holds %T.")},
 };
 static_assert(std::size(kTexts) == static_cast<std::size_t>(K::Count_));
 
