@@ -88,7 +88,10 @@ const QHash<QString, int>& levels() {
         {"ui/widgets/window", 30},
         {"app", 31},
         {"app/bench", 32},
-        {"app/cli", 33},
+        {"app/control", 32},
+        {"app/sweep", 33},
+        {"app/assignments", 34},
+        {"app/cli", 35},
     };
     return table;
 }
