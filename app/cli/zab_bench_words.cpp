@@ -4,6 +4,7 @@
 #include "app/bench/zab_bench.h"
 #include "app/bench_figures.h"
 #include "app/cli/zab_syntax.h"
+#include "app/sweep/sweep_bench.h"
 #include "engine/platform/console.h"
 
 #include <QCoreApplication>
@@ -15,6 +16,7 @@ namespace {
 struct BenchWords {
     double seconds = 1.0;
     EventId events = 1'000'000;
+    int runs = 200;
 };
 
 void takeBenchSeconds(BenchWords& read, WordReader& reader) {
@@ -53,28 +55,45 @@ const Syntax<BenchWords>& uiBenchSyntax() {
     return syntax;
 }
 
+const Syntax<BenchWords>& sweepBenchSyntax() {
+    static const Syntax<BenchWords> syntax{
+        .usage = "zab bench test [OPTION]...",
+        .summary = QT_TRANSLATE_NOOP("zab", "Measures the time that zab test adds to each run and prints JSON."),
+        .options =
+            {
+                {"--runs", "N", QT_TRANSLATE_NOOP("zab", "Number of runs (default: 200)"),
+                 [](auto& o, auto& in) { o.runs = in.integer(2, 100'000); }},
+            },
+    };
+    return syntax;
+}
+
 void printFigures(const QJsonObject& figures) {
     platform::ConsoleStream(stdout) << QString::fromUtf8(QJsonDocument(figures).toJson(QJsonDocument::Indented));
 }
 
 }  // namespace
 
-QString benchHelp() { return helpOf(engineBenchSyntax()) + QLatin1Char('\n') + helpOf(uiBenchSyntax()); }
+QString benchHelp() {
+    return helpOf(engineBenchSyntax()) + u'\n' + helpOf(uiBenchSyntax()) + u'\n' + helpOf(sweepBenchSyntax());
+}
 
 int runBench(const QStringList& words) {
-    const bool isUi = words.value(0) == QLatin1String("ui");
-    if (!isUi && words.value(0) != QLatin1String("engine")) {
-        return badInput(
-            QCoreApplication::translate("zab", "Specify what to measure: 'zab bench engine' or 'zab bench ui'."));
+    const bool isUi = words.value(0) == QLatin1String("ui"), isSweep = words.value(0) == QLatin1String("test");
+    if (!isUi && !isSweep && words.value(0) != QLatin1String("engine")) {
+        return badInput(QCoreApplication::translate(
+            "zab", "Specify what to measure: 'zab bench engine', 'zab bench ui', or 'zab bench test'."));
     }
     const QStringList options = words.mid(1);
     QString problem;
     WordReader reader(options, problem);
     BenchWords read;
-    readWords(isUi ? uiBenchSyntax() : engineBenchSyntax(), reader, read);
+    readWords(isUi ? uiBenchSyntax() : (isSweep ? sweepBenchSyntax() : engineBenchSyntax()), reader, read);
     if (!problem.isEmpty()) return badInput(problem);
     if (!isUi) {
-        printFigures(benchEngine(read.seconds));
+        const QJsonObject figures = isSweep ? benchSweep(read.runs, problem) : benchEngine(read.seconds);
+        if (!problem.isEmpty()) return badInput(problem);
+        printFigures(figures);
         return kAllGood;
     }
     const UiBench result = benchUi(read.events);

@@ -9,6 +9,7 @@
 #include "app/cli/zab_options.h"
 #include "app/cli/zab_run.h"
 #include "app/cli/zab_serve.h"
+#include "app/cli/zab_test.h"
 #include "app/cli/zab_worksheet.h"
 #include "engine/base/check.h"
 #include "engine/files/files.h"
@@ -47,6 +48,7 @@ struct Subcommand {
 constexpr Subcommand kSubcommands[] = {
     {"run", runHelp, parseThen<parseRunOptions, runFile>},
     {"serve", serveHelp, [](const QStringList& words, Language&) { return serve(words); }, true},
+    {"test", testHelp, parseThen<parseTestOptions, testProgram>, true},
     {"check", checkHelp, [](const QStringList& words, Language&) { return checkFiles(words); }},
     {"worksheet", worksheetHelp, writeWorksheetOfFile},
     {"export", exportHelp, exportFile},
@@ -70,6 +72,9 @@ int printHelp(const QString& help) {
     return kAllGood;
 }
 
+/// What follows "--" belongs to another program.
+QStringList ownWords(const QStringList& words) { return words.mid(0, words.indexOf(QLatin1String("--"))); }
+
 bool asksForHelp(const QStringList& words) { return words.contains(QLatin1String("--help")) || words.contains(QLatin1String("-h")); }
 
 /// Wildcards count only where a command takes files to read. In an option's value, they could pick a file to overwrite.
@@ -88,7 +93,7 @@ int dispatch(const QStringList& words, Language& texts) {
     }
     for (const Subcommand& command : kSubcommands) {
         if (words.first() != QLatin1String(command.name)) continue;
-        if (asksForHelp(words)) return printHelp(command.printsOnlyOwnHelp ? command.help() : wholeHelp());
+        if (asksForHelp(ownWords(words))) return printHelp(command.printsOnlyOwnHelp ? command.help() : wholeHelp());
         return command.run(words.mid(1), texts);
     }
     return badInput(QCoreApplication::translate("zab", "'%1' is not a zab command. See 'zab --help'.").arg(words.first().left(40)));
@@ -133,13 +138,14 @@ int badInput(const QString& sentence) {
 
 /// "--seed=2" is "--seed 2".
 QStringList inWords(const QStringList& arguments) {
+    const QStringList own = ownWords(arguments);
     QStringList words;
-    for (const QString& a : arguments) {
+    for (const QString& a : own) {
         const qsizetype sign = a.startsWith(QLatin1String("--")) ? a.indexOf(QLatin1Char('=')) : -1;
         words << a.left(sign);
         if (sign > 0) words << a.mid(sign + 1);
     }
-    return words;
+    return words + arguments.mid(own.size());
 }
 
 }  // namespace zab

@@ -5,6 +5,7 @@
 #include "app/cli/zab_syntax.h"
 #include "app/cli/zab_warnings.h"
 #include "engine/script/zoo_cfg.h"
+#include "engine/serve/served_scenario.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/files_beside.h"
 #include "ui/text/lab_file.h"
@@ -133,14 +134,8 @@ private:
         if (!m_settings.empty()) checkSettings();
         if (m_release) scenario.ensemble.variants.playRelease(*m_release);
     }
-    /// ZooKeeper 3.8 on a network and disks that take no time. Old files are purged, so that memory stays flat.
     Scenario usualScenario() {
-        std::string lines =
-            "servers " + std::to_string(m_servers + m_observers) +
-            "\nlatency 0s jitter 0s\npacket-time 0s\nfsync 0s jitter 0s\nset snapRetainCount 3\nas in 3.8.0 ZOOKEEPER-2590 ZOOKEEPER-4466\n";
-        if (m_observers > 0) lines += "observers";
-        for (int i = 1; i <= m_observers; ++i) lines.append(" S").append(std::to_string(m_servers + i));
-        Scenario scenario = std::get<Script>(parseScript(lines, {})).scenario;
+        Scenario scenario = servedScenario(m_servers, m_observers);
         applySettings(scenario);
         return scenario;
     }

@@ -2,6 +2,7 @@
 // The sweep: runs a client program once without faults, and then once for each of its requests and each kind of fault.
 #pragma once
 
+#include "engine/serve/served_scenario.h"
 #include "engine/world/request_fault.h"
 
 #include <QProcessEnvironment>
@@ -19,12 +20,13 @@ struct SweepOptions {
     /// Each run adds ZK_HOSTS, ZAB_CONTROL (the URL of the control port), ZAB_RECORD (the record so far), ZAB (this
     /// program), and ZAB_FAULT (the statement; empty in the first run).
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    Scenario scenario = servedScenario();
     /// Only `kind` and `error` count.
     std::vector<RequestFault> kinds = {{.kind = FaultKind::LoseRequest},
                                        {.kind = FaultKind::LoseReply},
                                        {.kind = FaultKind::ExpireSession},
                                        {.kind = FaultKind::CrashAfterCommit}};
-    std::optional<RequestFault> only;  ///< one run with this fault, in place of the whole sweep
+    std::optional<RequestFault> only;  ///< the only fault to try after the first run
     int jobs = 1;
     std::optional<std::chrono::milliseconds> timeout;  ///< for each run; by default, it follows from the first run
     std::chrono::milliseconds mostTime = std::chrono::minutes(10);  ///< no run starts after it
@@ -39,7 +41,8 @@ struct SweepCase {
     std::optional<RequestFault> fault;
     Verdict verdict = Verdict::Passed;
     double seconds = 0;
-    int failure = -1;  ///< its place in SweepResult::failures
+    int failure = -1;    ///< its place in SweepResult::failures
+    QString sentence{};  ///< why it failed
 };
 
 /// The failed runs that have one cause. The fields describe the first of them.
@@ -54,9 +57,9 @@ struct SweepFailure {
 };
 
 struct SweepResult {
-    QString problem;               ///< why the sweep could not run or finish, as one sentence; empty if it did
-    std::vector<SweepCase> cases;  ///< in the order of the plan, whatever the number of jobs
-    std::vector<SweepFailure> failures;
+    QString problem{};               ///< why the sweep could not run or finish, as one sentence; empty if it did
+    std::vector<SweepCase> cases{};  ///< in the order of the plan, whatever the number of jobs
+    std::vector<SweepFailure> failures{};
     std::int64_t requests = 0;  ///< in the run without faults
     std::int64_t skipped = 0;   ///< the faults for which the budget did not suffice
 

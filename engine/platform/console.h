@@ -46,6 +46,9 @@ void reportError(const char* program, const QString& sentence);
 /// Replaces each word with * or ? by the files that it matches, if any. Only the shells of Windows leave this to us.
 QStringList expandWildcards(const QStringList& words);
 
+/// The words as one line for this system's shell, in quotes where they need them.
+QString commandLine(const QStringList& words);
+
 /// Calls `take` in the thread of `owner` with each piece of standard input, and at the end with an empty one.
 /// Call it only once.
 void watchStandardInput(QObject& owner, std::function<void(const QByteArray&)> take);

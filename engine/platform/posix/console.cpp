@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/platform/console.h"
 
+#include <QRegularExpression>
 #include <QSocketNotifier>
 
 #include <unistd.h>
@@ -21,6 +22,14 @@ void reportError(const char* program, const QString& sentence) {
 }
 
 QStringList expandWildcards(const QStringList& words) { return words; }
+
+QString commandLine(const QStringList& words) {
+    static const QRegularExpression plain(QStringLiteral(R"(\A[\w@%+=:,./\x{100}-\x{10ffff}-]+\z)"));
+    QStringList quoted;
+    for (QString word : words)
+        quoted << (plain.match(word).hasMatch() ? word : u'\'' + word.replace(u'\'', QLatin1String("'\\''")) + u'\'');
+    return quoted.join(u' ');
+}
 
 void watchStandardInput(QObject& owner, std::function<void(const QByteArray&)> take) {
     auto* input = new QSocketNotifier(STDIN_FILENO, QSocketNotifier::Read, &owner);

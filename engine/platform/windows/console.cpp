@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QRegularExpression>
 #include <QWinEventNotifier>
 
 #include <fcntl.h>
@@ -113,6 +114,14 @@ QStringList expandWildcards(const QStringList& words) {
         if (names.isEmpty()) expanded << word;
     }
     return expanded;
+}
+
+QString commandLine(const QStringList& words) {
+    static const QRegularExpression plain(QStringLiteral(R"(\A[\w+=:./\\\x{100}-\x{10ffff}-]+\z)"));
+    QStringList quoted;
+    for (QString word : words)
+        quoted << (plain.match(word).hasMatch() ? word : u'"' + word.replace(u'"', QLatin1String("\\\"")) + u'"');
+    return quoted.join(u' ');
 }
 
 void watchStandardInput(QObject& owner, std::function<void(const QByteArray&)> take) {

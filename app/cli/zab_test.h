@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// zab test: tries every fault on a client program.
+#pragma once
+
+#include "app/sweep/sweep.h"
+
+namespace zab {
+
+struct TestOptions {
+    SweepOptions sweep;
+    QString junitFile;
+    QStringList repeatWords;  ///< the options that a repetition of one run needs as well
+};
+
+TestOptions parseTestOptions(const QStringList& words, QString& problem);
+QString testHelp();
+int testProgram(const TestOptions& options);
+
+}  // namespace zab

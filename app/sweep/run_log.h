@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a program asked of the ensemble in one run, and where the fault hit.
+#pragma once
+
+#include "engine/document/branch_info.h"
+#include "engine/world/request_fault.h"
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace zab {
+
+class Trace;
+class World;
+
+/// A request that a server has read.
+struct ProgramCall {
+    SessionId session{};
+    OpCode op = OpCode::None;  ///< a value of opFamily()
+    std::string path{};
+    std::optional<ErrorCode> result{};  ///< none: no reply was sent
+    bool isSequential = false;          ///< a create that got another name than it asked for
+};
+
+struct FaultHit {
+    RunPlace place{};
+    ProgramCall call{};
+    std::size_t next = 0;                   ///< the first of RunLog::calls() after that request
+    std::vector<std::string> ephemerals{};  ///< of the session, at that time
+    bool hasLearnedOfExpiry = false;
+    std::set<SessionId> newSessions{};  ///< opened after the client learned that its session had expired
+};
+
+class RunLog {
+public:
+    static constexpr std::size_t kMostCalls = 1'000'000;  ///< later ones are not kept
+
+    explicit RunLog(std::optional<RequestFault> fault = {}) : m_fault(std::move(fault)) {}
+    /// `steps`: how many the run has made, including that of the event.
+    void observe(const Event& e, const Trace& trace, const World& world, std::int64_t steps);
+
+    const std::optional<RequestFault>& fault() const { return m_fault; }
+    const std::vector<ProgramCall>& calls() const { return m_calls; }
+    const std::optional<FaultHit>& hit() const { return m_hit; }
+    /// Where two clients first claimed one lock.
+    const std::optional<RunPlace>& overlap() const { return m_overlap; }
+    bool hasClaims() const { return m_hasClaims; }
+
+private:
+    void noteHit(const Event& e, const std::string& path, const World& world, RunPlace place);
+
+    std::optional<RequestFault> m_fault;
+    std::vector<ProgramCall> m_calls;
+    std::map<std::pair<SessionId, std::int64_t>, std::size_t> m_indexOfXid;
+    std::set<SessionId> m_sessions;
+    std::optional<FaultHit> m_hit;
+    std::optional<RunPlace> m_overlap;
+    bool m_hasClaims = false;
+};
+
+}  // namespace zab

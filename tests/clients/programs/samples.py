@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Small client programs for tst_zab_test.py, right and wrong. The first argument names one."""
+import logging
+import os
+import random
+import string
+import subprocess
+import sys
+import time
+
+from kazoo.client import KazooClient
+from kazoo.exceptions import ConnectionLoss, NodeExistsError
+from kazoo.retry import KazooRetry
+
+logging.disable(logging.CRITICAL)
+QUICK = dict(max_tries=-1, delay=0.01, max_delay=0.05, max_jitter=0)
+zk = KazooClient(os.environ["ZK_HOSTS"], connection_retry=KazooRetry(**QUICK), command_retry=KazooRetry(**QUICK))
+zk.start()
+
+
+def careful():
+    zk.retry(zk.ensure_path, "/a")
+    zk.retry(zk.set, "/a", b"1")
+    assert zk.retry(zk.get, "/a")[0] == b"1"
+
+
+def careless():
+    zk.create("/a")
+    zk.set("/a", b"1")
+    zk.get("/a")
+
+
+def retried_create():
+    zk.retry(zk.create, "/a")
+
+
+def counter():
+    zk.retry(zk.ensure_path, "/n")
+    zk.retry(zk.set, "/n", b"x")
+    assert zk.retry(zk.exists, "/n").version == 1
+
+
+def member():
+    try:
+        zk.retry(zk.create, "/me", ephemeral=True)
+    except NodeExistsError:
+        pass
+    assert zk.retry(zk.exists, "/me")
+
+
+def explains():
+    try:
+        zk.create("/a")
+    except ConnectionLoss:
+        print("FAIL: job 7 was dropped.\n" + "later output \x1b[31m\x00 \udcff\n".encode(errors="replace").decode() * 20000)
+        sys.exit(1)
+
+
+def hangs():
+    try:
+        zk.exists("/")
+    except ConnectionLoss:
+        for own_session in False, True:
+            child = subprocess.Popen(["sleep", "600"], start_new_session=own_session)
+            with open("children", "a") as children:
+                print(child.pid, file=children)
+        time.sleep(600)
+
+
+def random_names():
+    name = "/tmp-" + "".join(random.choices(string.ascii_lowercase[6:], k=8))
+    zk.retry(zk.ensure_path, name)
+    zk.retry(zk.get, name)
+
+
+def first_run_differs():
+    if not os.environ["ZAB_FAULT"]:
+        zk.get_children("/zookeeper")
+    zk.retry(zk.exists, "/")
+
+
+def flaky():
+    zk.retry(zk.exists, "/zookeeper" if os.environ["ZAB_FAULT"] else "/")
+    sys.exit(bool(os.environ["ZAB_FAULT"]))
+
+
+def long():
+    for _ in range(500):
+        zk.retry(zk.exists, "/often")
+    zk.retry(zk.get_children, "/")
+
+
+def contender():
+    lock = zk.Lock("/lock")
+    zk.retry(lock.acquire)  # the recipe does not retry while it creates /lock
+    os.mkdir(sys.argv[2])  # fails while another process holds the lock
+    time.sleep(0.02)
+    os.rmdir(sys.argv[2])
+    lock.release()
+
+
+def kazoo_lock():
+    inside = os.environ["ZAB_RECORD"] + ".inside"
+    others = [subprocess.Popen([sys.executable, __file__, "contender", inside]) for _ in range(2)]
+    sys.exit(max(other.wait() for other in others))
+
+
+globals()[sys.argv[1]]()
+zk.stop()

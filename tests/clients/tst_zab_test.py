@@ -1,0 +1,191 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`zab test` finds the fault that breaks a program, explains it, and leaves a correct program alone."""
+import glob
+import importlib.util
+import json
+import os
+import pathlib
+import re
+import shlex
+import shutil
+import signal
+import subprocess
+import sys
+import unittest
+from xml.etree import ElementTree
+
+from serving import ALL, ROOT, ZAB, Case, main, until
+
+PROGRAMS = pathlib.Path(__file__).parent / "programs"
+CURATOR = glob.glob("/usr/share/java/curator-recipes.jar")
+needs_kazoo = unittest.skipUnless(importlib.util.find_spec("kazoo"), "the package python3-kazoo is not installed")
+
+
+def sample(name):
+    return [sys.executable, "-B", str(PROGRAMS / "samples.py"), name]
+
+
+def is_running(pid):
+    state = subprocess.run(["ps", "-o", "stat=", "-p", pid], capture_output=True, text=True).stdout
+    return bool(state.strip()) and "Z" not in state
+
+
+class Sweeping(Case):
+    def setUp(self):
+        self.home = self.folder()
+
+    def zab(self, *words, code, **environment):
+        done = subprocess.run([ZAB, *words], cwd=self.home, env=os.environ | environment, capture_output=True, text=True, timeout=800)
+        self.assertEqual(done.returncode, code, f"zab {shlex.join(words)}\n{done.stdout}{done.stderr}")
+        self.errors = done.stderr
+        return done.stdout
+
+    def sweep(self, name, *options, code, **environment):
+        return self.zab("test", "--jobs", "2", "--timeout", "120s", *options, "--", *sample(name), code=code, **environment)
+
+    def sentences(self, output):
+        return re.findall("^(?:Fails|Hangs) .*", output, re.M)
+
+
+@needs_kazoo
+class Verdicts(Sweeping):
+    def test_a_careful_program_passes_and_leaves_no_files(self):
+        said = self.sweep("careful", code=0)
+        self.assertEqual(said, "Requests: 4. Faults tried: 16. Passed: 16. Failed: 0. Hung: 0.\n")
+        self.assertIn("Faults tried: 0 of 16.", self.errors)
+        self.assertEqual(list(self.home.iterdir()), [])
+
+    def test_failures_with_one_cause_are_one_entry(self):
+        said = self.sweep("careless", "--junit", "results.xml", code=1)
+        self.assertEqual(self.sentences(said), ["Fails when its first create of /a is lost: the program does not retry."])
+        self.assertIn("Last output: kazoo.exceptions.ConnectionLoss\n  11 more faults lead to the same failure.", said)
+        suite = ElementTree.parse(self.home / "results.xml").getroot()
+        self.assertEqual((suite.get("tests"), suite.get("failures")), ("13", "12"))
+        self.assertEqual([case.get("name") for case in suite][:3], ["no fault", "on create /a lose request", "on create /a lose reply"])
+
+    def test_each_typical_bug_is_named(self):
+        for name, kind, sentence in (
+            ("retried_create", "lose-reply", "the reply to its first create of /a is lost: the znode exists, so the retry gets NODEEXISTS"),
+            ("counter", "crash-leader", "the leader crashes right after its first setData of /n, and the reply is lost: "
+             "the write has taken effect, and the program repeats it"),
+            ("member", "expire-session", "its session expires during its first exists of /me: "
+             "its ephemeral znode /me is gone, and the program does not create it again"),
+            ("retried_create", "noauth", "its first create of /a gets the error NOAUTH: the program does not retry"),
+        ):
+            with self.subTest(name):
+                self.assertEqual(self.sentences(self.sweep(name, "--faults", kind, code=1)), [f"Fails when {sentence}."])
+
+    def test_a_program_may_give_its_own_reason_amid_any_output(self):
+        said = self.sweep("explains", "--faults", "lose-request", "--junit", "results.xml", code=1)
+        self.assertEqual(self.sentences(said), ["Fails when its first create of /a is lost: job 7 was dropped."])
+        self.assertIn("later output", ElementTree.parse(self.home / "results.xml").find(".//failure").text)
+
+    def test_it_speaks_chinese(self):
+        said = self.sweep("retried_create", "--faults", "lose-reply", code=1, LANGUAGE="zh_CN", LC_ALL="zh_CN.UTF-8")
+        self.assertIn("第 1 次 create /a 的应答丢失", said)
+
+    def test_a_hanging_program_is_ended_with_its_children(self):
+        said = self.sweep("hangs", "--faults", "lose-request", "--timeout", "60s" if ALL else "12s", code=1)
+        self.assertEqual(self.sentences(said), ["Hangs when its first exists of / is lost: the program does not retry."])
+        self.children_end()
+
+    def test_ctrl_c_ends_the_program_and_its_children(self):
+        zab = subprocess.Popen([ZAB, "test", "--timeout", "10m", "--", *sample("hangs")], cwd=self.home, stderr=subprocess.DEVNULL)
+        until(lambda: (self.home / "children").exists() and len((self.home / "children").read_text().split()) == 2, 120)
+        zab.terminate()
+        self.assertEqual(zab.wait(60), -signal.SIGTERM)
+        self.children_end()
+
+    def children_end(self):
+        children = (self.home / "children").read_text().split()
+        self.assertEqual(len(children), 2)
+        until(lambda: not any(map(is_running, children if sys.platform == "linux" else children[:1])))
+
+
+@needs_kazoo
+class Placing(Sweeping):
+    def test_random_names_are_learned(self):
+        self.assertIn("Faults tried: 3. Passed: 3.", self.sweep("random_names", "--faults", "lose-reply", code=0))
+
+    def test_it_says_which_faults_found_no_request(self):
+        said = self.sweep("first_run_differs", "--faults", "lose-reply", code=0)
+        self.assertIn("1 fault could not be placed, because the program did not send that request again:\n"
+                      "  on getChildren /zookeeper lose reply\n", said)
+
+    def test_a_failure_before_the_fault_is_not_blamed_on_it(self):
+        self.assertEqual(self.sentences(self.sweep("flaky", code=2)), ["Fails without any fault."])
+
+    def test_a_long_program_is_sampled_by_seed_and_its_rare_request_comes_early(self):
+        def tried(seed):
+            self.assertIn("with 496 faults left", self.sweep("long", "--faults", "lose-reply", "--budget", "5", "--seed", seed, "--junit", "r.xml", code=0))
+            return [case.get("name") for case in ElementTree.parse(self.home / "r.xml").getroot()]
+
+        first = tried("1")
+        self.assertIn("on getChildren / lose reply", first)
+        self.assertEqual(tried("1"), first)
+        self.assertNotEqual(tried("2"), first)
+
+    def test_kazoos_lock_in_two_processes_gets_no_false_alarm(self):
+        self.assertIn("Failed: 0. Hung: 0.", self.sweep("kazoo_lock", "--budget", "1000" if ALL else "12", code=0))
+
+
+class Curator(Sweeping):
+    @unittest.skipUnless(ALL and CURATOR and shutil.which("javac"), "needs ZAB_ALL=1, a JDK, and the package libcurator-recipes-java")
+    def test_its_lock_gets_no_false_alarm(self):
+        names = "curator-recipes curator-framework curator-client zookeeper zookeeper-jute guava slf4j-api slf4j-nop"
+        path = os.pathsep.join([*(f"/usr/share/java/{name}.jar" for name in names.split()), "."])
+        subprocess.run(["javac", "-cp", path, "-d", self.home, PROGRAMS / "CuratorLock.java"], check=True)
+        self.assertIn("Failed: 0. Hung: 0.", self.zab("test", "--jobs", "2", "--", "java", "-cp", path, "CuratorLock", code=0))
+
+
+class BadInput(Sweeping):
+    def test_each_mistake_gets_one_sentence(self):
+        for words, part in (
+            ([], "after '--'"), (["true"], "after '--'"), (["--"], "after '--'"),
+            (["--faults", "fire", "--", "true"], "'fire' is not a kind of fault"),
+            (["--timeout", "soon", "--", "true"], "such as 30s or 5m"),
+            (["--budget", "0", "--", "true"], "such as 30s or 5m"),
+            (["--only", "crash S1", "--", "true"], "--only takes one fault"),
+            (["--only", "on create /a burn", "--", "true"], "expected a fault"),
+            (["--set", "colour=red", "--", "true"], "Unknown setting"),
+            (["--", "./missing"], "Cannot start './missing'"),
+            (["--", "true"], "sent no requests"),
+        ):
+            with self.subTest(words):
+                self.zab("test", *words, code=2)
+                self.assertEqual(self.errors.count("\n"), 1, self.errors)
+                self.assertIn(part, self.errors)
+
+    def test_the_words_of_the_command_are_its_own(self):
+        said = self.zab("test", "--", "sh", "-c", 'echo "$@"; exit 3', "sh", "--help", "--a=b", "--", code=2)
+        self.assertIn("Fails without any fault.\n  | --help --a=b --\n", said)
+
+    def test_the_benchmark_reports_its_overhead(self):
+        self.assertEqual(json.loads(self.zab("bench", "test", "--runs", "2", code=0))["runs"], 2)
+
+
+@needs_kazoo
+class Manual(Sweeping):
+    """The first failure of docs/testing-programs.md, and its fix."""
+
+    def test_it_is_found_repeated_replayed_and_fixed(self):
+        page = (ROOT / "docs/testing-programs.md").read_text(encoding="utf-8")
+        program, fix = re.findall("```python\n(.*?)```", page, re.S)[:2]
+        (self.home / "jobs.py").write_text(program)
+        said = self.zab("test", "--jobs", "2", "--timeout", "120s", "--", sys.executable, "jobs.py", code=1)
+        self.assertEqual(self.sentences(said), self.sentences(page))
+        again = self.zab(*shlex.split(re.search("Repeat it: zab (.*)", said)[1]), code=1)
+        self.assertEqual(self.sentences(again), self.sentences(said))
+
+        record = re.search("Watch it: zablab (.*)", said)[1]
+        events = [json.loads(line) for line in self.zab("run", record, "--trace", "-", code=0).splitlines()]
+        self.assertEqual(self.errors, "")
+        self.assertEqual([event["text"] for event in events if event["kind"] == "faultInjected"], ["/jobs/a-"])
+        self.assertNotIn("violation", {event["kind"] for event in events})
+        self.assertRegex((self.home / record).read_text(), r'(?s)view "view tree.*cursor (\S+ after \d+)\n.*bookmark \1 ')
+
+        (self.home / "jobs.py").write_text(re.sub("def submit.*?\n\n\n", fix + "\n\n", program, flags=re.S))
+        self.zab("test", "--jobs", "2", "--timeout", "120s", "--faults", "lose-reply", "--", sys.executable, "jobs.py", code=0)
+
+
+main()
