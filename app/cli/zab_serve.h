@@ -8,11 +8,17 @@
 
 namespace zab {
 
+struct ServeOptions {
+    ServingOptions serving;
+    std::optional<int> controlPort;  ///< 0: any that is free
+    bool exitsWithParent = false;
+};
+
 /// From the words behind "serve". On a mistake `problem` becomes one sentence.
-ServingOptions parseServeOptions(const QStringList& words, QString& problem);
+ServeOptions parseServeOptions(const QStringList& words, QString& problem);
 QString serveHelp();
 
-/// Until `quit`, SIGINT or SIGTERM; the exit code.
+/// Until `quit`, SIGINT, SIGTERM, or the end of the parent with --exit-with-parent; the exit code.
 int serve(const QStringList& words);
 
 }  // namespace zab

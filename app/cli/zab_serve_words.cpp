@@ -32,7 +32,7 @@ public:
 
     static const Syntax<ServeWords>& syntax();
 
-    ServingOptions read() {
+    ServeOptions read() {
         readWords(syntax(), m_reader, *this);
         if (m_servers + m_observers > kMaxServers)
             m_reader.fail(tr("There can be at most %1 servers, including observers.").arg(kMaxServers));
@@ -45,7 +45,7 @@ public:
             m_reader.fail(tr("The last server's port would be above 65535."));
         if (m_problem.isEmpty()) tellWarnings(m_options.script);
         useMyIds(m_options.script.scenario.ensemble.myIds);
-        return std::move(m_options);
+        return {std::move(m_options), m_controlPort, m_exitsWithParent};
     }
 
 private:
@@ -181,6 +181,8 @@ private:
     WordReader m_reader;
     QString& m_problem;
     ServingOptions m_options;
+    std::optional<int> m_controlPort;
+    bool m_exitsWithParent = false;
     int m_servers = 3, m_observers = 0;
     QString m_script;
     QSet<QString> m_given;                                        ///< --servers, --observers, and names of settings
@@ -208,6 +210,13 @@ const Syntax<ServeWords>& ServeWords::syntax() {
                 {"--listen", "ADDRESS",
                  QT_TRANSLATE_NOOP("zab", "A local IPv4 address, or 0.0.0.0 (default: 127.0.0.1)"),
                  [](auto& o, auto& in) { o.address(in.value()); }},
+                {"--control-port", "P",
+                 QT_TRANSLATE_NOOP("zab",
+                                   "Also take commands over HTTP on 127.0.0.1, and print 'control'\n"
+                                   "and the URL. Use 0 to pick any free port (default: off)"),
+                 [](auto& o, auto& in) { o.m_controlPort = in.integer(0, UINT16_MAX); }},
+                {"--exit-with-parent", "", QT_TRANSLATE_NOOP("zab", "Stop when the process that started zab exits"),
+                 [](auto& o, auto&) { o.m_exitsWithParent = true; }},
                 {"--speed", "real|max",
                  QT_TRANSLATE_NOOP("zab",
                                    "With max, the network, disks, and elections take no time,\n"
@@ -229,16 +238,15 @@ const Syntax<ServeWords>& ServeWords::syntax() {
             },
         .notes = QT_TRANSLATE_NOOP("zab",
                                    "Type commands on standard input: crash 2, crash leader, restart 2,\n"
-                                   "partition 1 | 2 3, heal, quit. See docs/real-clients.md for more."),
+                                   "partition 1 | 2 3, heal, expire C201, on create /jobs/* lose reply,\n"
+                                   "wait leader, status, clients, quit. See docs/real-clients.md for more."),
     };
     return syntax;
 }
 
 }  // namespace
 
-ServingOptions parseServeOptions(const QStringList& words, QString& problem) {
-    return ServeWords(words, problem).read();
-}
+ServeOptions parseServeOptions(const QStringList& words, QString& problem) { return ServeWords(words, problem).read(); }
 
 QString serveHelp() { return helpOf(ServeWords::syntax()); }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What this process uses and may use: processor time, memory, and file descriptors.
+// What this process uses and may use: processor time, memory, and file descriptors. And whether its parent lives.
 #pragma once
 
 #include <cstdint>
@@ -21,5 +21,9 @@ struct DescriptorUse {
 /// Nothing on Windows, which has no such limit.
 std::optional<DescriptorUse> descriptorUse();
 void raiseDescriptorLimit();
+
+/// Whether the process that started this one has ended, in whatever way. The end of a thread does not count. The first
+/// call notes which process that is, so make it early.
+bool hasParentEnded();
 
 }  // namespace zab::platform

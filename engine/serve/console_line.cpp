@@ -54,6 +54,9 @@ private:
     Kind parse() {
         if (m_plain == QLatin1String("quit")) return Kind::Quit;
         if (m_plain == QLatin1String("help")) return Kind::Help;
+        if (m_plain == QLatin1String("status")) return Kind::Status;
+        if (m_plain == QLatin1String("clients")) return Kind::Clients;
+        if (m_plain.section(QLatin1Char(' '), 0, 0) == QLatin1String("wait")) return Kind::Wait;
         const bool namesLeader = m_plain.section(QLatin1Char(' '), 1, 1) == QLatin1String("leader");
         if (namesLeader && !m_serving.leader()) return Kind::NoLeader;
         const QString text = m_line.text.mid(restarts() ? 2 : 0);  // "restart" is parsed as "start"

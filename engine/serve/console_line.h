@@ -19,6 +19,9 @@ struct ConsoleLine {
         Commands,
         Quit,
         Help,
+        Status,
+        Clients,
+        Wait,        ///< the rest of `text` is not read yet
         NoLeader,    ///< it names the leader, and there is none
         NoCommand,   ///< it does not start like a command
         ScriptOnly,  ///< run, pass, expect and the like

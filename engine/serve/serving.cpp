@@ -4,11 +4,13 @@
 #include "engine/base/phrases.h"
 #include "engine/document/torn_line.h"
 #include "engine/lab/mark.h"
+#include "engine/script/expectation.h"
 #include "engine/script/words.h"
 #include "engine/zab/rules.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>
+#include <QScopedValueRollback>
 
 #include <algorithm>
 #include <new>
@@ -46,7 +48,7 @@ Serving::Serving(ServingOptions options)
     connect(&m_gateway, &Gateway::arrived, this, [this] {
         if (!std::exchange(m_isPumpDue, true)) QMetaObject::invokeMethod(this, &Serving::pump, Qt::QueuedConnection);
     });
-    connect(&m_gateway, &Gateway::portLost, this, [this](int port) { emit warns(say::portIsLost(port)); });
+    connect(&m_gateway, &Gateway::portLost, this, [this](int port) { warn(say::portIsLost(port)); });
 }
 
 Serving::~Serving() = default;
@@ -67,7 +69,7 @@ Phrase Serving::start() {
         scenario.ensemble.clockStartMs = QDateTime::currentMSecsSinceEpoch() -
                                          scenario.ensemble.finalizeWait.us / 1000;  // the first election is skipped
     if (Phrase why = m_options.record.isEmpty() ? Phrase() : beginRecord(scenario); !why.empty()) return why;
-    for (const Phrase& warning : m_dataDir ? m_dataDir->warnings() : std::vector<Phrase>()) emit warns(warning);
+    for (const Phrase& warning : m_dataDir ? m_dataDir->warnings() : std::vector<Phrase>()) warn(warning);
     m_lab = std::make_unique<Lab>(scenario, false);
     m_lab->setTap([this](const PendingInput& packet) { m_gateway.deliver(packet); });
     m_waitsForLeader = !beginsByStarting(m_options.script);
@@ -102,7 +104,7 @@ void Serving::startServers() {
             start.servers.push_back(m.id);
         } else {
             m_refusers.add(m.id);
-            emit warns(say::serverStaysDown(m.id));
+            warn(say::serverStaysDown(m.id));
         }
     }
     m_lab->execute(start);
@@ -135,7 +137,7 @@ void Serving::checkRefusals() {
     if (!isQuorumOfAny(willing)) return fail(refusalOf(newRefusers.front()));
     for (const ServerId server : newRefusers) {
         m_refusers.add(server);
-        emit warns(refusalOf(server));
+        warn(refusalOf(server));
     }
 }
 
@@ -176,7 +178,7 @@ void Serving::recordCommands(const std::vector<std::string>& lines) {
     fail(record(fitting));
     if (!isFull || !m_failure.empty()) return;
     endRecord();
-    emit warns(say::recordIsFull);
+    warn(say::recordIsFull);
 }
 
 void Serving::endRecord() {
@@ -184,7 +186,8 @@ void Serving::endRecord() {
         fail(say::cannotUseFile(m_options.record.toStdString(), error.message()));
 }
 
-Phrase Serving::execute(const Command& command) {
+Phrase Serving::execute(const Command& command, Phrase* warning) {
+    const QScopedValueRollback<Phrase*> redirected(m_warning, warning);
     pump();
     if (!m_failure.empty()) return m_failure;
     if (Phrase why = m_gateway.refusal(command); !why.empty()) return why;
@@ -201,6 +204,13 @@ Phrase Serving::wouldRefuse(const std::vector<Command>& commands) const {
     for (const Command& command : commands)
         if (Phrase why = trial.apply(command, {}, trace); !why.empty()) return why;
     return {};
+}
+
+Phrase Serving::check(const Expect& expect) const { return script::check(expect, *m_lab); }
+
+void Serving::warn(const Phrase& what) {
+    if (m_warning) *m_warning = what;
+    else emit warns(what);
 }
 
 void Serving::fail(Phrase why) {
@@ -227,6 +237,7 @@ void Serving::pump() {
         m_hasServed = true, m_waitsForLeader = false;
         emit serves(QString::fromStdString(m_gateway.state().connectString));
     }
+    emit advanced();
     const SimTime due = playsScript() ? m_player->nextDue() : m_lab->nextDue();
     if (due == kNever || (m_timer.isActive() && m_timerDue == due - m_ahead)) return;
     m_timerDue = due - m_ahead;

@@ -36,12 +36,18 @@ public:
 
     /// Empty, or why it cannot begin.
     Phrase start();
-    /// A command of a person, at once. Empty, or why not.
-    Phrase execute(const Command& command);
+    /// A command of a person, at once. Empty, or why not. A warning that comes up meanwhile goes into `warning`, if
+    /// given, and not to warns().
+    Phrase execute(const Command& command, Phrase* warning = nullptr);
     /// Why one of these commands would not be carried out behind the others; empty if all would. O(servers + clients).
     Phrase wouldRefuse(const std::vector<Command>& commands) const;
     const World& world() const { return m_lab->world(); }
     ServerId leader() const { return world().leader(); }
+    GatewayState gateway() const { return m_gateway.state(); }
+    /// Empty if it holds now, or else what is there instead. Only for conditions that need no trace.
+    Phrase check(const Expect& expect) const;
+    /// Brings the run and its record up to the present, so that the record replays all that has happened.
+    void recordMoment();
     std::int64_t steps() const { return m_lab->step(); }
     /// Ends the record and the files. Empty, or why they are not whole.
     Phrase finish();
@@ -51,6 +57,8 @@ public:
 signals:
     /// Once: a leader serves, and so does everybody who can.
     void serves(const QString& connectString);
+    /// At the end of each turn, in which the world may have changed. A receiver only looks, and gives no command.
+    void advanced();
     /// A line of the script has failed; it goes on.
     void complains(const zab::Phrase& what);
     /// A port is lost, or files are doubtful; it goes on.
@@ -74,10 +82,10 @@ private:
     Phrase beginRecord(const Scenario& scenario);
     Phrase record(const std::string& lines);
     void recordCommands(const std::vector<std::string>& lines);
-    void recordMoment();
     void endRecord();
     void keepFiles();
     void tellObserver();
+    void warn(const Phrase& what);
     void fail(Phrase why);
     SimTime wallTime() const { return usec(m_clock.nsecsElapsed() / 1000) + m_ahead; }
 
@@ -94,7 +102,8 @@ private:
     QTimer m_timer, m_recordTimer;
     SimTime m_timerDue;  ///< on the real clock
     Phrase m_failure;
-    ServerSet m_refusers;  ///< the servers that were reported as staying down
+    Phrase* m_warning = nullptr;  ///< of the command that is being executed
+    ServerSet m_refusers;         ///< the servers that were reported as staying down
     bool m_hasServed = false, m_waitsForLeader = false, m_isPumpDue = false;
 };
 

@@ -4,6 +4,7 @@
 #include <QDir>
 
 #include <sys/resource.h>
+#include <unistd.h>
 #ifdef __GLIBC__
 #include <malloc.h>
 #endif
@@ -47,6 +48,12 @@ void raiseDescriptorLimit() {
     files.rlim_cur = std::min<rlim_t>(files.rlim_cur, OPEN_MAX);
 #endif
     setrlimit(RLIMIT_NOFILE, &files);
+}
+
+// An orphan gets a new parent. Linux's PR_SET_PDEATHSIG would already fire when the starting thread ends.
+bool hasParentEnded() {
+    static const pid_t parent = getppid();
+    return getppid() != parent;
 }
 
 }  // namespace zab::platform
