@@ -4318,6 +4318,50 @@
         <source>an interval</source>
         <translation>间隔时间</translation>
     </message>
+    <message>
+        <source>Only a leader can expire a session, and there is none right now.</source>
+        <translation>只有 leader 能让会话过期，而现在没有 leader。</translation>
+    </message>
+    <message>
+        <source>There is no live session for %1.</source>
+        <translation>%1 没有有效的会话。</translation>
+    </message>
+    <message>
+        <source>There is no open connection for %1.</source>
+        <translation>%1 没有已建立的连接。</translation>
+    </message>
+    <message>
+        <source>Only real clients use &apos;claims&apos; and &apos;yields&apos;. Give a simulated client a recipe instead.</source>
+        <translation>只有真实客户端才能用 &apos;claims&apos; 和 &apos;yields&apos;。模拟客户端请改用典型应用。</translation>
+    </message>
+    <message>
+        <source>%1 already claims %2.</source>
+        <translation>%1 已经声称持有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 does not claim %2.</source>
+        <translation>%1 并未声称持有 %2。</translation>
+    </message>
+    <message>
+        <source>a client (such as C201) or a session id (such as 0x1000a)</source>
+        <translation>客户端（如 C201）或会话 ID（如 0x1000a）</translation>
+    </message>
+    <message>
+        <source>an operation (such as create, getData, or delete) or &apos;any&apos;</source>
+        <translation>操作（如 create、getData、delete）或 &apos;any&apos;</translation>
+    </message>
+    <message>
+        <source>an error (such as NODEEXISTS or CONNECTIONLOSS)</source>
+        <translation>错误（如 NODEEXISTS 或 CONNECTIONLOSS）</translation>
+    </message>
+    <message>
+        <source>a fault (&apos;lose request&apos;, &apos;lose reply&apos;, &apos;fail with&apos;, &apos;expire session&apos;, or &apos;crash leader&apos;)</source>
+        <translation>故障（&apos;lose request&apos;、&apos;lose reply&apos;、&apos;fail with&apos;、&apos;expire session&apos; 或 &apos;crash leader&apos;）</translation>
+    </message>
+    <message>
+        <source>the number of the request</source>
+        <translation>请求的编号</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -4787,6 +4831,18 @@
     <message>
         <source>client network restored</source>
         <translation>客户端网络恢复</translation>
+    </message>
+    <message>
+        <source>fault injected</source>
+        <translation>注入故障</translation>
+    </message>
+    <message>
+        <source>lock claimed</source>
+        <translation>声称持有锁</translation>
+    </message>
+    <message>
+        <source>lock given up</source>
+        <translation>不再持有锁</translation>
     </message>
 </context>
 <context>
@@ -12712,6 +12768,30 @@ Screenshots: %1, saved in %2</source>
         <source>%1 (epoch %2)</source>
         <translation>%1（epoch %2）</translation>
     </message>
+    <message>
+        <source>fault at %3 %T</source>
+        <translation>%3 %T 遇到故障</translation>
+    </message>
+    <message>
+        <source>A fault hits %A&apos;s %3 of %T.</source>
+        <translation>%A 对 %T 的 %3 请求遇到故障。</translation>
+    </message>
+    <message>
+        <source>says it holds %T</source>
+        <translation>声称持有 %T</translation>
+    </message>
+    <message>
+        <source>%A says that it holds %T.</source>
+        <translation>%A 声称持有 %T。</translation>
+    </message>
+    <message>
+        <source>says it no longer holds %T</source>
+        <translation>声称不再持有 %T</translation>
+    </message>
+    <message>
+        <source>%A says that it no longer holds %T.</source>
+        <translation>%A 声称不再持有 %T。</translation>
+    </message>
 </context>
 <context>
     <name>Options</name>
@@ -14917,6 +14997,14 @@ Screenshots: %1, saved in %2</source>
         <source>Configuration version %1 is now active on this server. Voters: %2. Quorum size: %3.</source>
         <translation>版本为 %1 的集群配置在此生效：%2 个投票者，%3 个即为过半。</translation>
     </message>
+    <message>
+        <source>An injected fault expires session %1 early, so the leader proposes a transaction to close it.</source>
+        <translation>注入的故障让会话 %1 提前过期，于是 leader 提议一个关闭它的事务。</translation>
+    </message>
+    <message>
+        <source>An injected fault makes this server refuse new client connections.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>Seal</name>
@@ -16453,6 +16541,171 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1 (%2 more like this)</source>
         <translation>%1（另有 %2 次类似事件）</translation>
+    </message>
+</context>
+<context>
+    <name>Sweep</name>
+    <message>
+        <source>Cannot write &apos;%1&apos;: %2.</source>
+        <translation>无法写入“%1”：%2。</translation>
+    </message>
+    <message>
+        <source>first</source>
+        <translation>第 1 次</translation>
+    </message>
+    <message>
+        <source>second</source>
+        <translation>第 2 次</translation>
+    </message>
+    <message>
+        <source>third</source>
+        <translation>第 3 次</translation>
+    </message>
+    <message>
+        <source>fourth</source>
+        <translation>第 4 次</translation>
+    </message>
+    <message>
+        <source>fifth</source>
+        <translation>第 5 次</translation>
+    </message>
+    <message>
+        <source>%1st</source>
+        <translation>第 %1 次</translation>
+    </message>
+    <message>
+        <source>%1nd</source>
+        <translation>第 %1 次</translation>
+    </message>
+    <message>
+        <source>%1rd</source>
+        <translation>第 %1 次</translation>
+    </message>
+    <message>
+        <source>%1th</source>
+        <translation>第 %1 次</translation>
+    </message>
+    <message>
+        <source>request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>its %1 %2</source>
+        <comment>its second sync</comment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>its %1 %2 of %3</source>
+        <comment>its second create of /a</comment>
+        <translation>%1 %2 %3</translation>
+    </message>
+    <message>
+        <source>the program does not retry</source>
+        <translation>程序没有重试</translation>
+    </message>
+    <message>
+        <source>the znode exists, so the retry gets %1</source>
+        <translation>znode 已经存在，所以重试得到 %1</translation>
+    </message>
+    <message>
+        <source>the znode is already gone, so the retry gets %1</source>
+        <translation>znode 已被删除，所以重试得到 %1</translation>
+    </message>
+    <message>
+        <source>the write has taken effect, so the retry gets %1</source>
+        <translation>写操作已经生效，所以重试得到 %1</translation>
+    </message>
+    <message>
+        <source>the znode exists, and the program creates another</source>
+        <translation>znode 已经存在，程序却又创建了一个</translation>
+    </message>
+    <message>
+        <source>the write has taken effect, and the program repeats it</source>
+        <translation>写操作已经生效，程序却又执行了一次</translation>
+    </message>
+    <message>
+        <source>the program does not open a new session</source>
+        <translation>程序没有建立新的会话</translation>
+    </message>
+    <message>
+        <source>its ephemeral znode %1 is gone, and the program does not create it again</source>
+        <translation>它的临时节点 %1 已消失，程序却没有重新创建</translation>
+    </message>
+    <message>
+        <source>Hangs without any fault.</source>
+        <translation>没有任何故障时程序就会卡住。</translation>
+    </message>
+    <message>
+        <source>Fails without any fault.</source>
+        <translation>没有任何故障时程序就会失败。</translation>
+    </message>
+    <message>
+        <source>Fails without any fault: %1.</source>
+        <translation>没有任何故障时程序就会失败：%1。</translation>
+    </message>
+    <message>
+        <source>Hangs when %1.</source>
+        <translation>如果%1，程序会卡住。</translation>
+    </message>
+    <message>
+        <source>Fails when %1.</source>
+        <translation>如果%1，程序会失败。</translation>
+    </message>
+    <message>
+        <source>Hangs when %1: %2.</source>
+        <translation>如果%1，程序会卡住：%2。</translation>
+    </message>
+    <message>
+        <source>Fails when %1: %2.</source>
+        <translation>如果%1，程序会失败：%2。</translation>
+    </message>
+    <message>
+        <source>%1 is lost</source>
+        <translation>%1 的请求丢失</translation>
+    </message>
+    <message>
+        <source>the reply to %1 is lost</source>
+        <translation>%1 的应答丢失</translation>
+    </message>
+    <message>
+        <source>%1 gets the error %2</source>
+        <translation>%1 返回错误 %2</translation>
+    </message>
+    <message>
+        <source>the leader crashes just before %1</source>
+        <translation>在%1 之前 leader 崩溃</translation>
+    </message>
+    <message>
+        <source>the leader crashes right after %1, and the reply is lost</source>
+        <translation>在%1 之后 leader 崩溃且应答丢失</translation>
+    </message>
+    <message>
+        <source>its session expires during %1</source>
+        <translation>在%1 期间会话过期</translation>
+    </message>
+    <message>
+        <source>The fault</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Two holders</source>
+        <translation>两个持有者</translation>
+    </message>
+    <message>
+        <source>Cannot create a temporary folder in &apos;%1&apos;.</source>
+        <translation>无法在“%1”中创建临时文件夹。</translation>
+    </message>
+    <message>
+        <source>The test was interrupted.</source>
+        <translation>测试已中断。</translation>
+    </message>
+    <message>
+        <source>Cannot create the folder &apos;%1&apos;.</source>
+        <translation>无法创建文件夹“%1”。</translation>
+    </message>
+    <message>
+        <source>Cannot start &apos;%1&apos;. Check that it exists and is executable.</source>
+        <translation>无法启动“%1”。请检查它是否存在并且可以执行。</translation>
     </message>
 </context>
 <context>
@@ -18588,10 +18841,6 @@ Screenshots: %1, saved in %2</source>
 <context>
     <name>zab</name>
     <message>
-        <source>Specify what to measure: &apos;zab bench engine&apos; or &apos;zab bench ui&apos;.</source>
-        <translation>请指定测量对象：zab bench engine 或 zab bench ui。</translation>
-    </message>
-    <message>
         <source>&apos;%1&apos; is not a zab command. See &apos;zab --help&apos;.</source>
         <translation>zab 没有“%1”这个命令；“zab --help”列出全部命令。</translation>
     </message>
@@ -19648,10 +19897,6 @@ Screenshots: %1, saved in %2</source>
         <translation>脚本提前结束：从第 %1 行起的预期未被检查。</translation>
     </message>
     <message>
-        <source>For example: crash 2, crash leader, restart 2, freeze 2, thaw all, partition 1 | 2 3, heal, fsync all 2s, cut C201, quit.</source>
-        <translation>例如：crash 2、crash leader、restart 2、freeze 2、thaw all、partition 1 | 2 3、heal、fsync all 2s、cut C201、quit。</translation>
-    </message>
-    <message>
         <source>There is no leader right now.</source>
         <translation>目前没有 leader。</translation>
     </message>
@@ -19670,10 +19915,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The servers in %1 do not match the command-line options. Specify them in only one place.</source>
         <translation>%1 中的服务器与选项所指定的不一致；请只在一处指定。</translation>
-    </message>
-    <message>
-        <source>Commands on standard input run in real time, so &apos;run&apos;, &apos;pass&apos;, and &apos;expect&apos; work only in a script.</source>
-        <translation>标准输入只接受命令，时间是真实的；run、pass 和 expect 请写在脚本里。</translation>
     </message>
     <message>
         <source>Unknown command. Type &apos;help&apos; for examples.</source>
@@ -20040,12 +20281,6 @@ but timeouts still run in real time (default: real)</source>
         <translation>按该 ZooKeeper 版本的方式应答，包括其缺陷（3.8.0 至 3.8.6）</translation>
     </message>
     <message>
-        <source>Type commands on standard input: crash 2, crash leader, restart 2,
-partition 1 | 2 3, heal, quit. See docs/real-clients.md for more.</source>
-        <translation>标准输入接受命令：crash 2、crash leader、restart 2、partition 1 | 2 3、heal、quit。
-详见 docs/real-clients.md。</translation>
-    </message>
-    <message>
         <source>Writes a worksheet for students: the steps of the run, blanks for votes,
 zxids, and ACKs, and the lesson&apos;s questions.</source>
         <translation>生成给学生的练习：运行的各个步骤，选票、zxid 和 ACK 的填空，
@@ -20130,6 +20365,211 @@ Filters do not change the trace or the digest.</source>
     <message>
         <source>No events match the filters. Use --summary without filters to see which clients made requests.</source>
         <translation>没有符合筛选条件的事件。不加筛选条件使用 --summary，可以查看哪些客户端发出过请求。</translation>
+    </message>
+    <message>
+        <source>Measures the time that zab test adds to each run and prints JSON.</source>
+        <translation>测量 zab test 给每次运行增加的时间，并输出 JSON。</translation>
+    </message>
+    <message>
+        <source>Number of runs (default: 200)</source>
+        <translation>运行次数（默认：200）</translation>
+    </message>
+    <message>
+        <source>Specify what to measure: &apos;zab bench engine&apos;, &apos;zab bench ui&apos;, or &apos;zab bench test&apos;.</source>
+        <translation>请指定要测量的内容：“zab bench engine”、“zab bench ui”或“zab bench test”。</translation>
+    </message>
+    <message>
+        <source>Too much input is waiting behind this line.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Also take commands over HTTP on 127.0.0.1, and print &apos;control&apos;
+and the URL. Use 0 to pick any free port (default: off)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stop when the process that started zab exits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Type commands on standard input: crash 2, crash leader, restart 2,
+partition 1 | 2 3, heal, expire C201, on create /jobs/* lose reply,
+wait leader, status, clients, quit. See docs/real-clients.md for more.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The program passed its first run, but failed a later one before the fault hit. It may be flaky, or its runs may share a file or a port.</source>
+        <translation>程序通过了第一次运行，但之后有一次在故障发生前就失败了。它可能本身不稳定，或者各次运行共用了文件或端口。</translation>
+    </message>
+    <message>
+        <source>Last output: %1</source>
+        <translation>最后的输出：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more fault(s) lead to the same failure.</source>
+        <translation>
+            <numerusform>另有 %n 个故障导致同样的失败。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Repeat it: %1</source>
+        <translation>重现：%1</translation>
+    </message>
+    <message>
+        <source>Watch it: %1</source>
+        <translation>观看：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n fault(s) could not be placed, because the program did not send that request again:</source>
+        <translation>
+            <numerusform>有 %n 个故障未能注入，因为程序没有再次发送相应的请求：</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>and %1 more (--junit lists all)</source>
+        <translation>以及另外 %1 个（--junit 会全部列出）</translation>
+    </message>
+    <message>
+        <source>Requests: %1. Faults tried: %2. Passed: %3. Failed: %4. Hung: %5.</source>
+        <translation>请求：%1。已尝试的故障：%2。通过：%3。失败：%4。卡住：%5。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The budget ran out with %n fault(s) left. Raise --budget or --jobs, or try another --seed.</source>
+        <translation>
+            <numerusform>预算已用完，还有 %n 个故障未尝试。请增大 --budget 或 --jobs，或换一个 --seed。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The program sent no requests. Make it connect to the servers in the environment variable ZK_HOSTS.</source>
+        <translation>程序没有发送任何请求。请让它连接环境变量 ZK_HOSTS 中的服务器。</translation>
+    </message>
+    <message>
+        <source>No fault could be tried, so the program was not tested.</source>
+        <translation>没有任何故障能够注入，因此程序未得到测试。</translation>
+    </message>
+    <message>
+        <source>Faults tried: %1 of %2. Failures: %3.</source>
+        <translation>已尝试故障 %1 个，共 %2 个。失败：%3。</translation>
+    </message>
+    <message>
+        <source>Put the command to test after &apos;--&apos;, as in &apos;zab test -- python3 program.py&apos;.</source>
+        <translation>请把要测试的命令写在“--”之后，例如“zab test -- python3 program.py”。</translation>
+    </message>
+    <message>
+        <source>%1 takes a time of up to one day, such as 30s or 5m, not &apos;%2&apos;.</source>
+        <translation>%1 需要一个不超过一天的时长，例如 30s 或 5m，而不是“%2”。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a kind of fault. See &apos;zab test --help&apos;.</source>
+        <translation>“%1”不是有效的故障类型。请查看“zab test --help”。</translation>
+    </message>
+    <message>
+        <source>--only takes one fault in quotes, such as &quot;on create /a nth 2 lose reply&quot;.</source>
+        <translation>--only 需要一个带引号的故障，例如 &quot;on create /a nth 2 lose reply&quot;。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a folder.</source>
+        <translation>“%1”不是文件夹。</translation>
+    </message>
+    <message>
+        <source>Tests a ZooKeeper client program. Runs COMMAND once without faults, and then
+once for each request and each kind of fault, always on a fresh ensemble.
+COMMAND finds the connect string in ZK_HOSTS, and passes by exiting with code 0.</source>
+        <translation>测试 ZooKeeper 客户端程序。先在没有故障的情况下运行一次 COMMAND，
+再针对每个请求和每种故障各运行一次，每次都使用全新的集群。
+COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。</translation>
+    </message>
+    <message>
+        <source>Kinds of faults, separated by commas (default:
+lose-request,lose-reply,expire-session,crash-leader).
+Also: crash-leader-before, or an error such as NOAUTH</source>
+        <translation>故障类型，用逗号分隔（默认：
+lose-request,lose-reply,expire-session,crash-leader）。
+还可以用 crash-leader-before，或 NOAUTH 等错误码</translation>
+    </message>
+    <message>
+        <source>Try just this fault, such as &quot;on create /a nth 2 lose reply&quot;</source>
+        <translation>只尝试这一个故障，例如 &quot;on create /a nth 2 lose reply&quot;</translation>
+    </message>
+    <message>
+        <source>Number of runs at the same time (default: 1)</source>
+        <translation>同时进行的运行数（默认：1）</translation>
+    </message>
+    <message>
+        <source>A run that takes longer counts as hanging
+(default: 15s plus three times the run without faults)</source>
+        <translation>运行超过这个时长即视为卡住
+（默认：15s 加上无故障运行时长的三倍）</translation>
+    </message>
+    <message>
+        <source>Start no more runs after this time, or after N faults (default: 10m)</source>
+        <translation>超过这个时长或试过 N 个故障后，不再开始新的运行（默认：10m）</translation>
+    </message>
+    <message>
+        <source>Picks the faults to try if the budget runs out (default: 1)</source>
+        <translation>预算不够时，决定抽取哪些故障（默认：1）</translation>
+    </message>
+    <message>
+        <source>Folder for the records of failures (default: zab-test)</source>
+        <translation>保存失败记录的文件夹（默认：zab-test）</translation>
+    </message>
+    <message>
+        <source>Also write the results as JUnit XML</source>
+        <translation>同时把结果写成 JUnit XML</translation>
+    </message>
+    <message>
+        <source>Exit code: 0 if COMMAND always passes, 1 if a fault makes it fail or hang,
+2 if it fails without any fault. See docs/testing-programs.md for more.</source>
+        <translation>退出码：COMMAND 每次都通过时为 0，某个故障使它失败或卡住时为 1，
+没有故障也失败时为 2。详见 docs/testing-programs.md。</translation>
+    </message>
+    <message>
+        <source>Cannot open control port %1. Another program may be using it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The control port takes no requests from web pages.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use POST / with a command, GET /status, or GET /clients.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A command can have at most %1 KB.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&apos;quit&apos; works only in zab serve.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For example: crash 2, crash leader, restart 2, freeze 2, thaw all, partition 1 | 2 3, heal, expire C201, disconnect C201, refuse all, accept all, delay C201 by 500ms, on create /jobs/* lose reply, wait leader, status, clients, quit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commands run in real time here, so &apos;run&apos;, &apos;pass&apos;, and &apos;expect&apos; work only in a script. Use &apos;wait&apos; instead.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Timed out after %1: %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&apos;wait&apos; takes a state of the servers, znodes, or sessions, such as &apos;leader&apos;, &apos;serving&apos;, &apos;fault&apos;, or &apos;no znode /lock&apos;.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&apos;wait&apos; can wait for at most one hour.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; has not hit yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not serving clients</source>
+        <translation>%1 没有为客户端提供服务</translation>
     </message>
 </context>
 <context>

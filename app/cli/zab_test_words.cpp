@@ -23,7 +23,8 @@ public:
         readWords(syntax(), m_reader, *this);
         m_options.sweep.command = command;
         if (command.value(0).isEmpty()) failForCommand();
-        if (m_problem.isEmpty()) m_options.sweep.scenario = parseServeOptions(m_serveWords, m_problem).script.scenario;
+        if (m_problem.isEmpty())
+            m_options.sweep.scenario = parseServeOptions(m_serveWords, m_problem).serving.script.scenario;
         return std::move(m_options);
     }
 

@@ -182,7 +182,7 @@ class Manual(Sweeping):
         self.assertEqual(self.errors, "")
         self.assertEqual([event["text"] for event in events if event["kind"] == "faultInjected"], ["/jobs/a-"])
         self.assertNotIn("violation", {event["kind"] for event in events})
-        self.assertRegex((self.home / record).read_text(), r'(?s)view "view tree.*cursor (\S+ after \d+)\n.*bookmark \1 ')
+        self.assertRegex((self.home / record).read_text(), r'(?s)view "[^"]*shows tree.*cursor (\S+ after \d+)\n.*bookmark \1 ')
 
         (self.home / "jobs.py").write_text(re.sub("def submit.*?\n\n\n", fix + "\n\n", program, flags=re.S))
         self.zab("test", "--jobs", "2", "--timeout", "120s", "--faults", "lose-reply", "--", sys.executable, "jobs.py", code=0)
