@@ -37,8 +37,14 @@ QString requestPhrase(const RequestFault& fault) {
 
 /// What the program did about the fault.
 struct Reaction {
+    /// What else failed runs must share to have one cause.
+    enum class Scope : std::uint8_t {
+        Clause,
+        Request,  ///< the same reaction to another request is another bug
+        Nothing,  ///< the program gave up. Whether its library reconnected meanwhile is chance.
+    };
     QString clause{};
-    bool isAboutThisRequest = false;  ///< the same reaction to another request is another bug
+    Scope scope = Scope::Clause;
 };
 
 class ReactionFinder {
@@ -55,7 +61,7 @@ public:
         if (m_hit.hasLearnedOfExpiry) return toExpiry();
         const bool hasTakenEffect = hitsReply(m_fault.kind) && m_hit.call.result == ErrorCode::Ok;
         const ProgramCall* retry = laterCall(m_hit.call.op, m_hit.call.path);
-        if (!retry) return {SweepText::tr("the program does not retry")};
+        if (!retry) return {SweepText::tr("the program does not retry"), Reaction::Scope::Nothing};
         return hasTakenEffect && isWrite(m_hit.call.op) ? toLostReply(*retry) : Reaction();
     }
 
@@ -81,14 +87,15 @@ private:
                                    : op == OpCode::Delete
                                        ? SweepText::tr("the znode is already gone, so the retry gets %1")
                                        : SweepText::tr("the write has taken effect, so the retry gets %1");
-            return {clause.arg(fromLatin1View(errorName(*retry.result))), true};
+            return {clause.arg(fromLatin1View(errorName(*retry.result))), Reaction::Scope::Request};
         }
         // A program that writes the same path several times anyway has repeated a write only if there is one more.
         const bool isNext = &retry == m_later.front() && m_hit.call.isSequential;
         if (!retry.result || (successesIn(m_log) <= successesIn(m_baseline) && !(isNext && isOnlyOneOfSession())))
             return {};
-        if (m_hit.call.isSequential) return {SweepText::tr("the znode exists, and the program creates another"), true};
-        return {SweepText::tr("the write has taken effect, and the program repeats it"), true};
+        if (m_hit.call.isSequential)
+            return {SweepText::tr("the znode exists, and the program creates another"), Reaction::Scope::Request};
+        return {SweepText::tr("the write has taken effect, and the program repeats it"), Reaction::Scope::Request};
     }
 
     /// In the run without faults, no session sends such a request twice in a row.
@@ -101,8 +108,9 @@ private:
     }
 
     Reaction toExpiry() const {
-        if (m_hit.newSessions.empty()) return {SweepText::tr("the program does not open a new session")};
-        if (m_later.empty()) return {SweepText::tr("the program does not retry")};
+        if (m_hit.newSessions.empty())
+            return {SweepText::tr("the program does not open a new session"), Reaction::Scope::Nothing};
+        if (m_later.empty()) return {SweepText::tr("the program does not retry"), Reaction::Scope::Nothing};
         for (const std::string& znode : m_hit.ephemerals) {
             const std::string parent = znode.substr(0, znode.rfind('/') + 1);
             const bool isBeingDeleted = m_hit.call.op == OpCode::Delete && m_hit.call.path == znode;
@@ -172,8 +180,10 @@ Diagnosis diagnose(const TrialResult& failed, const RunLog& baseline) {
     const QString when = faultClause(*fault);
     if (!reason.isEmpty()) return {sentenceOf(false, when, reason), u'!' + gistOf(reason)};
     const Reaction reaction = ReactionFinder(failed.log, *fault, *hit, baseline).find();
-    QStringList cause{reaction.clause, failed.hasHung ? QStringLiteral("hang") : gistOf(lastWordsOf(failed.output))};
-    if (reaction.isAboutThisRequest) cause << QString::fromStdString(fault->path).remove(QRegularExpression("[0-9]"));
+    QStringList cause{reaction.scope == Reaction::Scope::Nothing ? QStringLiteral("gave up") : reaction.clause,
+                      failed.hasHung ? QStringLiteral("hang") : gistOf(lastWordsOf(failed.output))};
+    if (reaction.scope == Reaction::Scope::Request)
+        cause << QString::fromStdString(fault->path).remove(QRegularExpression("[0-9]"));
     return {sentenceOf(failed.hasHung, when, reaction.clause), cause.join(u'\n')};
 }
 

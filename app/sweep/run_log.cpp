@@ -7,6 +7,13 @@
 #include <algorithm>
 
 namespace zab {
+namespace {
+
+bool reachesServerAfterHit(FaultKind kind) {
+    return kind == FaultKind::FailWithError || kind == FaultKind::CrashBeforeCommit;
+}
+
+}  // namespace
 
 void RunLog::observe(const Event& e, const Trace& trace, const World& world, std::int64_t steps) {
     const fields::Call call{e};
@@ -15,6 +22,9 @@ void RunLog::observe(const Event& e, const Trace& trace, const World& world, std
             if (!e.peer.isClient() || !isProgramCall(call.op()) || m_calls.size() >= kMostCalls) return;
             m_indexOfXid[{call.session(), call.xid()}] = m_calls.size();
             m_calls.push_back({call.session(), opFamily(call.op()), trace.text(e.text)});
+            if (m_hit && m_hit->next + 1 == m_calls.size() && m_hit->call.session == call.session() &&
+                m_hit->xid == call.xid() && m_fault && reachesServerAfterHit(m_fault->kind))
+                ++m_hit->next;
             return;
         case EventKind::ReplySent:
             if (const auto at = m_indexOfXid.find({call.session(), call.xid()}); at != m_indexOfXid.end()) {
@@ -48,7 +58,7 @@ void RunLog::noteHit(const Event& e, const std::string& path, const World& world
     if (!m_fault->matches(e.actor.client(), injected.op(), path) ||
         std::ranges::any_of(world.clientFaults().armed, isOurs))
         return;
-    FaultHit hit{place, {injected.session(), opFamily(injected.op()), path}, m_calls.size()};
+    FaultHit hit{place, {injected.session(), opFamily(injected.op()), path}, injected.xid(), m_calls.size()};
     if (const auto at = m_indexOfXid.find({injected.session(), injected.xid()}); at != m_indexOfXid.end())
         hit.call = m_calls[at->second];
     for (const std::string& znode : world.host(e.peer.server()).server.tree().ephemeralsOf(injected.session()))

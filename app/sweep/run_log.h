@@ -28,6 +28,7 @@ struct ProgramCall {
 struct FaultHit {
     RunPlace place{};
     ProgramCall call{};
+    std::int64_t xid = 0;
     std::size_t next = 0;                   ///< the first of RunLog::calls() after that request
     std::vector<std::string> ephemerals{};  ///< of the session, at that time
     bool hasLearnedOfExpiry = false;

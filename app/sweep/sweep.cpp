@@ -69,7 +69,8 @@ private:
 
     void startMore() {
         const auto hasBudget = [this] {
-            return m_started <= m_options.mostRuns && m_clock.elapsed() < m_options.mostTime.count();
+            return std::ssize(m_cases) + std::ssize(m_running) <= m_options.mostRuns &&
+                   m_clock.elapsed() < m_options.mostTime.count();
         };
         const bool mayGoOn = m_plan && m_result.problem.isEmpty() && !m_groups.contains(QString());
         while (mayGoOn && m_plan->remaining() > 0 && std::ssize(m_running) < m_options.jobs && hasBudget()) {
@@ -97,7 +98,9 @@ private:
         QFile::remove(trial.record);
         if (!isPlaced && m_plan) {
             m_plan->learnRandomNames(trial.log.calls());
-            if (m_plan->faultAt(*place) != trial.log.fault()) return m_plan->putBack(*place);
+            // A request that depends on a race gets a second chance.
+            if (m_plan->faultAt(*place) != trial.log.fault() || m_missed.insert(*place).second)
+                return m_plan->putBack(*place);
         }
         m_cases[place] = {trial.log.fault(), isPlaced ? Verdict::Passed : Verdict::NotPlaced, trial.seconds};
         if (place) return;
@@ -140,7 +143,9 @@ private:
     /// The path of the document, or nothing if it could not be written.
     QString save(const Group& group) {
         const QDir folder(m_options.outFolder);
-        const QString path = folder.filePath(QStringLiteral("failure-%1.lab").arg(m_result.failures.size() + 1));
+        const QString path =
+            folder.filePath(m_options.only ? QStringLiteral("repeated.lab")  // spares the sweep's files
+                                           : QStringLiteral("failure-%1.lab").arg(m_result.failures.size() + 1));
         const QString why = folder.mkpath(folder.absolutePath())
                                 ? writeFailureDocument(group.trial, group.sentence, path)
                                 : tr("Cannot create the folder '%1'.").arg(m_options.outFolder);
@@ -157,6 +162,7 @@ private:
     std::optional<FaultPlan> m_plan;
     std::map<Place, std::unique_ptr<Trial>> m_running;
     std::map<Place, SweepCase> m_cases;
+    std::set<FaultPlan::Site> m_missed;
     std::map<QString, Group> m_groups;  ///< by cause; the empty one has the runs that failed without a fault
     std::int64_t m_started = 0, m_failed = 0;
     SweepResult m_result;
