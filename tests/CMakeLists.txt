@@ -167,7 +167,7 @@ endif()
 if(ZAB_PYTHON AND emulator)
     file(GENERATE OUTPUT zab CONTENT "#!/bin/sh\nexec wine '$<TARGET_FILE:zab>' \"$@\"\n"
         FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
-    foreach(name IN ITEMS connections data_dir data_dir_recovery four_letters gateway kazoo transcripts zoo_cfg_files)
+    foreach(name IN ITEMS client_faults connections control_port data_dir data_dir_recovery four_letters gateway kazoo transcripts zoo_cfg_files)
         add_custom_target(tst_${name} DEPENDS zab)
         add_test(NAME tst_${name} COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/clients/tst_${name}.py")
         set_tests_properties(tst_${name} PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77

@@ -32,17 +32,20 @@ bool isAboutPresentState(const Condition& condition) {
 QString WaitGoal::read(const QString& text, const Scenario& scenario) {
     const std::string bytes = text.toStdString();
     std::string_view rest = bytes;
+    int conditionColumn = 0;
     try {
         script::LineReader line(script::takeLine(rest), scenario);
         if (!rest.empty()) return engineSentence(say::oneLineOnly);
         line.expectWord("wait");
+        conditionColumn = line.peek().column;
         if (line.acceptWord("serving")) m_kind = Kind::Serving;
         else if (line.acceptWord("fault")) m_kind = Kind::Fault;
-        else if (!line.atEnd()) m_state = script::parseExpect(line, true);
+        else m_state = script::parseExpect(line, true);
         if (line.acceptWord("within")) m_limit = line.time(say::aLimit);
         line.expectEnd();
     } catch (const script::ParseFailure& failure) {
-        return engineSentence(scenario.ensemble.myIds.in(failure.message));
+        // At the first word, the parser would list the conditions of a script, many of which do not work here.
+        if (failure.column != conditionColumn) return engineSentence(scenario.ensemble.myIds.in(failure.message));
     }
     if (m_kind == Kind::State && (m_state.all.empty() || !std::ranges::all_of(m_state.all, isAboutPresentState)))
         return tr(

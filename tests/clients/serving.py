@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the tests with real clients share: `zab serve` as a process, and a client that sends exactly what it is told."""
+import http.client
+import json
 import os
 import pathlib
 import socket
@@ -36,6 +38,26 @@ class Serving:
             raise RuntimeError(self.process.communicate()[1])
         self.hosts = first.split()[1]
         self.addresses = [(host, int(port)) for host, port in (one.split(":") for one in self.hosts.split(","))]
+        if "--control-port" in options:
+            self.control_line = self.process.stdout.readline()
+            self.control_port = int(self.control_line.rsplit(":", 1)[1])
+
+    def http(self, method, path, body=None, headers=()):
+        """The status and the JSON answer of the control port."""
+        line = http.client.HTTPConnection("127.0.0.1", self.control_port, timeout=60)
+        try:
+            line.request(method, path, body, dict(headers))
+            response = line.getresponse()
+            return response.status, json.load(response)
+        finally:
+            line.close()
+
+    def post(self, line):
+        """Like tell(), through the control port."""
+        status, answer = self.http("POST", "/", line.encode())
+        if status != 200:
+            raise RuntimeError(answer["error"])
+        return answer
 
     def tell(self, line):
         """Returns when it has taken effect."""
