@@ -180,7 +180,8 @@ class Waiting(ControlCase):
 
     def test_standard_input_keeps_its_order(self):
         done = zab("serve", "--client-port", 0,
-                   typed="wait serving\ncrash leader\nwait leader\ncrash leader\nwait leader within 10ms\nquit\ncrash all\n")
+                   typed="wait serving\ncrash leader\nwait leader\ncrash leader\n"
+                         "wait leader within 10ms\nquit\ncrash all\n")
         self.assertEqual(done.stderr.splitlines(), [
             "ok wait serving", "ok crash S3", "ok wait leader", "ok crash S2",
             "zab: 'wait leader within 10ms': Timed out after 10ms: there is no leader."])

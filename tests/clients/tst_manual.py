@@ -3,6 +3,7 @@
 import importlib.util
 import os
 import re
+import shutil
 import subprocess
 import sys
 import unittest
@@ -22,11 +23,12 @@ class Manual(Case):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return done.stdout
 
-    @unittest.skipUnless(importlib.util.find_spec("kazoo"), "the package python3-kazoo is not installed")
+    @unittest.skipUnless(importlib.util.find_spec("kazoo") and importlib.util.find_spec("pytest"),
+                         "the packages python3-kazoo and python3-pytest are needed")
     def test_kazoo(self):
-        self.example("python", "example.py")
-        self.assertEqual(self.output(sys.executable, "example.py"), "the session has outlived its server\n")
-        self.output("zab", "run", "failure.lab", "--quiet")
+        self.example("python", "test_manual.py")
+        shutil.copy(ROOT / "docs/examples/zab_fixture.py", self.home)
+        self.assertIn("1 passed", self.output(sys.executable, "-m", "pytest"))
 
     @unittest.skipUnless(os.path.exists("/usr/include/zookeeper/zookeeper.h"), "the package libzookeeper-mt-dev is not installed")
     def test_c(self):
