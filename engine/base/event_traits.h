@@ -160,7 +160,7 @@ inline constexpr std::array<Row, kKinds> kRows{{
     {EventKind::Ask, 0, News::Never, Kept | OnRuler, "lesson"},
     {EventKind::FaultInjected, 95, News::Always, Kept | Fault | Outcome | Note | OnAxis | OnLane | OnScrubber,
      "scissors"},
-    {EventKind::ClientClaims, 70, News::Always, Note | OnLane},
+    {EventKind::ClientClaims, 70, News::Always, Note | OnLane, "key"},
     {EventKind::ClientYields, 50, News::Always, Note},
 }};
 

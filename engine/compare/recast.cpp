@@ -61,6 +61,8 @@ std::string recastLine(const Statement& statement, const Cast& cast, const MyIds
     const auto* command = std::get_if<Command>(&statement.what);
     if (const auto* c = std::get_if<StartServers>(command))
         return formatCommand(StartServers{playersOf(c->servers, cast)});
+    if (const auto* c = std::get_if<RefuseConnections>(command))
+        return formatCommand(RefuseConnections{playersOf(c->servers, cast), c->refuses});
     if (const auto* c = std::get_if<Demand>(command))
         return formatCommand(Demand{playersOf(c->servers, cast), c->within});
     if (const auto* c = std::get_if<ConnectClient>(command))

@@ -17,6 +17,8 @@ bool isMovableFault(const Statement& statement) {
     if (const auto* c = std::get_if<FreezeClient>(command)) return c->frozen;
     if (const auto* c = std::get_if<FillDisk>(command)) return c->full;
     if (const auto* c = std::get_if<SetLying>(command)) return c->lies;
+    if (const auto* c = std::get_if<RefuseConnections>(command)) return c->refuses;
+    if (std::get_if<ExpireSession>(command) || std::get_if<DisconnectSession>(command)) return true;
     return std::get_if<CrashServer>(command) || std::get_if<CrashClient>(command) || std::get_if<CutLink>(command) ||
            std::get_if<Partition>(command) || std::get_if<ForceTimeout>(command);
 }

@@ -15,6 +15,7 @@ namespace zab {
 inline ActorId clientOf(const Command& c) {
     return std::visit([](const auto& command) {
         if constexpr (requires { ActorId(command.client); }) return ActorId(command.client);
+        else if constexpr (requires { command.who; }) return ActorId(command.who.client);
         else return ActorId();
     }, c);
 }

@@ -27,12 +27,13 @@ struct ClientFaults {
     std::set<ServerId> refusing;
     std::map<ClientId, SimTime> delays;
     /// The clients whose programs say that they hold the lock or the leadership at a path, in the order of saying so.
+    /// A path stays when its last client yields, so that a view still knows it as a lock.
     std::map<std::string, std::vector<ClientId>> claims;
 
     bool watchesPackets() const { return !armed.empty() || !awaited.empty() || !expiring.empty() || !refusing.empty(); }
     /// For each packet between the two. O(log delayed clients).
     SimTime delayBetween(ActorId a, ActorId b) const;
-    /// A delay or a claim belongs to this client, so no other program may get its number.
+    /// A delay, a waiting fault, or a claim belongs to this client, so no other program may get its number.
     bool names(ClientId client) const;
 };
 

@@ -12,6 +12,21 @@ SimTime ClientFaults::delayBetween(ActorId a, ActorId b) const {
     return at == delays.end() ? SimTime() : at->second;
 }
 
+void addFaultsTo(Digest& d, const ClientFaults& faults) {
+    for (const RequestFault& one : faults.armed) {
+        d.add(one.client.value), d.add(static_cast<int>(one.op)), d.add(std::string_view(one.path));
+        d.add(one.nth), d.add(static_cast<int>(one.kind)), d.add(static_cast<int>(one.error));
+    }
+    for (const ClientFaults::AwaitedReply& one : faults.awaited) d.add(one.client.value), d.add(one.xid);
+    for (const SessionId session : faults.expiring) d.add(session.value);
+    for (const ServerId server : faults.refusing) d.add(server.value);
+    for (const auto& [client, delay] : faults.delays) d.add(client.value), d.add(delay.us);
+    for (const auto& [path, holders] : faults.claims) {
+        d.add(std::string_view(path));
+        for (const ClientId client : holders) d.add(client.value);
+    }
+}
+
 bool ClientFaults::names(ClientId client) const {
     return delays.contains(client) || std::ranges::count(armed, client, &RequestFault::client) > 0 ||
            std::ranges::any_of(claims,
@@ -92,7 +107,6 @@ Phrase FaultCommands::operator()(const ClaimLock& c) {
     e.text = m_trace.addText(c.path);
     m_w.log(m_trace, e, kNoEvent);
     if (c.holds) holders.push_back(c.client);
-    if (holders.empty()) claims.erase(c.path);
     return {};
 }
 
@@ -119,9 +133,7 @@ bool FaultCommands::interceptConnect(const PendingInput& in, const ConnectReques
     ClientFaults& faults = m_w.m_faults;
     std::erase_if(faults.awaited, [&in](const auto& old) { return old.client == in.from.client(); });
     if (faults.refusing.contains(in.to.server())) {
-        Event e;
-        e.actor = in.to;
-        e.peer = in.from;
+        Event e = m_w.packetEvent(EventKind::PacketLost, in);
         e.rule = RuleId::ConnectionRefusedOnCommand;
         e.args = {in.to.server().value};
         Send refusal{in.from, in.connection, Disconnect{true}};
@@ -138,7 +150,8 @@ bool FaultCommands::interceptRequest(PendingInput& in, const ClientCallBody& cal
     ClientFaults& faults = m_w.m_faults;
     const ClientId client = in.from.client();
     const SessionId session = m_w.host(in.to.server()).server.sessionOf(client);
-    if (!session) return false;  // the server has closed that connection, and ignores the request
+    // A request on a connection that either side has left behind would use up a fault that nobody notices.
+    if (!session || find({.client = client})->connection() != in.connection) return false;
     for (RequestFault& one : faults.armed)
         one.nth -= one.matches(client, call.request.op(), call.request.path()) ? 1 : 0;
     // If several faults are due, the oldest hits this request, and the others wait for the next one.
@@ -161,7 +174,6 @@ bool FaultCommands::interceptRequest(PendingInput& in, const ClientCallBody& cal
     if (fault.kind == FaultKind::FailWithError) {
         in.message = ClientPacket{MessageType::ClientRequest,
                                   std::make_shared<ClientCallBody>(call.xid, call.request, fault.error)};
-        in.cause = m_command;
         return false;
     }
     // As in a real outage, the client learns that it is disconnected before anybody else can take its place.

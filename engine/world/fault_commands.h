@@ -6,6 +6,9 @@
 
 namespace zab {
 
+/// Adds nothing where no fault has been set up, so that other runs keep their digests.
+void addFaultsTo(Digest& d, const ClientFaults& faults);
+
 class FaultCommands : CommandFrame {
 public:
     using CommandFrame::CommandFrame;

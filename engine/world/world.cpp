@@ -3,7 +3,6 @@
 #include "engine/world/world.h"
 
 #include "engine/base/check.h"
-#include "engine/base/digest.h"
 #include "engine/world/disk_setup.h"
 
 #include <algorithm>
@@ -439,61 +438,6 @@ void World::processEnds(ServerId server, bool vanishes, Trace& trace, EventId ca
         own.lastVote.reset();
         own.resendOnThaw = own.voteLost = own.voteQueued = false;
     }
-}
-
-std::uint64_t World::digest() const {
-    Digest d;
-    d.add(m_now.us);
-    d.add(m_sequence);
-    for (const auto& host : m_hosts) {
-        const Replica& r = host->server.replica();
-        d.add(static_cast<int>(host->life));
-        d.add(static_cast<int>(r.state()));
-        d.add(static_cast<int>(r.phase()));
-        d.add(r.leader().value);
-        d.add(r.lastProcessed().value);
-        d.add(r.history());
-        d.add(r.round());
-        d.add(r.disk().acceptedEpoch.value_or(-1));
-        d.add(r.disk().currentEpoch.value_or(-1));
-        d.add(r.disk().log.last().value);
-        d.add(static_cast<std::uint64_t>(r.disk().log.unsynced()));
-        d.add(static_cast<std::uint64_t>(r.disk().log.claimed()));
-        d.add(host->clock.percent);
-        d.add(host->server.tree().digest());
-        d.add(static_cast<std::uint64_t>(host->server.emptyContainers()));
-    }
-    for (const auto& c : m_clients) {
-        d.add(static_cast<int>(c->client.state()));
-        d.add(c->client.session().value);
-        d.add(c->client.lastZxid().value);
-        d.add(c->client.outstanding());
-        d.add(static_cast<std::uint64_t>(c->client.events().waiting().size()));
-        d.add(c->client.events().running() ? c->client.events().until().us : 0);
-        d.add(c->client.events().callbackTime().us);
-        d.add(c->client.watches().size());
-        d.add(c->client.next().value);
-        d.add(c->client.retryAt().us);
-        d.add(c->client.lastXid());
-        d.add(static_cast<std::uint64_t>(c->client.auth().size()));
-        d.add(static_cast<std::uint64_t>(c->client.oldEvents().size()));
-        d.add(c->frozen);
-        d.add(static_cast<std::uint64_t>(c->arrived.size()));
-        d.add(static_cast<std::uint64_t>(c->told.size()));
-        if (c->cutUp | c->cutDown) d.add(std::uint64_t{c->cutUp} << 32 | c->cutDown);
-        if (!c->client.recipes().empty()) d.add(c->client.recipes().digest());
-    }
-    for (const auto& [path, resource] : *m_resources) {
-        d.add(std::string_view(path));
-        d.add(resource.highest.value);
-        d.add(resource.accepted);
-        d.add(resource.rejected);
-    }
-    digestServices(d);
-    std::uint64_t pending = 0;   // void timers are forgotten at some time or other: they do not count
-    m_pending.forEach([&](const PendingInput& in) { pending += !isVoid(in); });
-    d.add(pending);
-    return d.value();
 }
 
 }  // namespace zab

@@ -58,7 +58,7 @@ public:
     }
 
     Command command() {
-        switch (m_random.below(47)) {
+        switch (m_random.below(53)) {
             case 0: return StartServers{servers()};
             case 1: return CrashServer{server(), chance(2)};
             case 2: return FreezeServer{server(), chance(2)};
@@ -99,6 +99,12 @@ public:
             case 26: return CrashServer{server(), false, m_random.below(5), chance(2)};
             case 27: return SetLying{chance(3) ? ServerId{} : server(), chance(2)};
             case 46: return SetProcessorTime{server(), chance(2) ? Processor::Prepare : Processor::Final, time()};
+            case 47: return ExpireSession{session()};
+            case 48: return DisconnectSession{session()};
+            case 49: return RefuseConnections{servers(), chance(2)};
+            case 50: return DelayClient{client(), chance(3) ? SimTime{} : time()};
+            case 51: return requestFault();
+            case 52: return ClaimLock{ClientId{between(201, 209)}, validPath(), chance(2)};
             case 28: return SetClock{server(), between(1, 100)};
             case 29: return Demand{servers(), time() + msec(1)};
             default: return StartRecipe{client(), recipe(), last()};
@@ -126,6 +132,16 @@ private:
     ClientId client() { return ClientId{between(1, 9)}; }
     ClientId last() { return chance(2) ? ClientId{} : ClientId{between(10, 20)}; }
     ActorId actor() { return chance(3) ? ActorId(client()) : ActorId(server()); }
+    SessionName session() { return chance(2) ? SessionName{client(), {}} : SessionName{{}, SessionId{static_cast<std::int64_t>(m_random.next())}}; }
+    RequestFault requestFault() {
+        RequestFault fault{chance(2) ? client() : ClientId{}, opFamily(request().op())};
+        if (!isProgramCall(fault.op) || chance(4)) fault.op = chance(2) ? OpCode::None : OpCode::CloseSession;
+        if (chance(2)) fault.path = path() + (chance(2) ? "*" : "");
+        if (chance(2)) fault.nth = between(1, 1000);
+        fault.kind = static_cast<FaultKind>(between(0, 5));
+        if (fault.kind == FaultKind::FailWithError) fault.error = chance(2) ? ErrorCode::NoNode : ErrorCode::ConnectionLoss;
+        return fault;
+    }
     InputName input(InputKind kind) {
         InputName name;
         name.kind = kind;

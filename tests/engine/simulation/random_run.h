@@ -30,6 +30,7 @@ struct Outcome {
 };
 
 constexpr std::uint64_t kFirstWithSlowProcessors = 1'000'001;  ///< seed
+constexpr std::uint64_t kFirstWithAimedFaults = 2'000'001;     ///< seed
 
 class RandomRun {
 public:
@@ -162,12 +163,30 @@ private:
     ClientId anyClient() { return ClientId{static_cast<std::int32_t>(1 + m_random.below(m_clients))}; }
 
     void act() {
+        if (m_out.seed >= kFirstWithAimedFaults && m_random.below(5) == 0) return aimFault();
         const std::int64_t kind = m_random.below(100);
         if (kind < 40) clientActs();
         else if (kind < 62) serverActs();
         else if (kind < 82) linkActs();
         else if (kind < 92) diskActs();
         else packetActs();
+    }
+    /// Recipes get no injected errors, which they would believe, and no crashes, which could come after the healing.
+    void aimFault() {
+        const std::int64_t kind = m_random.below(10);
+        const ClientId c = anyClient();
+        const auto fault = static_cast<FaultKind>(m_random.below(6));
+        if (kind == 0) command(ExpireSession{{.client = c}});
+        else if (kind == 1) command(DisconnectSession{{.client = c}});
+        else if (kind == 2) command(RefuseConnections{{anyServer()}, m_random.below(2) == 0});
+        else if (kind == 3) command(DelayClient{c, usec(m_random.below(2) * m_random.below(900000))});
+        else if (!m_contends || fault == FaultKind::LoseRequest || fault == FaultKind::LoseReply || fault == FaultKind::ExpireSession)
+            command(RequestFault{.client = c, .nth = 1 + m_random.below(3), .kind = fault, .error = fault == FaultKind::FailWithError ? ErrorCode::NoAuth : ErrorCode::Ok});
+    }
+    void endAimedFaults() {
+        const ClientFaults faults = m_lab.world().clientFaults();
+        for (const ServerId s : faults.refusing) command(RefuseConnections{{s}, false});
+        for (const auto& [c, delay] : faults.delays) command(DelayClient{c, {}});
     }
     void clientActs() {
         const std::int64_t kind = m_random.below(30);
@@ -279,6 +298,7 @@ private:
     // --- and how it ends ---
     void heal() {
         command(HealAll{});
+        endAimedFaults();
         const NetworkConfig& net = m_lab.scenario().network;
         for (int i = 1; i <= servers(); ++i) {
             command(SetLink{ServerId{i}, {}, net.latency, net.jitter, 0, 0});
@@ -300,7 +320,7 @@ private:
             }
             run(msec(200));
             for (int i = 1; i <= servers(); ++i)   // a supervisor starts a process that ended
-                if (life(i) == Life::Exited) restart(ServerId{i});
+                if (life(i) == Life::Exited || life(i) == Life::Down) restart(ServerId{i});   // a fault that still waited may crash it
         }
         m_out.healing = m_lab.world().now() - begin;
         if (good()) nothingAcknowledgedIsLost();

@@ -102,6 +102,7 @@ private slots:
         for (std::uint64_t first = 1; first <= kRuns; first += 500)
             QTest::addRow("seeds %d-%d", int(first), int(first + 499)) << quint64(first);
         QTest::newRow("with slow processors") << quint64(kFirstWithSlowProcessors);
+        QTest::newRow("with aimed faults") << quint64(kFirstWithAimedFaults);
     }
     void randomRunsHold() {
         QFETCH(quint64, first);
