@@ -131,6 +131,8 @@ ZAB_CAPTION(LinkToLeaderCut, QT_TRANSLATE_NOOP("Caption", "%1 cannot join: its l
 ZAB_CAPTION(HearsTooFew, QT_TRANSLATE_NOOP("Caption", "%1 cannot join: it cannot reach enough servers."))
 ZAB_CAPTION(CutOffUnnoticed, QT_TRANSLATE_NOOP("Caption", "%1 are cut off from %2 and have not noticed."),
             QT_TRANSLATE_NOOP("Caption", "%1 is cut off from the leader, %2, and has not noticed."))
+ZAB_CAPTION(RefusesClients, QT_TRANSLATE_NOOP("Caption", "%1 are refusing new client connections."),
+            QT_TRANSLATE_NOOP("Caption", "%1 is refusing new client connections."))
 ZAB_CAPTION(ClientFindsNobody, QT_TRANSLATE_NOOP("Caption", "%1 cannot find a server that responds."))
 ZAB_CAPTION(CutOff, QT_TRANSLATE_NOOP("Caption", "%1 are cut off. The rest keep running."),
             QT_TRANSLATE_NOOP("Caption", "%1 is cut off. The rest keep running."))
@@ -146,6 +148,7 @@ ZAB_CAPTION(DeadClientSession, QT_TRANSLATE_NOOP("Caption", "%1 crashed, but its
 ZAB_CAPTION(ClientFrozen, QT_TRANSLATE_NOOP("Caption", "%1 is frozen, but its session is still alive."))
 ZAB_CAPTION(ClientCut, QT_TRANSLATE_NOOP("Caption", "%1 is cut off, but its session is still alive."))
 ZAB_CAPTION(ClientLinkCut, QT_TRANSLATE_NOOP("Caption", "%1 is cut off from its server, %2, and has not noticed."))
+ZAB_CAPTION(ClientDelayed, QT_TRANSLATE_NOOP("Caption", "Every packet to or from %1 is delayed by %2 ms."))
 ZAB_CAPTION(CallbackBlocks, QT_TRANSLATE_NOOP("Caption", "%1 is busy in a callback. %2 more events are waiting."),
             QT_TRANSLATE_NOOP("Caption", "%1 is busy in a callback. %2 more event is waiting."))
 

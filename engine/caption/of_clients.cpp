@@ -121,6 +121,11 @@ Said watchLate(const Facts& f) {
     return {};
 }
 
+Said refusesClients(const Facts& f) {
+    const auto refuses = [&](const ServerView& s) { return f.lab.world().clientFaults().refusing.contains(s.id); };
+    return tellOfAll(CaptionId::RefusesClients, f.those(f.up, refuses));
+}
+
 Said clientFindsNobody(const Facts& f) {
     for (const ClientView& c : f.view.clients) {
         const ServerSet inReach = (c.at ? f.linkedWith(c.at, f.serving) : f.serving) - setOf(c.cutFrom);
@@ -167,6 +172,13 @@ Said clientCut(const Facts& f) {
         if (c.connected && (setOf(c.cutFrom).has(c.server) || (c.at && !f.linked(c.at, c.server))))
             return tell(CaptionId::ClientLinkCut, c.id, c.server);
     }
+    return {};
+}
+
+Said clientDelayed(const Facts& f) {
+    for (const auto& [client, delay] : f.lab.world().clientFaults().delays)
+        if (f.client(client).isAlive() && delay >= msec(1))
+            return tell(CaptionId::ClientDelayed, client, static_cast<int>(delay.us / 1000));
     return {};
 }
 

@@ -20,6 +20,7 @@ struct NamedInCommand {
     template <class C>
     void operator()(const C& c) {
         if constexpr (requires { c.client; }) actors.emplace_back(c.client);
+        if constexpr (requires { c.who; }) actors.emplace_back(c.who.client);
         if constexpr (requires { c.last; })
             for (std::int32_t next = c.client.value + 1; next <= c.last.value; ++next)
                 actors.emplace_back(ClientId{next});

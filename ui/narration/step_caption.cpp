@@ -72,6 +72,7 @@ Narration narrationOf(const Trace& trace) {
 const Event* focusOf(const Trace& trace, StepSize size) {
     constexpr EventId kLongestStep = 2000;
     const Event* focus = nullptr;
+    const Event* fault = trace.lastMoment(EventKind::FaultInjected, trace.size());
     std::optional<SimTime> moment;
     for (EventId id = trace.size() - 1; trace.has(id) && trace.size() - id < kLongestStep; --id) {
         const Event& e = trace.at(id);
@@ -81,6 +82,9 @@ const Event* focusOf(const Trace& trace, StepSize size) {
         const bool isBetter = !focus || importance(e) > importance(*focus);
         if (isBetter && importance(e) > 0 && stopsStep(size, e, trace)) focus = &e;
         const bool beginsStep = e.kind == EventKind::PacketDelivered || e.kind == EventKind::FsyncDone;
+        // A fault that lets its packet arrive is logged just before the arrival, in the same step.
+        const bool isHit = beginsStep && fault && fault->cause == e.cause;
+        if (isHit && (!focus || importance(*fault) > importance(*focus))) return fault;
         if (e.kind == EventKind::Command || (focus && beginsStep)) break;
     }
     return focus;

@@ -60,6 +60,32 @@ QString partsOf(const Request& multi) {
     return parts.join(QStringLiteral(" | "));
 }
 
+QString sessionOwner(const SessionName& name) { return QString::fromStdString(toString(name)); }
+
+/// "the next create request for /a sent by C1", "request number 3"
+QString awaitedRequest(const RequestFault& fault) {
+    const QString op = operandText(static_cast<std::int64_t>(fault.op), OperandType::Op);
+    const bool isAny = fault.op == OpCode::None;
+    QString words = isAny ? CommandText::tr("the next request") : CommandText::tr("the next %1 request").arg(op);
+    if (fault.nth > 1)
+        words = (isAny ? CommandText::tr("request number %1") : CommandText::tr("%1 request number %2").arg(op))
+                    .arg(fault.nth);
+    if (!fault.path.empty()) words = CommandText::tr("%1 for %2").arg(words, QString::fromStdString(fault.path));
+    return fault.client ? CommandText::tr("%1 sent by %2").arg(words, actorText(fault.client)) : words;
+}
+
+QString patternOfFault(FaultKind kind) {
+    switch (kind) {
+        case FaultKind::LoseRequest: return CommandText::tr("We will lose %1.");
+        case FaultKind::LoseReply: return CommandText::tr("We will lose the reply to %1.");
+        case FaultKind::FailWithError: return CommandText::tr("We will make %1 fail with %2.");
+        case FaultKind::CrashBeforeCommit: return CommandText::tr("We will crash the leader before it commits %1.");
+        case FaultKind::CrashAfterCommit: return CommandText::tr("We will crash the leader after it commits %1.");
+        case FaultKind::ExpireSession: return CommandText::tr("We will lose %1 and expire its session.");
+    }
+    return {};
+}
+
 struct Sentence {
     // Servers
     QString operator()(const StartServers& c) const { return CommandText::tr("We start %1.").arg(names(c.servers)); }
@@ -172,6 +198,29 @@ struct Sentence {
     }
     QString operator()(const FreezeClient& c) const {
         return (c.frozen ? CommandText::tr("We freeze %1.") : CommandText::tr("We thaw %1.")).arg(actorText(c.client));
+    }
+    QString operator()(const ExpireSession& c) const {
+        return (c.who.client ? CommandText::tr("We expire %1's session.") : CommandText::tr("We expire session %1."))
+            .arg(sessionOwner(c.who));
+    }
+    QString operator()(const DisconnectSession& c) const {
+        return (c.who.client ? CommandText::tr("We break %1's connection. Its session stays alive.")
+                             : CommandText::tr("We break the connection of session %1. The session stays alive."))
+            .arg(sessionOwner(c.who));
+    }
+    QString operator()(const RefuseConnections& c) const {
+        return (c.refuses ? CommandText::tr("We make %1 refuse new client connections.")
+                          : CommandText::tr("We let %1 accept client connections again."))
+            .arg(names(c.servers));
+    }
+    QString operator()(const DelayClient& c) const {
+        return filled(c.by.us > 0 ? CommandText::tr("We delay every packet to or from %1 by %2.")
+                                  : CommandText::tr("We stop delaying %1's packets."),
+                      {actorText(c.client), durationText(c.by)});
+    }
+    QString operator()(const RequestFault& c) const {
+        return filled(patternOfFault(c.kind),
+                      {awaitedRequest(c), operandText(static_cast<std::int64_t>(c.error), OperandType::Error)});
     }
     QString operator()(const StartRecipe& c) const {
         const QStringList words{names(c.client, c.last), QString::fromStdString(c.options.path)};
@@ -316,6 +365,10 @@ struct Deed {
     }
     QString operator()(const RealOpen& c) const { return CommandText::tr("%1 connects").arg(actorText(c.client)); }
     QString operator()(const RealHangUp& c) const { return CommandText::tr("%1 disconnects").arg(actorText(c.client)); }
+    QString operator()(const ExpireSession& c) const { return CommandText::tr("%1 expired").arg(sessionOwner(c.who)); }
+    QString operator()(const DisconnectSession& c) const {
+        return CommandText::tr("%1 disconnected").arg(sessionOwner(c.who));
+    }
     QString operator()(const SetFsync& c) const {
         return c.server ? CommandText::tr("%1's disk: %2").arg(actorText(c.server), durationText(c.latency))
                         : QString();
@@ -341,7 +394,8 @@ struct DoerOf {
     template <class C>
     Doer operator()(const C&) const {
         const bool isFate = std::is_same_v<C, CrashClient> || std::is_same_v<C, CloseClient> ||
-                            std::is_same_v<C, FreezeClient> || std::is_same_v<C, StandAt>;
+                            std::is_same_v<C, FreezeClient> || std::is_same_v<C, StandAt> ||
+                            std::is_same_v<C, DelayClient> || std::is_same_v<C, RequestFault>;
         return requires(C c) { c.client; }
         &&!isFate ? Doer::Client : Doer::Lecturer;
     }

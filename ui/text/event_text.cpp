@@ -9,6 +9,7 @@
 #include "engine/zab/rules.h"
 #include "ui/text/command_words.h"
 #include "ui/text/eureka_words.h"
+#include "ui/text/fault_words.h"
 #include "ui/text/kind_texts.h"
 #include "ui/text/property_words.h"
 #include "ui/text/server_names.h"
@@ -273,7 +274,9 @@ QString kindName(EventKind kind) { return QCoreApplication::translate("EventKind
 QString narrate(const Event& event, const Trace& trace, const Naming& naming) {
     if (event.kind == EventKind::Command)
         if (const QString sentence = commandSentence(trace.text(event.text)); !sentence.isEmpty()) return sentence;
-    return isToldByRule(event) ? toldByRule(event, trace, naming) : toldByKind(event, trace, naming);
+    if (isToldByRule(event)) return toldByRule(event, trace, naming);
+    const QString ofFault = faultSentence(event, trace, naming);
+    return ofFault.isEmpty() ? toldByKind(event, trace, naming) : ofFault;
 }
 
 QString shortNames(const QString& text) {
@@ -287,7 +290,9 @@ QString describe(const Event& event, const Trace& trace) {
         if (event.kind == EventKind::Ignored || kindTexts(event.kind).beforeRule) return joined(kindName(event.kind), ruleSentence(event));
         return isOfEureka(event) ? joined(QStringLiteral("Eureka"), ruleSentence(event)) : ruleSentence(event);
     }
-    return expand(said(kindTexts(event.kind).label), event, trace, arguments(event, eventSchema(event.kind).operands));
+    const QString label = expand(said(kindTexts(event.kind).label), event, trace, arguments(event, eventSchema(event.kind).operands));
+    const QString fault = faultLabel(event);
+    return fault.isEmpty() ? label : joined(label, fault);
 }
 
 }  // namespace zab

@@ -6,6 +6,7 @@
 #include "ui/views/cap/cap_view.h"
 #include "ui/views/election/election_view.h"
 #include "ui/views/kit/alerts.h"
+#include "ui/views/kit/fault_mark.h"
 #include "ui/views/kit/marks.h"
 #include "ui/views/locks/locks_view.h"
 #include "ui/views/logs/logs_view.h"
@@ -60,6 +61,7 @@ StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& tra
     drawBadgeWithoutRow(canvas, in, area);
     StageScene scene = canvas.finish();
     addMarks(scene, in, theme);
+    addFaultMark(scene, in, theme);
     return scene;
 }
 

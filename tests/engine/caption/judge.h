@@ -206,6 +206,8 @@ private:
                 return server(1) == leader() && count([&](ServerId s) {
                                                     return host(s).server.tree().digest() == data().digest();
                                                 }) == number(0);
+            case RefusesClients:
+                return each(0, [&](ServerId s) { return up(s) && m_lab.world().clientFaults().refusing.contains(s); });
             case OnlyServer: return config().serverCount() == 1;
             default: return {};
         }
@@ -260,6 +262,7 @@ private:
             case ClientFrozen: return process.frozen && lives();
             case ClientCut: return count(reaches) == 0 && lives();
             case ClientLinkCut: return !reaches(server(1)) && own(EventKind::ClientConnected)->peer == actor(1);
+            case ClientDelayed: return m_lab.world().clientFaults().delayBetween(c.id(), {}).us / 1000 == number(1);
             case CallbackBlocks: return c.events().running() && std::ssize(c.events().waiting()) == number(1);
             default: return {};
         }

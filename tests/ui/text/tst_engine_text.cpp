@@ -56,6 +56,7 @@ const char* const kBadLines[] = {
     "", "servers 3", "start S1\nstart S2", "\xff", "at 1s start S1", "bogus", "\"bogus\"", "say", "say x", "start", "start S9", "start S1 S1", "start all all",
     "crash", "crash \"S1\"",
     "crash S1 x", "crash C1", "thaw", "force", "force S1", "force timeout", "fsync S1", "fsync S1 x", "fsync all 1ms jitter x",
+    "expire", "on", "on any", "on any nth", "on any fail with", "on any lose", "delay C1 by",
     "cut", "cut S1-S1",
     "cut S1-S9", "cut S1-", "heal", "heal x", "partition", "partition S1", "partition S1 | S1", "partition S1 |", "link S1-S2",
     "link S1-S2 x",
@@ -115,7 +116,7 @@ void refuse(Answers& answers) {
     const std::vector<Command> commands = {
         StartServers{}, StartServers{{ServerId{9}}}, CrashServer{s1}, CrashServer{ServerId{9}}, FreezeServer{s1, true}, ForceTimeout{s1},
         CutLink{s1, s1}, CutLink{s1, ServerId{8}}, Partition{{{s1}, {s1}}}, DropPacket{99}, DeliverNext{99}, DelayPacket{99, msec(1)},
-        DeliverInput{{InputKind::FsyncDone, {}, {}, {}, s1}},
+        DeliverInput{{InputKind::FsyncDone, {}, {}, {}, s1}}, ExpireSession{}, DisconnectSession{{.client = ClientId{1}}},
         ClientCall{ClientId{5}, {}}, ConnectClient{ClientId{201}, s1, {}}, CloseClient{ClientId{4}}, SetFsync{ServerId{7}, msec(1), {}}};
     for (const Command& command : commands) answers.insert(world.apply(command, {}, trace));
 }
@@ -198,7 +199,7 @@ QStringList englishIn(QString chinese) {
         "Eureka within crashes restarts cuts heals drops timeouts writes reads reconfigs elections resource timer epoch zxid leader observer tick fsync file start crash cut run expect say snapshot accepted current current-tmp log no-snapshot "
         "torn damaged new logged fsynced not "
         "latency jitter loss duplicate znode rule session sync refused down same trees violation no commit quiet phase event events "
-        "packet vote-round back "
+        "packet vote-round back request "
         "connect at provide withdraw lookup eureka close load callback multi getacl setacl reconfig create set delete get exists children lock starting waiting holding unsure lost done accepted rejected holder notifications reads packets naive read write recipe recipes times hold like unprotected curator kazoo release resign leave stop knows outstanding bytes total reply watch frozen at watch unwatch auth async persistent recursive callback digest Disconnected Expired Closed Agreement until to xHH").split(' ');
     chinese.remove(kept);
     QStringList found;

@@ -232,6 +232,14 @@ void TestEventText::whatTheLecturerDoesIsASentence_data() {
     row("heal S1-S2", "We heal the link between S1 and S2.");
     row("heal all", "We heal all links.");
     row("partition S1 S2 | S3 S4 S5", "We partition the network: S1, S2 | S3, S4, S5.");
+    row("expire C1", "We expire C1's session.");
+    row("expire 0x1f", "We expire session 0x1f.");
+    row("disconnect C201", "We break C201's connection. Its session stays alive.");
+    row("refuse S1 S2", "We make S1, S2 refuse new client connections.");
+    row("delay C1 by 500ms", "We delay every packet to or from C1 by 500 ms.");
+    row("delay C1 by 0s", "We stop delaying C1's packets.");
+    row("on C1 any lose reply", "We will lose the reply to the next request sent by C1.");
+    row("on create /a/* nth 2 fail with NOAUTH", "We will make create request number 2 for /a/* fail with NOAUTH.");
     row("wipe S1", "We delete all of S1's files.");
     row("wipe S1 dataDir", "We delete S1's dataDir.");
     row("copy S1", "We back up S1's files.");

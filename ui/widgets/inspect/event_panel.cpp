@@ -57,7 +57,7 @@ private:
         switch (e.kind) {
             case K::ServerCrashed: case K::ServerExited: case K::ServerRefused: case K::ServerFrozen: case K::LinkCut: case K::ClientCut: case K::PacketLost:
             case K::QuorumLost: case K::Violation: case K::SessionExpired: case K::ClientSessionExpired: case K::ClientFrozen: case K::RecipeLost:
-            case K::ClientRefused: case K::ConnectionClosed: return theme.color(Ink::Down);
+            case K::ClientRefused: case K::ConnectionClosed: case K::FaultInjected: return theme.color(Ink::Down);
             case K::LeaderElected: case K::LeaderEstablished: case K::Committed: case K::TxnApplied: case K::AckCounted: case K::ServerServing:
             case K::FsyncDone: case K::RecipeAcquired: return theme.color(Ink::Leading);
             case K::RoundStarted: case K::RoundJumped: case K::VoteChanged: case K::VoteRecorded: case K::VoteTallied: return theme.color(Ink::Vote);

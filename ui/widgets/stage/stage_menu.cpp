@@ -184,6 +184,9 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     addTick(beside, StageView::tr("None (not affected by partitions)"), StandAt{client, {}}, !it->at);
     if (!it->cut) add(menu, "scissors", StageView::tr("Cut its network connection"), CutLink{client, {}, false})->setStatusTip(StageView::tr("Neither side is notified: the client and the servers just stop hearing from each other"));
     if (!it->cutFrom.empty()) add(menu, "heal", StageView::tr("Heal its network connection"), HealLink{client, {}});
+    add(menu, "timeout", StageView::tr("Expire session"), ExpireSession{{.client = client}})->setEnabled(it->lastSession && !it->expired);
+    add(menu, "partition", StageView::tr("Disconnect"), DisconnectSession{{.client = client}})->setEnabled(it->connected);
+    add(menu, "drop", StageView::tr("Lose the next reply"), RequestFault{.client = client, .kind = FaultKind::LoseReply})->setEnabled(it->alive && !it->expired);
     if (isRealClient(client)) return;   // the rest is up to its program
     QMenu* move = menu->addMenu(themedIcon(QStringLiteral("client"), theme), it->connected ? StageView::tr("Move to another server") : StageView::tr("Connect to"));
     for (const ServerView& s : view->servers) addTick(move, serverWord(s.id), ConnectClient{client, s.id, {}}, it->connected && it->server == s.id);
@@ -194,10 +197,6 @@ void StageView::Private::fillClientMenu(QMenu* menu, ClientId client) {
     else if (it->alive) add(menu, "freeze", StageView::tr("Freeze it (like a long GC pause)"), FreezeClient{client, true})
             ->setStatusTip(StageView::tr("If the client stays frozen past its session timeout, it loses its session without realizing it"));
     menu->addSeparator();
-    QMenu* expire = menu->addMenu(themedIcon(QStringLiteral("timeout"), theme), StageView::tr("Expire its session"));
-    add(expire, "freeze", StageView::tr("Freeze it until the session times out"), FreezeClient{client, true})->setEnabled(it->alive && !it->frozen);
-    add(expire, "scissors", StageView::tr("Cut it off until the session times out"), CutLink{client, {}, false})->setEnabled(it->alive && !it->cut);
-    add(expire, "crash", StageView::tr("Crash it and let the session time out"), CrashClient{client})->setEnabled(it->alive);
     add(menu, "close", StageView::tr("Close the session"), CloseClient{client})->setStatusTip(StageView::tr("The session ends immediately, and its ephemeral znodes are deleted"));
     add(menu, "crash", StageView::tr("Crash the client"), CrashClient{client})
         ->setStatusTip(StageView::tr("The client's connection closes, but its ephemeral znodes remain until its session expires"));

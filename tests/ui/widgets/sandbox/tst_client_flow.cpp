@@ -247,6 +247,16 @@ void TestClientFlow::losesItsNetworkByTheMenu() {
     QVERIFY(shape(HitKind::Client)->state.contains(QStringLiteral("cut off from the network")));
     QVERIFY(!choose(QStringLiteral("Cut its network connection")) && choose(QStringLiteral("Heal its network connection")));
     QTRY_VERIFY(!isCutOff());
+    const auto isTold = [&](const char* line) {
+        const Trace& trace = m_window->feed().trace();
+        return trace.text(trace.lastMoment(EventKind::Command, trace.size())->text) == line;
+    };
+    QVERIFY(choose(QStringLiteral("Lose the next reply")));
+    QTRY_VERIFY(isTold("on C1 any lose reply"));
+    QVERIFY(choose(QStringLiteral("Disconnect")));
+    QTRY_VERIFY(isTold("disconnect C1"));
+    QVERIFY(choose(QStringLiteral("Expire session")));
+    QTRY_VERIFY(isTold("expire C1"));
 }
 
 void TestClientFlow::aClickOnAServerShowsItsTree() {
