@@ -10,7 +10,7 @@
 namespace zab {
 
 ClusterView buildView(const World& world, const Trace& trace, const SafetyChecker& checker);
-std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& observer);
+std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& observer, const Trace& trace);
 
 namespace {
 
@@ -18,7 +18,7 @@ namespace {
 ClusterView viewOfState(const Lab& lab) {
     const World& world = lab.world();
     ClusterView view = buildView(world, Trace(), lab.checker());
-    view.recipes = buildRecipes(world, RecipeObserver());
+    view.recipes = buildRecipes(world, RecipeObserver(), Trace());
     for (const ServerView& s : view.servers) {
         const EurekaHost* host = world.eureka(s.id);
         if (!host) break;

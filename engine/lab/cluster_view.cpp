@@ -331,7 +331,7 @@ void showClients(ClusterView& v, const World& world) {
     while (all.size() > kMostOwnClients && own > 0 && all[own - 1]->client.state() == Client::State::Idle && !all[own - 1]->at) --own;
     for (const auto& host : all) {
         const Client& c = host->client;
-        if (c.id().value > static_cast<int>(own) && (!c.isReal() || hasLeft(*host, v))) continue;
+        if (c.id().value > static_cast<int>(own) && (!c.isReal() || (hasLeft(*host, v) && !world.clientFaults().names(c.id())))) continue;
         ClientView view;
         view.id = c.id();
         view.address = c.address();

@@ -13,7 +13,7 @@ namespace zab {
 
 ClusterView buildView(const World& world, const Trace& trace, const SafetyChecker& checker);
 CapView buildCap(const World& world, const ServiceObserver& observer);
-std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& observer);
+std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& observer, const Trace& trace);
 
 Lab::Lab(Scenario scenario, bool keepTrace) : m_scenario(std::move(scenario)), m_world(m_scenario), m_trace(keepTrace), m_services(m_scenario.ensemble.serverCount()), m_mostSteps(std::numeric_limits<std::size_t>::max()) {
     checkpoint();
@@ -272,7 +272,7 @@ bool Lab::anyEvent(EventId first, const std::function<bool(const Event&)>& isIt)
 
 ClusterView Lab::view() const {
     ClusterView v = buildView(m_world, m_trace, m_checker);
-    v.recipes = buildRecipes(m_world, m_recipes);
+    v.recipes = buildRecipes(m_world, m_recipes, m_trace);
     v.cap = buildCap(m_world, m_services);
     v.run = m_run;
     v.step = m_step;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Real programs in a lock or an election. Their recipes run outside the lab: they are known by the names of their
-// znodes.
+// znodes, and by what they claim.
 #pragma once
 
 #include "engine/lab/recipe_view.h"
@@ -10,10 +10,16 @@
 namespace zab {
 
 class DataTree;
+class Trace;
 class World;
 
-/// Adds a part for each znode of a real client that has a name of Curator's or kazoo's. Its state is what its place in
-/// the line gives it, whatever the program believes. O(ephemeral znodes of real clients + their siblings, sorted).
-void addRealContenders(std::map<std::string, RecipeView>& byPath, const World& world, const DataTree& tree);
+/// Adds the real clients that have ephemeral znodes at a lock, watch it, or claim it. A path is a lock if a program has
+/// ever claimed it, if its name says so, or if its children have the names of Curator's or kazoo's.
+///
+/// Once a lock has been claimed, its holders are the clients that claim it. A holder that has lost its znode has no
+/// token, and one that has lost its session has no session. Until then, a client's place in line gives it its state.
+/// O(real clients × claimed paths + their ephemeral znodes and the siblings of those, sorted).
+void addRealContenders(std::map<std::string, RecipeView>& byPath, const World& world, const DataTree& tree,
+                       const Trace& trace);
 
 }  // namespace zab

@@ -99,6 +99,8 @@ void addZnodes(RecipeView& v, const World& world, const std::map<SessionId, Clie
         v.exists = true;
         v.data = parent->data.substr(0, kMostData);
         v.childCount = parent->numChildren;
+        if (const auto owner = sessions.find(parent->ephemeralOwner); v.kind <= RecipeKind::Election && owner != sessions.end())
+            v.znodes.push_back({v.path, -1, owner->second, true, v.data});   // the lock is this one znode
     }
     if (!tree || v.childCount > RecipeView::kMostZnodes) {
         for (const auto& [path, owner] : owners)
@@ -125,7 +127,7 @@ bool before(const RecipePartView& a, const RecipePartView& b) {
 
 }  // namespace
 
-std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& observer) {
+std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& observer, const Trace& trace) {
     std::map<std::string, RecipeView> byPath;
     for (const auto& host : world.clients()) {
         const Recipes& recipes = host->client.recipes();
@@ -140,7 +142,7 @@ std::vector<RecipeView> buildRecipes(const World& world, const RecipeObserver& o
         }
     }
     addDead(byPath, world);
-    if (const Server* server = newestServer(world, newestServer(world) != nullptr)) addRealContenders(byPath, world, server->tree());
+    if (const Server* server = newestServer(world, newestServer(world) != nullptr)) addRealContenders(byPath, world, server->tree(), trace);
     std::vector<RecipeView> views;
     if (byPath.empty()) return views;
     std::map<SessionId, ClientId> sessions;

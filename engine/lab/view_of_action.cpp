@@ -19,7 +19,9 @@ std::optional<ViewKind> viewOfCommand(const Command& command) {
     if (const auto* call = std::get_if<ClientCall>(&command))
         return call->request.watch() || call->request.op() == OpCode::AddWatch ? ViewKind::Tree : ViewKind::Writes;
     if (isCommandOf<ClientLoad>(command)) return ViewKind::Writes;
-    if (isCommandOf<StartRecipe, LeaveRecipe, UseResource>(command)) return ViewKind::Locks;
+    if (isCommandOf<StartRecipe, LeaveRecipe, UseResource, ClaimLock>(command)) return ViewKind::Locks;
+    if (isCommandOf<ExpireSession>(command)) return ViewKind::Tree;
+    if (isCommandOf<DisconnectSession, RefuseConnections>(command)) return ViewKind::Overview;
     if (isCommandOf<StartServers, CrashServer, Partition, HealAll>(command)) return ViewKind::Overview;
     return std::nullopt;
 }

@@ -126,6 +126,7 @@ std::optional<Command> RequestPlanner::release(const ClusterView& view) {
     if (holder == lock->parts.end())  // a holder that has lost its connection
         holder = std::ranges::find(lock->parts, RecipeState::Unsure, &RecipePartView::state);
     if (holder == lock->parts.end()) return std::nullopt;
+    if (isRealClient(holder->client)) return std::nullopt;  // only its program can release it
     return LeaveRecipe{holder->client, RecipeEnd::Release, lock->path};
 }
 

@@ -10,6 +10,19 @@
 #include <algorithm>
 
 namespace zab {
+namespace {
+
+/// A program may be wrong in any way, so its znode decides. One that uses no ephemeral znode is wrong only if it is not alone.
+bool isOutdatedProgram(const RecipeView& recipe, const RecipePartView& part) {
+    const bool hasZnode = part.token.value != 0;
+    if (!part.session || (!hasZnode && !part.znode.empty())) return true;
+    return std::ranges::any_of(recipe.parts, [&](const RecipePartView& p) {
+        const bool isAhead = !hasZnode || (p.token < part.token && p.options.like == part.options.like);
+        return p.client != part.client && p.state == RecipeState::Holding && p.token.value != 0 && isAhead;
+    });
+}
+
+}  // namespace
 
 bool isChain(RecipeKind kind) { return kind == RecipeKind::Lock || kind == RecipeKind::ReadWriteLock || kind == RecipeKind::Election; }
 
@@ -89,7 +102,10 @@ QString recipePartWord(const RecipeView& recipe, const RecipePartView& part) {
 QString recipePartSentence(const RecipeView& recipe, const RecipePartView& part) {
     QStringList words{isDead(part) ? RecipeText::tr("crashed, but its znode stays until its session expires") : isOutdated(recipe, part) ? recipeStateWord(recipe.kind, part.state) : recipePartWord(recipe, part)};
     if (part.state == RecipeState::Waiting && part.waitsFor) words[0] = RecipeText::tr("waiting for %1").arg(actorText(part.waitsFor));
-    if (isOutdated(recipe, part)) words << RecipeText::tr("but another client has a newer token");
+    if (isOutdated(recipe, part))
+        words << (!isRealClient(part.client) ? RecipeText::tr("but another client has a newer token")
+                  : part.token.value != 0    ? RecipeText::tr("but its znode is not first")
+                                             : RecipeText::tr("but it has no znode"));
     if (!part.role.empty()) words << recipeRoleWord(part.role);
     if (part.number >= 0) words << RecipeText::tr("number %1").arg(part.number);
     if (part.token.value) words << RecipeText::tr("token %1").arg(operandText(part.token.value, OperandType::Zxid));
@@ -99,6 +115,7 @@ QString recipePartSentence(const RecipeView& recipe, const RecipePartView& part)
 
 bool isOutdated(const RecipeView& recipe, const RecipePartView& part) {
     if (part.state != RecipeState::Holding || !isChain(recipe.kind) || part.role == "read") return false;
+    if (isRealClient(part.client)) return isOutdatedProgram(recipe, part);
     if (part.token < recipe.highestToken) return true;
     return std::any_of(recipe.parts.begin(), recipe.parts.end(),
                        [&](const RecipePartView& p) { return p.client != part.client && p.state == RecipeState::Holding && p.token > part.token && p.options.like == part.options.like; });

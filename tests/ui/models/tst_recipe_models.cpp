@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Recipes as tables and in the inspector: the same facts as in the picture.
 #include "engine/caption/captioner.h"
+#include "engine/caption/captions.h"
 #include "engine/script/script_player.h"
 #include "tests/engine/script_of.h"
 #include "tests/ui/scene/recipe_samples.h"

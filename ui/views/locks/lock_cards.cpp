@@ -19,7 +19,7 @@ LockStanding standingOfHolder(const Canvas& canvas, const RecipeView& recipe, co
     const Tone card = canvas.tinted(Ink::Leading), plate = canvas.solid(Ink::Leading, Ink::OnLeading);
     if (!isChain(recipe.kind))
         return {recipePartWord(recipe, *column.part), recipeStateWord(recipe.kind, RecipeState::Holding), card, plate};
-    if (!column.exists() || isOutdated(recipe, *column.part))
+    if ((!column.exists() && !isRealClient(column.client)) || isOutdated(recipe, *column.part))
         return {recipe.kind == RecipeKind::Election ? ViewText::tr("thinks it won")
                                                     : ViewText::tr("thinks it's the holder"),
                 ViewText::tr("stale"), canvas.tinted(Ink::Looking), canvas.solid(Ink::Looking, Ink::OnLooking),
@@ -44,6 +44,10 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
         case RecipeState::Holding: return standingOfHolder(canvas, recipe, column);
         case RecipeState::Starting: return quiet(ViewText::tr("asking"), {}, waiting);
         case RecipeState::Waiting:
+            // A program that is first in line has not said yet that it holds the lock, or has just said that it is
+            // done.
+            if (column.place == 0 && isRealClient(client.id) && column.exists())
+                return quiet(ViewText::tr("first in line"), ViewText::tr("waiting"), waiting);
             if (column.place == 0) return quiet(ViewText::tr("waiting"), {}, waiting);
             return quiet(ViewText::tr("waiting, #%1").arg(column.place), ViewText::tr("waiting"), waiting);
         case RecipeState::Unsure: return quiet(ViewText::tr("unsure"), {}, canvas.tinted(Ink::Looking), "warning");
@@ -58,6 +62,12 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
 
 /// What the client knows besides its state. A token matters only once somebody has used the resource.
 QString noteOfLockPart(const RecipeView& recipe, const RecipePartView& part) {
+    if (isRealClient(part.client) && isOutdated(recipe, part))
+        return !part.session           ? ViewText::tr("session ended")
+               : part.token.value == 0 ? ViewText::tr("has no znode")
+                                       : ViewText::tr("not first in line");
+    if (isRealClient(part.client) && part.number >= 0 && part.watches == recipe.path)
+        return ViewText::tr("watches all znodes");
     const bool hasToken = isChain(recipe.kind) && part.token.value != 0 && part.state != RecipeState::Done;
     if (hasToken && recipe.lastUse.client) return ViewText::tr("token %1").arg(zxidWord(part.token));
     if (part.role.empty() && part.state == RecipeState::Done) return {};

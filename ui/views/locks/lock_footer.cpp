@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below the clients: the protected resource, or how many clients a handover wakes with and without the herd.
+// Below the clients: a warning that two real programs hold the lock, the protected resource, or how many clients a
+// handover wakes with and without the herd.
 #include "engine/lab/lock_trial.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/locks/lock_picture.h"
@@ -103,12 +104,43 @@ void drawHandoverBars(Canvas& canvas, const LockPicture& picture, const QRectF& 
     drawHandoverBar(canvas, lineOf(area, 0.2 + 2 * pitch, pitch), true, recipe.naive, herd);
 }
 
+/// The real programs that hold the lock together, unless all of them only read. Nothing else tells of their mistake.
+QStringList rivalHoldersOf(const RecipeView& recipe) {
+    QStringList holders;
+    bool hasWriter = false;
+    for (const RecipePartView& part : recipe.parts) {
+        if (part.state != RecipeState::Holding || !isRealClient(part.client)) continue;
+        if (!holders.contains(clientWord(part.client))) holders << clientWord(part.client);
+        hasWriter = hasWriter || part.role != "read";
+    }
+    return hasWriter && holders.size() > 1 ? holders : QStringList();
+}
+
+void drawRivalHolders(Canvas& canvas, const RecipeView& recipe, const QStringList& holders, const QRectF& area) {
+    const bool elects = recipe.kind == RecipeKind::Election;
+    const QString count =
+        (elects ? ViewText::tr("%1 leaders at once") : ViewText::tr("%1 holders at once")).arg(holders.size());
+    const QString words = (elects ? ViewText::tr("%1 and %2 both act as the leader")
+                                  : ViewText::tr("%1 and %2 both act as the lock's holder"))
+                              .arg(holders[0], holders[1]);
+    const bool isFull = area.height() >= kLockFullFooter;
+    const QRectF box = lineOf(area, isFull ? 0.8 : 0, std::min(3.6, area.height()));
+    const TextSize size = isFull && box.width() > 60 ? TextSize::Huge : TextSize::Body;
+    canvas.begin(keyOf("rival holders"), {}, box);
+    canvas.describe(count);
+    canvas.box(box, canvas.solid(Ink::Down, Ink::OnDown));
+    canvas.text(box.adjusted(0.5, 0, -0.5, 0), {holders.size() == 2 ? words : count, count},
+                {size, FontRole::Strong, Qt::AlignHCenter});
+}
+
 }  // namespace
 
 void drawLockFooter(Canvas& canvas, const LockPicture& picture, const QRectF& area) {
     const RecipeView& recipe = picture.recipe;
     if (area.height() < 1.2) return;
-    if (recipe.lastUse.client) drawLockResource(canvas, picture, area);
+    if (const QStringList holders = rivalHoldersOf(recipe); !holders.empty())
+        drawRivalHolders(canvas, recipe, holders, area);
+    else if (recipe.lastUse.client) drawLockResource(canvas, picture, area);
     else if (recipe.kind == RecipeKind::Lock && recipe.handover.waiting > 1)  // one client is no herd
         drawHandoverBars(canvas, picture, area);
 }

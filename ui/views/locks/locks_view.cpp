@@ -13,7 +13,14 @@ namespace {
 constexpr double kLockLeastPitch = 8.2, kLockRoomyPitch = 13, kLockWidestPitch = 20;
 constexpr std::size_t kLockMostColumns = 8;
 
+/// Real programs may do without sequential znodes, and then no number decides.
+bool isLineWithoutNumbers(const RecipeView& recipe) {
+    return isChain(recipe.kind) &&
+           std::ranges::all_of(recipe.parts, [](const auto& p) { return isRealClient(p.client) && p.number < 0; });
+}
+
 QString ruleOfRecipe(const RecipeView& recipe) {
+    if (isLineWithoutNumbers(recipe)) return recipeKindWord(recipe);
     switch (recipe.kind) {
         case RecipeKind::Lock: return ViewText::tr("the lowest number holds the lock");
         case RecipeKind::ReadWriteLock: return ViewText::tr("readers share the lock; a writer holds it alone");
@@ -85,9 +92,10 @@ QRectF drawLocksHeading(Canvas& canvas, const ViewInput& in, const RecipeView* r
 /// Names the upper row, and what has no label of its own.
 void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
     const RecipeView& recipe = picture.recipe;
-    const QString row = !recipe.server         ? ViewText::tr("no server is running; showing the last known znodes")
-                        : isChain(recipe.kind) ? ViewText::tr("ephemeral sequential znodes")
-                                               : ViewText::tr("znodes");
+    const bool isNumbered = isChain(recipe.kind) && !isLineWithoutNumbers(recipe);
+    const QString row = !recipe.server ? ViewText::tr("no server is running; showing the last known znodes")
+                        : isNumbered   ? ViewText::tr("ephemeral sequential znodes")
+                                       : ViewText::tr("znodes");
     canvas.begin({});
     line.setLeft(line.left() + canvas.text(line, {row, {}}, softType(canvas)) + 1.5);
     const Type right = softType(canvas, TextSize::Small, Qt::AlignRight);
@@ -116,6 +124,9 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
 
     if (const double above = picture.znodes.top() - area.top(); above >= 1.5)
         drawLockLegend(canvas, picture, lineOf(area, above - 1.45, 1.2));
+    if (picture.line.columns.empty())
+        canvas.text(picture.cards, {ViewText::tr("Nobody is in line."), {}},
+                    softType(canvas, TextSize::Large, Qt::AlignHCenter));
     drawLockArrows(canvas, picture);
     drawLockZnodes(canvas, picture);
     drawLockCards(canvas, picture);
