@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // zab: ZabLab on the command line.
+#include "app/cli/zab_assignment.h"
 #include "app/cli/zab_bench_words.h"
 #include "app/cli/zab_chaos.h"
 #include "app/cli/zab_check.h"
@@ -51,6 +52,7 @@ constexpr Subcommand kSubcommands[] = {
     {"test", testHelp, parseThen<parseTestOptions, testProgram>, true},
     {"check", checkHelp, [](const QStringList& words, Language&) { return checkFiles(words); }},
     {"worksheet", worksheetHelp, writeWorksheetOfFile},
+    {"assignment", assignmentHelp, runAssignmentCommand, true},
     {"export", exportHelp, exportFile},
     {"chaos", chaosHelp, parseThen<parseChaosOptions, chaos>},
     {"explore", exploreHelp, parseThen<parseExploreWords, exploreFile>},

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/assignments/grade_table.h"
+
+#include <QDir>
+
+namespace zab {
+namespace {
+
+struct GradeText {
+    Q_DECLARE_TR_FUNCTIONS(Assignment)
+};
+
+QByteArray csvRow(QStringList cells) {
+    for (QString& cell : cells) {
+        // Students choose their file names and their error messages. A Chinese Excel takes a full-width = as well.
+        const QString start = cell.trimmed().left(1).normalized(QString::NormalizationForm_KC);
+        if (!start.isEmpty() && QLatin1String("=+-@").contains(start.front())) cell.prepend(u'\'');
+        cell = u'"' + cell.replace(u'"', QLatin1String("\"\"")) + u'"';
+    }
+    return cells.join(u',').toUtf8() + "\r\n";
+}
+
+}  // namespace
+
+QString verdictWord(Grade::Verdict verdict) {
+    switch (verdict) {
+        case Grade::Verdict::Passed: return GradeText::tr("passed");
+        case Grade::Verdict::Sampled: return GradeText::tr("passed a sample");
+        case Grade::Verdict::Failed: return GradeText::tr("failed");
+        case Grade::Verdict::Missing: return GradeText::tr("no solution file");
+        case Grade::Verdict::NotGraded: return GradeText::tr("not graded");
+    }
+    return {};
+}
+
+QByteArray gradeTable(const std::vector<Grade>& grades) {
+    QByteArray table = "\xEF\xBB\xBF";
+    table += csvRow({GradeText::tr("Student"), GradeText::tr("Result"), GradeText::tr("Runs passed"),
+                     GradeText::tr("Runs"), GradeText::tr("Causes"), GradeText::tr("Records"), GradeText::tr("File")});
+    for (const Grade& grade : grades) {
+        QStringList causes, records;
+        if (!grade.sweep.problem.isEmpty()) causes << grade.sweep.problem;
+        for (const SweepFailure& failure : grade.sweep.failures) {
+            causes << failure.sentence;
+            records << failure.record;
+        }
+        table += csvRow({grade.submission.student, verdictWord(grade.verdict), QString::number(grade.passedRuns()),
+                         QString::number(grade.runs()), causes.join(u'\n'), records.join(u'\n'),
+                         QDir::toNativeSeparators(grade.submission.file)});
+    }
+    return table;
+}
+
+}  // namespace zab

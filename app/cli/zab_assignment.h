@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// zab assignment: lists, starts, grades, and copies programming assignments.
+#pragma once
+
+#include "app/sweep/sweep.h"
+
+namespace zab {
+
+class Language;
+
+struct AssignmentOptions {
+    QString action;
+    QStringList operands;
+    QString assignment, csvFile, python, language;
+    SweepOptions sweep;
+    QStringList repeatWords;  ///< the options that a repetition of one run needs as well
+};
+
+AssignmentOptions parseAssignmentOptions(const QStringList& words, QString& problem);
+QString assignmentHelp();
+int runAssignmentCommand(const QStringList& words, Language& texts);
+int gradeAssignment(const AssignmentOptions& options);
+
+}  // namespace zab

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// zab assignment grade: a report for a student, or a table for a lecturer.
+#include "app/assignments/grade_table.h"
+#include "app/cli/zab_assignment.h"
+#include "app/cli/zab_options.h"
+#include "engine/platform/console.h"
+#include "engine/platform/process.h"
+#include "engine/platform/signals.h"
+#include "engine/script/fault_lines.h"
+#include "ui/text/whole_file.h"
+
+#include <QDir>
+#include <QElapsedTimer>
+#include <QSet>
+
+namespace zab {
+namespace {
+
+class GradeCommand {
+    Q_DECLARE_TR_FUNCTIONS(zab)
+public:
+    explicit GradeCommand(const AssignmentOptions& options) : m_options(options) {}
+
+    int gradeSolutions() {
+        int code = kAllGood;
+        for (const QString& path : m_options.operands.isEmpty() ? QStringList{"."} : m_options.operands) {
+            if (m_options.operands.size() > 1) line(path + u':');
+            code = std::max(code, gradeSolution(path));
+        }
+        return code;
+    }
+
+    int gradeClass() {
+        const QString& folder = m_options.operands.first();
+        if (!QFileInfo(folder).isDir()) return badInput(tr("'%1' is not a folder.").arg(folder));
+        const std::optional<Assignment> assignment = Assignment::open(m_options.assignment, m_problem);
+        AssignmentGrader grader;
+        if (!assignment || !prepare(grader, *assignment)) return badInput(m_problem);
+        const std::vector<Submission> submissions =
+            submissionsIn(folder, assignment->solutionFile(), {m_options.csvFile, m_options.sweep.outFolder});
+        if (submissions.empty()) return badInput(tr("There are no submissions in '%1'.").arg(folder));
+        std::vector<Grade> grades;
+        // The table is written before the first grade and after each, so an error or Ctrl+C loses no work.
+        if (!save(grades)) return badInput(m_problem);
+        for (const Submission& submission : submissions) {
+            grades.push_back(grader.grade(submission, recordFolderOf(submission)));
+            platform::endIfInterrupted();
+            line(QStringLiteral("%1/%2 %3: %4")
+                     .arg(QString::number(grades.size()), QString::number(submissions.size()), submission.student,
+                          verdictWord(grades.back().verdict)));
+            if (!save(grades)) return badInput(m_problem);
+        }
+        line(tr("The grades are in %1.").arg(m_options.csvFile));
+        return kAllGood;
+    }
+
+private:
+    static void line(const QString& text) { platform::ConsoleStream(stdout) << printable(text) << '\n'; }
+
+    bool prepare(AssignmentGrader& grader, const Assignment& assignment) {
+        if (m_python.isEmpty()) m_python = findPythonWithKazoo(m_options.python, m_problem);
+        if (!m_python.isEmpty()) m_problem = grader.prepare(assignment, m_python, m_options.language, m_options.sweep);
+        return m_problem.isEmpty();
+    }
+
+    bool save(const std::vector<Grade>& grades) {
+        const QString why = writeWholeFile(m_options.csvFile, gradeTable(grades));
+        if (!why.isEmpty()) m_problem = tr("Cannot write '%1': %2.").arg(m_options.csvFile, why);
+        return why.isEmpty();
+    }
+
+    QString recordFolderOf(const Submission& submission) {
+        QString name = submission.student;
+        for (int i = 2; m_recordFolders.contains(name.toLower()); ++i)
+            name = submission.student + u'-' + QString::number(i);
+        m_recordFolders << name.toLower();
+        return QDir(m_options.sweep.outFolder).filePath(name);
+    }
+
+    /// A submission may name a built-in assignment, but not a folder: it would bring its own grader.
+    std::optional<Assignment> assignmentFor(const QFileInfo& path) {
+        if (!m_options.assignment.isEmpty()) return Assignment::open(m_options.assignment, m_problem);
+        const QString started = Assignment::startedIn(path.isDir() ? path.filePath() : path.path());
+        if (Assignment::builtInNames().contains(started) || (m_options.operands.isEmpty() && !started.isEmpty()))
+            return Assignment::open(started, m_problem);
+        m_problem =
+            tr("Which assignment is this? Run the command without a path in the folder that 'zab assignment "
+               "start' made, or add --assignment NAME.");
+        return std::nullopt;
+    }
+
+    int gradeSolution(const QString& path) {
+        if (!QFileInfo::exists(path)) return badInput(tr("'%1' does not exist.").arg(path));
+        const std::optional<Assignment> assignment = assignmentFor(QFileInfo(path));
+        if (!assignment) return badInput(m_problem);
+        const Submission submission = submissionAt(path, assignment->solutionFile());
+        if (submission.file.isEmpty())
+            return badInput(tr("There is no %1 in '%2'.").arg(assignment->solutionFile(), path));
+        AssignmentGrader grader;
+        if (!prepare(grader, *assignment)) return badInput(m_problem);
+        QElapsedTimer sinceProgress;
+        sinceProgress.start();
+        const auto showProgress = [&sinceProgress](const SweepProgress& progress) {
+            if (!sinceProgress.hasExpired(3000)) return;
+            sinceProgress.start();
+            platform::ConsoleStream(stderr) << tr("Faults tried: %1 of %2. Failures: %3.")
+                                                   .arg(progress.done)
+                                                   .arg(progress.planned)
+                                                   .arg(progress.failed)
+                                            << '\n';
+        };
+        const QString records = m_options.operands.size() > 1 ? recordFolderOf(submission) : m_options.sweep.outFolder;
+        const Grade grade = grader.grade(submission, records, showProgress);
+        platform::endIfInterrupted();
+        for (const SweepFailure& failure : grade.sweep.failures) printFailure(failure, path);
+        return printVerdict(grade);
+    }
+
+    void printFailure(const SweepFailure& failure, const QString& path) const {
+        constexpr qsizetype kMostLines = 20, kMostColumns = 200;
+        line(failure.sentence);
+        if (!failure.fault || failure.reason.isEmpty() || m_options.sweep.only) {
+            QStringList lines = QString(failure.output).remove(u'\r').split(u'\n', Qt::SkipEmptyParts);
+            lines.removeIf([](const QString& one) { return one.startsWith(QLatin1String("FAIL: ")); });
+            for (const QString& one : lines.mid(std::max<qsizetype>(0, lines.size() - kMostLines)))
+                line("  | " + one.left(kMostColumns));
+        }
+        if (!failure.record.isEmpty())
+            line("  " + tr("Watch it: %1").arg(platform::commandLine({"zablab", failure.record})));
+        if (failure.fault && !m_options.sweep.only) {
+            QStringList words{"zab", "assignment", "grade"};
+            if (!m_options.operands.isEmpty()) words << path;
+            words << m_options.repeatWords << "--only" << QString::fromStdString(script::faultText(*failure.fault));
+            line("  " + tr("Repeat it: %1").arg(platform::commandLine(words)));
+        }
+        line({});
+    }
+
+    static int printVerdict(const Grade& grade) {
+        if (grade.verdict == Grade::Verdict::NotGraded) return badInput(grade.sweep.problem);
+        if (grade.verdict == Grade::Verdict::Passed)
+            line(tr("Passed. The solution passes the basic test, also with each of %1 faults.").arg(grade.runs() - 1));
+        else if (grade.verdict == Grade::Verdict::Sampled)
+            line(tr("Passed so far, but not every fault was tried. Runs: %1.").arg(grade.runs()));
+        else if (grade.runs() == 1) line(tr("Not passed. Fix this first, and the grader will go on to try faults."));
+        else
+            line(
+                tr("Not passed. Runs that failed: %1 of %2.").arg(grade.runs() - grade.passedRuns()).arg(grade.runs()));
+        return grade.verdict == Grade::Verdict::Failed ? kExpectationFailed : kAllGood;
+    }
+
+    const AssignmentOptions& m_options;
+    QString m_python, m_problem;
+    QSet<QString> m_recordFolders;
+};
+
+}  // namespace
+
+int gradeAssignment(const AssignmentOptions& options) {
+    platform::raiseDescriptorLimit();
+    platform::deferSignals();
+    GradeCommand command(options);
+    return options.csvFile.isEmpty() ? command.gradeSolutions() : command.gradeClass();
+}
+
+}  // namespace zab
