@@ -27,6 +27,7 @@ Trial::~Trial() { m_program.process().disconnect(this); }
 void Trial::startEnsemble() {
     ServingOptions serving;
     serving.script.scenario = m_options.scenario;
+    serving.script.scenario.ensemble.variants = {};  // a failure is then the program's bug, and none of ZooKeeper's
     serving.script.title = "zab test";
     serving.gateway.firstPort = 0;
     serving.skipsWaits = true;
