@@ -2,6 +2,101 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN">
 <context>
+    <name>Assignment</name>
+    <message>
+        <source>Cannot read &apos;%1&apos;.</source>
+        <translation>无法读取“%1”。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; already exists, so nothing was written. Choose another folder.</source>
+        <translation>“%1”已存在，因此没有写入任何文件。请换一个文件夹。</translation>
+    </message>
+    <message>
+        <source>Cannot write &apos;%1&apos;: %2.</source>
+        <translation>无法写入“%1”：%2。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is neither a built-in assignment (%2) nor a folder with an assignment.json.</source>
+        <translation>“%1”既不是内置作业（%2），也不是含有 assignment.json 的文件夹。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; must be JSON of this form: %2</source>
+        <translation>“%1”必须是这种形式的 JSON：%2</translation>
+    </message>
+    <message>
+        <source>The assignment &apos;%1&apos; has no %2.</source>
+        <translation>作业“%1”缺少 %2。</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>passed a sample</source>
+        <translation>抽样通过</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>未通过</translation>
+    </message>
+    <message>
+        <source>no solution file</source>
+        <translation>没有答案文件</translation>
+    </message>
+    <message>
+        <source>not graded</source>
+        <translation>未评分</translation>
+    </message>
+    <message>
+        <source>Student</source>
+        <translation>学生</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Runs passed</source>
+        <translation>通过次数</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>运行次数</translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Grading needs Python 3.8 or later with kazoo 2.8 or later: run &apos;pip install kazoo&apos;, or choose a Python with --python.</source>
+        <translation>评分需要 Python 3.8 或更高版本，以及 kazoo 2.8 或更高版本：请运行“pip install kazoo”，或用 --python 指定 Python。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not Python 3.8 or later with kazoo 2.8 or later: run &apos;%1 -m pip install kazoo&apos;, or choose another Python.</source>
+        <translation>“%1”不是装有 kazoo 2.8 或更高版本的 Python 3.8 或更高版本：请运行“%1 -m pip install kazoo”，或换一个 Python。</translation>
+    </message>
+    <message>
+        <source>Cannot create a temporary folder in &apos;%1&apos;.</source>
+        <translation>无法在“%1”中创建临时文件夹。</translation>
+    </message>
+    <message>
+        <source>Fails the basic test: %1.</source>
+        <translation>基本测试未通过：%1。</translation>
+    </message>
+    <message>
+        <source>No fault could be tried, so the solution was not graded.</source>
+        <translation>没能注入任何故障，因此没有评分。</translation>
+    </message>
+</context>
+<context>
     <name>Branch</name>
     <message>
         <source>Same fault, %1 later</source>
@@ -725,6 +820,18 @@
         <source>%1 acknowledged a write that is not on its disk.</source>
         <translation>写入还没落盘，%1 就确认了。</translation>
     </message>
+    <message>
+        <source>%1 are refusing new client connections.</source>
+        <translation>%1 正在拒绝新的客户端连接。</translation>
+    </message>
+    <message>
+        <source>%1 is refusing new client connections.</source>
+        <translation>%1 正在拒绝新的客户端连接。</translation>
+    </message>
+    <message>
+        <source>Every packet to or from %1 is delayed by %2 ms.</source>
+        <translation>%1 收发的每个数据包都被延迟 %2 毫秒。</translation>
+    </message>
 </context>
 <context>
     <name>CaptionName</name>
@@ -1146,6 +1253,102 @@
     <message>
         <source>We change zoo.cfg on %1. Voters: %2.</source>
         <translation>我们修改 %1 的 zoo.cfg。其中的投票者：%2。</translation>
+    </message>
+    <message>
+        <source>the next request</source>
+        <translation>下一个请求</translation>
+    </message>
+    <message>
+        <source>the next %1 request</source>
+        <translation>下一个 %1 请求</translation>
+    </message>
+    <message>
+        <source>request number %1</source>
+        <translation>第 %1 个请求</translation>
+    </message>
+    <message>
+        <source>%1 request number %2</source>
+        <translation>第 %2 个 %1 请求</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <translation>针对 %2 的%1</translation>
+    </message>
+    <message>
+        <source>%1 sent by %2</source>
+        <translation>由 %2 发出的%1</translation>
+    </message>
+    <message>
+        <source>We will lose %1.</source>
+        <translation>我们将丢弃%1。</translation>
+    </message>
+    <message>
+        <source>We will lose the reply to %1.</source>
+        <translation>我们将丢弃%1的应答。</translation>
+    </message>
+    <message>
+        <source>We will make %1 fail with %2.</source>
+        <translation>我们将让%1以 %2 失败。</translation>
+    </message>
+    <message>
+        <source>We will crash the leader before it commits %1.</source>
+        <translation>我们将让 leader 在提交%1之前崩溃。</translation>
+    </message>
+    <message>
+        <source>We will crash the leader after it commits %1.</source>
+        <translation>我们将让 leader 在提交%1之后崩溃。</translation>
+    </message>
+    <message>
+        <source>We will lose %1 and expire its session.</source>
+        <translation>我们将丢弃%1，并让它的会话过期。</translation>
+    </message>
+    <message>
+        <source>We will break the connection after the reply to %1.</source>
+        <translation>我们将在%1 得到应答后断开连接。</translation>
+    </message>
+    <message>
+        <source>We will expire the session after the reply to %1.</source>
+        <translation>我们将在%1 得到应答后让会话过期。</translation>
+    </message>
+    <message>
+        <source>We expire %1&apos;s session.</source>
+        <translation>我们让 %1 的会话过期。</translation>
+    </message>
+    <message>
+        <source>We expire session %1.</source>
+        <translation>我们让会话 %1 过期。</translation>
+    </message>
+    <message>
+        <source>We break %1&apos;s connection. Its session stays alive.</source>
+        <translation>我们断开 %1 的连接。它的会话仍然有效。</translation>
+    </message>
+    <message>
+        <source>We break the connection of session %1. The session stays alive.</source>
+        <translation>我们断开会话 %1 的连接。会话仍然有效。</translation>
+    </message>
+    <message>
+        <source>We make %1 refuse new client connections.</source>
+        <translation>我们让 %1 拒绝新的客户端连接。</translation>
+    </message>
+    <message>
+        <source>We let %1 accept client connections again.</source>
+        <translation>我们让 %1 重新接受客户端连接。</translation>
+    </message>
+    <message>
+        <source>We delay every packet to or from %1 by %2.</source>
+        <translation>我们把 %1 收发的每个数据包都延迟 %2。</translation>
+    </message>
+    <message>
+        <source>We stop delaying %1&apos;s packets.</source>
+        <translation>我们不再延迟 %1 的数据包。</translation>
+    </message>
+    <message>
+        <source>%1 expired</source>
+        <translation>%1 已过期</translation>
+    </message>
+    <message>
+        <source>%1 disconnected</source>
+        <translation>%1 已断开</translation>
     </message>
 </context>
 <context>
@@ -3120,7 +3323,7 @@
     </message>
     <message>
         <source>%1 is not serving clients</source>
-        <translation>%1 没有为客户端提供服务</translation>
+        <translation>%1 没有在为客户端提供服务</translation>
     </message>
     <message>
         <source>%1 has not crashed</source>
@@ -5824,6 +6027,97 @@
     <message>
         <source>Each instance creates an ephemeral znode with its address under the service&apos;s path. Callers read the children and watch them. When an instance&apos;s session ends, its znode is deleted and the callers are notified.</source>
         <translation>每个实例在服务的路径下创建一个临时节点，写入自己的地址。调用方读取并监听子节点列表。实例的会话结束时，节点被删除，调用方随即收到通知。</translation>
+    </message>
+</context>
+<context>
+    <name>Fault</name>
+    <message>
+        <source>The request failed with %2, but %1 does not know it.</source>
+        <translation>请求以 %2 失败，但 %1 并不知道。</translation>
+    </message>
+    <message>
+        <source>The znode exists, but %1 does not know it.</source>
+        <translation>znode 已经创建，但 %1 并不知道。</translation>
+    </message>
+    <message>
+        <source>The znode is deleted, but %1 does not know it.</source>
+        <translation>znode 已被删除，但 %1 并不知道。</translation>
+    </message>
+    <message>
+        <source>The request succeeded, but %1 does not know it.</source>
+        <translation>请求已经成功，但 %1 并不知道。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 request</source>
+        <translation>%1 的 %2 请求</translation>
+    </message>
+    <message>
+        <source>%1&apos;s %2 of %3</source>
+        <translation>%1 对 %3 的 %2 请求</translation>
+    </message>
+    <message>
+        <source>%1 is lost before it reaches %3, and the connection breaks.</source>
+        <translation>%1在到达 %3 之前丢失，连接随之断开。</translation>
+    </message>
+    <message>
+        <source>The reply to %1 is lost.</source>
+        <translation>%1已执行，但应答丢失了。</translation>
+    </message>
+    <message>
+        <source>An injected fault makes %1 fail with %4. No data changes.</source>
+        <translation>注入的故障让 %1以 %4 失败。数据没有变化。</translation>
+    </message>
+    <message>
+        <source>The leader crashes before it can commit %1.</source>
+        <translation>leader 还没提交 %1就崩溃了。</translation>
+    </message>
+    <message>
+        <source>The leader crashes just as %1 reaches %3.</source>
+        <translation>%1刚到达 %3，leader 就崩溃了。</translation>
+    </message>
+    <message>
+        <source>The leader crashes, and the reply to %1 is lost.</source>
+        <translation>leader 崩溃，%1没有收到应答。</translation>
+    </message>
+    <message>
+        <source>%1 is lost. The session will expire before %2 can reconnect.</source>
+        <translation>%1丢失了。%2 重新连上之前，会话就会过期。</translation>
+    </message>
+    <message>
+        <source>The reply to %1 arrives, and then the connection breaks.</source>
+        <translation>%1 的应答到达后，连接随即断开。</translation>
+    </message>
+    <message>
+        <source>The reply to %1 arrives, and then the connection breaks. The session will expire before %2 can reconnect.</source>
+        <translation>%1 的应答到达后，连接随即断开。%2 重新连接之前，会话就会过期。</translation>
+    </message>
+    <message>
+        <source>%1 says that it holds %2, but so does %3.</source>
+        <translation>%1 声称持有 %2，但 %3 也这样声称。</translation>
+    </message>
+    <message>
+        <source>An injected fault makes %1 expire the session of %2. Its ephemeral znodes will be deleted.</source>
+        <translation>注入的故障使 %1 让 %2 的会话过期。它的临时节点将被删除。</translation>
+    </message>
+    <message>
+        <source>request lost</source>
+        <translation>请求丢失</translation>
+    </message>
+    <message>
+        <source>reply lost</source>
+        <translation>应答丢失</translation>
+    </message>
+    <message>
+        <source>request fails</source>
+        <translation>请求失败</translation>
+    </message>
+    <message>
+        <source>leader crashes</source>
+        <translation>leader 崩溃</translation>
+    </message>
+    <message>
+        <source>connection breaks</source>
+        <translation>连接断开</translation>
     </message>
 </context>
 <context>
@@ -13498,6 +13792,14 @@ Screenshots: %1, saved in %2</source>
         <source>crashed</source>
         <translation>已崩溃</translation>
     </message>
+    <message>
+        <source>but its znode is not first</source>
+        <translation>但它的 znode 不在最前面</translation>
+    </message>
+    <message>
+        <source>but it has no znode</source>
+        <translation>但它没有 znode</translation>
+    </message>
 </context>
 <context>
     <name>Rule</name>
@@ -15002,8 +15304,8 @@ Screenshots: %1, saved in %2</source>
         <translation>注入的故障让会话 %1 提前过期，于是 leader 提议一个关闭它的事务。</translation>
     </message>
     <message>
-        <source>An injected fault makes this server refuse new client connections.</source>
-        <translation type="unfinished"></translation>
+        <source>An injected fault makes %1 refuse new client connections.</source>
+        <translation>注入的故障让 %1 拒绝新的客户端连接。</translation>
     </message>
 </context>
 <context>
@@ -16706,6 +17008,26 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Cannot start &apos;%1&apos;. Check that it exists and is executable.</source>
         <translation>无法启动“%1”。请检查它是否存在并且可以执行。</translation>
+    </message>
+    <message>
+        <source>its watch on %1 is gone, and the program does not set it again</source>
+        <translation>它对 %1 的监听已失效，程序却没有重新设置</translation>
+    </message>
+    <message>
+        <source>another request, %1 of %2, is interrupted too; %3</source>
+        <translation>另一个请求 %1 %2 也被打断；%3</translation>
+    </message>
+    <message>
+        <source>the write has taken effect, although the program gets an error</source>
+        <translation>程序得到了错误，但写操作其实已经生效</translation>
+    </message>
+    <message>
+        <source>its connection breaks right after %1</source>
+        <translation>在%1 之后连接断开</translation>
+    </message>
+    <message>
+        <source>its session expires right after %1</source>
+        <translation>在%1 之后会话过期</translation>
     </message>
 </context>
 <context>
@@ -18566,6 +18888,42 @@ Screenshots: %1, saved in %2</source>
         <source>pending: %1</source>
         <translation>待应用：%1</translation>
     </message>
+    <message>
+        <source>first in line</source>
+        <translation>排在最前</translation>
+    </message>
+    <message>
+        <source>has no znode</source>
+        <translation>没有 znode</translation>
+    </message>
+    <message>
+        <source>not first in line</source>
+        <translation>并非排在最前</translation>
+    </message>
+    <message>
+        <source>watches all znodes</source>
+        <translation>监听所有 znode</translation>
+    </message>
+    <message>
+        <source>%1 leaders at once</source>
+        <translation>同时有 %1 个 leader</translation>
+    </message>
+    <message>
+        <source>%1 holders at once</source>
+        <translation>同时有 %1 个持有者</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both act as the leader</source>
+        <translation>%1 和 %2 同时以 leader 自居</translation>
+    </message>
+    <message>
+        <source>%1 and %2 both act as the lock&apos;s holder</source>
+        <translation>%1 和 %2 同时以锁的持有者自居</translation>
+    </message>
+    <message>
+        <source>Nobody is in line.</source>
+        <translation>没有客户端在排队。</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>
@@ -20380,30 +20738,25 @@ Filters do not change the trace or the digest.</source>
     </message>
     <message>
         <source>Too much input is waiting behind this line.</source>
-        <translation type="unfinished"></translation>
+        <translation>这一行后面积压的输入过多。</translation>
     </message>
     <message>
         <source>Also take commands over HTTP on 127.0.0.1, and print &apos;control&apos;
 and the URL. Use 0 to pick any free port (default: off)</source>
-        <translation type="unfinished"></translation>
+        <translation>同时在 127.0.0.1 上通过 HTTP 接受命令，并输出 control
+和 URL。0 表示任选空闲端口（默认：关闭）</translation>
     </message>
     <message>
         <source>Stop when the process that started zab exits</source>
-        <translation type="unfinished"></translation>
+        <translation>启动 zab 的进程退出时，随之停止</translation>
     </message>
     <message>
         <source>Type commands on standard input: crash 2, crash leader, restart 2,
 partition 1 | 2 3, heal, expire C201, on create /jobs/* lose reply,
 wait leader, status, clients, quit. See docs/real-clients.md for more.</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>The program passed its first run, but failed a later one before the fault hit. It may be flaky, or its runs may share a file or a port.</source>
-        <translation>程序通过了第一次运行，但之后有一次在故障发生前就失败了。它可能本身不稳定，或者各次运行共用了文件或端口。</translation>
-    </message>
-    <message>
-        <source>Last output: %1</source>
-        <translation>最后的输出：%1</translation>
+        <translation>标准输入接受命令：crash 2、crash leader、restart 2、
+partition 1 | 2 3、heal、expire C201、on create /jobs/* lose reply、
+wait leader、status、clients、quit。详见 docs/real-clients.md。</translation>
     </message>
     <message numerus="yes">
         <source>%n more fault(s) lead to the same failure.</source>
@@ -20480,14 +20833,6 @@ COMMAND finds the connect string in ZK_HOSTS, and passes by exiting with code 0.
 COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。</translation>
     </message>
     <message>
-        <source>Kinds of faults, separated by commas (default:
-lose-request,lose-reply,expire-session,crash-leader).
-Also: crash-leader-before, or an error such as NOAUTH</source>
-        <translation>故障类型，用逗号分隔（默认：
-lose-request,lose-reply,expire-session,crash-leader）。
-还可以用 crash-leader-before，或 NOAUTH 等错误码</translation>
-    </message>
-    <message>
         <source>Try just this fault, such as &quot;on create /a nth 2 lose reply&quot;</source>
         <translation>只尝试这一个故障，例如 &quot;on create /a nth 2 lose reply&quot;</translation>
     </message>
@@ -20525,51 +20870,187 @@ lose-request,lose-reply,expire-session,crash-leader）。
     </message>
     <message>
         <source>Cannot open control port %1. Another program may be using it.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法打开控制端口 %1。它可能已被其他程序占用。</translation>
     </message>
     <message>
         <source>The control port takes no requests from web pages.</source>
-        <translation type="unfinished"></translation>
+        <translation>控制端口不接受来自网页的请求。</translation>
     </message>
     <message>
         <source>Use POST / with a command, GET /status, or GET /clients.</source>
-        <translation type="unfinished"></translation>
+        <translation>请用 POST / 发送命令，或使用 GET /status、GET /clients。</translation>
     </message>
     <message>
         <source>A command can have at most %1 KB.</source>
-        <translation type="unfinished"></translation>
+        <translation>一条命令最多 %1 KB。</translation>
     </message>
     <message>
         <source>&apos;quit&apos; works only in zab serve.</source>
-        <translation type="unfinished"></translation>
+        <translation>quit 只能在 zab serve 中使用。</translation>
     </message>
     <message>
         <source>For example: crash 2, crash leader, restart 2, freeze 2, thaw all, partition 1 | 2 3, heal, expire C201, disconnect C201, refuse all, accept all, delay C201 by 500ms, on create /jobs/* lose reply, wait leader, status, clients, quit.</source>
-        <translation type="unfinished"></translation>
+        <translation>例如：crash 2、crash leader、restart 2、freeze 2、thaw all、partition 1 | 2 3、heal、expire C201、disconnect C201、refuse all、accept all、delay C201 by 500ms、on create /jobs/* lose reply、wait leader、status、clients、quit。</translation>
     </message>
     <message>
         <source>Commands run in real time here, so &apos;run&apos;, &apos;pass&apos;, and &apos;expect&apos; work only in a script. Use &apos;wait&apos; instead.</source>
-        <translation type="unfinished"></translation>
+        <translation>这里的命令按真实时间执行，run、pass 和 expect 只能写在脚本里。请改用 wait。</translation>
     </message>
     <message>
         <source>Timed out after %1: %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>等待 %1 后超时：%2。</translation>
     </message>
     <message>
         <source>&apos;wait&apos; takes a state of the servers, znodes, or sessions, such as &apos;leader&apos;, &apos;serving&apos;, &apos;fault&apos;, or &apos;no znode /lock&apos;.</source>
-        <translation type="unfinished"></translation>
+        <translation>wait 后面应是服务器、znode 或会话的状态，例如 leader、serving、fault 或 no znode /lock。</translation>
     </message>
     <message>
         <source>&apos;wait&apos; can wait for at most one hour.</source>
-        <translation type="unfinished"></translation>
+        <translation>wait 最多等待一小时。</translation>
     </message>
     <message>
         <source>&apos;%1&apos; has not hit yet</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”尚未触发</translation>
     </message>
     <message>
         <source>%1 is not serving clients</source>
-        <translation>%1 没有为客户端提供服务</translation>
+        <translation>%1 没有在为客户端提供服务</translation>
+    </message>
+    <message>
+        <source>To begin: %1</source>
+        <translation>开始一份作业：%1</translation>
+    </message>
+    <message>
+        <source>Read %1, and write your solution in %2. To grade it:</source>
+        <translation>请阅读 %1，并把答案写在 %2 中。评分方法：</translation>
+    </message>
+    <message>
+        <source>Edit the files in %1. Students start your assignment with:</source>
+        <translation>请修改 %1 中的文件。学生用这条命令开始你的作业：</translation>
+    </message>
+    <message>
+        <source>There are no submissions in &apos;%1&apos;.</source>
+        <translation>“%1”中没有提交。</translation>
+    </message>
+    <message>
+        <source>The grades are in %1.</source>
+        <translation>成绩已写入 %1。</translation>
+    </message>
+    <message>
+        <source>Cannot write &apos;%1&apos;: %2.</source>
+        <translation>无法写入“%1”：%2。</translation>
+    </message>
+    <message>
+        <source>Which assignment is this? Run the command without a path in the folder that &apos;zab assignment start&apos; made, or add --assignment NAME.</source>
+        <translation>这是哪份作业？请在“zab assignment start”创建的文件夹中不带路径运行此命令，或加上 --assignment NAME。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; does not exist.</source>
+        <translation>“%1”不存在。</translation>
+    </message>
+    <message>
+        <source>There is no %1 in &apos;%2&apos;.</source>
+        <translation>“%2”中没有 %1。</translation>
+    </message>
+    <message>
+        <source>Passed. The solution passes the basic test, also with each of %1 faults.</source>
+        <translation>通过。答案通过了基本测试，分别注入 %1 个故障后也都正确。</translation>
+    </message>
+    <message>
+        <source>Passed so far, but not every fault was tried. Runs: %1.</source>
+        <translation>目前没有失败，但还有故障没有尝试。运行次数：%1。</translation>
+    </message>
+    <message>
+        <source>Not passed. Fix this first, and the grader will go on to try faults.</source>
+        <translation>未通过。请先解决这个问题，之后评分程序才会注入故障。</translation>
+    </message>
+    <message>
+        <source>Not passed. Runs that failed: %1 of %2.</source>
+        <translation>未通过。失败的运行：%1 次（共 %2 次）。</translation>
+    </message>
+    <message>
+        <source>Usage: zab assignment list | start NAME [DIR] | grade [PATH]... | copy NAME DIR</source>
+        <translation>用法：zab assignment list | start NAME [DIR] | grade [PATH]... | copy NAME DIR</translation>
+    </message>
+    <message>
+        <source>%1 works only with &apos;zab assignment grade&apos;.</source>
+        <translation>%1 只能用于“zab assignment grade”。</translation>
+    </message>
+    <message>
+        <source>Usage: zab assignment grade FOLDER --assignment NAME --csv OUT</source>
+        <translation>用法：zab assignment grade FOLDER --assignment NAME --csv OUT</translation>
+    </message>
+    <message>
+        <source>--csv takes a file name ending in .csv.</source>
+        <translation>--csv 需要一个以 .csv 结尾的文件名。</translation>
+    </message>
+    <message>
+        <source>Programming assignments for Python and kazoo. &apos;start&apos; writes the task and the
+starter code. &apos;grade&apos; tries every fault on the solution in PATH (default: the
+current folder). &apos;copy&apos; writes all files of an assignment, so that you can make
+your own. NAME is a built-in assignment, or the folder of your own.</source>
+        <translation>使用 Python 和 kazoo 的编程作业。start 写出题目和起始代码。
+grade 对 PATH（默认：当前文件夹）中的答案尝试每一种故障。
+copy 写出一份作业的所有文件，供你改编。
+NAME 是内置作业的名字，或你自己的作业所在的文件夹。</translation>
+    </message>
+    <message>
+        <source>The assignment to grade (default: the one started in PATH)</source>
+        <translation>按哪份作业评分（默认：在 PATH 中开始的那份）</translation>
+    </message>
+    <message>
+        <source>Grade each submission in the folder PATH, and write a table</source>
+        <translation>给文件夹 PATH 中的每份提交评分，并写出表格</translation>
+    </message>
+    <message>
+        <source>The Python to use (default: ZAB_PYTHON, or the first with kazoo)</source>
+        <translation>使用哪个 Python（默认：ZAB_PYTHON，或第一个装有 kazoo 的）</translation>
+    </message>
+    <message>
+        <source>Try just this fault, and show what the solution prints</source>
+        <translation>只尝试这一个故障，并显示答案的输出</translation>
+    </message>
+    <message>
+        <source>Number of runs at the same time (default: two per core)</source>
+        <translation>同时进行的运行数（默认：每个核心两个）</translation>
+    </message>
+    <message>
+        <source>Time, or number of faults, for each solution (default: 5m)</source>
+        <translation>每份答案的时间或故障数上限（默认：5m）</translation>
+    </message>
+    <message>
+        <source>Folder for the records of failures (default: records)</source>
+        <translation>存放失败记录的文件夹（默认：records）</translation>
+    </message>
+    <message>
+        <source>Grading runs the solution&apos;s code with your rights. Exit code: 0 if it passes or
+the table is written, 1 if it fails. See docs/assignments.md for more.</source>
+        <translation>评分时，答案的代码以你的权限运行。退出码：通过或已写出表格为 0，
+未通过为 1。详见 docs/zh_CN/assignments.md。</translation>
+    </message>
+    <message>
+        <source>The program passed its first run, but failed a later one without a fault. It may be flaky, or its runs may share a file or a port.</source>
+        <translation>程序通过了第一次运行，但之后有一次在没有故障的情况下失败了。它可能本身不稳定，或者各次运行共用了文件或端口。</translation>
+    </message>
+    <message>
+        <source>Output: %1 (more in %2)</source>
+        <translation>输出：%1（详见 %2）</translation>
+    </message>
+    <message>
+        <source>The same fault did not make it fail a second time, so timing matters too.</source>
+        <translation>同一故障第二次没有导致失败，所以结果还与时机有关。</translation>
+    </message>
+    <message>
+        <source>Also when %1.</source>
+        <translation>如果%1，也是如此。</translation>
+    </message>
+    <message>
+        <source>Kinds of faults, separated by commas (default:
+lose-request,lose-reply,expire-session,crash-leader,disconnect).
+Also: crash-leader-before, or an error such as NOAUTH</source>
+        <translation>故障类型，用逗号分隔（默认：
+lose-request,lose-reply,expire-session,crash-leader,disconnect）。
+还可以用 crash-leader-before，或 NOAUTH 等错误码</translation>
     </message>
 </context>
 <context>
@@ -24147,10 +24628,6 @@ S%1 多一次写入</translation>
         <translation>冻结超过超时时间，它会失去会话而不自知</translation>
     </message>
     <message>
-        <source>Expire its session</source>
-        <translation>让它的会话过期</translation>
-    </message>
-    <message>
         <source>The session ends immediately, and its ephemeral znodes are deleted</source>
         <translation>会话立即结束，它的临时节点随之消失</translation>
     </message>
@@ -24259,10 +24736,6 @@ S%1 多一次写入</translation>
         <translation>它从原处继续，不知道时间已经过去</translation>
     </message>
     <message>
-        <source>Crash it and let the session time out</source>
-        <translation>让它崩溃，等待会话超时</translation>
-    </message>
-    <message>
         <source>Slow request processing</source>
         <translation>让请求处理变慢</translation>
     </message>
@@ -24275,14 +24748,6 @@ S%1 多一次写入</translation>
         <translation>应用一次写入需要</translation>
     </message>
     <message>
-        <source>Freeze it until the session times out</source>
-        <translation>冻结它，直到会话超时</translation>
-    </message>
-    <message>
-        <source>Cut it off until the session times out</source>
-        <translation>切断它的网络，直到会话超时</translation>
-    </message>
-    <message>
         <source>Show its threads and watches</source>
         <translation>查看它的线程和监听</translation>
     </message>
@@ -24293,6 +24758,18 @@ S%1 多一次写入</translation>
     <message>
         <source>View</source>
         <translation>视图</translation>
+    </message>
+    <message>
+        <source>Expire session</source>
+        <translation>让会话过期</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>断开连接</translation>
+    </message>
+    <message>
+        <source>Lose the next reply</source>
+        <translation>丢弃下一个应答</translation>
     </message>
 </context>
 <context>

@@ -109,6 +109,9 @@ QString AssignmentGrader::prepare(const Assignment& assignment, const QString& p
     QString grader;
     if (QString why = assignment.unpackGrader(m_scratch.path(), grader); !why.isEmpty()) return why;
     m_options = std::move(options);
+    // A grader's story breaks the connections of waiting clients itself.
+    std::erase_if(m_options.kinds, [](const RequestFault& one) { return followsReply(one.kind); });
+    m_options.confirms = false;
     m_options.command = QStringList{python, grader};
     QProcessEnvironment& environment = m_options.environment;
     QStringList modules{QDir::toNativeSeparators(m_scratch.path()), environment.value(QStringLiteral("PYTHONPATH"))};

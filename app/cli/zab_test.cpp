@@ -25,10 +25,10 @@ public:
         : m_options(options), m_result(result), m_out(stdout) {}
 
     void print() {
-        for (const SweepFailure& failure : m_result.failures) printFailure(failure);
+        for (std::size_t i = 0; i < m_result.failures.size(); ++i) printFailure(i);
         if (m_result.failsWithoutFault() && m_result.cases.size() > 1)
             line(
-                tr("The program passed its first run, but failed a later one before the fault hit. It may be flaky, or "
+                tr("The program passed its first run, but failed a later one without a fault. It may be flaky, or "
                    "its runs may share a file or a port."));
         if (m_result.failsWithoutFault() || m_result.cases.size() <= 1) return;
         printNotPlaced();
@@ -38,7 +38,8 @@ public:
 private:
     void line(const QString& text) { m_out << printable(text) << '\n'; }
 
-    void printFailure(const SweepFailure& failure) {
+    void printFailure(std::size_t index) {
+        const SweepFailure& failure = m_result.failures[index];
         constexpr qsizetype kLinesWithoutFault = 20;
         line(failure.sentence);
         if (!failure.fault) {
@@ -46,13 +47,27 @@ private:
             for (const QString& one : lines.mid(std::max<qsizetype>(0, lines.size() - kLinesWithoutFault)))
                 line("  | " + one.left(200));
         } else if (const QString last = lastWordsOf(failure.output); failure.reason.isEmpty() && !last.isEmpty()) {
-            line("  " + tr("Last output: %1").arg(last));
+            line("  " + tr("Output: %1 (more in %2)").arg(last, failure.outputFile));
         }
-        if (failure.runs > 1) line("  " + tr("%n more fault(s) lead to the same failure.", nullptr, failure.runs - 1));
+        printOtherFaults(index);
+        if (failure.isSporadic)
+            line("  " + tr("The same fault did not make it fail a second time, so timing matters too."));
         if (failure.fault) line("  " + tr("Repeat it: %1").arg(repeatCommand(*failure.fault)));
         if (!failure.record.isEmpty())
             line("  " + tr("Watch it: %1").arg(platform::commandLine({"zablab", failure.record})));
         m_out << '\n';
+    }
+
+    void printOtherFaults(std::size_t index) {
+        constexpr int kMostListed = 2;
+        const SweepFailure& failure = m_result.failures[index];
+        int others = 0;
+        for (const SweepCase& one : m_result.cases)
+            if (one.failure == static_cast<int>(index) && failure.fault && one.fault && one.fault != failure.fault &&
+                ++others <= kMostListed)
+                line("  " + tr("Also when %1.").arg(faultClause(*one.fault)));
+        if (others > kMostListed)
+            line("  " + tr("%n more fault(s) lead to the same failure.", nullptr, others - kMostListed));
     }
 
     QString repeatCommand(const RequestFault& fault) const {

@@ -57,11 +57,10 @@ private:
         }
     }
     void faults(const QString& list) {
-        constexpr std::pair<const char*, FaultKind> kNames[] = {{"lose-request", FaultKind::LoseRequest},
-                                                                {"lose-reply", FaultKind::LoseReply},
-                                                                {"expire-session", FaultKind::ExpireSession},
-                                                                {"crash-leader", FaultKind::CrashAfterCommit},
-                                                                {"crash-leader-before", FaultKind::CrashBeforeCommit}};
+        constexpr std::pair<const char*, FaultKind> kNames[] = {
+            {"lose-request", FaultKind::LoseRequest},     {"lose-reply", FaultKind::LoseReply},
+            {"expire-session", FaultKind::ExpireSession}, {"crash-leader", FaultKind::CrashAfterCommit},
+            {"disconnect", FaultKind::DisconnectAfter},   {"crash-leader-before", FaultKind::CrashBeforeCommit}};
         std::vector<RequestFault>& kinds = m_options.sweep.kinds;
         kinds.clear();
         for (const QString& word : list.normalized(QString::NormalizationForm_KC).split(u',')) {
@@ -72,7 +71,9 @@ private:
                 return m_reader.fail(tr("'%1' is not a kind of fault. See 'zab test --help'.").arg(word.left(40)));
             const RequestFault kind{.kind = error == ErrorCode::Ok ? known->second : FaultKind::FailWithError,
                                     .error = error};
-            if (std::ranges::count(kinds, kind) == 0) kinds.push_back(kind);
+            if (std::ranges::count(kinds, kind) > 0) continue;
+            kinds.push_back(kind);
+            if (kind.kind == FaultKind::ExpireSession) kinds.push_back({.kind = FaultKind::ExpireAfter});
         }
     }
     void only(const QString& line) {
@@ -113,7 +114,7 @@ const Syntax<TestWords>& TestWords::syntax() {
                 {"--faults", "KINDS",
                  QT_TRANSLATE_NOOP("zab",
                                    "Kinds of faults, separated by commas (default:\n"
-                                   "lose-request,lose-reply,expire-session,crash-leader).\n"
+                                   "lose-request,lose-reply,expire-session,crash-leader,disconnect).\n"
                                    "Also: crash-leader-before, or an error such as NOAUTH"),
                  [](auto& o, auto& in) { o.faults(in.value()); }},
                 {"--only", "FAULT",

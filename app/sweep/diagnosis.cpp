@@ -37,95 +37,127 @@ QString requestPhrase(const RequestFault& fault) {
 
 /// What the program did about the fault.
 struct Reaction {
-    /// What else failed runs must share to have one cause.
-    enum class Scope : std::uint8_t {
-        Clause,
-        Request,  ///< the same reaction to another request is another bug
-        Nothing,  ///< the program gave up. Whether its library reconnected meanwhile is chance.
-    };
     QString clause{};
-    Scope scope = Scope::Clause;
+    QString cause{};  ///< as in Diagnosis; empty if the requests show nothing wrong
 };
 
+/// One fault can interrupt several requests, even of other clients. So this looks at all of them, not only at the one
+/// that was aimed at.
 class ReactionFinder {
 public:
-    ReactionFinder(const RunLog& log, const RequestFault& fault, const FaultHit& hit, const RunLog& baseline)
-        : m_log(log), m_fault(fault), m_hit(hit), m_baseline(baseline) {
-        for (std::size_t i = hit.next; i < log.calls().size(); ++i)
-            if (const ProgramCall& call = log.calls()[i];
-                call.session == hit.call.session || hit.newSessions.contains(call.session))
-                m_later.push_back(&call);
-    }
+    ReactionFinder(const TrialResult& failed, const FaultHit& hit, const RunLog& baseline)
+        : m_calls(failed.log.calls()), m_hit(hit), m_baseline(baseline.calls()), m_hasHung(failed.hasHung) {}
 
+    /// From the most specific explanation to the least.
     Reaction find() const {
-        if (m_hit.hasLearnedOfExpiry) return toExpiry();
-        const bool hasTakenEffect = hitsReply(m_fault.kind) && m_hit.call.result == ErrorCode::Ok;
-        const ProgramCall* retry = laterCall(m_hit.call.op, m_hit.call.path);
-        if (!retry) return {SweepText::tr("the program does not retry"), Reaction::Scope::Nothing};
-        return hasTakenEffect && isWrite(m_hit.call.op) ? toLostReply(*retry) : Reaction();
+        for (const auto look : {&ReactionFinder::badRetry, &ReactionFinder::noRetry, &ReactionFinder::unnoticedWrite})
+            if (Reaction reaction = firstOfInterrupted(look); !reaction.cause.isEmpty()) return reaction;
+        if (m_hit.hasLearnedOfExpiry && m_hit.newSessions.empty())
+            return {SweepText::tr("the program does not open a new session"), "no session"};
+        if (const std::string* znode = m_hasHung && !m_hit.lostWatches.empty() ? nullptr : lostEphemeral())
+            return {SweepText::tr("its ephemeral znode %1 is gone, and the program does not create it again")
+                        .arg(shown(*znode)),
+                    "ephemeral " + sortOf(*znode)};
+        if (m_hit.lostWatches.empty()) return {};
+        const std::string& path = *m_hit.lostWatches.begin();
+        return {SweepText::tr("its watch on %1 is gone, and the program does not set it again").arg(shown(path)),
+                "watch " + sortOf(path)};
     }
 
 private:
-    const ProgramCall* laterCall(OpCode op, const std::string& path) const {
-        const std::string pattern = withoutRandomParts(path);
-        const auto at = std::ranges::find_if(m_later, [&](const ProgramCall* call) {
-            return call->op == op && matchesPathPattern(pattern, call->path);
-        });
-        return at == m_later.end() ? nullptr : *at;
+    using Look = Reaction (ReactionFinder::*)(const ProgramCall&) const;
+
+    static QString shown(const std::string& path) { return QString::fromStdString(withoutRandomParts(path)); }
+    static QString sortOf(const std::string& path) { return shown(path).remove(QRegularExpression("[0-9]")); }
+    static bool isLike(const ProgramCall& call, OpCode op, const std::string& pattern) {
+        return call.op == op && matchesPathPattern(pattern, call.path);
     }
 
-    std::ptrdiff_t successesIn(const RunLog& log) const {
-        return std::ranges::count_if(log.calls(), [this](const ProgramCall& call) {
-            return call.result == ErrorCode::Ok && m_fault.matches(m_fault.client, call.op, call.path);
-        });
-    }
-
-    Reaction toLostReply(const ProgramCall& retry) const {
-        const OpCode op = m_hit.call.op;
-        if (retry.result && retry.result != ErrorCode::Ok) {
-            const QString clause = op == OpCode::Create ? SweepText::tr("the znode exists, so the retry gets %1")
-                                   : op == OpCode::Delete
-                                       ? SweepText::tr("the znode is already gone, so the retry gets %1")
-                                       : SweepText::tr("the write has taken effect, so the retry gets %1");
-            return {clause.arg(fromLatin1View(errorName(*retry.result))), Reaction::Scope::Request};
-        }
-        // A program that writes the same path several times anyway has repeated a write only if there is one more.
-        const bool isNext = &retry == m_later.front() && m_hit.call.isSequential;
-        if (!retry.result || (successesIn(m_log) <= successesIn(m_baseline) && !(isNext && isOnlyOneOfSession())))
-            return {};
-        if (m_hit.call.isSequential)
-            return {SweepText::tr("the znode exists, and the program creates another"), Reaction::Scope::Request};
-        return {SweepText::tr("the write has taken effect, and the program repeats it"), Reaction::Scope::Request};
-    }
-
-    /// In the run without faults, no session sends such a request twice in a row.
-    bool isOnlyOneOfSession() const {
-        std::map<SessionId, bool> wasLast;
-        return std::ranges::none_of(m_baseline.calls(), [&](const ProgramCall& call) {
-            const bool matches = m_fault.matches(m_fault.client, call.op, call.path);
-            return std::exchange(wasLast[call.session], matches) && matches;
-        });
-    }
-
-    Reaction toExpiry() const {
-        if (m_hit.newSessions.empty())
-            return {SweepText::tr("the program does not open a new session"), Reaction::Scope::Nothing};
-        if (m_later.empty()) return {SweepText::tr("the program does not retry"), Reaction::Scope::Nothing};
-        for (const std::string& znode : m_hit.ephemerals) {
-            const std::string parent = znode.substr(0, znode.rfind('/') + 1);
-            const bool isBeingDeleted = m_hit.call.op == OpCode::Delete && m_hit.call.path == znode;
-            if (!isBeingDeleted && !laterCall(OpCode::Create, parent + "*") && !laterCall(OpCode::Multi, parent + "*"))
-                return {SweepText::tr("its ephemeral znode %1 is gone, and the program does not create it again")
-                            .arg(QString::fromStdString(withoutRandomParts(znode)))};
+    Reaction firstOfInterrupted(Look look) const {
+        constexpr int kMostLooks = 20;  // each is linear in the number of calls
+        if (m_hit.call < m_calls.size() && m_calls[m_hit.call].interruptedAt)
+            if (Reaction reaction = (this->*look)(m_calls[m_hit.call]); !reaction.cause.isEmpty()) return reaction;
+        int looks = 0;
+        for (const ProgramCall& call : m_calls) {
+            if (!call.interruptedAt || ++looks > kMostLooks) continue;
+            Reaction reaction = (this->*look)(call);
+            if (reaction.cause.isEmpty()) continue;
+            reaction.clause = SweepText::tr("another request, %1 of %2, is interrupted too; %3")
+                                  .arg(fromLatin1View(opName(call.op)), shown(call.path), reaction.clause);
+            return reaction;
         }
         return {};
     }
 
-    const RunLog& m_log;
-    const RequestFault& m_fault;
+    /// The first call from that index on that the same client sends, in the same session or in the one that replaces
+    /// it.
+    template <class Predicate>
+    const ProgramCall* laterCall(SessionId session, std::size_t from, Predicate isIt) const {
+        const auto at =
+            std::find_if(m_calls.begin() + static_cast<std::ptrdiff_t>(std::min(from, m_calls.size())), m_calls.end(),
+                         [&](const ProgramCall& call) {
+                             return (call.session == session ||
+                                     (session == m_hit.session && m_hit.newSessions.contains(call.session))) &&
+                                    isIt(call);
+                         });
+        return at == m_calls.end() ? nullptr : &*at;
+    }
+    const ProgramCall* retryOf(const ProgramCall& call) const {
+        const std::string pattern = withoutRandomParts(call.path);
+        return laterCall(call.session, call.interruptedAt.value_or(0),
+                         [&](const ProgramCall& later) { return isLike(later, call.op, pattern); });
+    }
+
+    Reaction badRetry(const ProgramCall& call) const {
+        const ProgramCall* retry = isWrite(call.op) && call.result == ErrorCode::Ok ? retryOf(call) : nullptr;
+        if (!retry || !retry->result) return {};
+        const QString cause = "retry " + fromLatin1View(opName(call.op)) + sortOf(call.path);
+        if (retry->result != ErrorCode::Ok) {
+            QString clause = SweepText::tr("the write has taken effect, so the retry gets %1");
+            if (call.op == OpCode::Create) clause = SweepText::tr("the znode exists, so the retry gets %1");
+            if (call.op == OpCode::Delete) clause = SweepText::tr("the znode is already gone, so the retry gets %1");
+            return {clause.arg(fromLatin1View(errorName(*retry->result))), cause};
+        }
+        // A program that writes the same path several times anyway has repeated a write only if there is one more.
+        const auto isSuccess = [&, pattern = withoutRandomParts(call.path)](const ProgramCall& one) {
+            return one.result == ErrorCode::Ok && isLike(one, call.op, pattern);
+        };
+        if (std::ranges::count_if(m_calls, isSuccess) <= std::ranges::count_if(m_baseline, isSuccess)) return {};
+        return {call.isSequential ? SweepText::tr("the znode exists, and the program creates another")
+                                  : SweepText::tr("the write has taken effect, and the program repeats it"),
+                cause};
+    }
+
+    Reaction noRetry(const ProgramCall& call) const {
+        if (laterCall(call.session, call.interruptedAt.value_or(0), [](const ProgramCall&) { return true; })) return {};
+        return {SweepText::tr("the program does not retry"), "no retry"};
+    }
+
+    Reaction unnoticedWrite(const ProgramCall& call) const {
+        if (!isWrite(call.op) || call.result != ErrorCode::Ok || retryOf(call)) return {};
+        return {SweepText::tr("the write has taken effect, although the program gets an error"),
+                "unnoticed " + fromLatin1View(opName(call.op)) + sortOf(call.path)};
+    }
+
+    const std::string* lostEphemeral() const {
+        if (!m_hit.hasLearnedOfExpiry) return nullptr;
+        for (const std::string& znode : m_hit.ephemerals) {
+            const std::string siblings = znode.substr(0, znode.rfind('/') + 1) + "*";
+            const auto settlesIt = [&](const ProgramCall& call) {
+                return isLike(call, OpCode::Create, siblings) || isLike(call, OpCode::Multi, siblings) ||
+                       isLike(call, OpCode::Delete, znode);
+            };
+            const bool wasJustCreated =
+                m_hit.call < m_calls.size() && m_calls[m_hit.call].result && m_calls[m_hit.call].op == OpCode::Create;
+            if (!laterCall(m_hit.session, m_hit.call + (wasJustCreated ? 1 : 0), settlesIt)) return &znode;
+        }
+        return nullptr;
+    }
+
+    const std::vector<ProgramCall>& m_calls;
     const FaultHit& m_hit;
-    const RunLog& m_baseline;
-    std::vector<const ProgramCall*> m_later;  ///< of the client that was hit
+    const std::vector<ProgramCall>& m_baseline;
+    bool m_hasHung;
 };
 
 /// Without the numbers and paths by which two messages about one bug differ.
@@ -160,6 +192,8 @@ QString faultClause(const RequestFault& fault) {
         case FaultKind::CrashAfterCommit:
             return SweepText::tr("the leader crashes right after %1, and the reply is lost").arg(request);
         case FaultKind::ExpireSession: return SweepText::tr("its session expires during %1").arg(request);
+        case FaultKind::DisconnectAfter: return SweepText::tr("its connection breaks right after %1").arg(request);
+        case FaultKind::ExpireAfter: return SweepText::tr("its session expires right after %1").arg(request);
     }
     return {};
 }
@@ -167,8 +201,12 @@ QString faultClause(const RequestFault& fault) {
 QString lastWordsOf(const QString& output) {
     constexpr qsizetype kLongest = 200;
     const QStringList lines = output.split(u'\n');
-    const auto last = std::find_if(lines.rbegin(), lines.rend(),
-                                   [](const QString& line) { return !line.isEmpty() && !line.front().isSpace(); });
+    static const QRegularExpression error(
+        QStringLiteral(R"(^\S*(Error|Exception|exceptions\.|FAILED|panic)|^Caused by: )"));
+    auto last = std::find_if(lines.rbegin(), lines.rend(), [](const QString& line) { return line.contains(error); });
+    if (last == lines.rend())
+        last = std::find_if(lines.rbegin(), lines.rend(),
+                            [](const QString& line) { return !line.isEmpty() && !line.front().isSpace(); });
     return last == lines.rend() ? QString() : last->trimmed().left(kLongest);
 }
 
@@ -179,12 +217,9 @@ Diagnosis diagnose(const TrialResult& failed, const RunLog& baseline) {
     if (!hit || !fault) return {sentenceOf(failed.hasHung, {}, reason), {}};
     const QString when = faultClause(*fault);
     if (!reason.isEmpty()) return {sentenceOf(false, when, reason), u'!' + gistOf(reason)};
-    const Reaction reaction = ReactionFinder(failed.log, *fault, *hit, baseline).find();
-    QStringList cause{reaction.scope == Reaction::Scope::Nothing ? QStringLiteral("gave up") : reaction.clause,
-                      failed.hasHung ? QStringLiteral("hang") : gistOf(lastWordsOf(failed.output))};
-    if (reaction.scope == Reaction::Scope::Request)
-        cause << QString::fromStdString(fault->path).remove(QRegularExpression("[0-9]"));
-    return {sentenceOf(failed.hasHung, when, reaction.clause), cause.join(u'\n')};
+    Reaction reaction = ReactionFinder(failed, *hit, baseline).find();
+    if (reaction.cause.isEmpty()) reaction.cause = failed.hasHung ? "hang" : u'?' + gistOf(lastWordsOf(failed.output));
+    return {sentenceOf(failed.hasHung, when, reaction.clause), reaction.cause};
 }
 
 }  // namespace zab

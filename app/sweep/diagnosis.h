@@ -16,7 +16,7 @@ Diagnosis diagnose(const TrialResult& failed, const RunLog& baseline);
 
 /// "the reply to its second create of /jobs/a- is lost"
 QString faultClause(const RequestFault& fault);
-/// The line that most likely tells why a program ended: the last one that is not part of a stack trace.
+/// The line that most likely tells why a program ended: the last one that names an error, or else the last one.
 QString lastWordsOf(const QString& output);
 
 }  // namespace zab

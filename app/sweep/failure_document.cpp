@@ -9,6 +9,7 @@
 #include "ui/text/whole_file.h"
 
 #include <QCoreApplication>
+#include <QFile>
 
 namespace zab {
 namespace {
@@ -22,6 +23,12 @@ ViewKind viewOfFailure(const RunLog& log) {
 }
 
 }  // namespace
+
+bool isFailureDocument(const QString& path) {
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) &&
+           file.read(8192).contains("\ntitle \"" + QByteArray(Trial::kTitle) + "\"\n");
+}
 
 QString writeFailureDocument(const TrialResult& failed, const QString& sentence, const QString& path) {
     QString problem;

@@ -8,5 +8,7 @@ namespace zab {
 
 /// Empty, or one sentence on why `path` could not be written.
 QString writeFailureDocument(const TrialResult& failed, const QString& sentence, const QString& path);
+/// Did writeFailureDocument() write this file?
+bool isFailureDocument(const QString& path);
 
 }  // namespace zab

@@ -58,12 +58,14 @@ FaultPlan::FaultPlan(const std::vector<ProgramCall>& calls, std::vector<RequestF
     std::map<std::pair<OpCode, std::string>, std::int64_t> seen;
     std::vector<std::pair<std::int64_t, std::size_t>> order;
     for (std::size_t i = 0; i < calls.size(); ++i) {
+        if (calls[i].path == "/zookeeper/config" && !isWrite(calls[i].op)) continue;  // Curator reads it on its own
         const std::int64_t earlier = seen[{calls[i].op, starredWhere(number, withoutRandomParts(calls[i].path))}]++;
         order.emplace_back(earlier < kInOrder ? earlier : kInOrder + random.below(kShuffle), i);
     }
     std::ranges::sort(order);
     for (const auto& [rank, call] : order)
-        for (std::size_t kind = 0; kind < m_kinds.size(); ++kind) m_sites.push_back({call, kind});
+        for (std::size_t kind = 0; kind < m_kinds.size(); ++kind)
+            if (!followsReply(m_kinds[kind].kind) || calls[call].setsWatch) m_sites.push_back({call, kind});
 }
 
 FaultPlan::Site FaultPlan::take() {

@@ -7,35 +7,18 @@
 #include <algorithm>
 
 namespace zab {
-namespace {
-
-bool reachesServerAfterHit(FaultKind kind) {
-    return kind == FaultKind::FailWithError || kind == FaultKind::CrashBeforeCommit;
-}
-
-}  // namespace
 
 void RunLog::observe(const Event& e, const Trace& trace, const World& world, std::int64_t steps) {
-    const fields::Call call{e};
     switch (e.kind) {
-        case EventKind::RequestReceived:
-            if (!e.peer.isClient() || !isProgramCall(call.op()) || m_calls.size() >= kMostCalls) return;
-            m_indexOfXid[{call.session(), call.xid()}] = m_calls.size();
-            m_calls.push_back({call.session(), opFamily(call.op()), trace.text(e.text)});
-            if (m_hit && m_hit->next + 1 == m_calls.size() && m_hit->call.session == call.session() &&
-                m_hit->xid == call.xid() && m_fault && reachesServerAfterHit(m_fault->kind))
-                ++m_hit->next;
-            return;
+        case EventKind::ClientRequest:
         case EventKind::ReplySent:
-            if (const auto at = m_indexOfXid.find({call.session(), call.xid()}); at != m_indexOfXid.end()) {
-                ProgramCall& answered = m_calls[at->second];
-                answered.result = call.error();
-                answered.isSequential = isCreate(call.op()) && trace.text(e.text) != answered.path;
-            }
-            return;
+        case EventKind::ClientReply: return observeCall(e, trace.text(e.text));
+        case EventKind::WatchSet:
+        case EventKind::WatchFired:
+        case EventKind::ClientDisconnected: return observeWatch(e, trace.text(e.text));
         case EventKind::FaultInjected: return noteHit(e, trace.text(e.text), world, {steps, e.time});
         case EventKind::ClientSessionExpired:
-            if (m_hit && fields::Session{e}.session() == m_hit->call.session) m_hit->hasLearnedOfExpiry = true;
+            if (m_hit && fields::Session{e}.session() == m_hit->session) m_hit->hasLearnedOfExpiry = true;
             return;
         case EventKind::ClientConnected:
             if (const SessionId session = fields::Session{e}.session();
@@ -50,6 +33,42 @@ void RunLog::observe(const Event& e, const Trace& trace, const World& world, std
     }
 }
 
+void RunLog::observeCall(const Event& e, const std::string& path) {
+    const fields::Call call{e};
+    const bool setsWatch = std::exchange(m_hasJustSetWatch, false);
+    const std::pair key((e.kind == EventKind::ReplySent ? e.peer : e.actor).client(), call.xid());
+    if (e.kind == EventKind::ClientRequest) {
+        if (!isProgramCall(call.op()) || m_calls.size() >= kMostCalls) return;
+        m_unanswered[key] = m_calls.size();
+        m_calls.push_back({call.session(), opFamily(call.op()), path});
+        return;
+    }
+    const auto at = m_unanswered.find(key);
+    if (at == m_unanswered.end()) return;
+    ProgramCall& asked = m_calls[at->second];
+    if (e.kind == EventKind::ReplySent) {
+        asked.session = call.session();
+        asked.result = call.error();
+        asked.isSequential = isCreate(call.op()) && path != asked.path;
+        asked.setsWatch = setsWatch;
+        return;
+    }
+    if (call.error() == ErrorCode::ConnectionLoss && m_hit) asked.interruptedAt = m_calls.size();
+    m_unanswered.erase(at);
+}
+
+void RunLog::observeWatch(const Event& e, const std::string& path) {
+    std::set<std::string>& watches = m_watches[fields::Session{e}.session()];
+    if (e.kind == EventKind::ClientDisconnected) {
+        if (m_hit) m_hit->lostWatches.merge(watches);
+        return watches.clear();
+    }
+    m_hasJustSetWatch = e.kind == EventKind::WatchSet;
+    if (m_hasJustSetWatch) watches.insert(path);
+    else watches.erase(path);
+    if (m_hit) m_hit->lostWatches.erase(path);
+}
+
 void RunLog::noteHit(const Event& e, const std::string& path, const World& world, RunPlace place) {
     const fields::Injected injected{e};
     if (m_hit || !m_fault || injected.fault() != static_cast<std::int64_t>(m_fault->kind)) return;
@@ -58,9 +77,8 @@ void RunLog::noteHit(const Event& e, const std::string& path, const World& world
     if (!m_fault->matches(e.actor.client(), injected.op(), path) ||
         std::ranges::any_of(world.clientFaults().armed, isOurs))
         return;
-    FaultHit hit{place, {injected.session(), opFamily(injected.op()), path}, injected.xid(), m_calls.size()};
-    if (const auto at = m_indexOfXid.find({injected.session(), injected.xid()}); at != m_indexOfXid.end())
-        hit.call = m_calls[at->second];
+    const auto call = m_unanswered.find({e.actor.client(), injected.xid()});
+    FaultHit hit{place, injected.session(), call == m_unanswered.end() ? m_calls.size() : call->second};
     for (const std::string& znode : world.host(e.peer.server()).server.tree().ephemeralsOf(injected.session()))
         hit.ephemerals.push_back(znode);
     m_hit = std::move(hit);

@@ -16,23 +16,27 @@ namespace zab {
 class Trace;
 class World;
 
-/// A request that a server has read.
+/// A request that the program has sent.
 struct ProgramCall {
     SessionId session{};
     OpCode op = OpCode::None;  ///< a value of opFamily()
     std::string path{};
-    std::optional<ErrorCode> result{};  ///< none: no reply was sent
+    std::optional<ErrorCode> result{};  ///< none: the server sent no reply
     bool isSequential = false;          ///< a create that got another name than it asked for
+    bool setsWatch = false;
+    /// If the connection broke before the reply arrived: the index of the first call after that.
+    std::optional<std::size_t> interruptedAt{};
 };
 
 struct FaultHit {
     RunPlace place{};
-    ProgramCall call{};
-    std::int64_t xid = 0;
-    std::size_t next = 0;                   ///< the first of RunLog::calls() after that request
+    SessionId session{};
+    std::size_t call = 0;                   ///< its index in RunLog::calls()
     std::vector<std::string> ephemerals{};  ///< of the session, at that time
     bool hasLearnedOfExpiry = false;
     std::set<SessionId> newSessions{};  ///< opened after the client learned that its session had expired
+    /// The paths of the watches that have since ended with a connection, and that nobody has set again.
+    std::set<std::string> lostWatches{};
 };
 
 class RunLog {
@@ -51,11 +55,15 @@ public:
     bool hasClaims() const { return m_hasClaims; }
 
 private:
+    void observeCall(const Event& e, const std::string& path);
+    void observeWatch(const Event& e, const std::string& path);
     void noteHit(const Event& e, const std::string& path, const World& world, RunPlace place);
 
     std::optional<RequestFault> m_fault;
     std::vector<ProgramCall> m_calls;
-    std::map<std::pair<SessionId, std::int64_t>, std::size_t> m_indexOfXid;
+    std::map<std::pair<ClientId, std::int64_t>, std::size_t> m_unanswered;  ///< by xid
+    std::map<SessionId, std::set<std::string>> m_watches;
+    bool m_hasJustSetWatch = false;  ///< so the next reply is that of the request which set it
     std::set<SessionId> m_sessions;
     std::optional<FaultHit> m_hit;
     std::optional<RunPlace> m_overlap;

@@ -5,6 +5,7 @@
 #include "app/sweep/failure_document.h"
 #include "app/sweep/fault_plan.h"
 #include "engine/platform/signals.h"
+#include "ui/text/whole_file.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -35,6 +36,7 @@ public:
         m_loop.exec();
         m_result.skipped = std::ssize(m_running) + (m_plan ? m_plan->remaining() : 0);
         m_running.clear();
+        if (m_options.confirms && m_plan && !m_groups.empty() && !m_groups.contains(QString())) confirm();
         collect();
         return std::move(m_result);
     }
@@ -48,6 +50,7 @@ private:
         TrialResult trial;
         QString sentence;
         std::vector<Place> members;
+        bool isSporadic = false;
     };
 
     std::chrono::milliseconds timeout() const {
@@ -56,15 +59,43 @@ private:
         return 15s + std::chrono::milliseconds(static_cast<std::int64_t>(3000 * m_cases.begin()->second.seconds));
     }
 
+    QString nextRecord() { return m_records.filePath(QStringLiteral("%1.lab").arg(m_started++)); }
+
+    /// Nothing if the sweep has been stopped.
+    std::optional<TrialResult> runAlone(const std::optional<RequestFault>& fault) {
+        std::optional<TrialResult> result;
+        if (!m_result.problem.isEmpty()) return result;
+        const Trial trial(m_options, fault, nextRecord(), timeout(), [this, &result](TrialResult done) {
+            stop(done.problem);
+            if (done.problem.isEmpty()) result = std::move(done);
+        });
+        m_loop.exec();
+        return result;
+    }
+
+    // A program that leaves a file behind may fail in every run but the first. No fault is to blame for that.
+    void confirm() {
+        if (std::optional<TrialResult> again = runAlone({}); again && !again->hasPassed) {
+            m_groups.clear();
+            m_cases.erase(std::next(m_cases.begin()), m_cases.end());
+            m_cases[FaultPlan::Site()] = {{}, SweepCase::Verdict::Failed, again->seconds};
+            return addFailure(FaultPlan::Site(), std::move(*again));
+        }
+        for (auto& [cause, group] : m_groups) {
+            if (group.trial.hasHung) continue;  // that would cost a whole timeout
+            const std::optional<TrialResult> again = runAlone(group.trial.log.fault());
+            group.isSporadic = again && again->hasPassed;
+        }
+    }
+
     void start(const Place& place, std::optional<RequestFault> fault) {
-        const QString record = m_records.filePath(QStringLiteral("%1.lab").arg(m_started++));
-        m_running[place] =
-            std::make_unique<Trial>(m_options, std::move(fault), record, timeout(), [this, place](TrialResult trial) {
-                m_running.extract(place).mapped().release()->deleteLater();
-                if (!trial.problem.isEmpty()) return stop(trial.problem);
-                take(place, std::move(trial));
-                startMore();
-            });
+        m_running[place] = std::make_unique<Trial>(m_options, std::move(fault), nextRecord(), timeout(),
+                                                   [this, place](TrialResult trial) {
+                                                       m_running.extract(place).mapped().release()->deleteLater();
+                                                       if (!trial.problem.isEmpty()) return stop(trial.problem);
+                                                       take(place, std::move(trial));
+                                                       startMore();
+                                                   });
     }
 
     void startMore() {
@@ -133,24 +164,43 @@ private:
             for (const Place& member : group->members)
                 m_cases[member].failure = static_cast<int>(m_result.failures.size());
             const TrialResult& trial = group->trial;
-            m_result.failures.push_back({trial.log.hit() ? trial.log.fault() : std::nullopt, group->sentence,
-                                         trial.reason, trial.output, save(*group),
-                                         static_cast<int>(group->members.size())});
+            SweepFailure failure{trial.log.hit() ? trial.log.fault() : std::nullopt,
+                                 group->sentence,
+                                 trial.reason,
+                                 trial.output,
+                                 {},
+                                 static_cast<int>(group->members.size()),
+                                 {},
+                                 group->isSporadic};
+            if (const QString why = save(trial, failure); m_result.problem.isEmpty()) m_result.problem = why;
+            m_result.failures.push_back(std::move(failure));
         }
         for (const auto& [place, one] : m_cases) m_result.cases.push_back(one);
+        if (!m_options.only && !m_cases.empty()) removeOlderFailures();
     }
 
-    /// The path of the document, or nothing if it could not be written.
-    QString save(const Group& group) {
-        const QDir folder(m_options.outFolder);
-        const QString path =
-            folder.filePath(m_options.only ? QStringLiteral("repeated.lab")  // spares the sweep's files
-                                           : QStringLiteral("failure-%1.lab").arg(m_result.failures.size() + 1));
-        const QString why = folder.mkpath(folder.absolutePath())
-                                ? writeFailureDocument(group.trial, group.sentence, path)
-                                : tr("Cannot create the folder '%1'.").arg(m_options.outFolder);
-        if (m_result.problem.isEmpty()) m_result.problem = why;
-        return why.isEmpty() ? QDir::toNativeSeparators(path) : QString();
+    QString pathOfFailure(std::size_t number) const {
+        const QString name = m_options.only ? QStringLiteral("repeated") : QStringLiteral("failure-%1").arg(number);
+        return QDir::toNativeSeparators(QDir(m_options.outFolder).filePath(name));
+    }
+
+    /// Empty, or why not.
+    QString save(const TrialResult& trial, SweepFailure& failure) const {
+        if (!QDir().mkpath(m_options.outFolder)) return tr("Cannot create the folder '%1'.").arg(m_options.outFolder);
+        const QString path = pathOfFailure(m_result.failures.size() + 1);
+        if (QString why = writeFailureDocument(trial, failure.sentence, path + ".lab"); !why.isEmpty()) return why;
+        failure.record = path + ".lab";
+        const QString why = writeWholeFile(path + ".txt", (failure.sentence + "\n\n" + trial.output).toUtf8());
+        if (!why.isEmpty()) return tr("Cannot write '%1': %2.").arg(path + ".txt", why);
+        failure.outputFile = path + ".txt";
+        return {};
+    }
+
+    // They would pass for results of this sweep.
+    void removeOlderFailures() const {
+        for (std::size_t number = m_result.failures.size() + 1; isFailureDocument(pathOfFailure(number) + ".lab");
+             ++number)
+            for (const char* suffix : {".lab", ".txt"}) QFile::remove(pathOfFailure(number) + QLatin1String(suffix));
     }
 
     const SweepOptions& m_options;

@@ -21,12 +21,14 @@ struct SweepOptions {
     /// program), and ZAB_FAULT (the statement; empty in the first run).
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     Scenario scenario = servedScenario();
-    /// Only `kind` and `error` count.
-    std::vector<RequestFault> kinds = {{.kind = FaultKind::LoseRequest},
-                                       {.kind = FaultKind::LoseReply},
-                                       {.kind = FaultKind::ExpireSession},
-                                       {.kind = FaultKind::CrashAfterCommit}};
+    /// Only `kind` and `error` count. Those that follow a reply are tried where a request sets a watch.
+    std::vector<RequestFault> kinds = {{.kind = FaultKind::LoseRequest},     {.kind = FaultKind::LoseReply},
+                                       {.kind = FaultKind::ExpireSession},   {.kind = FaultKind::CrashAfterCommit},
+                                       {.kind = FaultKind::DisconnectAfter}, {.kind = FaultKind::ExpireAfter}};
     std::optional<RequestFault> only;  ///< the only fault to try after the first run
+    /// If runs have failed, a last one without faults checks that the program still works, and each cause is tried
+    /// again.
+    bool confirms = true;
     int jobs = 1;
     std::optional<std::chrono::milliseconds> timeout;  ///< for each run; by default, it follows from the first run
     std::chrono::milliseconds mostTime = std::chrono::minutes(10);  ///< no run starts after it
@@ -54,6 +56,8 @@ struct SweepFailure {
     QString output;  ///< the end of its standard output and standard error
     QString record;  ///< the path of a document that opens at the decisive step
     int runs = 0;
+    QString outputFile{};     ///< beside the record
+    bool isSporadic = false;  ///< the same fault did not make it fail a second time
 };
 
 struct SweepResult {

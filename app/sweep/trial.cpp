@@ -28,7 +28,7 @@ void Trial::startEnsemble() {
     ServingOptions serving;
     serving.script.scenario = m_options.scenario;
     serving.script.scenario.ensemble.variants = {};  // a failure is then the program's bug, and none of ZooKeeper's
-    serving.script.title = "zab test";
+    serving.script.title = kTitle;
     serving.gateway.firstPort = 0;
     serving.skipsWaits = true;
     serving.record = m_result.record;

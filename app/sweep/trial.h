@@ -29,6 +29,8 @@ struct TrialResult {
 /// Destroying it ends the program and its children.
 class Trial : public QObject {
 public:
+    static constexpr const char* kTitle = "zab test";  ///< of its record
+
     /// Calls `done` once, from the event loop. Do not destroy the trial in that call.
     Trial(const SweepOptions& options, std::optional<RequestFault> fault, const QString& record,
           std::chrono::milliseconds timeout, std::function<void(TrialResult)> done);

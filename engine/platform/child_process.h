@@ -14,7 +14,7 @@ public:
     ProcessTree& operator=(const ProcessTree&) = delete;
     ~ProcessTree() { kill(); }
 
-    /// In place of QProcess::start().
+    /// In place of QProcess::start(). Set the whole environment first.
     void start(const QString& program, const QStringList& arguments);
     /// Ends whatever still runs, and waits for the child itself. That may emit QProcess::finished().
     void kill();
@@ -23,6 +23,7 @@ public:
 private:
     QProcess m_process;
     qintptr m_group = 0;
+    QByteArray m_mark;
 };
 
 }  // namespace zab::platform

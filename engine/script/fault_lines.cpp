@@ -44,7 +44,14 @@ FaultKind parseFaultKind(LineReader& line) {
     if (line.acceptWord("fail")) return FaultKind::FailWithError;
     if (line.acceptWord("expire")) {
         line.expectWord("session");
-        return FaultKind::ExpireSession;
+        if (!line.acceptWord("after")) return FaultKind::ExpireSession;
+        line.expectWord("reply");
+        return FaultKind::ExpireAfter;
+    }
+    if (line.acceptWord("disconnect")) {
+        line.expectWord("after");
+        line.expectWord("reply");
+        return FaultKind::DisconnectAfter;
     }
     if (!line.acceptWord("crash")) line.failExpected(say::aFaultSuchAs);
     line.expectWord("leader");
@@ -86,9 +93,14 @@ std::optional<Command> parseClaim(LineReader& line, ClientId client) {
 }
 
 std::string_view faultWords(FaultKind kind) {
-    constexpr std::string_view kWords[] = {
-        "lose request",  "lose reply", "fail with", "crash leader before commit", "crash leader after commit",
-        "expire session"};
+    constexpr std::string_view kWords[] = {"lose request",
+                                           "lose reply",
+                                           "fail with",
+                                           "crash leader before commit",
+                                           "crash leader after commit",
+                                           "expire session",
+                                           "disconnect after reply",
+                                           "expire session after reply"};
     return kWords[static_cast<std::size_t>(kind)];
 }
 

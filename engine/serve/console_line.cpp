@@ -46,6 +46,10 @@ private:
                 line.replace(leader, QString::fromStdString(m_serving.world().config().myIds.name(server)));
         }
         static const QRegularExpression bareClient(QStringLiteral(R"(^(expire|disconnect|delay)\s+(\d+)\b)"), kAnyCase);
+        // kazoo and the C client give a session id in decimal.
+        if (const auto id = bareClient.match(line); id.capturedLength(2) > 6 && id.captured(2).toULongLong() > 0)
+            line.replace(id.capturedStart(2), id.capturedLength(2),
+                         "0x" + QString::number(id.captured(2).toULongLong(), 16));
         line.replace(bareClient, QStringLiteral("\\1 C\\2"));
         while (line.size() < 200 && bare.match(line).hasMatch()) line.replace(bare, QStringLiteral("\\1S\\2"));
         return line.toLower() == QLatin1String("heal") ? QStringLiteral("heal all") : line;

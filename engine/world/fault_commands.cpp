@@ -192,6 +192,12 @@ bool FaultCommands::interceptReply(const PendingInput& in, const ClientReplyBody
         .op = reply.op, .path = at->path, .kind = at->kind, .error = reply.reply.outcome(reply.op)};
     awaited.erase(at);
     noteHit(in, reply.xid, fault);
+    if (followsReply(fault.kind)) {
+        if (fault.kind == FaultKind::ExpireAfter)
+            m_w.m_faults.expiring.insert(find({.client = in.to.client()})->lastSession());
+        m_w.breakConnection(in, m_command, m_trace);
+        return false;
+    }
     lose(in);
     if (fault.kind == FaultKind::CrashAfterCommit) crashLeader();
     return true;

@@ -19,8 +19,16 @@ enum class FaultKind : std::uint8_t {
     CrashBeforeCommit,  ///< the leader's process dies as the request reaches the client's server
     CrashAfterCommit,   ///< like LoseReply, and the leader's process dies at the same time
     ExpireSession,      ///< like LoseRequest, and the session has expired when the client comes back
+    DisconnectAfter,    ///< the reply arrives, and then the connection breaks
+    ExpireAfter,        ///< like DisconnectAfter, and the session has expired when the client comes back
 };
-constexpr bool hitsReply(FaultKind kind) { return kind == FaultKind::LoseReply || kind == FaultKind::CrashAfterCommit; }
+constexpr bool followsReply(FaultKind kind) {
+    return kind == FaultKind::DisconnectAfter || kind == FaultKind::ExpireAfter;
+}
+/// The server carries out the request, and the fault waits for the reply.
+constexpr bool hitsReply(FaultKind kind) {
+    return kind == FaultKind::LoseReply || kind == FaultKind::CrashAfterCommit || followsReply(kind);
+}
 
 struct RequestFault {
     ClientId client{};         ///< 0: any client

@@ -59,7 +59,10 @@ class Verdicts(Sweeping):
     def test_failures_with_one_cause_are_one_entry(self):
         said = self.sweep("careless", "--junit", "results.xml", code=1)
         self.assertEqual(self.sentences(said), ["Fails when its first create of /a is lost: the program does not retry."])
-        self.assertIn("Last output: kazoo.exceptions.ConnectionLoss\n  11 more faults lead to the same failure.", said)
+        self.assertIn("Output: kazoo.exceptions.ConnectionLoss (more in zab-test/failure-1.txt)\n"
+                      "  Also when the reply to its first create of /a is lost.\n", said)
+        self.assertIn("9 more faults lead to the same failure.", said)
+        self.assertIn("Traceback", (self.home / "zab-test/failure-1.txt").read_text())
         suite = ElementTree.parse(self.home / "results.xml").getroot()
         self.assertEqual((suite.get("tests"), suite.get("failures")), ("13", "12"))
         self.assertEqual([case.get("name") for case in suite][:3], ["no fault", "on create /a lose request", "on create /a lose reply"])
@@ -71,10 +74,23 @@ class Verdicts(Sweeping):
              "the write has taken effect, and the program repeats it"),
             ("member", "expire-session", "its session expires during its first exists of /me: "
              "its ephemeral znode /me is gone, and the program does not create it again"),
-            ("retried_create", "noauth", "its first create of /a gets the error NOAUTH: the program does not retry"),
+            ("retried_create", "noauth", "its first create of /a gets the error NOAUTH"),
+            ("queue", "lose-reply", "the reply to its first delete of /job is lost: the write has taken effect, although the program gets an error"),
+            ("watcher", "disconnect", "its connection breaks right after its first exists of /go: "
+             "its watch on /go is gone, and the program does not set it again"),
         ):
             with self.subTest(name):
                 self.assertEqual(self.sentences(self.sweep(name, "--faults", kind, code=1)), [f"Fails when {sentence}."])
+
+    def test_a_request_that_is_interrupted_along_with_the_target_gets_the_blame(self):
+        said = self.sweep("bystander", "--only", "on exists /other crash leader after commit", code=1)
+        self.assertIn("is lost: another request, sync of /slow, is interrupted too; the program does not retry.", said)
+
+    def test_the_files_of_an_earlier_test_go_and_others_stay(self):
+        self.sweep("retried_create", "--faults", "lose-reply", code=1)
+        (self.home / "zab-test/failure-2.lab").write_text("servers 3")
+        self.sweep("retried_create", "--faults", "lose-request", code=0)
+        self.assertEqual(os.listdir(self.home / "zab-test"), ["failure-2.lab"])
 
     def test_a_program_may_give_its_own_reason_amid_any_output(self):
         said = self.sweep("explains", "--faults", "lose-request", "--junit", "results.xml", code=1)
@@ -115,6 +131,12 @@ class Placing(Sweeping):
 
     def test_a_failure_before_the_fault_is_not_blamed_on_it(self):
         self.assertEqual(self.sentences(self.sweep("flaky", code=2)), ["Fails without any fault."])
+
+    def test_a_file_left_by_the_first_run_is_not_blamed_on_the_faults(self):
+        self.assertEqual(self.sentences(self.sweep("leaves_a_file", code=2)), ["Fails without any fault."])
+
+    def test_a_failure_that_does_not_repeat_says_so(self):
+        self.assertIn("did not make it fail a second time", self.sweep("fails_once", "--faults", "lose-reply", code=1))
 
     def test_a_long_program_is_sampled_by_seed_and_its_rare_request_comes_early(self):
         def tried(seed):
@@ -160,6 +182,11 @@ class BadInput(Sweeping):
     def test_the_words_of_the_command_are_its_own(self):
         said = self.zab("test", "--", "sh", "-c", 'echo "$@"; exit 3', "sh", "--help", "--a=b", "--", code=2)
         self.assertIn("Fails without any fault.\n  | --help --a=b --\n", said)
+
+    @unittest.skipUnless(sys.platform == "linux", "needs /proc")
+    def test_a_daemon_ends_with_its_run(self):
+        self.zab("test", "--", "sh", "-c", "setsid sh -c 'echo $$ > daemon; exec sleep 600' & until [ -s daemon ]; do sleep 0.1; done", code=2)
+        until(lambda: not is_running((self.home / "daemon").read_text().strip()))
 
     def test_the_benchmark_reports_its_overhead(self):
         self.assertEqual(json.loads(self.zab("bench", "test", "--runs", "2", code=0))["runs"], 2)

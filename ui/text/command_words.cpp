@@ -82,6 +82,8 @@ QString patternOfFault(FaultKind kind) {
         case FaultKind::CrashBeforeCommit: return CommandText::tr("We will crash the leader before it commits %1.");
         case FaultKind::CrashAfterCommit: return CommandText::tr("We will crash the leader after it commits %1.");
         case FaultKind::ExpireSession: return CommandText::tr("We will lose %1 and expire its session.");
+        case FaultKind::DisconnectAfter: return CommandText::tr("We will break the connection after the reply to %1.");
+        case FaultKind::ExpireAfter: return CommandText::tr("We will expire the session after the reply to %1.");
     }
     return {};
 }

@@ -19,7 +19,7 @@ struct FaultText {
 
 std::optional<FaultKind> injectedKindOf(const Event& e) {
     const std::int64_t kind = fields::Injected{{e}}.fault();
-    const bool isKnown = kind >= 0 && kind <= static_cast<std::int64_t>(FaultKind::ExpireSession);
+    const bool isKnown = kind >= 0 && kind <= static_cast<std::int64_t>(FaultKind::ExpireAfter);
     return e.kind == EventKind::FaultInjected && isKnown ? std::optional(static_cast<FaultKind>(kind)) : std::nullopt;
 }
 
@@ -63,6 +63,13 @@ QString sentenceOfHit(const Event& e, FaultKind kind, const QString& path) {
             return withOutcome(FaultText::tr("The leader crashes, and the reply to %1 is lost."));
         case FaultKind::ExpireSession:
             return filled(FaultText::tr("%1 is lost. The session will expire before %2 can reconnect."), words);
+        case FaultKind::DisconnectAfter:
+            return filled(FaultText::tr("The reply to %1 arrives, and then the connection breaks."), words);
+        case FaultKind::ExpireAfter:
+            return filled(
+                FaultText::tr(
+                    "The reply to %1 arrives, and then the connection breaks. The session will expire before %2 can reconnect."),
+                words);
     }
     return {};
 }
@@ -100,6 +107,8 @@ QString faultLabel(const Event& event) {
         case FaultKind::CrashAfterCommit: return FaultText::tr("reply lost");
         case FaultKind::FailWithError: return FaultText::tr("request fails");
         case FaultKind::CrashBeforeCommit: return FaultText::tr("leader crashes");
+        case FaultKind::DisconnectAfter:
+        case FaultKind::ExpireAfter: return FaultText::tr("connection breaks");
     }
     return {};
 }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Small client programs for tst_zab_test.py, right and wrong. The first argument names one."""
+import http.client
 import logging
 import os
 import random
@@ -7,6 +8,7 @@ import string
 import subprocess
 import sys
 import time
+from queue import Queue
 
 from kazoo.client import KazooClient
 from kazoo.exceptions import ConnectionLoss, NodeExistsError
@@ -46,6 +48,50 @@ def member():
     except NodeExistsError:
         pass
     assert zk.retry(zk.exists, "/me")
+
+
+def queue():
+    done = []
+
+    def take():
+        if zk.exists("/job"):
+            zk.delete("/job")
+            done.append(1)
+
+    zk.retry(zk.ensure_path, "/job")
+    zk.retry(take)
+    assert done
+
+
+def watcher():
+    events = Queue()
+    zk.retry(zk.exists, "/go", events.put)
+    zk.retry(zk.ensure_path, "/go")
+    assert events.get().type == "CREATED"
+
+
+def bystander():
+    other = KazooClient(os.environ["ZK_HOSTS"], connection_retry=KazooRetry(**QUICK), command_retry=KazooRetry(**QUICK))
+    other.start()
+    control = http.client.HTTPConnection(os.environ["ZAB_CONTROL"].removeprefix("http://"))
+    control.request("POST", "/", "delay C201 by 1s")
+    control.getresponse().read()
+    slow = zk.sync_async("/slow")
+    time.sleep(0.3)
+    other.retry(other.exists, "/other")
+    slow.get()
+
+
+def leaves_a_file():
+    zk.retry(zk.exists, "/")
+    os.mkdir("left")
+
+
+def fails_once():
+    zk.retry(zk.exists, "/")
+    if os.environ["ZAB_FAULT"] and not os.path.exists("once"):
+        os.mkdir("once")
+        sys.exit(1)
 
 
 def explains():

@@ -138,7 +138,7 @@ private:
         if (!isProgramCall(fault.op) || chance(4)) fault.op = chance(2) ? OpCode::None : OpCode::CloseSession;
         if (chance(2)) fault.path = path() + (chance(2) ? "*" : "");
         if (chance(2)) fault.nth = between(1, 1000);
-        fault.kind = static_cast<FaultKind>(between(0, 5));
+        fault.kind = static_cast<FaultKind>(between(0, 7));
         if (fault.kind == FaultKind::FailWithError) fault.error = chance(2) ? ErrorCode::NoNode : ErrorCode::ConnectionLoss;
         return fault;
     }

@@ -175,7 +175,7 @@ private:
     void aimFault() {
         const std::int64_t kind = m_random.below(10);
         const ClientId c = anyClient();
-        const auto fault = static_cast<FaultKind>(m_random.below(6));
+        const auto fault = static_cast<FaultKind>(m_random.below(8));
         if (kind == 0) command(ExpireSession{{.client = c}});
         else if (kind == 1) command(DisconnectSession{{.client = c}});
         else if (kind == 2) command(RefuseConnections{{anyServer()}, m_random.below(2) == 0});
