@@ -20759,7 +20759,7 @@ partition 1 | 2 3、heal、expire C201、on create /jobs/* lose reply、
 wait leader、status、clients、quit。详见 docs/real-clients.md。</translation>
     </message>
     <message numerus="yes">
-        <source>%n more fault(s) lead to the same failure.</source>
+        <source>%n more faults lead to the same failure.</source>
         <translation>
             <numerusform>另有 %n 个故障导致同样的失败。</numerusform>
         </translation>
@@ -20773,7 +20773,7 @@ wait leader、status、clients、quit。详见 docs/real-clients.md。</translat
         <translation>观看：%1</translation>
     </message>
     <message numerus="yes">
-        <source>%n fault(s) could not be placed, because the program did not send that request again:</source>
+        <source>%n faults could not be placed, because the program did not send the request again:</source>
         <translation>
             <numerusform>有 %n 个故障未能注入，因为程序没有再次发送相应的请求：</numerusform>
         </translation>
@@ -20787,7 +20787,7 @@ wait leader、status、clients、quit。详见 docs/real-clients.md。</translat
         <translation>请求：%1。已尝试的故障：%2。通过：%3。失败：%4。卡住：%5。</translation>
     </message>
     <message numerus="yes">
-        <source>The budget ran out with %n fault(s) left. Raise --budget or --jobs, or try another --seed.</source>
+        <source>The budget ran out with %n faults left. Raise --budget or --jobs, or try another --seed.</source>
         <translation>
             <numerusform>预算已用完，还有 %n 个故障未尝试。请增大 --budget 或 --jobs，或换一个 --seed。</numerusform>
         </translation>

@@ -67,7 +67,7 @@ private:
                 ++others <= kMostListed)
                 line("  " + tr("Also when %1.").arg(faultClause(*one.fault)));
         if (others > kMostListed)
-            line("  " + tr("%n more fault(s) lead to the same failure.", nullptr, others - kMostListed));
+            line("  " + tr("%n more faults lead to the same failure.", nullptr, others - kMostListed));
     }
 
     QString repeatCommand(const RequestFault& fault) const {
@@ -80,8 +80,7 @@ private:
         constexpr int kMostListed = 10;
         const int count = countOf(SweepCase::Verdict::NotPlaced);
         if (count == 0) return;
-        line(tr("%n fault(s) could not be placed, because the program did not send that request again:", nullptr,
-                count));
+        line(tr("%n faults could not be placed, because the program did not send the request again:", nullptr, count));
         int listed = 0;
         for (const SweepCase& one : m_result.cases)
             if (one.fault && one.verdict == SweepCase::Verdict::NotPlaced && ++listed <= kMostListed)
@@ -100,8 +99,8 @@ private:
                  .arg(failed)
                  .arg(hung));
         if (m_result.skipped > 0 && m_result.problem.isEmpty())
-            line(tr("The budget ran out with %n fault(s) left. Raise --budget or --jobs, or try another --seed.",
-                    nullptr, static_cast<int>(m_result.skipped)));
+            line(tr("The budget ran out with %n faults left. Raise --budget or --jobs, or try another --seed.", nullptr,
+                    static_cast<int>(m_result.skipped)));
     }
 
     int countOf(SweepCase::Verdict verdict) const {

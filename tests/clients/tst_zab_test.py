@@ -126,7 +126,7 @@ class Placing(Sweeping):
 
     def test_it_says_which_faults_found_no_request(self):
         said = self.sweep("first_run_differs", "--faults", "lose-reply", code=0)
-        self.assertIn("1 fault could not be placed, because the program did not send that request again:\n"
+        self.assertIn("1 fault could not be placed, because the program did not send the request again:\n"
                       "  on getChildren /zookeeper lose reply\n", said)
 
     def test_a_failure_before_the_fault_is_not_blamed_on_it(self):

@@ -150,21 +150,21 @@
 <context>
     <name>zab</name>
     <message numerus="yes">
-        <source>%n more fault(s) lead to the same failure.</source>
+        <source>%n more faults lead to the same failure.</source>
         <translation>
             <numerusform>%n more fault leads to the same failure.</numerusform>
             <numerusform>%n more faults lead to the same failure.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n fault(s) could not be placed, because the program did not send that request again:</source>
+        <source>%n faults could not be placed, because the program did not send the request again:</source>
         <translation>
-            <numerusform>%n fault could not be placed, because the program did not send that request again:</numerusform>
-            <numerusform>%n faults could not be placed, because the program did not send those requests again:</numerusform>
+            <numerusform>%n fault could not be placed, because the program did not send the request again:</numerusform>
+            <numerusform>%n faults could not be placed, because the program did not send the request again:</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>The budget ran out with %n fault(s) left. Raise --budget or --jobs, or try another --seed.</source>
+        <source>The budget ran out with %n faults left. Raise --budget or --jobs, or try another --seed.</source>
         <translation>
             <numerusform>The budget ran out with %n fault left. Raise --budget or --jobs, or try another --seed.</numerusform>
             <numerusform>The budget ran out with %n faults left. Raise --budget or --jobs, or try another --seed.</numerusform>
