@@ -112,6 +112,8 @@ QString AssignmentGrader::prepare(const Assignment& assignment, const QString& p
     // A grader's story breaks the connections of waiting clients itself.
     std::erase_if(m_options.kinds, [](const RequestFault& one) { return followsReply(one.kind); });
     m_options.confirms = false;
+    // "Without any fault" would be untrue: a grader's own story has crashes and expired sessions.
+    m_options.ownFaultsFailure = tr("Fails the basic test: %1.");
     m_options.command = QStringList{python, grader};
     QProcessEnvironment& environment = m_options.environment;
     QStringList modules{QDir::toNativeSeparators(m_scratch.path()), environment.value(QStringLiteral("PYTHONPATH"))};
@@ -130,9 +132,6 @@ Grade AssignmentGrader::grade(const Submission& submission, const QString& recor
     options.environment.insert(QStringLiteral("ZAB_SOLUTION"), QFileInfo(submission.file).absoluteFilePath());
     Grade grade{submission, Grade::Verdict::Passed, runSweep(options, progress)};
     SweepResult& sweep = grade.sweep;
-    // "Without any fault" would be untrue: a grader's own story has crashes and expired sessions.
-    if (sweep.failsWithoutFault() && !sweep.failures.front().reason.isEmpty())
-        sweep.failures.front().sentence = tr("Fails the basic test: %1.").arg(sweep.failures.front().reason);
     if (sweep.problem.isEmpty() && sweep.failures.empty() && grade.runs() < 2)
         sweep.problem = tr("No fault could be tried, so the solution was not graded.");
     if (!sweep.problem.isEmpty()) grade.verdict = Grade::Verdict::NotGraded;

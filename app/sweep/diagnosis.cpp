@@ -210,11 +210,14 @@ QString lastWordsOf(const QString& output) {
     return last == lines.rend() ? QString() : last->trimmed().left(kLongest);
 }
 
-Diagnosis diagnose(const TrialResult& failed, const RunLog& baseline) {
+Diagnosis diagnose(const TrialResult& failed, const RunLog& baseline, const QString& ownFaultsFailure) {
     const QString reason = withoutFullStop(failed.reason);
     const std::optional<FaultHit>& hit = failed.log.hit();
     const std::optional<RequestFault>& fault = failed.log.fault();
-    if (!hit || !fault) return {sentenceOf(failed.hasHung, {}, reason), {}};
+    if (!hit || !fault) {
+        const bool isOwn = !ownFaultsFailure.isEmpty() && !reason.isEmpty();
+        return {isOwn ? ownFaultsFailure.arg(reason) : sentenceOf(failed.hasHung, {}, reason), {}};
+    }
     const QString when = faultClause(*fault);
     if (!reason.isEmpty()) return {sentenceOf(false, when, reason), u'!' + gistOf(reason)};
     Reaction reaction = ReactionFinder(failed, *hit, baseline).find();

@@ -12,7 +12,8 @@ struct Diagnosis {
 };
 
 /// `baseline` is the run without faults. The sentence states only what the trace shows or the program says.
-Diagnosis diagnose(const TrialResult& failed, const RunLog& baseline);
+/// For `ownFaultsFailure`, see SweepOptions.
+Diagnosis diagnose(const TrialResult& failed, const RunLog& baseline, const QString& ownFaultsFailure);
 
 /// "the reply to its second create of /jobs/a- is lost"
 QString faultClause(const RequestFault& fault);

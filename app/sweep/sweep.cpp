@@ -143,7 +143,7 @@ private:
 
     void addFailure(const Place& place, TrialResult trial) {
         ++m_failed;
-        const Diagnosis diagnosis = diagnose(trial, m_baseline);
+        const Diagnosis diagnosis = diagnose(trial, m_baseline, m_options.ownFaultsFailure);
         Group& group = m_groups[diagnosis.cause];
         group.members.push_back(place);
         m_cases[place].sentence = diagnosis.sentence;

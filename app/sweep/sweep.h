@@ -29,6 +29,8 @@ struct SweepOptions {
     /// If runs have failed, a last one without faults checks that the program still works, and each cause is tried
     /// again.
     bool confirms = true;
+    /// For a command that injects faults of its own: the sentence if it fails with no other, with %1 for its reason.
+    QString ownFaultsFailure{};
     int jobs = 1;
     std::optional<std::chrono::milliseconds> timeout;  ///< for each run; by default, it follows from the first run
     std::chrono::milliseconds mostTime = std::chrono::minutes(10);  ///< no run starts after it

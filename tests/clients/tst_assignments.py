@@ -91,6 +91,11 @@ class Students(AssignmentCase):
         self.expect(again, 1, re.escape(done.stdout.splitlines()[0]) + r"\n  \| my own output")
         self.assertEqual({path.name for path in folder.iterdir()}, {".zab-assignment", "lock.py", "records", "task.md"})
 
+    def test_the_record_repeats_the_sentence_of_the_report(self):
+        folder = self.started("lock")
+        sentence = assignment(folder, "grade").stdout.splitlines()[0]
+        self.assertIn(sentence, (folder / "records/failure-1.lab").read_text(encoding="utf-8"))
+
     def test_start_never_overwrites(self):
         folder = self.folder()
         (folder / "lock").mkdir()
