@@ -175,7 +175,7 @@ bool comparesVotes(RuleId rule) {
 QString Narrator::headline(const Event& event, const Naming& naming) const {
     if (comparesVotes(event.rule))
         return MilestoneText::tr("%1 compared two votes. %2").arg(actorText(event.actor), ruleSentence(event));
-    if (const QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
+    if (QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
     const QString path = pathOfEvent(event, m_trace, naming);
     const QString own =
         event.actor.isServer() ? MilestoneText::ofServer(event, path, naming) : MilestoneText::ofClient(event, path);
@@ -188,7 +188,7 @@ QString Narrator::inStory(const Event& event, bool goesOn) const {
     const Naming naming = namingAt(event.id, true);
     const QString who = actorText(event.actor);
     const RuleId rule = event.rule;
-    if (const QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
+    if (QString ofFault = faultSentence(event, m_trace, naming); !ofFault.isEmpty()) return ofFault;
     if (event.kind == EventKind::TxnApplied)  // a refused write is among it
         return MilestoneText::tr("%1 applied its log up to %2.").arg(who, writtenZxid(event));
     if (event.kind == EventKind::ClientConnected && !goesOn) return headline(event, naming);

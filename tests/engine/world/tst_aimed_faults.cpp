@@ -59,6 +59,93 @@ struct Run : OwnPlayer {
     QString failure;
 };
 
+void row(const char* name, const std::string& lines, const char* hits = "") {
+    QTest::newRow(name) << QString::fromStdString(lines).replace("; ", "\n") + '\n' << hits;
+}
+
+void addImmediateFaults() {
+    row("expiry deletes the ephemeral znodes and tells the client",
+        "C1 create /e ephemeral; run until quiet; expire C1; run 50ms; expect no znode /e and no session C1; "
+        "expect session C2; run until C1 callback Expired within 5s");
+    row("expiry by session id", "expire " + kSessionOfC1 + "; run 50ms; expect no session C1");
+    row("expiry of a crashed client", "C1 crash; expire C1; run 50ms; expect no session C1");
+    row("expiry of a real client", "expire C201; run 50ms; expect no session C201");
+    row("a disconnected client keeps its session",
+        "C1 create /e ephemeral; run until quiet; disconnect C1; run until C1 callback Disconnected within 200ms; "
+        "run until C1 CONNECTED within 5s; expect session C1 and znode /e");
+    row("a disconnected real client comes back",
+        "disconnect C201; run 50ms; expect C201 NOT_CONNECTED; " + kC201Returns + "run 50ms; expect C201 CONNECTED");
+    row("a refusing server keeps its clients",
+        "refuse all; C3 connect S1; C1 create /a; run 3s; expect C3 CONNECTING and C1 reply OK; accept S2; "
+        "run until C3 CONNECTED within 5s; expect C3 at S2");
+    row("a delay counts in both directions, for one client",
+        "delay C1 by 500ms; C1 exists /; C2 exists /; run 990ms; expect C1 no reply and C2 reply OK; run 20ms; "
+        "expect C1 reply OK; delay C1 by 0s; run 2s; C1 exists /a; run 20ms; expect C1 reply NONODE");
+}
+
+void addFaultsAtRequests() {
+    row("a lost request changes nothing",
+        "on create lose request; C1 create /a; run 3s; expect C1 reply CONNECTIONLOSS and no znode /a; "
+        "expect session C1; C1 create /a; run until C1 reply OK",
+        "C1 create /a OK");
+    row("a lost reply leaves the znode",
+        "on create lose reply; C1 create /a; run 3s; expect C1 reply CONNECTIONLOSS and znode /a and session C1",
+        "C1 create /a OK");
+    row("a lost reply can be an error", "on delete lose reply; C2 delete /a; run 1s; expect C2 reply CONNECTIONLOSS",
+        "C2 delete /a NONODE");
+    row("a real client that tries again has two znodes",
+        "C2 create /l; run until quiet; on create /l/* lose reply; C201 sends 1 create /l/n- ephemeral sequential; "
+        "run 50ms; " +
+            kC201Returns +
+            "C201 sends 2 create /l/n- ephemeral sequential; run 50ms; "
+            "expect znode /l/n-0000000000 and znode /l/n-0000000001",
+        "C201 create /l/n- OK");
+    row("an error changes nothing and keeps the connection",
+        "on create fail with nodeexists; C1 create /a; run 50ms; expect C1 reply NODEEXISTS and no znode /a; "
+        "expect C1 CONNECTED and C1 at S1",
+        "C1 create /a NODEEXISTS");
+    row("a failed read sets no watch",
+        "on get fail with NOAUTH; C201 sends 1 get /zookeeper watch; run 50ms; C2 set /zookeeper \"x\"; run 50ms; "
+        "expect no rule WatchTriggered",
+        "C201 getData /zookeeper NOAUTH");
+    row("the session has expired when the client is back",
+        "C1 create /e ephemeral; run until quiet; on C1 any expire session; C1 create /a; "
+        "run until C1 callback Disconnected within 200ms; expect znode /e; run until C1 callback Expired within 5s; "
+        "run 50ms; expect no znode /e and no znode /a",
+        "C1 create /a OK");
+    row("a real client learns of the expiry",
+        "on any expire session; C201 sends 1 exists /; run 50ms; expect session C201; " + kC201Returns +
+            "run 50ms; expect no session C201 and C201 CLOSED",
+        "C201 exists / OK");
+    for (const std::string client : {"C1", "C2"}) {
+        std::string write = client + " create /a; run 5s; expect down S3 and leader and ";
+        write += client + " reply CONNECTIONLOSS; expect ";
+        const std::string hit = client + " create /a OK";
+        row(("a crash before the commit loses the write of " + client).c_str(),
+            "on create crash leader before commit; " + write + "no znode /a", hit.c_str());
+        row(("a crash after the commit keeps the write of " + client).c_str(),
+            "on create crash leader after commit; " + write + "znode /a", hit.c_str());
+    }
+    row("the count skips what does not match",
+        "on C1 create /a* nth 2 fail with NOAUTH; C2 create /a0; C1 exists /a1; C1 create /b; C1 create /a1; "
+        "C1 create /a1/x; C1 create2 /a2; C1 create /a3; run 1s; expect znode /a1/x and znode /a3 and no znode /a2",
+        "C1 create2 /a2 NOAUTH");
+    row("'any' waits for a call of the program",
+        "on any lose request; C201 sends -2 ping; C1 auth digest \"a:b\"; C2 close; run 15s; C1 sync /; run 1s",
+        "C1 sync / OK");
+    row("two faults hit two requests",
+        "on any fail with NOAUTH; on any fail with BADVERSION; C1 create /a; C1 create /b; C1 create /c; run 1s; "
+        "expect znode /c",
+        "C1 create /a NOAUTH, C1 create /b BADVERSION");
+    row("a close that is lost leaves the session",
+        "on close lose request; C201 sends 1 close; run 1s; "
+        "expect session C201",
+        "C201 closeSession OK");
+    row("a frozen server is hit once, when it thaws",
+        "on create lose request; freeze S1; C1 create /a; run 100ms; thaw S1; run 3s; expect no znode /a",
+        "C1 create /a OK");
+}
+
 }  // namespace
 
 class TestAimedFaults : public QObject {
@@ -68,86 +155,8 @@ private slots:
     void protocol_data() {
         QTest::addColumn<QString>("lines");
         QTest::addColumn<QString>("hits");
-        const auto row = [](const char* name, const std::string& lines, const char* hits = "") {
-            QTest::newRow(name) << QString::fromStdString(lines).replace("; ", "\n") + '\n' << hits;
-        };
-        row("expiry deletes the ephemeral znodes and tells the client",
-            "C1 create /e ephemeral; run until quiet; expire C1; run 50ms; expect no znode /e and no session C1; "
-            "expect session C2; run until C1 callback Expired within 5s");
-        row("expiry by session id", "expire " + kSessionOfC1 + "; run 50ms; expect no session C1");
-        row("expiry of a crashed client", "C1 crash; expire C1; run 50ms; expect no session C1");
-        row("expiry of a real client", "expire C201; run 50ms; expect no session C201");
-        row("a disconnected client keeps its session",
-            "C1 create /e ephemeral; run until quiet; disconnect C1; run until C1 callback Disconnected within 200ms; "
-            "run until C1 CONNECTED within 5s; expect session C1 and znode /e");
-        row("a disconnected real client comes back", "disconnect C201; run 50ms; expect C201 NOT_CONNECTED; " +
-                                                         kC201Returns + "run 50ms; expect C201 CONNECTED");
-        row("a refusing server keeps its clients",
-            "refuse all; C3 connect S1; C1 create /a; run 3s; expect C3 CONNECTING and C1 reply OK; accept S2; "
-            "run until C3 CONNECTED within 5s; expect C3 at S2");
-        row("a delay counts in both directions, for one client",
-            "delay C1 by 500ms; C1 exists /; C2 exists /; run 990ms; expect C1 no reply and C2 reply OK; run 20ms; "
-            "expect C1 reply OK; delay C1 by 0s; run 2s; C1 exists /a; run 20ms; expect C1 reply NONODE");
-        row("a lost request changes nothing",
-            "on create lose request; C1 create /a; run 3s; expect C1 reply CONNECTIONLOSS and no znode /a; "
-            "expect session C1; C1 create /a; run until C1 reply OK",
-            "C1 create /a OK");
-        row("a lost reply leaves the znode",
-            "on create lose reply; C1 create /a; run 3s; expect C1 reply CONNECTIONLOSS and znode /a and session C1",
-            "C1 create /a OK");
-        row("a lost reply can be an error",
-            "on delete lose reply; C2 delete /a; run 1s; expect C2 reply CONNECTIONLOSS", "C2 delete /a NONODE");
-        row("a real client that tries again has two znodes",
-            "C2 create /l; run until quiet; on create /l/* lose reply; C201 sends 1 create /l/n- ephemeral sequential; "
-            "run 50ms; " +
-                kC201Returns +
-                "C201 sends 2 create /l/n- ephemeral sequential; run 50ms; "
-                "expect znode /l/n-0000000000 and znode /l/n-0000000001",
-            "C201 create /l/n- OK");
-        row("an error changes nothing and keeps the connection",
-            "on create fail with nodeexists; C1 create /a; run 50ms; expect C1 reply NODEEXISTS and no znode /a; "
-            "expect C1 CONNECTED and C1 at S1",
-            "C1 create /a NODEEXISTS");
-        row("a failed read sets no watch",
-            "on get fail with NOAUTH; C201 sends 1 get /zookeeper watch; run 50ms; C2 set /zookeeper \"x\"; run 50ms; "
-            "expect no rule WatchTriggered",
-            "C201 getData /zookeeper NOAUTH");
-        row("the session has expired when the client is back",
-            "C1 create /e ephemeral; run until quiet; on C1 any expire session; C1 create /a; "
-            "run until C1 callback Disconnected within 200ms; expect znode /e; run until C1 callback Expired within 5s; "
-            "run 50ms; expect no znode /e and no znode /a",
-            "C1 create /a OK");
-        row("a real client learns of the expiry",
-            "on any expire session; C201 sends 1 exists /; run 50ms; expect session C201; " + kC201Returns +
-                "run 50ms; expect no session C201 and C201 CLOSED",
-            "C201 exists / OK");
-        for (const std::string client : {"C1", "C2"}) {
-            const std::string write = client + " create /a; run 5s; expect down S3 and leader and " + client +
-                                      " reply CONNECTIONLOSS; expect ";
-            const std::string hit = client + " create /a OK";
-            row(("a crash before the commit loses the write of " + client).c_str(),
-                "on create crash leader before commit; " + write + "no znode /a", hit.c_str());
-            row(("a crash after the commit keeps the write of " + client).c_str(),
-                "on create crash leader after commit; " + write + "znode /a", hit.c_str());
-        }
-        row("the count skips what does not match",
-            "on C1 create /a* nth 2 fail with NOAUTH; C2 create /a0; C1 exists /a1; C1 create /b; C1 create /a1; "
-            "C1 create /a1/x; C1 create2 /a2; C1 create /a3; run 1s; expect znode /a1/x and znode /a3 and no znode /a2",
-            "C1 create2 /a2 NOAUTH");
-        row("'any' waits for a call of the program",
-            "on any lose request; C201 sends -2 ping; C1 auth digest \"a:b\"; C2 close; run 15s; C1 sync /; run 1s",
-            "C1 sync / OK");
-        row("two faults hit two requests",
-            "on any fail with NOAUTH; on any fail with BADVERSION; C1 create /a; C1 create /b; C1 create /c; run 1s; "
-            "expect znode /c",
-            "C1 create /a NOAUTH, C1 create /b BADVERSION");
-        row("a close that is lost leaves the session",
-            "on close lose request; C201 sends 1 close; run 1s; "
-            "expect session C201",
-            "C201 closeSession OK");
-        row("a frozen server is hit once, when it thaws",
-            "on create lose request; freeze S1; C1 create /a; run 100ms; thaw S1; run 3s; expect no znode /a",
-            "C1 create /a OK");
+        addImmediateFaults();
+        addFaultsAtRequests();
     }
     void protocol() {
         QFETCH(QString, lines);
