@@ -40,9 +40,9 @@ QString writeFailureDocument(const TrialResult& failed, const QString& sentence,
     SavedFuture& run = document.futures.front();
     const RunLog& log = failed.log;
     if (const std::optional<FaultHit>& hit = log.hit())
-        run.info.bookmarks.push_back({hit->place, QCoreApplication::translate("Sweep", "The fault").toStdString()});
-    if (const std::optional<RunPlace>& overlap = log.overlap())
-        run.info.bookmarks.push_back({*overlap, QCoreApplication::translate("Sweep", "Two holders").toStdString()});
+        run.info.bookmarks.push_back({hit->place, sentence.toStdString()});
+    // The view itself says that two clients hold the lock.
+    if (const std::optional<RunPlace>& overlap = log.overlap()) run.info.bookmarks.push_back({*overlap, {}});
     run.played = failed.end;
     run.cursor = run.info.bookmarks.empty() ? failed.end : run.info.bookmarks.back().at;
     std::ranges::sort(run.info.bookmarks, {}, &Bookmark::at);
