@@ -339,7 +339,7 @@ QString clientStateSentence(const ClientView& client) {
     if (!client.alive) parts << StageText::tr("crashed");
     else if (client.expired) parts << StageText::tr("session expired");
     else if (client.connected) parts << StageText::tr("connected to %1").arg(serverWord(client.server));
-    else if (client.server) parts << StageText::tr("connecting to %1").arg(serverWord(client.server));
+    else if (client.server && !isRealClient(client.id)) parts << StageText::tr("connecting to %1").arg(serverWord(client.server));
     else parts << StageText::tr("not connected");
     if (client.frozen) parts.prepend(StageText::tr("frozen"));
     if (const QString cut = clientCutWord(client); !cut.isEmpty()) parts << cut;

@@ -63,8 +63,8 @@ private slots:
         const auto row = [](const char* name, const std::string& script, const QStringList& shown, bool warns = false) {
             QTest::newRow(name) << QString::fromStdString(script) << shown << warns;
         };
-        row("a line with any names", kInLine, {"C201 HOLDS IT", "C202 waiting, #1", "watches"});
-        row("between two claims", kInLine + "C201 yields /job\n", {"C201 first in line", "C202 waiting, #1"});
+        row("a line with any names", kInLine, {"C201 HOLDS IT", "C202 in line, #1", "watches"});
+        row("between two claims", kInLine + "C201 yields /job\n", {"C201 first in line", "C202 in line, #1"});
         row("a holder without a session", kExpired,
             {"n-…0000 deleted", "C201 disconnected thinks it's the holder session ended", "C202 HOLDS IT"}, true);
         row("a holder that did not wait", kInLine + "C202 claims /job\n",
@@ -73,7 +73,7 @@ private slots:
         row("one znode with a new owner", kTakenOver, {"/job owner C202", "C202 HOLDS IT", "session ended"}, true);
         row("no ephemeral znode", kTwoPrograms + "C201 claims /job\n", {"C201 HOLDS IT"});
         row("nobody", kTwoPrograms + "C201 claims /job\nC201 yields /job\n", {"Nobody is in line."});
-        row("two znodes of one session", kCreatedTwice, {"n-…0000 orphaned by C201", "C201 waiting, #1"});
+        row("two znodes of one session", kCreatedTwice, {"n-…0000 orphaned by C201", "C201 in line, #1"});
         row("no lock",
             kTwoPrograms +
                 "C201 sends 1 create /blocks\nC201 sends 2 create /blocks/b- ephemeral sequential\n"

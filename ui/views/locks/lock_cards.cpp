@@ -49,6 +49,8 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
             if (column.place == 0 && isRealClient(client.id) && column.exists())
                 return quiet(ViewText::tr("first in line"), ViewText::tr("waiting"), waiting);
             if (column.place == 0) return quiet(ViewText::tr("waiting"), {}, waiting);
+            if (isRealClient(client.id))  // whether it waits for its turn is up to the program
+                return quiet(ViewText::tr("in line, #%1").arg(column.place), ViewText::tr("in line"), waiting);
             return quiet(ViewText::tr("waiting, #%1").arg(column.place), ViewText::tr("waiting"), waiting);
         case RecipeState::Unsure: return quiet(ViewText::tr("unsure"), {}, canvas.tinted(Ink::Looking), "warning");
         case RecipeState::Lost:

@@ -131,6 +131,7 @@ QString sendThreadState(const ClientView& client) {
     if (client.frozen) return ViewText::tr("frozen; packets in its socket: %1").arg(client.socketSize);
     if (!client.alive || client.expired) return ViewText::tr("has exited");
     if (client.nextServer) return ViewText::tr("sleeping; will try %1").arg(serverWord(client.nextServer));
+    if (!client.connected && isRealClient(client.id)) return ViewText::tr("disconnected");  // its next try is unknown
     if (!client.connected) return ViewText::tr("connecting to %1").arg(serverWord(client.server));
     return ViewText::tr("talking to %1: calls, replies, pings").arg(serverWord(client.server));
 }
