@@ -32,10 +32,6 @@
         <translation>通过</translation>
     </message>
     <message>
-        <source>passed a sample</source>
-        <translation>抽样通过</translation>
-    </message>
-    <message>
         <source>failed</source>
         <translation>未通过</translation>
     </message>
@@ -94,6 +90,14 @@
     <message>
         <source>No fault could be tried, so the solution was not graded.</source>
         <translation>没能注入任何故障，因此没有评分。</translation>
+    </message>
+    <message>
+        <source>incomplete</source>
+        <translation>未评完</translation>
+    </message>
+    <message>
+        <source>Not tried</source>
+        <translation>未尝试</translation>
     </message>
 </context>
 <context>
@@ -6093,7 +6097,7 @@
     </message>
     <message>
         <source>%1 says that it holds %2, but so does %3.</source>
-        <translation>%1 声称持有 %2，但 %3 也这样声称。</translation>
+        <translation>%1 和 %3 都声称自己持有 %2。</translation>
     </message>
     <message>
         <source>An injected fault makes %1 expire the session of %2. Its ephemeral znodes will be deleted.</source>
@@ -16986,14 +16990,6 @@ Screenshots: %1, saved in %2</source>
         <translation>在%1 期间会话过期</translation>
     </message>
     <message>
-        <source>The fault</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>Two holders</source>
-        <translation>两个持有者</translation>
-    </message>
-    <message>
         <source>Cannot create a temporary folder in &apos;%1&apos;.</source>
         <translation>无法在“%1”中创建临时文件夹。</translation>
     </message>
@@ -18898,7 +18894,7 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>not first in line</source>
-        <translation>并非排在最前</translation>
+        <translation>没有排在最前面</translation>
     </message>
     <message>
         <source>watches all znodes</source>
@@ -18914,15 +18910,23 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>%1 and %2 both act as the leader</source>
-        <translation>%1 和 %2 同时以 leader 自居</translation>
+        <translation>%1 和 %2 都认为自己是 leader</translation>
     </message>
     <message>
         <source>%1 and %2 both act as the lock&apos;s holder</source>
-        <translation>%1 和 %2 同时以锁的持有者自居</translation>
+        <translation>%1 和 %2 都认为自己持有锁</translation>
     </message>
     <message>
         <source>Nobody is in line.</source>
         <translation>没有客户端在排队。</translation>
+    </message>
+    <message>
+        <source>in line, #%1</source>
+        <translation>排队中，第 %1 位</translation>
+    </message>
+    <message>
+        <source>in line</source>
+        <translation>排队中</translation>
     </message>
 </context>
 <context>
@@ -20770,7 +20774,7 @@ wait leader、status、clients、quit。详见 docs/real-clients.md。</translat
     </message>
     <message>
         <source>Watch it: %1</source>
-        <translation>观看：%1</translation>
+        <translation>查看回放：%1</translation>
     </message>
     <message numerus="yes">
         <source>%n faults could not be placed, because the program did not send the request again:</source>
@@ -20957,10 +20961,6 @@ COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。</tra
         <translation>通过。答案通过了基本测试，分别注入 %1 个故障后也都正确。</translation>
     </message>
     <message>
-        <source>Passed so far, but not every fault was tried. Runs: %1.</source>
-        <translation>目前没有失败，但还有故障没有尝试。运行次数：%1。</translation>
-    </message>
-    <message>
         <source>Not passed. Fix this first, and the grader will go on to try faults.</source>
         <translation>未通过。请先解决这个问题，之后评分程序才会注入故障。</translation>
     </message>
@@ -21019,10 +21019,6 @@ NAME 是内置作业的名字，或你自己的作业所在的文件夹。</tran
         <translation>每份答案的时间或故障数上限（默认：5m）</translation>
     </message>
     <message>
-        <source>Folder for the records of failures (default: records)</source>
-        <translation>存放失败记录的文件夹（默认：records）</translation>
-    </message>
-    <message>
         <source>Grading runs the solution&apos;s code with your rights. Exit code: 0 if it passes or
 the table is written, 1 if it fails. See docs/assignments.md for more.</source>
         <translation>评分时，答案的代码以你的权限运行。退出码：通过或已写出表格为 0，
@@ -21051,6 +21047,18 @@ Also: crash-leader-before, or an error such as NOAUTH</source>
         <translation>故障类型，用逗号分隔（默认：
 lose-request,lose-reply,expire-session,crash-leader,disconnect）。
 还可以用 crash-leader-before，或 NOAUTH 等错误码</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; already exists. Choose another name, or delete it first.</source>
+        <translation>“%1”已存在。请换一个名字，或先删除它。</translation>
+    </message>
+    <message>
+        <source>Incomplete. No run failed, but not every fault was tried. Leave out --only, or raise --budget.</source>
+        <translation>评分未完成。目前没有失败，但还有故障没有尝试。请去掉 --only，或调大 --budget。</translation>
+    </message>
+    <message>
+        <source>Folder for records (default: records, or named after the table)</source>
+        <translation>存放记录的文件夹（默认：records，或按表格命名）</translation>
     </message>
 </context>
 <context>

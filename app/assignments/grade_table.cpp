@@ -25,7 +25,7 @@ QByteArray csvRow(QStringList cells) {
 QString verdictWord(Grade::Verdict verdict) {
     switch (verdict) {
         case Grade::Verdict::Passed: return GradeText::tr("passed");
-        case Grade::Verdict::Sampled: return GradeText::tr("passed a sample");
+        case Grade::Verdict::Sampled: return GradeText::tr("incomplete");
         case Grade::Verdict::Failed: return GradeText::tr("failed");
         case Grade::Verdict::Missing: return GradeText::tr("no solution file");
         case Grade::Verdict::NotGraded: return GradeText::tr("not graded");
@@ -35,8 +35,9 @@ QString verdictWord(Grade::Verdict verdict) {
 
 QByteArray gradeTable(const std::vector<Grade>& grades) {
     QByteArray table = "\xEF\xBB\xBF";
-    table += csvRow({GradeText::tr("Student"), GradeText::tr("Result"), GradeText::tr("Runs passed"),
-                     GradeText::tr("Runs"), GradeText::tr("Causes"), GradeText::tr("Records"), GradeText::tr("File")});
+    table +=
+        csvRow({GradeText::tr("Student"), GradeText::tr("Result"), GradeText::tr("Runs passed"), GradeText::tr("Runs"),
+                GradeText::tr("Not tried"), GradeText::tr("Causes"), GradeText::tr("Records"), GradeText::tr("File")});
     for (const Grade& grade : grades) {
         QStringList causes, records;
         if (!grade.sweep.problem.isEmpty()) causes << grade.sweep.problem;
@@ -45,8 +46,8 @@ QByteArray gradeTable(const std::vector<Grade>& grades) {
             records << failure.record;
         }
         table += csvRow({grade.submission.student, verdictWord(grade.verdict), QString::number(grade.passedRuns()),
-                         QString::number(grade.runs()), causes.join(u'\n'), records.join(u'\n'),
-                         QDir::toNativeSeparators(grade.submission.file)});
+                         QString::number(grade.runs()), QString::number(grade.sweep.skipped), causes.join(u'\n'),
+                         records.join(u'\n'), QDir::toNativeSeparators(grade.submission.file)});
     }
     return table;
 }

@@ -33,6 +33,9 @@ public:
     int gradeClass() {
         const QString& folder = m_options.operands.first();
         if (!QFileInfo(folder).isDir()) return badInput(tr("'%1' is not a folder.").arg(folder));
+        // It may hold marks that the lecturer has typed in.
+        if (QFileInfo::exists(m_options.csvFile))
+            return badInput(tr("'%1' already exists. Choose another name, or delete it first.").arg(m_options.csvFile));
         const std::optional<Assignment> assignment = Assignment::open(m_options.assignment, m_problem);
         AssignmentGrader grader;
         if (!assignment || !prepare(grader, *assignment)) return badInput(m_problem);
@@ -141,7 +144,7 @@ private:
         if (grade.verdict == Grade::Verdict::Passed)
             line(tr("Passed. The solution passes the basic test, also with each of %1 faults.").arg(grade.runs() - 1));
         else if (grade.verdict == Grade::Verdict::Sampled)
-            line(tr("Passed so far, but not every fault was tried. Runs: %1.").arg(grade.runs()));
+            line(tr("Incomplete. No run failed, but not every fault was tried. Leave out --only, or raise --budget."));
         else if (grade.runs() == 1) line(tr("Not passed. Fix this first, and the grader will go on to try faults."));
         else
             line(

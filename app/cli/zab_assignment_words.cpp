@@ -46,7 +46,10 @@ private:
         if (!m_problem.isEmpty()) return;
         // A run mostly waits. The grader notices by itself when a solution is stuck, so the timeout is a last resort.
         const QString jobs = QString::number(std::clamp(2 * QThread::idealThreadCount(), 2, 16));
-        const QStringList defaults{"--jobs", jobs, "--timeout", "60s", "--budget", "5m", "--out", "records"};
+        // Each table has its own records, so that grading again leaves those of an earlier table alone.
+        const QString& table = m_options.csvFile;
+        const QString records = table.isEmpty() ? "records" : table.chopped(std::ssize(".csv") - 1) + "-records";
+        const QStringList defaults{"--jobs", jobs, "--timeout", "60s", "--budget", "5m", "--out", records};
         m_options.sweep = parseTestOptions(defaults + m_sweepWords + QStringList{"--", "grader"}, m_problem).sweep;
     }
 
@@ -109,8 +112,8 @@ const Syntax<AssignmentWords>& AssignmentWords::syntax() {
                  forSweep},
                 {"--budget", "T|N",
                  QT_TRANSLATE_NOOP("zab", "Time, or number of faults, for each solution (default: 5m)"), forSweep},
-                {"--out", "DIR", QT_TRANSLATE_NOOP("zab", "Folder for the records of failures (default: records)"),
-                 forSweep},
+                {"--out", "DIR",
+                 QT_TRANSLATE_NOOP("zab", "Folder for records (default: records, or named after the table)"), forSweep},
             },
         .operand = [](auto& o, auto& in) { o.m_options.operands << in.word(); },
         .notes = QT_TRANSLATE_NOOP("zab",

@@ -58,7 +58,7 @@ class Graders(AssignmentCase):
         budget = lambda solution: ["--budget", 1 if solution.changes else 12]
         for solution, done in self.grade_each(references + ALSO_RIGHT, budget):
             with self.subTest(f"{solution.assignment}, {solution.name}"):
-                self.expect(done, 0, r"^Passed\. " if ALL else "^Passed so far")
+                self.expect(done, 0, r"^Passed\. " if ALL else r"^Incomplete\. ")
 
     def test_wrong_solutions_fail_with_the_right_explanation(self):
         only = lambda solution: ["--only", solution.fault] if solution.fault else ["--budget", 1]
@@ -147,12 +147,22 @@ class Lecturers(AssignmentCase):
         self.assertEqual([(row["Student"], row["Result"], row["Runs passed"], row["Runs"]) for row in rows], [
             ("'=1+1", "failed", "0", "1"), ("exits", "failed", "0", "1"), ("hangs", "failed", "0", "1"),
             ("own grader", "failed", "0", "1"), ("zipped.zip", "no solution file", "0", "0"),
-            ('张三, "Sam"', "passed a sample", "2", "2")])
+            ('张三, "Sam"', "incomplete", "2", "2")])
         causes = ["SyntaxError", "SystemExit", "importing lock.py does not finish", "no attribute 'Lock'"]
         for row, cause in zip(rows, causes):
             self.assertIn(cause, row["Causes"])
             self.assertTrue((folder / row["Records"]).is_file())
         self.expect(assignment(folder, "grade", "class/own grader"), 2, "Which assignment is this")
+        self.assertGreater(int(rows[-1]["Not tried"]), 50)
+
+        table = (folder / "grades.csv").read_bytes()
+        (folder / "again").mkdir()
+        (folder / "again/exits.py").write_text(right)
+        again = ["grade", "again", "--assignment", "lock", "--budget", 1, "--csv"]
+        self.expect(assignment(folder, *again, "grades.csv"), 2, "'grades.csv' already exists")
+        self.expect(assignment(folder, *again, "second.csv"), 0, "exits: incomplete")
+        self.assertEqual((folder / "grades.csv").read_bytes(), table)
+        self.assertTrue((folder / rows[1]["Records"]).is_file())
 
     def test_a_changed_copy_is_a_new_assignment(self):
         """Its grader allows recipes, which also shows that kazoo's own lock gets no false alarm."""
@@ -164,7 +174,8 @@ class Lecturers(AssignmentCase):
         grader.write_text(grader.read_text("utf-8").replace(create, allowing), "utf-8")
         self.expect(assignment(folder, "start", "ours", "mine"), 0, "cd mine")
         (folder / "mine/lock.py").write_text("from kazoo.recipe.lock import Lock\n")
-        self.expect(assignment(folder / "mine", "grade", *([] if ALL else ["--budget", 4])), 0, "^Passed")
+        self.expect(assignment(folder / "mine", "grade", *([] if ALL else ["--budget", 4])), 0,
+                    "^Passed" if ALL else "^Incomplete")
         grader.write_text("import no_such_module\n")
         self.expect(assignment(folder / "mine", "grade"), 1, r"\| ModuleNotFoundError")
         (folder / "ours/assignment.json").write_text('{"title": "Ours", "file": "../lock.py"}')
