@@ -44,13 +44,12 @@ LockStanding standingInLock(const Canvas& canvas, const RecipeView& recipe, cons
         case RecipeState::Holding: return standingOfHolder(canvas, recipe, column);
         case RecipeState::Starting: return quiet(ViewText::tr("asking"), {}, waiting);
         case RecipeState::Waiting:
-            // A program that is first in line has not said yet that it holds the lock, or has just said that it is
-            // done.
-            if (column.place == 0 && isRealClient(client.id) && column.exists())
-                return quiet(ViewText::tr("first in line"), ViewText::tr("waiting"), waiting);
+            // Of a real program only its place is known: it may wait, or be done, or not have looked yet.
+            if (isRealClient(client.id) && (column.place > 0 || column.exists()))
+                return quiet(
+                    column.place == 0 ? ViewText::tr("first in line") : ViewText::tr("in line, #%1").arg(column.place),
+                    ViewText::tr("in line"), waiting);
             if (column.place == 0) return quiet(ViewText::tr("waiting"), {}, waiting);
-            if (isRealClient(client.id))  // whether it waits for its turn is up to the program
-                return quiet(ViewText::tr("in line, #%1").arg(column.place), ViewText::tr("in line"), waiting);
             return quiet(ViewText::tr("waiting, #%1").arg(column.place), ViewText::tr("waiting"), waiting);
         case RecipeState::Unsure: return quiet(ViewText::tr("unsure"), {}, canvas.tinted(Ink::Looking), "warning");
         case RecipeState::Lost:
