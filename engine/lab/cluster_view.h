@@ -2,6 +2,7 @@
 // What the world looks like at one moment: plain values, all that any view may show. Made by Lab, never changed.
 #pragma once
 
+#include "engine/base/certainty.h"
 #include "engine/base/event.h"
 #include "engine/base/my_ids.h"
 #include "engine/lab/cap_view.h"
@@ -37,6 +38,7 @@ struct LogCell {
     OpCode op = OpCode::None;           ///< None: the write failed, and takes a zxid all the same
     bool committed = false;             ///< by any leader so far, whether this server knows it or not
     bool doomed = false;                ///< a leader has sent TRUNC or SNAP, and its history does not have this entry
+    bool isDescribed = true;            ///< false: only its zxid is known, as in a real server's log lines
 };
 struct ProposalView {
     Zxid zxid;
@@ -68,6 +70,12 @@ struct PipelineView {
     std::size_t toLog = 0;                ///< transactions that are not on disk yet
     std::size_t throttled = 0;            ///< clients that it does not read from
     SimTime prepareTime, finalTime;
+};
+/// How much of a ServerView is known. Of a simulated server, all of it is.
+struct ServerKnowledge {
+    Certainty state = Certainty::Logged;   ///< of life, state and leader
+    bool hasRole = true;                   ///< false: it runs, but has not told a role
+    bool hasZxid = true, hasEpoch = true, hasVote = true, hasTree = true;
 };
 struct ServerView {
     ServerId id;
@@ -120,6 +128,7 @@ struct ServerView {
     std::vector<ConnectionView> connections;
     std::vector<std::pair<SessionId, SimTime>> expiries;   ///< leading: when each session ends unless it is heard of; by id
     PipelineView pipeline;
+    ServerKnowledge known;
 };
 /// A packet on its way or waiting in its sender's FIFO queue.
 struct PacketView {
@@ -234,7 +243,17 @@ struct PlotSample {
     SimTime commitLatency;              ///< median of the last commits
     std::vector<std::int64_t> lag;      ///< per server: transactions behind the newest committed; -1: it does not serve
 };
+enum class ViewSource : std::uint8_t { Simulator, Logs, Live };
+/// A znode of a live ensemble whose children are not all in the tree.
+struct UnreadZnode {
+    std::string path;
+    std::int64_t children = 0;          ///< how many it really has
+    bool isDenied = false;              ///< its ACL forbids reading it
+};
 struct ClusterView {
+    ViewSource source = ViewSource::Simulator;
+    bool isReal() const { return source != ViewSource::Simulator; }
+    std::vector<UnreadZnode> unread;    ///< by path
     std::uint64_t run = 0;              ///< changes at every reset or seek: older batches are stale
     std::int64_t step = 0;              ///< inputs carried out so far
     EventId events = 0;                 ///< number of events in the trace

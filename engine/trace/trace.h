@@ -8,6 +8,7 @@
 #include "engine/base/shared_log.h"
 #include "engine/trace/event_chunk.h"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,6 +40,10 @@ public:
     std::int32_t textCount() const { return static_cast<std::int32_t>(m_texts.end()); }
     std::uint64_t digest() const { return m_digest.value(); }
     Digest digestState() const { return m_digest; }
+
+    /// The events were seen in a real ensemble, and time 0 was `zero` ms after 1970. See fields::Observed.
+    void markAsObserved(std::int64_t zero) { m_observedSince = zero; }
+    std::optional<std::int64_t> observedSince() const { return m_observedSince; }
 
     /// From now on nothing is appended, and texts have no index.
     void mute() { m_isMute = true; }
@@ -74,6 +79,7 @@ private:
     };
     bool m_keep, m_isMute = false;
     std::size_t m_most;
+    std::optional<std::int64_t> m_observedSince;
     EventId m_size = 0;
     Digest m_digest;
     SharedLog<Event, EventChunk::kBits, EventChunk> m_events;   ///< also those that were undone, and may come again

@@ -13,7 +13,8 @@ struct SourceFile {
     QStringList lines() const { return text.split('\n'); }
     QString folder() const { return path.section('/', 0, -2); }
     bool isCpp() const { return path.endsWith(".h") || path.endsWith(".cpp"); }
-    bool isPureEngine() const { return path.startsWith("engine/") && !path.startsWith("engine/host/") && !path.startsWith("engine/serve/") && !path.startsWith("engine/files/") && !isPlatform(); }
+    bool isPureEngine() const { return path.startsWith("engine/") && !path.startsWith("engine/host/") && !path.startsWith("engine/serve/") && !path.startsWith("engine/files/") && !isPlatform() && !readsRealEnsembles(); }
+    bool readsRealEnsembles() const { return path.startsWith("engine/logs/") || path.startsWith("engine/incident/") || path.startsWith("engine/live/"); }
     bool isPlatform() const { return path.startsWith("engine/platform/"); }
 };
 
@@ -67,10 +68,12 @@ const QHash<QString, int>& levels() {
         {"engine/compare", 12},
         {"engine/lesson", 13}, {"engine/document", 13},
         {"engine/branches", 14}, {"engine/serve", 14},
+        {"engine/observed", 12}, {"engine/logs", 14}, {"engine/incident", 15}, {"engine/live", 15},
         {"engine/host", 15},  {"ui/theme", 15},
         {"ui/lens", 16},      {"ui/text", 16},
         {"ui/bridge", 17},    {"ui/narration", 17},
         {"ui/models", 18},    {"ui/phones", 18},    {"ui/course", 18},
+        {"ui/incidents", 19},
         {"ui/scene", 19},
         {"ui/views/kit", 20},
         {"ui/views/overview", 21}, {"ui/views/election", 21}, {"ui/views/writes", 21}, {"ui/views/logs", 21},
@@ -83,7 +86,7 @@ const QHash<QString, int>& levels() {
         {"ui/widgets/inspect", 27},   {"ui/widgets/timeline", 27}, {"ui/widgets/hunt", 27},
         {"ui/widgets/authoring", 27}, {"ui/widgets/branches", 27}, {"ui/widgets/questions", 27},
         {"ui/widgets/sandbox", 28},   {"ui/widgets/files", 28},    {"ui/widgets/classroom", 28}, {"ui/widgets/help", 28},
-        {"ui/widgets/recipes", 28},
+        {"ui/widgets/recipes", 28},   {"ui/widgets/incidents", 28}, {"ui/widgets/attach", 28},
         {"ui/widgets/home", 29},
         {"ui/widgets/window", 30},
         {"app", 31},

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Recreates an incident in the simulator, and says where the simulated run turns out differently.
+#pragma once
+
+#include "engine/incident/incident.h"
+
+#include <QStringList>
+
+namespace zab::real {
+
+struct Recreation {
+    QString script;           ///< a whole .lab file with the same faults; empty if there is nothing to recreate
+    QStringList differences;  ///< one sentence each; the script ends with them too
+    QString problem;          ///< why there is no script
+};
+
+/// Plays the script to compare it, so it can take a few seconds.
+Recreation recreate(const Incident& incident);
+
+}  // namespace zab::real

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// An incident in sentences of the current language: what happened, for how long, and the likely cause.
+#pragma once
+
+#include "engine/incident/load_incident.h"
+
+#include <QString>
+
+namespace zab::real {
+
+struct Finding {
+    QString text;
+    Evidence evidence;
+    std::optional<WallTime> at;  ///< where the window jumps to
+    QString lesson;              ///< the name of the lesson that explains it, or empty
+};
+
+struct SummarySection {
+    QString heading;
+    std::vector<Finding> findings;
+};
+
+struct Summary {
+    QString title;
+    std::vector<SummarySection> sections;  ///< the result and the likely cause first
+};
+
+Summary summarize(const Incident& incident);
+QString summaryAsText(const Summary& summary);
+QString summaryAsMarkdown(const Summary& summary);
+QString summaryAsHtml(const Summary& summary);
+
+/// One sentence for a file that could not be read.
+QString problemText(const ReadProblem& problem);
+/// One sentence for input without ZooKeeper's lines.
+QString noContentText(const Incident& incident);
+
+}  // namespace zab::real
