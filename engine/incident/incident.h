@@ -16,6 +16,9 @@ struct Interval {
     MyId leader = kNoServer;  ///< whom it follows or observes
     std::optional<WallTime> servesFrom;
     Evidence serves;
+    bool beganEarlier = false;  ///< `from` is only the first sign of it
+    /// Both are set if no line marks its beginning, as with a crash: the logs put it between these.
+    std::optional<WallTime> earliestFrom, latestFrom;
 };
 
 struct ServerClock {
@@ -74,14 +77,17 @@ struct Election {
     std::vector<CastVote> votes;  ///< in order of time
     std::vector<LearnerSync> learners;
     Evidence evidence, establishedEvidence;
+    bool beganEarlier = false;     ///< the election is not in the logs: `decided` is only the first sign of this leader
+    std::optional<Zxid> lastZxid;  ///< the newest transaction that the leader had when it won
 };
 
-/// The time between two leaders that served, or after the last one.
+/// The time between two leaders that served, or after the last one, or all of it if the logs show none.
 struct LeaderlessPeriod {
     WallTime from = 0, to = 0;
     WallTime earliestFrom = 0, latestFrom = 0;   ///< the logs put its beginning between these
-    MyId before = kNoServer, after = kNoServer;  ///< after = kNoServer: the logs end without a leader
+    MyId before = kNoServer, after = kNoServer;  ///< kNoServer: there is none, or the logs do not name it
     Evidence begin, end;
+    bool isOpen = false;  ///< the logs end without a leader
 };
 
 /// A process that stood still.
@@ -101,7 +107,8 @@ struct LostContact {
     Evidence evidence;
 };
 
-enum class SessionEnd : std::uint8_t { Unknown, Closed, Expired };
+/// Forgotten: the epochs began anew, so the ensemble has lost its data. No line tells when.
+enum class SessionEnd : std::uint8_t { Unknown, Closed, Expired, Forgotten };
 
 struct SessionHistory {
     SessionId id;
