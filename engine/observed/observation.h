@@ -29,7 +29,8 @@ enum class Observed : std::uint8_t {
     LostQuorum,      ///< a leader gives up; text = the reason as logged
     Position,        ///< zxid = the newest that it has; number = its client connections, or -1
     Transaction,     ///< zxid, op, text = the path; holders; committed
-    SlowFsync,       ///< number = ms
+    SlowFsyncBegan,  ///< number = how many ms it will take
+    SlowFsync,       ///< it has ended; number = ms
     SessionOpened,   ///< session; number = its timeout in ms, or 0
     SessionClosed,   ///< session
     SessionExpired,  ///< session; number = its timeout in ms; committed = false if the expiry never took effect

@@ -10,8 +10,15 @@ namespace zab {
 LabClient::LabClient(EngineThread& engine, QObject* parent) : QObject(parent), m_engine(engine) {}
 
 void LabClient::ask(EngineRequest request) {
-    m_engine.post(std::move(request));
+    post(std::move(request));
     emit asked();
+}
+
+void LabClient::openObserved(Script script) {
+    m_engine.cancel();
+    setScript(std::move(script));
+    emit asked();
+    emit runOpened(++m_run);
 }
 
 void LabClient::samplePlots(SimTime length) { m_engine.post(SamplePlots{length}); }
@@ -21,7 +28,9 @@ void LabClient::cancel() {
     emit asked();
 }
 
-void LabClient::post(EngineRequest request) { m_engine.post(std::move(request)); }
+void LabClient::post(EngineRequest request) {
+    if (!m_diverted || !m_diverted(request)) m_engine.post(std::move(request));
+}
 
 void LabClient::setScript(Script script) {
     m_script = std::move(script);

@@ -7,6 +7,7 @@
 #include <QObject>
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 
 namespace zab {
@@ -32,6 +33,10 @@ public:
     void showBranch(const BranchInfo& branch, bool dropShown);
     /// See SwapShown.
     void swapShown(const BranchInfo& beside);
+    /// `take` sees each request first, and returns true if the engine is not to get it. See ObservedPlayer.
+    void divertTo(std::function<bool(const EngineRequest&)> take) { m_diverted = std::move(take); }
+    /// The engine stops, and its batches are stale from now on. `script` describes what is shown instead.
+    void openObserved(Script script);
     /// Any request that has no run number.
     void ask(EngineRequest request);
     /// The same for one that moves no run: asked() does not come.
@@ -79,6 +84,7 @@ private:
     EngineThread& m_engine;
     Script m_script;
     std::uint64_t m_run = 0;
+    std::function<bool(const EngineRequest&)> m_diverted;
 };
 
 }  // namespace zab

@@ -2,6 +2,7 @@
 #include "ui/models/timeline.h"
 
 #include "engine/base/event_traits.h"
+#include "engine/observed/observed_events.h"
 #include "engine/wire/codes.h"
 #include "ui/models/pointing.h"
 
@@ -105,7 +106,8 @@ void Timeline::learnFrom(const ClusterView& view) {
 void Timeline::take(const Event& e) {
     if (!isNoise(e)) m_compressed.note(e.time);
     expectClients(std::max(e.actor.client().value, e.peer.client().value));
-    takeState(e);
+    if (m_trace.observedSince()) takeObservedState(e);
+    else takeState(e);
     if (e.kind == EventKind::LinkCut || e.kind == EventKind::LinkHealed) takeCut(e);
     takeMark(e);
 }
@@ -176,6 +178,36 @@ void Timeline::takeState(const Event& e) {
         case K::ClientHealed: return turn(&LaneBand::cutOff, e.kind == K::ClientCut);
         default: return;
     }
+}
+
+void Timeline::takeObservedState(const Event& e) {
+    using S = LaneBand::State;
+    if (!e.actor.isServer()) return;
+    LaneBand band = lastBand(e.actor);
+    const auto become = [&](S state) {
+        band.certainty = real::certaintyOf(e, m_trace);
+        band.state = band.certainty == Certainty::Unknown ? S::Unknown : state;
+        band.frozen = false;
+    };
+    switch (e.kind) {
+        case EventKind::ServerStarted:
+        case EventKind::PhaseChanged: become(S::NotServing); break;
+        case EventKind::StateChanged: become(static_cast<S>(e.args[0])); break;
+        case EventKind::ServerCrashed: become(S::Down); break;
+        case EventKind::ServerFrozen:
+        case EventKind::ServerThawed:
+            become(band.state);
+            band.frozen = e.kind == EventKind::ServerFrozen;
+            break;
+        case EventKind::FsyncStarted:
+        case EventKind::FsyncDone: band.waitsForDisk = e.kind == EventKind::FsyncStarted; break;
+        default: return;
+    }
+    if (bands(e.actor).empty() && band.state == S::Down && e.kind != EventKind::ServerCrashed) {
+        band.state = S::Unknown;
+        band.certainty = Certainty::Unknown;
+    }
+    setBand(e.actor, band, RunSpot::after(e));
 }
 
 void Timeline::takeCut(const Event& e) {

@@ -36,13 +36,16 @@ struct LaneBand {
         Connected,
         Unconnected,
         Expired,
+        NotServing,  ///< a real server that runs and has not told its role
         Unknown
     };
     RunSpot from;
     State state = State::Down;
     ServerId server;  ///< Connected: to which
     bool frozen = false;
-    bool cutOff = false;  ///< a server from at least half of all servers, a client from all
+    bool cutOff = false;        ///< a server from at least half of all servers, a client from all
+    bool waitsForDisk = false;  ///< a real server, during a slow fsync
+    Certainty certainty = Certainty::Logged;
     bool operator==(const LaneBand&) const = default;
 };
 
@@ -108,6 +111,7 @@ private:
     void take(const Event& e);
     void takeStroke(const Event& e);
     void takeState(const Event& e);
+    void takeObservedState(const Event& e);
     void takeCut(const Event& e);
     void takeMark(const Event& e);
     void learnFrom(const ClusterView& view);

@@ -22,7 +22,7 @@ int importance(const Event& event) {
 }
 
 QString Narrator::sentence(const Event& event, Voice voice) const {
-    if (voice == Voice::Log) return narrate(event, m_trace);
+    if (voice == Voice::Log || m_trace.observedSince()) return narrate(event, m_trace);
     const QString own = voice == Voice::Handout ? handout(event) : QString();
     return own.isEmpty() ? headline(event, namingAt(event.id, false)) : own;
 }

@@ -4,6 +4,7 @@
 #include "engine/host/batch.h"
 #include "engine/lab/milestone.h"
 #include "engine/lab/step_ends.h"
+#include "engine/observed/observed_events.h"
 #include "ui/narration/narrator.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/event_text.h"
@@ -53,6 +54,11 @@ QString newestHeadline(const Trace& trace) {
     return milestone ? milestoneNow(*milestone, trace) : QString();
 }
 
+QString observedCaption(const Trace& trace, StepSize size) {
+    const Event* step = real::lastStepOf(trace, size);
+    return step ? timeText(step->time) + QStringLiteral("  ") + narrate(*step, trace) : QString();
+}
+
 }  // namespace
 
 Narration narrationOf(const Trace& trace) {
@@ -70,6 +76,10 @@ Narration narrationOf(const Trace& trace) {
 }
 
 const Event* focusOf(const Trace& trace, StepSize size) {
+    if (trace.observedSince()) {
+        const Event* step = real::lastStepOf(trace, size);
+        return step && step->time == trace.at(trace.size() - 1).time ? step : nullptr;
+    }
     constexpr EventId kLongestStep = 2000;
     const Event* focus = nullptr;
     const Event* fault = trace.lastMoment(EventKind::FaultInjected, trace.size());
@@ -91,6 +101,7 @@ const Event* focusOf(const Trace& trace, StepSize size) {
 }
 
 QString stepCaptionOf(const Trace& trace, SimTime now, const Progress& progress, StepSize size) {
+    if (trace.observedSince()) return observedCaption(trace, size);
     const Narration n = narrationOf(trace);
     if (!n.text && !progress.playing) {
         if (!stopsAtKeyMoments(size) && n.latest) return Narrator(trace).sentence(*n.latest, Voice::Log);
@@ -100,6 +111,7 @@ QString stepCaptionOf(const Trace& trace, SimTime now, const Progress& progress,
 }
 
 QString headlineOf(const Narration& n, const Trace& trace, SimTime now, const Progress& progress) {
+    if (trace.observedSince()) return observedCaption(trace, StepSize::Milestone);
     const Narrator narrator(trace);
     const bool inLesson = progress.branch.tells;
     // A comparison takes the lesson along, also past questions that nobody has seen: their answers are not told.

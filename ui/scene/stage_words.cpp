@@ -149,6 +149,13 @@ QStringList queueWords(const ServerView& server) {
 }
 
 QString stateWord(const ServerView& server) {
+    if (server.known.state == Certainty::Unknown) return StageText::tr("UNKNOWN");
+    if (server.known.state == Certainty::Inferred) {
+        ServerView taken = server;
+        taken.known.state = Certainty::Logged;
+        return stateWord(taken) + QLatin1Char('?');
+    }
+    if (server.life == ServerLife::Up && !server.known.hasRole) return StageText::tr("NOT SERVING");
     switch (server.life) {
         case ServerLife::Down: return StageText::tr("DOWN");
         case ServerLife::Frozen: return StageText::tr("FROZEN");
@@ -190,7 +197,7 @@ QString logLookWord(LogLook look) {
 }
 
 QString obstacleWord(const ClusterView& view, const ServerView& server) {
-    if (server.life != ServerLife::Up || server.serving || server.resigning) return {};
+    if (view.isReal() || server.life != ServerLife::Up || server.serving || server.resigning) return {};
     if (server.dataDirFull) return StageText::tr("disk full");
     const bool looks = server.state == ServerState::Looking;
     const auto votes = [](const ServerView& s) { return s.life == ServerLife::Up && s.votes() && !s.serving; };

@@ -21,8 +21,8 @@ bool travels(std::size_t kind) {
 
 bool isTrouble(const LaneBand& band) {
     using S = LaneBand::State;
-    return band.frozen || band.state == S::Looking || band.state == S::Down || band.state == S::Unconnected ||
-           band.state == S::Expired;
+    return band.frozen || band.waitsForDisk || band.state == S::Looking || band.state == S::Down ||
+           band.state == S::Unconnected || band.state == S::Expired;
 }
 
 struct BandLook {
@@ -43,8 +43,10 @@ BandLook bandLook(const LaneBand& band) {
             return {Ink::Client, Ink::OnClient, TimelinePen::tr("connected to %1").arg(actorText(band.server))};
         case S::Unconnected: return {Ink::Raised, Ink::TextSoft, TimelinePen::tr("no connection")};
         case S::Expired: return {Ink::DownSurface, Ink::DownText, TimelinePen::tr("session expired")};
+        case S::NotServing: return {Ink::Raised, Ink::TextSoft, TimelinePen::tr("not serving")};
         case S::Unknown: break;
     }
+    if (band.certainty == Certainty::Unknown) return {Ink::Surface, Ink::TextSoft, TimelinePen::tr("unknown")};
     return {Ink::Track, Ink::Text, TimelinePen::tr("state not in memory")};
 }
 
@@ -142,7 +144,10 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
                 .client = actor.client(),
                 .event = band.from.events - 1};
     g.bounds = box;
-    const QString word = band.cutOff ? tr("%1 · cut off").arg(look.word) : look.word;
+    const bool isInferred = band.certainty == Certainty::Inferred;
+    QString word = isInferred ? tr("%1 (inferred)").arg(look.word) : look.word;
+    if (band.cutOff) word = tr("%1 · cut off").arg(word);
+    if (band.waitsForDisk) word = tr("%1 · slow fsync").arg(word);
     if (m_options.words) {
         g.name = tr("%1: %2").arg(actorText(actor), word);
         g.state = tr("from %1").arg(timeText(band.from.time));
@@ -154,12 +159,16 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     const QColor fill = faint(look.fill, !pale ? 255 : (band.state == LaneBand::State::Leading ? 120 : 64));
     m_b.rect(g, box, 0, fill);
     if (pale) m_b.rect(g, {left, box.top(), std::min(4.0, box.width()), box.height()}, 0, m_b.ink(look.fill));
-    if (look.fill == Ink::DownSurface || look.fill == Ink::Raised)
+    if (band.certainty != Certainty::Logged)
+        m_b.line(g, QPolygonF(box.adjusted(0.5, 0.5, -0.5, -0.5)), m_b.ink(isInferred ? Ink::Text : Ink::Line), 1,
+                 {4, 3});
+    else if (look.fill == Ink::DownSurface || look.fill == Ink::Raised)
         m_b.rect(g, box.adjusted(0.5, 0.5, -0.5, -0.5), 0, {},
                  m_b.ink(look.fill == Ink::Raised ? Ink::LineStrong : Ink::Down));
-    if (band.cutOff)
+    if (band.cutOff || band.waitsForDisk)
         for (const double y : {box.top() - 1.5, box.bottom() + 1.5})
-            m_b.line(g, {{left, y}, {right, y}}, m_b.ink(Ink::Down), 1, {5, 3});
+            m_b.line(g, {{left, y}, {right, y}}, m_b.ink(Ink::Down), band.cutOff ? 1 : 2,
+                     band.cutOff ? QVector<qreal>{5, 3} : QVector<qreal>());
     if (box.width() < 3.0 * m_frame.letters) return;
     // The word keeps off a mark at the band's beginning, and off the silences.
     const double width = widthOf(word);

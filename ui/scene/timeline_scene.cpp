@@ -154,8 +154,9 @@ ShapeGroup& TimelinePen::thing(HitKind kind, const Event& e) {
     g.target.kind = kind;
     g.target.event = e.id;
     if (m_options.words) {
-        g.name = e.actor == ActorId() ? describe(e, m_line.trace())
-                                      : tr("%1: %2").arg(actorText(e.actor), describe(e, m_line.trace()));
+        g.name = e.actor == ActorId() || m_line.trace().observedSince()
+                     ? describe(e, m_line.trace())
+                     : tr("%1: %2").arg(actorText(e.actor), describe(e, m_line.trace()));
         g.state = timeText(e.time);
     }
     return g;
@@ -212,7 +213,9 @@ void TimelinePen::hatch(const QRectF& area, const QString& text) {
 void TimelinePen::drawRuler() {
     const QRectF& row = m_frame.ruler;
     const bool counts = m_options.measure == AxisMeasure::Events;
-    const std::int64_t step = rulerStep(m_frame.span / row.width() * m_frame.letters * 8);
+    const bool isReal = m_line.trace().observedSince().has_value();
+    const std::int64_t step =
+        rulerStep(std::max(isReal && !counts ? 1000.0 : 0, m_frame.span / row.width() * m_frame.letters * 8));
     const int decimals = std::max(0, 6 - static_cast<int>(std::log10(static_cast<double>(step)) + 1e-9));
     ShapeGroup& g = group();
     const double last = std::min(m_frame.from + m_frame.span, m_line.placeOf(m_horizon, m_options.measure));
@@ -222,7 +225,8 @@ void TimelinePen::drawRuler() {
                                        ? m_line.compressed().timeAt(static_cast<double>(at)).us / step * step
                                        : at;
         const double x = std::round(xOf(RunSpot{value, usec(value)}));
-        const QString text = counts              ? QLocale(QLocale::English).toString(static_cast<qlonglong>(value))
+        const QString text = counts   ? QLocale(QLocale::English).toString(static_cast<qlonglong>(value))
+                             : isReal ? timeText(usec(value)).chopped(decimals == 0 ? 4 : 3 - std::min(3, decimals))
                              : value < 1'000'000 ? durationText(usec(value))
                                                  : tr("%1 s").arg(static_cast<double>(value) / 1e6, 0, 'f', decimals);
         const QRectF box(x, row.top(), widthOf(text), row.height());
@@ -252,7 +256,9 @@ void TimelinePen::drawFlags() {
             m_b.rect(g, {x, row.bottom() - 2, e.kind == EventKind::Violation ? 2.0 : 1.0, m_frame.lanes.height() + 3},
                      0, faint(look.fill, isLessonText(e.kind) ? 130 : 255));
             const auto says = [&](const QString& text) { return tag(g, row, x, text, look.fill, look.ink); };
-            if (e.kind == EventKind::LeaderEstablished) says(tr("epoch %1").arg(e.args[0]));
+            if (e.kind == EventKind::LeaderEstablished)
+                says(e.args[0] > 0 || !m_line.trace().observedSince() ? tr("epoch %1").arg(e.args[0])
+                                                                      : tr("new leader"));
             else if (e.kind == EventKind::Violation &&
                      !says(tr("%1 violated").arg(QString::fromStdString(m_line.trace().text(e.text)))))
                 says(QStringLiteral("!"));

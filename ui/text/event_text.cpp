@@ -12,6 +12,7 @@
 #include "ui/text/fault_words.h"
 #include "ui/text/kind_texts.h"
 #include "ui/text/property_words.h"
+#include "ui/text/real_words.h"
 #include "ui/text/server_names.h"
 
 #include <QCoreApplication>
@@ -190,6 +191,10 @@ QString durationText(SimTime duration) {
 }
 
 QString timeText(SimTime time) {
+    if (const std::optional<std::int64_t> zero = shownWallClock()) {
+        const real::WallTime at = *zero + time.us / 1000;
+        return real::dateText(at) == real::dateText(*zero) ? real::clockText(at) : real::dateText(at) + QLatin1Char(' ') + real::clockText(at);
+    }
     const std::int64_t us = time.us;
     const QString fraction = QString::number(us % 1000000).rightJustified(6, QLatin1Char('0'));
     return QCoreApplication::translate("Narration", "%1 s").arg(QStringLiteral("%1.%2").arg(us / 1000000).arg(fraction));
@@ -198,7 +203,7 @@ QString timeText(SimTime time) {
 QString actorText(ActorId actor) {
     if (actor.isServer()) return QString::fromStdString(shownMyIds()->name(actor));
     if (actor.isClient()) return QStringLiteral("C%1").arg(-actor.value);
-    return QCoreApplication::translate("Narration", "the simulator");
+    return shownWallClock() ? QCoreApplication::translate("Narration", "the ensemble") : QCoreApplication::translate("Narration", "the simulator");
 }
 
 QString operandText(std::int64_t value, OperandType type) {
@@ -272,6 +277,7 @@ QString paragraphText(const QStringList& sentences) {
 QString kindName(EventKind kind) { return QCoreApplication::translate("EventKind", kindTexts(kind).name); }
 
 QString narrate(const Event& event, const Trace& trace, const Naming& naming) {
+    if (trace.observedSince()) return QString::fromStdString(trace.text(event.text));
     if (event.kind == EventKind::Command)
         if (const QString sentence = commandSentence(trace.text(event.text)); !sentence.isEmpty()) return sentence;
     if (isToldByRule(event)) return toldByRule(event, trace, naming);
@@ -286,6 +292,7 @@ QString shortNames(const QString& text) {
 }
 
 QString describe(const Event& event, const Trace& trace) {
+    if (trace.observedSince()) return narrate(event, trace);
     if (isToldByRule(event)) {
         if (event.kind == EventKind::Ignored || kindTexts(event.kind).beforeRule) return joined(kindName(event.kind), ruleSentence(event));
         return isOfEureka(event) ? joined(QStringLiteral("Eureka"), ruleSentence(event)) : ruleSentence(event);

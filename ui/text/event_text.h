@@ -40,7 +40,7 @@ QString messageText(MessageType type);
 QString actorText(ActorId actor);
 /// A duration with a fitting unit: "500 µs", "2 ms", "1.5 s".
 QString durationText(SimTime duration);
-/// A moment of virtual time: "4.218300 s".
+/// A moment of virtual time: "4.218300 s"; of a real ensemble: "02:47:20.003".
 QString timeText(SimTime time);
 /// Names in a row, with the comma that the language has for that: "S2, S3".
 QString listText(const QStringList& names);

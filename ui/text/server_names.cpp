@@ -10,6 +10,7 @@ namespace {
 struct ShownIds {
     std::mutex mutex;
     std::shared_ptr<const MyIds> ids = std::make_shared<const MyIds>();
+    std::optional<std::int64_t> wallClock;
 };
 
 ShownIds& idsOfProcess() {
@@ -30,6 +31,16 @@ std::shared_ptr<const MyIds> shownMyIds() {
     if (idsOfThread) return *idsOfThread;
     const std::lock_guard lock(idsOfProcess().mutex);
     return idsOfProcess().ids;
+}
+
+void useWallClock(std::optional<std::int64_t> zero) {
+    const std::lock_guard lock(idsOfProcess().mutex);
+    idsOfProcess().wallClock = zero;
+}
+
+std::optional<std::int64_t> shownWallClock() {
+    const std::lock_guard lock(idsOfProcess().mutex);
+    return idsOfProcess().wallClock;
 }
 
 MyIdsScope::MyIdsScope(const MyIds& myIds)

@@ -5,6 +5,7 @@
 #include "engine/base/my_ids.h"
 
 #include <memory>
+#include <optional>
 
 namespace zab {
 
@@ -12,6 +13,10 @@ namespace zab {
 void useMyIds(const MyIds& myIds);
 /// Never null.
 std::shared_ptr<const MyIds> shownMyIds();
+
+/// While a real ensemble is shown, times are told by the clock on the wall: time 0 is `zero` ms after 1970.
+void useWallClock(std::optional<std::int64_t> zero);
+std::optional<std::int64_t> shownWallClock();
 
 /// While it lives, this thread names the servers of another run, such as the one that is drawn beside the shown one.
 class MyIdsScope {

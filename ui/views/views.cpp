@@ -35,6 +35,17 @@ const ViewSpec& specOf(ViewKind kind) {
     return kSpecs.at(static_cast<std::size_t>(kind));
 }
 
+void drawOnlySimulated(Canvas& canvas, ViewKind kind, const QRectF& area) {
+    drawHeading(canvas, lineOf(area, 0, kHeadingHeight), viewTitle(kind));
+    canvas.paragraph(
+        lineOf(area, area.height() / 2 - 1.5, 4.2, 1),
+        kind == ViewKind::Writes
+            ? ViewText::tr(
+                  "A real server does not report its queues and ACKs. The Logs view shows how far each one is.")
+            : ViewText::tr("This view compares simulated registries, so it cannot show a real ensemble."),
+        softType(canvas, TextSize::Body, Qt::AlignHCenter));
+}
+
 ShapeGroup paneDividers(std::size_t panes, QSizeF size, const QColor& color) {
     ShapeGroup dividers;
     const auto add = [&](const QRectF& line) {
@@ -54,10 +65,12 @@ QString viewTitle(ViewKind kind) { return ViewText::tr(specOf(kind).title); }
 StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& trace, const StageOptions& options,
                      const Theme& theme, QSizeF size) {
     const MyIdsScope names(cluster.myIds);
-    const ViewInput in{cluster, trace, options, focusOf(trace, stepSizeOf(kind))};
+    const ViewInput in{cluster, trace, options,
+                       cluster.isReal() && cluster.playing ? nullptr : focusOf(trace, stepSizeOf(kind))};
     Canvas canvas(theme, size, options.words);
     const QRectF area = QRectF({}, canvas.size()).adjusted(1, 0.6, -1, -0.8);
-    if (!cluster.servers.empty()) specOf(kind).draw(canvas, in, drawAlerts(canvas, in, area));
+    if (cluster.isReal() && (kind == ViewKind::Writes || kind == ViewKind::Cap)) drawOnlySimulated(canvas, kind, area);
+    else if (!cluster.servers.empty()) specOf(kind).draw(canvas, in, drawAlerts(canvas, in, area));
     drawBadgeWithoutRow(canvas, in, area);
     StageScene scene = canvas.finish();
     addMarks(scene, in, theme);

@@ -104,6 +104,29 @@ std::optional<BallotBox> lastBallotBox(const ViewInput& in, ServerId server) {
     return std::nullopt;
 }
 
+/// Logs show that a server changed its vote. The field that decided follows from the two votes.
+std::optional<VoteComparison> observedComparison(const ViewInput& in) {
+    const Event* changed = nullptr;
+    for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
+        const Event& e = in.trace.at(id);
+        const bool beginsElection =
+            e.kind == EventKind::StateChanged && static_cast<ServerState>(e.args[0]) == ServerState::Looking;
+        if (beginsElection && (!changed || e.actor == changed->actor)) break;
+        if (e.kind != EventKind::VoteChanged) continue;
+        if (!changed && e.args[4] != 0) changed = &e;
+        if (!changed || changed == &e || e.actor != changed->actor) continue;
+        const VoteView own = voteOfEvent(e), received = voteOfEvent(*changed);
+        if (std::tie(received.peerEpoch, received.zxid, received.leader) <=
+            std::tie(own.peerEpoch, own.zxid, own.leader))
+            break;
+        const Field decides = own.peerEpoch != received.peerEpoch ? Field::Epoch
+                              : own.zxid != received.zxid         ? Field::Zxid
+                                                                  : Field::MyId;
+        return VoteComparison{changed->id, changed->actor.server(), {}, own, received, decides, true};
+    }
+    return std::nullopt;
+}
+
 /// Higher is better: a comparison that the present candidate won, that changed a vote, that this server made.
 int explanationRank(const ViewInput& in, const Event& comparison, const ServerView* subject) {
     const ServerView* server = subject ? subject : in.server(comparison.actor.server());
@@ -117,6 +140,8 @@ int explanationRank(const ViewInput& in, const Event& comparison, const ServerVi
 }  // namespace
 
 const Event* handledVote(const ViewInput& in) {
+    if (in.cluster.isReal())
+        return in.focus && isVoteArrival(*in.focus) && in.focus->peer.isServer() ? in.focus : nullptr;
     if (in.focus) return arrivalBefore(in, *in.focus);
     EventId last = in.trace.size() - 1;
     if (in.trace.has(last) && in.trace.at(last).kind == EventKind::Say) --last;  // it tells of the step before it
@@ -141,6 +166,7 @@ const ServerView* leaderBeforeNewcomer(const ViewInput& in) {
 }
 
 std::optional<VoteComparison> shownComparison(const ViewInput& in) {
+    if (in.cluster.isReal()) return observedComparison(in);
     const Event* handled = handledVote(in);
     const Event* step = handled ? handled : in.focus;
     const ServerView* subject = step ? in.server(step->actor.server()) : nullptr;
@@ -166,7 +192,8 @@ std::optional<VoteComparison> shownComparison(const ViewInput& in) {
 
 std::optional<BallotBox> ballotBoxOf(const ViewInput& in, const ServerView& server) {
     if (!isRunning(server) || server.observer) return std::nullopt;
-    if (server.state != ServerState::Looking) return lastBallotBox(in, server.id);
+    if (!server.known.hasVote) return std::nullopt;
+    if (server.state != ServerState::Looking && !in.cluster.isReal()) return lastBallotBox(in, server.id);
     BallotBox box{server.heard, server.vote.leader, server.tally, server.round};
     for (const HeardVote& vote : server.settled)
         if (std::ranges::count(box.votes, vote.from, &HeardVote::from) == 0) box.votes.push_back(vote);

@@ -14,18 +14,19 @@ constexpr double kComparisonHeight = 10.4;
 void drawRoundHeading(Canvas& canvas, const ViewInput& in, const QRectF& line) {
     std::optional<Round> least, most;
     for (const ServerView& server : in.cluster.servers) {
-        if (!isRunning(server) || server.state != ServerState::Looking) continue;
+        if (!isRunning(server) || server.state != ServerState::Looking || !server.known.hasVote) continue;
         least = std::min(least.value_or(server.round), server.round);
         most = std::max(most.value_or(server.round), server.round);
     }
     QString title = ViewText::tr("No election");
     if (in.cluster.leader) title = ViewText::tr("%1 is the leader").arg(serverWord(in.cluster.leader));
+    else if (!most && in.cluster.isReal()) title = ViewText::tr("No known leader");
     else if (!most && std::ranges::any_of(in.cluster.servers, isRunning)) title = ViewText::tr("The votes are in");
     if (least && most)
         title = least == most ? ViewText::tr("Round %1").arg(*most)
                               : ViewText::tr("Rounds %1 to %2").arg(*least).arg(*most);
     const QString rule = ViewText::tr("a leader needs %1 of %2 votes").arg(in.cluster.needed).arg(in.cluster.voters);
-    const bool isAnyUp = std::ranges::any_of(in.cluster.servers, isRunning);
+    const bool isAnyUp = in.cluster.isReal() || std::ranges::any_of(in.cluster.servers, isRunning);
     drawHeading(canvas, line, title, isAnyUp ? rule : ViewText::tr("all servers are down"));
 }
 

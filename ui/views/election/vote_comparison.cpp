@@ -74,6 +74,10 @@ void drawWhyNoComparison(Canvas& canvas, const QRectF& area, const QString& titl
 }  // namespace
 
 void drawVoteComparison(Canvas& canvas, const ViewInput& in, const QRectF& area) {
+    if (in.cluster.source == ViewSource::Live)
+        return drawWhyNoComparison(
+            canvas, area, ViewText::tr("Votes are not visible"),
+            ViewText::tr("A running server does not report its votes. Open its log to see them."));
     if (const ServerView* leader = leaderBeforeNewcomer(in))
         return drawWhyNoComparison(canvas, area, ViewText::tr("%1 has already won").arg(serverWord(leader->id)),
                                    ViewText::tr("A server that is not LOOKING does not vote again. It tells the "

@@ -17,7 +17,7 @@ QSizeF ringCardSize(const ViewInput& in, QSizeF area) {
 
 /// Its round, or the epoch that it has chosen as leader and not yet begun.
 QString ringCardRemark(const ServerView& server) {
-    if (!isRunning(server)) return {};
+    if (!isRunning(server) || !server.known.hasVote) return {};
     const bool hasChosen = server.state == ServerState::Leading && std::ssize(server.epochReported) >= server.needed;
     if (hasChosen && server.epochCandidate > server.currentEpoch)
         return ViewText::tr("new epoch %1").arg(server.epochCandidate);
@@ -30,7 +30,7 @@ void drawRingCard(Canvas& canvas, const ViewInput& in, const ServerView& server,
         const Zxid zxid = isLooking ? server.lastProcessed : std::max(server.lastLogged, server.diskSnapshot);
         const QString history = ViewText::tr("zxid %1").arg(zxidWord(zxid));
         const double half = room.height() / 2;
-        if (half >= 1)
+        if (half >= 1 && server.known.hasZxid && server.known.hasEpoch)
             canvas.text(lineOf(room, 0, half),
                         {ViewText::tr("epoch %1, zxid %2").arg(server.currentEpoch).arg(zxidWord(zxid)), history, {}});
         const QRectF last = half >= 1 ? lineOf(room, half, half) : room;
@@ -50,7 +50,9 @@ Ring voteRingIn(const ViewInput& in, const QRectF& area) {
 }  // namespace
 
 QString voteWords(const ServerView& server) {
-    if (!isRunning(server)) return {};
+    if (!isRunning(server) || !server.known.hasRole) return {};
+    if (server.state == ServerState::Looking && !server.known.hasVote && !server.observer)
+        return ViewText::tr("vote unknown");
     if (server.state == ServerState::Leading) return ViewText::tr("elected");
     if (server.state != ServerState::Looking) return ViewText::tr("follows %1").arg(serverWord(server.leader));
     if (server.observer || !server.vote.leader) return ViewText::tr("has no vote");

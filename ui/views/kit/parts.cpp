@@ -40,6 +40,8 @@ QRectF roomBelow(const QRectF& card, double top) {
 
 /// For a card with no room for the word. A leader always has its crown, and a follower has no icon.
 const char* stateIconOf(const ServerView& server) {
+    if (server.known.state == Certainty::Unknown || (server.life == ServerLife::Up && !server.known.hasRole))
+        return nullptr;
     if (server.life != ServerLife::Up) return server.life == ServerLife::Frozen ? "freeze" : "crash";
     if (server.state == ServerState::Looking) return "vote";
     return server.state == ServerState::Observing ? "inspect" : nullptr;
@@ -73,6 +75,8 @@ Type softType(const Canvas& canvas, TextSize size, Qt::Alignment align) {
 bool isRunning(const ServerView& server) { return server.life == ServerLife::Up || server.life == ServerLife::Frozen; }
 
 Tone toneOf(const Canvas& canvas, const ServerView& server) {
+    const bool hasNoRole = server.life == ServerLife::Up && !server.known.hasRole;
+    if (server.known.state == Certainty::Unknown || hasNoRole) return canvas.plain();
     return canvas.tinted(Theme::serverInk(server.life, server.state));
 }
 
@@ -88,7 +92,12 @@ Tone toneOf(const Canvas& canvas, MessageType type) {
     return tone;
 }
 
+QString serverSentence(const ViewInput& in, const ServerView& server) {
+    return in.cluster.isReal() ? stateWord(server) : serverStateSentence(server);
+}
+
 QString writeWord(const LogCell& entry) {
+    if (!entry.isDescribed) return {};
     if (entry.op == OpCode::CreateSession) return ViewText::tr("new session");
     if (entry.op == OpCode::CloseSession) return ViewText::tr("close session");
     if (entry.op == OpCode::None || entry.op == OpCode::Error) return ViewText::tr("failed write");
@@ -110,8 +119,10 @@ void drawServerCard(Canvas& canvas, const ViewInput& in, const ServerView& serve
     const bool hasPower = in.options.powerButtons && card.width() >= 4.6 && card.height() >= 1.8;
     const QString id = serverWord(server.id), state = stateWord(server);
     canvas.begin(keyOf("server", server.id.value), {HitKind::Server, server.id}, card);
-    if (canvas.hasWords()) canvas.describe(ViewText::tr("Server %1").arg(id), serverStateSentence(server));
-    canvas.box(card, toneOf(canvas, server), in.isFocus(server.id) ? Edge::Bold : Edge::Normal);
+    if (canvas.hasWords()) canvas.describe(ViewText::tr("Server %1").arg(id), serverSentence(in, server));
+    const Edge edge = in.isFocus(server.id) ? Edge::Bold : Edge::Normal;
+    canvas.box(card, toneOf(canvas, server), server.known.state == Certainty::Logged ? edge : Edge::Dashed);
+    if (in.isFocus(server.id)) canvas.focus();
     const QRectF head = headOf(card, hasPower);
     QRectF rest = head.adjusted(drawId(canvas, head, id) + 0.4, 0.1, 0, 0);
     if (isRunning(server) && server.state == ServerState::Leading && rest.width() >= 1.2) {

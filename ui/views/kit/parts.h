@@ -27,6 +27,8 @@ bool isRunning(const ServerView& server);
 Tone toneOf(const Canvas& canvas, const ServerView& server);
 Tone toneOf(const Canvas& canvas, const ClientView& client);
 Tone toneOf(const Canvas& canvas, MessageType type);
+/// For tooltips and screen readers.
+QString serverSentence(const ViewInput& in, const ServerView& server);
 /// "create /a", "new session".
 QString writeWord(const LogCell& entry);
 

@@ -8,19 +8,21 @@ namespace {
 
 constexpr double kEntryLine = 1.25;
 
-enum class EntryState : std::uint8_t { Committed, NotCommitted, NotOnDisk, Doomed };
+enum class EntryState : std::uint8_t { Committed, NotCommitted, Unsure, NotOnDisk, Doomed };
 
 EntryState entryStateOf(const LogCell& entry, const ServerView& server) {
     if (entry.doomed) return EntryState::Doomed;
     // A follower can apply an entry before its own disk has it, so `look` does not tell.
     if (entry.look < LogLook::Fsynced || entry.zxid > server.lastSynced) return EntryState::NotOnDisk;
-    return entry.committed ? EntryState::Committed : EntryState::NotCommitted;
+    if (entry.committed) return EntryState::Committed;
+    return entry.isDescribed ? EntryState::NotCommitted : EntryState::Unsure;
 }
 
 QString entryStateWord(EntryState state) {
     switch (state) {
         case EntryState::Committed: return ViewText::tr("committed");
         case EntryState::NotCommitted: return ViewText::tr("not committed");
+        case EntryState::Unsure: return ViewText::tr("may be committed");
         case EntryState::NotOnDisk: return ViewText::tr("not on disk yet");
         case EntryState::Doomed: return ViewText::tr("will be removed");
     }
@@ -84,8 +86,8 @@ void drawEntryOfRow(Canvas& canvas, const ViewInput& in, const LogRow& row, cons
     canvas.begin(keyOf("entry", server.id.value, entry.zxid.value),
                  {.kind = HitKind::LogCell, .server = server.id, .zxid = entry.zxid}, cell);
     if (canvas.hasWords()) {
-        QStringList states{writeWord(entry),
-                           entryStateWord(entry.committed ? EntryState::Committed : EntryState::NotCommitted)};
+        const EntryState open = state == EntryState::Unsure ? state : EntryState::NotCommitted;
+        QStringList states{writeWord(entry), entryStateWord(entry.committed ? EntryState::Committed : open)};
         if (state >= EntryState::NotOnDisk) states << entryStateWord(state);
         canvas.describe(ViewText::tr("%1 in %2's log").arg(zxidWord(entry.zxid), serverWord(server.id)),
                         states.join(QLatin1Char('\n')));
@@ -170,8 +172,9 @@ void drawFoldedEntries(Canvas& canvas, const LogRow& row, Zxid first, Zxid last,
     const Type type{TextSize::Small, FontRole::Body, Qt::AlignHCenter};
     const std::optional<std::int64_t> count = row.countOf(first, last);
     const QString dots = QStringLiteral("…"), number = count ? QStringLiteral("+%1").arg(*count) : dots;
-    const QString words =
-        count ? ViewText::tr("%n more entries", nullptr, static_cast<int>(*count)) : ViewText::tr("older entries");
+    const QString words = count           ? ViewText::tr("%n more entries", nullptr, static_cast<int>(*count))
+                          : row.isPartial ? ViewText::tr("other entries")
+                                          : ViewText::tr("older entries");
     if (canvas.widthOf(words, type) <= bar.width() - 0.4 || bar.height() < 2 * kEntryLine) {
         canvas.text(bar.adjusted(0.2, 0, -0.2, 0), {words, number, dots}, type);
         return;
@@ -251,6 +254,7 @@ void drawLogCellLegend(Canvas& canvas, const std::vector<LogRow>& rows, const QR
     const bool removes = std::ranges::any_of(
         rows, [](const LogRow& row) { return std::ranges::any_of(row.server->log, &LogCell::doomed); });
     std::vector<EntryState> states{EntryState::Committed, EntryState::NotCommitted, EntryState::NotOnDisk};
+    if (rows.front().isPartial) states.back() = EntryState::Unsure;
     if (removes) states.insert(states.begin(), EntryState::Doomed);
     const Type type = softType(canvas);
     double width = -1;

@@ -28,9 +28,13 @@ std::map<ServerId, LogRecovery> recentRecoveries(const ViewInput& in) {
     bool hasMovedOn = false;
     for (EventId id = in.trace.size() - 1; id >= in.oldestEvent(); --id) {
         const Event& e = in.trace.at(id);
-        if (e.kind == EventKind::ProposalMade || e.kind == EventKind::ServerStarted) hasMovedOn = true;
+        const bool isWrite = e.kind == (in.cluster.isReal() ? EventKind::Committed : EventKind::ProposalMade);
+        if (isWrite || e.kind == EventKind::ServerStarted) hasMovedOn = true;
         if (e.kind == EventKind::StateChanged) changedRole.insert(e.actor);
         if (e.kind == EventKind::LogTruncated) truncated.insert(e.actor);
+        if (e.kind == EventKind::SyncPlanned && in.cluster.isReal() &&
+            static_cast<SyncMode>(e.args[0]) == SyncMode::Trunc)
+            truncated.insert(e.peer);
         if (e.kind != EventKind::SyncPlanned || !lacksWrites(e) || changedRole.contains(e.peer)) continue;
         const ServerView* learner = in.server(e.peer.server());
         if (!learner || !isRunning(*learner) || (learner->serving ? hasMovedOn : !learner->plannedBy)) continue;
@@ -78,6 +82,12 @@ std::optional<std::int64_t> LogRow::countOf(Zxid first, Zxid last) const {
     const std::vector<LogCell>& log = server->log;
     const std::int64_t known =
         std::ranges::count_if(log, [&](const LogCell& entry) { return first <= entry.zxid && entry.zxid <= last; });
+    // A real server's log has entries that nothing tells of.
+    if (isPartial && known == 0 && !log.empty() && first < log.back().zxid && last > server->diskSnapshot) {
+        const bool isGap = first == last && std::ranges::all_of(log, &LogCell::isDescribed) && first > log.front().zxid;
+        if (!isGap) return std::nullopt;
+    }
+    if (isPartial && known > 0 && known <= last.value - first.value) return std::nullopt;
     if (log.empty() || server->diskFirst.counter() == 0) return known;
     // The engine hands over only the newest entries. Within one epoch, the older ones have consecutive zxids.
     const Zxid from = std::max(first, server->diskFirst), to = std::min(last, log.front().zxid.previous());
@@ -117,6 +127,7 @@ std::vector<LogRow> logRowsOf(const ViewInput& in, std::size_t most) {
     std::vector<LogRow> rows;
     rows.reserve(in.cluster.servers.size());
     for (const ServerView& server : in.cluster.servers) rows.push_back({&server});
+    for (LogRow& row : rows) row.isPartial = in.cluster.isReal();
     addMessagesTo(rows, in.cluster);
     const std::map<ServerId, LogRecovery> recoveries = recentRecoveries(in);
     for (LogRow& row : rows) {

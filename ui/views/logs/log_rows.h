@@ -24,6 +24,7 @@ struct LogRow {
     /// A snapshot that is in flight or only in memory reaches up to here.
     std::optional<Zxid> newSnapshot = {};
     LogRecovery recovery = {};
+    bool isPartial = false;  ///< of a real server: only some of its entries are known
 
     bool wasCopied(Zxid zxid) const {
         return recovery.mode == SyncMode::Diff && recovery.had < zxid && zxid <= recovery.got;

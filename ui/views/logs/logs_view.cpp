@@ -146,6 +146,12 @@ void drawLogsFooter(Canvas& canvas, const ViewInput& in, const std::vector<LogRo
         const QString words = ViewText::tr("%n more servers are not shown", nullptr, hidden);
         line.setLeft(line.left() + canvas.text(line, {words}, softType(canvas)) + 1);
     }
+    const bool hasOnlyZxids = std::ranges::any_of(rows, [](const LogRow& row) { return !row.server->known.hasTree; });
+    if (in.cluster.source == ViewSource::Logs && hasOnlyZxids) {
+        canvas.begin({});
+        const QString words = ViewText::tr("Without data directories, only a few zxids are known.");
+        line.setLeft(line.left() + canvas.text(line, {words, {}}, softType(canvas)) + 1);
+    }
     if (hasLegend) drawLogCellLegend(canvas, rows, line);
 }
 
@@ -153,8 +159,9 @@ void drawEmptyLogs(Canvas& canvas, const ViewInput& in, const QRectF& lanes) {
     const bool anyRuns = std::ranges::any_of(in.cluster.servers, isRunning);
     canvas.begin(keyOf("empty logs"));
     canvas.paragraph(lineOf(lanes, lanes.height() / 2 - 0.7, 4.2, 1),
-                     anyRuns ? ViewText::tr("The logs are empty. Click Write to add an entry.")
-                             : ViewText::tr("The logs are empty. Click a power button to start a server."),
+                     in.cluster.isReal() ? ViewText::tr("No transaction is known up to here.")
+                     : anyRuns           ? ViewText::tr("The logs are empty. Click Write to add an entry.")
+                                         : ViewText::tr("The logs are empty. Click a power button to start a server."),
                      softType(canvas, TextSize::Body, Qt::AlignHCenter));
 }
 

@@ -2,6 +2,7 @@
 #include "ui/views/overview/overview_servers.h"
 
 #include "ui/scene/stage_words.h"
+#include "ui/text/real_words.h"
 
 #include <cmath>
 
@@ -23,6 +24,11 @@ Badge listBadge(const ServerView& server) {
             ViewText::tr("%1 in list").arg(names.size())};
 }
 
+int writesBehind(const ClusterView& cluster, const ServerView& server) {
+    if (cluster.committed.epoch() != server.lastProcessed.epoch()) return 0;
+    return static_cast<int>(std::min<std::int64_t>(INT32_MAX, cluster.committed.value - server.lastProcessed.value));
+}
+
 /// The most telling first.
 std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool listsDiffer) {
     std::vector<Badge> badges;
@@ -30,6 +36,12 @@ std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool 
         if (!text.isEmpty() && std::ranges::count(badges, text, &Badge::text) == 0)
             badges.push_back({text, ink, shortText});
     };
+    if (server.known.state == Certainty::Inferred) add(real::certaintyWord(Certainty::Inferred), Ink::Looking);
+    if (in.cluster.source == ViewSource::Live && server.serving) {
+        if (const int behind = writesBehind(in.cluster, server); behind > 0)
+            add(ViewText::tr("%n writes behind", nullptr, behind), Ink::Looking);
+        add(ViewText::tr("%n connections", nullptr, server.sessions), Ink::LineStrong);
+    }
     if (!isRunning(server)) add(refusalWord(server.refusal), Ink::Down);
     if (server.life == ServerLife::Frozen)
         add(ViewText::tr("frozen while %1").arg(QLatin1String(stateName(server.state).data())), Ink::Down,
@@ -78,8 +90,12 @@ void drawBadges(Canvas& canvas, const std::vector<Badge>& badges, const QRectF& 
 void drawLastZxid(Canvas& canvas, const ServerView& server, const QRectF& line) {
     const QString zxid = zxidWord(newestWriteOf(server));
     const bool hasWrites = newestWriteOf(server) != Zxid();
-    const QString words = hasWrites ? ViewText::tr("last zxid %1").arg(zxid) : ViewText::tr("no writes yet");
-    const double used = canvas.text(line, {words, ViewText::tr("zxid %1").arg(zxid), {}});
+    QString words = hasWrites ? ViewText::tr("last zxid %1").arg(zxid) : ViewText::tr("no writes yet");
+    QString brief = ViewText::tr("zxid %1").arg(zxid);
+    if (!server.known.hasZxid)
+        words = brief = hasWrites ? ViewText::tr("zxid ≥ %1").arg(zxid) : ViewText::tr("zxid unknown");
+    const double used = canvas.text(line, {words, brief, {}});
+    if (!server.known.hasEpoch || server.known.state == Certainty::Unknown) return;
     const QString remark =
         isRunning(server) ? StageText::tr("epoch %1").arg(server.currentEpoch) : ViewText::tr("on disk");
     if (used > 0 && (hasWrites || isRunning(server)))
@@ -148,7 +164,7 @@ void drawValue(Canvas& canvas, const ViewInput& in, const ServerView& server, co
 
 void describeConditions(Canvas& canvas, const ViewInput& in, const ServerView& server,
                         const std::vector<Badge>& badges) {
-    QStringList lines{serverStateSentence(server)};
+    QStringList lines{serverSentence(in, server)};
     for (const Badge& badge : badges) lines << badge.text;
     if (in.options.reasons.contains(server.id.value)) lines << in.options.reasons.at(server.id.value);
     canvas.describe(ViewText::tr("Server %1").arg(serverWord(server.id)), lines.join(QLatin1Char('\n')));

@@ -10,11 +10,17 @@
 namespace zab::overview {
 namespace {
 
+int unknownServers(const ClusterView& cluster) {
+    return static_cast<int>(std::ranges::count_if(
+        cluster.servers, [](const ServerView& server) { return server.known.state == Certainty::Unknown; }));
+}
+
 QString leadersTitle(const ClusterView& cluster) {
     std::vector<const ServerView*> leaders;
     for (const ServerView& server : cluster.servers)
         if (isRunning(server) && server.state == ServerState::Leading) leaders.push_back(&server);
-    if (leaders.empty()) return ViewText::tr("No leader");
+    if (leaders.empty())
+        return unknownServers(cluster) > 0 ? ViewText::tr("No known leader") : ViewText::tr("No leader");
     if (leaders.size() > 1) return ViewText::tr("%1 leaders").arg(leaders.size());
     const ServerView& leader = *leaders.front();
     const bool isStandalone = leader.serving && leader.voters == 1 && leader.currentEpoch == 0;
@@ -23,10 +29,13 @@ QString leadersTitle(const ClusterView& cluster) {
                           : isStandalone                    ? ViewText::tr("%1 is standalone")
                           : leader.serving                  ? ViewText::tr("%1 leads")
                                                             : ViewText::tr("%1 is elected");
-    return title.arg(serverWord(leader.id));
+    const QString told = title.arg(serverWord(leader.id));
+    return leader.known.state == Certainty::Inferred ? ViewText::tr("%1 (inferred)").arg(told) : told;
 }
 
 QString quorumRemark(const ViewInput& in, const ServerIds& servers) {
+    if (const int unknown = unknownServers(in.cluster); unknown > 0)
+        return ViewText::tr("the state of %n servers is unknown", nullptr, unknown);
     if (std::ranges::none_of(in.cluster.servers, isRunning))
         return in.options.powerButtons ? ViewText::tr("No server is running. Click a power button.") : QString();
     if (voterListsDiffer(in.cluster)) return ViewText::tr("The servers disagree on who the voters are.");

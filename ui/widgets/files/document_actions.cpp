@@ -51,12 +51,14 @@ DocumentActions::DocumentActions(Shell& shell)
          .label = QT_TRANSLATE_NOOP("Shell", "Save"),
          .tip = QT_TRANSLATE_NOOP("Shell", "Saves the lesson with all branches, bookmarks, and votes in one .lab file"),
          .keys = "Ctrl+S",
-         .menu = {"file", 20}},
+         .menu = {"file", 20},
+         .needsSimulator = true},
         [this] { saveThen(false, {}); });
     actions.add({.id = "file.saveAs",
                  .label = QT_TRANSLATE_NOOP("Shell", "Save as…"),
                  .keys = "Ctrl+Shift+S",
-                 .menu = {"file", 21}},
+                 .menu = {"file", 21},
+                 .needsSimulator = true},
                 [this] { saveThen(true, {}); });
     connect(&m_bench.appearance, &Appearance::languageChanged, this, &DocumentActions::offerOrphan);
     m_documents.setGuard([this](const std::function<void()>& then) { askToSave(then); });
@@ -66,10 +68,11 @@ void DocumentActions::openByDialog() {
     auto* dialog = new QFileDialog(&m_window, tr("Open a document, lesson or script"),
                                    QFileInfo(m_documents.recentFiles().value(0)).path());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setNameFilters(
-        {tr("ZabLab files (*.lab)"), tr("ZooKeeper configuration (*.cfg *.properties)"), tr("All files (*)")});
-    dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) { m_documents.open(path); });
+    dialog->setNameFilters({tr("ZabLab files (*.lab)"), tr("ZooKeeper configuration (*.cfg *.properties)"),
+                            tr("ZooKeeper logs (*.log *.log.* *.out *.txt *.json *.gz)"), tr("All files (*)")});
+    dialog->setFileMode(QFileDialog::ExistingFiles);
+    connect(dialog, &QFileDialog::filesSelected, this,
+            [this](const QStringList& paths) { m_documents.openAll(paths); });
     dialog->open();
 }
 

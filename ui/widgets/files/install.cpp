@@ -27,7 +27,7 @@ void showWindowTitle(Shell& shell) {
 
 void installFiles(Shell& shell) {
     auto* files = new DocumentActions(shell);
-    new ExportAction(shell);
+    shell.addForSimulator([&shell] { new ExportAction(shell); });
     new ShareCodes(shell);
     new FinderFiles(shell);
     QAction* quit = shell.actions.add(

@@ -18,10 +18,11 @@ ShareCodes::ShareCodes(Shell& shell) : QObject(&shell), m_shell(shell) {
                        .tip = QT_TRANSLATE_NOOP(
                            "Shell", "Copies a short code that opens this point in the run in any copy of ZabLab"),
                        .keys = "Ctrl+C",
-                       .menu = {"file", 30}},
+                       .menu = {"file", 30},
+                       .needsSimulator = true},
                       [this] { copy(); });
     shell.actions.add({.id = "share.paste",
-                       .label = QT_TRANSLATE_NOOP("Shell", "Paste share code"),
+                       .label = QT_TRANSLATE_NOOP("Shell", "Paste share code or log"),
                        .keys = "Ctrl+V",
                        .menu = {"file", 31}},
                       [this] { open(QGuiApplication::clipboard()->text()); });
@@ -49,20 +50,24 @@ bool ShareCodes::open(const QString& text) {
         m_shell.documents.open(std::move(*moment));
         return true;
     }
+    if (!hasMoment(text) && m_shell.documents.openText(text)) return true;
     emit m_shell.documents.failed(
         hasMoment(text)
             ? engineSentence(std::get<Phrase>(read))
-            : tr("The pasted text does not contain a share code. Share codes start with 'zab1:'. Press Ctrl+C to copy one."));
+            : tr("The pasted text has no ZooKeeper log lines and no share code. Share codes start with 'zab1:'. Press Ctrl+C to copy one."));
     return false;
 }
 
 bool ShareCodes::eventFilter(QObject*, QEvent* event) {
     if (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop) return false;
     auto* drop = static_cast<QDropEvent*>(event);
-    const QString path = drop->mimeData()->urls().value(0).toLocalFile(), text = drop->mimeData()->text();
-    if (path.isEmpty() && !hasMoment(text)) return false;
+    QStringList paths;
+    for (const QUrl& url : drop->mimeData()->urls())
+        if (url.isLocalFile()) paths << url.toLocalFile();
+    const QString text = drop->mimeData()->text();
+    if (paths.isEmpty() && !hasMoment(text) && !m_shell.documents.readsText(text)) return false;
     drop->acceptProposedAction();
-    if (event->type() == QEvent::Drop) path.isEmpty() ? open(text) : m_shell.documents.open(path);
+    if (event->type() == QEvent::Drop) paths.isEmpty() ? open(text) : m_shell.documents.openAll(paths);
     return true;
 }
 

@@ -2,10 +2,14 @@
 #include "ui/widgets/inspect/details_panel.h"
 
 #include "engine/lab/milestone.h"
+#include "ui/bridge/observed_player.h"
+#include "ui/models/evidence_of.h"
 #include "ui/text/event_text.h"
+#include "ui/text/observation_words.h"
 #include "ui/text/property_words.h"
 #include "ui/widgets/controls/elided_label.h"
 #include "ui/widgets/controls/frame_button.h"
+#include "ui/widgets/inspect/evidence_html.h"
 #include "ui/widgets/playback/run_actions.h"
 #include "ui/widgets/shell/shell.h"
 
@@ -71,6 +75,7 @@ DetailsPanel::DetailsPanel(Shell& shell)
     column()->addLayout(head);
     column()->addWidget(m_text, 1);
     m_text->setOpenLinks(false);
+    m_text->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setFocusPolicy(Qt::TabFocus);
     m_text->document()->setDocumentMargin(0);
@@ -92,16 +97,18 @@ void DetailsPanel::showEvent(QShowEvent*) { refresh(); }
 Selection DetailsPanel::subject() const {
     const Selection& selected = m_shell.bench.lens.selection();
     if (selected.kind != Selection::Kind::None || m_shell.progress().asks) return selected;
+    if (m_shell.showsReal()) {
+        const StepSize size = m_shell.part<RunActions>().engineSize().value_or(StepSize::Milestone);
+        const Event* step = real::lastStepOf(m_shell.bench.feed.trace(), size);
+        return step ? Selection::ofEvent(step->id) : Selection();
+    }
     return newestDecision(m_shell.bench.feed.trace(), m_shell.part<RunActions>().stepSize() < RunActions::Step::Beat);
 }
 
-void DetailsPanel::refresh() {
-    if (!isVisible()) return;
+void DetailsPanel::inspectRun(const Selection& subject) {
     const Trace& trace = m_shell.bench.feed.trace();
     const ClusterView& view = *m_shell.bench.feed.view();
     const Progress& progress = m_shell.progress();
-    const Selection subject = this->subject();
-    const QString before = m_inspection.badge + m_inspection.title;
     m_inspection = inspect(subject, trace, view);
     const std::optional<Asking>& asking = progress.asking;
     const bool isAnswer = asking && asking->stage == Asking::Stage::Revealed &&
@@ -109,7 +116,40 @@ void DetailsPanel::refresh() {
     m_explanation =
         isAnswer ? explainAnswer(asking->question->evidence.story, trace) : explain(subject, m_inspection, trace, view);
     if (progress.asks) m_explanation.next.clear();  // it could give the answer away
+    m_evidence.reset();
+}
 
+// Of a real ensemble, only znodes have a state that is known in full.
+void DetailsPanel::inspectReal(const Selection& subject) {
+    const TraceFeed& feed = m_shell.bench.feed;
+    const real::ObservedRun* run = m_shell.part<ObservedPlayer>().run();
+    m_inspection = {};
+    m_explanation = {};
+    if (subject.kind == Selection::Kind::Znode) {
+        m_inspection = inspect(subject, feed.trace(), *feed.view());
+        m_inspection.also.clear();
+    } else {
+        m_inspection.badge = subject.kind == Selection::Kind::Server ? actorText(subject.server) : tr("Details");
+    }
+    QString page;
+    for (const EventId id : run ? observationsBehind(subject, *run, feed.trace().size()) : std::vector<EventId>()) {
+        const real::Observation& seen = run->observations().at(static_cast<std::size_t>(id));
+        const QString time = linkHtml(QStringLiteral("goto:%1").arg(id), timeText(run->timeAt(id + 1)));
+        page +=
+            paragraphHtml(time + ' ' + certaintyTag(seen.evidence.certainty) + real::bareSentence(seen).toHtmlEscaped(),
+                          "heading") +
+            linesHtml(seen.evidence);
+    }
+    if (page.isEmpty() && m_inspection.facts.empty())
+        page = paragraphHtml(tr("Nothing is known about this up to here.").toHtmlEscaped(), "soft");
+    m_evidence = page;
+}
+
+void DetailsPanel::refresh() {
+    if (!isVisible()) return;
+    const QString before = m_inspection.badge + m_inspection.title;
+    if (m_shell.showsReal()) inspectReal(subject());
+    else inspectRun(subject());
     m_name->setText(m_inspection.isEmpty() ? tr("Details") : m_inspection.badge);
     m_title->setText(m_inspection.title);
     const int pixels = m_shell.mode.layout().textPixels;
@@ -134,6 +174,7 @@ QString DetailsPanel::html() const {
             "p { margin: 4px 0; } p.heading { font-weight: 700; margin: 10px 0 6px 0; }"
             "p.fold { font-weight: 600; margin: 12px 0 4px 0; } td { padding: 0 10px 5px 0; }</style>")
             .arg(theme.color(Ink::Accent).name(), theme.color(Ink::Text).name(), theme.color(Ink::TextSoft).name());
+    if (m_evidence) return page + evidenceStyle(theme) + stateHtml() + *m_evidence;
     if (m_inspection.isEmpty())
         return page +
                paragraphHtml(tr("Click a server, packet, or znode to see an explanation of its state.").toHtmlEscaped(),

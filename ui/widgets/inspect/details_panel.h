@@ -41,12 +41,15 @@ private:
     QString stateHtml() const;
     QString eventsHtml() const;
     QString sourceHtml() const;
+    void inspectRun(const Selection& subject);
+    void inspectReal(const Selection& subject);
 
     Shell& m_shell;
     Inspection m_inspection;
     Explanation m_explanation;
     QSet<QString> m_unfolded;
     QString m_html;
+    std::optional<QString> m_evidence;  ///< while a real ensemble is shown: the lines behind the subject
     QLabel *m_name, *m_title;
     QTextBrowser* m_text;
     QTimer m_soon;

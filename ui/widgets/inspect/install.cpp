@@ -47,18 +47,8 @@ Panel* withDetails(Shell& shell, Panel* panel) {
     return panel;
 }
 
-}  // namespace
-
-void installInspect(Shell& shell) {
+void addSimulatorPanels(Shell& shell) {
     const Workbench& bench = shell.bench;
-    addDetails(shell);
-    auto* tree = withDetails(shell, new TreePanel(bench));
-    shell.addPanel({.id = "znodes", .title = QT_TRANSLATE_NOOP("Shell", "Znodes"), .rank = 6, .widget = tree});
-    shell.addPanel({.id = "event",
-                    .title = QT_TRANSLATE_NOOP("Shell", "Events"),
-                    .rank = 2,
-                    .keys = "Alt+E",
-                    .widget = withDetails(shell, new EventPanel(bench))});
     shell.addPanel({.id = "console",
                     .title = QT_TRANSLATE_NOOP("Shell", "Console"),
                     .rank = 3,
@@ -76,6 +66,21 @@ void installInspect(Shell& shell) {
                     .rank = 5,
                     .keys = "Alt+P",
                     .widget = properties});
+}
+
+}  // namespace
+
+void installInspect(Shell& shell) {
+    const Workbench& bench = shell.bench;
+    addDetails(shell);
+    auto* tree = withDetails(shell, new TreePanel(bench));
+    shell.addPanel({.id = "znodes", .title = QT_TRANSLATE_NOOP("Shell", "Znodes"), .rank = 6, .widget = tree});
+    shell.addPanel({.id = "event",
+                    .title = QT_TRANSLATE_NOOP("Shell", "Events"),
+                    .rank = 2,
+                    .keys = "Alt+E",
+                    .widget = withDetails(shell, new EventPanel(bench))});
+    shell.addForSimulator([&shell] { addSimulatorPanels(shell); });
     shell.actions.addKeyHelp(QT_TRANSLATE_NOOP("Shell", "Enter on a znode"),
                              QT_TRANSLATE_NOOP("Shell", "Open its context menu"));
 }

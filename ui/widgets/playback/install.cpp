@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/playback/install.h"
 
+#include "ui/bridge/observed_player.h"
 #include "ui/widgets/playback/announcer.h"
 #include "ui/widgets/playback/bookmark_actions.h"
 #include "ui/widgets/playback/caption_bar.h"
@@ -48,13 +49,26 @@ void addBusyMessage(Shell& shell) {
     });
 }
 
+void addObservedPlayer(Shell& shell) {
+    auto* player = new ObservedPlayer(shell.bench.client, shell.bench.feed, &shell);
+    QObject::connect(player, &ObservedPlayer::opened, &shell.documents, &Documents::noteReal);
+    QObject::connect(&shell.bench.appearance, &Appearance::languageChanged, player, &ObservedPlayer::retranslate);
+    const auto explain = [&shell] {
+        shell.messages.post({"run",
+                             RunActions::tr("This is a real ensemble. ZabLab only shows it and cannot change it."),
+                             UserMessage::Level::Hint, UserMessage::Until::Timeout});
+    };
+    QObject::connect(player, &ObservedPlayer::refused, &shell, explain, Qt::QueuedConnection);
+}
+
 }  // namespace
 
 void installPlayback(Shell& shell) {
+    addObservedPlayer(shell);
     auto* bar = new CaptionBar(shell, *new RunActions(shell));
     shell.frame.setCaptionBar(bar);
     new Announcer(shell, *bar);
-    new BookmarkActions(shell);
+    shell.addForSimulator([&shell] { new BookmarkActions(shell); });
     addBusyMessage(shell);
 }
 

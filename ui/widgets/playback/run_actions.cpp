@@ -63,7 +63,8 @@ void RunActions::addSteps() {
                  .label = QT_TRANSLATE_NOOP("Shell", "Go to the next violation"),
                  .tip = QT_TRANSLATE_NOOP("Shell", "Skips ahead in the script to the next property violation"),
                  .keys = "Ctrl+G",
-                 .menu = {"tools", 33}},
+                 .menu = {"tools", 33},
+                 .needsSimulator = true},
                 [&client] { client.toViolation(); });
 }
 

@@ -81,13 +81,14 @@ void Scrubber::listMoments() {
          i > moments.first() && moments.end() - i < 10 * kMaxMoments && stops.size() < kMaxMoments; --i) {
         const Event& e = moments[i - 1];
         const std::optional<Ink> ink = inkOfMoment(e.kind);
-        if (!ink || e.id >= trace.size() || e.time == SimTime()) continue;
+        if (!ink || (e.id >= trace.size() && !trace.observedSince()) || e.time == SimTime()) continue;
         if (stops.empty() || stops.back().time != e.time) stops.push_back({e.time, *ink, e.id});
     }
     stops.emplace_back();
     std::ranges::reverse(stops);
     for (const Stop& old : m_stops)
-        if (old.event != kNoEvent && old.time > now && old.time <= end) stops.push_back(old);
+        if (old.event != kNoEvent && old.time > std::max(now, stops.back().time) && old.time <= end)
+            stops.push_back(old);
     if (stops.back().time < end || stops.size() == 1) stops.push_back({end});
     m_stops = std::move(stops);
 }

@@ -33,7 +33,8 @@ void connectView(Shell& shell, CallActions& calls) {
                          QObject::connect(menu, &QMenu::triggered, &calls, stayInTree);
                      });
     QObject::connect(&stage, &StageView::targetDoubleClicked, &calls,
-                     [&stage, &calls, stayInTree](const HitTarget& target) {
+                     [&shell, &stage, &calls, stayInTree](const HitTarget& target) {
+                         if (shell.showsReal()) return;
                          if (target.kind == HitKind::Client) stage.openClient(target.client);
                          if (target.kind != HitKind::Value) return;
                          stayInTree();

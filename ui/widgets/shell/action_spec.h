@@ -43,6 +43,7 @@ struct ActionSpec {
     bool repeats = false;       ///< while its key is held
     bool isOnViewMenu = false;  ///< also in the view's context menu, which works while presenting
     bool isSearchable = true;
+    bool needsSimulator = false;  ///< off while a real ensemble is shown; see also Shell::addForSimulator()
 };
 
 /// An entry of a list that changes, such as the recent files.
@@ -61,6 +62,7 @@ struct MenuSpec {
     std::function<std::vector<MenuEntry>()> entries = {};
     Predicate isEnabled = {};
     bool isSearchable = true;  ///< its entries
+    bool needsSimulator = false;
 };
 
 }  // namespace zab

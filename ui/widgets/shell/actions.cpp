@@ -96,6 +96,7 @@ QMenu& Actions::menu(const std::string& id) {
 
 QAction* Actions::add(ActionSpec spec, std::function<void()> run) {
     ZAB_CHECK(std::ranges::count(m_specs, spec.id, &ActionSpec::id) == 0);
+    spec.needsSimulator = spec.needsSimulator || m_addsForSimulator;
     QAction* added = &action(spec.id);
     added->setShortcuts(keysOnSystem(spec, QOperatingSystemVersion::currentType()));
     added->setAutoRepeat(spec.repeats);
@@ -110,6 +111,7 @@ QAction* Actions::add(ActionSpec spec, std::function<void()> run) {
 }
 
 void Actions::addMenu(MenuSpec spec) {
+    spec.needsSimulator = spec.needsSimulator || m_addsForSimulator;
     const MenuSpec& added = m_menuSpecs.emplace_back(std::move(spec));
     menu(added.id).setTitle(added.title());
     menu(added.id).menuAction()->setMenuRole(QAction::NoRole);
@@ -162,14 +164,24 @@ void Actions::showTexts(const ActionSpec& spec) {
     shown.setToolTip(key.isEmpty() ? tip : tr("%1 (%2)").arg(tip, key));
 }
 
+void Actions::setShowsReal(bool showsReal) {
+    if (std::exchange(m_showsReal, showsReal) == showsReal) return;
+    for (const ActionSpec& spec : m_specs)
+        if (spec.needsSimulator) action(spec.id).setEnabled(!showsReal);
+    for (const MenuSpec& spec : m_menuSpecs)
+        if (spec.needsSimulator) menu(spec.id).menuAction()->setEnabled(!showsReal);
+}
+
 void Actions::refresh() {
     for (const ActionSpec& spec : m_specs) {
+        if (isOff(spec)) continue;
         if (spec.isEnabled) action(spec.id).setEnabled(spec.isEnabled());
         if (spec.isChecked) action(spec.id).setChecked(spec.isChecked());
         if (spec.label.changes() || spec.button.label.changes()) showTexts(spec);
     }
     for (const MenuSpec& spec : m_menuSpecs)
-        if (spec.isEnabled) menu(spec.id).menuAction()->setEnabled(spec.isEnabled());
+        if (spec.isEnabled && !(m_showsReal && spec.needsSimulator))
+            menu(spec.id).menuAction()->setEnabled(spec.isEnabled());
 }
 
 void Actions::retranslate() {
@@ -192,7 +204,8 @@ std::vector<Actions::Command> Actions::commands() {
         if (found->isEnabled()) all.back().run = [found] { found->trigger(); };
     }
     for (const MenuSpec& spec : m_menuSpecs)
-        if (spec.entries && spec.isSearchable) addCommands(all, pathOf(spec.id), spec.entries());
+        if (spec.entries && spec.isSearchable && !(m_showsReal && spec.needsSimulator))
+            addCommands(all, pathOf(spec.id), spec.entries());
     return all;
 }
 

@@ -48,6 +48,13 @@ public:
     std::vector<Command> commands();
     std::vector<KeyHelp> keyHelp();
 
+    /// While this is on, every action and menu that is added needs the simulator.
+    void setAddingForSimulator(bool isOn) { m_addsForSimulator = isOn; }
+    [[nodiscard]] bool isAddingForSimulator() const { return m_addsForSimulator; }
+    /// Turns everything that needs the simulator off, or on again.
+    void setShowsReal(bool showsReal);
+    [[nodiscard]] bool isOff(const ActionSpec& spec) const { return m_showsReal && spec.needsSimulator; }
+
     /// Asks every action whether it is enabled and checked, and for a label that changes.
     void refresh();
     void retranslate();
@@ -71,6 +78,7 @@ private:
     std::map<std::string, QAction*> m_actions;
     std::map<std::string, QMenu*> m_menus;
     std::map<std::string, QList<QAction*>> m_entries;  ///< of each menu, as last listed
+    bool m_addsForSimulator = false, m_showsReal = false;
 };
 
 }  // namespace zab

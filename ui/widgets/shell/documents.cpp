@@ -110,7 +110,28 @@ QString Documents::warningLines(const Script& script) {
     return lines.join(QLatin1Char('\n'));
 }
 
-bool Documents::open(const QString& path) {
+bool Documents::open(const QString& path) { return openAll({path}); }
+
+bool Documents::openAll(const QStringList& paths) {
+    bool hasFailed = false;
+    const QObject listener;
+    connect(this, &Documents::failed, &listener, [&hasFailed] { hasFailed = true; });
+    for (const Reader& reader : m_readers)
+        if (reader.open && !paths.value(0).startsWith(QLatin1Char(':')) && reader.open(paths)) return !hasFailed;
+    return openDocument(paths.value(0));
+}
+
+bool Documents::readsText(const QString& text) const {
+    return std::ranges::any_of(m_readers, [&text](const Reader& reader) { return reader.readsText && reader.readsText(text); });
+}
+
+bool Documents::openText(const QString& text) {
+    const auto reader = std::ranges::find_if(m_readers, [&text](const Reader& one) { return one.readsText && one.readsText(text); });
+    if (reader != m_readers.end()) reader->openText(text);
+    return reader != m_readers.end();
+}
+
+bool Documents::openDocument(const QString& path) {
     QString problem;
     const std::optional<std::string> bytes = readLabFile(path, problem);
     if (!bytes) {

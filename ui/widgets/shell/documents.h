@@ -45,6 +45,20 @@ public:
     /// What ships becomes the lesson of this document, and so does a script while the document has no file. Any other file takes its place.
     /// False if it cannot be read, and then failed() was emitted; or while the guard asks. A damaged file opens, and failed() says so.
     bool open(const QString& path);
+    /// Several logs, say. Of files that no Reader takes, the first is opened.
+    bool openAll(const QStringList& paths);
+    /// Opens what is no document, such as logs. Any part may be empty.
+    struct Reader {
+        std::function<bool(const QStringList& paths)> open = {};   ///< false: they are not of its kind. Else it opens them, or emits failed()
+        std::function<bool(const QString& text)> readsText = {};
+        std::function<void(const QString& text)> openText = {};
+    };
+    void addReader(Reader reader) { m_readers.push_back(std::move(reader)); }
+    bool readsText(const QString& text) const;
+    /// False if no Reader takes it.
+    bool openText(const QString& text);
+    /// A real ensemble is shown now. The document stays as it is.
+    void noteReal(const QString& title) { emit opened(m_name = title); }
     bool openReadyLesson();
     /// Plays the opened script to the violation that it expects; another property may be violated before.
     void goToViolation() const;
@@ -90,6 +104,7 @@ signals:
     void warned(const QString& lines);
 
 private:
+    bool openDocument(const QString& path);
     static QString warningLines(const Script& script);
     static std::vector<Lesson> scriptsIn(const QString& folder);
     /// `deed` loses what is not saved.
@@ -102,6 +117,7 @@ private:
     Workbench m_bench;
     void sortExhibits();
     std::vector<Lesson> m_lessons, m_scenarios, m_rules, m_museum;
+    std::vector<Reader> m_readers;
     QString m_name;
     QString m_path;
     QDateTime m_knownAt;

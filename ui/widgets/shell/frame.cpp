@@ -224,7 +224,7 @@ void Frame::refresh() {
         tabs->refresh(m_bottomDrawer->isAncestorOf(tabs) ? layout.bottomDrawer : layout.view);
     for (const auto& [spec, widget] : m_buttons) {
         const ButtonPlace& place = spec->button;
-        widget->setVisible(!place.isShown || place.isShown());
+        widget->setVisible(!m_actions.isOff(*spec) && (!place.isShown || place.isShown()));
     }
     placeFloatingBar();
 }

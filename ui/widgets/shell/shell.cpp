@@ -100,6 +100,7 @@ void Shell::refresh() {
         const QScopedValueRollback quiet(m_isReady, false);  // one refresh covers all of followRun()'s changes
         followRun();
     }
+    actions.setShowsReal(showsReal());
     actions.refresh();
     frame.refresh();
     emit refreshed();
@@ -142,7 +143,15 @@ void Shell::onNotice(const Notice& notice) {
 
 // --- Panels ----------------------------------------------------------------------------------------------------------
 
+void Shell::addForSimulator(const std::function<void()>& add) {
+    actions.setAddingForSimulator(true);
+    add();
+    actions.setAddingForSimulator(false);
+}
+
 void Shell::addPanel(PanelSpec spec) {
+    if (actions.isAddingForSimulator())
+        spec.isAvailable = [this, own = spec.isAvailable] { return !showsReal() && (!own || own()); };
     const bool isView = spec.area == PanelSpec::Area::View;
     ActionSpec action{.id = "show." + spec.id, .label = spec.title, .keys = spec.keys, .isEnabled = spec.isAvailable};
     action.isChecked = [this, id = spec.id] { return isShown(id); };

@@ -39,6 +39,11 @@ public:
     /// Another run has been asked for, so progress() still describes the last one.
     bool isOpening() const { return m_isOpening; }
 
+    /// The views show a real ensemble, from its logs or live.
+    [[nodiscard]] bool showsReal() const { return bench.feed.view()->isReal(); }
+    /// The actions, menus and panels that `add` adds are off while a real ensemble is shown.
+    void addForSimulator(const std::function<void()>& add);
+
     /// Also adds the action "show.ID" to the View menu, with the panel's keys.
     void addPanel(PanelSpec spec);
     /// A view or a panel of a drawer. False for an unknown id.

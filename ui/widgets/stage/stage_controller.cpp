@@ -168,6 +168,7 @@ void StageController::showView() {
     showPaths();
     showVariants();
     const TraceFeed& feed = m_bench.feed;
+    m_stage.set(&StageOptions::powerButtons, !feed.view()->isReal());
     m_stage.set(&StageOptions::reasons, stageReasons(*feed.view(), feed.trace()));
     showStories();
     if (m_isBeside && m_other) {
@@ -186,6 +187,7 @@ void StageController::onClick(const HitTarget& t) {
     m_bench.lens.select(request == kNoEvent ? selectionOf(t) : Selection::ofEvent(request));
     if (t.kind == HitKind::Server) m_bench.lens.setTreeServer(t.server);
     m_chosen = {t, m_bench.lens.selection()};
+    if (m_bench.feed.view()->source == ViewSource::Logs && m_chosen.second != Selection()) emit inspectorWanted();
 }
 
 EventId StageController::requestOf(ClientId client, std::uint64_t xid) const {

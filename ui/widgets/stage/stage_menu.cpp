@@ -229,6 +229,10 @@ QMenu* StageView::menuFor(const HitTarget& target) {
     if (!d->view) return nullptr;
     auto* menu = new QMenu(this);
     setRoomFont(*menu, d->theme, *window());
+    if (d->view->isReal()) {
+        d->addInspect(menu, target);
+        return menu;
+    }
     switch (target.kind) {
         case HitKind::None:
         case HitKind::Stage: d->fillStageMenu(menu); return menu;

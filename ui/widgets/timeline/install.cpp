@@ -27,6 +27,9 @@ void installTimeline(Shell& shell) {
         QT_TRANSLATE_NOOP("Shell", "↑, ↓, 0, [, ] in the timeline"),
         QT_TRANSLATE_NOOP("Shell",
                           "Select a packet, show the whole run, or measure a range. Ctrl+arrow keys zoom and pan."));
+    QObject::connect(&timeline, &TimelineView::eventChosen, &shell, [&shell] {
+        if (shell.showsReal()) shell.show("details");
+    });
     QObject::connect(&timeline, &TimelineView::said, &shell.messages, &Messages::announce);
 
     const auto save = [&shell, &timeline](ViewState& view) {

@@ -72,6 +72,7 @@ TimelineView::TimelineView(const Workbench& bench, QWidget* parent) : QWidget(pa
     nameActions();
     connect(&bench.feed, &TraceFeed::traceCleared, this, [this] {
         m_line = {};
+        m_isNewRun = true;
         m_wanted.reset();
         m_drag = Drag::None;
         m_options.range.reset();
@@ -105,6 +106,15 @@ void TimelineView::catchUp() {
     }
     m_line.follow(feed.trace(), *feed.view(), branch.end);
     m_line.expectClients(clientsConnectedBy(m_bench.client.script()));
+    // A real ensemble is seen over minutes and by the clock, a simulated one over milliseconds.
+    const bool isReal = feed.view()->isReal();
+    if (std::exchange(m_showsReal, isReal) != isReal || (isReal && m_isNewRun)) {
+        constexpr double kMinute = 60e6;
+        m_options.measure = isReal ? AxisMeasure::Time : TimelineOptions().measure;
+        m_options.span = isReal ? std::max(kMinute, static_cast<double>(branch.end.us) * 1.04) : TimelineOptions().span;
+        m_options.from = -m_options.span / 50;
+    }
+    m_isNewRun = false;
     const RunSpot now{feed.trace().size(), feed.view()->now};
     if (m_drag != Drag::Cursor && !m_wanted && std::exchange(m_options.cursor, now) != now) reveal(now);
     lookAt(m_options.from, m_options.span);
@@ -236,6 +246,7 @@ void TimelineView::choose(const HitTarget& thing) {
     m_wanted.reset();
     m_bench.client.seekToEvent(thing.event);
     m_bench.lens.select(Selection::ofEvent(thing.event));
+    emit eventChosen();
     refresh();
 }
 

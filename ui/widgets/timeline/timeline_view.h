@@ -42,6 +42,8 @@ public:
     void choose(const HitTarget& thing);
 
 signals:
+    /// The user has clicked a band, a mark or a packet.
+    void eventChosen();
     void changed();
     /// For a screen reader.
     void said(const QString& sentence);
@@ -93,6 +95,7 @@ private:
     mutable bool m_hasWords = false;
     StagePainter m_painter;
     int m_branch = 0;
+    bool m_showsReal = false, m_isNewRun = true;
     bool m_behind = true;  ///< a batch has come since it was last seen
     std::optional<RunSpot>
         m_wanted;  ///< where the cursor was dragged while the engine was busy: only the newest counts

@@ -25,11 +25,28 @@
 namespace zab {
 namespace {
 
+template <void (*Install)(Shell&)>
+void forSimulator(Shell& shell) {
+    shell.addForSimulator([&shell] { Install(shell); });
+}
+
 /// A feature may use the parts of those before it.
 constexpr void (*kFeatures[])(Shell&) = {
-    installPreferences, installStage,     installPlayback,  installInspect, installTimeline,
-    installRecipes,     installHunt,      installAuthoring, installBranches, installQuestions,
-    installSandbox,     installFiles,     installClassroom, installHelp,    installHome,
+    installPreferences,
+    installStage,
+    installPlayback,
+    installInspect,
+    installTimeline,
+    forSimulator<installRecipes>,
+    forSimulator<installHunt>,
+    forSimulator<installAuthoring>,
+    forSimulator<installBranches>,
+    installQuestions,
+    forSimulator<installSandbox>,
+    installFiles,
+    installClassroom,
+    installHelp,
+    installHome,
 };
 
 QString geometryKey() { return QStringLiteral("window/geometry"); }

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The lines behind a statement about a real ensemble, as rich text for a side drawer.
+#pragma once
+
+#include "engine/observed/evidence.h"
+#include "ui/theme/theme.h"
+
+namespace zab {
+
+/// The style sheet for the parts below.
+QString evidenceStyle(const Theme& theme);
+/// "inferred" or "unknown" as a colored tag; nothing for what was logged.
+QString certaintyTag(Certainty certainty);
+/// Each line under its file and number.
+QString linesHtml(const real::Evidence& evidence);
+
+}  // namespace zab
