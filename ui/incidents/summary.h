@@ -9,10 +9,11 @@
 namespace zab::real {
 
 struct Finding {
-    QString text;
+    QString text;  ///< plain text in one line; it may quote the input
     Evidence evidence;
-    std::optional<WallTime> at;  ///< where the window jumps to
-    QString lesson;              ///< the name of the lesson that explains it, or empty
+    std::optional<WallTime> at = {};  ///< where the window jumps to
+    QString lesson = {};              ///< the lesson that explains it (see lesson_links.h), or empty
+    bool isDetail = false;            ///< it belongs to the last finding that is no detail
 };
 
 struct SummarySection {
@@ -25,7 +26,10 @@ struct Summary {
     std::vector<SummarySection> sections;  ///< the result and the likely cause first
 };
 
+/// Its length is bounded: of a long history, it tells the worst parts and counts the rest.
 Summary summarize(const Incident& incident);
+/// Also names the files that were skipped or read in part.
+Summary summarize(const LoadedIncident& loaded);
 QString summaryAsText(const Summary& summary);
 QString summaryAsMarkdown(const Summary& summary);
 QString summaryAsHtml(const Summary& summary);

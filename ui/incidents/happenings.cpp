@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/incidents/happenings.h"
+
+#include "ui/text/real_words.h"
+
+#include <algorithm>
+
+namespace zab::real {
+namespace {
+
+constexpr WallTime kSameMomentMs = 2000;
+constexpr std::size_t kMostLinesKept = 6;
+
+bool isLearning(const Interval& interval) {
+    return interval.role == Role::Following || interval.role == Role::Observing;
+}
+
+void addRoles(const ServerHistory& server, std::vector<Happening>& all) {
+    const std::vector<Interval>& roles = server.intervals;
+    // Some releases and log levels never say that a learner serves. Then silence about it means nothing.
+    const bool tellsServing = std::ranges::any_of(roles, [](auto& r) { return isLearning(r) && r.servesFrom; });
+    for (std::size_t i = 0; i < roles.size(); ++i) {
+        const Interval& role = roles[i];
+        const auto add = [&](Happened what) { all.push_back({what, role.from, {server.id}, role.evidence}); };
+        if (role.role == Role::Starting) add(Happened::Started);
+        if (role.role == Role::Down && i > 0) add(Happened::WentDown);
+        if (role.role == Role::Looking) add(Happened::Looked);
+        if (!isLearning(role)) continue;
+        const bool failed = tellsServing && !role.servesFrom && i > 0 && roles[i - 1].role == Role::Looking &&
+                            i + 1 < roles.size() && roles[i + 1].role == Role::Looking;
+        add(failed ? Happened::FailedToJoin : Happened::Followed);
+        all.back().peer = role.leader;
+        if (failed) all.back().evidence.certainty = Certainty::Inferred;
+    }
+}
+
+void addElection(const Election& election, WallTime end, std::vector<Happening>& all) {
+    if (election.established) {
+        all.push_back({Happened::Established,
+                       *election.established,
+                       {election.leader},
+                       bothOf(election.establishedEvidence, election.evidence),
+                       kNoServer,
+                       *election.established - election.decided,
+                       {},
+                       election.epoch.value_or(0)});
+    } else {
+        const Happened what = election.ended < end ? Happened::FailedToLead : Happened::Elected;
+        all.push_back({what, election.decided, {election.leader}, election.evidence});
+        if (what == Happened::FailedToLead) all.back().evidence.certainty = Certainty::Inferred;
+    }
+    for (const LearnerSync& learner : election.learners) {
+        if (learner.sync == SyncMode::None) continue;
+        const Happened what = learner.sync == SyncMode::Diff   ? Happened::GotDiff
+                              : learner.sync == SyncMode::Snap ? Happened::GotSnap
+                                                               : Happened::GotTrunc;
+        all.push_back({what, learner.at, {learner.server}, learner.evidence, election.leader});
+    }
+}
+
+Happening ofLostContact(const LostContact& lost) {
+    if (!lost.isLeader) {
+        const Happened what = lost.isTimeout ? Happened::TimedOutOnLeader : Happened::LostLeader;
+        return {what, lost.at, {lost.server}, lost.evidence, lost.peer};
+    }
+    if (lost.peer == kNoServer)
+        return {Happened::SteppedDown, lost.at, {lost.server}, lost.evidence, kNoServer, 0, lost.reason};
+    const Happened what = lost.isTimeout ? Happened::LeaderTimedOut : Happened::LeaderLost;
+    return {what, lost.at, {lost.peer}, lost.evidence, lost.server};
+}
+
+void addSymptoms(const Incident& incident, std::vector<Happening>& all) {
+    for (const Pause& p : incident.paused) {
+        all.push_back({Happened::Froze, p.from, {p.server}, p.evidence, kNoServer, p.to - p.from});
+        all.push_back({Happened::Thawed, p.to, {p.server}, p.evidence});
+    }
+    for (const LostContact& lost : incident.lostContacts) all.push_back(ofLostContact(lost));
+    for (const SlowFsync& f : incident.slowFsyncs)
+        all.push_back({Happened::SlowFsync, f.at - f.ms, {f.server}, f.evidence, kNoServer, f.ms});
+    for (const Trouble& t : incident.troubles)
+        all.push_back({Happened::Trouble, t.at, {t.server}, t.evidence, kNoServer, 0, t.text});
+    for (const SessionHistory& s : incident.sessions) {
+        if (s.why != SessionEnd::Expired || !s.end) continue;
+        all.push_back(
+            {Happened::Expired, *s.end, {}, s.endEvidence, kNoServer, s.timeoutMs, hexText(s.id.value).toStdString()});
+    }
+    for (const VoidExpiry& v : incident.voidExpiries)
+        all.push_back({Happened::VoidExpiry, v.at, {v.server}, v.evidence});
+    for (const RefusedClient& r : incident.refused) {
+        all.push_back({Happened::Refused, r.from, {}, r.evidence, kNoServer, r.seen.value, r.address});
+        addServers(all.back().servers, r.by);
+    }
+}
+
+/// Every start and every lost connection leads to LOOKING, and every synchronization follows FOLLOWING.
+bool goesWithoutSaying(const Happening& one, const std::vector<Happening>& all) {
+    if (one.what != Happened::Looked && one.what != Happened::Followed) return false;
+    constexpr WallTime kReachMs = 30000;
+    const bool looked = one.what == Happened::Looked;
+    const auto explains = [&](const Happening& other) {
+        if (other.servers != one.servers) return false;
+        switch (other.what) {
+            case Happened::Started:
+            case Happened::TimedOutOnLeader:
+            case Happened::LostLeader:
+            case Happened::SteppedDown:
+            case Happened::FailedToJoin:
+            case Happened::FailedToLead: return looked;
+            case Happened::GotDiff:
+            case Happened::GotSnap:
+            case Happened::GotTrunc: return !looked;
+            default: return false;
+        }
+    };
+    return std::ranges::any_of(looked ? happeningsBetween(all, one.at - kReachMs, one.at)
+                                      : happeningsBetween(all, one.at - kSameMomentMs, one.at + kReachMs),
+                               explains);
+}
+
+bool canMerge(const Happening& first, const Happening& next) {
+    if (first.what != next.what || first.peer != next.peer) return false;
+    switch (first.what) {
+        case Happened::Established:
+        case Happened::Elected:
+        case Happened::Froze: return false;
+        case Happened::Expired: return true;
+        default: return first.text == next.text;
+    }
+}
+
+void mergeInto(std::vector<Happening>& merged, const Happening& next) {
+    for (auto it = merged.rbegin(); it != merged.rend() && next.at - it->at <= kSameMomentMs; ++it) {
+        if (!canMerge(*it, next)) continue;
+        const std::size_t before = it->servers.size();
+        addServers(it->servers, next.servers);
+        if (it->servers.size() > before || it->count < 3) {
+            // One line for each server comes before any second line.
+            Evidence& kept = it->evidence;
+            kept.certainty = std::max(kept.certainty, next.evidence.certainty);
+            const auto place = std::min<std::ptrdiff_t>(it->count, std::ssize(kept.lines));
+            if (!next.evidence.lines.empty()) kept.lines.insert(kept.lines.begin() + place, next.evidence.lines[0]);
+        }
+        it->number = std::max(it->number, next.number);
+        ++it->count;
+        return;
+    }
+    merged.push_back(next);
+}
+
+}  // namespace
+
+std::vector<Happening> happeningsOf(const Incident& incident) {
+    std::vector<Happening> all;
+    addSymptoms(incident, all);
+    for (const ServerHistory& server : incident.servers) addRoles(server, all);
+    for (const Election& election : incident.elections) addElection(election, incident.end, all);
+    std::ranges::stable_sort(all, {}, &Happening::at);
+    std::vector<Happening> merged;
+    for (const Happening& one : all)
+        if (!goesWithoutSaying(one, all)) mergeInto(merged, one);
+    return merged;
+}
+
+std::span<const Happening> happeningsBetween(const std::vector<Happening>& all, WallTime from, WallTime to) {
+    const auto first = std::ranges::lower_bound(all, from, {}, &Happening::at);
+    return {first, std::ranges::upper_bound(first, all.end(), to, {}, &Happening::at)};
+}
+
+Evidence bothOf(const Evidence& first, const Evidence& second) {
+    Evidence both{std::max(first.certainty, second.certainty)};
+    for (std::size_t i = 0; i < kMostLinesKept; ++i)
+        for (const Evidence* one : {&first, &second})
+            if (i < one->lines.size() && both.lines.size() < kMostLinesKept) both.lines.push_back(one->lines[i]);
+    return both;
+}
+
+void addServers(std::vector<MyId>& sorted, const std::vector<MyId>& more) {
+    for (const MyId server : more) {
+        const auto place = std::ranges::lower_bound(sorted, server);
+        if (place == sorted.end() || *place != server) sorted.insert(place, server);
+    }
+}
+
+}  // namespace zab::real

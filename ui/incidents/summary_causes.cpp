@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The section "Likely cause": each diagnosis in words, what it rests on, and what else would look the same.
+#include "ui/incidents/summary_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace zab::real {
+namespace {
+
+struct CauseWords {
+    Cause cause;
+    const char* lesson;
+    const char* text;   ///< %1 the servers, %2 a duration
+    const char* doubt;  ///< what the logs cannot tell apart, and where to look next
+};
+
+constexpr CauseWords kCauseWords[] = {
+    {Cause::LeaderFrozen, "scenarios/frozen-leader",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %1, froze for about %2. Its process was paused and did not crash."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.")},
+    {Cause::FatalTrouble, "questions/leader-fails",
+     QT_TRANSLATE_NOOP("Incident", "An error on %1 left the ensemble without a leader."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "The error could also be a side effect of another fault. Read its stack trace, and check disk space and memory on %1.")},
+    {Cause::AllDown, "questions/power-cut",
+     QT_TRANSLATE_NOOP("Incident", "All voting servers (%1) were down at the same time."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A planned restart, a power failure, and killed processes can look the same. Check your deployment history and system logs.")},
+    {Cause::LeaderDown, "questions/leader-fails",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %1, crashed or was stopped."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A crash, an out-of-memory kill, and a planned stop can look the same. Check the system log of %1.")},
+    {Cause::LeaderHostDown, "questions/leader-fails",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %1, went down without closing its connections, as when a host fails."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A process that froze or was cut off, and was then restarted, looks the same. Check the system log of %1.")},
+    {Cause::FollowersGone, "questions/last-of-three",
+     QT_TRANSLATE_NOOP("Incident", "With %1 down or frozen, too few servers were left for a quorum."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "Crashes and restarts that came too close together can look the same. Check the system logs of %1.")},
+    {Cause::SlowDisks, "lessons/05-majority-of-disks",
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "Slow disks on %1: an fsync took %2. A server cannot acknowledge a write before its fsync ends, so the leader lost its quorum."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A failing disk, a throttled volume, other I/O on the same disk, and a freeze during the fsync all look the same. Check disk latency on %1.")},
+    {Cause::LeaderResigned, "questions/leader-fails",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %1, stepped down on its own."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A shutdown, a reconfiguration, and an internal error can look the same. Read the lines before that in the log of %1.")},
+    {Cause::Network, "lessons/10-two-crowns",
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "The network cut the leader, %1, off from its followers. Both sides kept running and gave up on each other."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A partition, a firewall rule, heavy packet loss, and an overloaded or briefly frozen leader all look the same. Check the network and the GC log of %1.")},
+    {Cause::QuorumLost, "questions/last-of-three",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %1, lost contact with too many followers to keep its quorum."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "From the leader's side, followers that are down, frozen, cut off, or waiting for a slow disk look the same. Check their logs and hosts.")},
+    {Cause::LeaderSilent, "questions/leader-fails",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %1, went silent without closing its connections."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "From a follower's side, a frozen process, a failed host, and a partition look the same. Look for more of the log of %1.")},
+    {Cause::LeaderHungUp, "questions/leader-fails",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %1, closed its connections: it crashed, was stopped, or stepped down."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "From a follower's side, these look the same, and so does being dropped by the leader. Look for more of the log of %1.")},
+    {Cause::Unexplained, "", QT_TRANSLATE_NOOP("Incident", "The logs do not show why the leader was lost."), nullptr},
+    {Cause::DataLost, "scenarios/disk-restored",
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "The ensemble lost its data and started over from an older or empty state. Epochs never repeat otherwise."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "Wiped or unmounted data directories, a restored backup, and two ensembles mixed up all look the same. Check dataDir and its volume on each server.")},
+    {Cause::NoElection, "questions/last-of-three",
+     QT_TRANSLATE_NOOP("Incident", "%1 found no quorum to elect a leader before the logs end."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "Servers that are down, a blocked election port, wrong addresses in zoo.cfg, and logs that end too early all look the same.")},
+    {Cause::ClientAhead, "scenarios/client-ahead-refused",
+     QT_TRANSLATE_NOOP("Incident", "A client had seen newer data than %1 had, so it was refused."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A server that lags, lost data, and a client of another ensemble look the same. If the refusals continue, check for lost data.")},
+    {Cause::ClientsSilent, "lessons/13-sessions",
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "Sessions expired because the ensemble heard nothing from their clients for a whole session timeout."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A client that crashed, froze, or could not reach a working server looks the same. Check the clients' own logs.")},
+    {Cause::ServerTrouble, "", QT_TRANSLATE_NOOP("Incident", "%1 ran into an error."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "The error could also be a side effect of another fault. Read its stack trace, and check disk space and memory on %1.")},
+    {Cause::SlowDisk, "lessons/05-majority-of-disks",
+     QT_TRANSLATE_NOOP("Incident",
+                       "A slow disk on %1: an fsync took %2. Writes wait only if a quorum needs that disk."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A failing disk, a throttled volume, other I/O on the same disk, and a freeze during the fsync all look the same. Check disk latency on %1.")},
+    {Cause::LearnerFrozen, "lessons/07-fourth-server", QT_TRANSLATE_NOOP("Incident", "%1 froze for about %2."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.")},
+    {Cause::LearnerDown, "lessons/07-fourth-server",
+     QT_TRANSLATE_NOOP("Incident",
+                       "%1 went down (crashed or stopped). The logs show no loss of the leader at that time."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A crash, an out-of-memory kill, and a planned stop can look the same. Check the system log of %1.")},
+    {Cause::LearnerDropped, "scenarios/partition-2-3",
+     QT_TRANSLATE_NOOP("Incident", "%1 and the leader lost contact until a timeout ended the connection."),
+     QT_TRANSLATE_NOOP("Incident",
+                       "A network fault, a frozen process, and a slow disk look the same. Check the host of %1.")},
+    {Cause::ColdStart, "lessons/01-largest-id",
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "No fault: the servers started and elected %1. A server that starts after the election just follows, even if its id is larger."),
+     QT_TRANSLATE_NOOP("Incident",
+                       "Slow requests and faults in clients would look the same, because servers rarely log them.")},
+    {Cause::NothingWrong, "", QT_TRANSLATE_NOOP("Incident", "No fault shows in these logs."),
+     QT_TRANSLATE_NOOP("Incident",
+                       "Slow requests and faults in clients would look the same, because servers rarely log them.")},
+    {Cause::TooLittle, "",
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "The input shows no election and no fault. Add the logs of all servers, at level INFO, from before the trouble began."),
+     nullptr},
+};
+
+QString causeSentence(const Incident& incident, const Diagnosis& found, const QString& sentence) {
+    QString text = sentence;
+    if (found.outage && incident.withoutLeader.size() > 1) {
+        text = QCoreApplication::translate("Incident", "Outage at %1 (%2): %3")
+                   .arg(momentText(incident, found.from), spanText(found.to - found.from), text);
+    }
+    if (found.alike == 0 || found.cause == Cause::ClientsSilent) return text;
+    return QCoreApplication::translate("Incident", "%1 More cases like this: %2.")
+        .arg(text, QString::number(found.alike));
+}
+
+void addCause(const Incident& incident, const Diagnosis& found, std::size_t mostClues, std::vector<Finding>& findings) {
+    const CauseWords& words = *std::ranges::find(kCauseWords, found.cause, &CauseWords::cause);
+    const QStringList values{serversText(found.servers), spanText(found.ms)};
+    Evidence basis{words.doubt ? Certainty::Inferred : Certainty::Unknown};
+    std::vector<Finding> clues;
+    for (const Happening& clue : found.clues) {
+        if (clues.size() == mostClues) break;
+        if (!clue.evidence.lines.empty()) basis.lines.push_back(clue.evidence.lines.front());
+        const QString text = findingOf(incident, clue).text;
+        clues.push_back(
+            {QCoreApplication::translate("Incident", "Evidence: %1").arg(text), clue.evidence, clue.at, {}, true});
+    }
+    std::ranges::stable_sort(clues, {}, &Finding::at);
+    if (basis.lines.empty() && found.outage) basis.lines = found.outage->begin.lines;
+    findings.push_back({causeSentence(incident, found, filledText(words.text, values)), basis,
+                        found.clues.empty() && !found.outage ? std::nullopt : std::optional(found.from), words.lesson});
+    findings.insert(findings.end(), clues.begin(), clues.end());
+    if (words.doubt) findings.push_back({filledText(words.doubt, values), {}, {}, {}, true});
+}
+
+}  // namespace
+
+SummarySection causeSection(const Incident& incident, const std::vector<Diagnosis>& causes) {
+    constexpr std::size_t kMostCauses = 3;
+    SummarySection section{QCoreApplication::translate("Incident", "Likely cause"), {}};
+    std::int64_t rest = 0;
+    for (std::size_t i = 0; i < causes.size(); ++i) {
+        if (i < kMostCauses) addCause(incident, causes[i], i == 0 ? 3 : 2, section.findings);
+        else rest += 1 + causes[i].alike;
+    }
+    if (rest > 0) {
+        section.findings.push_back(
+            {QCoreApplication::translate("Incident", "Smaller problems with other causes: %1.").arg(rest),
+             {Certainty::Inferred}});
+    }
+    return section;
+}
+
+}  // namespace zab::real

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The section "What happened": a sentence for each happening, and which ones to tell if there are too many.
+#include "ui/incidents/summary_words.h"
+#include "ui/text/real_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <map>
+
+namespace zab::real {
+namespace {
+
+struct EventWords {
+    Happened what;
+    int rank;  ///< 0 is left out last
+    const char* lesson;
+    /// %1 the servers, %2 the peer, %3 a duration, %4 the text, %5 the count, %6 the epoch, %7 a zxid
+    const char* text;
+    const char* withoutPeer = nullptr;
+};
+
+constexpr EventWords kEventWords[] = {
+    {Happened::Started, 1, "scenarios/start-one-by-one", QT_TRANSLATE_NOOP("Incident", "%1 started.")},
+    {Happened::WentDown, 0, "lessons/07-fourth-server", QT_TRANSLATE_NOOP("Incident", "%1 went down.")},
+    {Happened::Froze, 0, "scenarios/frozen-leader", QT_TRANSLATE_NOOP("Incident", "%1 froze for about %3.")},
+    {Happened::Thawed, 1, "scenarios/frozen-leader",
+     QT_TRANSLATE_NOOP("Incident", "%1 continued after a silence, without a restart.")},
+    {Happened::TimedOutOnLeader, 0, "questions/leader-fails",
+     QT_TRANSLATE_NOOP("Incident", "%1 timed out waiting for the leader, %2."),
+     QT_TRANSLATE_NOOP("Incident", "%1 timed out waiting for the leader.")},
+    {Happened::LostLeader, 1, "questions/leader-fails",
+     QT_TRANSLATE_NOOP("Incident", "%1 lost the connection to the leader, %2."),
+     QT_TRANSLATE_NOOP("Incident", "%1 lost the connection to the leader.")},
+    {Happened::LeaderTimedOut, 0, "questions/last-of-three",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %2, dropped %1 after a timeout.")},
+    {Happened::LeaderLost, 2, "questions/last-of-three",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %2, lost the connection to %1.")},
+    {Happened::SteppedDown, 0, "questions/last-of-three", QT_TRANSLATE_NOOP("Incident", "%1 stepped down: \"%4\".")},
+    {Happened::Looked, 2, "lessons/01-first-election", QT_TRANSLATE_NOOP("Incident", "%1 began to look for a leader.")},
+    {Happened::Followed, 2, "lessons/01-largest-id", QT_TRANSLATE_NOOP("Incident", "%1 accepted %2 as the leader."),
+     QT_TRANSLATE_NOOP("Incident", "%1 accepted a leader.")},
+    {Happened::FailedToJoin, 2, "lessons/03-round-and-epoch",
+     QT_TRANSLATE_NOOP("Incident", "%1 accepted %2 as the leader, but failed to join it."),
+     QT_TRANSLATE_NOOP("Incident", "%1 accepted a leader, but failed to join it.")},
+    {Happened::FailedToLead, 1, "lessons/03-round-and-epoch",
+     QT_TRANSLATE_NOOP("Incident", "%1 won an election, but never began to serve.")},
+    {Happened::Elected, 0, "lessons/02-newest-history", QT_TRANSLATE_NOOP("Incident", "%1 won an election.")},
+    {Happened::Established, 0, "lessons/02-newest-history",
+     QT_TRANSLATE_NOOP("Incident", "%1 began to serve as the leader of epoch %6.")},
+    {Happened::GotDiff, 3, "scenarios/short-absence-diff",
+     QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by DIFF (only missing transactions, if any).")},
+    {Happened::GotSnap, 2, "scenarios/far-behind-snapshot",
+     QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by SNAP (a copy of the whole tree).")},
+    {Happened::GotTrunc, 0, "scenarios/old-leader-truncated",
+     QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by TRUNC (dropping transactions that %2 did not have).")},
+    {Happened::SlowFsync, 0, "lessons/05-majority-of-disks",
+     QT_TRANSLATE_NOOP("Incident", "%1 began an fsync of the transaction log that took %3.")},
+    {Happened::Trouble, 0, "", QT_TRANSLATE_NOOP("Incident", "%1 reported an error: \"%4\".")},
+    {Happened::Expired, 1, "lessons/13-sessions", QT_TRANSLATE_NOOP("Incident", "Session %4 expired (timeout: %3).")},
+    {Happened::VoidExpiry, 1, "scenarios/frozen-leader",
+     QT_TRANSLATE_NOOP("Incident", "%1 tried to expire sessions (%5), but no longer had a quorum.")},
+    {Happened::Refused, 0, "scenarios/client-ahead-refused",
+     QT_TRANSLATE_NOOP("Incident", "%1 began to refuse client %4, which had seen a newer zxid, %7.")},
+};
+
+const EventWords& eventWordsOf(Happened what) { return *std::ranges::find(kEventWords, what, &EventWords::what); }
+
+/// Where the table's sentence would claim too much, or say too little.
+const char* eventTextOf(const Happening& one) {
+    const EventWords& words = eventWordsOf(one.what);
+    if (one.peer == kNoServer && words.withoutPeer) return words.withoutPeer;
+    if (one.what == Happened::Established && one.epoch == 0)
+        return QT_TRANSLATE_NOOP("Incident", "%1 began to serve as the leader.");
+    if (one.what == Happened::Established && one.number >= 2000)
+        return QT_TRANSLATE_NOOP("Incident", "%1 began to serve as the leader of epoch %6, %3 after its election.");
+    if (one.what == Happened::SteppedDown && one.text.empty()) return QT_TRANSLATE_NOOP("Incident", "%1 stepped down.");
+    if (one.what == Happened::Expired && one.count > 1) return QT_TRANSLATE_NOOP("Incident", "%5 sessions expired.");
+    if (one.what == Happened::Expired && one.number == 0) return QT_TRANSLATE_NOOP("Incident", "Session %4 expired.");
+    if (one.what == Happened::SlowFsync && one.count > 1)
+        return QT_TRANSLATE_NOOP("Incident", "%1 began fsyncs of the transaction log that took up to %3.");
+    return words.text;
+}
+
+/// Those around the gravest causes, and of each kind only a few.
+std::vector<const Happening*> worthTelling(const std::vector<Happening>& all, const std::vector<Diagnosis>& causes) {
+    constexpr std::size_t kMostEvents = 20, kCausesInFocus = 3;
+    constexpr int kMostOfAKind = 3;
+    constexpr WallTime kAroundMs = 30'000;
+    struct Candidate {
+        std::size_t focus;
+        int rank;
+        WallTime distance;
+        const Happening* happening;
+    };
+    std::vector<Candidate> candidates;
+    for (const Happening& one : all) {
+        Candidate candidate{kCausesInFocus, eventWordsOf(one.what).rank, 0, &one};
+        for (std::size_t i = std::min(causes.size(), kCausesInFocus); i-- > 0;) {
+            const WallTime distance = std::min(std::abs(one.at - causes[i].from), std::abs(one.at - causes[i].to));
+            if (distance <= kAroundMs) candidate.focus = i, candidate.distance = distance;
+        }
+        candidates.push_back(candidate);
+    }
+    std::ranges::stable_sort(candidates, {}, [](auto& c) { return std::tuple(c.focus, c.rank, c.distance); });
+    std::map<std::pair<std::size_t, Happened>, int> told;
+    std::vector<const Happening*> chosen;
+    for (const Candidate& one : candidates) {
+        const bool isWanted = one.focus < kCausesInFocus && ++told[{one.focus, one.happening->what}] <= kMostOfAKind;
+        if (chosen.size() < kMostEvents && (isWanted || all.size() <= kMostEvents)) chosen.push_back(one.happening);
+    }
+    std::ranges::sort(chosen);
+    return chosen;
+}
+
+}  // namespace
+
+Finding findingOf(const Incident& incident, const Happening& one) {
+    const QString text = filledText(
+        eventTextOf(one), {serversText(one.servers), serversText({one.peer}), spanText(one.number), inputText(one.text),
+                           QString::number(one.count), QString::number(one.epoch), hexText(one.number)});
+    const bool isDiskFull = one.what == Happened::Trouble && one.text.find("No space left") != std::string::npos;
+    return {momentText(incident, one.at) + ' ' + text, one.evidence, one.at,
+            isDiskFull ? "scenarios/disk-full" : eventWordsOf(one.what).lesson};
+}
+
+SummarySection eventSection(const Incident& incident, const std::vector<Happening>& happenings,
+                            const std::vector<Diagnosis>& causes) {
+    SummarySection section{QCoreApplication::translate("Incident", "What happened"), {}};
+    for (const Happening* one : worthTelling(happenings, causes)) section.findings.push_back(findingOf(incident, *one));
+    if (const std::size_t rest = happenings.size() - section.findings.size(); rest > 0) {
+        const QString text = QCoreApplication::translate(
+            "Incident", "Events not listed here: %1. Elections in all: %2. The timeline and --json have the rest.");
+        section.findings.push_back({text.arg(rest).arg(incident.elections.size()), {Certainty::Inferred}});
+    }
+    return section;
+}
+
+}  // namespace zab::real

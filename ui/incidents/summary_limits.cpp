@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The section on what the input cannot tell: missing logs, clocks, and lines that were not understood.
+#include "ui/incidents/summary_words.h"
+#include "ui/text/real_words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace zab::real {
+namespace {
+
+/// One finding for all servers that `evidenceOf` has evidence for. %1 in the sentence names them.
+template <class EvidenceOf>
+void addForServers(const Incident& incident, Certainty certainty, const char* sentence, EvidenceOf evidenceOf,
+                   std::vector<Finding>& findings) {
+    std::vector<MyId> servers;
+    Evidence all{certainty};
+    for (const ServerHistory& server : incident.servers) {
+        const Evidence* evidence = evidenceOf(server);
+        if (!evidence) continue;
+        servers.push_back(server.id);
+        if (!evidence->lines.empty() && all.lines.size() < 5) all.lines.push_back(evidence->lines.front());
+    }
+    if (!servers.empty()) findings.push_back({filledText(sentence, {serversText(servers)}), all});
+}
+
+const Evidence* fragmentStart(const ServerHistory& server) {
+    const auto first = std::ranges::find_if(
+        server.intervals, [](auto& one) { return one.role != Role::Unknown && one.role != Role::Down; });
+    if (!server.hasLog) return nullptr;
+    if (first == server.intervals.end()) return &server.identity;
+    return first->role == Role::Starting ? nullptr : &first->evidence;
+}
+
+void addMissingLogs(const Incident& incident, std::vector<Finding>& findings) {
+    addForServers(
+        incident, Certainty::Unknown,
+        QT_TRANSLATE_NOOP("Incident",
+                          "There is no log of %1. Anything said about such a server comes from other sources."),
+        [](auto& server) { return server.hasLog ? nullptr : &server.identity; }, findings);
+    addForServers(
+        incident, Certainty::Unknown,
+        QT_TRANSLATE_NOOP("Incident", "The log does not go back to the start of %1, so earlier events are missing."),
+        fragmentStart, findings);
+    addForServers(
+        incident, Certainty::Inferred,
+        QT_TRANSLATE_NOOP("Incident",
+                          "The lines of %1 do not state the server id, so it was worked out from their context."),
+        [](auto& s) { return s.hasLog && s.identity.certainty != Certainty::Logged ? &s.identity : nullptr; },
+        findings);
+}
+
+void addClocks(const Incident& incident, std::vector<Finding>& findings) {
+    constexpr std::int64_t kWorthTellingMs = 100;
+    constexpr int kMostClocks = 5;
+    int told = 0;
+    for (const ServerHistory& server : incident.servers) {
+        const ServerClock& clock = server.clock;
+        if (std::abs(clock.offsetMs) < kWorthTellingMs || ++told > kMostClocks) continue;
+        const auto withSign = [](std::int64_t ms) { return (ms < 0 ? '-' : '+') + spanText(std::abs(ms)); };
+        const std::int64_t zone = std::int64_t{clock.zoneMinutes} * 60'000;
+        const char* sentence =
+            zone == 0
+                ? QT_TRANSLATE_NOOP(
+                      "Incident",
+                      "The clock of %1 is off by about %3. Times here are corrected, so they differ from its log.")
+                : QT_TRANSLATE_NOOP(
+                      "Incident",
+                      "%1 logs in another time zone (%2), and its clock is off by about %3. Times here are corrected, so they differ from its log.");
+        findings.push_back(
+            {filledText(sentence, {serverText(server.id), withSign(zone), withSign(clock.offsetMs - zone)}),
+             {Certainty::Inferred, clock.evidence.lines}});
+    }
+    if (std::ranges::count(incident.servers, true, &ServerHistory::hasLog) > 1) {
+        addForServers(
+            incident, Certainty::Unknown,
+            QT_TRANSLATE_NOOP(
+                "Incident",
+                "The clock of %1 could not be compared with the others, so the order of events may be wrong."),
+            [](auto& s) {
+                return s.hasLog && s.clock.evidence.certainty == Certainty::Unknown ? &s.clock.evidence : nullptr;
+            },
+            findings);
+    }
+    if (!incident.hasZone && incident.counts.zooKeeper > 0)
+        findings.push_back({QCoreApplication::translate("Incident", "The logs do not name their time zone."), {}});
+}
+
+void addSlowStart(const std::vector<Happening>& happenings, std::vector<Finding>& findings) {
+    const Happening* slowest = nullptr;
+    for (const Happening& one : happenings)
+        if (one.what == Happened::Established && one.number >= (slowest ? slowest->number : 5000)) slowest = &one;
+    if (!slowest) return;
+    const QString text = QCoreApplication::translate(
+        "Incident",
+        "It is not clear why %1 needed %2 from its election until it served. A slow disk, a large snapshot, or a late follower can cause this.");
+    findings.push_back({text.arg(serversText(slowest->servers), spanText(slowest->number)),
+                        {Certainty::Unknown, slowest->evidence.lines},
+                        slowest->at});
+}
+
+void addLineCounts(const Incident& incident, std::vector<Finding>& findings) {
+    const LineCounts& counts = incident.counts;
+    if (counts.unattributed > 0) {
+        findings.push_back(
+            {QCoreApplication::translate("Incident", "Log entries left out because their server is unknown: %1.")
+                 .arg(counts.unattributed),
+             {}});
+    }
+    if (counts.droppedFacts > 0) {
+        findings.push_back(
+            {QCoreApplication::translate(
+                 "Incident", "Events left out to save memory: %1. Counts may be too low; try a shorter period.")
+                 .arg(counts.droppedFacts),
+             {}});
+    }
+    findings.push_back(
+        {QCoreApplication::translate("Incident", "Lines read: %1. Lines not understood: %2.")
+             .arg(counts.lines)
+             .arg(counts.notUnderstood),
+         {counts.notUnderstood > 0 ? Certainty::Unknown : Certainty::Logged, {incident.firstNotUnderstood}}});
+}
+
+}  // namespace
+
+SummarySection limitSection(const Incident& incident, const std::vector<Happening>& happenings) {
+    SummarySection section{QCoreApplication::translate("Incident", "What the input cannot tell"), {}};
+    addMissingLogs(incident, section.findings);
+    addSlowStart(happenings, section.findings);
+    addClocks(incident, section.findings);
+    if (!incident.stored) {
+        section.findings.push_back(
+            {QCoreApplication::translate(
+                 "Incident", "Logs do not list writes. Add the data directories to see the transactions and the tree."),
+             {}});
+    }
+    addLineCounts(incident, section.findings);
+    return section;
+}
+
+}  // namespace zab::real

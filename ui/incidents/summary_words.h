@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the sections of a summary share: words for times, servers and quotes. Only ui/incidents includes this.
+#pragma once
+
+#include "ui/incidents/diagnosis.h"
+#include "ui/incidents/summary.h"
+
+#include <QStringList>
+
+namespace zab::real {
+
+/// "296 ms", "10.6 s", "3 min 20 s"
+QString spanText(std::int64_t ms);
+/// With the date only if the incident covers more than one.
+QString momentText(const Incident& incident, WallTime at);
+/// "S1, S2, and S3"
+QString serversText(const std::vector<MyId>& servers);
+/// Text from the input in one line, with \xHH for control characters, and cut after `most` characters.
+QString inputText(const std::string& text, qsizetype most = 160);
+/// Translates a text of the context "Incident". Unlike with QString::arg(), it need not use every value.
+QString filledText(const char* text, const QStringList& values);
+
+/// The time, and one or two sentences.
+Finding findingOf(const Incident& incident, const Happening& happening);
+
+SummarySection resultSection(const Incident& incident, const std::vector<Diagnosis>& causes);
+SummarySection causeSection(const Incident& incident, const std::vector<Diagnosis>& causes);
+SummarySection eventSection(const Incident& incident, const std::vector<Happening>& happenings,
+                            const std::vector<Diagnosis>& causes);
+SummarySection limitSection(const Incident& incident, const std::vector<Happening>& happenings);
+
+}  // namespace zab::real

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The tree in an incident's data directories as text, with one line for each znode.
+#pragma once
+
+#include "engine/incident/incident.h"
+
+#include <QString>
+
+namespace zab::real {
+
+/// The tree after that transaction, or after the last one. Empty, and one sentence in `problem`, if there is none.
+QString treeListing(const Incident& incident, std::optional<Zxid> after, QString& problem);
+
+}  // namespace zab::real
