@@ -81,22 +81,18 @@ public:
         m_longest = std::int64_t{maxBuffer} + std::max(maxBuffer, 1024);  // BinaryInputArchive.checkLength
     }
 
-    LogContent read() {
+    std::optional<std::size_t> read(const std::function<bool(TxnRef)>& visit) {
         FileHeader header;
         if (!m_in.read([&](JuteReader& in) { in(header); }) || header.magic != kLogHeader.magic) refuse(0);
-        LogContent content;
-        while (TxnRef txn = nextTxn()) {
-            content.file.bytes += txn->payload->sizeBytes();
-            content.file.records.push_back(std::move(txn));
-        }
+        while (TxnRef txn = nextTxn())
+            if (!visit(std::move(txn))) return std::nullopt;
         const std::size_t end = m_in.position();
         const LogRecordHead head = peekHead();
         if (head.length < 0 || head.length > m_longest || isCompleteRecord(head)) refuse(end);
         const std::size_t endOfData = skipToEndOfData();
         if (endOfData > end + LogRecordHead::kSize + static_cast<std::size_t>(head.length) + kMostAfterHole)
             refuse(end);
-        if (endOfData > end) content.tornAt = end;
-        return content;
+        return endOfData > end ? std::optional(end) : std::nullopt;
     }
 
 private:
@@ -176,7 +172,22 @@ std::string firstBytesOf(const std::string& path, std::size_t count) {
 }  // namespace
 
 LogContent readLogFile(const std::string& path, std::int32_t maxBuffer, TxnCache& cache) {
-    return LogFileReader(path, maxBuffer, cache).read();
+    LogContent content;
+    content.tornAt = LogFileReader(path, maxBuffer, cache).read([&](TxnRef txn) {
+        content.file.bytes += txn->payload->sizeBytes();
+        content.file.records.push_back(std::move(txn));
+        return true;
+    });
+    return content;
+}
+
+std::optional<std::size_t> visitLogFile(const std::string& path, std::int32_t maxBuffer,
+                                        const std::function<bool(TxnRef)>& visit) {
+    TxnCache cache;
+    return LogFileReader(path, maxBuffer, cache).read([&](TxnRef txn) {
+        cache.clear();
+        return visit(std::move(txn));
+    });
 }
 
 bool looksLikeSnapshot(const std::string& path) {

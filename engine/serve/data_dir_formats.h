@@ -4,6 +4,7 @@
 
 #include "engine/zab/txn_log.h"
 
+#include <functional>
 #include <map>
 
 namespace zab {
@@ -20,6 +21,10 @@ struct LogContent {
 /// Reads a log as FileTxnIterator does, and throws where that refuses. Also throws where ZooKeeper would take a
 /// complete record with a damaged length or end mark for the end of the log. `maxBuffer` is jute.maxbuffer.
 LogContent readLogFile(const std::string& path, std::int32_t maxBuffer, TxnCache& cache);
+/// The same, one transaction at a time, until `visit` returns false. What precedes damage is visited before it throws.
+/// Returns LogContent::tornAt.
+std::optional<std::size_t> visitLogFile(const std::string& path, std::int32_t maxBuffer,
+                                        const std::function<bool(TxnRef)>& visit);
 
 /// SnapStream.isValidSnapshot: a plain snapshot has its closing bytes, a compressed one its opening bytes.
 bool looksLikeSnapshot(const std::string& path);
