@@ -11,17 +11,19 @@ namespace zab::real {
 
 /// Each comment names the fields that the kind uses.
 enum class FactKind : std::uint8_t {
-    Started,          ///< the first line of a process
+    Started,          ///< the first line of a process; before = the line before it, number = ms since that
     Stopping,         ///< an orderly shutdown or a fatal error; text
     Setting,          ///< text = tickTime, initLimit or syncLimit; number
-    Member,           ///< peer is in the ensemble; text = its address; state = Observing for an observer
+    Member,           ///< peer is in the ensemble; text = its election address
     State,            ///< "LOOKING", "FOLLOWING", ...; state
     Phase,            ///< "Peer state changed: following - broadcast"; state, phase
     NewElection,      ///< zxid = what it proposes
     Notification,     ///< peer = n.sid, state = n.state, candidate = n.leader, round, zxid, epoch; myState
     ElectionTook,     ///< state; number = ms
-    CannotReach,      ///< "Cannot open channel to 3"; peer
+    CannotReach,      ///< "Cannot open channel to 3"; peer; text = the address, ": " and the exception
+    ChannelBroken,    ///< "Connection broken for id 2"; peer; text = the exception
     ElectionRequest,  ///< "Received connection request from"; text = the address
+    SeekingLeader,    ///< a learner tries to reach its leader; text = the address; peer if the line tells
     ConnectedLeader,  ///< a learner has reached its leader; text = the address
     LearnerJoined,    ///< "Follower sid: 1 : info"; peer; text = the address; state = Observing for an observer
     SyncCompared,     ///< "Synchronizing with Learner"; peer, had = peerLastZxid, zxid = maxCommittedLog
@@ -29,6 +31,7 @@ enum class FactKind : std::uint8_t {
     SyncReceived,     ///< a learner gets; sync, zxid
     NewLeaderSeen,    ///< "Learner received NEWLEADER message"
     UpToDateSeen,     ///< "Learner received UPTODATE message"
+    FirstProposal,    ///< "Got zxid 0x200000001 expected 0x1"; zxid
     QuorumFormed,     ///< "Have quorum of supporters"; zxid, servers
     LostLeader,       ///< "Exception when following the leader"; text = the exception that follows
     LostLearner,      ///< "GOODBYE"; peer if its thread tells; text = the exception or reason before it
@@ -36,16 +39,34 @@ enum class FactKind : std::uint8_t {
     Snapshot,         ///< a snapshot was taken or loaded; zxid
     NewLogFile,       ///< "Creating new log file"; zxid
     SessionOpened,    ///< session; number = its timeout in ms, or 0; text = the client's address, if logged
-    SessionSeen,      ///< the session is or was connected to this server; session; text = the client's address
+    SessionSeen,      ///< the session connects to this server; session; text = the client's address
+    SessionDropped,   ///< its connection to this server has ended; session; text = the address, if logged
     SessionClosed,    ///< session
     SessionExpiring,  ///< session; number = its timeout in ms
     SessionInvalid,   ///< "Invalid session ... probably expired"; session; text = the client's address
     ClientRefused,    ///< it has seen too much; text = its address, zxid = what it has seen, had = the server's
     SlowFsync,        ///< number = ms
     JvmPause,         ///< JvmPauseMonitor's warning; number = ms
-    Trouble,          ///< a full disk, no memory, a damaged file and the like; text
+    Trouble,          ///< a full disk, no memory, a damaged file and the like; trouble, text
     Silence,          ///< this line is the first after a long gap; number = ms; before = the last line before the gap
     LastLine,         ///< the last line of a process, or of the input
+};
+
+enum class TroubleKind : std::uint8_t {
+    Other,
+    DiskFull,
+    OutOfMemory,
+    TooManyFiles,
+    PacketTooLarge,      ///< more than jute.maxbuffer, or a damaged length
+    TooManyConnections,  ///< more than maxClientCnxns
+    DamagedData,         ///< the database cannot be loaded, or its digest differs
+    EpochMismatch,       ///< an epoch is older than the last zxid, or than one that was accepted
+    ZxidRollover,
+    UnknownHost,
+    AddressInUse,
+    BadConfiguration,
+    Authentication,  ///< SASL or TLS
+    ThreadDied,      ///< "Severe unrecoverable error"; the process may live on
 };
 
 struct Fact {
@@ -54,6 +75,7 @@ struct Fact {
     ServerState state = ServerState::Looking, myState = ServerState::Looking;
     Phase phase = Phase::Election;
     SyncMode sync = SyncMode::None;
+    TroubleKind trouble = TroubleKind::Other;
     MyId peer = kNoServer, candidate = kNoServer;
     std::optional<Zxid> zxid = {}, had = {};
     Epoch epoch = 0;
@@ -62,6 +84,7 @@ struct Fact {
     std::int64_t number = 0;
     std::vector<MyId> servers = {};
     std::string text = {};
+    std::string thread = {};  ///< only that of a leader's LearnerHandler, which is named after the learner's address
     LineRef line = {}, before = {};
     std::int64_t repeats = 1;  ///< how many lines of the same content it stands for
     WallTime lastStamp = 0;    ///< of the last of them
@@ -69,8 +92,10 @@ struct Fact {
 
 /// Everything that one server wrote, in any number of files.
 struct ServerLog {
-    MyId id = kNoServer;
-    Evidence identity;  ///< why these lines are taken for that server's
+    MyId id = kNoServer;        ///< if `identity` is Unknown, a stand-in that no line of the input mentions
+    Evidence identity;          ///< why these lines are taken for that server's
+    std::string name;           ///< the host, pod or container in front of its lines, or else its first file
+    bool isStandalone = false;  ///< it last ran without an ensemble
     std::vector<std::string> files;
     std::string release;   ///< "3.8.0", if it was logged
     bool hasZone = false;  ///< the stamps name their time zone

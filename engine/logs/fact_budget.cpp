@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Keeps the facts of any amount of input within a fixed amount of memory.
+#include "engine/logs/fact_budget.h"
+
+#include <algorithm>
+#include <array>
+
+namespace zab::real {
+
+namespace {
+
+constexpr std::size_t kFactKinds = static_cast<std::size_t>(FactKind::LastLine) + 1;
+
+std::size_t bytesOfQuote(const LineRef& line) {
+    constexpr std::size_t kAllocations = 80;
+    return line ? sizeof(SourceLine) + kAllocations + line->file.size() + line->text.size() : 0;
+}
+
+std::size_t bytesOfFact(const Fact& fact) {
+    return sizeof(Fact) + fact.text.size() + fact.thread.size() + fact.servers.size() * sizeof(MyId) +
+           bytesOfQuote(fact.line) + bytesOfQuote(fact.before);
+}
+
+/// How readily facts of a kind are dropped.
+std::size_t dispensability(FactKind kind) {
+    using enum FactKind;
+    for (const FactKind routine :
+         {SessionOpened, SessionSeen, SessionDropped, SessionClosed, Snapshot, NewLogFile, ElectionRequest})
+        if (kind == routine) return 64;
+    for (const FactKind detail :
+         {SessionExpiring, SessionInvalid, ClientRefused, Silence, CannotReach, ChannelBroken, Notification})
+        if (kind == detail) return 8;
+    return kind == State || kind == Started || kind == QuorumFormed ? 1 : 2;
+}
+
+}  // namespace
+
+void FactBudget::count(const Fact& fact) { m_used += bytesOfFact(fact); }
+
+std::int64_t FactBudget::makeRoom(LogPieces& pieces) {
+    struct Kind {
+        std::vector<WallTime> stamps;
+        std::size_t bytes = 0, dropped = 0;
+        WallTime keptFrom = 0;
+    };
+    std::array<Kind, kFactKinds> kinds;
+    std::size_t used = 0;
+    for (const LogPiece& piece : pieces) {
+        for (const Fact& fact : piece.facts) {
+            Kind& kind = kinds[static_cast<std::size_t>(fact.kind)];
+            const std::size_t bytes = bytesOfFact(fact);
+            kind.stamps.push_back(fact.stamp);
+            kind.bytes += bytes;
+            used += bytes;
+        }
+    }
+    while (used > m_limit / 2) {
+        std::size_t worst = 0;
+        const auto burden = [&](std::size_t i) { return kinds[i].bytes * dispensability(static_cast<FactKind>(i)); };
+        for (std::size_t i = 1; i < kFactKinds; ++i)
+            if (burden(i) > burden(worst)) worst = i;
+        Kind& kind = kinds[worst];
+        kind.dropped += (kind.stamps.size() - kind.dropped + 1) / 2;
+        used -= (kind.bytes + 1) / 2;
+        kind.bytes /= 2;
+    }
+    for (Kind& kind : kinds) {
+        if (kind.dropped == 0) continue;
+        const auto last = kind.stamps.begin() + static_cast<std::ptrdiff_t>(kind.dropped - 1);
+        std::ranges::nth_element(kind.stamps, last);
+        kind.keptFrom = *last;
+        // From here on it counts those to drop among the facts with just that stamp.
+        kind.dropped = static_cast<std::size_t>(std::count(kind.stamps.begin(), last + 1, kind.keptFrom));
+    }
+    std::size_t dropped = 0;
+    for (LogPiece& piece : pieces) {
+        dropped += std::erase_if(piece.facts, [&](const Fact& fact) {
+            Kind& kind = kinds[static_cast<std::size_t>(fact.kind)];
+            if (fact.stamp != kind.keptFrom || kind.dropped == 0) return fact.stamp < kind.keptFrom;
+            --kind.dropped;
+            return true;
+        });
+        if (piece.facts.capacity() > 4 * piece.facts.size()) piece.facts.shrink_to_fit();
+    }
+    m_used = used;
+    return static_cast<std::int64_t>(dropped);
+}
+
+}  // namespace zab::real

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Keeps the facts of any amount of input within a fixed amount of memory.
+#pragma once
+
+#include "engine/logs/log_piece.h"
+
+namespace zab::real {
+
+class FactBudget {
+public:
+    static constexpr std::size_t kUsualBytes = std::size_t{96} << 20;
+
+    explicit FactBudget(std::size_t bytes = kUsualBytes) : m_limit(bytes) {}
+
+    void count(const Fact& fact);
+    void countText(std::size_t bytes) { m_used += bytes; }
+    bool isExceeded() const { return m_used > m_limit; }
+    /// Drops the older half of the kind that is most in the way, until there is room. Sessions go long before
+    /// elections, and a flood of one kind does not push out a rare one. Returns how many facts it dropped.
+    std::int64_t makeRoom(LogPieces& pieces);
+
+private:
+    std::size_t m_limit, m_used = 0;
+};
+
+}  // namespace zab::real

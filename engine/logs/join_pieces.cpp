@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Makes one log per server from its pieces: rotated files in any order, copies, and excerpts that overlap.
+#include "engine/logs/log_piece.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <span>
+
+namespace zab::real {
+
+namespace {
+
+/// A log that was read in a few pieces has no more; a limit keeps thousands of overlapping ones from taking hours.
+constexpr std::ptrdiff_t kMostFactsCompared = 2000;
+
+bool isEarlierFact(const Fact& a, const Fact& b) { return a.stamp < b.stamp; }
+
+/// Removes from `later` what `known` has too. Each known line cancels one line only.
+void dropKnownFacts(std::span<Fact> known, std::vector<Fact>& later) {
+    std::multimap<WallTime, const Fact*> single;
+    std::vector<const Fact*> folded;
+    for (const Fact& fact : known) {
+        if (fact.repeats == 1) single.emplace(fact.stamp, &fact);
+        else if (std::ssize(folded) < kMostFactsCompared) folded.push_back(&fact);
+    }
+    std::erase_if(later, [&](const Fact& fact) {
+        auto it = single.lower_bound(fact.stamp);
+        for (std::ptrdiff_t n = 0; it != single.end() && it->first == fact.stamp && n < kMostFactsCompared; ++it, ++n) {
+            if (fact.repeats > 1 || !saysTheSame(*it->second, fact)) continue;
+            single.erase(it);
+            return true;
+        }
+        return std::ranges::any_of(folded, [&](const Fact* run) {
+            return run->stamp <= fact.stamp && fact.lastStamp <= run->lastStamp && saysTheSame(*run, fact);
+        });
+    });
+}
+
+void addOverlapping(ServerLog& log, LogPiece& piece, bool isWrittenLater) {
+    std::vector<Fact>& facts = log.facts;
+    auto from = facts.end();
+    while (from != facts.begin() && std::prev(from)->lastStamp >= piece.firstStamp - kShortestSilence) --from;
+    const std::ptrdiff_t start = from - facts.begin();
+    // Where both have lines, a gap is one only if the fuller piece has it, and the earlier one is taken for that.
+    std::erase_if(piece.facts, [&](const Fact& fact) {
+        return fact.kind == FactKind::Silence && fact.stamp - fact.number < log.lastStamp;
+    });
+    dropKnownFacts({from, facts.end()}, piece.facts);
+    if (!isWrittenLater) {
+        const auto isDisproved = [&](const Fact& gap) {
+            if (gap.kind != FactKind::Silence) return false;
+            const auto next = std::ranges::partition_point(
+                piece.facts, [&](const Fact& fact) { return fact.stamp <= gap.stamp - gap.number; });
+            return next != piece.facts.end() && next->stamp < gap.stamp;
+        };
+        facts.erase(std::remove_if(from, facts.end(), isDisproved), facts.end());
+    }
+    std::vector<Fact> tail(std::make_move_iterator(facts.begin() + start), std::make_move_iterator(facts.end()));
+    facts.erase(facts.begin() + start, facts.end());
+    auto next = piece.facts.begin();
+    for (Fact& fact : tail) {
+        for (; !isWrittenLater && next != piece.facts.end() && isEarlierFact(*next, fact); ++next)
+            facts.push_back(std::move(*next));
+        facts.push_back(std::move(fact));
+    }
+    facts.insert(facts.end(), std::make_move_iterator(next), std::make_move_iterator(piece.facts.end()));
+}
+
+void addFollowing(ServerLog& log, LogPiece& piece) {
+    const WallTime gap = piece.firstStamp - log.lastStamp;
+    Fact* const first = piece.facts.empty() ? nullptr : &piece.facts.front();
+    if (first != nullptr && first->kind == FactKind::Started && !first->before) {
+        first->before = log.lastLine;
+        first->number = gap;
+    } else if (gap >= kShortestSilence) {
+        log.facts.push_back({.stamp = piece.firstStamp,
+                             .kind = FactKind::Silence,
+                             .number = gap,
+                             .line = piece.firstLine,
+                             .before = log.lastLine,
+                             .lastStamp = piece.firstStamp});
+    }
+    std::ranges::move(piece.facts, std::back_inserter(log.facts));
+}
+
+/// A LearnerHandler names its learner once. Without thread names, the sync answers the comparison before it.
+void nameLearners(ServerLog& log) {
+    std::map<std::string, MyId> ofThread;
+    std::vector<const Fact*> unanswered;
+    for (Fact& fact : log.facts) {
+        if (fact.kind == FactKind::State) unanswered.clear();
+        if (fact.kind == FactKind::Member && fact.peer == kNoServer) fact.peer = log.id;
+        if (!fact.thread.empty() && fact.peer != kNoServer) ofThread[fact.thread] = fact.peer;
+        if (fact.kind == FactKind::SyncCompared && unanswered.size() < 64) unanswered.push_back(&fact);
+        if (fact.kind != FactKind::SyncSent && fact.kind != FactKind::LostLearner) continue;
+        if (const auto found = ofThread.find(fact.thread); found != ofThread.end()) fact.peer = found->second;
+        if (fact.kind != FactKind::SyncSent) continue;
+        const auto fits = [&](const Fact* asked) { return !fact.had || asked->had == fact.had; };
+        if (const auto first = std::ranges::find_if(unanswered, fits);
+            fact.peer == kNoServer && first != unanswered.end())
+            fact.peer = (*first)->peer;
+        std::erase_if(unanswered, [&](const Fact* asked) { return asked->peer == fact.peer; });
+    }
+}
+
+/// A Started fact comes with the line before it, and with the gap as its number.
+void addLastLines(ServerLog& log) {
+    const auto lastLine = [](WallTime stamp, const LineRef& line) {
+        return Fact{.stamp = stamp, .kind = FactKind::LastLine, .line = line, .lastStamp = stamp};
+    };
+    const auto endsProcess = [](const Fact& fact) { return fact.kind == FactKind::Started && fact.before; };
+    std::vector<Fact> facts;
+    facts.reserve(log.facts.size() + static_cast<std::size_t>(std::ranges::count_if(log.facts, endsProcess)) + 1);
+    for (Fact& fact : log.facts) {
+        if (endsProcess(fact)) facts.push_back(lastLine(fact.stamp - fact.number, fact.before));
+        facts.push_back(std::move(fact));
+    }
+    facts.push_back(lastLine(log.lastStamp, log.lastLine));
+    log.facts = std::move(facts);
+}
+
+ServerLog joinPiecesOfServer(std::vector<LogPiece*>& pieces) {
+    std::ranges::stable_sort(pieces, {}, &LogPiece::firstStamp);
+    ServerLog log;
+    const LogPiece* before = nullptr;
+    for (LogPiece* piece : pieces) {
+        if (before == nullptr) {
+            log.id = piece->id;
+            log.name = piece->origin.empty() ? piece->file : piece->origin;
+            log.hasZone = piece->hasZone;
+            log.firstStamp = piece->firstStamp;
+            log.firstLine = piece->firstLine;
+            log.facts = std::move(piece->facts);
+        } else if (piece->firstStamp >= log.lastStamp && piece->firstStamp > before->firstStamp) {
+            addFollowing(log, *piece);
+        } else {
+            addOverlapping(log, *piece, piece->source == before->source);
+        }
+        piece->facts = std::vector<Fact>();
+        if (before == nullptr || piece->lastStamp > log.lastStamp) {
+            log.lastStamp = piece->lastStamp;
+            log.lastLine = piece->lastLine();
+            log.isStandalone =
+                piece->isStandalone || (log.isStandalone && piece->identity.certainty != Certainty::Logged);
+        }
+        if (before == nullptr || piece->identity.certainty < log.identity.certainty) log.identity = piece->identity;
+        if (!piece->release.empty()) log.release = piece->release;
+        log.hasZone = log.hasZone && piece->hasZone;
+        if (std::ranges::find(log.files, piece->file) == log.files.end()) log.files.push_back(piece->file);
+        before = piece;
+    }
+    nameLearners(log);
+    addLastLines(log);
+    return log;
+}
+
+}  // namespace
+
+std::vector<ServerLog> joinLogPieces(LogPieces& pieces) {
+    std::map<MyId, std::vector<LogPiece*>> byServer;
+    for (LogPiece& piece : pieces) byServer[piece.id].push_back(&piece);
+    std::vector<ServerLog> logs;
+    logs.reserve(byServer.size());
+    for (auto& [id, ofServer] : byServer) logs.push_back(joinPiecesOfServer(ofServer));
+    return logs;
+}
+
+}  // namespace zab::real

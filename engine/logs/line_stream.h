@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Turns bytes, in chunks of any size, into lines. It unpacks gzip and decodes UTF-16, and knows both by their looks.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+
+namespace zab::real {
+
+class LineStream {
+public:
+    /// The rest of a longer line is skipped.
+    static constexpr std::size_t kLongestLine = std::size_t{64} * 1024;
+
+    explicit LineStream(std::function<void(std::string_view)> onLine);
+    LineStream(const LineStream&) = delete;
+    LineStream& operator=(const LineStream&) = delete;
+    ~LineStream();
+
+    void feed(std::string_view bytes);
+    void finish();
+    /// Why a gzip file ended early, in zlib's words. Empty if it did not.
+    const std::string& damage() const { return m_damage; }
+    /// After unpacking.
+    std::int64_t bytes() const { return m_bytes; }
+
+private:
+    enum class Encoding : std::uint8_t { Undecided, Utf8, Utf16Little, Utf16Big };
+    struct Gzip;
+
+    void unpack(std::string_view bytes);
+    void decode(std::string_view bytes, bool isEnd = false);
+    void decodeUtf16(std::string_view bytes);
+    void split(std::string_view text);
+    void emitLine(std::string_view line);
+
+    std::function<void(std::string_view)> m_onLine;
+    std::unique_ptr<Gzip> m_gzip;
+    bool m_isPlain = false;
+    Encoding m_encoding = Encoding::Undecided;
+    std::string m_magic, m_undecoded, m_decoded, m_partial, m_damage;
+    char32_t m_highSurrogate = 0;
+    std::int64_t m_bytes = 0;
+};
+
+}  // namespace zab::real

@@ -1,0 +1,313 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Takes one line apart. Layouts differ in the order of the same few parts, so the parts are recognized by their looks.
+#include "engine/logs/log_line.h"
+
+#include "engine/logs/json_record.h"
+#include "engine/logs/text_scan.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace zab::real {
+
+namespace {
+
+using scan::kNowhere;
+constexpr std::size_t kLongestPrefix = 256;
+
+bool readLevel(std::string_view word, LogLine& line) {
+    if (word == "INFO" || word == "DEBUG" || word == "TRACE" || word == "info" || word == "debug") return true;
+    line.isWarning =
+        word == "WARN" || word == "ERROR" || word == "FATAL" || word == "WARNING" || word == "warn" || word == "error";
+    return line.isWarning;
+}
+
+/// Takes "[...]", in which brackets may nest.
+bool takeBrackets(std::string_view& text, std::string_view& content) {
+    if (!text.starts_with('[')) return false;
+    int depth = 0;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        if (text[i] == '[') ++depth;
+        if (text[i] != ']' || --depth > 0) continue;
+        content = text.substr(1, i - 1);
+        text.remove_prefix(i + 1);
+        return true;
+    }
+    return false;
+}
+
+/// ZooKeeper's own layout has "thread:Class@123". Returns whether it is that.
+bool readThread(std::string_view content, LogLine& line) {
+    if (line.thread.empty()) line.thread = content;
+    std::size_t at = content.size();
+    while (at > 0 && (scan::isDigit(content[at - 1]) || content[at - 1] == '?' || content[at - 1] == '-')) --at;
+    if (at == 0 || content[at - 1] != '@') return false;
+    const std::size_t colon = content.rfind(':', at - 1);
+    if (colon == kNowhere) return false;
+    line.thread = content.substr(0, colon);
+    line.logger = content.substr(colon + 1, at - colon - 2);
+    return true;
+}
+
+/// Kafka and Strimzi: "message (logger)" and "message (logger) [thread]".
+bool readLoggerBehind(std::string_view text, LogLine& line) {
+    if (!text.ends_with(')') && !text.ends_with(']')) return false;
+    for (std::size_t at = text.rfind('('); at != kNowhere; at = at == 0 ? kNowhere : text.rfind('(', at - 1)) {
+        if (at > 0 && text[at - 1] != ' ') continue;
+        std::string_view rest = text.substr(at + 1);
+        const std::string_view name = scan::takeWhile(rest, scan::isInName);
+        if (!scan::contains(name, ".") || !scan::isLetter(name.front()) || !scan::take(rest, ")")) continue;
+        scan::skipBlanks(rest);
+        if (!rest.empty() && !takeBrackets(rest, line.thread)) continue;
+        line.logger = name;
+        line.message = scan::trimmed(text.substr(0, at));
+        return true;
+    }
+    return false;
+}
+
+/// Hadoop and Pulsar: "quorum.QuorumPeer: message" and "org.apache.zookeeper.server.quorum.QuorumPeer - message".
+void takeLoggerInFront(std::string_view& text, LogLine& line) {
+    std::string_view rest = text;
+    const std::string_view name = scan::takeWhile(rest, scan::isInName);
+    const std::size_t dot = name.rfind('.');
+    if (dot == kNowhere || dot + 1 == name.size() || !scan::isUpper(name[dot + 1])) return;
+    std::string_view place;
+    takeBrackets(rest, place);
+    if (scan::hasShape(rest, ":0") || scan::hasShape(rest, "@0")) scan::takeWord(rest);
+    scan::take(rest, ":");
+    scan::skipBlanks(rest);
+    line.logger = name;
+    text = rest;
+}
+
+LogLine::Writer writerOf(std::string_view logger, bool hasOwnLayout) {
+    using Writer = LogLine::Writer;
+    if (logger.starts_with("o.a.z.s.") || logger.starts_with("org.apache.zookeeper.server.")) return Writer::Server;
+    const std::string_view name = logger.substr(logger.rfind('.') + 1);
+    // The client library logs under the same package, in the logs of Kafka, HBase and every other user.
+    if (name.starts_with("Client") || name == "ZooKeeper" || name == "StaticHostProvider") return Writer::Other;
+    if (hasOwnLayout || logger.starts_with("o.a.z.") || logger.starts_with("quorum.")) return Writer::Server;
+    if (logger.empty() || logger.starts_with("server.") || logger.starts_with("persistence.")) return Writer::Untold;
+    const bool isShared = logger.starts_with("org.apache.zookeeper.") || logger.starts_with("org.eclipse.jetty.");
+    return isShared ? Writer::Untold : scan::contains(logger, "zookeeper.server.") ? Writer::Server : Writer::Other;
+}
+
+MyId idInThread(std::string_view thread) {
+    MyId id = kNoServer;
+    // A standalone server numbers these threads 0, so only another number tells.
+    for (const std::string_view name : {"SyncThread:", "CommitProcessor:", "ProcessThread(sid:",
+                                        "FollowerRequestProcessor:", "ObserverRequestProcessor:"})
+        if (scan::take(thread, name)) return scan::takeNumber(thread, id) && id != 0 ? id : kNoServer;
+    const std::size_t at = thread.find("[myid=");
+    if (at == kNowhere) return kNoServer;
+    thread.remove_prefix(at + 6);
+    return scan::takeNumber(thread, id) ? id : kNoServer;
+}
+
+/// `text` follows the stamp.
+bool readRecord(std::string_view text, LogLine& result) {
+    LogLine line = result;
+    bool hasLevel = false, hasOwnLayout = false;
+    for (int part = 0; part < 8 && line.logger.empty(); ++part) {
+        scan::skipBlanks(text);
+        if (scan::take(text, "- ") || scan::take(text, "| ")) continue;
+        std::string_view content;
+        if (takeBrackets(text, content)) {
+            if (scan::take(content, "myid:")) {
+                hasOwnLayout = true;
+                scan::takeNumber(content, line.id);
+            } else if (!hasLevel && readLevel(scan::trimmed(content), line)) {
+                hasLevel = true;
+            } else if (readThread(content, line)) {
+                hasOwnLayout = true;
+            }
+        } else if (hasLevel) {
+            break;
+        } else if (hasLevel = readLevel(scan::takeWhile(text, scan::isLetter), line); !hasLevel) {
+            return false;
+        }
+    }
+    if (!hasLevel) return false;
+    if (!line.logger.empty() || !readLoggerBehind(text, line)) {
+        if (line.logger.empty()) takeLoggerInFront(text, line);
+        scan::skipBlanks(text);
+        if (text == "-" || text.starts_with("- ")) text.remove_prefix(1);
+        line.message = scan::trimmed(text);
+    }
+    if (line.id == kNoServer) line.id = idInThread(line.thread);
+    line.writer = writerOf(line.logger, hasOwnLayout);
+    line.type = LogLine::Type::Record;
+    result = line;
+    return true;
+}
+
+bool readStampedRecord(std::string_view text, LogLine& line) {
+    const bool isInBrackets = scan::take(text, "[");
+    if (!takeLogStamp(text, line.stamp)) return false;
+    if (isInBrackets) scan::take(text, "]");
+    return readRecord(text, line);
+}
+
+/// A collector's stamp with a zone tells the zone of the server's own stamp, if both name the same moment.
+void takeZoneFrom(const LogStamp& outer, LogStamp& inner) {
+    constexpr WallTime kQuarter = 15 * 60'000, kDelay = 60'000;
+    if (!outer.hasZone || inner.hasZone) return;
+    const WallTime ahead = inner.time - outer.time;
+    const WallTime zone = (ahead + (ahead < 0 ? -kQuarter : kQuarter) / 2) / kQuarter * kQuarter;
+    if (std::abs(ahead - zone) <= kDelay && std::abs(zone) <= 56 * kQuarter) inner = {inner.time - zone, true};
+}
+
+/// What syslog writes after its stamp: "zk1 zkServer.sh[801]: ".
+bool takeHostAndProgram(std::string_view& text, LogLine& line) {
+    std::string_view rest = text;
+    const std::string_view host = scan::takeWord(rest);
+    if (host.empty() || host == "Caused" || host.ends_with(':') || !scan::take(rest, " ")) return false;
+    if (!scan::takeWord(rest).ends_with(':')) return false;
+    scan::take(rest, " ");
+    line.origin = host;
+    text = rest;
+    return true;
+}
+
+/// Takes one thing that a tool has put in front of the line.
+bool takePrefix(std::string_view& text, LogLine& line, LogStamp& outer) {
+    std::string_view rest = text;
+    if (takeLogStamp(rest, outer)) {
+        if (!rest.empty()) rest.remove_prefix(1);
+        if (!scan::take(rest, "stdout F ") && !scan::take(rest, "stderr F ")) takeHostAndProgram(rest, line);
+    } else if (rest.starts_with("[pod/")) {
+        if (!takeBrackets(rest, line.origin)) return false;
+        scan::take(rest, " ");
+    } else if (!scan::take(rest, "> ") && !scan::take(rest, "\xef\xbb\xbf")) {
+        const std::string_view word = scan::takeWord(rest);
+        if (word.empty()) return false;
+        scan::skipBlanks(rest);
+        if (scan::take(rest, "| ") || (rest == "|" && scan::take(rest, "|"))) {  // Docker Compose
+            line.origin = word;
+        } else if (scan::hasShape(rest, "0 00:00:00") || scan::hasShape(rest, "00 00:00:00")) {  // syslog
+            rest.remove_prefix(rest.find(':'));
+            scan::takeWord(rest);
+            if (!scan::take(rest, " ") || !takeHostAndProgram(rest, line)) return false;
+        } else {  // Kibana: a date in words, a time and a tab
+            const std::size_t tab = text.substr(0, 48).find('\t');
+            if (tab == kNowhere || tab < 12 || !scan::hasShape(text.substr(tab - 12), "00:00:00.000")) return false;
+            rest = text.substr(tab + 1);
+        }
+    }
+    text = rest;
+    return true;
+}
+
+/// A record behind a prefix of no known shape, such as grep's "zk1.log:17:".
+bool readRecordFurtherIn(std::string_view text, LogLine& line) {
+    const std::string_view front = text.substr(0, kLongestPrefix);
+    for (std::size_t dash = front.find('-', 5); dash != kNowhere; dash = front.find('-', dash + 1)) {
+        const std::size_t at = text[dash - 5] == '[' ? dash - 5 : dash - 4;
+        if (!readStampedRecord(text.substr(at), line)) continue;
+        std::string_view prefix = scan::trimmed(text.substr(0, at));
+        std::string_view name = scan::takeWord(prefix);
+        name = name.substr(0, name.find(':', 2));
+        if (line.origin.empty() && std::ranges::any_of(name, scan::isLetter) && !scan::contains(prefix, ":"))
+            line.origin = name;
+        return true;
+    }
+    return false;
+}
+
+bool isExceptionHead(std::string_view text) {
+    if (text.starts_with("Caused by: ") || text.starts_with("Exception in thread ")) return true;
+    if (text.starts_with("Exception: java.") || text.starts_with("Terminating due to java.")) return true;
+    const std::string_view name = scan::takeWhile(text, scan::isInName);
+    if (!text.empty() && text.front() != ':') return false;
+    return name.ends_with("Exception") || (name.ends_with("Error") && scan::contains(name, "."));
+}
+
+LogLine::Type typeOfOtherLine(std::string_view text) {
+    using Type = LogLine::Type;
+    if (text.empty()) return Type::Blank;
+    if (text.starts_with("at ") && scan::contains(text, "(")) return Type::Frame;
+    if (scan::hasShape(text, "... 0") || text.starts_with("Suppressed: ")) return Type::Frame;
+    if (isExceptionHead(text)) return Type::Exception;
+    if (text.starts_with("```") || text.starts_with("~~~")) return Type::Divider;
+    if (text.starts_with("==> ") && text.ends_with(" <==")) return Type::Divider;
+    for (const std::string_view known :
+         {"ZooKeeper JMX enabled", "JMX enabled by default", "Using config: ", "Starting zookeeper ...",
+          "SLF4J: ", "-- Logs begin", "-- Journal begins", "-- Boot ", "-- Reboot", "Attaching to ", "/usr/bin/java"})
+        if (text.starts_with(known)) return Type::Blank;
+    return scan::hasShape(text, "zookeeper 00:00:00.00") ? Type::Blank : Type::Unknown;  // Bitnami's start script
+}
+
+std::string_view withoutColors(std::string_view text, std::string& buffer) {
+    std::size_t at = text.find('\x1b');
+    if (at == kNowhere) return text;
+    buffer.clear();
+    for (; at != kNowhere; at = text.find('\x1b')) {
+        buffer.append(text.substr(0, at));
+        text.remove_prefix(at + 1);
+        if (!scan::take(text, "[")) continue;
+        scan::takeWhile(text, [](char c) { return scan::isDigit(c) || c == ';' || c == '?'; });
+        if (!text.empty()) text.remove_prefix(1);
+    }
+    return buffer.append(text);
+}
+
+/// A stamp in words, or seconds or milliseconds since 1970.
+std::optional<LogStamp> stampOf(const JsonLogRecord& record) {
+    std::string_view time = record.time, fraction = record.nanoseconds;
+    if (LogStamp stamp; takeLogStamp(time, stamp)) return stamp;
+    std::int64_t number = 0, nanoseconds = 0;
+    if (!scan::takeNumber(time, number) || number > 99'999'999'999'999) return std::nullopt;
+    if (number > 99'999'999'999) return LogStamp{number, true};
+    if (scan::hasShape(time, ".000")) fraction = time.substr(1, 3);
+    scan::takeNumber(fraction, nanoseconds);
+    return LogStamp{number * 1000 + (time.empty() ? nanoseconds / 1'000'000 : nanoseconds) % 1000, true};
+}
+
+}  // namespace
+
+LogLine LogLineParser::parse(std::string_view text) {
+    LogLine line;
+    line.text = withoutColors(text, m_plain);
+    parseInto(line.text, line, true);
+    return line;
+}
+
+void LogLineParser::parseInto(std::string_view text, LogLine& line, bool mayBeJson) {
+    LogStamp outer;
+    for (int prefixes = 0; prefixes < 6; ++prefixes) {
+        text = scan::trimmed(text);
+        if (mayBeJson && text.starts_with('{')) return parseJson(text, line);
+        if (readStampedRecord(text, line)) return takeZoneFrom(outer, line.stamp);
+        if (text.starts_with("at ") || !takePrefix(text, line, outer)) break;
+    }
+    line.message = text;
+    line.type = typeOfOtherLine(text);
+    if (line.type == LogLine::Type::Unknown) readRecordFurtherIn(text, line);
+}
+
+void LogLineParser::parseJson(std::string_view text, LogLine& line) {
+    const JsonLogRecord record = splitJsonLogRecord(text);
+    if (record.message.data() == nullptr) return;
+    if (line.origin.empty()) line.origin = record.host;
+    std::string_view message = withoutJsonEscapes(record.message, m_unescaped[0]);
+    const std::size_t end = std::min(message.find('\n'), message.size());
+    line.trace = record.trace.empty() ? message.substr(end) : withoutJsonEscapes(record.trace, m_unescaped[1]);
+    message = message.substr(0, end);
+    const std::optional<LogStamp> stamp = stampOf(record);
+    if (record.logger.empty()) {  // a collector may have wrapped a whole line
+        parseInto(message, line, false);
+        if (line.type == LogLine::Type::Record && stamp) takeZoneFrom(*stamp, line.stamp);
+        if (line.type != LogLine::Type::Unknown) return;
+    }
+    if (!stamp || !readLevel(scan::trimmed(record.level), line)) return;
+    line.type = LogLine::Type::Record;
+    line.stamp = *stamp;
+    line.thread = record.thread;
+    line.logger = record.logger;
+    line.message = scan::trimmed(message);
+    line.writer = writerOf(line.logger, false);
+    if (std::string_view id = record.id; !scan::takeNumber(id, line.id)) line.id = idInThread(line.thread);
+}
+
+}  // namespace zab::real

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Takes words and numbers from the front of a text. What fails leaves the text as it was.
+#pragma once
+
+#include <charconv>
+#include <cstdint>
+#include <string_view>
+
+namespace zab::real::scan {
+
+constexpr std::size_t kNowhere = std::string_view::npos;
+
+constexpr bool isDigit(char c) { return c >= '0' && c <= '9'; }
+constexpr bool isUpper(char c) { return c >= 'A' && c <= 'Z'; }
+constexpr bool isLetter(char c) { return isUpper(c) || (c >= 'a' && c <= 'z'); }
+constexpr bool isBlank(char c) { return c == ' ' || c == '\t'; }
+constexpr bool isInName(char c) { return isLetter(c) || isDigit(c) || c == '.' || c == '_' || c == '$'; }
+inline bool contains(std::string_view text, std::string_view part) { return text.find(part) != kNowhere; }
+
+inline bool take(std::string_view& text, std::string_view front) {
+    if (!text.starts_with(front)) return false;
+    text.remove_prefix(front.size());
+    return true;
+}
+
+template <typename Predicate>
+std::string_view takeWhile(std::string_view& text, Predicate isPart) {
+    std::size_t n = 0;
+    while (n < text.size() && isPart(text[n])) ++n;
+    const std::string_view front(text.data(), n);
+    text.remove_prefix(n);
+    return front;
+}
+
+inline void skipBlanks(std::string_view& text) {
+    takeWhile(text, [](char c) { return isBlank(c); });
+}
+
+inline std::string_view takeWord(std::string_view& text) {
+    return takeWhile(text, [](char c) { return !isBlank(c); });
+}
+
+inline std::string_view trimmed(std::string_view text) {
+    skipBlanks(text);
+    while (!text.empty() && isBlank(text.back())) text.remove_suffix(1);
+    return text;
+}
+
+/// Java prints a negative long in hex as 64 bits, so those wrap. A decimal number is never negative.
+inline bool takeNumber(std::string_view& text, std::int64_t& number, int base = 10) {
+    std::uint64_t value = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value, base);
+    if (error != std::errc() || (base == 10 && value >> 63 != 0)) return false;
+    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+    number = static_cast<std::int64_t>(value);
+    return true;
+}
+
+/// Whether the text begins like `shape`, in which 0 stands for any digit.
+inline bool hasShape(std::string_view text, std::string_view shape) {
+    if (text.size() < shape.size()) return false;
+    for (std::size_t i = 0; i < shape.size(); ++i)
+        if (shape[i] == '0' ? !isDigit(text[i]) : text[i] != shape[i]) return false;
+    return true;
+}
+
+}  // namespace zab::real::scan
