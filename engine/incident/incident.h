@@ -36,6 +36,8 @@ struct ServerHistory {
     std::string release;
     ServerClock clock;
     std::vector<Interval> intervals;  ///< in order, without gaps
+    std::string name = {};            ///< to call it by if `identity` is Unknown, when `id` is only a stand-in
+    bool isStandalone = false;        ///< it last ran without an ensemble, so it has no role
 };
 
 /// A notification as its receiver logged it.
@@ -151,6 +153,7 @@ struct Trouble {
     WallTime at = 0;
     std::string text;
     Evidence evidence;
+    TroubleKind kind = TroubleKind::Other;
 };
 
 /// Transactions that one server had and the ensemble dropped.

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Who followed whom, when they lost each other, and whether one of them stood still.
+#include "engine/incident/steps.h"
+
+namespace zab::real {
+namespace {
+
+/// The interval as a learner that lasts at that time or has just ended.
+template <class History>
+auto* learnerIntervalAt(History& server, WallTime at) {
+    auto* interval = intervalAt(server, at);
+    for (int steps = 0; interval && !isLearner(interval->role); ++steps)
+        interval = steps < 2 && interval != server.intervals.data() && interval->from >= at - kJitterMs ? interval - 1
+                                                                                                        : nullptr;
+    return interval;
+}
+
+/// When a leader dies, its connection for elections breaks at the same moment.
+MyId onlyBrokenChannel(const ServerLog& log, WallTime at) {
+    MyId peer = kNoServer;
+    for (const Fact& fact : factsBetween(log, at - kJitterMs, at + kJitterMs)) {
+        if (fact.kind != FactKind::ChannelBroken) continue;
+        if (peer != kNoServer && peer != fact.peer) return kNoServer;
+        peer = fact.peer;
+    }
+    return peer;
+}
+
+MyId onlyLeaderThroughout(const Incident& incident, const Interval& learner) {
+    MyId leader = kNoServer;
+    for (const ServerHistory& server : incident.servers) {
+        const Interval* interval = intervalAt(server, learner.servesFrom.value_or(learner.to));
+        if (!interval || interval->role != Role::Leading) continue;
+        if (interval == &server.intervals.back() && interval->to < learner.from) continue;
+        if (leader != kNoServer) return kNoServer;
+        leader = server.id;
+    }
+    return leader;
+}
+
+/// If the network had failed, the silent server would have timed out as well, at about the same time.
+bool outlastsNetworkFault(const Incident& incident, const LostContact& lost, WallTime awake) {
+    constexpr std::int64_t kUsualTickMs = 2000;
+    if (awake > lost.at + (incident.tickTimeMs > 0 ? incident.tickTimeMs : kUsualTickMs)) return true;
+    bool wasHungUpOn = false;
+    for (const LostContact& own : itemsBetween(incident.lostContacts, &LostContact::at, awake, awake + kJitterMs)) {
+        if (own.server != lost.peer) continue;
+        if (own.isTimeout) return false;
+        wasHungUpOn = wasHungUpOn || mentions(own.reason, "EOFException");
+    }
+    return wasHungUpOn && awake > lost.at + 2 * kJitterMs;
+}
+
+/// A quiet log alone means nothing. But a server that others waited for in vain, and that noticed nothing, stood still.
+void inferPauses(Incident& incident, const ServerHistory& server, const ServerLog& log) {
+    for (const Fact& silence : log.facts) {
+        if (silence.kind != FactKind::Silence) continue;
+        const WallTime quietFrom = silence.stamp - silence.number;
+        const Interval* during = intervalAt(server, silence.stamp - 1);
+        if (!during || during->from > quietFrom + kJitterMs ||
+            !(during->role == Role::Leading || isLearner(during->role)))
+            continue;
+        Pause pause{server.id, silence.stamp, silence.stamp, {Certainty::Inferred}};
+        for (const LostContact& lost :
+             itemsBetween(incident.lostContacts, &LostContact::at, quietFrom, silence.stamp)) {
+            if (lost.peer != server.id || !lost.isTimeout || !outlastsNetworkFault(incident, lost, silence.stamp))
+                continue;
+            pause.from = std::min(pause.from, std::max(quietFrom, lost.at - syncLimitMs(incident)));
+            cite(pause.evidence, lost.evidence.lines.front());
+        }
+        if (pause.evidence.lines.empty()) continue;
+        cite(pause.evidence, silence.before);
+        cite(pause.evidence, silence.line);
+        incident.paused.push_back(std::move(pause));
+    }
+}
+
+}  // namespace
+
+void nameLeaders(Incident& incident, const ServerLogs& logs) {
+    for (const ServerLog& log : logs) {
+        for (const Fact& fact : log.facts) {
+            if (fact.kind != FactKind::LearnerJoined || fact.peer == log.id) continue;
+            ServerHistory* learner = withId(incident.servers, fact.peer);
+            Interval* interval = learner ? intervalAt(*learner, fact.stamp) : nullptr;
+            // A leader that wakes up may yet accept a connection that the learner gave up long ago.
+            if (interval && isLearner(interval->role) &&
+                fact.stamp <= interval->servesFrom.value_or(interval->to) + kJitterMs)
+                interval->leader = log.id;
+        }
+    }
+    for (std::size_t i = 0; i < logs.size(); ++i) {
+        for (Interval& interval : incident.servers[i].intervals) {
+            if (!isLearner(interval.role) || interval.leader != kNoServer || !interval.servesFrom) continue;
+            interval.leader = onlyLeaderThroughout(incident, interval);
+            if (interval.leader == kNoServer && &interval != &incident.servers[i].intervals.back())
+                interval.leader = onlyBrokenChannel(logs[i], interval.to);
+        }
+    }
+}
+
+void findLostContacts(Incident& incident, const ServerLogs& logs) {
+    for (std::size_t i = 0; i < logs.size(); ++i) {
+        for (const Fact& fact : logs[i].facts) {
+            const bool isLeader = fact.kind == FactKind::LostLearner || fact.kind == FactKind::LeaderShutdown;
+            if (!isLeader && fact.kind != FactKind::LostLeader) continue;
+            MyId peer = fact.kind == FactKind::LostLearner ? fact.peer : kNoServer;
+            if (const Interval* interval = isLeader ? nullptr : learnerIntervalAt(incident.servers[i], fact.stamp))
+                peer = interval->leader;
+            Evidence evidence = loggedIn(fact);
+            cite(evidence, fact.before);
+            incident.lostContacts.push_back(
+                {fact.stamp, logs[i].id, peer, isLeader, isTimeoutText(fact.text), fact.text, std::move(evidence)});
+        }
+    }
+    std::ranges::stable_sort(incident.lostContacts, {}, &LostContact::at);
+}
+
+void findPauses(Incident& incident, const ServerLogs& logs) {
+    for (std::size_t i = 0; i < logs.size(); ++i) {
+        const auto first = std::ssize(incident.paused);
+        inferPauses(incident, incident.servers[i], logs[i]);
+        const auto count = std::ssize(incident.paused) - first;
+        for (const Fact& fact : logs[i].facts) {
+            if (fact.kind != FactKind::JvmPause) continue;
+            Pause measured{logs[i].id, fact.stamp - fact.number, fact.stamp, loggedIn(fact)};
+            const auto inferred = std::span(incident.paused).subspan(first, count);
+            const auto same = itemsBetween(inferred, &Pause::to, fact.stamp - kReactionMs, fact.stamp);
+            if (same.empty()) {
+                incident.paused.push_back(std::move(measured));
+            } else {
+                cite(measured.evidence, same.back().evidence);
+                same.back() = std::move(measured);
+            }
+        }
+    }
+    std::ranges::stable_sort(incident.paused, {}, &Pause::from);
+}
+
+}  // namespace zab::real

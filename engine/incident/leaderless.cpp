@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The periods without a leader: the gaps between the times in which one served.
+#include "engine/incident/steps.h"
+
+namespace zab::real {
+namespace {
+
+struct Reign {
+    WallTime from = 0;
+    Evidence begin;
+    LeaderlessPeriod after;  ///< as if no other leader came
+    bool isEndKnown = true;  ///< false: the logs only lose sight of the leader
+};
+
+LeaderlessPeriod periodFrom(WallTime from, MyId before, Evidence evidence) {
+    LeaderlessPeriod period;
+    period.from = period.earliestFrom = period.latestFrom = from;
+    period.before = before;
+    period.begin = std::move(evidence);
+    return period;
+}
+
+/// A leader that stood still until it was too late counts as none from the start of its pause.
+void endAtPause(const Incident& incident, const Election& election, Reign& reign) {
+    const std::int64_t longestAfterWaking = syncLimitMs(incident) + 2 * std::max(incident.tickTimeMs, kReactionMs);
+    for (const Pause& pause : itemsBetween(incident.paused, &Pause::from, reign.from, election.ended)) {
+        if (pause.server != election.leader || election.ended - pause.to > longestAfterWaking) continue;
+        const auto losses = itemsBetween(incident.lostContacts, &LostContact::at, pause.from, pause.to);
+        const auto lost = std::ranges::find(losses, election.leader, &LostContact::peer);
+        if (lost == losses.end()) continue;
+        reign.after = periodFrom(pause.from, election.leader, inferredFrom(pause.evidence));
+        reign.isEndKnown = true;
+        if (pause.evidence.certainty == Certainty::Logged) return;
+        // The learners' wait began at the leader's last message, and it sends one every half tick.
+        if (syncLimitMs(incident) > 0)
+            reign.after.latestFrom = std::min(lost->at, pause.from + incident.tickTimeMs / 2);
+        else if (const Interval* leading = intervalAt(*withId(incident.servers, election.leader), pause.from))
+            reign.after.earliestFrom = std::min(pause.from, leading->servesFrom.value_or(leading->from));
+        return;
+    }
+}
+
+Reign reignOf(const Incident& incident, const Election& election, WallTime established) {
+    Reign reign{established, election.establishedEvidence, periodFrom(election.ended, election.leader, {})};
+    const Interval* next = intervalAt(*withId(incident.servers, election.leader), election.ended);
+    if (next && next->role != Role::Leading) {
+        reign.after.begin = next->evidence;
+        if (next->role == Role::Unknown && !next->evidence.lines.empty())
+            reign.after.begin.certainty = Certainty::Inferred;
+        reign.after.earliestFrom = std::min(election.ended, next->earliestFrom.value_or(election.ended));
+        reign.after.latestFrom = std::max(election.ended, next->latestFrom.value_or(election.ended));
+    }
+    reign.isEndKnown = next && next->role != Role::Leading && next->role != Role::Unknown;
+    endAtPause(incident, election, reign);
+    return reign;
+}
+
+std::vector<Reign> reignsIn(const Incident& incident) {
+    std::vector<Reign> reigns;
+    for (const Election& election : incident.elections)
+        if (election.established) reigns.push_back(reignOf(incident, election, *election.established));
+    std::ranges::stable_sort(reigns, {}, &Reign::from);
+    // A learner that serves proves that there is a leader, even if no line names it.
+    std::vector<Reign> unnamed;
+    for (const ServerHistory& server : incident.servers) {
+        for (const Interval& interval : server.intervals) {
+            if (!isLearner(interval.role) || !interval.servesFrom || interval.leader != kNoServer) continue;
+            const Reign* named = lastItemUpTo(reigns, &Reign::from, *interval.servesFrom + kJitterMs);
+            if (named && named->after.from >= *interval.servesFrom) continue;
+            const Evidence end = &interval == &server.intervals.back() ? Evidence() : (&interval + 1)->evidence;
+            unnamed.push_back({*interval.servesFrom, inferredFrom(interval.serves),
+                               periodFrom(interval.to, kNoServer, {Certainty::Unknown, end.lines}), false});
+        }
+    }
+    reigns.insert(reigns.end(), unnamed.begin(), unnamed.end());
+    std::ranges::stable_sort(reigns, {}, &Reign::from);
+    return reigns;
+}
+
+/// The earliest of the servers' last searches for a leader that began in [from, to].
+const Interval* searchBetween(const Incident& incident, WallTime from, WallTime to) {
+    const Interval* earliest = nullptr;
+    for (const ServerHistory& server : incident.servers) {
+        const Interval* last = nullptr;
+        for (const Interval& interval : itemsBetween(server.intervals, &Interval::from, from, to))
+            if (interval.role == Role::Looking) last = &interval;
+        if (last && (!earliest || last->from < earliest->from)) earliest = last;
+    }
+    return earliest;
+}
+
+void addOpenPeriod(Incident& incident, LeaderlessPeriod period) {
+    if (period.from >= incident.end) return;
+    period.to = incident.end;
+    period.isOpen = true;
+    for (const ServerHistory& server : incident.servers)
+        if (server.intervals.back().role == Role::Looking) cite(period.end, server.intervals.back().evidence);
+    incident.withoutLeader.push_back(std::move(period));
+}
+
+void addPeriodWithoutAnyLeader(Incident& incident) {
+    const Interval* first = nullptr;
+    for (const ServerHistory& server : incident.servers) {
+        const auto search = std::ranges::find(server.intervals, Role::Looking, &Interval::role);
+        if (search == server.intervals.end() || server.intervals.back().role != Role::Looking) continue;
+        if (!first || search->from < first->from) first = &*search;
+    }
+    if (first) addOpenPeriod(incident, periodFrom(first->from, kNoServer, inferredFrom(first->evidence)));
+}
+
+}  // namespace
+
+void findLeaderlessPeriods(Incident& incident) {
+    const std::vector<Reign> reigns = reignsIn(incident);
+    if (reigns.empty()) return addPeriodWithoutAnyLeader(incident);
+    const Reign* last = &reigns.front();
+    for (const Reign& reign : std::span(reigns).subspan(1)) {
+        const MyId leader = reign.after.before;
+        LeaderlessPeriod period = last->after;
+        if (period.from >= reign.from) {
+            // A leader that is cut off may notice it only after the others have chosen a new one.
+            const bool isChange = leader != kNoServer && period.before != kNoServer && leader != period.before;
+            const Interval* search = isChange ? searchBetween(incident, last->from, reign.from) : nullptr;
+            if (search) {
+                period = periodFrom(search->from, period.before, inferredFrom(search->evidence));
+                period.earliestFrom =
+                    syncLimitMs(incident) > 0 ? std::max(last->from, period.from - syncLimitMs(incident)) : last->from;
+            }
+        }
+        if (period.from < reign.from) {
+            period.to = reign.from;
+            period.latestFrom = std::min(period.latestFrom, period.to);
+            period.after = leader;
+            period.end = reign.begin;
+            incident.withoutLeader.push_back(std::move(period));
+        }
+        if (leader != kNoServer || reign.after.from > last->after.from) last = &reign;
+    }
+    if (last->isEndKnown || searchBetween(incident, last->after.from, incident.end))
+        addOpenPeriod(incident, last->after);
+}
+
+}  // namespace zab::real
