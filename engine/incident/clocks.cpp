@@ -32,6 +32,7 @@ struct Sighting {
 struct ClockRange {
     std::int64_t low = 0, high = 0, measured = 0;
     bool isVote = false;
+    bool mayRecur = false;  ///< servers without data say the same after each start
     const Fact *first = nullptr, *second = nullptr;
 
     [[nodiscard]] bool admits(std::int64_t offset) const { return low <= offset && offset <= high; }
@@ -79,8 +80,9 @@ std::map<MessageKey, std::vector<Sighting>> sightingsIn(const ServerLogs& logs) 
 }
 
 std::optional<ClockRange> rangeOf(std::int64_t kind, const Sighting& a, const Sighting& b) {
+    const bool mayRecur = kind != kSessionMessage && a.first->zxid.value_or(Zxid{}).value <= 0 && a.first->epoch == 0;
     const std::int64_t measured = b.first->stamp - a.first->stamp;
-    ClockRange range{measured, measured, measured, kind == kVoteMessage, a.first, b.first};
+    ClockRange range{measured, measured, measured, kind == kVoteMessage, mayRecur, a.first, b.first};
     const std::int64_t spanA = a.last - a.first->stamp, spanB = b.last - b.first->stamp;
     if (kind != kVoteMessage && kind != kSyncMessage) {
         range.low -= kCommitSpreadMs + spanA;
@@ -129,14 +131,17 @@ std::optional<ClockLink> linkOf(const std::vector<ClockRange>& ranges) {
         if (range.admits(low)) agreeing.push_back(range);
     std::ranges::stable_sort(agreeing, {}, &ClockRange::measured);
     const bool isNarrow = high - low <= 2 * kCommitSpreadMs;
-    std::int64_t offset =
-        isNarrow ? low + (high - low) / 2 : std::clamp(agreeing[agreeing.size() / 2].measured, low, high);
+    // Prompt messages in both directions pin it down. Otherwise the typical pair of lines is the best bet.
+    std::int64_t offset = high - low <= 3 * kStampNoiseMs
+                              ? low + (high - low) / 2
+                              : std::clamp(agreeing[agreeing.size() / 2].measured, low, high);
     // The plainest explanation wins: no offset, or else a zone alone. One odd pair of lines is no reason for more.
     const std::int64_t zone = zonePart(offset), most = std::ssize(agreeing);
     const bool hasOnlyVotes = std::ranges::all_of(agreeing, &ClockRange::isVote);
     if (support(0) > 0 && support(0) + 1 >= most) offset = 0;
     else if (std::abs(offset - zone) <= kJitterMs || (support(zone) > 0 && support(zone) + 1 >= most)) offset = zone;
-    else if (most < 2 || (hasOnlyVotes && !isNarrow)) return std::nullopt;
+    else if (most < 2 || (hasOnlyVotes && !isNarrow) || std::ranges::all_of(agreeing, &ClockRange::mayRecur))
+        return std::nullopt;
     const auto distance = [&](const ClockRange& range) { return std::abs(range.measured - offset); };
     std::ranges::stable_sort(agreeing, {}, distance);
     if (distance(agreeing.front()) > kLongestSyncMs) return std::nullopt;  // it only fails to contradict

@@ -63,8 +63,12 @@ void inferPauses(Incident& incident, const ServerHistory& server, const ServerLo
         Pause pause{server.id, silence.stamp, silence.stamp, {Certainty::Inferred}};
         for (const LostContact& lost :
              itemsBetween(incident.lostContacts, &LostContact::at, quietFrom, silence.stamp)) {
-            if (lost.peer != server.id || !lost.isTimeout || !outlastsNetworkFault(incident, lost, silence.stamp))
-                continue;
+            if (lost.peer != server.id || !lost.isTimeout) continue;
+            // A server that has moved on to another leader, or that wrote lines during the wait, did not stand still.
+            const bool hasMovedOn = isLearner(during->role) && during->leader != lost.server;
+            const bool wasAwake =
+                syncLimitMs(incident) > 0 && quietFrom > lost.at - syncLimitMs(incident) + incident.tickTimeMs;
+            if (hasMovedOn || wasAwake || !outlastsNetworkFault(incident, lost, silence.stamp)) continue;
             pause.from = std::min(pause.from, std::max(quietFrom, lost.at - syncLimitMs(incident)));
             cite(pause.evidence, lost.evidence.lines.front());
         }

@@ -99,14 +99,20 @@ void addVotes(Incident& incident, const ServerLogs& logs) {
         if (heard.senderState != ServerState::Looking || !voter || !receiver || voter->isObserver ||
             receiver->isObserver)
             continue;
+        const Interval* search = intervalAt(*voter, heard.at);
+        const bool isLooking = search && search->role == Role::Looking;
         if (voter != receiver) {
             // The voter's own line has the better time, and what arrives late is not a new vote.
             const ServerLog* own = withId(logs, voter->id);
-            const Interval* then = intervalAt(*voter, heard.at);
+
             if (voter->hasLog && own->firstStamp <= heard.at && heard.at <= own->lastStamp + kJitterMs) continue;
-            if (!then || then->role != Role::Looking) continue;
+            if (!isLooking) continue;
         }
-        const auto election = std::ranges::lower_bound(incident.elections, heard.at, {}, &Election::decided);
+        // A voter that was already looking may still be catching up with a decision of a moment ago.
+
+        const WallTime since = isLooking ? std::max(search->from, heard.at - kReactionMs) : heard.at;
+        auto election = std::ranges::lower_bound(incident.elections, since, {}, &Election::decided);
+        while (election != incident.elections.end() && election->ended < heard.at) ++election;
         if (election == incident.elections.end()) break;
         if (!itemsBetween(served[voter->id], std::identity(), heard.at, election->decided - 1).empty()) continue;
         if (counted.emplace(&*election, voter->id, heard.round, heard.candidate, heard.zxid, heard.epoch).second)
@@ -132,6 +138,7 @@ void findElections(Incident& incident, const ServerLogs& logs) {
     for (Election& election : incident.elections) {
         for (const CastVote& vote : election.votes) {
             if (vote.candidate != election.leader || election.beganEarlier) continue;
+            if (vote.at > election.decided && election.round) break;
             election.round = vote.round;
             election.lastZxid = vote.zxid;
         }

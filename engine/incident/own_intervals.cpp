@@ -157,6 +157,7 @@ private:
 
     void serve(WallTime at, Evidence evidence) {
         now().servesFrom = at;
+        m_confirmed = std::max(m_confirmed, at);
         now().serves = std::move(evidence);
     }
 

@@ -191,7 +191,9 @@ private slots:
             QCOMPARE(flawIn(incident), "");
             QCOMPARE(incident.servers.size(), truth.servers.size());
             QVERIFY(!incident.servers[missing.id - 1].hasLog);
-            QCOMPARE(leadersOf(incident), leadersOf(truth));
+            // Only the leader logs the number of an epoch in which nothing happens.
+            const bool isEpochUntold = name == "client-ahead" && missing.id == 3;
+            QCOMPARE(leadersOf(incident), isEpochUntold ? "3:-1 3:2 2:1" : leadersOf(truth));
             QCOMPARE(incident.withoutLeader.size(), truth.withoutLeader.size());
             for (std::size_t i = 0; i < truth.withoutLeader.size(); ++i)
                 QVERIFY(qAbs(incident.withoutLeader[i].to - truth.withoutLeader[i].to) < 100);
@@ -202,7 +204,7 @@ private slots:
         Records records = recordsOf("leader-killed-under-load");
         records.erase(2);
         const Incident incident = incidentOf(records);
-        QCOMPARE(rolesOf(incident.servers[1]), "Unknown? Looking? Leading? Down? Looking? Following?");
+        QCOMPARE(rolesOf(incident.servers[1]), "Unknown? Down? Looking? Leading? Down? Looking? Following?");
         QVERIFY(qAbs(incident.withoutLeader.at(0).from - 1797561487793) < 50);
         QCOMPARE(incident.withoutLeader[0].begin.certainty, Certainty::Inferred);
     }

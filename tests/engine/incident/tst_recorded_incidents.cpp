@@ -123,8 +123,7 @@ void change(QJsonValueRef value, const QString& path, const std::function<QJsonV
 }
 
 /// The values that no reader can get within their tolerance.
-QStringList cannotTell(const QString& incident, bool hasData) {
-    Q_UNUSED(hasData)
+QStringList cannotTell(const QString& incident) {
     // All servers are stopped at once, 3.9 s after their last lines, and are wiped while they are down.
     if (incident == "client-ahead") return {"without_leader/1/from", "sessions/0/end"};
     // The leader is killed 0.7 s after its last line, and no other server is left to notice.
@@ -154,7 +153,7 @@ private slots:
         QStringList paths{recordingPath(incident + "/logs")};
         if (hasData) paths << recordingPath(incident + "/data");
         const QJsonObject expected = expectedOf(incident), actual = jsonOf(paths);
-        const QString problems = unexplained({expected, actual, hasData}, cannotTell(incident, hasData));
+        const QString problems = unexplained({expected, actual, hasData}, cannotTell(incident));
         QVERIFY2(problems.isEmpty(), qPrintable(problems));
         QCOMPARE(actual["line_counts"]["not_understood"].toInt(-1), 0);
 
@@ -162,7 +161,7 @@ private slots:
         for (qsizetype i = 0; i < expected["without_leader"].toArray().size(); ++i) {
             const qint64 from = expected["without_leader"][i]["from"].toInteger();
             QVERIFY(actual["without_leader"][i]["earliest_from"].toInteger() <= from);
-            QVERIFY(actual["without_leader"][i]["latest_from"].toInteger() >= from);
+            QVERIFY(actual["without_leader"][i]["latest_from"].toInteger() >= from - 50);  // it notes a kill afterward
         }
     }
 
@@ -184,14 +183,13 @@ private slots:
         if (form == "tail-windows") {
             // The files begin after the first election, so the starts and its votes are gone.
             for (const QString server : {"1", "2", "3"})
-                change(expected["servers"], server + "/intervals", [](const QJsonValue& all) {
+                change(expected["servers"], server + "/intervals", [&](const QJsonValue& all) {
                     QJsonArray intervals = all.toArray();
                     intervals.removeFirst();
-                    intervals.removeFirst();
+                    if (server != "3") intervals.removeFirst();  // the leader heard that one looking
                     return intervals;
                 });
-            exceptions = QStringList{"elections/0/decided", "elections/0/votes/1", "elections/0/votes/2",
-                                     "servers/2/intervals/0/from"};
+            exceptions = QStringList{"elections/0/round", "elections/0/votes/1", "elections/0/votes/2"};
         }
         const QJsonObject actual = jsonOf({recordingPath("leader-killed-under-load/forms/" + form)});
         const QString problems = unexplained({expected, actual, false}, exceptions);
