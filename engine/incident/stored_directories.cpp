@@ -102,6 +102,21 @@ void readMembersFromSnapshot(const std::vector<Directory>& directories, Members&
     if (const Znode* config = tree ? tree->find(kConfigPath) : nullptr) members.read(std::string(config->data));
 }
 
+/// A server takes a snapshot after a random number of transactions, from half of snapCount to all of it.
+std::int64_t estimateSnapCount(const std::vector<Directory>& directories) {
+    constexpr std::size_t kLeastGaps = 8;  // starts and SNAPs also leave snapshots
+    std::vector<std::int64_t> gaps;
+    for (const Directory& directory : directories) {
+        for (std::size_t i = 1; i < directory.snapshots.size(); ++i) {
+            const Zxid from = directory.snapshots[i - 1].name, to = directory.snapshots[i].name;
+            if (from.epoch() == to.epoch() && from.counter() > 0) gaps.push_back(to.counter() - from.counter());
+        }
+    }
+    if (gaps.size() < kLeastGaps) return 0;
+    std::ranges::sort(gaps);
+    return gaps[gaps.size() / 2] * 4 / 3;
+}
+
 /// Servers that no log mentions. Their files do not tell their roles.
 void addUnmentionedServers(Incident& incident, const std::vector<Directory>& directories, const Members& members) {
     for (const Directory& directory : directories) {
@@ -132,6 +147,7 @@ void readAndAdd(Incident& incident, const std::vector<std::string>& folders, con
 
     std::map<Zxid, SessionDetail> details;
     StoredHistory history = collector.finish(details);
+    history.snapCount = estimateSnapCount(directories);
     history.treeAt = [trees](Zxid zxid) { return trees->at(zxid); };
     refineNeverCommitted(incident, directories, verdicts);
     refineTimes(incident, history.transactions, details);

@@ -40,6 +40,7 @@ struct StoredHistory {
     std::int64_t omitted = 0;          ///< older transactions that are counted, but not listed
     std::vector<MyId> servers;         ///< whose directories were read
     std::vector<std::string> folders;  ///< the version-2 folders that were read
+    std::int64_t snapCount = 0;        ///< estimated from the names of the snapshots; 0 if they are too few
 };
 
 }  // namespace zab::real
