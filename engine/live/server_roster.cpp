@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/live/server_roster.h"
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace zab::real::live {
+
+ServerRoster::ServerRoster(std::vector<HostAddress> addresses)
+    : m_addresses(std::move(addresses)), m_told(m_addresses.size()), m_naming(naming()) {}
+
+bool ServerRoster::take(std::size_t host, const WordReply& reply) {
+    if (reply.outcome != WordReply::Outcome::Answered) return false;
+    Told& told = m_told[host];
+    if (reply.word == FourLetterWord::Srvr) told.isObserver = reply.value("Mode:") == QLatin1String("observer");
+    bool hasId = false;
+    if (const MyId id = reply.value("serverId=").toLongLong(&hasId); hasId && id >= 0) {
+        told.id = id, told.lines = reply.cite({"serverId="});
+        takeMembers(reply);
+    }
+    return std::exchange(m_naming, naming()) != m_naming;
+}
+
+/// "server.2=zk2:2888:3888:participant;0.0.0.0:2181"
+void ServerRoster::takeMembers(const WordReply& reply) {
+    constexpr std::size_t kMostMembers = 255;
+    static const QRegularExpression form(
+        QStringLiteral(R"(^(server\.(\d{1,18})=)(?:\[(.*?)\]|([^:]*)):[^;]*(?:;(?:\[?(.*?)\]?:)?(\d+))?$)"));
+    std::map<MyId, Member> members;
+    for (const QString& line : reply.lines) {
+        const QRegularExpressionMatch match = form.match(line);
+        if (!match.hasMatch() || members.size() == kMostMembers) continue;
+        members[match.captured(2).toLongLong()] = {
+            match.captured(3) + match.captured(4), match.captured(5), match.captured(6).toUShort(),
+            line.contains(QLatin1String(":observer")), reply.cite({match.captured(1).toLatin1().constData()})};
+    }
+    if (!members.empty()) m_members = std::move(members);
+}
+
+/// kNoServer unless exactly one member has that address.
+MyId ServerRoster::memberAt(const HostAddress& address) const {
+    std::vector<MyId> found;
+    for (const auto& [id, member] : m_members)
+        if ((member.host == address.name || member.clientHost == address.name) &&
+            (member.clientPort == 0 || member.clientPort == address.port))
+            found.push_back(id);
+    return found.size() == 1 ? found.front() : kNoServer;
+}
+
+ServerRoster::Naming ServerRoster::naming() const {
+    const std::size_t count = m_addresses.size();
+    Naming n{std::vector(count, kNoServer), std::vector(count, Certainty::Unknown), {}};
+    const auto isFree = [&n](MyId id) { return id != kNoServer && std::ranges::count(n.ids, id) == 0; };
+    const auto give = [&](std::size_t host, MyId id, Certainty certainty) {
+        if (n.ids[host] == kNoServer && isFree(id)) n.ids[host] = id, n.certainties[host] = certainty;
+    };
+    for (std::size_t host = 0; host < count; ++host) give(host, m_told[host].id, Certainty::Logged);
+    for (std::size_t host = 0; host < count; ++host) give(host, memberAt(m_addresses[host]), Certainty::Inferred);
+    for (std::size_t host = 0; host < count; ++host) {
+        for (const auto& [id, member] : m_members) give(host, id, Certainty::Unknown);
+        for (MyId id = 1; n.ids[host] == kNoServer; ++id) give(host, id, Certainty::Unknown);
+    }
+    for (const auto& [id, member] : m_members) n.observes[id] = member.isObserver;
+    for (std::size_t host = 0; host < count; ++host) n.observes[n.ids[host]] |= m_told[host].isObserver;
+    return n;
+}
+
+std::vector<ObservedServer> ServerRoster::servers() const {
+    std::vector<ObservedServer> servers;
+    for (const auto& [id, isObserver] : m_naming.observes) servers.push_back({id, isObserver});
+    return servers;
+}
+
+std::vector<Observation> ServerRoster::introductions() const {
+    std::vector<Observation> all;
+    const auto add = [&all](Observed what, MyId id, const QString& text, Evidence evidence) {
+        Observation& o = all.emplace_back();
+        o.what = what, o.server = id, o.text = text.toStdString(), o.evidence = std::move(evidence);
+    };
+    for (std::size_t host = 0; host < m_addresses.size(); ++host) {
+        const MyId id = m_naming.ids[host];
+        Evidence evidence{m_naming.certainties[host], m_told[host].lines};
+        if (evidence.certainty == Certainty::Inferred) evidence.lines = m_members.at(id).lines;
+        const QString text = evidence.certainty == Certainty::Unknown
+                                 ? QCoreApplication::translate("Live", "%1 is shown as S%2, which may not be its id.")
+                                 : QCoreApplication::translate("Live", "%1 is S%2.");
+        add(Observed::Note, id, text.arg(m_addresses[host].text(), QString::number(id)), std::move(evidence));
+    }
+    for (const auto& [id, member] : m_members)
+        if (std::ranges::count(m_naming.ids, id) == 0)
+            add(Observed::OutOfSight, id,
+                QCoreApplication::translate("Live", "S%1 is not one of the given hosts, so it is not contacted.")
+                    .arg(id),
+                {Certainty::Logged, member.lines});
+    return all;
+}
+
+QString ServerRoster::warning() const {
+    QStringList names;
+    for (std::size_t host = 0; host < m_addresses.size(); ++host)
+        if (m_naming.certainties[host] == Certainty::Unknown) names << 'S' + QString::number(m_naming.ids[host]);
+    if (names.isEmpty()) return {};
+    return QCoreApplication::translate("Live", "Numbered in the order given, because the real ids are unknown: %1.")
+        .arg(names.join(QLatin1String(", ")));
+}
+
+}  // namespace zab::real::live
