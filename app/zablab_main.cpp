@@ -9,6 +9,7 @@
 #include "ui/bridge/moment_text.h"
 #include "ui/text/language.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/attach/attachment.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/files/document_actions.h"
 #include "ui/widgets/files/share_codes.h"
@@ -77,7 +78,8 @@ int openWindow(const Options& options) {
     QString problem;
     QObject::connect(&window.documents(), &Documents::failed, &window, [&problem](const QString& sentence) { problem = sentence; });
     const bool isMoment = hasMoment(options.file) && !QFileInfo::exists(options.file);
-    const bool opened = options.file.isEmpty() ? window.documents().openReadyLesson() : isMoment ? window.part<ShareCodes>().open(options.file) : window.documents().open(options.file);
+    if (options.attach) window.part<Attachment>().attach(*options.attach);
+    const bool opened = options.attach ? true : options.file.isEmpty() ? window.documents().openReadyLesson() : isMoment ? window.part<ShareCodes>().open(options.file) : window.documents().open(options.file);
     if (!opened) return complain(problem.isEmpty() ? QCoreApplication::translate("Options", "There is no lesson to open.") : problem);
     if (!options.headless.isEmpty()) return playHeadless(window, options.headless, options.pictures);
     if (options.opensHome()) window.shell().actions.action("home").trigger();

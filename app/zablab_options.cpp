@@ -10,6 +10,7 @@
 #include <QSettings>
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <iterator>
 
@@ -44,6 +45,7 @@ void addOptions(QCommandLineParser& parser) {
     parser.addOption({{QStringLiteral("h"), QStringLiteral("help")}, Text::tr("Show this help and exit.")});
     parser.addVersionOption();
     parser.addPositionalArgument(QStringLiteral("FILE"), Text::tr("A .lab document or script, or a share code (zab1:…). If omitted, ZabLab opens the Home page."), QStringLiteral("[FILE]"));
+    parser.addOption({QStringLiteral("attach"), Text::tr("Watch a running ensemble, such as zk1:2181,zk2:2181,zk3:2181."), QStringLiteral("HOSTS")});
     parser.addOption({QStringLiteral("lang"), Text::tr("Language: en or zh_CN."), QStringLiteral("LANGUAGE")});
     parser.addOption({QStringLiteral("theme"), Text::tr("Theme: light, dark, or system."), QStringLiteral("THEME")});
     parser.addOption({QStringLiteral("headless"), Text::tr("Run the lesson without a display: print the narration and save screenshots to DIR."), QStringLiteral("DIR")});
@@ -86,6 +88,9 @@ QString problemOf(const QCommandLineParser& parser) {
             return Text::tr("--%1 requires an output path.").arg(QString::fromLatin1(name));
     if (const QString events = parser.value(QStringLiteral("bench")); parser.isSet(QStringLiteral("bench")) && (events.toInt() < kLeastBenchEvents || events.toInt() > kMostBenchEvents))
         return Text::tr("--bench takes a number from %1 to %2, not '%3'.").arg(kLeastBenchEvents).arg(kMostBenchEvents).arg(events);
+    const auto isSet = [&parser](const char* name) { return parser.isSet(QString::fromLatin1(name)); };
+    if (isSet("attach") && (!parser.positionalArguments().isEmpty() || std::ranges::any_of(std::array{"headless", "screenshot", "bench", "at"}, isSet)))
+        return Text::tr("--attach cannot be combined with a file, --headless, --screenshot, --bench, or --at.");
     if (parser.positionalArguments().size() > 1) return Text::tr("Only one file can be opened at a time.");
     return {};
 }
@@ -120,6 +125,11 @@ std::optional<int> readOptions(const QStringList& arguments, Options& options) {
     }
     if (const QString wrong = problemOf(parser); !wrong.isEmpty()) return complain(wrong);
     options.file = parser.positionalArguments().value(0);
+    if (parser.isSet(QStringLiteral("attach"))) {
+        QString problem;
+        options.attach = real::live::parseHosts(parser.value(QStringLiteral("attach")), problem);
+        if (!options.attach) return complain(problem);
+    }
     options.language = wantedLanguage(arguments);
     options.theme = parser.value(QStringLiteral("theme"));
     options.headless = parser.value(QStringLiteral("headless"));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/zablab_headless.h"
+#include "engine/live/hosts.h"
 
 #include <QString>
 #include <QStringList>
@@ -13,6 +14,7 @@ namespace zab {
 
 struct Options {
     QString file;                     ///< empty: the ready lesson
+    std::optional<real::live::Hosts> attach;
     QString language, theme;          ///< empty: as remembered, else as the system
     QString headless, screenshot;     ///< where pictures go; empty: a window is wanted
     bool checkDisplay = false;
@@ -21,7 +23,7 @@ struct Options {
 
     /// Nothing on the command line is about a run.
     bool opensHome() const {
-        return file.isEmpty() && pictures.step == 0 && pictures.beat == 0 && !pictures.projector && pictures.opened.empty() && pictures.panel.isEmpty() && pictures.view.isEmpty();
+        return file.isEmpty() && !attach && pictures.step == 0 && pictures.beat == 0 && !pictures.projector && pictures.opened.empty() && pictures.panel.isEmpty() && pictures.view.isEmpty();
     }
     /// No display is needed.
     bool wantsPictures() const { return bench || !headless.isEmpty() || !screenshot.isEmpty(); }

@@ -2,6 +2,7 @@
 // The lower row: what the clients believe, and their buttons. Also the folds of both rows.
 #include "engine/world/command.h"
 #include "ui/scene/stage_words.h"
+#include "ui/text/real_words.h"
 #include "ui/text/recipe_words.h"
 #include "ui/views/kit/session_time.h"
 #include "ui/views/locks/lock_picture.h"
@@ -206,6 +207,28 @@ void drawLockCard(Canvas& canvas, const LockPicture& picture, const LockColumn& 
     if (column.part) drawLockButton(canvas, picture, *column.part, client, button);
 }
 
+/// A client of a live ensemble is known only by its znode. That the first in line holds the lock is inferred.
+void drawLiveLockCard(Canvas& canvas, const RecipeView& recipe, const LockColumn& column, const QRectF& card) {
+    const RecipePartView& part = *column.part;
+    ClientView client;
+    client.id = part.client;
+    const LockStanding standing = standingInLock(canvas, recipe, column, client);
+    const bool isFirst = part.state == RecipeState::Holding;
+    const QString id = clientWord(part.client), session = real::hexText(part.session.value);
+    canvas.begin(keyOf("lock part", std::string(column.path)),
+                 {.kind = HitKind::RecipePart, .client = part.client, .path = recipe.path}, card);
+    if (canvas.hasWords())
+        canvas.describe(ViewText::tr("%1 in %2").arg(id, QString::fromStdString(recipe.path)),
+                        recipePartSentence(recipe, part) + QLatin1Char('\n') + session);
+    canvas.box(card, standing.card, isFirst ? Edge::Dashed : Edge::Normal);
+    const QRectF head = lineOf(card, 0.1, 2, 0.5);
+    const double used = canvas.userText(head, id, {TextSize::Large, FontRole::Strong});
+    canvas.text(head.adjusted(used + 0.4, 0.1, 0, 0), {session, QChar(u'…') + session.right(6), {}},
+                {TextSize::Small, FontRole::Body, Qt::AlignRight});
+    drawLockPlate(canvas, lineOf(card, 2.1, card.height() - 2.5, 0.4), standing,
+                  isFirst ? ViewText::tr("inferred from its place") : QString());
+}
+
 void drawLockFold(Canvas& canvas, const QString& key, const QRectF& box, int count, const QString& what) {
     if (count == 0) return;
     canvas.begin(key, {}, box);
@@ -234,6 +257,8 @@ void drawLockCards(Canvas& canvas, const LockPicture& picture) {
                          ViewText::tr("znodes"));
             drawLockFold(canvas, keyOf("lock fold", folds, 1), picture.card(i), column.foldedClients,
                          ViewText::tr("clients"));
+        } else if (column.part && picture.in.cluster.isReal()) {
+            drawLiveLockCard(canvas, picture.recipe, column, picture.card(i));
         } else if (const auto client = std::ranges::find(clients, column.client, &ClientView::id);
                    client != clients.end()) {
             drawLockCard(canvas, picture, column, *client, picture.card(i));

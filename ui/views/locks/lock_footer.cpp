@@ -137,7 +137,7 @@ void drawRivalHolders(Canvas& canvas, const RecipeView& recipe, const QStringLis
 
 void drawLockFooter(Canvas& canvas, const LockPicture& picture, const QRectF& area) {
     const RecipeView& recipe = picture.recipe;
-    if (area.height() < 1.2) return;
+    if (area.height() < 1.2 || picture.in.cluster.isReal()) return;
     if (const QStringList holders = rivalHoldersOf(recipe); !holders.empty())
         drawRivalHolders(canvas, recipe, holders, area);
     else if (recipe.lastUse.client) drawLockResource(canvas, picture, area);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The upper row: what the servers have.
 #include "engine/client/recipes/recipe_context.h"
+#include "engine/observed/seen_tree.h"
 #include "ui/scene/stage_words.h"
 #include "ui/text/recipe_words.h"
 #include "ui/views/locks/lock_picture.h"
@@ -61,7 +62,8 @@ void drawLockZnodeName(Canvas& canvas, const QRectF& line, const QString& name, 
 void drawLockZnode(Canvas& canvas, const LockPicture& picture, const LockColumn& column, const QRectF& box) {
     const RecipeView& recipe = picture.recipe;
     const std::string path(column.path);
-    const LockZnodeNote note = noteOfLockZnode(recipe, column);
+    const bool isUnread = real::unreadAt(picture.in.cluster, path) != nullptr;
+    const LockZnodeNote note = isUnread ? LockZnodeNote{ViewText::tr("not read"), {}} : noteOfLockZnode(recipe, column);
     canvas.begin(keyOf("lock znode", path),
                  {.kind = HitKind::RecipeZnode, .server = recipe.server, .client = column.owner, .path = path}, box);
     if (canvas.hasWords()) canvas.describe(QString::fromStdString(path), note.full);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/locks/locks_view.h"
 
+#include "engine/observed/seen_tree.h"
 #include "ui/text/recipe_words.h"
 #include "ui/views/locks/lock_picture.h"
 #include "ui/views/locks/shown_recipe.h"
@@ -102,6 +103,9 @@ void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
     if (const int done = picture.line.hiddenDone; done > 0)
         line.setRight(line.right() - canvas.text(line, {ViewText::tr("done, not shown: %1").arg(done), {}}, right) -
                       1.5);
+    if (const UnreadZnode* unread = real::unreadAt(picture.in.cluster, recipe.path))
+        canvas.text(line, {ViewText::tr("%1 of %2 znodes read").arg(recipe.znodes.size()).arg(unread->children), {}},
+                    right);
     if (picture.line.watches.empty()) return;
     if (const double width = canvas.text(line.adjusted(1.5, 0, 0, 0), {ViewText::tr("watch"), {}}, right); width > 0)
         canvas.icon({line.right() - width - 0.9, line.center().y()}, 1.1, "observer", canvas.color(Ink::OnClient));
@@ -124,7 +128,7 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
 
     if (const double above = picture.znodes.top() - area.top(); above >= 1.5)
         drawLockLegend(canvas, picture, lineOf(area, above - 1.45, 1.2));
-    if (picture.line.columns.empty())
+    if (picture.line.columns.empty() && !real::unreadAt(in.cluster, recipe.path))
         canvas.text(picture.cards, {ViewText::tr("Nobody is in line."), {}},
                     softType(canvas, TextSize::Large, Qt::AlignHCenter));
     drawLockArrows(canvas, picture);
@@ -133,14 +137,19 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
     drawLockFooter(canvas, picture, {QPointF(area.left(), picture.cards.bottom() + 0.5), area.bottomRight()});
 }
 
+QString whyNoLock(const ClusterView& cluster) {
+    if (!cluster.isReal()) return ViewText::tr("No client has requested a lock. Choose Tools > Start a recipe.");
+    if (cluster.source == ViewSource::Logs) return ViewText::tr("Logs do not show locks.");
+    return ViewText::tr("No lock has been found so far. If you know where one is, select it in the Tree view.");
+}
+
 }  // namespace
 
 void drawLocks(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const RecipeView* recipe = shownRecipe(in.cluster, in.options.selected);
     const QRectF body = drawLocksHeading(canvas, in, recipe, area);
     if (recipe) return drawRecipeColumns(canvas, in, *recipe, body);
-    canvas.paragraph(lineOf(body, body.height() * 0.35, 6, 2),
-                     ViewText::tr("No client has requested a lock. Choose Tools > Start a recipe."),
+    canvas.paragraph(lineOf(body, body.height() * 0.35, 6, 2), whyNoLock(in.cluster),
                      softType(canvas, TextSize::Large, Qt::AlignHCenter));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/outline.h"
 
+#include "engine/observed/seen_tree.h"
 #include "ui/views/tree/tree_facts.h"
 
 namespace zab {
@@ -31,9 +32,10 @@ void sortSiblings(std::vector<std::string>& paths) {
 
 class OutlineBuilder {
 public:
-    OutlineBuilder(const DataTree& tree, const std::vector<std::string>& active,
+    OutlineBuilder(const ClusterView& cluster, const DataTree& tree, const std::vector<std::string>& active,
                    const std::vector<PendingWrite>& writes, const std::set<std::string>& toggled, QSize room)
-        : m_tree(tree),
+        : m_cluster(cluster),
+          m_tree(tree),
           m_active(active),
           m_writes(writes),
           m_toggled(toggled),
@@ -66,14 +68,22 @@ private:
         return isOpen;
     }
 
+    /// Without /zookeeper, which a live tree below a chroot does not have.
+    int childCount(const OutlineItem& item) const {
+        const UnreadZnode* unread = real::unreadAt(m_cluster, item.path);
+        const int all = unread ? static_cast<int>(unread->children) : item.znode ? item.znode->numChildren : 0;
+        return all - (item.depth == 0 && m_tree.find(kSystemZnode) ? 1 : 0);
+    }
+
     void expand(std::size_t index) {
         OutlineItem& item = m_outline.items[index];
         const std::string path = item.path, all = "tree all " + path;
-        const int count = (item.znode ? item.znode->numChildren : 0) - (index == 0 ? 1 : 0);
+        const int count = childCount(item);
         std::vector<std::string> shown = activeChildren(path);
         if (count <= 0 && shown.empty()) return;
         const bool fits = item.depth < m_columns && std::min(count - 1, 3) <= m_freeRows;
-        if (!opens(item, fits || !shown.empty())) {
+        const bool isUnlisted = real::unreadAt(m_cluster, path) && m_tree.childPaths(path, 1).empty();
+        if (!opens(item, (fits && !isUnlisted) || !shown.empty())) {
             item.hidden = count;
             return;
         }
@@ -120,6 +130,7 @@ private:
         }
     }
 
+    const ClusterView& m_cluster;
     const DataTree& m_tree;
     const std::vector<std::string>& m_active;
     const std::vector<PendingWrite>& m_writes;
@@ -137,9 +148,9 @@ std::size_t Outline::nearest(std::string_view path) const {
     return found;
 }
 
-Outline outlineOf(const DataTree& tree, const std::vector<std::string>& active, const std::vector<PendingWrite>& writes,
-                  const std::set<std::string>& toggled, QSize room) {
-    return OutlineBuilder(tree, active, writes, toggled, room).build();
+Outline outlineOf(const ClusterView& cluster, const DataTree& tree, const std::vector<std::string>& active,
+                  const std::vector<PendingWrite>& writes, const std::set<std::string>& toggled, QSize room) {
+    return OutlineBuilder(cluster, tree, active, writes, toggled, room).build();
 }
 
 }  // namespace zab

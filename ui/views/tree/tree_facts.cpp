@@ -48,9 +48,13 @@ private:
 }  // namespace
 
 const ServerView* treeServerOf(const ViewInput& in) {
+    // What was read of a live tree stays known, whatever has become of the servers.
+    const auto showsTree = [&in](const ServerView& server) {
+        return server.known.hasTree && (isRunning(server) || in.cluster.source == ViewSource::Live);
+    };
     for (const ServerId id : {in.options.treeServer, in.cluster.leader})
-        if (const ServerView* server = in.server(id); server && isRunning(*server)) return server;
-    const auto found = std::ranges::find_if(in.cluster.servers, isRunning);
+        if (const ServerView* server = in.server(id); server && showsTree(*server)) return server;
+    const auto found = std::ranges::find_if(in.cluster.servers, showsTree);
     return found == in.cluster.servers.end() ? nullptr : &*found;
 }
 
@@ -144,7 +148,7 @@ std::vector<const ServerView*> dissentersOn(const ClusterView& cluster, const Se
     const Znode* own = shown.tree.find(ref);
     std::vector<const ServerView*> servers;
     for (const ServerView& server : cluster.servers) {
-        if (!isRunning(server) || server.tree.digest() == shown.tree.digest()) continue;
+        if (!isRunning(server) || !server.known.hasTree || server.tree.digest() == shown.tree.digest()) continue;
         const Znode* other = server.tree.find(ref);
         if (own && other ? own->mzxid != other->mzxid || own->contentCrc != other->contentCrc : own != other)
             servers.push_back(&server);

@@ -9,7 +9,7 @@
 
 namespace zab {
 
-/// The chosen server, or a running one in its place. nullptr if all are down.
+/// The chosen server, or a running one in its place. nullptr if all are down, or if no tree is known.
 const ServerView* treeServerOf(const ViewInput& in);
 
 /// The znode that the step is about; empty if there is none.

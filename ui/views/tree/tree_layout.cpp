@@ -128,7 +128,7 @@ TreeLayout layOutTree(const Canvas& canvas, const ViewInput& in, const ServerVie
     QSizeF forRows = area.size();
     for (const std::string& path : active)
         forRows.rheight() -= static_cast<double>(watchesOn(in.cluster, path).size()) * kWatchBandHeight;
-    layout.outline = outlineOf(shown.tree, active, writes, options.toggled, znodesThatFit(layout, forRows));
+    layout.outline = outlineOf(in.cluster, shown.tree, active, writes, options.toggled, znodesThatFit(layout, forRows));
     for (const OutlineItem& item : layout.outline.items)
         layout.watches.push_back(item.isRest ? WatchesOnZnode() : watchesOn(in.cluster, item.path));
     bool fits = placeZnodes(layout, options.treeZoom > 0 ? layout.detail : ZnodeDetail::Card, area.size());

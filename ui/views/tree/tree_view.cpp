@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/tree_view.h"
 
+#include "engine/observed/seen_tree.h"
 #include "ui/scene/stage_words.h"
 #include "ui/views/tree/client_threads.h"
 #include "ui/views/tree/sessions.h"
@@ -14,8 +15,12 @@ void drawTreeHeading(Canvas& canvas, const ViewInput& in, const ServerView* show
     const double left = drawServerStrip(canvas, in, line.adjusted(line.width() < 60 ? 11 : 20, 0, 0, 0));
     const QRectF room(line.topLeft(), QPointF(left - 0.5, line.bottom()));
     if (!shown) return drawHeading(canvas, room, ViewText::tr("Znodes"));
-    QString remark = ViewText::tr("at zxid %1").arg(zxidWord(shown->lastProcessed));
-    if (shown->id != in.options.treeServer && in.server(in.options.treeServer))
+    if (in.cluster.source == ViewSource::Live)
+        return drawHeading(canvas, room, ViewText::tr("Znodes"), ViewText::tr("as last read"));
+    const Zxid zxid = in.cluster.isReal() ? shown->lastCommitted : shown->lastProcessed;
+    QString remark = ViewText::tr("at zxid %1").arg(zxidWord(zxid));
+    const ServerView* chosen = in.server(in.options.treeServer);
+    if (chosen && chosen != shown && !isRunning(*chosen) && chosen->known.state != Certainty::Unknown)
         remark += QStringLiteral(" · ") + ViewText::tr("%1 is down").arg(serverWord(in.options.treeServer));
     drawHeading(canvas, room, ViewText::tr("Znodes on %1").arg(serverWord(shown->id)), remark);
     if (left >= line.right()) return;
@@ -123,10 +128,20 @@ void drawTreeHints(Canvas& canvas, const ViewInput& in, const TreeLayout& tree, 
     }
     if (tree.outline.items.size() > 1) return;
     const QRectF room(QPointF(tree.right + 0.6, area.center().y() - 0.7), area.bottomRight());
+    const UnreadZnode* root = real::unreadAt(in.cluster, "/");
     canvas.paragraph(room,
-                     in.options.powerButtons ? ViewText::tr("No znodes yet. Right-click the root to create one.")
-                                             : ViewText::tr("No znodes yet."),
+                     root && root->isDenied    ? ViewText::tr("An ACL denies reading the root.")
+                     : in.options.powerButtons ? ViewText::tr("No znodes yet. Right-click the root to create one.")
+                                               : ViewText::tr("No znodes yet."),
                      softType(canvas, TextSize::Body));
+}
+
+QString whyNoTree(const ClusterView& cluster) {
+    if (!cluster.isReal()) return ViewText::tr("All servers are down. Start one to see its znodes.");
+    if (cluster.source == ViewSource::Live) return ViewText::tr("No znodes have been read yet.");
+    if (std::ranges::any_of(cluster.servers, [](const ServerView& server) { return server.known.hasTree; }))
+        return ViewText::tr("No server is known to be running at this point.");
+    return ViewText::tr("Logs do not show znodes. Open the servers' data directories together with their logs.");
 }
 
 /// The kinds of watches that the legend explains. A small view has no legend.
@@ -164,8 +179,7 @@ void drawTree(Canvas& canvas, const ViewInput& in, const QRectF& area) {
     const SessionColumn column = layOutSessions(in, tree, opened, body.adjusted(body.width() - clientsWidth, 0, 0, 0));
     if (!shown) {
         canvas.begin({});
-        canvas.paragraph(treeArea.adjusted(0, treeArea.height() / 2 - 2, 0, 0),
-                         ViewText::tr("All servers are down. Start one to see its znodes."),
+        canvas.paragraph(treeArea.adjusted(0, treeArea.height() / 2 - 2, 0, 0), whyNoTree(in.cluster),
                          softType(canvas, TextSize::Body));
         return drawSessions(canvas, in, shown, column);
     }

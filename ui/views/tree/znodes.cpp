@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/views/tree/znodes.h"
 
+#include "engine/observed/seen_tree.h"
 #include "ui/scene/stage_words.h"
+#include "ui/text/real_words.h"
 #include "ui/views/tree/tree_facts.h"
 
 namespace zab {
@@ -25,14 +27,23 @@ QString znodeValueWord(const Znode& znode, qsizetype letters) {
 /// Who keeps an ephemeral znode alive.
 QString znodeOwnerWord(const ViewInput& in, const Znode& znode) {
     if (const ClientView* owner = ownerOfSession(in.cluster, znode.ephemeralOwner)) return clientWord(owner->id);
+    if (in.cluster.isReal()) return real::hexText(znode.ephemeralOwner.value);
     const std::optional<SimTime> left = timeLeftOf(in, znode.ephemeralOwner);
     return left && !isQuestionOpen(in) ? ViewText::tr("%1 left").arg(countdownWord(*left))
                                        : ViewText::tr("old session");
 }
 
+/// Empty unless only its name is known.
+QString unreadZnodeWord(const ViewInput& in, const std::string& path) {
+    const UnreadZnode* unread = real::unreadAt(in.cluster, path);
+    if (!unread || unread->children != real::kZnodeNotRead) return {};
+    return unread->isDenied ? ViewText::tr("denied by ACL") : ViewText::tr("not read");
+}
+
 /// What there is to say besides the value.
 QString znodeKindWord(const ViewInput& in, const OutlineItem& item) {
     if (!item.znode) return ViewText::tr("does not exist");
+    if (QString unread = unreadZnodeWord(in, item.path); !unread.isEmpty()) return unread;
     const Znode& znode = *item.znode;
     if (znode.isEphemeral()) return joinedByDot(ViewText::tr("ephemeral"), znodeOwnerWord(in, znode));
     if (znode.numChildren > 0) return ViewText::tr("%n children", nullptr, znode.numChildren);
@@ -133,7 +144,8 @@ void writeZnodeLine(Canvas& canvas, const ViewInput& in, const ZnodeFacts& facts
     if (!facts.dissenters.empty() && canvas.text(line, {QStringLiteral("≠ ") + dissenterNames(facts), {}}, type) > 0)
         return;
     if (item.znode && item.znode->isEphemeral()) canvas.text(line, {znodeOwnerWord(in, *item.znode), {}}, type);
-    else if (!item.znode || item.hidden > 0) canvas.text(line, {znodeKindWord(in, item), {}}, type);
+    else if (!item.znode || item.hidden > 0 || !unreadZnodeWord(in, item.path).isEmpty())
+        canvas.text(line, {znodeKindWord(in, item), {}}, type);
     else if (line.width() >= 2) canvas.userText(line, znodeValueWord(*item.znode, 24), type);
 }
 
@@ -158,7 +170,7 @@ void drawZnodeTags(Canvas& canvas, const ZnodeFacts& facts, const QRectF& box) {
 
 void drawZnodeFold(Canvas& canvas, const ViewInput& in, const OutlineItem& item, const QRectF& box) {
     const bool isOpen = !item.children.empty();
-    if (item.toggle.empty() || (isOpen && !in.options.powerButtons)) return;
+    if (item.toggle.empty() || (isOpen && !in.options.powerButtons && !in.cluster.isReal())) return;
     const double radius = box.height() < 1.5 ? 0.5 : 0.6;
     const QPointF center(box.right(), box.center().y()), across(radius / 2, 0), down(0, radius / 2);
     canvas.begin(keyOf("fold", item.path), {.kind = HitKind::Toggle, .path = item.toggle},
@@ -174,8 +186,9 @@ void drawRestOfZnodes(Canvas& canvas, const ViewInput& in, const OutlineItem& it
     const bool showsAll = in.options.toggled.contains(item.toggle);
     const QString more = ViewText::tr("%1 more").arg(item.hidden), fewer = ViewText::tr("Show fewer");
     canvas.begin(keyOf("rest", item.path), {.kind = HitKind::Toggle, .path = item.toggle}, box);
-    canvas.describe(showsAll ? fewer : more,
-                    showsAll && item.hidden > 0 ? ViewText::tr("The Znodes panel lists all of them.") : QString());
+    const QString where = real::unreadAt(in.cluster, item.path) ? ViewText::tr("Not all of them have been read.")
+                                                                : ViewText::tr("The Znodes panel lists all of them.");
+    canvas.describe(showsAll ? fewer : more, showsAll && item.hidden > 0 ? where : QString());
     canvas.box(box, {canvas.color(Ink::Raised), canvas.color(Ink::Line), canvas.color(Ink::Text)}, Edge::Thin,
                box.height() / 2);
     canvas.userText(box.adjusted(0.2, 0, -0.2, 0), item.hidden > 0 ? more : fewer,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/window/main_window.h"
 
+#include "ui/widgets/attach/install.h"
 #include "ui/widgets/authoring/install.h"
 #include "ui/widgets/branches/install.h"
 #include "ui/widgets/classroom/install.h"
@@ -44,6 +45,7 @@ constexpr void (*kFeatures[])(Shell&) = {
     installQuestions,
     forSimulator<installSandbox>,
     installFiles,
+    installAttach,
     installClassroom,
     installHelp,
     installHome,

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Watching a live ensemble in the window, with mock servers on loopback.
+#include "tests/engine/live/mock_server.h"
+#include "tests/engine/live/watching.h"
+#include "tests/ui/widgets/window_fixture.h"
+#include "ui/widgets/attach/attachment.h"
+
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QProcess>
+#include <QTemporaryDir>
+
+using namespace zab;
+using namespace zab::test;
+
+class TestAttach : public WindowFixture {
+    Q_OBJECT
+
+    /// All that the view says to a screen reader.
+    QString words() const {
+        QStringList all;
+        for (const ShapeGroup& group : stage().scene().things) all << group.name << group.state;
+        return all.join('\n');
+    }
+    bool hasZnode(const char* path) const { return !view().servers.empty() && view().servers[0].tree.find(path); }
+
+private slots:
+    void init() { makeWindow(); }
+    void cleanup() { dropWindow(); }
+
+    void attachesSavesAndReplays() {
+        MockData data;
+        MockServer a(data, 5, "leader"), b(data, 6, "follower");
+        b.whitelist = "srvr";
+        data.create("/job"), data.create("/job/f__lock__0000000001", "", {0xabc});
+        data.create("/secret").isDenied = true;
+        QVERIFY(!action("attach.detach").isEnabled() && !action("attach.save").isEnabled());
+        action("attach").trigger();
+        auto* dialog = m_window->findChild<QDialog*>("attachDialog");
+        auto* hosts = dialog->findChild<QLineEdit*>();
+        hosts->setText("a:b"), QTest::keyClick(hosts, Qt::Key_Return);
+        QVERIFY(dialog->isVisible() &&
+                dialog->findChildren<QLabel*>().last()->text().startsWith("'a:b' is not a host"));
+        hosts->setText(a.address() + ',' + b.address()), QTest::keyClick(hosts, Qt::Key_Return);
+        ZAB_EVENTUALLY(view().leader && !view().recipes.empty());
+        QCOMPARE(view().myIds.of(view().leader), 5);
+        ZAB_EVENTUALLY(message("attach").contains("conf is not whitelisted") && message("attach").contains("/secret"));
+        QVERIFY(shell().show("locks"));
+        ZAB_EVENTUALLY(words().contains("0xabc"));
+        QVERIFY(shell().show("tree"));
+        ZAB_EVENTUALLY(words().contains("denied by ACL"));
+
+        a.kill();
+        ZAB_EVENTUALLY(!view().leader);
+        trigger("attach.detach");
+        QVERIFY(!part<Attachment>().isAttached() && message("attach").startsWith("Detached"));
+        const EventId events = view().events;
+        const QTemporaryDir folder;
+        part<Attachment>().save(folder.filePath("w.zabwatch"));
+        ZAB_EVENTUALLY(QFile::exists(folder.filePath("w.zabwatch")));
+
+        dropWindow(), makeWindow();
+        QVERIFY(m_window->documents().open(folder.filePath("w.zabwatch")));
+        rest();
+        shell().bench.client.seek(events);
+        rest();
+        QVERIFY(view().source == ViewSource::Live && view().events == events && !view().leader && hasZnode("/job"));
+    }
+
+    void readsWhatTheUserOpens() {
+        MockData data;
+        const MockServer server(data, 0, "standalone");
+        data.create("/many");
+        for (int i = 0; i <= real::live::TreeWalk::kLongestScoutedList; ++i) data.create("/many/n" + std::to_string(i));
+        part<Attachment>().attach(hostsOf(server.address()));
+        ZAB_EVENTUALLY(view().leader);
+        QVERIFY(shell().show("tree"));
+        const HitTarget plus{.kind = HitKind::Toggle, .path = "tree open /many"};
+        ZAB_EVENTUALLY(stage().scene().find(plus));
+        QVERIFY(!hasZnode("/many/n0"));
+        QTest::mouseClick(&stage(), Qt::LeftButton, {}, stage().scene().find(plus)->bounds.center().toPoint());
+        ZAB_EVENTUALLY(hasZnode("/many/n0"));
+
+        QVERIFY(m_window->documents().openReadyLesson());
+        ZAB_EVENTUALLY(data.count(OpCode::CloseSession) == 1 && !view().isReal());
+        QVERIFY(!action("attach.detach").isEnabled() && action("attach.save").isEnabled());
+    }
+
+    void refusesBadInputOnTheCommandLine() {
+        const QTemporaryDir folder;
+        QFile empty(folder.filePath("empty.zabwatch"));
+        QVERIFY(empty.open(QIODevice::WriteOnly));
+        const std::pair<QStringList, const char*> cases[] = {
+            {{"--attach", "a:b"}, "is not a host"},
+            {{"--attach", ""}, "at least one host"},
+            {{"--attach", "127.0.0.1:0", "x.lab"}, "cannot be combined"},
+            {{empty.fileName()}, "is not a saved watch"}};
+        for (const auto& [arguments, complaint] : cases) {
+            QProcess program;
+            program.start(ZAB_BINARY_DIR "/zablab", arguments + QStringList{"--lang", "en"});
+            QVERIFY(program.waitForFinished(120'000));
+            QCOMPARE(program.exitCode(), 2);
+            QVERIFY2(program.readAllStandardError().contains(complaint), complaint);
+        }
+    }
+};
+
+QTEST_MAIN(TestAttach)
+#include "tst_attach.moc"

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/attach/attachment.h"
+
+#include "engine/live/watch_file.h"
+#include "engine/live/watcher.h"
+#include "ui/bridge/observed_player.h"
+#include "ui/widgets/inspect/tree_panel.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/stage/stage_view.h"
+#include "ui/widgets/stage/twin_stages.h"
+
+#include <QDir>
+#include <QScopedValueRollback>
+#include <QThread>
+#include <QTreeView>
+
+namespace zab {
+namespace {
+
+constexpr int kLookingMs = 200;
+constexpr const char *kAttachOwner = "attach", *kAttachSaveOwner = "attach.save";
+
+}  // namespace
+
+Attachment::Attachment(Shell& shell) : QObject(&shell), m_shell(shell), m_player(shell.part<ObservedPlayer>()) {
+    connect(&m_player, &ObservedPlayer::closed, this, [this] {
+        if (!m_isReopening) stop();
+    });
+    connect(&m_looking, &QTimer::timeout, this, [this] { followUser(), showWarnings(); });
+    connect(&shell.bench.lens, &Lens::changed, this, [this](Lens::Changes what) {
+        if (m_watcher && (what & Lens::SelectionChange)) m_watcher->want(m_shell.bench.lens.selection().path);
+    });
+    connect(shell.part<TreePanel>().findChild<QTreeView*>(), &QTreeView::expanded, this,
+            [this](const QModelIndex& row) {
+                if (m_watcher) m_watcher->want(row.data(ZnodeTreeModel::PathRole).toString().toStdString());
+            });
+}
+
+/// A file that is being saved is finished first.
+Attachment::~Attachment() {
+    for (QThread* saving : findChildren<QThread*>()) saving->wait();
+}
+
+bool Attachment::isAttached() const { return m_watcher && m_watcher->isWatching(); }
+
+void Attachment::attach(const real::live::Hosts& hosts) {
+    using real::live::Watcher;
+    stop();
+    m_watcher = std::make_unique<Watcher>(hosts);
+    connect(m_watcher.get(), &Watcher::began, this, &Attachment::showFromStart);
+    connect(m_watcher.get(), &Watcher::grew, &m_player, &ObservedPlayer::grow);
+    connect(m_watcher.get(), &Watcher::filled, this, [this] {
+        detach();
+        m_shell.messages.complain(
+            kAttachOwner,
+            tr("ZabLab has detached, because its history is full. Save what was seen, and attach again."));
+    });
+    real::ObservedInput waiting = m_watcher->seen();
+    waiting.observations = {{.at = waiting.observations.front().at, .text = tr("Connecting…").toStdString()}};
+    const QScopedValueRollback reopening(m_isReopening, true);
+    m_player.open(std::move(waiting), hosts.text());
+}
+
+void Attachment::showFromStart() {
+    const QScopedValueRollback reopening(m_isReopening, true);
+    m_player.open(m_watcher->seen(), m_watcher->hosts().text());
+    m_looking.start(kLookingMs);
+}
+
+void Attachment::detach() {
+    stop();
+    m_player.endGrowth();
+    m_shell.messages.post({.owner = kAttachOwner,
+                           .text = tr("Detached. The views show what was seen, not the ensemble as it is now."),
+                           .until = UserMessage::Until::NextRun});
+    m_shell.refresh();
+}
+
+void Attachment::stop() {
+    if (m_watcher) m_watcher->stop();
+    m_looking.stop();
+    m_toggled.clear(), m_warnings.clear();
+    m_shell.messages.withdraw(kAttachOwner);
+}
+
+/// A toggle of the Tree view is "tree open PATH", "tree all PATH" or "tree fold PATH".
+void Attachment::followUser() {
+    const std::set<std::string>& toggled = m_shell.part<TwinStages>().stage().options().toggled;
+    for (const std::string& toggle : toggled)
+        if (!m_toggled.contains(toggle) && (toggle.starts_with("tree open /") || toggle.starts_with("tree all /")))
+            m_watcher->want(toggle.substr(toggle.find('/')));
+    m_toggled = toggled;
+}
+
+void Attachment::showWarnings() {
+    const QString warnings = m_watcher->warnings().join(QLatin1Char('\n'));
+    if (std::exchange(m_warnings, warnings) != warnings)
+        m_shell.messages.post({.owner = kAttachOwner, .text = warnings});
+}
+
+void Attachment::save(const QString& path) {
+    const auto problem = std::make_shared<QString>();
+    QThread* saving =
+        QThread::create([path, problem, watch = real::live::SavedWatch{m_watcher->hosts().text(), m_watcher->seen()}] {
+            *problem = real::live::writeWatchFile(path, watch);
+        });
+    saving->setParent(this);
+    connect(saving, &QThread::finished, this, [this, saving, path, problem] {
+        saving->deleteLater();
+        m_shell.messages.complain(kAttachSaveOwner, *problem);
+        if (problem->isEmpty()) m_shell.messages.confirm(tr("Saved as %1").arg(QDir::toNativeSeparators(path)));
+    });
+    saving->start();
+}
+
+void Attachment::replay(const QString& path) {
+    QString problem;
+    std::optional<real::live::SavedWatch> watch = real::live::readWatchFile(path, problem);
+    if (!watch) return emit m_shell.documents.failed(problem);
+    // The first observations only introduce the servers, so it opens when they have all told their state.
+    constexpr real::WallTime kIntroductionMs = 1500;
+    const real::WallTime start = watch->seen.observations.front().at + kIntroductionMs;
+    m_player.open(std::move(watch->seen), QFileInfo(path).fileName(), start);
+}
+
+}  // namespace zab

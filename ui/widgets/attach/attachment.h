@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Joins a Watcher to the window: what it sees goes to the views, and it reads the znodes that the user looks at.
+#pragma once
+
+#include "engine/live/hosts.h"
+
+#include <QTimer>
+
+#include <memory>
+#include <set>
+
+namespace zab {
+
+class ObservedPlayer;
+class Shell;
+namespace real::live {
+class Watcher;
+}
+
+class Attachment : public QObject {
+    Q_OBJECT
+public:
+    explicit Attachment(Shell& shell);
+    ~Attachment() override;
+
+    void attach(const real::live::Hosts& hosts);
+    /// What was seen stays on screen.
+    void detach();
+    bool isAttached() const;
+    /// It can be saved until the next attach(), also after another run was opened.
+    bool hasSeen() const { return m_watcher != nullptr; }
+    /// Writes in another thread, and posts a message when it is done.
+    void save(const QString& path);
+    /// Emits Documents::failed() if the file is bad.
+    void replay(const QString& path);
+
+private:
+    void showFromStart();
+    void stop();
+    void followUser();
+    void showWarnings();
+
+    Shell& m_shell;
+    ObservedPlayer& m_player;
+    std::unique_ptr<real::live::Watcher> m_watcher;
+    std::set<std::string> m_toggled;  ///< of the Tree view, when it was last looked at
+    QString m_warnings;
+    bool m_isReopening = false;
+    QTimer m_looking;
+};
+
+}  // namespace zab
