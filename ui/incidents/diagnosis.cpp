@@ -85,7 +85,9 @@ struct Onset {
     }
     [[nodiscard]] Clues wentDown(MyId id) const {
         const Interval* down = downTime(id);
-        return down ? Clues{{Happened::WentDown, down->from, {id}, down->evidence}} : Clues{};
+        if (down && down->beganEarlier && !history(id)->hasLog)
+            return {{Happened::WasDown, down->from, {id}, down->evidence}};
+        return down ? Clues{downHappening(id, *down)} : Clues{};
     }
     [[nodiscard]] Clues followersDown() const {
         Clues down;
@@ -96,7 +98,7 @@ struct Onset {
     [[nodiscard]] Clues leaderRestart() const {
         const Interval* down = downTime(leader);
         const Interval* start = down ? roleDuring(*history(leader), Role::Starting, down->to, down->to) : nullptr;
-        return start ? Clues{{Happened::Started, start->from, {leader}, start->evidence}} : Clues{};
+        return start ? Clues{{Happened::Started, start->from, {leader}, start->evidence, kNoServer, 1}} : Clues{};
     }
     /// Freezes and fsyncs that were long enough to matter, and had not ended long before.
     [[nodiscard]] Clues stalls(Happened what) const {
@@ -118,32 +120,47 @@ Verdict leaderFrozen(const Onset& o) {
     return Diagnosis{Cause::LeaderFrozen, {o.leader}, clues, freeze.number};
 }
 
+/// The other kinds mostly concern one client, and some logs are full of them.
+bool canStopAServer(TroubleKind kind) {
+    return kind != TroubleKind::TooManyConnections && kind != TroubleKind::Authentication &&
+           kind != TroubleKind::PacketTooLarge && kind != TroubleKind::UnknownHost;
+}
+
 Verdict fatalTrouble(const Onset& o) {
     std::vector<MyId> needed = serversOf(o.followersDown());
     if (!o.breaksQuorum(needed)) needed.clear();
     // A leader that loses its quorum often logs errors as a result.
     if (o.contacts(Happened::LeaderTimedOut).empty() && needed.empty()) needed.push_back(o.leader);
     const Clues errors = o.find(Happened::Trouble, o.earliest - o.patience, o.latest + kSlackMs, [&](auto& h) {
-        return std::ranges::any_of(needed, [&](MyId id) { return involves(h, id); });
+        return canStopAServer(h.trouble) && std::ranges::any_of(needed, [&](MyId id) { return involves(h, id); });
     });
     if (errors.empty()) return {};
+    if (errors.front().trouble == TroubleKind::ZxidRollover)
+        return Diagnosis{Cause::Rollover, {o.leader}, {errors.front()}};
     const Clues after = joined(o.wentDown(o.leader), o.stepDown());
     return Diagnosis{Cause::FatalTrouble, errors.front().servers, joined({errors.front()}, after)};
 }
 
 Verdict allDown(const Onset& o) {
     Happening down{Happened::WentDown, o.latest, {}, {Certainty::Logged}};
+    WallTime last = 0;
     for (const ServerHistory& server : o.incident.servers) {
         if (server.isObserver || !server.hasLog) continue;
         const Interval* time = o.downTime(server.id);
         if (!time) return {};
         down.servers.push_back(server.id);
-        down.at = std::min(down.at, time->from);
+        const Happening one = downHappening(server.id, *time);
+        down.at = std::min(down.at, one.at);
+        last = std::max(last, one.at + one.number);
         down.evidence = bothOf(down.evidence, time->evidence);
     }
     if (down.servers.size() < 2 || std::ssize(down.servers) < o.voters()) return {};
     const Clues starts = o.find(Happened::Started, o.outage.from, o.outage.to, [](auto&) { return true; });
-    return Diagnosis{Cause::AllDown, down.servers, joined(joined({down}, o.contacts(Happened::LeaderLost)), starts)};
+    const Clues lost = o.contacts(Happened::LeaderLost);
+    if (o.breaksQuorum(serversOf(lost)))
+        return Diagnosis{Cause::FollowersFirst, serversOf(lost), joined(joined(lost, o.wentDown(o.leader)), starts)};
+    down.number = last - down.at < kSlackMs ? 0 : last - down.at;
+    return Diagnosis{Cause::AllDown, down.servers, joined({down}, starts)};
 }
 
 Verdict leaderDown(const Onset& o) {
@@ -184,7 +201,7 @@ Verdict slowDisks(const Onset& o) {
 Verdict leaderResigned(const Onset& o) {
     const Clues reasons = o.stepDown();
     if (reasons.empty() || reasons.front().text.empty()) return {};
-    for (const char* quorumWord : {"sufficient", "quorum", "synced"})
+    for (const char* quorumWord : {"sufficient", "followers", "synced"})
         if (reasons.front().text.find(quorumWord) != std::string::npos) return {};
     return Diagnosis{Cause::LeaderResigned, {o.leader}, {reasons.front()}};
 }
@@ -198,17 +215,33 @@ Verdict quorumLost(const Onset& o) {
 }
 
 Verdict leaderOutOfSight(const Onset& o) {
-    if (o.leader == kNoServer) return {};
     if (const Clues timeouts = o.contacts(Happened::TimedOutOnLeader); !timeouts.empty())
         return Diagnosis{Cause::LeaderSilent, {o.leader}, timeouts};
     const Clues closed = o.contacts(Happened::LostLeader);
     return closed.empty() ? Verdict() : Diagnosis{Cause::LeaderHungUp, {o.leader}, closed};
 }
 
+/// For logs in which the servers look for a leader, and none ever serves.
+Verdict noElection(const Onset& o) {
+    if (!o.outage.isOpen || o.leader != kNoServer) return {};
+    Diagnosis found{Cause::NoElection};
+    for (const ServerHistory& server : o.incident.servers) {
+        const Interval* search = server.hasLog ? roleDuring(server, Role::Looking, o.outage.to, o.outage.to) : nullptr;
+        if (!search) continue;
+        found.servers.push_back(server.id);
+        found.clues.push_back({Happened::Looked, search->from, {server.id}, search->evidence});
+    }
+    found.clues = joined(o.followersDown(), found.clues);
+    const Clues errors = o.find(Happened::Trouble, o.incident.begin, o.outage.to,
+                                [](auto& h) { return h.trouble != TroubleKind::TooManyConnections; });
+    if (!errors.empty()) found.clues.insert(found.clues.begin(), errors.front());
+    return found.servers.empty() ? Verdict() : found;
+}
+
 /// The first rule that applies wins, so those that need more evidence come first.
 constexpr Verdict (*kOutageRules[])(const Onset&) = {
     leaderFrozen, fatalTrouble,   allDown,    leaderDown,       followersGone,
-    slowDisks,    leaderResigned, quorumLost, leaderOutOfSight,
+    slowDisks,    leaderResigned, quorumLost, leaderOutOfSight, noElection,
 };
 
 Diagnosis explainOutage(const Onset& onset) {
@@ -224,45 +257,6 @@ Diagnosis explainOutage(const Onset& onset) {
 
 // --- what went wrong besides
 // ------------------------------------------------------------------------------------------
-
-/// A happening of this kind is a case of that cause, unless it is part of an outage.
-struct SymptomRule {
-    Happened symptom;
-    Cause cause;
-    bool countsInOutage = false;
-};
-constexpr SymptomRule kSymptomRules[] = {
-    {Happened::Refused, Cause::ClientAhead, true},     {Happened::Expired, Cause::ClientsSilent, true},
-    {Happened::Trouble, Cause::ServerTrouble},         {Happened::SlowFsync, Cause::SlowDisk},
-    {Happened::Froze, Cause::LearnerFrozen},           {Happened::WentDown, Cause::LearnerDown},
-    {Happened::LeaderTimedOut, Cause::LearnerDropped}, {Happened::TimedOutOnLeader, Cause::LearnerDropped},
-};
-
-/// Sorted, and without overlaps.
-using Ranges = std::vector<std::pair<WallTime, WallTime>>;
-
-/// The outages with their lead-up, and the freezes with their aftermath.
-Ranges explainedTimes(const std::vector<Diagnosis>& outages) {
-    Ranges all, merged;
-    for (const Diagnosis& outage : outages) {
-        all.emplace_back(outage.from - kSlackMs, outage.to);
-        for (const Happening& clue : outage.clues) {
-            if (clue.what == Happened::Started) continue;
-            all.emplace_back(clue.at - kSlackMs, clue.at + kSlackMs);
-        }
-    }
-    std::ranges::sort(all);
-    for (const auto& range : all) {
-        if (merged.empty() || merged.back().second < range.first) merged.push_back(range);
-        else merged.back().second = std::max(merged.back().second, range.second);
-    }
-    return merged;
-}
-
-bool isWithin(const Ranges& ranges, WallTime at) {
-    const auto it = std::ranges::lower_bound(ranges, at, {}, &Ranges::value_type::second);
-    return it != ranges.end() && it->first <= at;
-}
 
 Diagnosis caseOf(Cause cause, const Happening& symptom) {
     const bool lasts = symptom.what == Happened::SlowFsync || symptom.what == Happened::Froze;
@@ -301,16 +295,79 @@ void addContext(Diagnosis& found, const std::vector<Happening>& all, WallTime pa
         if (isBack || (isNoticed && clues.empty())) clues.push_back(one);
         if (isBack) break;
     }
-    if (!clues.empty()) found.clues = clues;
+    if (clues.empty()) return;
+    if (clues.back().what == Happened::Started && found.clues.front().number == 0) {
+        found.to = clues.back().at;
+        found.ms = found.to - found.from;
+    }
+    found.clues = clues;
 }
 
-std::vector<Diagnosis> otherCases(const std::vector<Happening>& all, const Ranges& explained, bool isDataLost) {
+/// Each happening of that kind is a case of that cause. But a symptom that has an explanation already is no case of its
+/// own.
+struct SymptomRule {
+    Happened symptom;
+    Cause cause;
+    bool isOwnStory = false;  ///< nothing else explains it, and it explains nothing else
+};
+constexpr SymptomRule kSymptomRules[] = {
+    {Happened::Refused, Cause::ClientAhead, true},
+    {Happened::Expired, Cause::ClientsSilent, true},
+    {Happened::Froze, Cause::LearnerFrozen},
+    {Happened::Trouble, Cause::ServerTrouble},
+    {Happened::WentDown, Cause::LearnerDown},
+    {Happened::WasDown, Cause::LearnerDown},
+    {Happened::SlowFsync, Cause::SlowDisk},
+    {Happened::LeaderTimedOut, Cause::LearnerDropped},
+    {Happened::TimedOutOnLeader, Cause::LearnerDropped},
+    {Happened::LeaderLost, Cause::LearnerLost},
+    {Happened::LostLeader, Cause::LearnerLost},
+    {Happened::Trouble, Cause::MinorTrouble, true},
+};
+
+/// Which happenings have an explanation: those during an outage, and those of a server around its own fault.
+class Explained {
+public:
+    Explained(const std::vector<Happening>& all, WallTime patience)
+        : m_all(all), m_patience(patience), m_flags(all.size()) {}
+
+    void addOutage(const Diagnosis& outage) {
+        WallTime last = outage.to;
+        for (const Happening& clue : outage.clues) {
+            if (clue.what == Happened::Started) continue;
+            mark(clue.at, clue.at, clue.servers);
+            last = std::max(last, clue.at);
+        }
+        mark(outage.from - m_patience, last + kSlackMs, {});
+    }
+    void addCase(const Happening& one, WallTime lasts) {
+        mark(one.at - kSlackMs, one.at + lasts + m_patience, one.servers);
+    }
+    [[nodiscard]] bool has(const Happening& one) const { return m_flags[&one - m_all.data()]; }
+
+private:
+    void mark(WallTime from, WallTime to, const std::vector<MyId>& servers) {
+        for (const Happening& one : happeningsBetween(m_all, from, to)) {
+            if (servers.empty() || std::ranges::any_of(servers, [&](MyId id) { return involves(one, id); }))
+                m_flags[&one - m_all.data()] = true;
+        }
+    }
+
+    const std::vector<Happening>& m_all;
+    WallTime m_patience;
+    std::vector<bool> m_flags;
+};
+
+std::vector<Diagnosis> otherCases(const std::vector<Happening>& all, Explained& explained, bool isDataLost) {
     std::vector<Diagnosis> cases;
     for (const SymptomRule& rule : kSymptomRules) {
         if (rule.cause == Cause::ClientAhead && isDataLost) continue;
         for (const Happening& one : all) {
-            if (one.what == rule.symptom && (rule.countsInOutage || !isWithin(explained, one.at)))
-                cases.push_back(caseOf(rule.cause, one));
+            if (one.what != rule.symptom || (!rule.isOwnStory && explained.has(one))) continue;
+            if (one.what == Happened::Trouble && canStopAServer(one.trouble) == rule.isOwnStory) continue;
+            if (one.what == Happened::WasDown && one.number == 0) continue;  // it may only have started late
+            cases.push_back(caseOf(rule.cause, one));
+            if (!rule.isOwnStory) explained.addCase(one, one.what == Happened::WentDown ? one.number : cases.back().ms);
         }
     }
     return cases;
@@ -330,23 +387,6 @@ void addCases(std::vector<Diagnosis>& causes, const std::vector<Diagnosis>& case
     }
 }
 
-/// For logs in which the servers look for a leader, and none ever serves.
-Verdict noElection(const Incident& incident) {
-    if (std::ranges::any_of(incident.elections, [](auto& e) { return e.established.has_value(); })) return {};
-    Diagnosis found{Cause::NoElection, {}, {}, 0, incident.begin, incident.end};
-    for (const ServerHistory& server : incident.servers) {
-        if (std::ranges::any_of(server.intervals, [](auto& role) { return role.servesFrom.has_value(); })) return {};
-        const auto last = std::ranges::find_if(server.intervals.rbegin(), server.intervals.rend(), [](auto& role) {
-            return role.role != Role::Down && role.role != Role::Unknown && role.role != Role::Starting;
-        });
-        if (last == server.intervals.rend()) continue;
-        if (last->role != Role::Looking) return {};
-        found.servers.push_back(server.id);
-        found.clues.push_back({Happened::Looked, last->from, {server.id}, last->evidence});
-    }
-    return found.servers.empty() ? Verdict() : found;
-}
-
 Diagnosis quietCase(const Incident& incident, const std::vector<Happening>& all) {
     const auto first = [&](Happened what) { return std::ranges::find(all, what, &Happening::what); };
     const auto start = first(Happened::Started), leader = first(Happened::Established);
@@ -355,28 +395,35 @@ Diagnosis quietCase(const Incident& incident, const std::vector<Happening>& all)
         if (start < leader) found.cause = Cause::ColdStart;
         found.servers = leader->servers;
         found.clues = {*leader};
-    } else if (std::ranges::all_of(all, [](auto& one) { return one.what == Happened::Started; })) {
+    } else if (std::ranges::none_of(incident.servers, &ServerHistory::isStandalone) &&
+               std::ranges::none_of(incident.elections, [](auto& one) { return one.established.has_value(); })) {
         found.cause = Cause::TooLittle;
-    } else if (const auto lost = first(Happened::LostLeader); lost != all.end()) {
-        found = caseOf(Cause::Unexplained, *lost);
+    } else if (const auto led = first(Happened::WasLeading); led != all.end()) {
+        found.clues = {*led};
     }
     return found;
 }
 
 }  // namespace
 
+std::pair<bool, WallTime> gravityOf(const LeaderlessPeriod& outage) {
+    return {outage.begin.certainty != Certainty::Unknown, outage.to - outage.from};
+}
+
 std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Happening>& happenings) {
     std::vector<Diagnosis> outages, causes;
     outages.reserve(incident.withoutLeader.size());
     for (const LeaderlessPeriod& period : incident.withoutLeader)
         outages.push_back(explainOutage({incident, happenings, period}));
-    std::ranges::stable_sort(outages, std::greater(), [](auto& outage) { return outage.to - outage.from; });
+    std::ranges::stable_sort(outages, std::greater(), [](auto& found) { return gravityOf(*found.outage); });
 
     const Verdict lost = dataLost(happenings);
     if (lost) causes.push_back(*lost);
     addCases(causes, outages);
-    if (const Verdict stuck = outages.empty() ? noElection(incident) : Verdict()) causes.push_back(*stuck);
-    addCases(causes, otherCases(happenings, explainedTimes(outages), lost.has_value()));
+
+    Explained explained(happenings, patienceOf(incident));
+    for (const Diagnosis& outage : outages) explained.addOutage(outage);
+    addCases(causes, otherCases(happenings, explained, lost.has_value()));
     for (Diagnosis& found : causes) addContext(found, happenings, patienceOf(incident));
     if (causes.empty()) causes.push_back(quietCase(incident, happenings));
     return causes;

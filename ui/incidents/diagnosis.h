@@ -10,7 +10,9 @@ enum class Cause : std::uint8_t {
     // Of a period without a leader:
     LeaderFrozen,
     FatalTrouble,  ///< a server that was needed logged an error of its own
+    Rollover,
     AllDown,
+    FollowersFirst,  ///< all went down, and the leader lived to see its followers go
     LeaderDown,      ///< its process ended, and its connections were closed
     LeaderHostDown,  ///< its followers timed out, and it started again later
     FollowersGone,   ///< too many were down or frozen
@@ -20,10 +22,11 @@ enum class Cause : std::uint8_t {
     QuorumLost,      ///< only the leader's side is known
     LeaderSilent,    ///< only the followers' side is known: they timed out
     LeaderHungUp,    ///< only the followers' side is known: the connections were closed
+    NoElection,      ///< the logs show no leader at all
     Unexplained,
     // Of other things:
     DataLost,
-    NoElection,
+
     ClientAhead,
     ClientsSilent,
     ServerTrouble,
@@ -31,21 +34,26 @@ enum class Cause : std::uint8_t {
     LearnerFrozen,
     LearnerDown,
     LearnerDropped,
+    LearnerLost,
+    MinorTrouble,
     ColdStart,
     NothingWrong,
-    TooLittle,  ///< no line tells a server's role
+    TooLittle,  ///< no line shows a fault, or that a leader served
 };
 
 struct Diagnosis {
     Cause cause = Cause::Unexplained;
     std::vector<MyId> servers = {};  ///< where the cause lies
     std::vector<Happening> clues = {};
-    std::int64_t ms = 0;  ///< how long a freeze or an fsync took
+    std::int64_t ms = 0;  ///< how long a freeze, an fsync or an absence took; 0 = unknown
     WallTime from = 0, to = 0;
     const LeaderlessPeriod* outage = nullptr;
     std::optional<WallTime> stalledFrom = {};  ///< no quorum could write from here on, though there was a leader
     std::int64_t alike = 0;                    ///< how many more cases have this cause
 };
+
+/// A longer outage is graver, but one that may only be a gap in the logs comes last.
+std::pair<bool, WallTime> gravityOf(const LeaderlessPeriod& outage);
 
 /// One for each cause, with its worst case, and the gravest first. Never empty. It points into `incident`.
 std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Happening>& happenings);

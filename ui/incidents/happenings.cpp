@@ -19,11 +19,23 @@ void addRoles(const ServerHistory& server, std::vector<Happening>& all) {
     const std::vector<Interval>& roles = server.intervals;
     // Some releases and log levels never say that a learner serves. Then silence about it means nothing.
     const bool tellsServing = std::ranges::any_of(roles, [](auto& r) { return isLearning(r) && r.servesFrom; });
+    bool hasRun = false;
     for (std::size_t i = 0; i < roles.size(); ++i) {
         const Interval& role = roles[i];
         const auto add = [&](Happened what) { all.push_back({what, role.from, {server.id}, role.evidence}); };
-        if (role.role == Role::Starting) add(Happened::Started);
-        if (role.role == Role::Down && i > 0) add(Happened::WentDown);
+        const bool hadRun = hasRun;
+        hasRun = hasRun || (role.role != Role::Down && role.role != Role::Unknown);
+        if (role.beganEarlier && role.role != Role::Down && role.role != Role::Looking) continue;
+        if (role.role == Role::Starting) {
+            add(Happened::Started);
+            all.back().number = hadRun ? 1 : 0;
+        }
+        if (role.role == Role::Down && role.beganEarlier && !hasRun) {
+            add(Happened::WasDown);
+            all.back().number = i + 1 == roles.size() ? 1 : 0;
+        } else if (role.role == Role::Down) {
+            all.push_back(downHappening(server.id, role));
+        }
         if (role.role == Role::Looking) add(Happened::Looked);
         if (!isLearning(role)) continue;
         const bool failed = tellsServing && !role.servesFrom && i > 0 && roles[i - 1].role == Role::Looking &&
@@ -35,7 +47,9 @@ void addRoles(const ServerHistory& server, std::vector<Happening>& all) {
 }
 
 void addElection(const Election& election, WallTime end, std::vector<Happening>& all) {
-    if (election.established) {
+    if (election.beganEarlier) {
+        all.push_back({Happened::WasLeading, election.decided, {election.leader}, election.evidence});
+    } else if (election.established) {
         all.push_back({Happened::Established,
                        *election.established,
                        {election.leader},
@@ -63,7 +77,9 @@ Happening ofLostContact(const LostContact& lost) {
         const Happened what = lost.isTimeout ? Happened::TimedOutOnLeader : Happened::LostLeader;
         return {what, lost.at, {lost.server}, lost.evidence, lost.peer};
     }
-    if (lost.peer == kNoServer)
+    // A learner that the logs do not name has no id either.
+    const auto isAboutOne = [](const LineRef& line) { return line && line->text.find("GOODBYE") != std::string::npos; };
+    if (lost.peer == kNoServer && std::ranges::none_of(lost.evidence.lines, isAboutOne))
         return {Happened::SteppedDown, lost.at, {lost.server}, lost.evidence, kNoServer, 0, lost.reason};
     const Happened what = lost.isTimeout ? Happened::LeaderTimedOut : Happened::LeaderLost;
     return {what, lost.at, {lost.peer}, lost.evidence, lost.server};
@@ -73,12 +89,18 @@ void addSymptoms(const Incident& incident, std::vector<Happening>& all) {
     for (const Pause& p : incident.paused) {
         all.push_back({Happened::Froze, p.from, {p.server}, p.evidence, kNoServer, p.to - p.from});
         all.push_back({Happened::Thawed, p.to, {p.server}, p.evidence});
+        // The lines around the silence come last.
+        if (p.evidence.certainty != Certainty::Logged) std::ranges::reverse(all.back().evidence.lines);
     }
-    for (const LostContact& lost : incident.lostContacts) all.push_back(ofLostContact(lost));
+    for (const LostContact& lost : incident.lostContacts) {
+        const bool hadNoContact = lost.reason.find("Failed connect") != std::string::npos ||
+                                  lost.reason.find("ConnectException") != std::string::npos;
+        if (!hadNoContact) all.push_back(ofLostContact(lost));
+    }
     for (const SlowFsync& f : incident.slowFsyncs)
         all.push_back({Happened::SlowFsync, f.at - f.ms, {f.server}, f.evidence, kNoServer, f.ms});
     for (const Trouble& t : incident.troubles)
-        all.push_back({Happened::Trouble, t.at, {t.server}, t.evidence, kNoServer, 0, t.text});
+        all.push_back({Happened::Trouble, t.at, {t.server}, t.evidence, kNoServer, 0, t.text, 0, 1, t.kind});
     for (const SessionHistory& s : incident.sessions) {
         if (s.why != SessionEnd::Expired || !s.end) continue;
         all.push_back(
@@ -122,8 +144,12 @@ bool canMerge(const Happening& first, const Happening& next) {
     switch (first.what) {
         case Happened::Established:
         case Happened::Elected:
+        case Happened::WasLeading:
         case Happened::Froze: return false;
         case Happened::Expired: return true;
+        case Happened::Started:
+        case Happened::WasDown:
+        case Happened::WentDown: return (first.number > 0) == (next.number > 0);
         default: return first.text == next.text;
     }
 }
@@ -149,11 +175,18 @@ void mergeInto(std::vector<Happening>& merged, const Happening& next) {
 
 }  // namespace
 
+Happening downHappening(MyId server, const Interval& down) {
+    const WallTime from = down.earliestFrom.value_or(down.from), doubt = down.latestFrom.value_or(from) - from;
+
+    if (doubt < 1000) return {Happened::WentDown, down.from, {server}, down.evidence};
+    return {Happened::WentDown, from, {server}, down.evidence, kNoServer, doubt};
+}
+
 std::vector<Happening> happeningsOf(const Incident& incident) {
     std::vector<Happening> all;
+    for (const Election& election : incident.elections) addElection(election, incident.end, all);
     addSymptoms(incident, all);
     for (const ServerHistory& server : incident.servers) addRoles(server, all);
-    for (const Election& election : incident.elections) addElection(election, incident.end, all);
     std::ranges::stable_sort(all, {}, &Happening::at);
     std::vector<Happening> merged;
     for (const Happening& one : all)

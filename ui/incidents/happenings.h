@@ -10,9 +10,10 @@ namespace zab::real {
 
 /// Each comment names the fields that the kind uses, besides `servers`.
 enum class Happened : std::uint8_t {
-    Started,
-    WentDown,
-    Froze,  ///< number = ms
+    Started,   ///< number = 1 if it ran before
+    WentDown,  ///< number = how many ms later it may have been, or 0 if that is little
+    WasDown,   ///< at the first sign of it; number = 1 if it was never seen to run
+    Froze,     ///< number = ms
     Thawed,
     TimedOutOnLeader,  ///< peer = the leader
     LostLeader,        ///< the connection was closed; peer
@@ -25,11 +26,12 @@ enum class Happened : std::uint8_t {
     FailedToLead,
     Elected,      ///< and the logs do not tell whether it served
     Established,  ///< epoch; number = ms since it was elected
+    WasLeading,   ///< its election is not in the logs
     GotDiff,      ///< peer
     GotSnap,      ///< peer
     GotTrunc,     ///< peer
     SlowFsync,    ///< at = when it began; number = ms
-    Trouble,      ///< text
+    Trouble,      ///< text; trouble
     Expired,      ///< text = the session; number = its timeout in ms
     VoidExpiry,
     Refused,  ///< text = the client's address; number = the zxid that it has seen
@@ -46,9 +48,11 @@ struct Happening {
     std::string text = {};
     Epoch epoch = 0;  ///< 0 = unknown
     std::int64_t count = 1;
+    TroubleKind trouble = TroubleKind::Other;
 };
 
 std::vector<Happening> happeningsOf(const Incident& incident);
+Happening downHappening(MyId server, const Interval& down);
 /// Both ends included.
 std::span<const Happening> happeningsBetween(const std::vector<Happening>& all, WallTime from, WallTime to);
 

@@ -18,7 +18,9 @@ struct CauseWords {
 
 constexpr CauseWords kCauseWords[] = {
     {Cause::LeaderFrozen, "scenarios/frozen-leader",
-     QT_TRANSLATE_NOOP("Incident", "The leader, %1, froze for about %2. Its process was paused and did not crash."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "The leader, %1, froze for about %2. Its process was paused and did not crash, so its followers had to wait for a timeout (tickTime × syncLimit)."),
      QT_TRANSLATE_NOOP(
          "Incident",
          "A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.")},
@@ -27,8 +29,20 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "The error could also be a side effect of another fault. Read its stack trace, and check disk space and memory on %1.")},
+    {Cause::Rollover, "scenarios/counter-rollover",
+     QT_TRANSLATE_NOOP("Incident", "The leader, %1, used up the zxids of its epoch and forced an election."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "This happens after about 4.3 billion writes. Another fault at the same time would be hidden by it.")},
     {Cause::AllDown, "questions/power-cut",
      QT_TRANSLATE_NOOP("Incident", "All voting servers (%1) were down at the same time."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A planned restart, a power failure, and killed processes can look the same. Check your deployment history and system logs.")},
+    {Cause::FollowersFirst, "questions/last-of-three",
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "%1 went down, and then the leader did too. In between, the leader could log writes but not commit them."),
      QT_TRANSLATE_NOOP(
          "Incident",
          "A planned restart, a power failure, and killed processes can look the same. Check your deployment history and system logs.")},
@@ -70,7 +84,7 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP("Incident", "The leader, %1, lost contact with too many followers to keep its quorum."),
      QT_TRANSLATE_NOOP(
          "Incident",
-         "From the leader's side, followers that are down, frozen, cut off, or waiting for a slow disk look the same. Check their logs and hosts.")},
+         "From the leader's side, followers that are down, frozen, cut off, or waiting for a slow disk look the same, and so does a freeze of the leader itself. Check the logs and hosts of the followers.")},
     {Cause::LeaderSilent, "questions/leader-fails",
      QT_TRANSLATE_NOOP("Incident", "The leader, %1, went silent without closing its connections."),
      QT_TRANSLATE_NOOP(
@@ -122,7 +136,7 @@ constexpr CauseWords kCauseWords[] = {
          "A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.")},
     {Cause::LearnerDown, "lessons/07-fourth-server",
      QT_TRANSLATE_NOOP("Incident",
-                       "%1 went down (crashed or stopped). The logs show no loss of the leader at that time."),
+                       "%1 went down, in a crash or a stop. The logs show no loss of the leader at that time."),
      QT_TRANSLATE_NOOP(
          "Incident",
          "A crash, an out-of-memory kill, and a planned stop can look the same. Check the system log of %1.")},
@@ -130,6 +144,14 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP("Incident", "%1 and the leader lost contact until a timeout ended the connection."),
      QT_TRANSLATE_NOOP("Incident",
                        "A network fault, a frozen process, and a slow disk look the same. Check the host of %1.")},
+    {Cause::LearnerLost, "scenarios/short-absence-diff",
+     QT_TRANSLATE_NOOP("Incident", "The leader lost its connection to %1."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A crash or restart on either side, a reset by the network, and a leader that drops a slow follower look the same. Check the logs of both sides.")},
+    {Cause::MinorTrouble, "", QT_TRANSLATE_NOOP("Incident", "%1 had errors with connections or requests."),
+     QT_TRANSLATE_NOOP("Incident",
+                       "A faulty client, a port scan, and a wrong setting can look the same. Read the cited line.")},
     {Cause::ColdStart, "lessons/01-largest-id",
      QT_TRANSLATE_NOOP(
          "Incident",
@@ -152,14 +174,15 @@ QString causeSentence(const Incident& incident, const Diagnosis& found, const QS
         text = QCoreApplication::translate("Incident", "Outage at %1 (%2): %3")
                    .arg(momentText(incident, found.from), spanText(found.to - found.from), text);
     }
+    if (found.cause == Cause::LearnerDown && found.ms > 0)
+        text += ' ' + QCoreApplication::translate("Incident", "It was down for about %1.").arg(spanText(found.ms));
     if (found.alike == 0 || found.cause == Cause::ClientsSilent) return text;
-    return QCoreApplication::translate("Incident", "%1 More cases like this: %2.")
-        .arg(text, QString::number(found.alike));
+    return text + ' ' + QCoreApplication::translate("Incident", "More cases like this: %1.").arg(found.alike);
 }
 
 void addCause(const Incident& incident, const Diagnosis& found, std::size_t mostClues, std::vector<Finding>& findings) {
     const CauseWords& words = *std::ranges::find(kCauseWords, found.cause, &CauseWords::cause);
-    const QStringList values{serversText(found.servers), spanText(found.ms)};
+    const QStringList values{serversText(incident, found.servers), spanText(found.ms)};
     Evidence basis{words.doubt ? Certainty::Inferred : Certainty::Unknown};
     std::vector<Finding> clues;
     for (const Happening& clue : found.clues) {

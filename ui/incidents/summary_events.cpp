@@ -23,9 +23,11 @@ struct EventWords {
 constexpr EventWords kEventWords[] = {
     {Happened::Started, 1, "scenarios/start-one-by-one", QT_TRANSLATE_NOOP("Incident", "%1 started.")},
     {Happened::WentDown, 0, "lessons/07-fourth-server", QT_TRANSLATE_NOOP("Incident", "%1 went down.")},
+    {Happened::WasDown, 1, "lessons/07-fourth-server",
+     QT_TRANSLATE_NOOP("Incident", "Connections to %1 were refused, as if no server ran there.")},
     {Happened::Froze, 0, "scenarios/frozen-leader", QT_TRANSLATE_NOOP("Incident", "%1 froze for about %3.")},
     {Happened::Thawed, 1, "scenarios/frozen-leader",
-     QT_TRANSLATE_NOOP("Incident", "%1 continued after a silence, without a restart.")},
+     QT_TRANSLATE_NOOP("Incident", "%1 continued after a silence, in its old role and without a restart.")},
     {Happened::TimedOutOnLeader, 0, "questions/leader-fails",
      QT_TRANSLATE_NOOP("Incident", "%1 timed out waiting for the leader, %2."),
      QT_TRANSLATE_NOOP("Incident", "%1 timed out waiting for the leader.")},
@@ -33,11 +35,11 @@ constexpr EventWords kEventWords[] = {
      QT_TRANSLATE_NOOP("Incident", "%1 lost the connection to the leader, %2."),
      QT_TRANSLATE_NOOP("Incident", "%1 lost the connection to the leader.")},
     {Happened::LeaderTimedOut, 0, "questions/last-of-three",
-     QT_TRANSLATE_NOOP("Incident", "The leader, %2, dropped %1 after a timeout.")},
+     QT_TRANSLATE_NOOP("Incident", "%2, as leader, dropped %1 after a timeout.")},
     {Happened::LeaderLost, 2, "questions/last-of-three",
-     QT_TRANSLATE_NOOP("Incident", "The leader, %2, lost the connection to %1.")},
+     QT_TRANSLATE_NOOP("Incident", "%2, as leader, lost the connection to %1.")},
     {Happened::SteppedDown, 0, "questions/last-of-three", QT_TRANSLATE_NOOP("Incident", "%1 stepped down: \"%4\".")},
-    {Happened::Looked, 2, "lessons/01-first-election", QT_TRANSLATE_NOOP("Incident", "%1 began to look for a leader.")},
+    {Happened::Looked, 2, "lessons/01-first-election", QT_TRANSLATE_NOOP("Incident", "%1 looked for a leader.")},
     {Happened::Followed, 2, "lessons/01-largest-id", QT_TRANSLATE_NOOP("Incident", "%1 accepted %2 as the leader."),
      QT_TRANSLATE_NOOP("Incident", "%1 accepted a leader.")},
     {Happened::FailedToJoin, 2, "lessons/03-round-and-epoch",
@@ -48,6 +50,7 @@ constexpr EventWords kEventWords[] = {
     {Happened::Elected, 0, "lessons/02-newest-history", QT_TRANSLATE_NOOP("Incident", "%1 won an election.")},
     {Happened::Established, 0, "lessons/02-newest-history",
      QT_TRANSLATE_NOOP("Incident", "%1 began to serve as the leader of epoch %6.")},
+    {Happened::WasLeading, 1, "lessons/01-first-election", QT_TRANSLATE_NOOP("Incident", "%1 was already the leader.")},
     {Happened::GotDiff, 3, "scenarios/short-absence-diff",
      QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by DIFF (only missing transactions, if any).")},
     {Happened::GotSnap, 2, "scenarios/far-behind-snapshot",
@@ -70,6 +73,9 @@ const EventWords& eventWordsOf(Happened what) { return *std::ranges::find(kEvent
 const char* eventTextOf(const Happening& one) {
     const EventWords& words = eventWordsOf(one.what);
     if (one.peer == kNoServer && words.withoutPeer) return words.withoutPeer;
+    if (one.what == Happened::Started && one.number > 0) return QT_TRANSLATE_NOOP("Incident", "%1 started again.");
+    if (one.what == Happened::WentDown && one.number > 0)
+        return QT_TRANSLATE_NOOP("Incident", "%1 went down at some point in the next %3.");
     if (one.what == Happened::Established && one.epoch == 0)
         return QT_TRANSLATE_NOOP("Incident", "%1 began to serve as the leader.");
     if (one.what == Happened::Established && one.number >= 2000)
@@ -80,6 +86,16 @@ const char* eventTextOf(const Happening& one) {
     if (one.what == Happened::SlowFsync && one.count > 1)
         return QT_TRANSLATE_NOOP("Incident", "%1 began fsyncs of the transaction log that took up to %3.");
     return words.text;
+}
+
+const char* lessonOf(const Happening& one) {
+    switch (one.trouble) {
+        case TroubleKind::DiskFull: return "scenarios/disk-full";
+        case TroubleKind::DamagedData: return "scenarios/damaged-disks";
+        case TroubleKind::ZxidRollover: return "scenarios/counter-rollover";
+        case TroubleKind::EpochMismatch: return "lessons/03-round-and-epoch";
+        default: return eventWordsOf(one.what).lesson;
+    }
 }
 
 /// Those around the gravest causes, and of each kind only a few.
@@ -106,7 +122,8 @@ std::vector<const Happening*> worthTelling(const std::vector<Happening>& all, co
     std::map<std::pair<std::size_t, Happened>, int> told;
     std::vector<const Happening*> chosen;
     for (const Candidate& one : candidates) {
-        const bool isWanted = one.focus < kCausesInFocus && ++told[{one.focus, one.happening->what}] <= kMostOfAKind;
+        const bool isWanted = (one.focus < kCausesInFocus || (one.rank <= 1 && chosen.size() < kMostEvents / 2)) &&
+                              ++told[{one.focus, one.happening->what}] <= kMostOfAKind;
         if (chosen.size() < kMostEvents && (isWanted || all.size() <= kMostEvents)) chosen.push_back(one.happening);
     }
     std::ranges::sort(chosen);
@@ -116,19 +133,31 @@ std::vector<const Happening*> worthTelling(const std::vector<Happening>& all, co
 }  // namespace
 
 Finding findingOf(const Incident& incident, const Happening& one) {
-    const QString text = filledText(
-        eventTextOf(one), {serversText(one.servers), serversText({one.peer}), spanText(one.number), inputText(one.text),
-                           QString::number(one.count), QString::number(one.epoch), hexText(one.number)});
-    const bool isDiskFull = one.what == Happened::Trouble && one.text.find("No space left") != std::string::npos;
-    return {momentText(incident, one.at) + ' ' + text, one.evidence, one.at,
-            isDiskFull ? "scenarios/disk-full" : eventWordsOf(one.what).lesson};
+    const QString text =
+        filledText(eventTextOf(one),
+                   {serversText(incident, one.servers), serversText(incident, {one.peer}), spanText(one.number),
+                    inputText(one.text), QString::number(one.count), QString::number(one.epoch), hexText(one.number)});
+    return {momentText(incident, one.at) + ' ' + text, one.evidence, one.at, lessonOf(one)};
 }
 
 SummarySection eventSection(const Incident& incident, const std::vector<Happening>& happenings,
                             const std::vector<Diagnosis>& causes) {
     SummarySection section{QCoreApplication::translate("Incident", "What happened"), {}};
-    for (const Happening* one : worthTelling(happenings, causes)) section.findings.push_back(findingOf(incident, *one));
-    if (const std::size_t rest = happenings.size() - section.findings.size(); rest > 0) {
+    std::vector<MyId> observers;
+    for (const ServerHistory& server : incident.servers)
+        if (server.isObserver) observers.push_back(server.id);
+    const std::vector<const Happening*> told = worthTelling(happenings, causes);
+    if (const auto one = std::ranges::find(incident.servers, true, &ServerHistory::isObserver); !observers.empty()) {
+        const QString text =
+            QCoreApplication::translate("Incident", "Observers, which do not vote or count toward a quorum: %1.");
+        const auto role = std::ranges::find(one->intervals, Role::Observing, &Interval::role);
+        section.findings.push_back({text.arg(serversText(incident, observers)),
+                                    role == one->intervals.end() ? Evidence{Certainty::Inferred} : role->evidence,
+                                    {},
+                                    "scenarios/observer"});
+    }
+    for (const Happening* one : told) section.findings.push_back(findingOf(incident, *one));
+    if (const std::size_t rest = happenings.size() - told.size(); rest > 0) {
         const QString text = QCoreApplication::translate(
             "Incident", "Events not listed here: %1. Elections in all: %2. The timeline and --json have the rest.");
         section.findings.push_back({text.arg(rest).arg(incident.elections.size()), {Certainty::Inferred}});

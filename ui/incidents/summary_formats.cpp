@@ -86,11 +86,11 @@ QString findingAsText(const Finding& finding, const SummaryFrame& frame) {
     const QString head = QString(finding.isDetail ? 6 : 2, ' ') + tag + QString(padding, ' ');
     QStringList sources;
     if (!finding.evidence.lines.empty()) sources << frame.citations(finding).join(", ");
-    if (!finding.lesson.isEmpty()) sources << QCoreApplication::translate("Incident", "lesson %1").arg(finding.lesson);
+    if (!finding.lesson.isEmpty()) sources << QCoreApplication::translate("Incident", "see %1").arg(finding.lesson);
     if (sources.isEmpty()) return wrappedText(head, finding.text);
-    const QString cited = '(' + sources.join("; ") + ')', whole = finding.text + ' ' + cited;
-    if (columnsOf(head + whole) <= kTextWidth) return head + whole + '\n';
-    return wrappedText(head, finding.text) + wrappedText(QString(columnsOf(head), ' '), cited);
+    const QString cited = '(' + sources.join("; ") + ')', text = wrappedText(head, finding.text);
+    if (columnsOf(text.section('\n', -2) + cited) <= kTextWidth) return text.chopped(1) + ' ' + cited + '\n';
+    return text + wrappedText(QString(columnsOf(head), ' '), cited);
 }
 
 // --- Markdown
@@ -113,7 +113,7 @@ QString findingAsMarkdown(const Finding& finding, const SummaryFrame& frame) {
     const QString tag = certainty == Certainty::Logged     ? "**" + word + "**"
                         : certainty == Certainty::Inferred ? '*' + word + '*'
                                                            : "\\[" + word + "\\]";
-    QString line = (finding.isDetail ? "  - " : "- ") + tag + ": " + markdownText(finding.text);
+    QString line = (finding.isDetail ? "  - " : "- ") + tag + " · " + markdownText(finding.text);
     for (const QString& citation : frame.citations(finding)) line += ' ' + markdownCode(citation);
     if (finding.lesson.isEmpty()) return line + '\n';
     const QString title = markdownText(lessonTitle(finding.lesson));
@@ -152,8 +152,8 @@ QString findingAsHtml(const Finding& finding, const SummaryFrame& frame) {
     const QString kind = certainty == Certainty::Logged     ? "logged"
                          : certainty == Certainty::Inferred ? "inferred"
                                                             : "unknown";
-    QString html = "<li class=\"" + kind + (finding.isDetail ? " detail" : "") + "\"><span class=\"tag\">" +
-                   certaintyWord(certainty) + "</span><div>" + asXmlText(finding.text);
+    QString html = "<li class=\"" + kind + (finding.isDetail ? " detail" : "") + "\"><div class=\"tag\">" +
+                   certaintyWord(certainty) + "</div><div>" + asXmlText(finding.text);
     if (!finding.lesson.isEmpty()) {
         html += " <a class=\"lesson\" href=\"#" + lessonAnchor(finding.lesson) + "\" title=\"" +
                 asXmlText(lessonTitle(finding.lesson)) + "\">" + QCoreApplication::translate("Incident", "Lesson") +

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The section on what the input cannot tell: missing logs, clocks, and lines that were not understood.
 #include "ui/incidents/summary_words.h"
-#include "ui/text/real_words.h"
 
 #include <QCoreApplication>
 
@@ -22,7 +21,7 @@ void addForServers(const Incident& incident, Certainty certainty, const char* se
         servers.push_back(server.id);
         if (!evidence->lines.empty() && all.lines.size() < 5) all.lines.push_back(evidence->lines.front());
     }
-    if (!servers.empty()) findings.push_back({filledText(sentence, {serversText(servers)}), all});
+    if (!servers.empty()) findings.push_back({filledText(sentence, {serversText(incident, servers)}), all});
 }
 
 const Evidence* fragmentStart(const ServerHistory& server) {
@@ -47,8 +46,12 @@ void addMissingLogs(const Incident& incident, std::vector<Finding>& findings) {
         incident, Certainty::Inferred,
         QT_TRANSLATE_NOOP("Incident",
                           "The lines of %1 do not state the server id, so it was worked out from their context."),
-        [](auto& s) { return s.hasLog && s.identity.certainty != Certainty::Logged ? &s.identity : nullptr; },
+        [](auto& s) { return s.hasLog && s.identity.certainty == Certainty::Inferred ? &s.identity : nullptr; },
         findings);
+    addForServers(
+        incident, Certainty::Unknown,
+        QT_TRANSLATE_NOOP("Incident", "No line tells the server id of %1. The views and --json use a stand-in."),
+        [](auto& s) { return isNameless(s) && !s.isStandalone ? &s.identity : nullptr; }, findings);
 }
 
 void addClocks(const Incident& incident, std::vector<Finding>& findings) {
@@ -58,19 +61,21 @@ void addClocks(const Incident& incident, std::vector<Finding>& findings) {
     for (const ServerHistory& server : incident.servers) {
         const ServerClock& clock = server.clock;
         if (std::abs(clock.offsetMs) < kWorthTellingMs || ++told > kMostClocks) continue;
-        const auto withSign = [](std::int64_t ms) { return (ms < 0 ? '-' : '+') + spanText(std::abs(ms)); };
-        const std::int64_t zone = std::int64_t{clock.zoneMinutes} * 60'000;
-        const char* sentence =
-            zone == 0
-                ? QT_TRANSLATE_NOOP(
-                      "Incident",
-                      "The clock of %1 is off by about %3. Times here are corrected, so they differ from its log.")
-                : QT_TRANSLATE_NOOP(
-                      "Incident",
-                      "%1 logs in another time zone (%2), and its clock is off by about %3. Times here are corrected, so they differ from its log.");
-        findings.push_back(
-            {filledText(sentence, {serverText(server.id), withSign(zone), withSign(clock.offsetMs - zone)}),
-             {Certainty::Inferred, clock.evidence.lines}});
+        const std::int64_t drift = clock.offsetMs - std::int64_t{clock.zoneMinutes} * 60'000;
+        const int minutes = std::abs(clock.zoneMinutes);
+        const QString zone =
+            QString::asprintf("%c%d:%02d", clock.zoneMinutes < 0 ? '-' : '+', minutes / 60, minutes % 60);
+        const QStringList values{serversText(incident, {server.id}), zone, spanText(std::abs(drift))};
+        QStringList sentences;
+        if (minutes != 0)
+            sentences << filledText(QT_TRANSLATE_NOOP("Incident", "%1 logs in another time zone (%2)."), values);
+        if (std::abs(drift) >= kWorthTellingMs) {
+            sentences << filledText(drift > 0 ? QT_TRANSLATE_NOOP("Incident", "The clock of %1 is about %3 ahead.")
+                                              : QT_TRANSLATE_NOOP("Incident", "The clock of %1 is about %3 behind."),
+                                    values);
+        }
+        sentences << QCoreApplication::translate("Incident", "Times here are corrected, so they differ from its log.");
+        findings.push_back({sentences.join(' '), {Certainty::Inferred, clock.evidence.lines}});
     }
     if (std::ranges::count(incident.servers, true, &ServerHistory::hasLog) > 1) {
         addForServers(
@@ -87,7 +92,7 @@ void addClocks(const Incident& incident, std::vector<Finding>& findings) {
         findings.push_back({QCoreApplication::translate("Incident", "The logs do not name their time zone."), {}});
 }
 
-void addSlowStart(const std::vector<Happening>& happenings, std::vector<Finding>& findings) {
+void addSlowStart(const Incident& incident, const std::vector<Happening>& happenings, std::vector<Finding>& findings) {
     const Happening* slowest = nullptr;
     for (const Happening& one : happenings)
         if (one.what == Happened::Established && one.number >= (slowest ? slowest->number : 5000)) slowest = &one;
@@ -95,7 +100,7 @@ void addSlowStart(const std::vector<Happening>& happenings, std::vector<Finding>
     const QString text = QCoreApplication::translate(
         "Incident",
         "It is not clear why %1 needed %2 from its election until it served. A slow disk, a large snapshot, or a late follower can cause this.");
-    findings.push_back({text.arg(serversText(slowest->servers), spanText(slowest->number)),
+    findings.push_back({text.arg(serversText(incident, slowest->servers), spanText(slowest->number)),
                         {Certainty::Unknown, slowest->evidence.lines},
                         slowest->at});
 }
@@ -127,7 +132,7 @@ void addLineCounts(const Incident& incident, std::vector<Finding>& findings) {
 SummarySection limitSection(const Incident& incident, const std::vector<Happening>& happenings) {
     SummarySection section{QCoreApplication::translate("Incident", "What the input cannot tell"), {}};
     addMissingLogs(incident, section.findings);
-    addSlowStart(happenings, section.findings);
+    addSlowStart(incident, happenings, section.findings);
     addClocks(incident, section.findings);
     if (!incident.stored) {
         section.findings.push_back(

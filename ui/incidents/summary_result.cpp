@@ -12,28 +12,51 @@ namespace {
 
 constexpr std::size_t kMostResultsOfAKind = 3;
 
+/// The shortest and the longest that the logs allow.
+std::pair<WallTime, WallTime> boundsOf(const LeaderlessPeriod& outage) {
+    if (outage.earliestFrom == 0) return {outage.to - outage.from, outage.to - outage.from};
+    return {outage.to - outage.latestFrom, outage.to - outage.earliestFrom};
+}
+
+bool isVague(std::pair<WallTime, WallTime> bounds) {
+    return bounds.second - bounds.first > std::max<WallTime>(bounds.second / 5, 200);
+}
+
+/// "about 10.6 s", or "2.0 s to 6.2 s".
+QString lengthText(WallTime likely, std::pair<WallTime, WallTime> bounds) {
+    if (!isVague(bounds)) return QCoreApplication::translate("Incident", "about %1").arg(spanText(likely));
+    return QCoreApplication::translate("Incident", "between %1 and %2")
+        .arg(spanText(bounds.first), spanText(bounds.second));
+}
+
 Finding outageFinding(const Incident& incident, const LeaderlessPeriod& outage) {
-    const WallTime length = outage.to - outage.from;
-    const Evidence evidence = bothOf(outage.begin, outage.end);
+    const auto bounds = boundsOf(outage);
     const char* sentence =
-        outage.after == kNoServer ? QT_TRANSLATE_NOOP("Incident", "No leader from %2 until the logs end, %1 later.")
-        : outage.before == kNoServer
-            ? QT_TRANSLATE_NOOP("Incident", "No leader for about %1, from %2 to %3. Then %5 led.")
-            : QT_TRANSLATE_NOOP("Incident", "No leader for about %1, from %2 to %3. %4 led before, and %5 after.");
-    QString text =
-        filledText(sentence, {spanText(length), momentText(incident, outage.from), momentText(incident, outage.to),
-                              serverText(outage.before), serverText(outage.after)});
-    if (outage.earliestFrom > 0 && outage.latestFrom - outage.earliestFrom > std::max<WallTime>(length / 10, 100)) {
-        text += ' ' + QCoreApplication::translate("Incident", "The logs allow anything from %1 to %2.")
-                          .arg(spanText(outage.to - outage.latestFrom), spanText(outage.to - outage.earliestFrom));
+        outage.begin.certainty == Certainty::Unknown
+            ? QT_TRANSLATE_NOOP("Incident",
+                                "The logs show no leader from %2 to %3 (%1), but they may just be incomplete.")
+        : outage.isOpen   ? QT_TRANSLATE_NOOP("Incident", "No leader for %1, and still none when the logs end at %3.")
+        : isVague(bounds) ? QT_TRANSLATE_NOOP("Incident", "No leader for %1, until %3. No line marks the beginning.")
+                          : QT_TRANSLATE_NOOP("Incident", "No leader for %1, from %2 to %3.");
+    QString text = filledText(sentence, {lengthText(outage.to - outage.from, bounds), momentText(incident, outage.from),
+                                         momentText(incident, outage.to)});
+    if (outage.before != kNoServer && outage.after != kNoServer) {
+        text += ' ' + QCoreApplication::translate("Incident", "%1 led before, and %2 after.")
+                          .arg(serversText(incident, {outage.before}), serversText(incident, {outage.after}));
     }
-    return {text,
-            {std::min(evidence.certainty, Certainty::Inferred), evidence.lines},
-            outage.from,
-            "questions/leader-fails"};
+    Evidence evidence = bothOf(outage.begin, outage.end);
+    if (outage.begin.certainty != Certainty::Unknown)
+        evidence.certainty = std::min(evidence.certainty, Certainty::Inferred);
+    return {text, evidence, outage.from, "questions/leader-fails"};
 }
 
 Finding noOutageFinding(const Incident& incident) {
+    if (incident.servers.size() == 1 && incident.servers.front().isStandalone) {
+        return {QCoreApplication::translate("Incident", "This server ran without an ensemble, so there is no leader."),
+                {Certainty::Inferred, incident.servers.front().identity.lines},
+                {},
+                "scenarios/single-server"};
+    }
     const auto served = std::ranges::find_if(incident.elections, [](auto& e) { return e.established.has_value(); });
     if (served == incident.elections.end())
         return {
@@ -41,8 +64,8 @@ Finding noOutageFinding(const Incident& incident) {
             {}};
     const WallTime from = served->established.value_or(0);
     return {
-        QCoreApplication::translate("Incident", "The logs show no time without a leader after %1 began to serve at %2.")
-            .arg(serverText(served->leader), momentText(incident, from)),
+        QCoreApplication::translate("Incident", "The logs show no time without a leader after %2, when %1 was leading.")
+            .arg(serversText(incident, {served->leader}), momentText(incident, from)),
         {Certainty::Inferred, served->establishedEvidence.lines},
         from,
         "lessons/01-first-election"};
@@ -51,24 +74,39 @@ Finding noOutageFinding(const Incident& incident) {
 void addOutages(const Incident& incident, std::vector<Finding>& findings) {
     std::vector<const LeaderlessPeriod*> worst;
     WallTime total = 0;
+    std::size_t known = 0;
+    std::pair<WallTime, WallTime> bounds;
     for (const LeaderlessPeriod& outage : incident.withoutLeader) {
         worst.push_back(&outage);
+        if (!gravityOf(outage).first) continue;
+        ++known;
         total += outage.to - outage.from;
+        bounds = {bounds.first + boundsOf(outage).first, bounds.second + boundsOf(outage).second};
     }
-    std::ranges::stable_sort(worst, std::greater(), [](auto* outage) { return outage->to - outage->from; });
+    std::ranges::stable_sort(worst, std::greater(), [](auto* outage) { return gravityOf(*outage); });
     if (worst.empty()) findings.push_back(noOutageFinding(incident));
-    if (worst.size() > 1) {
+    if (known > 1) {
         Finding all = outageFinding(incident, *worst.front());
-        all.text = QCoreApplication::translate("Incident", "%1 outages, about %2 without a leader in all. The longest:")
-                       .arg(QString::number(worst.size()), spanText(total));
+        all.text = QCoreApplication::translate("Incident", "%1 outages, with no leader for %2 in all. The longest:")
+                       .arg(QString::number(known), lengthText(total, bounds));
         all.evidence.certainty = Certainty::Inferred;
         findings.push_back(all);
     }
     for (std::size_t i = 0; i < std::min(worst.size(), kMostResultsOfAKind); ++i) {
         findings.push_back(outageFinding(incident, *worst[i]));
-        findings.back().isDetail = worst.size() > 1;
-        if (worst.size() > 1) findings.back().lesson.clear();
+        findings.back().isDetail = known > 1;
+        if (known > 1) findings.back().lesson.clear();
     }
+}
+
+void addMissingVoters(const Incident& incident, std::vector<Finding>& findings) {
+    std::vector<MyId> missing;
+    for (const ServerHistory& server : incident.servers)
+        if (!server.hasLog && !server.isObserver) missing.push_back(server.id);
+    if (missing.empty() || incident.counts.zooKeeper == 0) return;
+    const QString text =
+        QCoreApplication::translate("Incident", "Without the log of %1, the times and the cause may be far off.");
+    findings.push_back({text.arg(serversText(incident, missing)), {}, {}, {}, true});
 }
 
 void addConsequences(const Incident& incident, const Diagnosis& found, std::vector<Finding>& findings) {
@@ -83,28 +121,29 @@ void addConsequences(const Incident& incident, const Diagnosis& found, std::vect
     }
     if (found.cause == Cause::DataLost) {
         const QString text = QCoreApplication::translate(
-            "Incident", "Committed writes were probably lost: at %1, the ensemble went back to an earlier epoch.");
-        const Evidence epochs = bothOf(found.clues.front().evidence, found.clues.back().evidence);
-        findings.insert(findings.begin(), {text.arg(momentText(incident, found.from)),
-                                           {Certainty::Inferred, epochs.lines},
-                                           found.from,
-                                           "scenarios/disk-restored"});
+            "Incident",
+            "Committed writes and open sessions were lost: at %1, a leader served an epoch that had been used before.");
+        Evidence epochs{Certainty::Inferred};
+        for (const Happening& clue : found.clues)
+            if (!clue.evidence.lines.empty()) epochs.lines.push_back(clue.evidence.lines.front());
+        findings.insert(findings.begin(),
+                        {text.arg(momentText(incident, found.from)), epochs, found.from, "scenarios/disk-restored"});
     }
 }
 
-Finding droppedFinding(const NeverCommitted& dropped) {
+Finding droppedFinding(const Incident& incident, const NeverCommitted& dropped) {
     const char* sentence =
         dropped.from == dropped.to
-            ? QT_TRANSLATE_NOOP("Incident",
-                                "The ensemble dropped transaction %2, which %1 had logged but no quorum had committed.")
+            ? QT_TRANSLATE_NOOP(
+                  "Incident", "The ensemble dropped transaction %2, which %1 had logged but which was never committed.")
             : QT_TRANSLATE_NOOP(
                   "Incident",
-                  "The ensemble dropped transactions %2 to %3, which %1 had logged but no quorum had committed.");
-    QString text =
-        filledText(sentence, {serverText(dropped.server), hexText(dropped.from.value), hexText(dropped.to.value)});
+                  "The ensemble dropped transactions %2 to %3, which %1 had logged but which were never committed.");
+    QString text = filledText(
+        sentence, {serversText(incident, {dropped.server}), hexText(dropped.from.value), hexText(dropped.to.value)});
     if (dropped.stillOnDisk.value_or(false)) {
         text += ' ' + QCoreApplication::translate("Incident", "A copy remains in the transaction log of %1.")
-                          .arg(serverText(dropped.server));
+                          .arg(serversText(incident, {dropped.server}));
     }
     return {text, dropped.evidence, {}, "lessons/09-no-answer"};
 }
@@ -116,12 +155,12 @@ Finding refusedFinding(const Incident& incident, const RefusedClient& client) {
     std::vector<MyId> servers;
     addServers(servers, client.by);
     return {filledText(sentence,
-                       {serversText(servers), inputText(client.address), momentText(incident, client.from),
+                       {serversText(incident, servers), inputText(client.address), momentText(incident, client.from),
                         momentText(incident, client.to), QString::number(client.times), hexText(client.seen.value)}),
             client.evidence, client.from, "scenarios/client-ahead-refused"};
 }
 
-void addExpiries(const Incident& incident, std::vector<Finding>& findings) {
+void addExpiries(const Incident& incident, bool isDataLost, std::vector<Finding>& findings) {
     Finding expired{{}, {Certainty::Logged}, {}, "lessons/13-sessions"};
     std::size_t count = 0;
     for (const SessionHistory& session : incident.sessions) {
@@ -143,27 +182,31 @@ void addExpiries(const Incident& incident, std::vector<Finding>& findings) {
                             first.at,
                             "scenarios/frozen-leader"});
     }
-    if (count > 0 || incident.counts.zooKeeper == 0) return;
+    if (count > 0 || isDataLost || incident.counts.zooKeeper == 0) return;
     findings.push_back(
         {incident.neverCommitted.empty()
-             ? QCoreApplication::translate("Incident", "The input shows no expired session and no dropped proposal.")
+             ? QCoreApplication::translate("Incident", "The input shows no expired session and no dropped transaction.")
              : QCoreApplication::translate("Incident", "The input shows no expired session."),
          {Certainty::Inferred}});
 }
 
 void addStored(const StoredHistory& stored, std::vector<Finding>& findings) {
     if (stored.epochs.empty()) return;
-    std::int64_t count = 0;
-    for (const EpochTransactions& epoch : stored.epochs)
+    std::int64_t count = 0, undecided = 0;
+    for (const EpochTransactions& epoch : stored.epochs) {
         for (const auto& kind : epoch.kinds) count += kind.second;
+        undecided += epoch.undecided;
+    }
     Evidence evidence{Certainty::Inferred};  // a transaction log does not mark what was committed
     if (!stored.transactions.empty()) evidence.lines = {stored.transactions.back().file};
+    const QString text =
+        QCoreApplication::translate("Incident", "Transactions in the data directories: %1, up to zxid %2.");
     findings.push_back(
-        {QCoreApplication::translate("Incident", "Committed transactions in the data directories: %1, up to zxid %2.")
-             .arg(QString::number(count), hexText(stored.epochs.back().last.value)),
-         evidence,
-         {},
-         "lessons/04-zxid"});
+        {text.arg(QString::number(count), hexText(stored.epochs.back().last.value)), evidence, {}, "lessons/04-zxid"});
+    if (undecided == 0) return;
+    const QString doubt =
+        QCoreApplication::translate("Incident", "For %1 of them, nothing shows whether a quorum committed them.");
+    findings.push_back({doubt.arg(undecided), {}, {}, {}, true});
 }
 
 }  // namespace
@@ -176,14 +219,15 @@ SummarySection resultSection(const Incident& incident, const std::vector<Diagnos
         findings.push_back({text.arg(all - kMostResultsOfAKind), {Certainty::Inferred}, {}, {}, true});
     };
     addOutages(incident, findings);
+    addMissingVoters(incident, findings);
     for (const Diagnosis& found : causes) addConsequences(incident, found, findings);
     for (std::size_t i = 0; i < std::min(incident.neverCommitted.size(), kMostResultsOfAKind); ++i)
-        findings.push_back(droppedFinding(incident.neverCommitted[i]));
+        findings.push_back(droppedFinding(incident, incident.neverCommitted[i]));
     addRest(incident.neverCommitted.size(), QCoreApplication::translate("Incident", "More cases like this: %1."));
     for (std::size_t i = 0; i < std::min(incident.refused.size(), kMostResultsOfAKind); ++i)
         findings.push_back(refusedFinding(incident, incident.refused[i]));
     addRest(incident.refused.size(), QCoreApplication::translate("Incident", "More cases like this: %1."));
-    addExpiries(incident, findings);
+    addExpiries(incident, causes.front().cause == Cause::DataLost, findings);
     if (incident.stored) addStored(*incident.stored, findings);
     return section;
 }

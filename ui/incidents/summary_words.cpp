@@ -5,6 +5,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace zab::real {
 
 QString spanText(std::int64_t ms) {
@@ -19,11 +21,21 @@ QString momentText(const Incident& incident, WallTime at) {
     return dateText(incident.begin) == dateText(incident.end) ? clockText(at) : dateText(at) + ' ' + clockText(at);
 }
 
-QString serversText(const std::vector<MyId>& servers) {
+bool isNameless(const ServerHistory& server) {
+    return server.hasLog && server.identity.certainty == Certainty::Unknown && !server.name.empty();
+}
+
+QString serversText(const Incident& incident, const std::vector<MyId>& servers) {
     constexpr qsizetype kMostNamed = 9;
+    const QString unknown = QCoreApplication::translate("Incident", "an unknown server");
     QStringList names;
-    for (const MyId server : servers) names << (server == kNoServer ? QStringLiteral("S?") : serverText(server));
-    if (names.size() < 2) return names.value(0, QStringLiteral("S?"));
+    for (const MyId id : servers) {
+        const auto server = std::ranges::find(incident.servers, id, &ServerHistory::id);
+        if (server != incident.servers.end() && isNameless(*server))
+            names << '\'' + inputText(server->name.substr(server->name.find_last_of("/\\") + 1), 60) + '\'';
+        else names << (id == kNoServer ? unknown : serverText(id));
+    }
+    if (names.size() < 2) return names.value(0, unknown);
     const QString comma = QCoreApplication::translate("Incident", ", ");
     if (names.size() > kMostNamed) return names.first(kMostNamed).join(comma) + QChar(0x2026);
     const QString last = names.takeLast();

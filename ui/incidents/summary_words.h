@@ -13,8 +13,10 @@ namespace zab::real {
 QString spanText(std::int64_t ms);
 /// With the date only if the incident covers more than one.
 QString momentText(const Incident& incident, WallTime at);
-/// "S1, S2, and S3"
-QString serversText(const std::vector<MyId>& servers);
+/// Its id is only a stand-in.
+bool isNameless(const ServerHistory& server);
+/// "S1, S2, and S3". A server whose id is unknown is called by its host or file.
+QString serversText(const Incident& incident, const std::vector<MyId>& servers);
 /// Text from the input in one line, with \xHH for control characters, and cut after `most` characters.
 QString inputText(const std::string& text, qsizetype most = 160);
 /// Translates a text of the context "Incident". Unlike with QString::arg(), it need not use every value.

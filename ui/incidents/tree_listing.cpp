@@ -39,7 +39,7 @@ QString treeListing(const Incident& incident, std::optional<Zxid> after, QString
     const Zxid last = stored->epochs.back().last, zxid = after.value_or(last);
     if (!isInHistory(*stored, zxid)) {
         problem = QCoreApplication::translate(
-                      "Incident", "The data directories have no committed transaction %1. The last one is %2.")
+                      "Incident", "The data directories have no transaction %1 in their history. The last one is %2.")
                       .arg(hexText(zxid.value), hexText(last.value));
         return {};
     }
