@@ -6,6 +6,7 @@
 #include "app/cli/zab_check.h"
 #include "app/cli/zab_explore.h"
 #include "app/cli/zab_export.h"
+#include "app/cli/zab_incident.h"
 #include "app/cli/zab_memory.h"
 #include "app/cli/zab_options.h"
 #include "app/cli/zab_run.h"
@@ -50,6 +51,7 @@ constexpr Subcommand kSubcommands[] = {
     {"run", runHelp, parseThen<parseRunOptions, runFile>},
     {"serve", serveHelp, [](const QStringList& words, Language&) { return serve(words); }, true},
     {"test", testHelp, parseThen<parseTestOptions, testProgram>, true},
+    {"incident", incidentHelp, explainIncident, true},
     {"check", checkHelp, [](const QStringList& words, Language&) { return checkFiles(words); }},
     {"worksheet", worksheetHelp, writeWorksheetOfFile},
     {"assignment", assignmentHelp, runAssignmentCommand, true},

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/zab_incident.h"
+
+#include "app/cli/zab_syntax.h"
+#include "engine/files/files.h"
+#include "engine/incident/incident_json.h"
+#include "engine/platform/console.h"
+#include "engine/platform/signals.h"
+#include "engine/platform/standard_input.h"
+#include "ui/incidents/recreation.h"
+#include "ui/incidents/summary.h"
+#include "ui/incidents/tree_listing.h"
+#include "ui/text/language.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+
+namespace zab {
+namespace {
+
+enum class IncidentFormat : std::uint8_t { Text, Json, Tree, Markdown, Html, Lab };
+
+struct IncidentWords {
+    QStringList paths;
+    std::vector<std::pair<IncidentFormat, QString>> outputs;  ///< "-" is standard output
+    std::optional<Zxid> treeAt;                               ///< none: the last transaction
+    QString language;
+};
+
+/// "0x100000026" as ZooKeeper logs it, "1.38" as ZabLab shows it, or "last".
+void takeTreeZxid(IncidentWords& words, WordReader& reader) {
+    words.outputs.emplace_back(IncidentFormat::Tree, "-");
+    const QString text = reader.value();
+    if (text == QLatin1String("last")) return;
+    bool isGood = false, isCounter = true;
+    if (text.contains('.')) {
+        words.treeAt = Zxid::make(text.section('.', 0, 0).toInt(&isGood), text.section('.', 1).toUInt(&isCounter));
+    } else {
+        words.treeAt =
+            Zxid{text.toLongLong(&isGood, text.startsWith(QLatin1String("0x"), Qt::CaseInsensitive) ? 16 : 10)};
+    }
+    if (isGood && isCounter && words.treeAt->value >= 0) return;
+    reader.fail(
+        QCoreApplication::translate("zab", "--tree takes a zxid such as 0x100000026 or 1.38, or 'last', not '%1'.")
+            .arg(text.left(40)));
+}
+
+const Syntax<IncidentWords>& incidentSyntax() {
+    static const Syntax<IncidentWords> syntax{
+        .usage = "zab incident PATH... [OPTION]...",
+        .summary =
+            QT_TRANSLATE_NOOP("zab",
+                              "Reads a real ensemble's logs and data directories, and tells what happened and\n"
+                              "the likely cause. PATH is a file, a gzip file, a folder, or '-' for standard input."),
+        .options =
+            {
+                {"--json", "", QT_TRANSLATE_NOOP("zab", "Print all findings as JSON instead of the summary"),
+                 [](auto& o, auto&) { o.outputs.emplace_back(IncidentFormat::Json, "-"); }},
+                {"--markdown", "OUT", QT_TRANSLATE_NOOP("zab", "Write the summary as Markdown"),
+                 [](auto& o, auto& in) { o.outputs.emplace_back(IncidentFormat::Markdown, in.value()); }},
+                {"--html", "OUT", QT_TRANSLATE_NOOP("zab", "Write the summary as a web page, with the cited lines"),
+                 [](auto& o, auto& in) { o.outputs.emplace_back(IncidentFormat::Html, in.value()); }},
+                {"--lab", "OUT",
+                 QT_TRANSLATE_NOOP("zab", "Write a script that recreates the incident in the simulator"),
+                 [](auto& o, auto& in) { o.outputs.emplace_back(IncidentFormat::Lab, in.value()); }},
+                {"--tree", "ZXID",
+                 QT_TRANSLATE_NOOP("zab",
+                                   "Print the tree after this transaction, such as 0x100000026 or last,\n"
+                                   "instead of the summary (needs a data directory)"),
+                 takeTreeZxid},
+                {"--lang", "en|zh_CN", QT_TRANSLATE_NOOP("zab", "Output language (default: the system language)"),
+                 [](auto& o, auto& in) { o.language = in.value(); }},
+            },
+        .operand = [](auto& o, auto& in) { o.paths << in.word(); },
+        .notes = QT_TRANSLATE_NOOP("zab",
+                                   "Use '-' as OUT for standard output. Exit code: 0 if the input was read, whatever\n"
+                                   "it shows. See docs/incidents.md for more."),
+    };
+    return syntax;
+}
+
+/// A file in a folder that is read counts as input, unless it looks like an earlier result of this command.
+bool isIncidentInput(const QString& out, const QString& path) {
+    const QFileInfo file(out);
+    if (!file.isFile()) return false;
+    if (isSameFile(out, path == QLatin1String("-") ? QStringLiteral("/dev/stdin") : path)) return true;
+    const QString folder = QFileInfo(path).canonicalFilePath(), target = file.canonicalFilePath();
+    return !folder.isEmpty() && target.startsWith(folder.endsWith('/') ? folder : folder + '/') &&
+           !QStringList{"md", "html", "lab"}.contains(QFileInfo(target).suffix());
+}
+
+void checkIncidentOutputs(IncidentWords& read, WordReader& reader) {
+    QStringList taken;
+    for (const auto& [format, out] : read.outputs) {
+        const bool isPrinted = out == QLatin1String("-");
+        const QString place = isPrinted ? out : QFileInfo(out).absoluteFilePath();
+        if (taken.contains(place)) {
+            reader.fail(
+                isPrinted
+                    ? QCoreApplication::translate("zab", "Only one result can go to standard output.")
+                    : QCoreApplication::translate("zab", "Two results cannot go to the same file, '%1'.").arg(out));
+        }
+        taken << place;
+        if (isPrinted) continue;
+        if (format != IncidentFormat::Lab) reader.refuseLabFile(out);
+        for (const QString& path : read.paths)
+            if (isIncidentInput(out, path)) reader.refuseOverwriting(out, out);
+    }
+    if (!taken.contains(QLatin1String("-"))) read.outputs.emplace_back(IncidentFormat::Text, "-");
+}
+
+IncidentWords parseIncidentWords(const QStringList& words, QString& problem) {
+    IncidentWords read;
+    WordReader reader(words, problem);
+    readWords(incidentSyntax(), reader, read);
+    if (read.paths.isEmpty() && platform::isTerminal(stdin))
+        reader.fail(QCoreApplication::translate("zab", "No logs given. Usage: zab incident PATH..."));
+    if (read.paths.isEmpty()) read.paths << QStringLiteral("-");
+    read.paths = platform::expandWildcards(read.paths);
+    if (!read.language.isEmpty() && !Language::exists(read.language))
+        reader.fail(
+            QCoreApplication::translate("zab", "--lang takes en or zh_CN, not '%1'.").arg(read.language.left(40)));
+    checkIncidentOutputs(read, reader);
+    return read;
+}
+
+/// Reading leaves nothing to clean up, so Ctrl+C keeps its default and also ends a wait for a silent pipe.
+real::LoadedIncident loadWithProgress(const QStringList& paths) {
+    std::vector<std::string> names;
+    for (const QString& path : paths) names.push_back(path.toStdString());
+    if (!platform::isTerminal(stderr)) return real::loadIncident(names);
+    qsizetype width = 0;
+    real::LoadedIncident loaded = real::loadIncident(names, [&width](std::int64_t done, std::int64_t total) {
+        constexpr std::int64_t kMegabyte = 1'000'000;
+        if (done < kMegabyte) return true;
+        const QString text = total >= done ? QCoreApplication::translate("zab", "Reading: %1 of %2 MB")
+                                                 .arg(done / kMegabyte)
+                                                 .arg(total / kMegabyte)
+                                           : QCoreApplication::translate("zab", "Reading: %1 MB").arg(done / kMegabyte);
+        width = std::max(width, text.toUtf8().size());
+        platform::ConsoleStream(stderr) << '\r' << text;
+        return true;
+    });
+    if (width > 0) platform::ConsoleStream(stderr) << '\r' << QString(width, ' ') << '\r';
+    return loaded;
+}
+
+std::string incidentAs(IncidentFormat format, const real::LoadedIncident& loaded, const IncidentWords& read,
+                       QString& problem) {
+    switch (format) {
+        case IncidentFormat::Json: return real::incidentJson(loaded.incident);
+        case IncidentFormat::Tree: return real::treeListing(loaded.incident, read.treeAt, problem).toStdString();
+        case IncidentFormat::Markdown: return real::summaryAsMarkdown(real::summarize(loaded)).toStdString();
+        case IncidentFormat::Html: return real::summaryAsHtml(real::summarize(loaded)).toStdString();
+        case IncidentFormat::Text: return real::summaryAsText(real::summarize(loaded)).toStdString();
+        case IncidentFormat::Lab: break;
+    }
+    const real::Recreation recreation = real::recreate(loaded.incident);
+    if (recreation.script.isEmpty()) problem = recreation.problem;
+    return recreation.script.toStdString();
+}
+
+/// Empty, or one sentence.
+QString writeIncidentFile(const QString& out, const std::string& bytes) {
+    const std::error_code error = files::writeFile(out.toStdString(), bytes, {.mayOverwriteInPlace = true});
+    if (!error) return {};
+    return QCoreApplication::translate("zab", "Cannot write '%1': %2.").arg(out, fromStd(error.message()));
+}
+
+}  // namespace
+
+QString incidentHelp() { return helpOf(incidentSyntax()); }
+
+int explainIncident(const QStringList& words, Language& texts) {
+    QString problem;
+    const IncidentWords read = parseIncidentWords(words, problem);
+    if (!problem.isEmpty()) return badInput(problem);
+    if (!read.language.isEmpty()) texts.use(read.language);
+
+    const real::LoadedIncident loaded = loadWithProgress(read.paths);
+    if (loaded.problem) return badInput(real::problemText(*loaded.problem));
+    if (!loaded.hasContent())
+        return badInput(loaded.warnings.empty() ? real::noContentText(loaded.incident)
+                                                : real::problemText(loaded.warnings.front()));
+
+    // Nothing is written unless every result can be made.
+    std::vector<std::string> results;
+    WordReader guard(words, problem);
+    for (const auto& [format, out] : read.outputs) {
+        for (const std::string& file : loaded.incident.files)
+            if (out != QLatin1String("-")) guard.refuseOverwriting(out, fromStd(file));
+        if (problem.isEmpty()) results.push_back(incidentAs(format, loaded, read, problem));
+        if (!problem.isEmpty()) return badInput(problem);
+    }
+    platform::deferSignals();
+    std::string_view printed;
+    for (std::size_t i = 0; i < results.size() && problem.isEmpty(); ++i) {
+        if (read.outputs[i].second == QLatin1String("-")) printed = results[i];
+        else problem = writeIncidentFile(read.outputs[i].second, results[i]);
+        platform::endIfInterrupted();
+    }
+    if (!problem.isEmpty()) return badInput(problem);
+    if (read.outputs.back().first != IncidentFormat::Text)  // the summary names them itself
+        for (const real::ReadProblem& warning : loaded.warnings) (void)badInput(real::problemText(warning));
+    platform::print(stdout, printed);
+    return kAllGood;
+}
+
+}  // namespace zab
