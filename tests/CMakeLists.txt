@@ -132,12 +132,28 @@ function(zab_fuzz reader test corpus changes)
 extern "C" int LLVMFuzzerTestOneInput(const char* data, size_t size) { return zab::fuzz::read@reader@({data, size}), 0; }
 ]])
         add_executable(fuzz_${name} fuzz/read_${name}.cpp "${CMAKE_CURRENT_BINARY_DIR}/fuzz_${name}.cpp")
-        target_link_libraries(fuzz_${name} PRIVATE zab_engine -fsanitize=fuzzer)
+        target_link_libraries(fuzz_${name} PRIVATE zab_engine ${ARGN} -fsanitize=fuzzer)
     endif()
 endfunction()
 zab_fuzz(Lab tst_corpus corpus 300)
 zab_fuzz(Wire tst_wire_corpus wire_corpus 100)  # what a client sends, and ZooKeeper's files
 zab_fuzz(Requests tst_requests_corpus wire_corpus 10)  # with a real ensemble behind the decoder
+if(NOT ZAB_PURE_ENGINE)
+    set(logReader zab_host)
+elseif(ZAB_SANITIZE MATCHES "fuzzer-no-link")  # only log_reader.cpp, which opens the files, needs Qt
+    find_package(ZLIB REQUIRED)
+    file(GLOB logSources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/engine/logs/*.cpp")
+    list(FILTER logSources EXCLUDE REGEX "/log_reader\\.cpp$")
+    add_library(log_reader STATIC ${logSources})
+    target_link_libraries(log_reader PUBLIC zab_engine ZLIB::ZLIB)
+    set(logReader log_reader)
+endif()
+if(logReader)
+    target_sources(corpus PRIVATE fuzz/read_logs.cpp)
+    target_link_libraries(corpus PRIVATE ${logReader})
+    target_compile_definitions(corpus PRIVATE ZAB_HAS_LOG_READER)
+    zab_fuzz(Logs tst_log_corpus log_corpus 100 ${logReader})
+endif()
 
 # Every tests/<folder>/tst_<name>.py uses `zab` from outside. The system's Python has the system's kazoo.
 find_program(ZAB_PYTHON python3 HINTS /usr/bin)

@@ -21,12 +21,14 @@ std::size_t bytesOfFact(const Fact& fact) {
            bytesOfQuote(fact.line) + bytesOfQuote(fact.before);
 }
 
+constexpr std::size_t kRoutine = 64;
+
 /// How readily facts of a kind are dropped.
 std::size_t dispensability(FactKind kind) {
     using enum FactKind;
     for (const FactKind routine :
          {SessionOpened, SessionSeen, SessionDropped, SessionClosed, Snapshot, NewLogFile, ElectionRequest})
-        if (kind == routine) return 64;
+        if (kind == routine) return kRoutine;
     for (const FactKind detail :
          {SessionExpiring, SessionInvalid, ClientRefused, Silence, CannotReach, ChannelBroken, Notification})
         if (kind == detail) return 8;
@@ -37,7 +39,13 @@ std::size_t dispensability(FactKind kind) {
 
 void FactBudget::count(const Fact& fact) { m_used += bytesOfFact(fact); }
 
-std::int64_t FactBudget::makeRoom(LogPieces& pieces) {
+bool FactBudget::refuses(FactKind kind) {
+    if (m_dropped == 0 || dispensability(kind) < kRoutine) return false;
+    ++m_dropped;
+    return true;
+}
+
+void FactBudget::makeRoom(LogPieces& pieces) {
     struct Kind {
         std::vector<WallTime> stamps;
         std::size_t bytes = 0, dropped = 0;
@@ -83,7 +91,7 @@ std::int64_t FactBudget::makeRoom(LogPieces& pieces) {
         if (piece.facts.capacity() > 4 * piece.facts.size()) piece.facts.shrink_to_fit();
     }
     m_used = used;
-    return static_cast<std::int64_t>(dropped);
+    m_dropped += static_cast<std::int64_t>(dropped);
 }
 
 }  // namespace zab::real

@@ -14,13 +14,17 @@ public:
 
     void count(const Fact& fact);
     void countText(std::size_t bytes) { m_used += bytes; }
+    /// For a fact far from any election: once facts have had to go, routine ones are refused, and counted as dropped.
+    bool refuses(FactKind kind);
+    std::int64_t dropped() const { return m_dropped; }
     bool isExceeded() const { return m_used > m_limit; }
     /// Drops the older half of the kind that is most in the way, until there is room. Sessions go long before
-    /// elections, and a flood of one kind does not push out a rare one. Returns how many facts it dropped.
-    std::int64_t makeRoom(LogPieces& pieces);
+    /// elections, and a flood of one kind does not push out a rare one.
+    void makeRoom(LogPieces& pieces);
 
 private:
     std::size_t m_limit, m_used = 0;
+    std::int64_t m_dropped = 0;
 };
 
 }  // namespace zab::real

@@ -84,8 +84,8 @@ void identifyByFamily(LogPieces& pieces) {
         const std::vector<const LogPiece*>& family = known[familyOf(piece)];
         const auto agrees = [&](const LogPiece* other) {
             if (other->id != family.front()->id) return false;
-            if (!piece.origin.empty() || other->source == piece.source) return true;
-            return other->file != piece.file && !overlapInTime(*other, piece);
+            if (!piece.origin.empty()) return true;
+            return (other->file != piece.file || other->source == piece.source) && !overlapInTime(*other, piece);
         };
         if (!family.empty() && std::ranges::all_of(family, agrees)) inferId(piece, family.front()->id);
     }

@@ -11,23 +11,39 @@ namespace zab::real {
 
 namespace {
 
-/// A log that was read in a few pieces has no more; a limit keeps thousands of overlapping ones from taking hours.
+/// Without a limit, thousands of overlapping pieces would take hours.
 constexpr std::ptrdiff_t kMostFactsCompared = 2000;
 
 bool isEarlierFact(const Fact& a, const Fact& b) { return a.stamp < b.stamp; }
 
+/// Not partition_point, since stamps are only nearly sorted.
+std::ptrdiff_t countBefore(const std::vector<Fact>& facts, WallTime stamp) {
+    std::size_t low = 0;
+    for (std::size_t high = facts.size(); low < high;) {
+        const std::size_t middle = (low + high) / 2;
+        if (facts[middle].stamp < stamp) low = middle + 1;
+        else high = middle;
+    }
+    return static_cast<std::ptrdiff_t>(low);
+}
+
 /// Removes from `later` what `known` has too. Each known line cancels one line only.
 void dropKnownFacts(std::span<Fact> known, std::vector<Fact>& later) {
-    std::multimap<WallTime, const Fact*> single;
+    std::multimap<WallTime, Fact*> single;
     std::vector<const Fact*> folded;
-    for (const Fact& fact : known) {
+    for (Fact& fact : known) {
         if (fact.repeats == 1) single.emplace(fact.stamp, &fact);
         else if (std::ssize(folded) < kMostFactsCompared) folded.push_back(&fact);
     }
     std::erase_if(later, [&](const Fact& fact) {
         auto it = single.lower_bound(fact.stamp);
         for (std::ptrdiff_t n = 0; it != single.end() && it->first == fact.stamp && n < kMostFactsCompared; ++it, ++n) {
-            if (fact.repeats > 1 || !saysTheSame(*it->second, fact)) continue;
+            Fact& other = *it->second;
+            // An excerpt may lack the exception below a line, or the reason above it.
+            const bool isSameLine = other.kind == fact.kind && other.line->text == fact.line->text;
+            if (fact.repeats > 1 || !(isSameLine || saysTheSame(other, fact))) continue;
+            if (fact.text.starts_with(other.text)) other.text = fact.text;
+            if (other.peer == kNoServer) other.peer = fact.peer;
             single.erase(it);
             return true;
         }
@@ -39,19 +55,22 @@ void dropKnownFacts(std::span<Fact> known, std::vector<Fact>& later) {
 
 void addOverlapping(ServerLog& log, LogPiece& piece, bool isWrittenLater) {
     std::vector<Fact>& facts = log.facts;
-    auto from = facts.end();
-    while (from != facts.begin() && std::prev(from)->lastStamp >= piece.firstStamp - kShortestSilence) --from;
-    const std::ptrdiff_t start = from - facts.begin();
+    const std::ptrdiff_t start = countBefore(facts, piece.firstStamp - kShortestSilence);
+    const std::ptrdiff_t end = std::max(start, countBefore(facts, piece.lastStamp + kShortestSilence));
+    const auto from = facts.begin() + start;
     // Where both have lines, a gap is one only if the fuller piece has it, and the earlier one is taken for that.
     std::erase_if(piece.facts, [&](const Fact& fact) {
         return fact.kind == FactKind::Silence && fact.stamp - fact.number < log.lastStamp;
     });
-    dropKnownFacts({from, facts.end()}, piece.facts);
+    dropKnownFacts({from - std::min(start, kMostFactsCompared), facts.begin() + end}, piece.facts);
+    if (piece.facts.empty()) return;
+    // Threads write a little out of order, so what merely goes on from the end is not sorted in.
+    constexpr WallTime kDisorder = 50;
+    if (piece.facts.front().stamp >= log.lastStamp - kDisorder) isWrittenLater = true;
     if (!isWrittenLater) {
         const auto isDisproved = [&](const Fact& gap) {
             if (gap.kind != FactKind::Silence) return false;
-            const auto next = std::ranges::partition_point(
-                piece.facts, [&](const Fact& fact) { return fact.stamp <= gap.stamp - gap.number; });
+            const auto next = piece.facts.begin() + countBefore(piece.facts, gap.stamp - gap.number + 1);
             return next != piece.facts.end() && next->stamp < gap.stamp;
         };
         facts.erase(std::remove_if(from, facts.end(), isDisproved), facts.end());
@@ -132,10 +151,11 @@ ServerLog joinPiecesOfServer(std::vector<LogPiece*>& pieces) {
             log.firstStamp = piece->firstStamp;
             log.firstLine = piece->firstLine;
             log.facts = std::move(piece->facts);
-        } else if (piece->firstStamp >= log.lastStamp && piece->firstStamp > before->firstStamp) {
+        } else if (piece->firstStamp > log.lastStamp) {
             addFollowing(log, *piece);
         } else {
-            addOverlapping(log, *piece, piece->source == before->source);
+            const bool isBelow = piece->source == before->source && piece->lastNumber > before->lastNumber;
+            addOverlapping(log, *piece, isBelow);
         }
         piece->facts = std::vector<Fact>();
         if (before == nullptr || piece->lastStamp > log.lastStamp) {
@@ -156,6 +176,18 @@ ServerLog joinPiecesOfServer(std::vector<LogPiece*>& pieces) {
 }
 
 }  // namespace
+
+void turnNewestFirstPieces(LogPieces& pieces) {
+    std::map<std::size_t, std::vector<LogPiece*>> bySource;
+    for (LogPiece& piece : pieces) bySource[piece.source].push_back(&piece);
+    for (auto& [source, ofSource] : bySource) {
+        const auto isMoment = [](const LogPiece* piece) { return piece->firstStamp == piece->lastStamp; };
+        if (ofSource.front()->firstStamp <= ofSource.back()->firstStamp) continue;
+        if (4 * std::ranges::count_if(ofSource, isMoment) < 3 * std::ssize(ofSource)) continue;
+        for (LogPiece* piece : ofSource)
+            if (isMoment(piece)) std::ranges::reverse(piece->facts);
+    }
+}
 
 std::vector<ServerLog> joinLogPieces(LogPieces& pieces) {
     std::map<MyId, std::vector<LogPiece*>> byServer;

@@ -6,6 +6,7 @@
 #include "engine/logs/text_scan.h"
 
 #include <array>
+#include <vector>
 
 namespace zab::real {
 
@@ -73,11 +74,14 @@ std::string_view takeJsonString(std::string_view& text) {
 }
 
 void setJsonField(JsonLogRecord& record, std::string_view path, std::string_view value) {
-    for (const JsonLogField& known : kJsonLogFields) {
-        if (known.path.size() != path.size() || known.path.back() != path.back() || known.path != path) continue;
-        if ((record.*known.field).empty()) record.*known.field = value;
-        return;
-    }
+    static const auto kByLength = [] {
+        std::array<std::vector<JsonLogField>, 24> fields;
+        for (const JsonLogField& field : kJsonLogFields) fields.at(field.path.size()).push_back(field);
+        return fields;
+    }();
+    if (path.size() >= kByLength.size()) return;
+    for (const JsonLogField& known : kByLength[path.size()])
+        if (scan::begins(path, known.path) && (record.*known.field).empty()) record.*known.field = value;
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include "engine/logs/line_stream.h"
 
 #include "engine/base/utf8.h"
+#include "engine/logs/text_scan.h"
 
 #include <zlib.h>
 #include <algorithm>
@@ -124,7 +125,7 @@ void LineStream::split(std::string_view text) {
 }
 
 void LineStream::emitLine(std::string_view line) {
-    if (line.starts_with("\xef\xbb\xbf")) line.remove_prefix(3);
+    scan::take(line, "\xef\xbb\xbf");
     while (line.ends_with('\r')) line.remove_suffix(1);
     m_onLine(line);
 }

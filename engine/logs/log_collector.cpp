@@ -16,10 +16,21 @@ namespace {
 constexpr std::size_t kMostOrigins = 256, kMostPieces = 10'000, kMostWriters = 64, kLongestOrigin = 200;
 constexpr int kMostProseBreaks = 64;
 /// Threads stamp a line before they write it, so stamps go back a little.
-constexpr WallTime kUsualDisorder = 1000, kDisorderAtStart = 20;
+constexpr WallTime kUsualDisorder = 1000;
+/// So many quick returns to an earlier server show that the lines of several are mixed.
+constexpr int kTurnsOfInterleaving = 3;
+constexpr WallTime kLongestTurn = 60'000;
 
 bool goesBack(const LogPiece& piece, WallTime stamp) {
-    return stamp < piece.lastStamp - kUsualDisorder || stamp < piece.firstStamp - kDisorderAtStart;
+    return stamp < piece.lastStamp - kUsualDisorder || stamp < piece.firstStamp;
+}
+
+/// Other programs start, stop and fail in the same words.
+bool isDistinctive(const LogMatch& match) {
+    using enum FactKind;
+    const FactKind kind = match.fact.kind;
+    if (kind == Started) return match.pattern->use == LogPattern::Use::LateStart;
+    return kind != Stopping && kind != Trouble && kind != LeaderShutdown && kind != JvmPause && kind != SeekingLeader;
 }
 
 bool isLeadersBusiness(const LogLine& line, const LogMatch* match) {
@@ -53,6 +64,9 @@ void LogCollector::endFile(std::int64_t bytes, bool countsAnyway) {
 }
 
 LogFacts LogCollector::finish() {
+    m_facts.counts.droppedFacts = m_budget.dropped();
+    std::erase_if(m_pieces, [](const LogPiece& piece) { return piece.isGivenUp; });
+    turnNewestFirstPieces(m_pieces);
     identifyLogPieces(m_pieces);
     for (const LogPiece& piece : m_pieces)
         if (piece.identity.certainty == Certainty::Unknown && !piece.isStandalone)
@@ -129,9 +143,9 @@ void LogCollector::addRecord(Source& source, const LogLine& line) {
     using Writer = LogLine::Writer;
     source.hasRecords = true;
     bool isKnown = line.writer != Writer::Other && matchLogMessage(line.message, m_match);
-    source.isInRecord =
-        line.writer == Writer::Server ||
-        (line.writer == Writer::Untold && (isKnown || line.id != kNoServer || source.current != nullptr));
+    source.isInRecord = line.writer == Writer::Server;
+    if (line.writer == Writer::Untold)
+        source.isInRecord = source.current != nullptr || line.id != kNoServer || (isKnown && isDistinctive(m_match));
     if (!source.isInRecord) return addNotUnderstood(line.text);
     m_fileCounts.zooKeeper += 1 + std::exchange(source.orphans, 0);
     if (!isKnown && line.isWarning) isKnown = matchLogTrouble(line.message, m_match);
@@ -175,10 +189,30 @@ PieceWriter* LogCollector::writerFor(Source& source, const LogLine& line, const 
     for (auto writer = source.writers.rbegin(); writer != source.writers.rend(); ++writer) {
         if (writer->piece().id != id) continue;
         if (maySplit && goesBack(writer->piece(), stamp)) break;
-        if (!followsProse && stamp - writer->piece().lastStamp < 60'000) source.isInterleaved = true;
+        const bool isTurn = !followsProse && stamp - writer->piece().lastStamp < kLongestTurn;
+        if (isTurn && !source.isInterleaved && ++source.turns >= kTurnsOfInterleaving) beginInterleaving(source);
         return &*writer;
     }
     return beginPiece(source);
+}
+
+/// What was attributed by the line before it turns out to have been a guess.
+void LogCollector::beginInterleaving(Source& source) {
+    source.isInterleaved = true;
+    LogLineParser parser;
+    LogMatch match;
+    const auto isGuessed = [&](const Fact& fact) {
+        if (fact.kind == FactKind::Started) return false;  // the next line with an id follows within milliseconds
+        const LogLine line = parser.parse(fact.line->text);
+        return line.id == kNoServer && !(matchLogMessage(line.message, match) && match.me != kNoServer);
+    };
+    for (PieceWriter& writer : source.writers) {
+        LogPiece& piece = writer.piece();
+        piece.isGivenUp = piece.id == kNoServer;
+        m_fileCounts.unattributed +=
+            piece.isGivenUp ? piece.records : static_cast<std::int64_t>(std::erase_if(piece.facts, isGuessed));
+        writer.forgetPlaces();
+    }
 }
 
 /// Only what a leader alone logs can be attributed, and only while there is one leader.
@@ -205,7 +239,7 @@ PieceWriter* LogCollector::beginPiece(Source& source) {
 }
 
 void LogCollector::keepWithinBudget() {
-    m_facts.counts.droppedFacts += m_budget.makeRoom(m_pieces);
+    m_budget.makeRoom(m_pieces);
     for (auto& [origin, source] : m_sources)
         for (PieceWriter& writer : source.writers) writer.forgetPlaces();
 }

@@ -29,7 +29,7 @@ private:
         bool isInRecord = false;          ///< the last record was a server's
         bool isAttributed = false;        ///< and went to `current`
         bool hasRecords = false, followsProse = false;
-        int proseBreaks = 0;
+        int proseBreaks = 0, turns = 0;
         std::int64_t orphans = 0;  ///< lines of a stack trace whose record was cut off
         LineRef firstOrphan;
     };
@@ -40,6 +40,7 @@ private:
     void addTraceLine(Source& source, const LogLine& line);
     void addNotUnderstood(std::string_view text);
     PieceWriter* writerFor(Source& source, const LogLine& line, const LogMatch* match, MyId id);
+    void beginInterleaving(Source& source);
     PieceWriter* interleavedWriter(Source& source, const LogLine& line, const LogMatch* match);
     PieceWriter* beginPiece(Source& source);
     void keepWithinBudget();

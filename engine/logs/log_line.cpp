@@ -16,7 +16,8 @@ using scan::kNowhere;
 constexpr std::size_t kLongestPrefix = 256;
 
 bool readLevel(std::string_view word, LogLine& line) {
-    if (word == "INFO" || word == "DEBUG" || word == "TRACE" || word == "info" || word == "debug") return true;
+    if (word.size() == 4 && scan::begins(word, "INFO")) return true;
+    if (word == "DEBUG" || word == "TRACE" || word == "info" || word == "debug") return true;
     line.isWarning =
         word == "WARN" || word == "ERROR" || word == "FATAL" || word == "WARNING" || word == "warn" || word == "error";
     return line.isWarning;
@@ -25,15 +26,15 @@ bool readLevel(std::string_view word, LogLine& line) {
 /// Takes "[...]", in which brackets may nest.
 bool takeBrackets(std::string_view& text, std::string_view& content) {
     if (!text.starts_with('[')) return false;
-    int depth = 0;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        if (text[i] == '[') ++depth;
-        if (text[i] != ']' || --depth > 0) continue;
-        content = text.substr(1, i - 1);
-        text.remove_prefix(i + 1);
-        return true;
-    }
-    return false;
+    std::size_t open = 0, close = 0;
+    do {
+        close = text.find(']', close + 1);
+        if (close == kNowhere) return false;
+        open = std::string_view(text.data(), close).find('[', open + 1);
+    } while (open != kNowhere);
+    content = std::string_view(text.data() + 1, close - 1);
+    text.remove_prefix(close + 1);
+    return true;
 }
 
 /// ZooKeeper's own layout has "thread:Class@123". Returns whether it is that.
@@ -74,6 +75,7 @@ void takeLoggerInFront(std::string_view& text, LogLine& line) {
     if (dot == kNowhere || dot + 1 == name.size() || !scan::isUpper(name[dot + 1])) return;
     std::string_view place;
     takeBrackets(rest, place);
+    if (scan::hasShape(rest, "(0")) scan::takeWord(rest);  // a line number
     if (scan::hasShape(rest, ":0") || scan::hasShape(rest, "@0")) scan::takeWord(rest);
     scan::take(rest, ":");
     scan::skipBlanks(rest);
@@ -81,16 +83,25 @@ void takeLoggerInFront(std::string_view& text, LogLine& line) {
     text = rest;
 }
 
-LogLine::Writer writerOf(std::string_view logger, bool hasOwnLayout) {
+LogLine::Writer writerOf(const LogLine& line, bool hasOwnLayout) {
     using Writer = LogLine::Writer;
-    if (logger.starts_with("o.a.z.s.") || logger.starts_with("org.apache.zookeeper.server.")) return Writer::Server;
-    const std::string_view name = logger.substr(logger.rfind('.') + 1);
+    const std::string_view logger = line.logger;
+    if (scan::begins(logger, "o.a.z.s.")) return Writer::Server;
     // The client library logs under the same package, in the logs of Kafka, HBase and every other user.
-    if (name.starts_with("Client") || name == "ZooKeeper" || name == "StaticHostProvider") return Writer::Other;
-    if (hasOwnLayout || logger.starts_with("o.a.z.") || logger.starts_with("quorum.")) return Writer::Server;
-    if (logger.empty() || logger.starts_with("server.") || logger.starts_with("persistence.")) return Writer::Untold;
-    const bool isShared = logger.starts_with("org.apache.zookeeper.") || logger.starts_with("org.eclipse.jetty.");
-    return isShared ? Writer::Untold : scan::contains(logger, "zookeeper.server.") ? Writer::Server : Writer::Other;
+    if (scan::begins(line.message, "Client environment:")) return Writer::Other;
+    if (scan::contains(logger, "zookeeper.server.") || scan::begins(logger, "quorum.")) return Writer::Server;
+    const std::size_t dot = logger.rfind('.');
+    const std::string_view name = logger.substr(dot + 1);
+    if (scan::begins(name, "Client") || name == "ZooKeeper" || name == "StaticHostProvider") return Writer::Other;
+    if (name == "X509Util" || scan::begins(logger, "o.a.z.")) return Writer::Untold;
+    if (hasOwnLayout) return Writer::Server;
+    if (scan::begins(logger, "org.apache.zookeeper.") || scan::begins(logger, "org.eclipse.jetty."))
+        return Writer::Untold;
+    if (logger.find('.') != dot) return Writer::Other;
+    // Hadoop's layout keeps only the last part of the package.
+    for (const std::string_view part : {"ZooKeeperServer", "ServerCnxn", "FileTxn", "SessionTrackerImpl", "ZKDatabase"})
+        if (scan::contains(name, part)) return Writer::Server;
+    return Writer::Untold;
 }
 
 MyId idInThread(std::string_view thread) {
@@ -99,10 +110,8 @@ MyId idInThread(std::string_view thread) {
     for (const std::string_view name : {"SyncThread:", "CommitProcessor:", "ProcessThread(sid:",
                                         "FollowerRequestProcessor:", "ObserverRequestProcessor:"})
         if (scan::take(thread, name)) return scan::takeNumber(thread, id) && id != 0 ? id : kNoServer;
-    const std::size_t at = thread.find("[myid=");
-    if (at == kNowhere) return kNoServer;
-    thread.remove_prefix(at + 6);
-    return scan::takeNumber(thread, id) ? id : kNoServer;
+    thread.remove_prefix(std::min(thread.find('['), thread.size()));
+    return scan::take(thread, "[myid=") && scan::takeNumber(thread, id) ? id : kNoServer;
 }
 
 /// `text` follows the stamp.
@@ -132,11 +141,11 @@ bool readRecord(std::string_view text, LogLine& result) {
     if (!line.logger.empty() || !readLoggerBehind(text, line)) {
         if (line.logger.empty()) takeLoggerInFront(text, line);
         scan::skipBlanks(text);
-        if (text == "-" || text.starts_with("- ")) text.remove_prefix(1);
+        if (text == "-" || scan::begins(text, "- ")) text.remove_prefix(1);
         line.message = scan::trimmed(text);
     }
     if (line.id == kNoServer) line.id = idInThread(line.thread);
-    line.writer = writerOf(line.logger, hasOwnLayout);
+    line.writer = writerOf(line, hasOwnLayout);
     line.type = LogLine::Type::Record;
     result = line;
     return true;
@@ -176,7 +185,7 @@ bool takePrefix(std::string_view& text, LogLine& line, LogStamp& outer) {
     if (takeLogStamp(rest, outer)) {
         if (!rest.empty()) rest.remove_prefix(1);
         if (!scan::take(rest, "stdout F ") && !scan::take(rest, "stderr F ")) takeHostAndProgram(rest, line);
-    } else if (rest.starts_with("[pod/")) {
+    } else if (scan::begins(rest, "[pod/")) {
         if (!takeBrackets(rest, line.origin)) return false;
         scan::take(rest, " ");
     } else if (!scan::take(rest, "> ") && !scan::take(rest, "\xef\xbb\xbf")) {
@@ -216,8 +225,8 @@ bool readRecordFurtherIn(std::string_view text, LogLine& line) {
 }
 
 bool isExceptionHead(std::string_view text) {
-    if (text.starts_with("Caused by: ") || text.starts_with("Exception in thread ")) return true;
-    if (text.starts_with("Exception: java.") || text.starts_with("Terminating due to java.")) return true;
+    if (scan::begins(text, "Caused by: ") || scan::begins(text, "Exception in thread ")) return true;
+    if (scan::begins(text, "Exception: java.") || scan::begins(text, "Terminating due to java.")) return true;
     const std::string_view name = scan::takeWhile(text, scan::isInName);
     if (!text.empty() && text.front() != ':') return false;
     return name.ends_with("Exception") || (name.ends_with("Error") && scan::contains(name, "."));
@@ -226,15 +235,15 @@ bool isExceptionHead(std::string_view text) {
 LogLine::Type typeOfOtherLine(std::string_view text) {
     using Type = LogLine::Type;
     if (text.empty()) return Type::Blank;
-    if (text.starts_with("at ") && scan::contains(text, "(")) return Type::Frame;
-    if (scan::hasShape(text, "... 0") || text.starts_with("Suppressed: ")) return Type::Frame;
+    if (scan::begins(text, "at ") && scan::contains(text, "(")) return Type::Frame;
+    if (scan::hasShape(text, "... 0") || scan::begins(text, "Suppressed: ")) return Type::Frame;
     if (isExceptionHead(text)) return Type::Exception;
-    if (text.starts_with("```") || text.starts_with("~~~")) return Type::Divider;
-    if (text.starts_with("==> ") && text.ends_with(" <==")) return Type::Divider;
+    if (scan::begins(text, "```") || scan::begins(text, "~~~")) return Type::Divider;
+    if (scan::begins(text, "==> ") && text.ends_with(" <==")) return Type::Divider;
     for (const std::string_view known :
          {"ZooKeeper JMX enabled", "JMX enabled by default", "Using config: ", "Starting zookeeper ...",
           "SLF4J: ", "-- Logs begin", "-- Journal begins", "-- Boot ", "-- Reboot", "Attaching to ", "/usr/bin/java"})
-        if (text.starts_with(known)) return Type::Blank;
+        if (scan::begins(text, known)) return Type::Blank;
     return scan::hasShape(text, "zookeeper 00:00:00.00") ? Type::Blank : Type::Unknown;  // Bitnami's start script
 }
 
@@ -279,7 +288,7 @@ void LogLineParser::parseInto(std::string_view text, LogLine& line, bool mayBeJs
         text = scan::trimmed(text);
         if (mayBeJson && text.starts_with('{')) return parseJson(text, line);
         if (readStampedRecord(text, line)) return takeZoneFrom(outer, line.stamp);
-        if (text.starts_with("at ") || !takePrefix(text, line, outer)) break;
+        if (scan::begins(text, "at ") || !takePrefix(text, line, outer)) break;
     }
     line.message = text;
     line.type = typeOfOtherLine(text);
@@ -306,7 +315,7 @@ void LogLineParser::parseJson(std::string_view text, LogLine& line) {
     line.thread = record.thread;
     line.logger = record.logger;
     line.message = scan::trimmed(message);
-    line.writer = writerOf(line.logger, false);
+    line.writer = writerOf(line, false);
     if (std::string_view id = record.id; !scan::takeNumber(id, line.id)) line.id = idInThread(line.thread);
 }
 

@@ -92,6 +92,7 @@ FieldReader readerOfField(std::string_view name) {
         {"zxid", [](Text& t, LogMatch& m) { return takeLong(t, m.fact.zxid.emplace().value); }},
         {"hexZxid", [](Text& t, LogMatch& m) { return scan::takeNumber(t, m.fact.zxid.emplace().value, 16); }},
         {"had", [](Text& t, LogMatch& m) { return takeLong(t, m.fact.had.emplace().value); }},
+        {"hexHad", [](Text& t, LogMatch& m) { return scan::takeNumber(t, m.fact.had.emplace().value, 16); }},
         {"epoch", [](Text& t, LogMatch& m) { return takeLong(t, m.fact.epoch); }},
         {"round", [](Text& t, LogMatch& m) { return takeLong(t, m.fact.round); }},
         {"session", [](Text& t, LogMatch& m) { return takeLong(t, m.fact.session.value); }},
@@ -118,10 +119,11 @@ struct PatternStep {
 struct CutPattern {
     const LogPattern* pattern = nullptr;
     std::vector<PatternStep> steps;
+    std::string_view firstWord;  ///< it rules out most patterns quickly
 };
 
 CutPattern cutIntoSteps(const LogPattern& pattern) {
-    CutPattern cut{&pattern, {}};
+    CutPattern cut{&pattern, {}, pattern.words.substr(0, pattern.words.find_first_of(" ,{"))};
     for (std::string_view rest = pattern.words; !rest.empty();) {
         PatternStep step{scan::takeWhile(rest, [](char c) { return c != '{'; })};
         if (scan::take(rest, "{")) {
@@ -180,6 +182,11 @@ void beginMatch(const LogPattern& pattern, std::string_view message, LogMatch& m
     match.me = kNoServer;
 }
 
+bool mayFit(const CutPattern& cut, std::string_view message) {
+    const std::size_t size = cut.firstWord.size();
+    return size == 0 || (message.size() >= size && message[size - 1] == cut.firstWord[size - 1]);
+}
+
 bool fitsPattern(const CutPattern& cut, std::string_view message, LogMatch& match) {
     std::string_view text = message;
     for (std::size_t i = 0; i < cut.steps.size(); ++i) {
@@ -206,7 +213,7 @@ bool fitsPattern(const CutPattern& cut, std::string_view message, LogMatch& matc
 bool matchLogMessage(std::string_view message, LogMatch& match) {
     if (message.empty()) return false;
     for (const CutPattern& cut : patternIndex().byFirstByte[static_cast<unsigned char>(message.front())])
-        if (fitsPattern(cut, message, match)) return true;
+        if (mayFit(cut, message) && fitsPattern(cut, message, match)) return true;
     return false;
 }
 

@@ -34,6 +34,8 @@ constexpr LogPattern kPatterns[] = {
     {"Unable to access datadir, exiting abnormally", Stopping, Use::FactWithException, Other, "="},
     {"Unable to start AdminServer, exiting abnormally", Stopping, Use::FactWithException, Other, "="},
     {"Invalid config, exiting abnormally", Stopping, Use::FactWithException, BadConfiguration, "="},
+    {"Invalid arguments, exiting abnormally", Stopping, Use::FactWithException, BadConfiguration, "="},
+    {"Got unexpected packet from leader", Stopping, Use::Fact, Other, "="},
     {"Severe unrecoverable error, exiting", Stopping, Use::FactWithException, Other, "="},
 
     // Elections
@@ -71,6 +73,7 @@ constexpr LogPattern kPatterns[] = {
 
     // A learner
     {"Observing new leader sid={peer} addr={text}", SeekingLeader},
+    {"Observing {text}", SeekingLeader},
     {"Unexpected exception, tries=0, {*}connecting to {text}", SeekingLeader},
     {"Successfully connected to leader, using address: {text}", ConnectedLeader},
     {"Getting a {sync} from the leader {zxid}", SyncReceived},
@@ -86,7 +89,8 @@ constexpr LogPattern kPatterns[] = {
     // A leader
     {"Follower sid: {peer} : info : {text}", LearnerJoined},
     {"Follower sid: {peer} not in the current config", LearnerJoined},
-    {"Synchronizing with {*}sid: {peer} maxCommittedLog ={zxid} {*}peerLastZxid ={had}", SyncCompared},
+    {"Synchronizing with {*}sid: {peer} maxCommittedLog={zxid} {*}peerLastZxid={had}", SyncCompared},
+    {"Synchronizing with {*}sid: {peer} maxCommittedLog = {hexZxid} {*}peerLastZxid = {hexHad}", SyncCompared},
     {"Sending {sync} zxid={zxid} for peer sid: {peer}", SyncSent},
     {"Sending {sync} zxidToSend={zxid} for peer sid:{peer}", SyncSent},
     {"Sending {sync} last zxid of peer is {had}{*}zxid of db as {zxid}", SyncSent},
@@ -96,7 +100,7 @@ constexpr LogPattern kPatterns[] = {
     {"Have quorum of supporters; starting up and setting last processed zxid: {zxid}", QuorumFormed},
     {"******* GOODBYE", LostLearner},
     {"Unexpected exception in LearnerHandler", LostLearner, Use::Reason},
-    {"Unexpected exception causing shutdown while sock still open", LostLearner, Use::Reason},
+    {"Unexpected exception causing shutdown", LostLearner, Use::Reason},
     {"Closing connection to peer due to transaction timeout", LostLearner, Use::ReasonForAny},
     {"Synchronously closing socket to learner {peer}", LostLearner, Use::LostWhom},
     {"Asynchronously closing socket to learner {peer}", LostLearner, Use::LostWhom},
@@ -115,12 +119,15 @@ constexpr LogPattern kPatterns[] = {
     {"Committing global session {session}", SessionOpened},
     {"Adding global session {session}", SessionOpened},
     {"Client attempting to renew session {session} at {text}", SessionSeen},
+    {"Client attempting to renew session: session = {session}, {*}address = {text}", SessionSeen},
     {"Revalidating client: {session}", SessionSeen},
     {"Closed socket connection for client {text} which had sessionid {session}", SessionDropped},
     {"CancelledKeyException causing close of session: {session}", SessionDropped},
     {"CancelledKeyException causing close of session {session}", SessionDropped},
     {"Unable to read additional data from client, it probably closed the socket: address = {text}, session = {session}",
      SessionDropped},
+    {"Unable to read additional data from client sessionid {session}", SessionDropped},
+    {"Exception causing close of session {session}", SessionDropped},
     {"Close of session {session}", SessionDropped},
     {"Processed session termination for sessionid: {session}", SessionClosed},
     {"Submitting global closeSession request for session {session}", SessionClosed},
@@ -157,6 +164,7 @@ constexpr LogPattern kPatterns[] = {
     trouble("myid file is missing", BadConfiguration),
     trouble("not in the peer list", BadConfiguration),
     trouble("Invalid server id", BadConfiguration),
+    trouble("Timeout while waiting for epoch", Other),
     trouble("SaslException", Authentication),
     trouble("SSLHandshakeException", Authentication),
 };

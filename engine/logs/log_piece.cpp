@@ -5,18 +5,37 @@
 #include "engine/base/utf8.h"
 
 #include <algorithm>
+#include <cstring>
 
 namespace zab::real {
+
+namespace {
+
+/// Eight bytes at a time: a byte below ' ' borrows and one above '~' carries, and either sets a high bit.
+bool isPrintableAscii(std::string_view text) {
+    constexpr std::uint64_t kOnes = 0x0101010101010101;
+    std::uint64_t found = 0, word = 0;
+    for (; text.size() >= sizeof word; text.remove_prefix(sizeof word)) {
+        std::memcpy(&word, text.data(), sizeof word);
+        found |= word | (word - kOnes * ' ') | (word + kOnes);
+    }
+    return (found & kOnes * 0x80) == 0 && std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+}
+
+}  // namespace
 
 LineRef LogPiece::lastLine() const { return quoteLogLine(file, lastNumber, lastText); }
 
 std::string quotableText(std::string_view text) {
-    unsigned char isUnusual = text.size() > kLongestQuote ? 1 : 0;
-    for (const char c : text.substr(0, kLongestQuote))
-        isUnusual |= static_cast<unsigned char>(static_cast<unsigned char>(c - ' ') > '~' - ' ');
-    if (isUnusual == 0) return std::string(text);
+    if (text.size() <= kLongestQuote && isPrintableAscii(text)) return std::string(text);
     std::string result;
     while (!text.empty() && result.size() < kLongestQuote) {
+        if (const std::string_view run = text.substr(0, std::min<std::size_t>(64, kLongestQuote - result.size()));
+            isPrintableAscii(run)) {
+            result.append(run);
+            text.remove_prefix(run.size());
+            continue;
+        }
         const std::size_t length = utf8Length(text);
         const char32_t c = length == 0 ? 0 : utf8Character(text, length);
         const bool isControl = (c < ' ' && c != '\t') || (c >= 0x7f && c < 0xa0);
@@ -35,6 +54,7 @@ std::string_view addressWithoutPort(std::string_view address) { return address.s
 bool saysTheSame(const Fact& a, const Fact& b) {
     // Its text gets the exception only with the next line.
     if (a.kind == FactKind::CannotReach) return b.kind == a.kind && a.peer == b.peer;
+    if (a.kind == FactKind::Started) return b.kind == a.kind;
     const bool hasClientPort =
         a.kind == FactKind::ClientRefused || a.kind == FactKind::ElectionRequest || a.kind == FactKind::SessionInvalid;
     return a.kind == b.kind && a.state == b.state && a.myState == b.myState && a.phase == b.phase && a.sync == b.sync &&

@@ -20,6 +20,7 @@ struct LogPiece {
     std::size_t source = 0;  ///< equal for pieces of the same file and origin with no divider between them
     std::string release;
     bool hasZone = true, isStandalone = false;
+    bool isGivenUp = false;  ///< its lines may be those of several servers
     WallTime firstStamp = 0, lastStamp = 0;
     LineRef firstLine;
     std::int64_t records = 0, lastNumber = 0;
@@ -39,6 +40,8 @@ LineRef quoteLogLine(const std::string& file, std::int64_t number, std::string_v
 bool saysTheSame(const Fact& a, const Fact& b);
 std::string_view addressWithoutPort(std::string_view address);
 
+/// Log viewers list the newest line first. That makes a piece of each moment, whose facts are then put in order.
+void turnNewestFirstPieces(LogPieces& pieces);
 /// Gives an id to each piece that did not log one: that of its neighbors, of its name, or a stand-in.
 void identifyLogPieces(LogPieces& pieces);
 /// Puts each server's pieces in order, without what they have twice.

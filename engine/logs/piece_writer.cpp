@@ -13,11 +13,13 @@ namespace {
 
 constexpr int kRepeatsKeptApart = 20;
 constexpr WallTime kLongestGapInRun = 5 * 60'000, kLongestReasonAge = 30'000;
+/// So long after a change of state, even routine facts are worth their memory.
+constexpr WallTime kAftermath = 2 * 60'000;
 constexpr std::size_t kMostRuns = 1024, kMostReasons = 32;
 constexpr std::string_view kAnyThread = "*";
 
 std::string learnerThreadOf(const LogLine& line) {
-    return line.thread.starts_with("LearnerHandler-") ? quotableText(line.thread.substr(0, 100)) : std::string();
+    return scan::begins(line.thread, "LearnerHandler-") ? quotableText(line.thread.substr(0, 100)) : std::string();
 }
 
 /// Before 3.7 the reason for a leader's shutdown stands in an exception that is made for its stack trace.
@@ -45,9 +47,11 @@ void PieceWriter::addRecord(const LogLine& line, std::int64_t number, LogMatch* 
         piece.firstStamp = piece.lastStamp = m_stamp;
         piece.firstLine = quoteLogLine(piece.file, number, line.text);
     }
+    if (match != nullptr && match->fact.kind == FactKind::SessionDropped && !match->fact.session) match = nullptr;
+    if (match != nullptr && m_stamp - m_lastChange > kAftermath && m_budget->refuses(match->fact.kind)) match = nullptr;
     if (match != nullptr) {
         match->fact.stamp = match->fact.lastStamp = m_stamp;
-        match->fact.text = quotableText(match->text);
+        if (!match->text.empty()) match->fact.text = quotableText(match->text);
         if (match->fact.kind == FactKind::Trouble) m_lastTrouble = match->fact.trouble;
     }
     if (match == nullptr || !folds(match->fact)) {
@@ -72,7 +76,7 @@ void PieceWriter::useMatch(const LogLine& line, std::int64_t number, LogMatch& m
     LogPiece& piece = *m_piece;
     Fact& fact = match.fact;
     const Use use = match.pattern->use;
-    if (use == Use::Identity || (fact.kind == FactKind::SessionDropped && !fact.session)) return;
+    if (use == Use::Identity) return;
     // Release 3.4 takes the first bytes of any stranger on the election port for a server's id.
     if (fact.kind == FactKind::ChannelBroken && fact.peer > INT32_MAX) return;
     if (fact.kind == FactKind::SessionOpened && wasRenewed(fact)) fact.kind = FactKind::SessionSeen;
@@ -87,13 +91,7 @@ void PieceWriter::useMatch(const LogLine& line, std::int64_t number, LogMatch& m
         m_reasons[thread] = {quotableText(line.message), quoteLogLine(piece.file, number, line.text), m_stamp};
         if (use == Use::Reason) m_awaitingReason = thread;
     } else if (use == Use::LostWhom) {
-        const std::string thread = learnerThreadOf(line);
-        for (std::size_t back = 1; back <= std::min<std::size_t>(piece.facts.size(), 8); ++back) {
-            Fact& lost = piece.facts[piece.facts.size() - back];
-            if (lost.kind != FactKind::LostLearner || lost.peer != kNoServer || lost.thread != thread) continue;
-            lost.peer = fact.peer;
-            break;
-        }
+        nameLostLearner(fact.peer, learnerThreadOf(line));
     } else if (fact.kind == FactKind::Started && !isStart(&match)) {
         m_awaitsPeer = m_rereadsConfiguration = false;
     } else {
@@ -106,7 +104,11 @@ void PieceWriter::useMatch(const LogLine& line, std::int64_t number, LogMatch& m
             fact.number = piece.records > 1 ? m_stamp - piece.lastStamp : 0;
         }
         if (fact.kind == FactKind::State) m_isLeading = fact.state == ServerState::Leading;
-        if (fact.kind == FactKind::State || fact.kind == FactKind::Started) m_runs.clear();
+        if (fact.kind == FactKind::State || fact.kind == FactKind::Started) {
+            m_lastChange = m_stamp;
+            m_runs.clear();
+            m_droppedLearners.clear();
+        }
         if (fact.kind == FactKind::LostLearner) explainLoss(fact);
         if (fact.kind == FactKind::LearnerJoined)
             fact.state = scan::contains(fact.text, ":observer") ? ServerState::Observing : ServerState::Following;
@@ -135,6 +137,22 @@ void PieceWriter::addDroppedSession(std::string_view exception, std::string_view
     add(std::move(match.fact));
 }
 
+/// A socket closes after its thread's goodbye, or before it if the leader has dropped the learner.
+void PieceWriter::nameLostLearner(MyId peer, const std::string& thread) {
+    const auto dropped = m_reasons.find(kAnyThread);
+    if (dropped != m_reasons.end() && dropped->second.line->number == m_piece->lastNumber) {
+        if (m_droppedLearners.size() < kMostReasons) m_droppedLearners.push_back(peer);
+        return;
+    }
+    std::vector<Fact>& facts = m_piece->facts;
+    for (Fact& lost : std::span(facts).last(std::min<std::size_t>(facts.size(), 16))) {
+        if (lost.kind != FactKind::LostLearner || lost.peer != kNoServer || lost.thread != thread) continue;
+        if (m_stamp - lost.stamp > kShortestSilence) continue;
+        lost.peer = peer;
+        return;
+    }
+}
+
 /// The leader's own decision comes first: the exception in the learner's thread is only its result.
 void PieceWriter::explainLoss(Fact& fact) {
     for (const std::string_view thread : {std::string_view(fact.thread), kAnyThread}) {
@@ -146,6 +164,9 @@ void PieceWriter::explainLoss(Fact& fact) {
         }
         if (thread != kAnyThread) m_reasons.erase(found);
     }
+    if (m_droppedLearners.empty()) return;
+    if (fact.thread.empty()) fact.peer = m_droppedLearners.front();
+    m_droppedLearners.erase(m_droppedLearners.begin());
 }
 
 void PieceWriter::addException(std::string_view exception, std::string_view wholeLine, std::int64_t number) {

@@ -39,6 +39,7 @@ private:
     void useMatch(const LogLine& line, std::int64_t number, LogMatch& match);
     void addDroppedSession(std::string_view exception, std::string_view wholeLine, std::int64_t number);
     bool wasRenewed(const Fact& fact) const;
+    void nameLostLearner(MyId peer, const std::string& thread);
     void explainLoss(Fact& fact);
     bool folds(const Fact& fact);
     void add(Fact&& fact);
@@ -50,7 +51,9 @@ private:
     std::optional<std::string> m_awaitingReason;           ///< a key of m_reasons
     std::optional<TroubleKind> m_lastTrouble;              ///< of the last record and its stack trace
     WallTime m_stamp = 0;                                  ///< of the last record
+    WallTime m_lastChange = 0;                             ///< of the state
     std::map<std::string, Reason, std::less<>> m_reasons;  ///< by thread
+    std::vector<MyId> m_droppedLearners;                   ///< whose goodbyes are still to come
     std::map<std::uint64_t, Run> m_runs;                   ///< by what the repeated facts are about
 };
 

@@ -4,6 +4,7 @@
 
 #include <charconv>
 #include <cstdint>
+#include <cstring>
 #include <string_view>
 
 namespace zab::real::scan {
@@ -17,14 +18,20 @@ constexpr bool isBlank(char c) { return c == ' ' || c == '\t'; }
 constexpr bool isInName(char c) { return isLetter(c) || isDigit(c) || c == '.' || c == '_' || c == '$'; }
 inline bool contains(std::string_view text, std::string_view part) { return text.find(part) != kNowhere; }
 
-inline bool take(std::string_view& text, std::string_view front) {
-    if (!text.starts_with(front)) return false;
+/// Inlined, a comparison with a literal is a few instructions. As a call it took a fifth of the reader's time.
+[[gnu::always_inline]] inline bool begins(std::string_view text, std::string_view front) {
+    if (front.empty() || text.size() < front.size()) return front.empty();
+    return text[0] == front[0] && std::memcmp(text.data(), front.data(), front.size()) == 0;
+}
+
+[[gnu::always_inline]] inline bool take(std::string_view& text, std::string_view front) {
+    if (!begins(text, front)) return false;
     text.remove_prefix(front.size());
     return true;
 }
 
 template <typename Predicate>
-std::string_view takeWhile(std::string_view& text, Predicate isPart) {
+[[gnu::always_inline]] inline std::string_view takeWhile(std::string_view& text, Predicate isPart) {
     std::size_t n = 0;
     while (n < text.size() && isPart(text[n])) ++n;
     const std::string_view front(text.data(), n);
@@ -32,7 +39,7 @@ std::string_view takeWhile(std::string_view& text, Predicate isPart) {
     return front;
 }
 
-inline void skipBlanks(std::string_view& text) {
+[[gnu::always_inline]] inline void skipBlanks(std::string_view& text) {
     takeWhile(text, [](char c) { return isBlank(c); });
 }
 
@@ -57,8 +64,9 @@ inline bool takeNumber(std::string_view& text, std::int64_t& number, int base = 
 }
 
 /// Whether the text begins like `shape`, in which 0 stands for any digit.
-inline bool hasShape(std::string_view text, std::string_view shape) {
+[[gnu::always_inline]] inline bool hasShape(std::string_view text, std::string_view shape) {
     if (text.size() < shape.size()) return false;
+#pragma GCC unroll 10
     for (std::size_t i = 0; i < shape.size(); ++i)
         if (shape[i] == '0' ? !isDigit(text[i]) : text[i] != shape[i]) return false;
     return true;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Plays the corpus without libFuzzer, so that every compiler can: each file as it is, and with seeded changes.
-//   corpus Lab|Wire|Requests FOLDER [CHANGES OF EACH FILE]
+//   corpus Lab|Wire|Requests|Logs FOLDER [CHANGES OF EACH FILE]
 #include "engine/base/prng.h"
 #include "tests/fuzz/readers.h"
 
@@ -35,7 +35,10 @@ std::string changed(std::string text, const std::string& other, zab::Prng& rando
 int main(int argc, char** argv) {
     if (argc < 3) return std::fputs("which reader, and which folder?\n", stderr), 2;
     const std::string_view reader = argv[1];
-    const auto play = reader == "Lab" ? zab::fuzz::readLab : reader == "Wire" ? zab::fuzz::readWire : zab::fuzz::readRequests;
+    auto play = reader == "Lab" ? zab::fuzz::readLab : reader == "Wire" ? zab::fuzz::readWire : zab::fuzz::readRequests;
+#ifdef ZAB_HAS_LOG_READER
+    if (reader == "Logs") play = zab::fuzz::readLogs;
+#endif
     std::vector<std::filesystem::path> files;
     for (const auto& entry : std::filesystem::directory_iterator(argv[2])) files.push_back(entry.path());
     std::sort(files.begin(), files.end());

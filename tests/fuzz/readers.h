@@ -13,6 +13,7 @@ namespace zab::fuzz {
 void readLab(std::string_view bytes);
 void readWire(std::string_view bytes);
 void readRequests(std::string_view bytes);
+void readLogs(std::string_view bytes);
 
 inline void demand(bool holds, const char* what, const std::string& shown) {
     if (holds) return;
