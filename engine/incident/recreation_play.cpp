@@ -189,7 +189,8 @@ private:
             case Kind::Thaw: return command("thaw" + servers);
             case Kind::SlowDisk: return slowDown(step, servers);
             case Kind::SlowEpochFile: return command("fsync" + servers + " dataDir " + time);
-            case Kind::EpochFileRecovers: return command("fsync" + servers + " dataDir 0s");
+            // With 0s, the write that is under way would end at once.
+            case Kind::EpochFileRecovers: return command("fsync" + servers + " dataDir 5ms");
             case Kind::DiskRecovers: return command("fsync" + servers + " 5ms jitter 1ms");
             case Kind::Cut: return command("cut" + link());
             case Kind::Heal: return command("heal" + link());

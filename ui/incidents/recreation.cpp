@@ -53,7 +53,7 @@ QStringList RecreationWords::remarks(const Incident& incident, const RecreatedRu
     QStringList all{
         tr("This is a simulation with the faults that the logs suggest. It is not a record of what happened.")};
     if (run.isExcerpt)
-        all << tr("The logs have too many faults for one run, so this covers only their worst part, from %1 to %2.")
+        all << tr("The logs have too many faults for one run, so this covers only the time from %1 to %2.")
                    .arg(momentText(incident, run.from), momentText(incident, run.to));
     if (run.shortenedTo > 0)
         all << tr("Long stretches without a new fault are shortened to %1, also in the comparison at the end.")
