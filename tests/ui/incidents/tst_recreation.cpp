@@ -58,7 +58,7 @@ struct MadeUp {
         added.role = role;
         added.from = kBegin + at;
         added.to = incident.end;
-        const SourceLine line{"/home/ann/a \"b\"\ncrash S7 #%1.log", 12, "text"};
+        const SourceLine line{"private-folder/a \"b\"\ncrash S7 #%1.log", 12, "text"};
         added.evidence = {Certainty::Logged, {std::make_shared<const SourceLine>(line)}};
     }
 
@@ -163,7 +163,7 @@ private slots:
         QCOMPARE(recreation.differences[0], QString("Leaders in the logs: S0 → S7. In the simulator: S0 → S1001."));
         QVERIFY(recreation.differences[1].contains("no leader for 4.0 s in the logs"));
         QVERIFY(recreation.differences[2].contains("never committed: 200 in the logs"));
-        QVERIFY(!recreation.script.contains("/home/ann") && !recreation.script.contains("\ncrash S7"));
+        QVERIFY(!recreation.script.contains("private-folder") && !recreation.script.contains("\ncrash S7"));
     }
 
     void timeoutsBecomeCutsAndLongStretchesShrink() {
