@@ -32,7 +32,9 @@ Evidence whyVoid(const Incident& incident, const SessionLine& expiry, const Sess
     const WallTime at = expiry.fact->stamp;
     Evidence evidence = inferredFrom(*expiry.fact);
     const LeaderlessPeriod* period = lastItemUpTo(incident.withoutLeader, &LeaderlessPeriod::from, at);
-    const bool isDeposed = period && period->before == expiry.server->id &&
+    const Interval* leading = intervalAt(*expiry.server, at);
+    const bool isDeposed = period && period->before == expiry.server->id && leading && leading->role == Role::Leading &&
+                           leading->from <= period->from &&
                            (at < period->to || (period->after != kNoServer && period->after != period->before));
     if (isDeposed) cite(evidence, period->begin);
     else if (lastEnd && lastEnd->server != expiry.server && lastEnd->fact->stamp > at + kReactionMs)

@@ -2,6 +2,8 @@
 // Who followed whom, when they lost each other, and whether one of them stood still.
 #include "engine/incident/steps.h"
 
+#include <map>
+
 namespace zab::real {
 namespace {
 
@@ -51,30 +53,54 @@ bool outlastsNetworkFault(const Incident& incident, const LostContact& lost, Wal
     return wasHungUpOn && awake > lost.at + 2 * kJitterMs;
 }
 
+/// Without the learners' logs: a leader wakes up to find that several have hung up and are alive and looking. Learners
+/// do that together only after they waited for it in vain.
+void citeDeparture(Evidence& evidence, const ServerLog& log, WallTime awake) {
+    std::map<MyId, LineRef> hungUp, left;
+    for (const Fact& fact : factsBetween(log, awake, awake + kJitterMs))
+        if (fact.kind == FactKind::LostLearner && mentions(fact.text, "EOFException")) hungUp[fact.peer] = fact.line;
+    for (const Fact& fact : factsBetween(log, awake, awake + kJitterMs))
+        if (fact.kind == FactKind::Notification && fact.state == ServerState::Looking && hungUp.contains(fact.peer))
+            left[fact.peer] = fact.line;
+    if (left.size() < 2) return;
+    for (const auto& [peer, line] : left) {
+        cite(evidence, hungUp[peer]);
+        cite(evidence, line);
+    }
+}
+
 /// A quiet log alone means nothing. But a server that others waited for in vain, and that noticed nothing, stood still.
 void inferPauses(Incident& incident, const ServerHistory& server, const ServerLog& log) {
     for (const Fact& silence : log.facts) {
-        if (silence.kind != FactKind::Silence) continue;
-        const WallTime quietFrom = silence.stamp - silence.number;
-        const Interval* during = intervalAt(server, silence.stamp - 1);
+        if (silence.kind != FactKind::Silence && silence.kind != FactKind::LastLine) continue;
+        const bool wakes = silence.kind == FactKind::Silence;
+        const WallTime quietFrom = silence.stamp - (wakes ? silence.number : 0);
+        const Interval* during = intervalAt(server, wakes ? silence.stamp - 1 : quietFrom);
         if (!during || during->from > quietFrom + kJitterMs ||
             !(during->role == Role::Leading || isLearner(during->role)))
             continue;
-        Pause pause{server.id, silence.stamp, silence.stamp, {Certainty::Inferred}};
-        for (const LostContact& lost :
-             itemsBetween(incident.lostContacts, &LostContact::at, quietFrom, silence.stamp)) {
+        if (!wakes && (during == &server.intervals.back() || (during + 1)->role != Role::Down)) continue;
+        const WallTime end = wakes ? silence.stamp : during->to;
+        Pause pause{server.id, end, end, {Certainty::Inferred}};
+        for (const LostContact& lost : itemsBetween(incident.lostContacts, &LostContact::at, quietFrom, end)) {
             if (lost.peer != server.id || !lost.isTimeout) continue;
             // A server that has moved on to another leader, or that wrote lines during the wait, did not stand still.
             const bool hasMovedOn = isLearner(during->role) && during->leader != lost.server;
             const bool wasAwake =
                 syncLimitMs(incident) > 0 && quietFrom > lost.at - syncLimitMs(incident) + incident.tickTimeMs;
-            if (hasMovedOn || wasAwake || !outlastsNetworkFault(incident, lost, silence.stamp)) continue;
+            if (hasMovedOn || wasAwake || !outlastsNetworkFault(incident, lost, end)) continue;
             pause.from = std::min(pause.from, std::max(quietFrom, lost.at - syncLimitMs(incident)));
             cite(pause.evidence, lost.evidence.lines.front());
+        }
+        if (const std::int64_t limit = syncLimitMs(incident);
+            pause.evidence.lines.empty() && wakes && limit > 0 && silence.number >= limit) {
+            pause.from = end - limit;
+            citeDeparture(pause.evidence, log, end);
         }
         if (pause.evidence.lines.empty()) continue;
         cite(pause.evidence, silence.before);
         cite(pause.evidence, silence.line);
+        if (!wakes) cite(pause.evidence, (during + 1)->evidence);
         incident.paused.push_back(std::move(pause));
     }
 }
@@ -113,8 +139,8 @@ void findLostContacts(Incident& incident, const ServerLogs& logs) {
                 peer = interval->leader;
             Evidence evidence = loggedIn(fact);
             cite(evidence, fact.before);
-            incident.lostContacts.push_back(
-                {fact.stamp, logs[i].id, peer, isLeader, isTimeoutText(fact.text), fact.text, std::move(evidence)});
+            incident.lostContacts.push_back({fact.stamp, logs[i].id, peer, isLeader, isTimeoutText(fact.text),
+                                             fact.text, std::move(evidence), fact.kind == FactKind::LeaderShutdown});
         }
     }
     std::ranges::stable_sort(incident.lostContacts, {}, &LostContact::at);

@@ -18,6 +18,7 @@ struct Sign {
     WallTime noticed = 0;  ///< later than `at` after a timeout
     bool isTimeout = false;
     const Fact* vote = nullptr;  ///< the notification, if it is one
+    bool isHangUp = false;       ///< its system closed a connection, which it does the moment that a process ends
 
     [[nodiscard]] bool isLoss() const { return role == Role::Down || role == Role::Unknown; }
 };
@@ -40,6 +41,7 @@ std::optional<Sign> signIn(const Fact& fact, const ServerHistory& writer, const 
         case FactKind::ChannelBroken:
             if (!mentions(fact.text, "EOFException") && !mentions(fact.text, "reset")) return std::nullopt;
             sign.role = Role::Down;
+            sign.isHangUp = mentions(fact.text, "EOFException");
             return sign;
         case FactKind::CannotReach:
             if (!mentions(fact.text, "ConnectException") || isTimeoutText(fact.text)) return std::nullopt;
@@ -149,10 +151,15 @@ void follow(std::vector<Interval>& intervals, std::span<const Sign> signs, WallT
 void dateCrash(Interval& before, Interval& down, const Signs& signs) {
     // Without a witness, a long silence before a start may as well have been a healthy time.
     constexpr std::int64_t kLongestRestartMs = 60000;
-    const Sign* witness = nullptr;
+    const Sign *witness = nullptr, *broken = nullptr;
     for (const Sign& sign : itemsBetween(signs, &Sign::noticed, down.from - kJitterMs, down.to)) {
         if (!sign.isLoss()) witness = nullptr;
         if (sign.isLoss() && !witness && sign.noticed >= down.from - kJitterMs / 2) witness = &sign;
+        // It hung, and was killed later. One reset could also come from a machine that has rebooted.
+        const bool isBroken = sign.role == Role::Down && !sign.beganEarlier;
+        const bool isKill = sign.isHangUp || (isBroken && broken && sign.at - broken->at < kJitterMs / 2);
+        if (isKill && witness && witness->isTimeout) witness = &sign;
+        if (isBroken) broken = &sign;
     }
     if (!witness) {
         if (down.to - down.from <= kLongestRestartMs) return;

@@ -89,7 +89,8 @@ struct LeaderlessPeriod {
     WallTime earliestFrom = 0, latestFrom = 0;   ///< the logs put its beginning between these
     MyId before = kNoServer, after = kNoServer;  ///< kNoServer: there is none, or the logs do not name it
     Evidence begin, end;
-    bool isOpen = false;  ///< the logs end without a leader
+    bool isOpen = false;        ///< the logs end without a leader
+    bool isUpperBound = false;  ///< the next election is not in the logs, so a leader may have served well before `to`
 };
 
 /// A process that stood still.
@@ -99,7 +100,7 @@ struct Pause {
     Evidence evidence;
 };
 
-/// A connection between a leader and a learner ended, or a leader gave up (peer = kNoServer).
+/// A connection between a leader and a learner ended, or a leader gave up.
 struct LostContact {
     WallTime at = 0;
     MyId server = kNoServer, peer = kNoServer;
@@ -107,6 +108,7 @@ struct LostContact {
     bool isTimeout = false;  ///< the other side was silent, and did not close the connection
     std::string reason;      ///< as logged
     Evidence evidence;
+    bool isStepDown = false;  ///< a leader gave up; otherwise peer = kNoServer means that the logs do not name it
 };
 
 /// Forgotten: the epochs began anew, so the ensemble has lost its data. No line tells when.

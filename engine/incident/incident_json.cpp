@@ -162,6 +162,7 @@ Json periodJson(const LeaderlessPeriod& period) {
                      {"before", jsonServer(period.before)},
                      {"after", jsonServer(period.after)},
                      {"open", jsonFlag(period.isOpen)},
+                     {"may_have_ended_earlier", jsonFlag(period.isUpperBound)},
                      {"to_certainty", jsonOf(period.end)}},
                     period.begin);
 }

@@ -10,6 +10,7 @@ struct Reign {
     Evidence begin;
     LeaderlessPeriod after;  ///< as if no other leader came
     bool isEndKnown = true;  ///< false: the logs only lose sight of the leader
+    bool beganEarlier = false;
 };
 
 LeaderlessPeriod periodFrom(WallTime from, MyId before, Evidence evidence) {
@@ -27,12 +28,15 @@ void endAtPause(const Incident& incident, const Election& election, Reign& reign
         if (pause.server != election.leader || election.ended - pause.to > longestAfterWaking) continue;
         const auto losses = itemsBetween(incident.lostContacts, &LostContact::at, pause.from, pause.to);
         const auto lost = std::ranges::find(losses, election.leader, &LostContact::peer);
-        if (lost == losses.end()) continue;
+        const bool isWitnessed = lost != losses.end();
+        if (!isWitnessed && pause.evidence.certainty == Certainty::Logged &&
+            (syncLimitMs(incident) == 0 || pause.to - pause.from < syncLimitMs(incident)))
+            continue;
         reign.after = periodFrom(pause.from, election.leader, inferredFrom(pause.evidence));
         reign.isEndKnown = true;
         if (pause.evidence.certainty == Certainty::Logged) return;
         // The learners' wait began at the leader's last message, and it sends one every half tick.
-        if (syncLimitMs(incident) > 0)
+        if (isWitnessed && syncLimitMs(incident) > 0)
             reign.after.latestFrom = std::min(lost->at, pause.from + incident.tickTimeMs / 2);
         else if (const Interval* leading = intervalAt(*withId(incident.servers, election.leader), pause.from))
             reign.after.earliestFrom = std::min(pause.from, leading->servesFrom.value_or(leading->from));
@@ -47,10 +51,15 @@ Reign reignOf(const Incident& incident, const Election& election, WallTime estab
         reign.after.begin = next->evidence;
         if (next->role == Role::Unknown && !next->evidence.lines.empty())
             reign.after.begin.certainty = Certainty::Inferred;
-        reign.after.earliestFrom = std::min(election.ended, next->earliestFrom.value_or(election.ended));
+        // Without its own log, a leader's end may show only when somebody hears from it again.
+        const bool isSighting =
+            election.evidence.certainty != Certainty::Logged && next->evidence.certainty != Certainty::Logged;
+        reign.after.earliestFrom =
+            std::min(election.ended, next->earliestFrom.value_or(isSighting ? established : election.ended));
         reign.after.latestFrom = std::max(election.ended, next->latestFrom.value_or(election.ended));
     }
     reign.isEndKnown = next && next->role != Role::Leading && next->role != Role::Unknown;
+    reign.beganEarlier = election.beganEarlier;
     endAtPause(incident, election, reign);
     return reign;
 }
@@ -69,7 +78,8 @@ std::vector<Reign> reignsIn(const Incident& incident) {
             if (named && named->after.from >= *interval.servesFrom) continue;
             const Evidence end = &interval == &server.intervals.back() ? Evidence() : (&interval + 1)->evidence;
             unnamed.push_back({*interval.servesFrom, inferredFrom(interval.serves),
-                               periodFrom(interval.to, kNoServer, {Certainty::Unknown, end.lines}), false});
+                               periodFrom(interval.to, kNoServer, {Certainty::Unknown, end.lines}), false,
+                               interval.beganEarlier});
         }
     }
     reigns.insert(reigns.end(), unnamed.begin(), unnamed.end());
@@ -127,7 +137,12 @@ void findLeaderlessPeriods(Incident& incident) {
                     syncLimitMs(incident) > 0 ? std::max(last->from, period.from - syncLimitMs(incident)) : last->from;
             }
         }
-        if (period.from < reign.from) {
+        // Between two mere sightings of a leader there may have been one all the time.
+        const bool isShown =
+            last->isEndKnown || !reign.beganEarlier || searchBetween(incident, period.from, reign.from);
+        if (period.from < reign.from && isShown) {
+            period.isUpperBound = reign.beganEarlier;
+            if (reign.beganEarlier && !last->isEndKnown) period.begin.certainty = Certainty::Unknown;
             period.to = reign.from;
             period.latestFrom = std::min(period.latestFrom, period.to);
             period.after = leader;

@@ -10,6 +10,9 @@ public:
     OwnLines(const ServerLog& log, bool isObserver)
         : m_log(log),
           m_learner(isObserver ? Role::Observing : Role::Following),
+          m_isInEnsemble(!log.isStandalone &&
+                         hasFact(log, {FactKind::State, FactKind::Notification, FactKind::LostLearner,
+                                       FactKind::ChannelBroken, FactKind::CannotReach})),
           m_logsServing(hasFact(log, {FactKind::Phase, FactKind::UpToDateSeen})),
           m_hasOnlyWarnings(!m_logsServing && !hasFact(log, {FactKind::State, FactKind::Notification, FactKind::Started,
                                                              FactKind::NewElection, FactKind::SessionOpened})) {}
@@ -139,6 +142,9 @@ private:
             case FactKind::SyncCompared:
             case FactKind::SyncSent:
             case FactKind::LostLearner: return suggest(Role::Leading, fact);
+            case FactKind::SessionExpiring:
+                if (m_isInEnsemble) suggest(Role::Leading, fact);
+                return;
             case FactKind::Notification:
                 if (now().role == Role::Unknown ||
                     (now().role != Role::Starting && !m_isAnnounced && fact.stamp - now().from > kReactionMs))
@@ -164,20 +170,21 @@ private:
     void readService(const Fact& fact) {
         if (now().role != Role::Leading && !isLearner(now().role)) return;
         const bool isPhase = fact.kind == FactKind::Phase;
-        const bool isLogged = now().serves.certainty == Certainty::Logged;
+
         if ((isPhase && fact.phase == Phase::Broadcast) || fact.kind == FactKind::UpToDateSeen ||
             fact.kind == FactKind::QuorumFormed) {
-            serve(fact.stamp, loggedIn(fact));
-        } else if (isLogged) {
-            return;
-        } else if (fact.kind == FactKind::SyncReceived && !m_logsServing) {
-            serve(fact.stamp, inferredFrom(fact));  // before 3.5 it is the last thing that a learner says
-        } else if (isPhase || fact.kind == FactKind::ElectionTook || fact.kind == FactKind::SeekingLeader ||
-                   fact.kind == FactKind::ConnectedLeader) {
+            return serve(fact.stamp, loggedIn(fact));
+        }
+        if (now().serves.certainty == Certainty::Logged) return;
+        // Before 3.5 it is the last thing that a learner says.
+        if (fact.kind == FactKind::SyncReceived && !m_logsServing) return serve(fact.stamp, inferredFrom(fact));
+        if (isPhase || fact.kind == FactKind::ElectionTook || fact.kind == FactKind::SeekingLeader ||
+            fact.kind == FactKind::ConnectedLeader) {
             now().servesFrom.reset();
             now().serves = {};
         } else if (!now().servesFrom && (!m_logsServing || now().beganEarlier) &&
-                   (fact.kind == FactKind::FirstProposal || fact.kind == FactKind::SessionOpened)) {
+                   (fact.kind == FactKind::FirstProposal || fact.kind == FactKind::SessionOpened ||
+                    (fact.kind == FactKind::SessionExpiring && now().role == Role::Leading))) {
             serve(fact.stamp, inferredFrom(fact));
         }
     }
@@ -193,7 +200,7 @@ private:
 
     const ServerLog& m_log;
     const Role m_learner;
-    const bool m_logsServing, m_hasOnlyWarnings;
+    const bool m_isInEnsemble, m_logsServing, m_hasOnlyWarnings;
     std::vector<Interval> m_intervals;
     bool m_isAnnounced = false;  ///< the line that names the present state may still come
     WallTime m_confirmed = 0;    ///< the last sign of the present state

@@ -107,15 +107,15 @@ const Election* successorOf(Zxid had, std::span<const Election> upToNow) {
 std::optional<NeverCommitted> droppedIn(const LearnerSync& sync, std::span<const Election> upToNow) {
     if (!sync.had || sync.had->value <= 0 || sync.had->counter() == 0) return std::nullopt;
     const Zxid had = *sync.had;
-    std::optional<Zxid> kept = sync.sync == SyncMode::Trunc ? sync.got : std::nullopt;
+    Zxid kept = sync.sync == SyncMode::Trunc ? sync.got.value_or(had) : had;
     Evidence evidence = inferredFrom(sync.evidence);
     if (const Election* successor = sync.sync == SyncMode::Snap ? successorOf(had, upToNow) : nullptr) {
-        kept = successor->lastZxid;
+        kept = successor->lastZxid.value_or(had);
         const auto vote = std::ranges::find(successor->votes, successor->leader, &CastVote::candidate);
         cite(evidence, vote != successor->votes.end() ? vote->evidence : successor->evidence);
     }
-    if (!kept || *kept >= had) return std::nullopt;
-    const Zxid from = kept->epoch() == had.epoch() ? kept->next() : Zxid::make(had.epoch(), 1);
+    if (kept >= had) return std::nullopt;
+    const Zxid from = kept.epoch() == had.epoch() ? kept.next() : Zxid::make(had.epoch(), 1);
     return NeverCommitted{sync.server, from, had, std::nullopt, std::move(evidence)};
 }
 

@@ -252,6 +252,40 @@ private slots:
         QCOMPARE(incident.voidExpiries.size(), 2);
     }
 
+    void aLeaderThatHangsAndIsKilledStoodStillUntilThen() {
+        Records records = recordsOf("leader-paused");
+        for (auto& [id, ofServer] : records)
+            ofServer.removeIf([](const QByteArray& record) { return record > "2026-12-18 02:47:19"; });
+        records[1] << "2026-12-18 02:47:19,500 [myid:] - WARN  [RecvWorker:2:QuorumCnxManager@1402] - "
+                      "Connection broken for id 2, my id = 1\njava.io.EOFException: null\n";
+        QList<QByteArray> restart = records[2].first(5);
+        shift(restart, 30'000);
+        records[2] += restart;
+        const Incident incident = incidentOf(records);
+        QCOMPARE(rolesOf(incident.servers[1]), "Starting Looking Leading Down? Starting");
+        QCOMPARE(incident.paused.size(), 1);
+        QCOMPARE(incident.paused[0].to, 1797562039500);
+        QVERIFY(qAbs(incident.withoutLeader.at(0).from - 1797562021997) < 100);
+    }
+
+    void theDeadLeadersLogAloneOnlyBoundsTheOutage() {
+        const Incident incident = incidentOf({{2, recordsOf("leader-killed-under-load")[2]}});
+        QCOMPARE(incident.withoutLeader.size(), 1);
+        QVERIFY(incident.withoutLeader[0].isUpperBound);
+        QVERIFY(incident.withoutLeader[0].earliestFrom < 1797561487793 &&
+                incident.withoutLeader[0].latestFrom > 1797561487793);
+        QVERIFY(!incidentOf(recordsOf("leader-killed-under-load")).withoutLeader.at(0).isUpperBound);
+    }
+
+    void thePausedLeadersLogAloneShowsThePause() {
+        const Incident incident = incidentOf({{2, recordsOf("leader-paused")[2]}});
+        QCOMPARE(incident.paused.size(), 1);
+        QCOMPARE(incident.voidExpiries.size(), 2);
+        QVERIFY(incident.withoutLeader.at(0).earliestFrom < 1797562021997 &&
+                incident.withoutLeader[0].latestFrom > 1797562021997);
+        QVERIFY(incidentOf({{2, recordsOf("uncommitted-tail")[2]}}).paused.empty());
+    }
+
     void warningsAloneShowTheOutage() {
         const Incident incident = incidentOf(onlyWarnings(recordsOf("leader-killed-under-load")));
         QCOMPARE(flawIn(incident), "");
