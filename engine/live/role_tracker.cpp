@@ -23,7 +23,7 @@ QString notWhitelistedSentence(FourLetterWord word, const QString& hosts) {
         word == FourLetterWord::Srvr
             ? QCoreApplication::translate("Live", "srvr is not whitelisted on %1, so roles and zxids are unknown.")
         : word == FourLetterWord::Conf
-            ? QCoreApplication::translate("Live", "conf is not whitelisted on %1, so server ids cannot be read.")
+            ? QCoreApplication::translate("Live", "conf is not whitelisted on %1, so server ids are not confirmed.")
             : QCoreApplication::translate("Live",
                                           "mntr is not whitelisted on %1, so synced followers are not counted.");
     return sentence.arg(hosts);
@@ -124,7 +124,7 @@ void RoleTracker::takePosition(std::size_t host, Zxid zxid, const WordReply& rep
 void RoleTracker::takeMetrics(std::size_t host, const WordReply& reply) {
     bool isTold = false;
     const int synced = reply.value("zk_synced_followers ").toInt(&isTold);
-    if (!isTold || std::exchange(m_hosts[host].syncedFollowers, synced) == synced) return;
+    if (!isTold || !leads(host) || std::exchange(m_hosts[host].syncedFollowers, synced) == synced) return;
     add(host, Observed::Note, reply.cite({"zk_synced_followers ", "zk_synced_observers ", "zk_pending_syncs "}),
         QCoreApplication::translate("Live", "The leader has %n synced followers.", nullptr, synced));
 }

@@ -18,13 +18,13 @@ bool ServerRoster::take(std::size_t host, const WordReply& reply) {
     bool hasId = false;
     if (const MyId id = reply.value("serverId=").toLongLong(&hasId); hasId && id >= 0) {
         told.id = id, told.lines = reply.cite({"serverId="});
-        takeMembers(reply);
+        return takeMembers(reply);
     }
-    return std::exchange(m_naming, naming()) != m_naming;
+    return rename();
 }
 
 /// "server.2=zk2:2888:3888:participant;0.0.0.0:2181"
-void ServerRoster::takeMembers(const WordReply& reply) {
+bool ServerRoster::takeMembers(const WordReply& reply) {
     constexpr std::size_t kMostMembers = 255;
     static const QRegularExpression form(
         QStringLiteral(R"(^(server\.(\d{1,18})=)(?:\[(.*?)\]|([^:]*)):[^;]*(?:;(?:\[?(.*?)\]?:)?(\d+))?$)"));
@@ -37,6 +37,7 @@ void ServerRoster::takeMembers(const WordReply& reply) {
             line.contains(QLatin1String(":observer")), reply.cite({match.captured(1).toLatin1().constData()})};
     }
     if (!members.empty()) m_members = std::move(members);
+    return rename();
 }
 
 /// kNoServer unless exactly one member has that address.
@@ -88,12 +89,14 @@ std::vector<Observation> ServerRoster::introductions() const {
                                  : QCoreApplication::translate("Live", "%1 is S%2.");
         add(Observed::Note, id, text.arg(m_addresses[host].text(), QString::number(id)), std::move(evidence));
     }
+    // A host that was merely numbered may be any of the members.
+    const Certainty ofOthers = warning().isEmpty() ? Certainty::Logged : Certainty::Inferred;
     for (const auto& [id, member] : m_members)
         if (std::ranges::count(m_naming.ids, id) == 0)
             add(Observed::OutOfSight, id,
                 QCoreApplication::translate("Live", "S%1 is not one of the given hosts, so it is not contacted.")
                     .arg(id),
-                {Certainty::Logged, member.lines});
+                {ofOthers, member.lines});
     return all;
 }
 

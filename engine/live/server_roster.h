@@ -16,6 +16,8 @@ public:
 
     /// Takes the replies to conf and srvr. True if an id, or what is known of it, has changed.
     bool take(std::size_t host, const WordReply& reply);
+    /// The same for a list of members alone.
+    bool takeMembers(const WordReply& reply);
 
     MyId idOf(std::size_t host) const { return m_naming.ids[host]; }
     /// By id.
@@ -44,7 +46,7 @@ private:
         bool operator==(const Naming&) const = default;
     };
 
-    void takeMembers(const WordReply& reply);
+    bool rename() { return std::exchange(m_naming, naming()) != m_naming; }
     MyId memberAt(const HostAddress& address) const;
     Naming naming() const;
 

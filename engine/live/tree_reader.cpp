@@ -121,6 +121,12 @@ void TreeReader::onReply(const ZnodeReply& reply) {
     if (error == ErrorCode::Ok || error == ErrorCode::NoNode || error == ErrorCode::NoAuth) m_failures = 0;
     if (error == ErrorCode::Ok) m_warnings.erase(TreeWalk::Obstacle::Kind::NoRoot);
     m_around.limiter.noteReply(reply.bytes, now);
+    if (reply.read.path == kConfigPath && m_hosts.chroot.empty() && !reply.reply.data.empty()) {
+        WordReply config =
+            WordReply::ofBytes(hostText(), FourLetterWord::Conf, QByteArray::fromStdString(reply.reply.data));
+        config.request = QLatin1String("getData /zookeeper/config");
+        m_around.tellMembers(config);
+    }
     m_walk.take(reply, now);
     for (const TreeWalk::Obstacle& obstacle : m_walk.takeObstacles()) tell(obstacle, reply);
     // The owners of a busy lock are gone soon, so they are not left for the next tick.
@@ -165,6 +171,8 @@ QStringList TreeReader::warnings() const {
     QStringList all;
     for (const auto& [kind, sentence] : m_warnings) all << sentence;
     if (m_failures >= kFailuresToTell && !m_session.isConnected()) all << noSessionSentence();
+    else if (m_session.isIdle() && m_session.id() && m_around.clock.elapsed() - m_sentAt > 2 * m_around.timeoutMs)
+        all << QCoreApplication::translate("Live", "No server takes clients, so the znodes and locks may be outdated.");
     return all;
 }
 

@@ -4,6 +4,7 @@
 
 #include "engine/live/read_session.h"
 #include "engine/live/tree_walk.h"
+#include "engine/live/word_reply.h"
 #include "engine/observed/observation.h"
 
 #include <QElapsedTimer>
@@ -19,6 +20,8 @@ public:
         std::function<bool(std::size_t host)> mayConnect;
         /// Its server is a host index, and its time is not set.
         std::function<void(Observation)> tell;
+        /// /zookeeper/config lists the members as conf does, and needs no whitelist.
+        std::function<void(const WordReply&)> tellMembers;
     };
 
     TreeReader(const Hosts& hosts, Surroundings surroundings);

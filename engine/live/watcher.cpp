@@ -35,9 +35,11 @@ Watcher::Watcher(Hosts hosts, WatchOptions options, QObject* parent)
         m_polls[host].probe = std::make_unique<WordProbe>(m_hosts.addresses[host], options.timeoutMs,
                                                           [this, host](const WordReply& r) { onReply(host, r); });
     m_reader = std::make_unique<TreeReader>(
-        m_hosts, TreeReader::Surroundings{m_limiter, m_clock, options.timeoutMs,
-                                          [this](std::size_t host) { return m_roles.mayTakeClients(host); },
-                                          [this](Observation o) { keep(std::move(o)); }});
+        m_hosts,
+        TreeReader::Surroundings{
+            m_limiter, m_clock, options.timeoutMs, [this](std::size_t host) { return m_roles.mayTakeClients(host); },
+            [this](Observation o) { keep(std::move(o)); },
+            [this](const WordReply& config) { m_isRenamed = m_roster.takeMembers(config) || m_isRenamed; }});
     m_clock.start();
     connect(&m_tick, &QTimer::timeout, this, &Watcher::tick);
     m_tick.start(kTickMs);
@@ -80,7 +82,9 @@ void Watcher::poll(std::size_t host, Millis now) {
     const Millis interval = m_options.pollMs * std::max(kHostsPerPoll, Millis{std::ssize(m_polls)}) / kHostsPerPoll;
     const auto ask = [&](FourLetterWord word) { m_limiter.spend(now), p.probe->ask(word); };
     if (std::exchange(p.needsConf, false)) return ask(FourLetterWord::Conf);
-    if (now >= p.mntrAt && m_roles.leads(host) && !m_roles.forbids(host, FourLetterWord::Mntr)) {
+    // Only a leader's metrics are used. The others are asked once, so that all refusals are known from the start.
+    const bool needsMntr = p.mntrAt == 0 ? m_roles.serves(host) : now >= p.mntrAt && m_roles.leads(host);
+    if (needsMntr && !m_roles.forbids(host, FourLetterWord::Mntr)) {
         p.mntrAt = now + kPollsPerMntr * interval;
         return ask(FourLetterWord::Mntr);
     }

@@ -39,7 +39,7 @@ QString WordReply::value(const char* key) const {
 }
 
 std::vector<LineRef> WordReply::cite(std::initializer_list<const char*> keys) const {
-    const std::string source = (host + ' ' + nameOf(word)).toStdString();
+    const std::string source = (host + ' ' + (request.isEmpty() ? nameOf(word) : request)).toStdString();
     const bool isOfServer = outcome != Outcome::Refused && outcome != Outcome::Unreachable;
     std::vector<LineRef> cited;
     for (const char* key : keys)

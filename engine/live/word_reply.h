@@ -24,6 +24,7 @@ struct WordReply {
     FourLetterWord word = FourLetterWord::Srvr;
     Outcome outcome = Outcome::Unreachable;
     QStringList lines = {};  ///< without control characters; for the last two outcomes, one line that says why
+    QString request = {};    ///< how the lines were asked for, if not by the word
 
     static WordReply ofBytes(const QString& host, FourLetterWord word, const QByteArray& bytes);
 

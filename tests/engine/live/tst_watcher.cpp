@@ -105,11 +105,25 @@ private slots:
         Trio e;
         e.a.whitelist = e.b.whitelist = "srvr", e.c.whitelist = "";
         const Watching w(e.hosts());
-        ZAB_EVENTUALLY(w.said("conf is not whitelisted") == 3 && w.said("mntr is not whitelisted") == 1);
+        ZAB_EVENTUALLY(w.said("conf is not whitelisted") == 3 && w.said("mntr is not whitelisted") == 2);
         QCOMPARE(w.ids(), (Numbers{1, 2, 3}));
         QCOMPARE(w.last(Observed::Role, 2).state, ServerState::Leading);
         QVERIFY(w.has(Observed::OutOfSight, 3));
         QVERIFY(w.warns("srvr is not whitelisted on " + e.c.address()) && w.warns("order given"));
+    }
+
+    void infersIdsFromTheConfigZnode() {
+        Trio e;
+        e.a.whitelist = e.b.whitelist = "srvr";
+        e.data.create("/zookeeper");
+        e.data.create("/zookeeper/config", ("server.10=zk:1:2:participant;" + e.b.address() + "\nserver.20=zk:3:4\n" +
+                                            "server.30=zk:5:6:participant;" + e.a.address())
+                                               .toStdString());
+        const Watching w(e.a.address() + ',' + e.b.address());
+        ZAB_EVENTUALLY(w.ids() == (Numbers{10, 20, 30}));
+        QCOMPARE(w.last(Observed::Role, 10).state, ServerState::Leading);
+        QCOMPARE(w.seen.observations.front().evidence.certainty, Certainty::Inferred);
+        QVERIFY(w.has(Observed::OutOfSight, 20) && !w.warns("order given"));
     }
 
     void learnsAnIdLater() {

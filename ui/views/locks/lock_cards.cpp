@@ -216,7 +216,7 @@ void drawLiveLockCard(Canvas& canvas, const RecipeView& recipe, const LockColumn
     const bool isFirst = part.state == RecipeState::Holding;
     const QString id = clientWord(part.client), session = real::hexText(part.session.value);
     canvas.begin(keyOf("lock part", std::string(column.path)),
-                 {.kind = HitKind::RecipePart, .client = part.client, .path = recipe.path}, card);
+                 {.kind = HitKind::RecipeZnode, .server = recipe.server, .path = part.znode}, card);
     if (canvas.hasWords())
         canvas.describe(ViewText::tr("%1 in %2").arg(id, QString::fromStdString(recipe.path)),
                         recipePartSentence(recipe, part) + QLatin1Char('\n') + session);

@@ -62,8 +62,10 @@ void drawLockZnodeName(Canvas& canvas, const QRectF& line, const QString& name, 
 void drawLockZnode(Canvas& canvas, const LockPicture& picture, const LockColumn& column, const QRectF& box) {
     const RecipeView& recipe = picture.recipe;
     const std::string path(column.path);
-    const bool isUnread = real::unreadAt(picture.in.cluster, path) != nullptr;
-    const LockZnodeNote note = isUnread ? LockZnodeNote{ViewText::tr("not read"), {}} : noteOfLockZnode(recipe, column);
+    LockZnodeNote note = noteOfLockZnode(recipe, column);
+    // A real program writes its name or its address there, which says more than the number that ZabLab gives it.
+    if (picture.in.cluster.isReal() && !column.data.empty()) note = {lockDataWord(column.data), {}, true};
+    if (real::unreadAt(picture.in.cluster, path)) note = {ViewText::tr("not read"), {}};
     canvas.begin(keyOf("lock znode", path),
                  {.kind = HitKind::RecipeZnode, .server = recipe.server, .client = column.owner, .path = path}, box);
     if (canvas.hasWords()) canvas.describe(QString::fromStdString(path), note.full);

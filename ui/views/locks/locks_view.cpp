@@ -95,8 +95,9 @@ void drawLockLegend(Canvas& canvas, const LockPicture& picture, QRectF line) {
     const RecipeView& recipe = picture.recipe;
     const bool isNumbered = isChain(recipe.kind) && !isLineWithoutNumbers(recipe);
     const QString row = !recipe.server ? ViewText::tr("no server is running; showing the last known znodes")
-                        : isNumbered   ? ViewText::tr("ephemeral sequential znodes")
-                                       : ViewText::tr("znodes");
+                        : picture.in.cluster.isReal() ? ViewText::tr("znodes as last read")
+                        : isNumbered                  ? ViewText::tr("ephemeral sequential znodes")
+                                                      : ViewText::tr("znodes");
     canvas.begin({});
     line.setLeft(line.left() + canvas.text(line, {row, {}}, softType(canvas)) + 1.5);
     const Type right = softType(canvas, TextSize::Small, Qt::AlignRight);

@@ -22,6 +22,9 @@ const RecipeView* recipeOfTarget(const ClusterView& cluster, const HitTarget& ta
 
 const RecipeView* shownRecipe(const ClusterView& cluster, const HitTarget& selected) {
     if (const RecipeView* recipe = recipeOfTarget(cluster, selected)) return recipe;
+    if (cluster.isReal() && selected.kind == HitKind::Value)
+        if (const RecipeView* lock = recipeOfTarget(cluster, {.kind = HitKind::RecipeZnode, .path = selected.path}))
+            return lock;
     return cluster.recipes.empty() ? nullptr : &*std::ranges::max_element(cluster.recipes, {}, &RecipeView::lastEvent);
 }
 

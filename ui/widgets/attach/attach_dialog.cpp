@@ -21,9 +21,8 @@ void askForHosts(Shell& shell, const std::function<void(const real::live::Hosts&
     dialog->setObjectName(QStringLiteral("attachDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(Attachment::tr("Attach to an ensemble"));
-    auto* label = new QLabel(Attachment::tr("Hosts, as in a client's connect string:"));
+    auto* label = new QLabel(Attachment::tr("Hosts, such as zk1:2181,zk2:2181,zk3:2181"));
     auto* hosts = new QLineEdit(QSettings().value(key).toString());
-    hosts->setPlaceholderText(QStringLiteral("zk1:2181,zk2:2181,zk3:2181"));
     hosts->selectAll();
     label->setBuddy(hosts);
     auto* remark = new QLabel(Attachment::tr("ZabLab contacts only these hosts, and never writes a znode."));

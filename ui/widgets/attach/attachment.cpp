@@ -79,7 +79,7 @@ void Attachment::detach() {
 void Attachment::stop() {
     if (m_watcher) m_watcher->stop();
     m_looking.stop();
-    m_toggled.clear(), m_warnings.clear();
+    m_toggled.clear(), m_warned.clear();
     m_shell.messages.withdraw(kAttachOwner);
 }
 
@@ -92,10 +92,14 @@ void Attachment::followUser() {
     m_toggled = toggled;
 }
 
+/// Once the user has closed the message, only a new warning opens it again.
 void Attachment::showWarnings() {
-    const QString warnings = m_watcher->warnings().join(QLatin1Char('\n'));
-    if (std::exchange(m_warnings, warnings) != warnings)
-        m_shell.messages.post({.owner = kAttachOwner, .text = warnings});
+    const QStringList warnings = m_watcher->warnings();
+    const bool hasNew = std::ranges::any_of(warnings, [this](const QString& one) { return !m_warned.contains(one); });
+    m_warned = warnings;
+    const UserMessage* shown = m_shell.messages.find(kAttachOwner);
+    const QString text = warnings.join(QLatin1Char('\n'));
+    if (shown ? shown->text != text : hasNew) m_shell.messages.post({.owner = kAttachOwner, .text = text});
 }
 
 void Attachment::save(const QString& path) {

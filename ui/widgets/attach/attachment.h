@@ -4,6 +4,7 @@
 
 #include "engine/live/hosts.h"
 
+#include <QStringList>
 #include <QTimer>
 
 #include <memory>
@@ -44,7 +45,7 @@ private:
     ObservedPlayer& m_player;
     std::unique_ptr<real::live::Watcher> m_watcher;
     std::set<std::string> m_toggled;  ///< of the Tree view, when it was last looked at
-    QString m_warnings;
+    QStringList m_warned;
     bool m_isReopening = false;
     QTimer m_looking;
 };
