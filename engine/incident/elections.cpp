@@ -47,7 +47,8 @@ Election electionOf(const Incident& incident, const Interval& leading, const Ser
         election.round = heard.round;
         election.lastZxid = heard.zxid;
         // Until it has its quorum, a leader answers with the old epoch.
-        if (!election.epoch && (leading.servesFrom ? heard.at >= *leading.servesFrom : leading.beganEarlier))
+        if (!election.epoch && heard.epoch > heard.zxid.epoch() &&
+            (leading.servesFrom ? heard.at >= *leading.servesFrom : leading.beganEarlier))
             election.epoch = heard.epoch;
     }
     return election;
@@ -75,7 +76,14 @@ void joinSightings(std::vector<Election>& elections) {
         const auto last = lastOf.find(election.leader);
         const bool isSeenAgain = last != lastOf.end() && election.evidence.certainty != Certainty::Logged &&
                                  election.epoch && election.epoch == joined[last->second].epoch;
-        if (!isSeenAgain) {
+        // A learner's failed attempt loses sight of a leader that is still waiting for its quorum.
+        if (!joined.empty() && election.beganEarlier && election.round && !joined.back().established &&
+            joined.back().leader == election.leader && joined.back().round == election.round) {
+            joined.back().ended = election.ended;
+            joined.back().epoch = election.epoch;
+            joined.back().established = election.established;
+            joined.back().establishedEvidence = election.establishedEvidence;
+        } else if (!isSeenAgain) {
             lastOf[election.leader] = joined.size();
             joined.push_back(std::move(election));
         } else if (last->second + 1 == joined.size()) {

@@ -286,6 +286,10 @@ private slots:
         QVERIFY(incidentOf({{2, recordsOf("uncommitted-tail")[2]}}).paused.empty());
     }
 
+    void aFailedAttemptMakesNoSecondElection() {
+        QCOMPARE(leadersOf(incidentOf({{2, recordsOf("slow-disks")[2]}})), "2:1 3:2");
+    }
+
     void warningsAloneShowTheOutage() {
         const Incident incident = incidentOf(onlyWarnings(recordsOf("leader-killed-under-load")));
         QCOMPARE(flawIn(incident), "");
