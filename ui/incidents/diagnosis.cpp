@@ -223,7 +223,8 @@ Verdict leaderOutOfSight(const Onset& o) {
 
 /// For logs in which the servers look for a leader, and none ever serves.
 Verdict noElection(const Onset& o) {
-    if (!o.outage.isOpen || o.leader != kNoServer) return {};
+    constexpr WallTime kUsualElectionMs = 2000;
+    if (!o.outage.isOpen || o.leader != kNoServer || o.outage.to - o.outage.from < kUsualElectionMs) return {};
     Diagnosis found{Cause::NoElection};
     for (const ServerHistory& server : o.incident.servers) {
         const Interval* search = server.hasLog ? roleDuring(server, Role::Looking, o.outage.to, o.outage.to) : nullptr;
@@ -316,7 +317,7 @@ constexpr SymptomRule kSymptomRules[] = {
     {Happened::Froze, Cause::LearnerFrozen},
     {Happened::Trouble, Cause::ServerTrouble},
     {Happened::WentDown, Cause::LearnerDown},
-    {Happened::WasDown, Cause::LearnerDown},
+    {Happened::WasDown, Cause::LearnerAbsent},
     {Happened::SlowFsync, Cause::SlowDisk},
     {Happened::LeaderTimedOut, Cause::LearnerDropped},
     {Happened::TimedOutOnLeader, Cause::LearnerDropped},

@@ -33,6 +33,7 @@ enum class Cause : std::uint8_t {
     SlowDisk,
     LearnerFrozen,
     LearnerDown,
+    LearnerAbsent,  ///< it was never seen to run
     LearnerDropped,
     LearnerLost,
     MinorTrouble,

@@ -95,7 +95,7 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "From a follower's side, these look the same, and so does being dropped by the leader. Look for more of the log of %1.")},
-    {Cause::Unexplained, "", QT_TRANSLATE_NOOP("Incident", "The logs do not show why the leader was lost."), nullptr},
+    {Cause::Unexplained, "", QT_TRANSLATE_NOOP("Incident", "The logs do not show why there was no leader."), nullptr},
     {Cause::DataLost, "scenarios/disk-restored",
      QT_TRANSLATE_NOOP(
          "Incident",
@@ -140,6 +140,10 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "A crash, an out-of-memory kill, and a planned stop can look the same. Check the system log of %1.")},
+    {Cause::LearnerAbsent, "lessons/07-fourth-server",
+     QT_TRANSLATE_NOOP("Incident", "%1 did not run during this time."),
+     QT_TRANSLATE_NOOP("Incident",
+                       "A wrong address in zoo.cfg and a firewall that rejects connections look the same.")},
     {Cause::LearnerDropped, "scenarios/partition-2-3",
      QT_TRANSLATE_NOOP("Incident", "%1 and the leader lost contact until a timeout ended the connection."),
      QT_TRANSLATE_NOOP("Incident",

@@ -113,13 +113,6 @@ void addLineCounts(const Incident& incident, std::vector<Finding>& findings) {
                  .arg(counts.unattributed),
              {}});
     }
-    if (counts.droppedFacts > 0) {
-        findings.push_back(
-            {QCoreApplication::translate(
-                 "Incident", "Events left out to save memory: %1. Counts may be too low; try a shorter period.")
-                 .arg(counts.droppedFacts),
-             {}});
-    }
     findings.push_back(
         {QCoreApplication::translate("Incident", "Lines read: %1. Lines not understood: %2.")
              .arg(counts.lines)

@@ -220,6 +220,11 @@ SummarySection resultSection(const Incident& incident, const std::vector<Diagnos
     };
     addOutages(incident, findings);
     addMissingVoters(incident, findings);
+    if (incident.counts.droppedFacts > 0) {
+        const QString text = QCoreApplication::translate(
+            "Incident", "Events left out to save memory: %1. Counts and times may be wrong, so try a shorter period.");
+        findings.push_back({text.arg(incident.counts.droppedFacts), {}});
+    }
     for (const Diagnosis& found : causes) addConsequences(incident, found, findings);
     for (std::size_t i = 0; i < std::min(incident.neverCommitted.size(), kMostResultsOfAKind); ++i)
         findings.push_back(droppedFinding(incident, incident.neverCommitted[i]));
