@@ -82,7 +82,9 @@ QString wrappedText(const QString& head, const QString& text) {
 QString findingAsText(const Finding& finding, const SummaryFrame& frame) {
     const auto tagOf = [](Certainty certainty) { return '[' + certaintyWord(certainty) + "] "; };
     const QString tag = tagOf(finding.evidence.certainty);
-    const qsizetype padding = std::max<qsizetype>(columnsOf(tagOf(Certainty::Inferred)) - columnsOf(tag), 0);
+    qsizetype padding = 0;
+    for (const Certainty other : {Certainty::Logged, Certainty::Inferred, Certainty::Unknown})
+        padding = std::max(padding, columnsOf(tagOf(other)) - columnsOf(tag));
     const QString head = QString(finding.isDetail ? 6 : 2, ' ') + tag + QString(padding, ' ');
     QStringList sources;
     if (!finding.evidence.lines.empty()) sources << frame.citations(finding).join(", ");
