@@ -37,6 +37,7 @@ enum class Observed : std::uint8_t {
     ClientRefused,   ///< text = the client's address; zxid = what it has seen; number = how often
     Tree,            ///< tree
     Note,            ///< text, in the user's language; server may be kNoServer
+    LogsEnd,         ///< the last line of all
 };
 
 struct Observation {

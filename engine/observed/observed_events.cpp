@@ -34,6 +34,7 @@ EventKind eventKindOf(const Observation& seen, bool leads) {
         case Observed::SessionExpired: return K::SessionExpired;
         case Observed::ClientRefused: return K::ConnectionRefused;
         case Observed::Tree: return K::Ignored;
+        case Observed::LogsEnd:
         case Observed::Note: break;
     }
     return K::Decided;

@@ -92,9 +92,10 @@ QString bareSentence(const Observation& seen) {
         case Observed::SessionClosed:
         case Observed::SessionExpired: return sessionSentence(seen);
         case Observed::ClientRefused:
-            return T::tr("%1 refuses the client at %2, which has already seen %3.")
-                .arg(server, text, bothZxidForms(seen.zxid));
+            return T::tr("The client at %1 is refused, because it has already seen %2.")
+                .arg(text, bothZxidForms(seen.zxid));
         case Observed::Tree: return T::tr("ZabLab reads the tree.");
+        case Observed::LogsEnd: return T::tr("The logs end here.");
         case Observed::Note: break;
     }
     return text;

@@ -10,6 +10,7 @@
 #include "ui/widgets/help/install.h"
 #include "ui/widgets/home/install.h"
 #include "ui/widgets/hunt/install.h"
+#include "ui/widgets/incidents/install.h"
 #include "ui/widgets/inspect/install.h"
 #include "ui/widgets/playback/install.h"
 #include "ui/widgets/questions/install.h"
@@ -46,6 +47,7 @@ constexpr void (*kFeatures[])(Shell&) = {
     forSimulator<installSandbox>,
     installFiles,
     installAttach,
+    installIncidents,
     installClassroom,
     installHelp,
     installHome,

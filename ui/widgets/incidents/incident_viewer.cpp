@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/incidents/incident_viewer.h"
+
+#include "ui/bridge/observed_player.h"
+#include "ui/incidents/recreation.h"
+#include "ui/text/engine_text.h"
+#include "ui/widgets/incidents/background_job.h"
+#include "ui/widgets/incidents/summary_panel.h"
+#include "ui/widgets/shell/shell.h"
+#include "ui/widgets/timeline/timeline_view.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+namespace zab {
+namespace {
+
+constexpr qsizetype kSniffedBytes = qsizetype{256} * 1024;
+
+bool hasLogLines(const QByteArray& start) {
+    return real::readLogText({start.constData(), static_cast<std::size_t>(start.size())}, {}).counts.zooKeeper > 0;
+}
+
+/// Any other file is left to the reader of documents, which says what is wrong with it.
+bool looksLikeLogs(const QString& path) {
+    const QFileInfo info(path);
+    const QString suffix = info.suffix().toLower();
+    if (info.isDir()) return true;
+    if (!info.isFile() || QStringList{"lab", "cfg", "properties"}.contains(suffix)) return false;
+    if (QStringList{"log", "out", "gz"}.contains(suffix) || info.fileName().contains(QLatin1String(".log.")))
+        return true;
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) && hasLogLines(file.read(kSniffedBytes));
+}
+
+QString nameOfPaths(const QStringList& paths) {
+    const QFileInfo first(QDir::cleanPath(QFileInfo(paths.first()).absoluteFilePath()));
+    return paths.size() == 1 ? first.fileName() : first.dir().dirName();
+}
+
+}  // namespace
+
+IncidentViewer::IncidentViewer(Shell& shell, SummaryPanel& panel)
+    : QObject(&shell), m_shell(shell), m_panel(panel), m_job(new BackgroundJob(shell.messages, this)) {
+    const auto openText = [this](const QString& text) {
+        const QString name = tr("pasted text");
+        read(name, [bytes = text.toStdString(), name](const real::ReadProgress&) {
+            return real::loadIncidentFromText(bytes, name.toStdString());
+        });
+    };
+    shell.documents.addReader({[this](const QStringList& paths) { return openPaths(paths); },
+                               [](const QString& text) { return hasLogLines(text.left(kSniffedBytes).toUtf8()); },
+                               openText});
+    const auto& player = shell.part<ObservedPlayer>();
+    connect(&player, &ObservedPlayer::closed, this, [this] { m_isShown = false; });
+    connect(&shell.bench.feed, &TraceFeed::viewChanged, this, [this, &player] {
+        if (m_isShown && player.run()) m_time = player.run()->zero() + m_shell.bench.feed.view()->now.us / 1000;
+    });
+    connect(&shell.bench.appearance, &Appearance::languageChanged, this, [this] {
+        if (m_opened) m_panel.setSummary(real::summarize(m_opened->loaded), m_opened->observations.omitted);
+    });
+}
+
+bool IncidentViewer::openPaths(const QStringList& paths) {
+    if (std::ranges::none_of(paths, looksLikeLogs)) return false;
+    std::vector<std::string> names;
+    for (const QString& path : paths) names.push_back(path.toStdString());
+    read(nameOfPaths(paths),
+         [names](const real::ReadProgress& progress) { return real::loadIncident(names, progress); });
+    return true;
+}
+
+void IncidentViewer::read(const QString& name, Load load) {
+    if (m_shell.bench.client.run() == 0) m_shell.documents.openReadyLesson();  // the window always has a run
+    m_job->start(tr("Reading %1…").arg(name), [this, name, load = std::move(load)](const real::ReadProgress& progress) {
+        auto opened = std::make_shared<Opened>();
+        opened->loaded = load(progress);
+        if (!opened->loaded.problem) opened->observations = real::observationsOf(opened->loaded.incident);
+        return [this, name, opened] { take(opened, name); };
+    });
+    constexpr int kStartupPatienceMs = 3000;  // so that `zablab PATH` can report bad input and exit
+    if (!m_shell.window.isVisible()) m_job->waitBriefly(kStartupPatienceMs);
+}
+
+void IncidentViewer::take(std::shared_ptr<const Opened> opened, const QString& name) {
+    const real::LoadedIncident& loaded = opened->loaded;
+    if (loaded.problem || !loaded.hasContent()) {
+        emit m_shell.documents.failed(loaded.problem ? real::problemText(*loaded.problem)
+                                                     : real::noContentText(loaded.incident));
+        return;
+    }
+    m_panel.setSummary(real::summarize(loaded), opened->observations.omitted);
+    m_time = real::mostTellingTime(loaded.incident);
+    m_name = name;
+    m_opened = std::move(opened);
+    show();
+}
+
+void IncidentViewer::show() {
+    if (!m_opened) return;
+    m_shell.part<ObservedPlayer>().open(m_opened->observations.input, tr("Incident: %1").arg(m_name), m_time);
+    m_isShown = true;
+    m_shell.show("timeline");
+    m_shell.show("summary");
+    frameTimeline();
+    m_shell.refresh();
+}
+
+// In the logs of a month, an outage of seconds would be less than a pixel wide.
+void IncidentViewer::frameTimeline() {
+    constexpr double kLongestWholeUs = 600e6, kLeastSpanUs = 60e6;
+    const real::ObservedRun* run = m_shell.part<ObservedPlayer>().run();
+    if (!run || static_cast<double>(run->timeAt(run->size()).us) <= kLongestWholeUs) return;
+    double span = kLeastSpanUs;
+    for (const real::LeaderlessPeriod& gap : m_opened->loaded.incident.withoutLeader)
+        if (gap.from == m_time) span = std::max(span, 2000.0 * static_cast<double>(gap.to - gap.from));
+    const double now = 1000.0 * static_cast<double>(m_time - run->zero());
+    m_shell.part<TimelineView>().showAxis(AxisMeasure::Time, now - span / 4, span);
+}
+
+void IncidentViewer::recreate() {
+    if (!m_opened) return;
+    m_job->start(tr("Recreating the incident…"), [this, opened = m_opened](const real::ReadProgress&) {
+        return [this, recreation = real::recreate(opened->loaded.incident)] {
+            const std::string text = recreation.script.toStdString();
+            if (text.empty()) return m_shell.messages.complain("document", recreation.problem);
+            auto parsed = parseScript(text, "incident.lab");
+            if (const auto* error = std::get_if<ScriptError>(&parsed))
+                return m_shell.messages.complain("document", placedSentence(error->phrase()));
+            m_shell.hide("timeline");
+            m_shell.documents.open(std::get<Script>(std::move(parsed)), text);
+            m_shell.messages.post({"recreation", recreation.differences.mid(0, 3).join('\n'), UserMessage::Level::Hint,
+                                   UserMessage::Until::NextRequest});
+        };
+    });
+}
+
+}  // namespace zab

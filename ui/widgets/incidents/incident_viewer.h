@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Opens logs and data directories, and keeps the incident while the user visits a lesson or its recreation.
+#pragma once
+
+#include "engine/incident/incident_observations.h"
+#include "engine/incident/load_incident.h"
+
+#include <QObject>
+
+namespace zab {
+
+class BackgroundJob;
+class Shell;
+class SummaryPanel;
+
+class IncidentViewer : public QObject {
+    Q_OBJECT
+public:
+    IncidentViewer(Shell& shell, SummaryPanel& panel);
+
+    [[nodiscard]] bool hasIncident() const { return m_opened != nullptr; }
+    [[nodiscard]] bool isShown() const { return m_isShown; }
+    /// Shows the incident again, where the user left it.
+    void show();
+    void recreate();
+
+private:
+    struct Opened {
+        real::LoadedIncident loaded;
+        real::IncidentObservations observations;
+    };
+    using Load = std::function<real::LoadedIncident(const real::ReadProgress&)>;
+
+    bool openPaths(const QStringList& paths);
+    void read(const QString& name, Load load);
+    void take(std::shared_ptr<const Opened> opened, const QString& name);
+    void frameTimeline();
+
+    Shell& m_shell;
+    SummaryPanel& m_panel;
+    BackgroundJob* m_job;
+    std::shared_ptr<const Opened> m_opened;
+    QString m_name;
+    real::WallTime m_time = 0;
+    bool m_isShown = false;
+};
+
+}  // namespace zab

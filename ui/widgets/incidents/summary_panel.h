@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The side drawer with an incident's summary. A click on a statement goes to its moment and shows its lines.
+#pragma once
+
+#include "ui/incidents/summary.h"
+#include "ui/widgets/controls/card.h"
+
+class QLabel;
+class QTextBrowser;
+
+namespace zab {
+
+class FrameButton;
+class Shell;
+
+class SummaryPanel : public Card {
+    Q_OBJECT
+public:
+    explicit SummaryPanel(Shell& shell);
+
+    /// `omitted`: how many events the views leave out.
+    void setSummary(real::Summary summary, std::size_t omitted);
+    [[nodiscard]] const real::Summary& summary() const { return m_summary; }
+    /// Does what a click on that link does, such as "finding:3".
+    void follow(const QUrl& link);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void refresh();
+    [[nodiscard]] QString findingHtml(const real::Finding& finding, int number) const;
+    [[nodiscard]] const real::Finding* findingAt(int number) const;
+
+    Shell& m_shell;
+    real::Summary m_summary;
+    std::size_t m_omitted = 0;
+    int m_opened = -1;  ///< the finding whose lines are shown
+    QString m_html;
+    QLabel* m_name;
+    FrameButton* m_copy;
+    QTextBrowser* m_text;
+};
+
+}  // namespace zab
