@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// An engineer drops logs on the window, reads the summary, steps through the outage and recreates it.
+#include "tests/ui/widgets/window_fixture.h"
+#include "ui/bridge/observed_player.h"
+#include "ui/widgets/incidents/summary_panel.h"
+#include "ui/widgets/timeline/timeline_view.h"
+
+#include <QClipboard>
+#include <QMimeData>
+#include <QTextBrowser>
+
+using namespace zab;
+
+class TestIncidentFlow : public WindowFixture {
+    Q_OBJECT
+
+    static QString pathOf(const QString& name) { return ZAB_SOURCE_DIR "/tests/incidents/" + name; }
+    static QString textIn(const QWidget& panel) { return panel.findChild<QTextBrowser*>()->toPlainText(); }
+
+    void drop(const QStringList& paths) {
+        QMimeData data;
+        QList<QUrl> urls;
+        for (const QString& path : paths) urls << QUrl::fromLocalFile(path);
+        data.setUrls(urls);
+        QDragEnterEvent enter({10, 10}, Qt::CopyAction, &data, Qt::LeftButton, {});
+        QDropEvent event({10, 10}, Qt::CopyAction, &data, Qt::LeftButton, {});
+        QApplication::sendEvent(m_window.get(), &enter);
+        QApplication::sendEvent(m_window.get(), &event);
+    }
+    void openLogs(const QString& name = "leader-paused/logs") {
+        drop({pathOf(name)});
+        QTRY_VERIFY_WITH_TIMEOUT(view().isReal(), 60'000);
+        rest();
+    }
+    void clickServer(int rank) {
+        const ShapeGroup* card = stage().scene().find({HitKind::Server, ServerId{rank}});
+        QVERIFY(card);
+        QTest::mouseClick(&stage(), Qt::LeftButton, {}, card->bounds.center().toPoint());
+        rest();
+    }
+
+private slots:
+    void init() {
+        makeWindow();
+        QVERIFY(m_window->documents().openReadyLesson());
+        rest();
+    }
+    void cleanup() { dropWindow(); }
+
+    void theFirstScreenHasNoControlsForIncidents() {
+        for (const char* id : {"incident.summary", "incident.recreate", "incident.back"}) QVERIFY(!button(id));
+    }
+
+    void droppedLogsOpenAtTheOutageWithTheirSummary() {
+        openLogs();
+        QVERIFY(shell().isShown("summary") && shell().isShown("timeline"));
+        QVERIFY2(caption().contains("Inferred: S2 is frozen"), qPrintable(caption()));
+        QVERIFY(textIn(part<SummaryPanel>()).contains("zk2.log:"));
+        click("copySummary");
+        QVERIFY(QGuiApplication::clipboard()->text().contains("zk2.log:"));
+    }
+
+    void severalFilesAreOneIncident() {
+        drop({pathOf("slow-disks/logs/zk1.log"), pathOf("slow-disks/logs/zk3.log")});
+        QTRY_VERIFY_WITH_TIMEOUT(view().isReal(), 60'000);
+        QCOMPARE(view().servers.size(), 3);
+        QVERIFY(view().servers[1].known.state != Certainty::Logged);
+    }
+
+    void pastedLinesOpenToo() {
+        QFile log(pathOf("leader-killed-under-load/forms/docker-compose/compose.log"));
+        QVERIFY(log.open(QIODevice::ReadOnly));
+        QGuiApplication::clipboard()->setText(QString::fromUtf8(log.readAll()));
+        press(Qt::Key_V, Qt::ControlModifier);
+        QTRY_VERIFY_WITH_TIMEOUT(view().isReal(), 60'000);
+        QCOMPARE(view().servers.size(), 3);
+    }
+
+    void aFolderWithoutLogsLeavesTheRunOpen() {
+        const QTemporaryDir empty;
+        drop({empty.path()});
+        QTRY_VERIFY(!message("document").isEmpty());
+        QVERIFY(!view().isReal());
+    }
+
+    void aClickShowsTheLinesBehindAServerAndABand() {
+        openLogs();
+        clickServer(1);
+        QVERIFY2(textIn(details()).contains("zk1.log:") && textIn(details()).contains("FOLLOWING"),
+                 qPrintable(textIn(details())));
+        auto& timeline = part<TimelineView>();
+        const auto& things = timeline.scene().things;
+        const auto band = std::ranges::find_if(things, [](const ShapeGroup& g) { return g.name == "S3: LEADING"; });
+        QVERIFY(band != things.end());
+        timeline.choose(HitTarget(band->target));
+        rest();
+        QCOMPARE(view().servers[2].state, ServerState::Leading);
+        QVERIFY(textIn(details()).contains("zk3.log:"));
+    }
+
+    void nextAndBackStepThroughTheIncident() {
+        openLogs();
+        const QString first = caption();
+        click("run.next");
+        QVERIFY2(caption().contains("loses its connection to S2"), qPrintable(caption()));
+        click("run.back");
+        QCOMPARE(caption(), first);
+        playAtFullSpeed();
+        click("run.play");
+        QVERIFY(caption().endsWith("The logs end here."));
+        press(Qt::Key_Home);
+        QCOMPARE(view().events, 0);
+    }
+
+    void nothingCanBeDoneToARealEnsemble() {
+        openLogs();
+        QVERIFY(!stage().scene().find({HitKind::Power, ServerId{1}}));
+        QVERIFY(!button("write") && !action("fault.cut").isEnabled() && !action("file.save").isEnabled());
+        const EventId before = view().events;
+        shell().bench.client.execute(CrashServer{ServerId{1}});
+        rest();
+        QCOMPARE(view().events, before);
+        QVERIFY(message("run").contains("real ensemble"));
+    }
+
+    void unsavedWorkInTheSimulatorSurvivesAnIncident() {
+        shell().bench.client.execute(StartServers{{ServerId{1}}});
+        rest();
+        QVERIFY(m_window->documents().isModified());
+        const BranchInfo own = progress().branch;
+        openLogs();
+        QVERIFY(m_window->documents().isModified());
+        m_window->documents().show(own);
+        rest();
+        QVERIFY(!view().isReal() && action("file.save").isEnabled());
+        QCOMPARE(progress().branch.deeds, own.deeds);
+    }
+
+    void theRecreationIsARunThatCanBeChanged() {
+        openLogs();
+        click("run.next");
+        const QString left = caption();
+        click("incident.recreate");
+        QTRY_VERIFY_WITH_TIMEOUT(!view().isReal(), 120'000);
+        rest();
+        shell().bench.client.playScript();
+        rest();
+        QCOMPARE(view().leader, ServerId{3});
+        clickPower(3);
+        QCOMPARE(view().servers[2].life, ServerLife::Down);
+        click("incident.back");
+        QVERIFY(view().isReal());
+        QCOMPARE(caption(), left);
+    }
+
+    void anotherLanguageKeepsTheMoment() {
+        openLogs();
+        const EventId before = view().events;
+        m_look.setLanguage("zh_CN");
+        rest();
+        QCOMPARE(view().events, before);
+        QVERIFY2(caption().contains("推断"), qPrintable(caption()));
+        QVERIFY(textIn(part<SummaryPanel>()).contains("推断"));
+    }
+
+    void everyEnabledActionIsSafeOnAnIncident() {
+        openLogs("leader-paused");
+        for (const ActionSpec& spec : shell().actions.specs()) {
+            const QString id = QString::fromStdString(spec.id);
+            if (!id.startsWith("show.") && !id.startsWith("run.") && !id.startsWith("step.") &&
+                !id.startsWith("question."))
+                continue;
+            action(spec.id).trigger();
+            shell().bench.client.pause();
+            rest();
+            QVERIFY2(view().isReal(), spec.id.c_str());
+        }
+    }
+};
+
+QTEST_MAIN(TestIncidentFlow)
+#include "tst_incident_flow.moc"
