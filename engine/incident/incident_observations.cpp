@@ -159,11 +159,11 @@ private:
         if (!m_incident.stored) return;
         for (const StoredTransaction& stored : m_incident.stored->transactions) {
             const WallTime at = std::clamp(stored.at, m_incident.begin, std::max(m_incident.begin, m_incident.end));
-            Observation& seen = add(Observed::Transaction, at, kNoServer, {Certainty::Logged, {stored.file}});
+            Observation& seen = add(Observed::Transaction, at, kNoServer, {stored.certainty, {stored.file}});
             seen.zxid = stored.zxid;
             seen.op = stored.op;
             seen.text = stored.path;
-            seen.committed = stored.committed;
+            seen.committed = stored.committed && stored.certainty != Certainty::Unknown;
             seen.holders = stored.holders;
         }
     }

@@ -236,7 +236,8 @@ void ObservedState::takeTransaction(const Observation& seen) {
         if (!server) continue;
         const bool isAway = !server->serving && server->known.state != Certainty::Unknown;
         if (isAway && seen.committed) continue;
-        endLogWith(*server, {*seen.zxid, LogLook::Applied, false, seen.text, seen.op, seen.committed});
+        const LogCell entry{*seen.zxid, LogLook::Applied, false, seen.text, seen.op, seen.committed};
+        endLogWith(*server, seen.evidence.certainty == Certainty::Unknown ? bareEntry(entry.zxid, false) : entry);
         if (seen.committed) server->lastCommitted = *seen.zxid;
     }
     if (seen.committed) m_view.committed = *seen.zxid;

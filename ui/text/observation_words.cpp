@@ -39,6 +39,9 @@ QString transactionSentence(const Observation& seen) {
     const QString write = seen.op == OpCode::None
                               ? ObservedText::tr("a failed write")
                               : (protocolWord(opName(seen.op)) + ' ' + QString::fromStdString(seen.text)).trimmed();
+    if (seen.evidence.certainty == Certainty::Unknown)
+        return filled(ObservedText::tr("Transaction %1 is logged, and may be committed: %2."),
+                      {bothZxidForms(seen.zxid), write});
     return filled(seen.committed ? ObservedText::tr("Transaction %1 is committed: %2.")
                                  : ObservedText::tr("Transaction %1 is logged but never committed: %2."),
                   {bothZxidForms(seen.zxid), write});

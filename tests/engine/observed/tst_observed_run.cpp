@@ -99,7 +99,7 @@ private slots:
     void dataDirectoriesAddTheTransactionsAndTheTree() {
         const ObservedRun run = runOf(observationsOf(recorded("leader-paused")).input);
         const ServerView last = run.viewAt(run.size()).servers[0];
-        QCOMPARE(last.lastLogged, Zxid{0x200000042});
+        QCOMPARE(last.lastLogged.value, 0x200000042);
         QVERIFY(last.known.hasZxid && last.known.hasTree && last.log.back().isDescribed);
         const ServerView early = viewAtTime(run, 1797562021000).servers[0];
         QVERIFY(early.tree.size() < last.tree.size());
