@@ -130,7 +130,8 @@ void ObservedState::takeAt(ServerView& server, const Observation& seen) {
             break;
         case Observed::Paused: server.life = ServerLife::Frozen; break;
         case Observed::Resumed:
-            if (server.life == ServerLife::Frozen) server.life = ServerLife::Up;
+            if (server.life != ServerLife::Frozen) return;
+            server.life = ServerLife::Up;
             break;
         case Observed::Role: takeRole(server, seen); break;
         case Observed::Serving: return takeServing(server, seen);

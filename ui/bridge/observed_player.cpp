@@ -48,7 +48,10 @@ ObservedPlayer::~ObservedPlayer() {
 
 void ObservedPlayer::open(real::ObservedInput input, const QString& title, std::optional<real::WallTime> startAt) {
     if (m_run) close();
-    else m_branches = m_feed.progress().branches;
+    if (!m_feed.view()->isReal()) {
+        m_branches = m_feed.progress().branches;
+        m_left = m_feed.progress().branch;
+    }
     if (m_feed.progress().gateway) m_client.post(SetGateway{});
     real::ObservedRun run(std::move(input),
                           [](const real::Observation& seen) { return real::observationSentence(seen).toStdString(); });
@@ -186,6 +189,7 @@ void ObservedPlayer::publish() {
     batch.progress.branch.script = m_script;
     batch.progress.branch.end = m_run->timeAt(m_run->size());
     batch.progress.branches = m_branches;
+    batch.progress.branches.push_back(batch.progress.branch);
     batch.view = std::make_shared<const ClusterView>(std::move(view));
     m_feed.receive(std::move(batch), m_client.run());
 }

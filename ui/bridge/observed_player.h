@@ -31,6 +31,8 @@ public:
 
     /// nullptr while the simulator is shown.
     [[nodiscard]] const real::ObservedRun* run() const { return m_run ? &*m_run : nullptr; }
+    /// What the simulator showed before; it has no script if nothing was open.
+    [[nodiscard]] const BranchInfo& leftBranch() const { return m_left; }
 
 signals:
     void opened(const QString& title);
@@ -53,6 +55,7 @@ private:
     std::optional<real::ObservedRun> m_run;
     std::shared_ptr<const Script> m_script;
     std::vector<BranchInfo> m_branches;  ///< of the simulator, so that its unsaved work still counts
+    BranchInfo m_left;
     EventId m_position = 0, m_published = 0;
     SimTime m_now;
     Pacing m_pacing;

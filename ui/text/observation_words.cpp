@@ -65,7 +65,8 @@ QString bareSentence(const Observation& seen) {
     switch (seen.what) {
         case Observed::Started: return T::tr("%1 starts.").arg(server);
         case Observed::Down: return T::tr("%1 is down.").arg(server);
-        case Observed::Paused: return T::tr("%1 is frozen for %2.").arg(server, duration);
+        case Observed::Paused:
+            return T::tr("%1 is frozen for about %2.").arg(server, durationText(msec((seen.number + 50) / 100 * 100)));
         case Observed::Resumed: return T::tr("%1 runs again.").arg(server);
         case Observed::OutOfSight: return paragraphText({T::tr("%1's state is unknown.").arg(server), text}).trimmed();
         case Observed::Role:

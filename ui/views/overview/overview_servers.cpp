@@ -93,7 +93,8 @@ void drawLastZxid(Canvas& canvas, const ServerView& server, const QRectF& line) 
     QString words = hasWrites ? ViewText::tr("last zxid %1").arg(zxid) : ViewText::tr("no writes yet");
     QString brief = ViewText::tr("zxid %1").arg(zxid);
     if (!server.known.hasZxid)
-        words = brief = hasWrites ? ViewText::tr("zxid ≥ %1").arg(zxid) : ViewText::tr("zxid unknown");
+        words = brief =
+            newestWriteOf(server).counter() > 0 ? ViewText::tr("zxid ≥ %1").arg(zxid) : ViewText::tr("zxid unknown");
     const double used = canvas.text(line, {words, brief, {}});
     if (!server.known.hasEpoch || server.known.state == Certainty::Unknown) return;
     const QString remark =

@@ -34,8 +34,10 @@ bool looksLikeLogs(const QString& path) {
 }
 
 QString nameOfPaths(const QStringList& paths) {
-    const QFileInfo first(QDir::cleanPath(QFileInfo(paths.first()).absoluteFilePath()));
-    return paths.size() == 1 ? first.fileName() : first.dir().dirName();
+    const QString first = QDir::cleanPath(QFileInfo(paths.first()).absoluteFilePath());
+    const QString whole = paths.size() == 1 ? first : first.section('/', 0, -2);
+    const bool saysLittle = QStringList{"log", "logs", "data"}.contains(whole.section('/', -1));
+    return QDir::toNativeSeparators(whole.section('/', saysLittle ? -2 : -1));
 }
 
 }  // namespace

@@ -21,6 +21,7 @@ SummaryPanel::SummaryPanel(Shell& shell)
     : m_shell(shell), m_name(new QLabel), m_copy(new FrameButton), m_text(new QTextBrowser) {
     m_name->setObjectName(QStringLiteral("title"));
     m_copy->setObjectName(QStringLiteral("copySummary"));
+    m_copy->setProperty("plain", true);
     FrameButton* close = FrameButton::closer();
     auto* head = new QHBoxLayout;
     head->addWidget(m_name, 1);
@@ -65,7 +66,7 @@ QString SummaryPanel::findingHtml(const real::Finding& finding, int number) cons
     const QString link = QStringLiteral("<a class='%1' href='%2:%3'>%4</a>"), index = QString::number(number);
     const bool isOpen = number == m_opened;
     QString html =
-        certaintyTag(finding.evidence.certainty) + link.arg("plain", "finding", index, finding.text.toHtmlEscaped());
+        certaintyTag(finding.evidence.certainty) + link.arg("plain", "finding", index, sentenceHtml(finding.text));
     if (!finding.evidence.lines.empty() && finding.evidence.lines.front() && !isOpen) {
         const QString citation = QFileInfo(real::citationOf(*finding.evidence.lines.front())).fileName();
         html += ' ' + link.arg("cite", "finding", index, citation.toHtmlEscaped());

@@ -136,7 +136,7 @@ void DetailsPanel::inspectReal(const Selection& subject) {
         const real::Observation& seen = run->observations().at(static_cast<std::size_t>(id));
         const QString time = linkHtml(QStringLiteral("goto:%1").arg(id), timeText(run->timeAt(id + 1)));
         page +=
-            paragraphHtml(time + ' ' + certaintyTag(seen.evidence.certainty) + real::bareSentence(seen).toHtmlEscaped(),
+            paragraphHtml(time + ' ' + certaintyTag(seen.evidence.certainty) + sentenceHtml(real::bareSentence(seen)),
                           "heading") +
             linesHtml(seen.evidence);
     }

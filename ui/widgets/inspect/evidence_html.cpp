@@ -3,24 +3,32 @@
 
 #include "ui/text/real_words.h"
 
+#include <QRegularExpression>
+
 namespace zab {
 
 QString evidenceStyle(const Theme& theme) {
     const auto color = [&theme](Ink ink) { return theme.color(ink).name(); };
     return QStringLiteral(
-               "<style>.inferred { background-color: %1; color: %2; font-weight: 600; }"
-               ".unknown { background-color: %3; color: %4; font-weight: 600; }"
-               "p.cited { color: %5; margin: 6px 0 0 0; }"
-               "p.line { font-family: '%6'; background-color: %7; margin: 2px 0 4px 0; }</style>")
-        .arg(color(Ink::Looking), color(Ink::OnLooking), color(Ink::Track), color(Ink::Text), color(Ink::TextSoft),
+               "<style>.inferred { color: %1; font-style: italic; font-weight: 700; }"
+               ".unknown { background-color: %2; color: %3; font-weight: 600; }"
+               "p.cited { color: %4; margin: 6px 0 0 0; } .hex { font-family: '%5'; }"
+               "p.line { font-family: '%5'; background-color: %6; margin: 2px 0 4px 0; }</style>")
+        .arg(color(Ink::LookingText), color(Ink::Track), color(Ink::Text), color(Ink::TextSoft),
              theme.font(FontRole::Mono).family(), color(Ink::Raised));
 }
 
 QString certaintyTag(Certainty certainty) {
     if (certainty == Certainty::Logged) return {};
-    return QStringLiteral("<span class='%1'>&nbsp;%2&nbsp;</span> ")
+    return QStringLiteral("<span class='%1'>[%2]</span> ")
         .arg(QLatin1String(certainty == Certainty::Inferred ? "inferred" : "unknown"),
              real::certaintyWord(certainty).toHtmlEscaped());
+}
+
+// The text font would draw the x of 0x1 as a multiplication sign.
+QString sentenceHtml(const QString& sentence) {
+    static const QRegularExpression hex(QStringLiteral("(0x[0-9a-f]+)"));
+    return sentence.toHtmlEscaped().replace(hex, QStringLiteral("<span class='hex'>\\1</span>"));
 }
 
 QString linesHtml(const real::Evidence& evidence) {

@@ -59,6 +59,16 @@ void addObservedPlayer(Shell& shell) {
                              UserMessage::Level::Hint, UserMessage::Until::Timeout});
     };
     QObject::connect(player, &ObservedPlayer::refused, &shell, explain, Qt::QueuedConnection);
+    const auto showsReal = [&shell] { return shell.showsReal(); };
+    shell.actions.add({.id = "real.leave",
+                       .label = QT_TRANSLATE_NOOP("Shell", "Back to the simulator"),
+                       .button = {ButtonPlace::Bar::Strip, 40, {}, showsReal},
+                       .isEnabled = showsReal},
+                      [&shell, player] {
+                          const BranchInfo left = player->leftBranch();
+                          if (left.script) shell.documents.show(left);
+                          else shell.documents.openReadyLesson();
+                      });
 }
 
 }  // namespace

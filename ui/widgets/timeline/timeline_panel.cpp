@@ -126,6 +126,7 @@ TimelinePanel::TimelinePanel(const Workbench& bench, QWidget* parent)
 }
 
 void TimelinePanel::showState() {
+    if (std::exchange(m_showsReal, m_view->showsReal()) != m_view->showsReal()) fitChips();
     for (QAbstractButton* chip : m_measures->buttons())
         chip->setChecked(m_measures->id(chip) == static_cast<int>(m_view->options().measure));
     const QString summary = m_view->summary();
@@ -142,7 +143,10 @@ void TimelinePanel::fitChips() {
     TimelineOptions below;
     below.size = room - QSize(0, m_more->sizeHint().height() + column()->spacing());
     const bool hasRow = !m_appearance.projector() && !TimelineFrame(below, 0, m_appearance.theme()).overview.isEmpty();
-    const QList<QAbstractButton*> chips = m_measures->buttons() + m_kinds->buttons();
+    QList<QAbstractButton*> chips = m_measures->buttons();
+    if (m_view->showsReal())  // no packets are known
+        for (QAbstractButton* chip : m_kinds->buttons()) chip->hide();
+    else chips += m_kinds->buttons();
     int free = room.width() - kChipGroupGap, wanted = 0;
     for (const QAbstractButton* chip : chips) wanted += chip->sizeHint().width() + kChipGap;
     m_more->setVisible(wanted > free);
@@ -163,7 +167,7 @@ void TimelinePanel::showHiddenChips(const QWidget& below) {
         ticks->setExclusive(group == m_measures);
         menu->addSeparator();
         for (QAbstractButton* chip : group->buttons()) {
-            if (chip->isVisible()) continue;
+            if (chip->isVisible() || (group == m_kinds && m_view->showsReal())) continue;
             QAction* tick = ticks->addAction(menu->addAction(chip->text()));
             tick->setCheckable(true);
             tick->setChecked(chip->isChecked());

@@ -41,6 +41,7 @@ private:
     QButtonGroup *m_measures, *m_kinds;  ///< by AxisMeasure, by Traffic
     ElidedLabel* m_summary;
     QScrollBar* m_lanes;
+    bool m_showsReal = false;
 };
 
 }  // namespace zab

@@ -109,9 +109,9 @@ void TimelineView::catchUp() {
     // A real ensemble is seen over minutes and by the clock, a simulated one over milliseconds.
     const bool isReal = feed.view()->isReal();
     if (std::exchange(m_showsReal, isReal) != isReal || (isReal && m_isNewRun)) {
-        constexpr double kMinute = 60e6;
+        const double least = feed.view()->source == ViewSource::Live ? 60e6 : 1e5;  // a live one will grow
         m_options.measure = isReal ? AxisMeasure::Time : TimelineOptions().measure;
-        m_options.span = isReal ? std::max(kMinute, static_cast<double>(branch.end.us) * 1.04) : TimelineOptions().span;
+        m_options.span = isReal ? std::max(least, static_cast<double>(branch.end.us) * 1.04) : TimelineOptions().span;
         m_options.from = -m_options.span / 50;
     }
     m_isNewRun = false;

@@ -40,6 +40,7 @@ public:
     void showAxis(AxisMeasure measure, double from, double span);
     /// As a click on it: the inspector explains it, and everything shows its moment.
     void choose(const HitTarget& thing);
+    [[nodiscard]] bool showsReal() const { return m_showsReal; }
 
 signals:
     /// The user has clicked a band, a mark or a packet.

@@ -56,6 +56,8 @@ private slots:
         QVERIFY(shell().isShown("summary") && shell().isShown("timeline"));
         QVERIFY2(caption().contains("Inferred: S2 is frozen"), qPrintable(caption()));
         QVERIFY(textIn(part<SummaryPanel>()).contains("zk2.log:"));
+        QTest::qWait(400);
+        QVERIFY(message("busy").isEmpty());
         click("copySummary");
         QVERIFY(QGuiApplication::clipboard()->text().contains("zk2.log:"));
     }
@@ -130,8 +132,7 @@ private slots:
         const BranchInfo own = progress().branch;
         openLogs();
         QVERIFY(m_window->documents().isModified());
-        m_window->documents().show(own);
-        rest();
+        click("real.leave");
         QVERIFY(!view().isReal() && action("file.save").isEnabled());
         QCOMPARE(progress().branch.deeds, own.deeds);
     }
