@@ -41,7 +41,7 @@ public:
     std::uint64_t digest() const { return m_digest.value(); }
     Digest digestState() const { return m_digest; }
 
-    /// The events were seen in a real ensemble, and time 0 was `zero` ms after 1970. See fields::Observed.
+    /// The events were seen in a real ensemble, and time 0 was `zero` ms after 1970. See engine/observed.
     void markAsObserved(std::int64_t zero) { m_observedSince = zero; }
     std::optional<std::int64_t> observedSince() const { return m_observedSince; }
 

@@ -37,7 +37,8 @@ void drawEntryBox(Canvas& canvas, const QRectF& box, EntryState state, Ink ink, 
         tone = {darker, darker, Qt::white};
     }
     if (state == EntryState::NotCommitted) tone.fill = canvas.color(Ink::Surface);
-    canvas.box(box, tone, state == EntryState::NotOnDisk ? Edge::Dashed : Edge::Normal, radius);
+    canvas.box(box, tone, state == EntryState::NotOnDisk || state == EntryState::Unsure ? Edge::Dashed : Edge::Normal,
+               radius);
 }
 
 /// Draws the zxid, and returns the room for `lines` more lines below it, of which some may not fit.

@@ -82,12 +82,12 @@ std::optional<std::int64_t> LogRow::countOf(Zxid first, Zxid last) const {
     const std::vector<LogCell>& log = server->log;
     const std::int64_t known =
         std::ranges::count_if(log, [&](const LogCell& entry) { return first <= entry.zxid && entry.zxid <= last; });
-    // A real server's log has entries that nothing tells of.
-    if (isPartial && known == 0 && !log.empty() && first < log.back().zxid && last > server->diskSnapshot) {
-        const bool isGap = first == last && std::ranges::all_of(log, &LogCell::isDescribed) && first > log.front().zxid;
-        if (!isGap) return std::nullopt;
+    if (isPartial && known <= last.value - first.value && !log.empty()) {
+        // Transaction logs tell all entries from the oldest one shown on. Log lines tell only a few.
+        const bool isComplete = first >= log.front().zxid && std::ranges::all_of(log, &LogCell::isDescribed);
+        const bool mayHaveMore = first <= log.back().zxid && last > server->diskSnapshot && last.counter() > 0;
+        if (mayHaveMore && !isComplete) return std::nullopt;
     }
-    if (isPartial && known > 0 && known <= last.value - first.value) return std::nullopt;
     if (log.empty() || server->diskFirst.counter() == 0) return known;
     // The engine hands over only the newest entries. Within one epoch, the older ones have consecutive zxids.
     const Zxid from = std::max(first, server->diskFirst), to = std::min(last, log.front().zxid.previous());

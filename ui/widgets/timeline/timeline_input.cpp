@@ -178,9 +178,14 @@ void TimelineView::mouseMoveEvent(QMouseEvent* event) {
                                                                                  : Qt::ArrowCursor);
 }
 
-void TimelineView::mouseReleaseEvent(QMouseEvent*) {
+void TimelineView::mouseReleaseEvent(QMouseEvent* event) {
     const Drag was = std::exchange(m_drag, Drag::None);
     if (was == Drag::Click) choose(m_pressed);
+    const bool isBandClicked = m_pressed.event != kNoEvent && (event->position() - m_pressedAt).manhattanLength() <= 4;
+    if (was == Drag::Cursor && m_showsReal && isBandClicked) {  // the cursor stays where the click has put it
+        m_bench.lens.select(Selection::ofEvent(m_pressed.event));
+        emit eventChosen();
+    }
     if (was == Drag::Range && m_options.range && m_options.range->first == m_options.range->second)
         m_options.range.reset();
     if (!m_bench.feed.waits()) onBatch();  // the cursor comes to where the run really is

@@ -94,7 +94,7 @@ private slots:
         const auto& things = timeline.scene().things;
         const auto band = std::ranges::find_if(things, [](const ShapeGroup& g) { return g.name == "S3: LEADING"; });
         QVERIFY(band != things.end());
-        timeline.choose(HitTarget(band->target));
+        QTest::mouseClick(&timeline, Qt::LeftButton, {}, band->bounds.center().toPoint());
         rest();
         QCOMPARE(view().servers[2].state, ServerState::Leading);
         QVERIFY(textIn(details()).contains("zk3.log:"));

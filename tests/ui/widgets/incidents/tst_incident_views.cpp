@@ -50,6 +50,12 @@ private slots:
         QVERIFY2(text.contains("1.41") && text.contains("never commits"), qPrintable(text));
     }
 
+    void neighboringEntriesHaveNothingBetweenThem() {
+        const real::ObservedRun run = runOf("slow-disks");
+        const QString text = textOf(sceneOf(ViewKind::Logs, momentOf(run, run.size())));
+        QCOMPARE(text.count(QStringLiteral("…")), 3);  // one for each server, before its oldest entry
+    }
+
     void allViewsAreLegible_data() {
         QTest::addColumn<ViewKind>("kind");
         for (const ViewKind kind : kAllViews) QTest::newRow(viewName(kind).data()) << kind;
