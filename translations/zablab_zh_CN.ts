@@ -2,6 +2,94 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN">
 <context>
+    <name></name>
+    <message>
+        <source>%1 starts.</source>
+        <translation>%1 启动。</translation>
+    </message>
+    <message>
+        <source>%1 is down.</source>
+        <translation>%1 已宕机。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen for about %2.</source>
+        <translation>%1 冻结约 %2。</translation>
+    </message>
+    <message>
+        <source>%1 runs again.</source>
+        <translation>%1 恢复运行。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s state is unknown.</source>
+        <translation>%1 的状态未知。</translation>
+    </message>
+    <message>
+        <source>%1 is FOLLOWING %2.</source>
+        <translation>%1 处于 FOLLOWING 状态，跟随 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is %2.</source>
+        <comment>a server and its state</comment>
+        <translation>%1 处于 %2 状态。</translation>
+    </message>
+    <message>
+        <source>%1 serves clients in epoch %2.</source>
+        <translation>%1 在 epoch %2 中为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 serves clients.</source>
+        <translation>%1 为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 is running, but it does not serve clients.</source>
+        <translation>%1 正在运行，但不为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 in round %3, with zxid %4.</source>
+        <translation>%1 在第 %3 轮投票给 %2，zxid 为 %4。</translation>
+    </message>
+    <message>
+        <source>%1 receives %2&apos;s vote for %3.</source>
+        <translation>%1 收到 %2 投给 %3 的选票。</translation>
+    </message>
+    <message>
+        <source>%1 hears from %2 that %3 is the leader.</source>
+        <translation>%1 从 %2 得知 %3 是 leader。</translation>
+    </message>
+    <message>
+        <source>%1 loses its connection to %2.</source>
+        <translation>%1 与 %2 的连接断开。</translation>
+    </message>
+    <message>
+        <source>%1 steps down.</source>
+        <translation>%1 退位。</translation>
+    </message>
+    <message>
+        <source>%1 is at %2.</source>
+        <translation>%1 已到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 begins an fsync that will take %2.</source>
+        <translation>%1 开始一次 fsync，将耗时 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s fsync ends after %2.</source>
+        <translation>%1 的 fsync 在 %2 后结束。</translation>
+    </message>
+    <message>
+        <source>The client at %1 is refused, because it has already seen %2.</source>
+        <translation>位于 %1 的客户端被拒绝，因为它已见过 %2。</translation>
+    </message>
+    <message>
+        <source>ZabLab reads the tree.</source>
+        <translation>ZabLab 读取节点树。</translation>
+    </message>
+    <message>
+        <source>The logs end here.</source>
+        <translation>日志到此结束。</translation>
+    </message>
+</context>
+<context>
     <name>Assignment</name>
     <message>
         <source>Cannot read &apos;%1&apos;.</source>
@@ -1579,6 +1667,29 @@
     <message>
         <source>Days 6 and 7: these lessons, the questions you got wrong, and a lesson of your own</source>
         <translation>第 6、7 天：这几课、答错的题，再自己做一节课</translation>
+    </message>
+</context>
+<context>
+    <name>DataDirectories</name>
+    <message>
+        <source>it has an impossible zxid or time, so the rest is ignored</source>
+        <translation>其中有不可能的 zxid 或时间，其余部分被忽略</translation>
+    </message>
+    <message>
+        <source>the record at byte %1 is incomplete, so the rest is ignored</source>
+        <translation>第 %1 字节处的记录不完整，其余部分被忽略</translation>
+    </message>
+    <message>
+        <source>the snapshot is incomplete or damaged</source>
+        <translation>快照不完整或已损坏</translation>
+    </message>
+    <message>
+        <source>a newer data directory has other transactions with the same zxids, so this one is ignored</source>
+        <translation>较新的数据目录中，相同的 zxid 对应不同的事务，所以忽略这个目录</translation>
+    </message>
+    <message>
+        <source>the snapshot is too large, so its tree is not shown</source>
+        <translation>快照太大，所以不显示其中的树</translation>
     </message>
 </context>
 <context>
@@ -6260,6 +6371,677 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>Incident</name>
+    <message>
+        <source>ZooKeeper incident</source>
+        <translation>ZooKeeper 故障</translation>
+    </message>
+    <message>
+        <source>ZooKeeper incident, %1 to %2</source>
+        <translation>ZooKeeper 故障，%1 至 %2</translation>
+    </message>
+    <message>
+        <source>Other files that could not be read in full: %1.</source>
+        <translation>其他未能完整读取的文件：%1 个。</translation>
+    </message>
+    <message>
+        <source>There is no file or folder &apos;%1&apos;.</source>
+        <translation>文件或文件夹“%1”不存在。</translation>
+    </message>
+    <message>
+        <source>The gzip file &apos;%1&apos; is damaged or incomplete.</source>
+        <translation>gzip 文件“%1”已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>Reading was canceled.</source>
+        <translation>读取已取消。</translation>
+    </message>
+    <message>
+        <source>Cannot read &apos;%1&apos;: %2.</source>
+        <translation>无法读取“%1”：%2。</translation>
+    </message>
+    <message>
+        <source>The input is empty: it has no log lines and no ZooKeeper data directory.</source>
+        <translation>输入为空：既没有日志行，也没有 ZooKeeper 数据目录。</translation>
+    </message>
+    <message>
+        <source>The input has no lines from a ZooKeeper server&apos;s log (lines read: %1).</source>
+        <translation>输入中没有 ZooKeeper 服务器的日志行（已读取 %1 行）。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, froze for about %2. Its process was paused and did not crash, so its followers had to wait for a timeout (tickTime × syncLimit).</source>
+        <translation>leader %1 冻结了约 %2。它的进程只是暂停，并未崩溃，所以 follower 只能等到超时（tickTime × syncLimit）。</translation>
+    </message>
+    <message>
+        <source>A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.</source>
+        <translation>长时间的垃圾回收停顿、虚拟机挂起、内存交换和 SIGSTOP 看起来都一样。请检查 %1 的 GC 日志和主机监控指标。</translation>
+    </message>
+    <message>
+        <source>An error on %1 left the ensemble without a leader.</source>
+        <translation>%1 上的一个错误使集群失去了 leader。</translation>
+    </message>
+    <message>
+        <source>The error could also be a side effect of another fault. Read its stack trace, and check disk space and memory on %1.</source>
+        <translation>这个错误也可能是其他故障的连带结果。请查看它的调用栈，并检查 %1 的磁盘空间和内存。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, used up the zxids of its epoch and forced an election.</source>
+        <translation>leader %1 用完了本 epoch 的 zxid，因而强制重新选举。</translation>
+    </message>
+    <message>
+        <source>This happens after about 4.3 billion writes. Another fault at the same time would be hidden by it.</source>
+        <translation>大约 43 亿次写入之后会出现这种情况。同时发生的其他故障会被它掩盖。</translation>
+    </message>
+    <message>
+        <source>All voting servers (%1) were down at the same time.</source>
+        <translation>所有参与投票的服务器（%1）同时处于停机状态。</translation>
+    </message>
+    <message>
+        <source>A planned restart, a power failure, and killed processes can look the same. Check your deployment history and system logs.</source>
+        <translation>计划内重启、断电和进程被杀看起来可能一样。请检查部署记录和系统日志。</translation>
+    </message>
+    <message>
+        <source>%1 went down, and then the leader did too. In between, the leader could log writes but not commit them.</source>
+        <translation>%1 先停机，随后 leader 也停机了。在此期间，leader 能把写操作记入日志，但无法提交。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, crashed or was stopped.</source>
+        <translation>leader %1 崩溃或被停止了。</translation>
+    </message>
+    <message>
+        <source>A crash, an out-of-memory kill, and a planned stop can look the same. Check the system log of %1.</source>
+        <translation>崩溃、因内存不足被杀和计划内停止看起来可能一样。请检查 %1 的系统日志。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, went down without closing its connections, as when a host fails.</source>
+        <translation>leader %1 没有关闭连接就停机了，主机故障时就是这样。</translation>
+    </message>
+    <message>
+        <source>A process that froze or was cut off, and was then restarted, looks the same. Check the system log of %1.</source>
+        <translation>进程先冻结或被隔离、随后被重启，看起来也一样。请检查 %1 的系统日志。</translation>
+    </message>
+    <message>
+        <source>With %1 down or frozen, too few servers were left for a quorum.</source>
+        <translation>%1 停机或冻结后，剩下的服务器未过半。</translation>
+    </message>
+    <message>
+        <source>Crashes and restarts that came too close together can look the same. Check the system logs of %1.</source>
+        <translation>接连崩溃和间隔太短的重启看起来可能一样。请检查 %1 的系统日志。</translation>
+    </message>
+    <message>
+        <source>Slow disks on %1: an fsync took %2. A server cannot acknowledge a write before its fsync ends, so the leader lost its quorum.</source>
+        <translation>%1 的磁盘很慢：一次 fsync 用了 %2。fsync 结束之前服务器不能确认写操作，所以 leader 失去了过半服务器的支持。</translation>
+    </message>
+    <message>
+        <source>A failing disk, a throttled volume, other I/O on the same disk, and a freeze during the fsync all look the same. Check disk latency on %1.</source>
+        <translation>磁盘故障、存储卷被限速、同一磁盘上的其他 I/O，以及 fsync 期间进程冻结，看起来都一样。请检查 %1 的磁盘延迟。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, stepped down on its own.</source>
+        <translation>leader %1 主动退位了。</translation>
+    </message>
+    <message>
+        <source>A shutdown, a reconfiguration, and an internal error can look the same. Read the lines before that in the log of %1.</source>
+        <translation>关机、变更集群配置和内部错误看起来可能一样。请查看 %1 的日志中此前的几行。</translation>
+    </message>
+    <message>
+        <source>The network cut the leader, %1, off from its followers. Both sides kept running and gave up on each other.</source>
+        <translation>网络切断了 leader %1 与 follower 的联系。双方都在运行，并且都放弃了对方。</translation>
+    </message>
+    <message>
+        <source>A partition, a firewall rule, heavy packet loss, and an overloaded or briefly frozen leader all look the same. Check the network and the GC log of %1.</source>
+        <translation>网络分区、防火墙规则、严重丢包，以及 leader 过载或短暂冻结，看起来都一样。请检查网络和 %1 的 GC 日志。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, lost contact with too many followers to keep its quorum.</source>
+        <translation>leader %1 与太多 follower 失去联系，无法保持过半。</translation>
+    </message>
+    <message>
+        <source>From the leader&apos;s side, followers that are down, frozen, cut off, or waiting for a slow disk look the same, and so does a freeze of the leader itself. Check the logs and hosts of the followers.</source>
+        <translation>从 leader 一侧看，follower 停机、冻结、被隔离或在等待慢磁盘都一样，leader 自己冻结也是如此。请检查 follower 的日志和主机。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, went silent without closing its connections.</source>
+        <translation>leader %1 不再发送任何消息，但没有关闭连接。</translation>
+    </message>
+    <message>
+        <source>From a follower&apos;s side, a frozen process, a failed host, and a partition look the same. Look for more of the log of %1.</source>
+        <translation>从 follower 一侧看，进程冻结、主机故障和网络分区都一样。请设法找到 %1 的更多日志。</translation>
+    </message>
+    <message>
+        <source>The leader, %1, closed its connections: it crashed, was stopped, or stepped down.</source>
+        <translation>leader %1 关闭了连接：它崩溃了、被停止了或者退位了。</translation>
+    </message>
+    <message>
+        <source>From a follower&apos;s side, these look the same, and so does being dropped by the leader. Look for more of the log of %1.</source>
+        <translation>从 follower 一侧看，这些情况都一样，被 leader 断开也是如此。请设法找到 %1 的更多日志。</translation>
+    </message>
+    <message>
+        <source>The logs do not show why there was no leader.</source>
+        <translation>日志没有说明为什么没有 leader。</translation>
+    </message>
+    <message>
+        <source>The ensemble lost its data and started over from an older or empty state. Epochs never repeat otherwise.</source>
+        <translation>集群丢失了数据，从较旧的或空的状态重新开始。否则 epoch 绝不会重复。</translation>
+    </message>
+    <message>
+        <source>Wiped or unmounted data directories, a restored backup, and two ensembles mixed up all look the same. Check dataDir and its volume on each server.</source>
+        <translation>数据目录被清空或未挂载、从备份恢复，以及把两个集群弄混，看起来都一样。请检查每台服务器的 dataDir 及其存储卷。</translation>
+    </message>
+    <message>
+        <source>%1 found no quorum to elect a leader before the logs end.</source>
+        <translation>直到日志结束，%1 都没能凑齐过半服务器来选出 leader。</translation>
+    </message>
+    <message>
+        <source>Servers that are down, a blocked election port, wrong addresses in zoo.cfg, and logs that end too early all look the same.</source>
+        <translation>服务器停机、选举端口被封、zoo.cfg 中的地址有误，以及日志结束得太早，看起来都一样。</translation>
+    </message>
+    <message>
+        <source>A client had seen newer data than %1 had, so it was refused.</source>
+        <translation>有客户端见过比 %1 更新的数据，因此被拒绝。</translation>
+    </message>
+    <message>
+        <source>A server that lags, lost data, and a client of another ensemble look the same. If the refusals continue, check for lost data.</source>
+        <translation>服务器落后、数据丢失，以及客户端属于另一个集群，看起来都一样。如果一直被拒绝，请检查数据是否丢失。</translation>
+    </message>
+    <message>
+        <source>Sessions expired because the ensemble heard nothing from their clients for a whole session timeout.</source>
+        <translation>会话过期，是因为集群在整个会话超时时间内都没有收到客户端的消息。</translation>
+    </message>
+    <message>
+        <source>A client that crashed, froze, or could not reach a working server looks the same. Check the clients&apos; own logs.</source>
+        <translation>客户端崩溃、冻结或连不上正常的服务器，看起来都一样。请检查客户端自己的日志。</translation>
+    </message>
+    <message>
+        <source>%1 ran into an error.</source>
+        <translation>%1 遇到了错误。</translation>
+    </message>
+    <message>
+        <source>A slow disk on %1: an fsync took %2. Writes wait only if a quorum needs that disk.</source>
+        <translation>%1 的磁盘很慢：一次 fsync 用了 %2。只有需要这块磁盘才能过半时，写操作才会等它。</translation>
+    </message>
+    <message>
+        <source>%1 froze for about %2.</source>
+        <translation>%1 冻结了约 %2。</translation>
+    </message>
+    <message>
+        <source>%1 went down, in a crash or a stop. The logs show no loss of the leader at that time.</source>
+        <translation>%1 因崩溃或被停止而停机。日志没有显示当时失去了 leader。</translation>
+    </message>
+    <message>
+        <source>%1 did not run during this time.</source>
+        <translation>%1 在这段时间里没有运行。</translation>
+    </message>
+    <message>
+        <source>A wrong address in zoo.cfg and a firewall that rejects connections look the same.</source>
+        <translation>zoo.cfg 中的地址有误，或者防火墙拒绝了连接，看起来也一样。</translation>
+    </message>
+    <message>
+        <source>%1 and the leader lost contact until a timeout ended the connection.</source>
+        <translation>%1 与 leader 失去联系，直到连接因超时而断开。</translation>
+    </message>
+    <message>
+        <source>A network fault, a frozen process, and a slow disk look the same. Check the host of %1.</source>
+        <translation>网络故障、进程冻结和慢磁盘看起来都一样。请检查 %1 的主机。</translation>
+    </message>
+    <message>
+        <source>The leader lost its connection to %1.</source>
+        <translation>leader 与 %1 的连接断开了。</translation>
+    </message>
+    <message>
+        <source>A crash or restart on either side, a reset by the network, and a leader that drops a slow follower look the same. Check the logs of both sides.</source>
+        <translation>任何一方崩溃或重启、连接被网络重置，以及 leader 断开慢的 follower，看起来都一样。请检查双方的日志。</translation>
+    </message>
+    <message>
+        <source>%1 had errors with connections or requests.</source>
+        <translation>%1 在处理连接或请求时出了错。</translation>
+    </message>
+    <message>
+        <source>A faulty client, a port scan, and a wrong setting can look the same. Read the cited line.</source>
+        <translation>有问题的客户端、端口扫描和错误的设置看起来可能一样。请查看引用的那一行。</translation>
+    </message>
+    <message>
+        <source>No fault: the servers started and elected %1. A server that starts after the election just follows, even if its id is larger.</source>
+        <translation>没有故障：服务器启动后选出了 %1。选举之后才启动的服务器只会跟随，即使它的 myid 更大。</translation>
+    </message>
+    <message>
+        <source>Slow requests and faults in clients would look the same, because servers rarely log them.</source>
+        <translation>请求变慢或客户端出故障时看起来也一样，因为服务器很少记录这些。</translation>
+    </message>
+    <message>
+        <source>No fault shows in these logs.</source>
+        <translation>这些日志中看不出故障。</translation>
+    </message>
+    <message>
+        <source>The input shows no election and no fault. Add the logs of all servers, at level INFO, from before the trouble began.</source>
+        <translation>输入中既没有选举，也没有故障。请加上所有服务器从故障之前开始的 INFO 级别日志。</translation>
+    </message>
+    <message>
+        <source>Outage at %1 (%2): %3</source>
+        <translation>%1 的中断（%2）：%3</translation>
+    </message>
+    <message>
+        <source>It was down for about %1.</source>
+        <translation>它停机了约 %1。</translation>
+    </message>
+    <message>
+        <source>More cases like this: %1.</source>
+        <translation>类似情况还有 %1 次。</translation>
+    </message>
+    <message>
+        <source>Evidence: %1</source>
+        <translation>依据：%1</translation>
+    </message>
+    <message>
+        <source>Likely cause</source>
+        <translation>可能的原因</translation>
+    </message>
+    <message>
+        <source>Smaller problems with other causes: %1.</source>
+        <translation>由其他原因引起的较小问题：%1 个。</translation>
+    </message>
+    <message>
+        <source>%1 started.</source>
+        <translation>%1 启动。</translation>
+    </message>
+    <message>
+        <source>%1 went down.</source>
+        <translation>%1 停机。</translation>
+    </message>
+    <message>
+        <source>Connections to %1 were refused, as if no server ran there.</source>
+        <translation>到 %1 的连接被拒绝，那里似乎没有服务器在运行。</translation>
+    </message>
+    <message>
+        <source>%1 froze for about %3.</source>
+        <translation>%1 冻结了约 %3。</translation>
+    </message>
+    <message>
+        <source>%1 continued after a silence, in its old role and without a restart.</source>
+        <translation>%1 沉默一段时间后继续运行，角色未变，也没有重启。</translation>
+    </message>
+    <message>
+        <source>%1 timed out waiting for the leader, %2.</source>
+        <translation>%1 等待 leader %2 超时。</translation>
+    </message>
+    <message>
+        <source>%1 timed out waiting for the leader.</source>
+        <translation>%1 等待 leader 超时。</translation>
+    </message>
+    <message>
+        <source>%1 lost the connection to the leader, %2.</source>
+        <translation>%1 与 leader %2 的连接断开。</translation>
+    </message>
+    <message>
+        <source>%1 lost the connection to the leader.</source>
+        <translation>%1 与 leader 的连接断开。</translation>
+    </message>
+    <message>
+        <source>%2, as leader, dropped %1 after a timeout.</source>
+        <translation>%2 作为 leader，在超时后断开了 %1。</translation>
+    </message>
+    <message>
+        <source>%2, as leader, lost the connection to %1.</source>
+        <translation>%2 作为 leader，与 %1 的连接断开。</translation>
+    </message>
+    <message>
+        <source>%1 stepped down: &quot;%4&quot;.</source>
+        <translation>%1 退位：“%4”。</translation>
+    </message>
+    <message>
+        <source>%1 looked for a leader.</source>
+        <translation>%1 寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 accepted %2 as the leader.</source>
+        <translation>%1 接受 %2 为 leader。</translation>
+    </message>
+    <message>
+        <source>%1 accepted a leader.</source>
+        <translation>%1 接受了一个 leader。</translation>
+    </message>
+    <message>
+        <source>%1 accepted %2 as the leader, but failed to join it.</source>
+        <translation>%1 接受 %2 为 leader，但未能加入。</translation>
+    </message>
+    <message>
+        <source>%1 accepted a leader, but failed to join it.</source>
+        <translation>%1 接受了一个 leader，但未能加入。</translation>
+    </message>
+    <message>
+        <source>%1 won an election, but never began to serve.</source>
+        <translation>%1 赢得选举，但始终没有开始提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 won an election.</source>
+        <translation>%1 赢得选举。</translation>
+    </message>
+    <message>
+        <source>%1 began to serve as the leader of epoch %6.</source>
+        <translation>%1 作为 epoch %6 的 leader 开始提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 was already the leader.</source>
+        <translation>%1 已经是 leader。</translation>
+    </message>
+    <message>
+        <source>%1 synchronized with %2 by DIFF (only missing transactions, if any).</source>
+        <translation>%1 通过 DIFF 与 %2 同步（只传缺少的事务）。</translation>
+    </message>
+    <message>
+        <source>%1 synchronized with %2 by SNAP (a copy of the whole tree).</source>
+        <translation>%1 通过 SNAP 与 %2 同步（复制整棵树）。</translation>
+    </message>
+    <message>
+        <source>%1 synchronized with %2 by TRUNC (dropping transactions that %2 did not have).</source>
+        <translation>%1 通过 TRUNC 与 %2 同步（丢弃 %2 没有的事务）。</translation>
+    </message>
+    <message>
+        <source>%1 began an fsync of the transaction log that took %3.</source>
+        <translation>%1 开始对事务日志执行 fsync，用了 %3。</translation>
+    </message>
+    <message>
+        <source>%1 reported an error: &quot;%4&quot;.</source>
+        <translation>%1 报告错误：“%4”。</translation>
+    </message>
+    <message>
+        <source>Session %4 expired (timeout: %3).</source>
+        <translation>会话 %4 过期（超时时间：%3）。</translation>
+    </message>
+    <message>
+        <source>%1 tried to expire sessions (%5), but no longer had a quorum.</source>
+        <translation>%1 试图让 %5 个会话过期，但它已经没有过半服务器的支持。</translation>
+    </message>
+    <message>
+        <source>%1 began to refuse client %4, which had seen a newer zxid, %7.</source>
+        <translation>%1 开始拒绝客户端 %4，该客户端见过更新的 zxid %7。</translation>
+    </message>
+    <message>
+        <source>%1 started again.</source>
+        <translation>%1 重新启动。</translation>
+    </message>
+    <message>
+        <source>%1 went down at some point in the next %3.</source>
+        <translation>%1 在随后 %3 内的某个时刻停机。</translation>
+    </message>
+    <message>
+        <source>%1 began to serve as the leader.</source>
+        <translation>%1 作为 leader 开始提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 began to serve as the leader of epoch %6, %3 after its election.</source>
+        <translation>%1 当选 %3 之后，才作为 epoch %6 的 leader 开始提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 stepped down.</source>
+        <translation>%1 退位。</translation>
+    </message>
+    <message>
+        <source>%5 sessions expired.</source>
+        <translation>%5 个会话过期。</translation>
+    </message>
+    <message>
+        <source>Session %4 expired.</source>
+        <translation>会话 %4 过期。</translation>
+    </message>
+    <message>
+        <source>%1 began fsyncs of the transaction log that took up to %3.</source>
+        <translation>%1 开始对事务日志执行 fsync，最长的用了 %3。</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>事情经过</translation>
+    </message>
+    <message>
+        <source>Observers, which do not vote or count toward a quorum: %1.</source>
+        <translation>不参与投票、也不计入过半的 observer：%1。</translation>
+    </message>
+    <message>
+        <source>Events not listed here: %1. Elections in all: %2. The timeline and --json have the rest.</source>
+        <translation>此处未列出的事件：%1 个。选举总数：%2。其余内容见时间线和 --json。</translation>
+    </message>
+    <message>
+        <source>Logged: a cited line says so. Inferred: it follows from the input, and could be wrong. Unknown: the input does not tell.</source>
+        <translation>有记录：引用的那一行就是这么写的。推断：由输入推出，可能有误。未知：输入无法说明。</translation>
+    </message>
+    <message>
+        <source>Cited files are in %1</source>
+        <translation>引用的文件位于 %1</translation>
+    </message>
+    <message>
+        <source>see %1</source>
+        <translation>参见 %1</translation>
+    </message>
+    <message>
+        <source>Lesson: %1</source>
+        <translation>课程：%1</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Open a lesson like this: %1</source>
+        <translation>打开课程的方法：%1</translation>
+    </message>
+    <message>
+        <source>There is no log of %1. Anything said about such a server comes from other sources.</source>
+        <translation>没有 %1 的日志。有关内容都来自其他来源。</translation>
+    </message>
+    <message>
+        <source>The log does not go back to the start of %1, so earlier events are missing.</source>
+        <translation>日志没有追溯到 %1 启动之时，所以缺少更早的事件。</translation>
+    </message>
+    <message>
+        <source>The lines of %1 do not state the server id, so it was worked out from their context.</source>
+        <translation>%1 的日志行没有写明 myid，它是根据上下文推断的。</translation>
+    </message>
+    <message>
+        <source>No line tells the server id of %1. The views and --json use a stand-in.</source>
+        <translation>没有任何一行说明 %1 的 myid。视图和 --json 使用一个代用值。</translation>
+    </message>
+    <message>
+        <source>%1 logs in another time zone (%2).</source>
+        <translation>%1 的日志使用另一个时区（%2）。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is about %3 ahead.</source>
+        <translation>%1 的时钟快了约 %3。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is about %3 behind.</source>
+        <translation>%1 的时钟慢了约 %3。</translation>
+    </message>
+    <message>
+        <source>Times here are corrected, so they differ from its log.</source>
+        <translation>这里的时间已经校正，所以与它的日志不同。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 could not be compared with the others, so the order of events may be wrong.</source>
+        <translation>%1 的时钟无法与其他服务器比较，所以事件的顺序可能有误。</translation>
+    </message>
+    <message>
+        <source>The logs do not name their time zone.</source>
+        <translation>日志没有写明时区。</translation>
+    </message>
+    <message>
+        <source>It is not clear why %1 needed %2 from its election until it served. A slow disk, a large snapshot, or a late follower can cause this.</source>
+        <translation>不清楚 %1 为什么当选 %2 之后才开始提供服务。磁盘慢、快照大或 follower 来得晚都可能造成这种情况。</translation>
+    </message>
+    <message>
+        <source>Log entries left out because their server is unknown: %1.</source>
+        <translation>因不知道属于哪台服务器而略去的日志条目：%1 条。</translation>
+    </message>
+    <message>
+        <source>Lines read: %1. Lines not understood: %2.</source>
+        <translation>已读取 %1 行，其中 %2 行无法识别。</translation>
+    </message>
+    <message>
+        <source>What the input cannot tell</source>
+        <translation>输入无法说明的事</translation>
+    </message>
+    <message>
+        <source>Logs do not list writes. Add the data directories to see the transactions and the tree.</source>
+        <translation>日志不记录写操作。加上数据目录才能看到事务和树。</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>约 %1</translation>
+    </message>
+    <message>
+        <source>between %1 and %2</source>
+        <translation>%1 到 %2</translation>
+    </message>
+    <message>
+        <source>The logs show no leader from %2 to %3 (%1), but they may just be incomplete.</source>
+        <translation>从 %2 到 %3（%1），日志中看不到 leader，但也可能只是日志不完整。</translation>
+    </message>
+    <message>
+        <source>No leader for %1, and still none when the logs end at %3.</source>
+        <translation>没有 leader 的时间：%1，到 %3 日志结束时仍然没有。</translation>
+    </message>
+    <message>
+        <source>No leader for %1, until %3. No line marks the beginning.</source>
+        <translation>没有 leader 的时间：%1，到 %3 为止。没有任何一行标明起点。</translation>
+    </message>
+    <message>
+        <source>No leader for %1, from %2 to %3.</source>
+        <translation>没有 leader 的时间：%1，从 %2 到 %3。</translation>
+    </message>
+    <message>
+        <source>%1 led before, and %2 after.</source>
+        <translation>之前的 leader 是 %1，之后是 %2。</translation>
+    </message>
+    <message>
+        <source>This server ran without an ensemble, so there is no leader.</source>
+        <translation>这台服务器以单机模式运行，所以没有 leader。</translation>
+    </message>
+    <message>
+        <source>The input does not tell how long there was a leader, or none.</source>
+        <translation>输入无法说明多长时间有 leader、多长时间没有。</translation>
+    </message>
+    <message>
+        <source>The logs show no time without a leader after %2, when %1 was leading.</source>
+        <translation>%2 时 %1 是 leader，此后日志中看不到没有 leader 的时段。</translation>
+    </message>
+    <message>
+        <source>%1 outages, with no leader for %2 in all. The longest:</source>
+        <translation>共中断 %1 次，没有 leader 的时间合计：%2。最长的几次：</translation>
+    </message>
+    <message>
+        <source>Without the log of %1, the times and the cause may be far off.</source>
+        <translation>缺少 %1 的日志，时间和原因都可能相差很远。</translation>
+    </message>
+    <message>
+        <source>Writes stalled for longer: about %1, from %2, when the disks of a quorum began to hang.</source>
+        <translation>写操作停顿得更久：约 %1，从 %2 起，过半所需的磁盘就开始卡住了。</translation>
+    </message>
+    <message>
+        <source>Committed writes and open sessions were lost: at %1, a leader served an epoch that had been used before.</source>
+        <translation>已提交的写操作和未关闭的会话丢失了：%1，leader 使用了一个以前用过的 epoch。</translation>
+    </message>
+    <message>
+        <source>The ensemble dropped transaction %2, which %1 had logged but which was never committed.</source>
+        <translation>集群丢弃了事务 %2。%1 已把它记入日志，但它从未提交。</translation>
+    </message>
+    <message>
+        <source>The ensemble dropped transactions %2 to %3, which %1 had logged but which were never committed.</source>
+        <translation>集群丢弃了事务 %2 到 %3。%1 已把它们记入日志，但它们从未提交。</translation>
+    </message>
+    <message>
+        <source>A copy remains in the transaction log of %1.</source>
+        <translation>%1 的事务日志中仍留有一份。</translation>
+    </message>
+    <message>
+        <source>%1 refused client %2 from %3 to %4 (attempts: %5). It had seen zxid %6, and is refused until a server gets that far or the client opens a new session.</source>
+        <translation>从 %3 到 %4，%1 拒绝了客户端 %2（尝试 %5 次）。它见过 zxid %6；在某台服务器达到这个 zxid 或它新建会话之前，会一直被拒绝。</translation>
+    </message>
+    <message>
+        <source>Expired sessions: %1. An expired session loses its ephemeral znodes and locks.</source>
+        <translation>过期的会话：%1 个。会话过期后会失去它的临时节点和锁。</translation>
+    </message>
+    <message>
+        <source>&quot;Expiring session&quot; lines that had no effect: %1. A former leader wrote them after it had lost its quorum.</source>
+        <translation>没有生效的“Expiring session”日志：%1 行。它们是前任 leader 失去过半服务器的支持之后写的。</translation>
+    </message>
+    <message>
+        <source>The input shows no expired session and no dropped transaction.</source>
+        <translation>输入中没有过期的会话，也没有被丢弃的事务。</translation>
+    </message>
+    <message>
+        <source>The input shows no expired session.</source>
+        <translation>输入中没有过期的会话。</translation>
+    </message>
+    <message>
+        <source>Transactions in the data directories: %1, up to zxid %2.</source>
+        <translation>数据目录中的事务：%1 个，直到 zxid %2。</translation>
+    </message>
+    <message>
+        <source>For %1 of them, nothing shows whether a quorum committed them.</source>
+        <translation>其中 %1 个无法判断是否已提交。</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Events left out to save memory: %1. Counts and times may be wrong, so try a shorter period.</source>
+        <translation>为节省内存而略去的事件：%1 个。计数和时间可能有误，请试试更短的时间段。</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 min %2 s</source>
+        <translation>%1 分 %2 秒</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 小时 %2 分</translation>
+    </message>
+    <message>
+        <source>an unknown server</source>
+        <translation>某台未知的服务器</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>The input has no transactions. Add a data directory: the folder that contains version-2.</source>
+        <translation>输入中没有事务。请加上数据目录，即包含 version-2 的文件夹。</translation>
+    </message>
+    <message>
+        <source>The data directories have no transaction %1 in their history. The last one is %2.</source>
+        <translation>数据目录的历史中没有事务 %1。最后一个事务是 %2。</translation>
+    </message>
+    <message>
+        <source>The data directories lack a snapshot or transactions that the tree at %1 needs.</source>
+        <translation>数据目录缺少还原 %1 时的树所需的快照或事务。</translation>
+    </message>
+    <message>
+        <source>The tree after transaction %1. Znodes: %2.</source>
+        <translation>事务 %1 之后的树，共 %2 个 znode。</translation>
     </message>
 </context>
 <context>
@@ -11806,6 +12588,158 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
+    <name>Live</name>
+    <message>
+        <source>Name at least one host, such as zk1:2181.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a host with an optional port, such as zk1:2181 or [::1]:2181.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZabLab can watch at most %1 hosts.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The chroot &apos;%1&apos; is not a valid znode path.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>srvr is not whitelisted on %1, so roles and zxids are unknown.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>conf is not whitelisted on %1, so server ids are not confirmed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>mntr is not whitelisted on %1, so synced followers are not counted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not reply.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not reply like a ZooKeeper server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has no quorum, and serves only read-only clients.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The leader has %n synced followers.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 is shown as S%2, which may not be its id.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is S%2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>S%1 is not one of the given hosts, so it is not contacted.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Numbered in the order given, because the real ids are unknown: %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An ACL denies reading %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has %2 children, too many to list without stalling a server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The chroot %1 does not exist.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The ensemble requires authentication, so no znode can be read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The reply about %1 is too large to read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reading %1 failed with error %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No server keeps a session open for ZabLab, so no znode can be read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZabLab&apos;s own session has expired.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZabLab reads znodes from %1, in a new session.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZabLab reads znodes from %1, in the same session.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZabLab has lost its connection to %1. The znodes may be outdated.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No server takes clients, so the znodes and locks may be outdated.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot save %1: %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cannot read %1: %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not a saved watch of an ensemble.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has format %2, which needs a newer release of ZabLab.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1:%2: The line is missing, cut off or not JSON.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1:%2: The field &apos;%3&apos; is missing or has an impossible value.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No ZooKeeper server replies at %1. ZabLab keeps trying.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No reply in time</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>Logs</name>
+    <message>
+        <source>It is neither text nor gzip</source>
+        <translation>它既不是文本，也不是 gzip 文件</translation>
+    </message>
+</context>
+<context>
     <name>Milestone</name>
     <message>
         <source>%1 started looking for a leader.</source>
@@ -13090,6 +14024,69 @@ Screenshots: %1, saved in %2</source>
         <source>%A says that it no longer holds %T.</source>
         <translation>%A 声称不再持有 %T。</translation>
     </message>
+    <message>
+        <source>the ensemble</source>
+        <translation>集群</translation>
+    </message>
+</context>
+<context>
+    <name>ObservedText</name>
+    <message>
+        <source>an unknown zxid</source>
+        <translation>未知的 zxid</translation>
+    </message>
+    <message>
+        <source>an unknown server</source>
+        <translation>某台未知的服务器</translation>
+    </message>
+    <message>
+        <source>It logged: “%1”</source>
+        <translation>日志中写着：“%1”</translation>
+    </message>
+    <message>
+        <source>%1 synchronizes with %2 by %3, from %4 to %5.</source>
+        <translation>%1 通过 %3 与 %2 同步，从 %4 到 %5。</translation>
+    </message>
+    <message>
+        <source>%1 synchronizes with %2 by %3.</source>
+        <translation>%1 通过 %3 与 %2 同步。</translation>
+    </message>
+    <message>
+        <source>a failed write</source>
+        <translation>一次失败的写入</translation>
+    </message>
+    <message>
+        <source>Transaction %1 is logged, and may be committed: %2.</source>
+        <translation>事务 %1 已写入日志，可能已提交：%2。</translation>
+    </message>
+    <message>
+        <source>Transaction %1 is committed: %2.</source>
+        <translation>事务 %1 已提交：%2。</translation>
+    </message>
+    <message>
+        <source>Transaction %1 is logged but never committed: %2.</source>
+        <translation>事务 %1 已写入日志，但从未提交：%2。</translation>
+    </message>
+    <message>
+        <source>Session %1 begins.</source>
+        <translation>会话 %1 开始。</translation>
+    </message>
+    <message>
+        <source>Session %1 ends.</source>
+        <translation>会话 %1 结束。</translation>
+    </message>
+    <message>
+        <source>Session %1 expires.</source>
+        <translation>会话 %1 过期。</translation>
+    </message>
+    <message>
+        <source>%1 tries to expire session %2, but it has no quorum, so the session lives on.</source>
+        <translation>%1 试图让会话 %2 过期，但支持它的服务器未过半，所以会话仍然有效。</translation>
+    </message>
+    <message>
+        <source>Inferred: %1</source>
+        <translation>推断：%1</translation>
+    </message>
 </context>
 <context>
     <name>Options</name>
@@ -13208,6 +14205,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Cannot open a window: Qt&apos;s platform plugin &apos;%1&apos; is missing or cannot be loaded. Install it, or install ZabLab again with all its files.</source>
         <translation>无法打开窗口：Qt 平台插件“%1”缺失或无法加载。请安装该插件，或重新完整安装 ZabLab。</translation>
+    </message>
+    <message>
+        <source>Watch a running ensemble, such as zk1:2181,zk2:2181,zk3:2181.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>--attach cannot be combined with a file, --headless, --screenshot, --bench, or --at.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -13543,6 +14548,21 @@ Screenshots: %1, saved in %2</source>
     </message>
 </context>
 <context>
+    <name>RealWords</name>
+    <message>
+        <source>logged</source>
+        <translation>有记录</translation>
+    </message>
+    <message>
+        <source>inferred</source>
+        <translation>推断</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+</context>
+<context>
     <name>Recipe</name>
     <message>
         <source>nothing to compare</source>
@@ -13803,6 +14823,215 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>but it has no znode</source>
         <translation>但它没有 znode</translation>
+    </message>
+</context>
+<context>
+    <name>Recreation</name>
+    <message>
+        <source>Only logs show the faults. Open the servers&apos; logs as well.</source>
+        <translation>只有日志才能显示故障。请同时打开服务器的日志。</translation>
+    </message>
+    <message>
+        <source>The logs mention fewer than two voting servers, so there is no ensemble to recreate.</source>
+        <translation>日志中提到的有投票权的服务器不足两台，没有可以重现的集群。</translation>
+    </message>
+    <message>
+        <source>The simulator cannot run more than %1 servers.</source>
+        <translation>模拟器最多只能运行 %1 台服务器。</translation>
+    </message>
+    <message>
+        <source>The logs show no fault and no election to recreate.</source>
+        <translation>日志中没有可以重现的故障或选举。</translation>
+    </message>
+    <message>
+        <source>This incident is too large for the simulator. Open a shorter part of the logs.</source>
+        <translation>这次事故对模拟器来说太大了。请打开较短的一段日志。</translation>
+    </message>
+    <message>
+        <source>The incident of %1, recreated</source>
+        <translation>重现 %1 的事故</translation>
+    </message>
+    <message>
+        <source>This is a simulation with the faults that the logs suggest. It is not a record of what happened.</source>
+        <translation>这是根据日志推断出的故障所做的模拟，不是实际经过的记录。</translation>
+    </message>
+    <message>
+        <source>The logs have too many faults for one run, so this covers only the time from %1 to %2.</source>
+        <translation>日志中的故障太多，一次运行放不下，所以这里只包含 %1 到 %2 这段时间。</translation>
+    </message>
+    <message>
+        <source>Long stretches without a new fault are shortened to %1, also in the comparison at the end.</source>
+        <translation>没有新故障的较长时段被缩短为 %1，最后的对比也按缩短后的时间计算。</translation>
+    </message>
+    <message>
+        <source>The logs do not show all of tickTime, initLimit and syncLimit, so usual values are assumed.</source>
+        <translation>日志没有给全 tickTime、initLimit 和 syncLimit，缺少的按常用值处理。</translation>
+    </message>
+    <message>
+        <source>The servers ran ZooKeeper %1, so they have those of its bugs that ZabLab simulates.</source>
+        <translation>服务器运行的是 ZooKeeper %1，所以带有该版本中 ZabLab 能模拟的缺陷。</translation>
+    </message>
+    <message>
+        <source>The snapshots in the data directories suggest a snapCount of about %1.</source>
+        <translation>从数据目录中的快照推断，snapCount 约为 %1。</translation>
+    </message>
+    <message>
+        <source>The script sends fewer writes than the real clients did, so its zxids are smaller.</source>
+        <translation>脚本发送的写请求比真实客户端少，所以 zxid 较小。</translation>
+    </message>
+    <message>
+        <source>Some of the sessions that expired are left out.</source>
+        <translation>部分过期的会话被省略了。</translation>
+    </message>
+    <message>
+        <source>%1 has started, and looks for a leader.</source>
+        <translation>%1 已启动，正在寻找 leader。</translation>
+    </message>
+    <message>
+        <source>%1 is wiped: the real server came back without data.</source>
+        <translation>%1 的数据被清空：真实的服务器重启后没有数据。</translation>
+    </message>
+    <message>
+        <source>%1 crashes or is stopped.</source>
+        <translation>%1 崩溃或被停止。</translation>
+    </message>
+    <message>
+        <source>%1 freezes for %2.</source>
+        <translation>%1 冻结 %2。</translation>
+    </message>
+    <message>
+        <source>%1 runs again.</source>
+        <translation>%1 恢复运行。</translation>
+    </message>
+    <message>
+        <source>An fsync on %1 takes %2.</source>
+        <translation>%1 上的一次 fsync 耗时 %2。</translation>
+    </message>
+    <message>
+        <source>Epoch files on %1 take %2 too: it needed that long to begin leading.</source>
+        <translation>%1 写 epoch 文件也要 %2：它当选后过了这么久才开始服务。</translation>
+    </message>
+    <message>
+        <source>The next fsync on %1 is fast again.</source>
+        <translation>%1 的下一次 fsync 恢复正常速度。</translation>
+    </message>
+    <message>
+        <source>The next epoch file on %1 is fast again.</source>
+        <translation>%1 下一次写 epoch 文件恢复正常速度。</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is cut, to explain a timeout in the logs.</source>
+        <translation>%1 和 %2 之间的链路被切断，用来解释日志中的一次超时。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 reach each other again.</source>
+        <translation>%1 和 %2 恢复连通。</translation>
+    </message>
+    <message>
+        <source>In the real ensemble, %1 leads epoch %2 from here on.</source>
+        <translation>在真实集群中，%1 从此刻起担任 epoch %2 的 leader。</translation>
+    </message>
+    <message>
+        <source>In the real ensemble, %1 leads from here on.</source>
+        <translation>在真实集群中，%1 从此刻起担任 leader。</translation>
+    </message>
+    <message>
+        <source>%1 opens session %2 with a timeout of %3.</source>
+        <translation>%1 建立会话 %2，超时时间为 %3。</translation>
+    </message>
+    <message>
+        <source>%1 goes silent: the real session expired.</source>
+        <translation>%1 不再发送任何消息：真实的会话过期了。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n writes stand in for the real ones up to zxid %1.</source>
+        <translation>
+            <numerusform>用 %n 个写请求代替 zxid %1 及之前的真实写请求。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 gets %n writes that the real ensemble never committed.</source>
+        <translation>
+            <numerusform>%1 收到 %n 个在真实集群中从未提交的写请求。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These servers were already running, so the script starts them first.</source>
+        <translation>这些服务器当时已在运行，所以脚本先启动它们。</translation>
+    </message>
+    <message>
+        <source>%1 was already the leader, so the script first sets that up.</source>
+        <translation>%1 当时已是 leader，所以脚本先建立这一状态。</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1: %2 (%3)</source>
+        <translation>%1：%2（%3）</translation>
+    </message>
+    <message>
+        <source>no server</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Leaders in the logs: %1. In the simulator: %2.</source>
+        <translation>日志中的 leader：%1。模拟器中：%2。</translation>
+    </message>
+    <message>
+        <source>The epoch that %1 led is %2 in the logs, but %3 in the simulator.</source>
+        <translation>%1 担任 leader 的 epoch 在日志中是 %2，在模拟器中是 %3。</translation>
+    </message>
+    <message>
+        <source>%1 got a %2 from %3 in the logs, but that synchronization does not happen in the simulator.</source>
+        <translation>日志中 %1 从 %3 收到了 %2，但模拟器中没有发生这次同步。</translation>
+    </message>
+    <message>
+        <source>%1 got a %2 in the logs, but gets a %3 in the simulator. With no data yet, that depends only on timing.</source>
+        <translation>日志中 %1 收到 %2，模拟器中收到 %3。此时还没有数据，这只取决于时机。</translation>
+    </message>
+    <message>
+        <source>%1 got a %2 from %3 in the logs, but gets a %4 in the simulator (epoch %5).</source>
+        <translation>日志中 %1 从 %3 收到 %2，模拟器中收到 %4（epoch %5）。</translation>
+    </message>
+    <message>
+        <source>There was no leader for %1 in the logs, but there is none for %2 in the simulator.</source>
+        <translation>没有 leader 的时间在日志中是 %1，在模拟器中是 %2。</translation>
+    </message>
+    <message>
+        <source>Before %1 took over, there was no leader for %2 in the logs. In the simulator, that takes %3.</source>
+        <translation>%1 接任之前，日志中有 %2 没有 leader，模拟器中是 %3。</translation>
+    </message>
+    <message>
+        <source>Sessions that expire: %1 in the logs, but %2 in the simulator.</source>
+        <translation>过期的会话：日志中 %1 个，模拟器中 %2 个。</translation>
+    </message>
+    <message>
+        <source>Sessions that an old leader expires without effect: %1 in the logs, but %2 in the simulator.</source>
+        <translation>被旧 leader 判定过期但未生效的会话：日志中 %1 个，模拟器中 %2 个。</translation>
+    </message>
+    <message>
+        <source>Writes that are never committed: %1 in the logs, but %2 in the simulator.</source>
+        <translation>从未提交的写请求：日志中 %1 个，模拟器中 %2 个。</translation>
+    </message>
+    <message>
+        <source>The real servers refused a client that had seen a newer zxid. The simulated ones refuse none.</source>
+        <translation>真实的服务器拒绝了一个见过更新 zxid 的客户端，模拟的服务器没有拒绝任何客户端。</translation>
+    </message>
+    <message>
+        <source>The run matches what the logs show: leaders, epochs, syncs, time without a leader, expiries and lost writes.</source>
+        <translation>这次运行与日志显示的一致：leader、epoch、同步方式、没有 leader 的时间、会话过期和丢失的写请求。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The run differs from the logs in %n ways.</source>
+        <translation>
+            <numerusform>这次运行与日志有 %n 处不同。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To ask &quot;what if&quot;, go back to any step and do something else. That starts a branch.</source>
+        <translation>想知道“如果……会怎样”，可以回到任意一步，做一个不同的操作。这会开始一个分支。</translation>
     </message>
 </context>
 <context>
@@ -15666,10 +16895,6 @@ Screenshots: %1, saved in %2</source>
         <translation>复制一小段文本，用它可以在任何 ZabLab 中打开这个时间点</translation>
     </message>
     <message>
-        <source>Paste share code</source>
-        <translation>粘贴分享码</translation>
-    </message>
-    <message>
         <source>See how ZooKeeper works, one message at a time.</source>
         <translation>一条消息一条消息地看懂 ZooKeeper。</translation>
     </message>
@@ -16345,6 +17570,58 @@ Screenshots: %1, saved in %2</source>
         <source>Manual</source>
         <translation>手册</translation>
     </message>
+    <message>
+        <source>Attach…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Watches a running ZooKeeper ensemble, and never writes a znode</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Detach</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Stops watching the ensemble, and keeps what was seen</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save what was seen…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saves what was seen of a live ensemble, to replay it later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Paste share code or log</source>
+        <translation>粘贴分享码或日志</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Shows what happened, and the likely cause</source>
+        <translation>显示发生了什么，以及可能的原因</translation>
+    </message>
+    <message>
+        <source>Recreate in the simulator</source>
+        <translation>在模拟器中重现</translation>
+    </message>
+    <message>
+        <source>Plays the same faults in the simulator, where you can change them</source>
+        <translation>在模拟器中注入同样的故障，之后可以修改它们</translation>
+    </message>
+    <message>
+        <source>Back to the incident</source>
+        <translation>返回故障</translation>
+    </message>
+    <message>
+        <source>Back to the simulator</source>
+        <translation>返回模拟器</translation>
+    </message>
 </context>
 <context>
     <name>Stage</name>
@@ -16780,6 +18057,14 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>crashed</source>
         <translation>已崩溃</translation>
+    </message>
+    <message>
+        <source>UNKNOWN</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>NOT SERVING</source>
+        <translation>未提供服务</translation>
     </message>
 </context>
 <context>
@@ -18928,6 +20213,128 @@ Screenshots: %1, saved in %2</source>
         <source>in line</source>
         <translation>排队中</translation>
     </message>
+    <message>
+        <source>No known leader</source>
+        <translation>没有已知的 leader</translation>
+    </message>
+    <message>
+        <source>Votes are not visible</source>
+        <translation>看不到选票</translation>
+    </message>
+    <message>
+        <source>A running server does not report its votes. Open its log to see them.</source>
+        <translation>运行中的服务器不会报告自己的选票。打开它的日志才能看到。</translation>
+    </message>
+    <message>
+        <source>vote unknown</source>
+        <translation>选票未知</translation>
+    </message>
+    <message>
+        <source>inferred from its place</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>znodes as last read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 znodes read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Logs do not show locks.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No lock has been found so far. If you know where one is, select it in the Tree view.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>may be committed</source>
+        <translation>可能已提交</translation>
+    </message>
+    <message>
+        <source>other entries</source>
+        <translation>其他条目</translation>
+    </message>
+    <message>
+        <source>Without data directories, only a few zxids are known.</source>
+        <translation>没有数据目录时，只知道少数几个 zxid。</translation>
+    </message>
+    <message>
+        <source>No transaction is known up to here.</source>
+        <translation>到此刻为止，没有已知的事务。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n writes behind</source>
+        <translation>
+            <numerusform>落后 %n 次写入</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections</source>
+        <translation>
+            <numerusform>%n 个连接</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>zxid ≥ %1</source>
+        <translation>zxid ≥ %1</translation>
+    </message>
+    <message>
+        <source>zxid unknown</source>
+        <translation>zxid 未知</translation>
+    </message>
+    <message>
+        <source>%1 (inferred)</source>
+        <translation>%1（推断）</translation>
+    </message>
+    <message numerus="yes">
+        <source>the state of %n servers is unknown</source>
+        <translation>
+            <numerusform>%n 台服务器的状态未知</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>as last read</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An ACL denies reading the root.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No znodes have been read yet.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No server is known to be running at this point.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Logs do not show znodes. Open the servers&apos; data directories together with their logs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>denied by ACL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not all of them have been read.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A real server does not report its queues and ACKs. The Logs view shows how far each one is.</source>
+        <translation>真实的服务器不会报告它的队列和 ACK。日志视图会显示每台服务器的进度。</translation>
+    </message>
+    <message>
+        <source>This view compares simulated registries, so it cannot show a real ensemble.</source>
+        <translation>此视图对比的是模拟的注册中心，无法显示真实的集群。</translation>
+    </message>
 </context>
 <context>
     <name>Worksheet</name>
@@ -21060,6 +22467,64 @@ lose-request,lose-reply,expire-session,crash-leader,disconnect）。
         <source>Folder for records (default: records, or named after the table)</source>
         <translation>存放记录的文件夹（默认：records，或按表格命名）</translation>
     </message>
+    <message>
+        <source>--tree takes a zxid such as 0x100000026 or 1.38, or &apos;last&apos;, not &apos;%1&apos;.</source>
+        <translation>--tree 需要一个 zxid（如 0x100000026 或 1.38）或 last，而不是“%1”。</translation>
+    </message>
+    <message>
+        <source>Reads a real ensemble&apos;s logs and data directories, and tells what happened and
+the likely cause. PATH is a file, a gzip file, a folder, or &apos;-&apos; for standard input.</source>
+        <translation>读取真实集群的日志和数据目录，说明发生了什么以及可能的原因。
+PATH 可以是文件、gzip 文件或文件夹，“-”表示标准输入。</translation>
+    </message>
+    <message>
+        <source>Print all findings as JSON instead of the summary</source>
+        <translation>以 JSON 输出全部发现，不输出摘要</translation>
+    </message>
+    <message>
+        <source>Write the summary as Markdown</source>
+        <translation>把摘要写成 Markdown</translation>
+    </message>
+    <message>
+        <source>Write the summary as a web page, with the cited lines</source>
+        <translation>把摘要写成网页，附上引用的日志行</translation>
+    </message>
+    <message>
+        <source>Write a script that recreates the incident in the simulator</source>
+        <translation>写出一个在模拟器中重现这次故障的脚本</translation>
+    </message>
+    <message>
+        <source>Print the tree after this transaction, such as 0x100000026 or last,
+instead of the summary (needs a data directory)</source>
+        <translation>输出这个事务（如 0x100000026 或 last）之后的树，
+不输出摘要（需要数据目录）</translation>
+    </message>
+    <message>
+        <source>Use &apos;-&apos; as OUT for standard output. Exit code: 0 if the input was read, whatever
+it shows. See docs/incidents.md for more.</source>
+        <translation>OUT 为“-”时写到标准输出。只要读取了输入，无论内容如何，退出码都是 0。
+详见 docs/zh_CN/incidents.md。</translation>
+    </message>
+    <message>
+        <source>Only one result can go to standard output.</source>
+        <translation>只能有一种结果写到标准输出。</translation>
+    </message>
+    <message>
+        <source>Two results cannot go to the same file, &apos;%1&apos;.</source>
+        <translation>两种结果不能写到同一个文件“%1”。</translation>
+    </message>
+    <message>
+        <source>No logs given. Usage: zab incident PATH...</source>
+        <translation>没有指定日志。用法：zab incident PATH...</translation>
+    </message>
+    <message>
+        <source>Reading: %1 of %2 MB</source>
+        <translation>正在读取：%1 / %2 MB</translation>
+    </message>
+    <message>
+        <source>Reading: %1 MB</source>
+        <translation>正在读取：%1 MB</translation>
+    </message>
 </context>
 <context>
     <name>zab::Actions</name>
@@ -21081,6 +22546,56 @@ lose-request,lose-reply,expire-session,crash-leader,disconnect）。
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>zab::Attachment</name>
+    <message>
+        <source>Attach to an ensemble</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Hosts, such as zk1:2181,zk2:2181,zk3:2181</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZabLab contacts only these hosts, and never writes a znode.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Attach</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>ZabLab has detached, because its history is full. Save what was seen, and attach again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Connecting…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Detached. The views show what was seen, not the ensemble as it is now.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Saved as %1</source>
+        <translation>已存为 %1</translation>
+    </message>
+    <message>
+        <source>Save what was seen</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>zab::BackgroundJob</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -21809,6 +23324,10 @@ lose-request,lose-reply,expire-session,crash-leader,disconnect）。
         <source>How ZooKeeper works, §%1</source>
         <translation>ZooKeeper 的工作原理，§%1</translation>
     </message>
+    <message>
+        <source>Nothing is known about this up to here.</source>
+        <translation>到此刻为止，没有与它有关的信息。</translation>
+    </message>
 </context>
 <context>
     <name>zab::DocumentActions</name>
@@ -21887,6 +23406,10 @@ lose-request,lose-reply,expire-session,crash-leader,disconnect）。
     <message>
         <source>%1 – ZabLab</source>
         <translation>%1 – ZabLab</translation>
+    </message>
+    <message>
+        <source>ZooKeeper logs (*.log *.log.* *.out *.txt *.json *.gz)</source>
+        <translation>ZooKeeper 日志 (*.log *.log.* *.out *.txt *.json *.gz)</translation>
     </message>
 </context>
 <context>
@@ -22922,6 +24445,25 @@ S%1 多一次写入</translation>
     <message>
         <source>Show result</source>
         <translation>查看结果</translation>
+    </message>
+</context>
+<context>
+    <name>zab::IncidentViewer</name>
+    <message>
+        <source>pasted text</source>
+        <translation>粘贴的文本</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message>
+        <source>Incident: %1</source>
+        <translation>故障：%1</translation>
+    </message>
+    <message>
+        <source>Recreating the incident…</source>
+        <translation>正在重现故障…</translation>
     </message>
 </context>
 <context>
@@ -24262,6 +25804,10 @@ S%1 多一次写入</translation>
         <source>%1 s/s</source>
         <translation>%1 s/s</translation>
     </message>
+    <message>
+        <source>This is a real ensemble. ZabLab only shows it and cannot change it.</source>
+        <translation>这是真实的集群。ZabLab 只能显示它，不能改变它。</translation>
+    </message>
 </context>
 <context>
     <name>zab::Scrubber</name>
@@ -24428,8 +25974,8 @@ S%1 多一次写入</translation>
         <translation>分享码已复制，共 %1 个字符。在任何 ZabLab 中按 Ctrl+V 即可打开。</translation>
     </message>
     <message>
-        <source>The pasted text does not contain a share code. Share codes start with &apos;zab1:&apos;. Press Ctrl+C to copy one.</source>
-        <translation>这段文本中没有分享码。分享码以“zab1:”开头，按 Ctrl+C 可以复制一个。</translation>
+        <source>The pasted text has no ZooKeeper log lines and no share code. Share codes start with &apos;zab1:&apos;. Press Ctrl+C to copy one.</source>
+        <translation>粘贴的文本中既没有 ZooKeeper 日志，也没有分享码。分享码以“zab1:”开头，按 Ctrl+C 可复制分享码。</translation>
     </message>
 </context>
 <context>
@@ -24827,6 +26373,31 @@ S%1 多一次写入</translation>
     </message>
 </context>
 <context>
+    <name>zab::SummaryPanel</name>
+    <message>
+        <source>The summary was copied as Markdown.</source>
+        <translation>摘要已复制为 Markdown。</translation>
+    </message>
+    <message>
+        <source>Lesson: %1</source>
+        <translation>课程：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>The views leave out %n older events.</source>
+        <translation>
+            <numerusform>视图中省略了 %n 个较早的事件。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+</context>
+<context>
     <name>zab::TimelinePanel</name>
     <message>
         <source>time</source>
@@ -25002,6 +26573,26 @@ S%1 多一次写入</translation>
     <message>
         <source>bookmark %1</source>
         <translation>书签 %1</translation>
+    </message>
+    <message>
+        <source>not serving</source>
+        <translation>未提供服务</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 (inferred)</source>
+        <translation>%1（推断）</translation>
+    </message>
+    <message>
+        <source>%1 · slow fsync</source>
+        <translation>%1 · fsync 缓慢</translation>
+    </message>
+    <message>
+        <source>new leader</source>
+        <translation>新 leader</translation>
     </message>
 </context>
 <context>

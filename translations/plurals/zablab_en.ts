@@ -21,6 +21,27 @@
 <context>
     <name>ViewText</name>
     <message numerus="yes">
+        <source>the state of %n servers is unknown</source>
+        <translation>
+            <numerusform>the state of %n server is unknown</numerusform>
+            <numerusform>the state of %n servers is unknown</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections</source>
+        <translation>
+            <numerusform>%n connection</numerusform>
+            <numerusform>%n connections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n writes behind</source>
+        <translation>
+            <numerusform>%n write behind</numerusform>
+            <numerusform>%n writes behind</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n servers</source>
         <translation>
             <numerusform>%n server</numerusform>
@@ -178,6 +199,40 @@
         <translation>
             <numerusform>%n packet</numerusform>
             <numerusform>%n packets</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Recreation</name>
+    <message numerus="yes">
+        <source>The run differs from the logs in %n ways.</source>
+        <translation>
+            <numerusform>The run differs from the logs in %n way.</numerusform>
+            <numerusform>The run differs from the logs in %n ways.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 gets %n writes that the real ensemble never committed.</source>
+        <translation>
+            <numerusform>%1 gets %n write that the real ensemble never committed.</numerusform>
+            <numerusform>%1 gets %n writes that the real ensemble never committed.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n writes stand in for the real ones up to zxid %1.</source>
+        <translation>
+            <numerusform>%n write stands in for the real ones up to zxid %1.</numerusform>
+            <numerusform>%n writes stand in for the real ones up to zxid %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>zab::SummaryPanel</name>
+    <message numerus="yes">
+        <source>The views leave out %n older events.</source>
+        <translation>
+            <numerusform>The views leave out %n older event.</numerusform>
+            <numerusform>The views leave out %n older events.</numerusform>
         </translation>
     </message>
 </context>
