@@ -218,7 +218,7 @@ if(NOT ZAB_PURE_ENGINE)
     zab_batch(zab_host host GLOB engine/files/* engine/serve/* engine/host/*)
     zab_batch(zab_host observed COLD GLOB engine/observed/*)
     zab_batch(zab_host logs GLOB engine/logs/*)
-    zab_batch(zab_host stored COLD GLOB engine/incident/stored* engine/incident/recreat*)
+    zab_batch(zab_host stored COLD GLOB engine/incident/stored* engine/recreation/*)
     zab_batch(zab_host incident COLD GLOB engine/incident/*)
     zab_batch(zab_host live COLD GLOB engine/live/*)
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Takes the manual's screenshots of the real window, and prints its list of keys. CONTRIBUTING.md describes the steps.
 #include "tests/ui/widgets/window_fixture.h"
+#include "ui/widgets/incidents/background_job.h"
 
 #include <QPainter>
 #include <QTemporaryDir>
@@ -33,7 +34,7 @@ public:
             {"size", [&] { m_window->resize(value.section('x', 0, 0).toInt(), value.section('x', 1).toInt()); }},
             {"lang", [&] { m_look.setLanguage(value); }},
             {"theme", [&] { m_look.setMode(Appearance::modeByName(value)); }},
-            {"open", [&] { demand(m_window->documents().open(value), value); }},
+            {"open", [&] { open(value); }},
             {"caption", [&] { repeat(value, [this] { m_window->client().nextBeat(); }); }},
             {"next", [&] { repeat(value, [this] { trigger("run.next"); }); }},
             {"show", [&] { demand(shell().show(value.toStdString()), value); }},
@@ -101,6 +102,11 @@ private:
     }
 
     /// Clicks a server such as S3, or a client such as C1.
+    void open(const QString& path) {
+        constexpr int kReadingMs = 60'000;
+        demand(m_window->documents().open(path), path);
+        shell().part<BackgroundJob>().waitBriefly(kReadingMs);  // logs are read in the background
+    }
     void select(const QString& name) {
         const int number = name.mid(1).toInt();
         const ShapeGroup* thing =

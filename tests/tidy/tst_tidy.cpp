@@ -68,7 +68,7 @@ const QHash<QString, int>& levels() {
         {"engine/compare", 12},
         {"engine/lesson", 13}, {"engine/document", 13},
         {"engine/branches", 14}, {"engine/serve", 14},
-        {"engine/observed", 12}, {"engine/logs", 14}, {"engine/incident", 15}, {"engine/live", 15},
+        {"engine/observed", 12}, {"engine/logs", 14}, {"engine/incident", 15}, {"engine/live", 15}, {"engine/recreation", 16},
         {"engine/host", 15},  {"ui/theme", 15},
         {"ui/lens", 16},      {"ui/text", 16},
         {"ui/bridge", 17},    {"ui/narration", 17},

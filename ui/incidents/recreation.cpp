@@ -2,7 +2,7 @@
 // Writes the script of a recreated incident, with a caption for each step and for each difference.
 #include "ui/incidents/recreation.h"
 
-#include "engine/incident/recreated.h"
+#include "engine/recreation/recreated.h"
 #include "engine/script/lexer.h"
 #include "ui/incidents/summary_words.h"
 #include "ui/text/real_words.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Chooses the part of an incident to recreate, maps its times to the simulator's, and runs the stages.
-#include "engine/incident/recreation_plan.h"
+#include "engine/recreation/recreation_plan.h"
 
 #include "engine/zab/variants.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Plans the clients: writes that bring the servers to the zxids that the logs mention, and sessions that expire.
-#include "engine/incident/recreation_plan.h"
+#include "engine/recreation/recreation_plan.h"
 
 #include <algorithm>
 #include <set>

@@ -2,7 +2,7 @@
 // The stages of recreateRun(): choose a part of the incident, plan faults and load, play them, and compare.
 #pragma once
 
-#include "engine/incident/recreated.h"
+#include "engine/recreation/recreated.h"
 
 namespace zab::real::recreation {
 

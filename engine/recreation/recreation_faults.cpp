@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Turns what the logs show into the faults that would cause it: starts, crashes, wipes, pauses, slow disks and cuts.
-#include "engine/incident/recreation_plan.h"
+#include "engine/recreation/recreation_plan.h"
 
 #include <algorithm>
 

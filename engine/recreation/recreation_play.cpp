@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes the plan as .lab lines and plays each at once, so that every command is known to be possible where it is.
-#include "engine/incident/recreation_plan.h"
 #include "engine/lab/lab.h"
+#include "engine/recreation/recreation_plan.h"
 #include "engine/script/script.h"
 #include "engine/zab/rules.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Compares the simulated run with the incident. What the logs do not tell is not compared.
-#include "engine/incident/recreation_plan.h"
+#include "engine/recreation/recreation_plan.h"
 
 #include <algorithm>
 
