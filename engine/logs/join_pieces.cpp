@@ -139,7 +139,25 @@ void addLastLines(ServerLog& log) {
     log.facts = std::move(facts);
 }
 
+/// Two appenders may write one log in two zones, such as local text and JSON in UTC. The first that was read stays.
+void dropShiftedCopies(std::vector<LogPiece*>& pieces) {
+    constexpr std::size_t kFewestFacts = 10;  // fewer could agree by chance
+    std::map<std::pair<WallTime, std::size_t>, const LogPiece*> byShape;
+    std::erase_if(pieces, [&](const LogPiece* piece) {
+        if (piece->facts.size() < kFewestFacts) return false;
+        const std::pair shape(piece->facts.back().stamp - piece->facts.front().stamp, piece->facts.size());
+        const LogPiece& first = *byShape.try_emplace(shape, piece).first->second;
+        const WallTime shift = piece->facts.front().stamp - first.facts.front().stamp;
+        const auto isShifted = [&](const Fact& a, const Fact& b) {
+            return a.kind == b.kind && a.stamp + shift == b.stamp;
+        };
+        return shift != 0 && first.file != piece->file && std::ranges::equal(first.facts, piece->facts, isShifted) &&
+               std::ranges::any_of(piece->facts, [](const Fact& fact) { return fact.kind == FactKind::State; });
+    });
+}
+
 ServerLog joinPiecesOfServer(std::vector<LogPiece*>& pieces) {
+    dropShiftedCopies(pieces);
     std::ranges::stable_sort(pieces, {}, &LogPiece::firstStamp);
     ServerLog log;
     const LogPiece* before = nullptr;

@@ -95,7 +95,7 @@ JsonLogRecord splitJsonLogRecord(std::string_view text) {
     while (!text.empty()) {
         const char c = text.front();
         if (c == '"' || scan::isDigit(c)) {
-            const std::string_view value = c == '"' ? takeJsonString(text) : scan::takeWhile(text, scan::isInName);
+            const std::string_view value = c == '"' ? takeJsonString(text) : scan::takeName(text);
             scan::skipBlanks(text);
             if (scan::take(text, ":")) {
                 key = value.substr(0, 64);

@@ -53,13 +53,16 @@ bool readThread(std::string_view content, LogLine& line) {
 /// Kafka and Strimzi: "message (logger)" and "message (logger) [thread]".
 bool readLoggerBehind(std::string_view text, LogLine& line) {
     if (!text.ends_with(')') && !text.ends_with(']')) return false;
-    for (std::size_t at = text.rfind('('); at != kNowhere; at = at == 0 ? kNowhere : text.rfind('(', at - 1)) {
+    for (std::size_t at = text.find('('); at != kNowhere; at = text.find('(', at + 1)) {
         if (at > 0 && text[at - 1] != ' ') continue;
         std::string_view rest = text.substr(at + 1);
-        const std::string_view name = scan::takeWhile(rest, scan::isInName);
+        const std::string_view name = scan::takeName(rest);
         if (!scan::contains(name, ".") || !scan::isLetter(name.front()) || !scan::take(rest, ")")) continue;
         scan::skipBlanks(rest);
-        if (!rest.empty() && !takeBrackets(rest, line.thread)) continue;
+        std::string_view thread = line.thread;
+        takeBrackets(rest, thread);
+        if (!rest.empty()) continue;
+        line.thread = thread;
         line.logger = name;
         line.message = scan::trimmed(text.substr(0, at));
         return true;
@@ -70,7 +73,7 @@ bool readLoggerBehind(std::string_view text, LogLine& line) {
 /// Hadoop and Pulsar: "quorum.QuorumPeer: message" and "org.apache.zookeeper.server.quorum.QuorumPeer - message".
 void takeLoggerInFront(std::string_view& text, LogLine& line) {
     std::string_view rest = text;
-    const std::string_view name = scan::takeWhile(rest, scan::isInName);
+    const std::string_view name = scan::takeName(rest);
     const std::size_t dot = name.rfind('.');
     if (dot == kNowhere || dot + 1 == name.size() || !scan::isUpper(name[dot + 1])) return;
     std::string_view place;
@@ -89,7 +92,9 @@ LogLine::Writer writerOf(const LogLine& line, bool hasOwnLayout) {
     if (scan::begins(logger, "o.a.z.s.")) return Writer::Server;
     // The client library logs under the same package, in the logs of Kafka, HBase and every other user.
     if (scan::begins(line.message, "Client environment:")) return Writer::Other;
-    if (scan::contains(logger, "zookeeper.server.") || scan::begins(logger, "quorum.")) return Writer::Server;
+    if (scan::begins(logger, "org.apache.zookeeper.server.") || scan::contains(logger, "zookeeper.server.") ||
+        scan::begins(logger, "quorum."))
+        return Writer::Server;
     const std::size_t dot = logger.rfind('.');
     const std::string_view name = logger.substr(dot + 1);
     if (scan::begins(name, "Client") || name == "ZooKeeper" || name == "StaticHostProvider") return Writer::Other;
@@ -107,6 +112,7 @@ LogLine::Writer writerOf(const LogLine& line, bool hasOwnLayout) {
 MyId idInThread(std::string_view thread) {
     MyId id = kNoServer;
     // A standalone server numbers these threads 0, so only another number tells.
+    if (thread.empty()) return id;
     for (const std::string_view name : {"SyncThread:", "CommitProcessor:", "ProcessThread(sid:",
                                         "FollowerRequestProcessor:", "ObserverRequestProcessor:"})
         if (scan::take(thread, name)) return scan::takeNumber(thread, id) && id != 0 ? id : kNoServer;
@@ -160,7 +166,7 @@ bool readStampedRecord(std::string_view text, LogLine& line) {
 
 /// A collector's stamp with a zone tells the zone of the server's own stamp, if both name the same moment.
 void takeZoneFrom(const LogStamp& outer, LogStamp& inner) {
-    constexpr WallTime kQuarter = 15 * 60'000, kDelay = 60'000;
+    constexpr WallTime kQuarter = 900'000, kDelay = 60'000;
     if (!outer.hasZone || inner.hasZone) return;
     const WallTime ahead = inner.time - outer.time;
     const WallTime zone = (ahead + (ahead < 0 ? -kQuarter : kQuarter) / 2) / kQuarter * kQuarter;
@@ -227,7 +233,7 @@ bool readRecordFurtherIn(std::string_view text, LogLine& line) {
 bool isExceptionHead(std::string_view text) {
     if (scan::begins(text, "Caused by: ") || scan::begins(text, "Exception in thread ")) return true;
     if (scan::begins(text, "Exception: java.") || scan::begins(text, "Terminating due to java.")) return true;
-    const std::string_view name = scan::takeWhile(text, scan::isInName);
+    const std::string_view name = scan::takeName(text);
     if (!text.empty() && text.front() != ':') return false;
     return name.ends_with("Exception") || (name.ends_with("Error") && scan::contains(name, "."));
 }

@@ -43,7 +43,7 @@ bool isDataFile(const std::string& path) {
 
 bool isNamedLikeLog(const std::string& path) {
     const std::string name = platform::splitPath(path).second;
-    if (name.starts_with("gc") || scan::contains(name, "gc.log") || scan::contains(name, "audit")) return false;
+    if (scan::begins(name, "gc") || scan::contains(name, "gc.log") || scan::contains(name, "audit")) return false;
     return scan::contains(name, ".log") || scan::contains(name, ".out");
 }
 

@@ -12,9 +12,9 @@ namespace zab::real {
 namespace {
 
 constexpr int kRepeatsKeptApart = 20;
-constexpr WallTime kLongestGapInRun = 5 * 60'000, kLongestReasonAge = 30'000;
+constexpr WallTime kLongestGapInRun = 300'000, kLongestReasonAge = 30'000;
 /// So long after a change of state, even routine facts are worth their memory.
-constexpr WallTime kAftermath = 2 * 60'000;
+constexpr WallTime kAftermath = 120'000;
 constexpr std::size_t kMostRuns = 1024, kMostReasons = 32;
 constexpr std::string_view kAnyThread = "*";
 

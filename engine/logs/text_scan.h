@@ -2,6 +2,7 @@
 // Takes words and numbers from the front of a text. What fails leaves the text as it was.
 #pragma once
 
+#include <array>
 #include <charconv>
 #include <cstdint>
 #include <cstring>
@@ -15,7 +16,6 @@ constexpr bool isDigit(char c) { return c >= '0' && c <= '9'; }
 constexpr bool isUpper(char c) { return c >= 'A' && c <= 'Z'; }
 constexpr bool isLetter(char c) { return isUpper(c) || (c >= 'a' && c <= 'z'); }
 constexpr bool isBlank(char c) { return c == ' ' || c == '\t'; }
-constexpr bool isInName(char c) { return isLetter(c) || isDigit(c) || c == '.' || c == '_' || c == '$'; }
 inline bool contains(std::string_view text, std::string_view part) { return text.find(part) != kNowhere; }
 
 /// Inlined, a comparison with a literal is a few instructions. As a call it took a fifth of the reader's time.
@@ -45,6 +45,17 @@ template <typename Predicate>
 
 inline std::string_view takeWord(std::string_view& text) {
     return takeWhile(text, [](char c) { return !isBlank(c); });
+}
+
+/// The name of a Java class, with its package.
+inline std::string_view takeName(std::string_view& text) {
+    static constexpr auto kIsInName = [] {
+        std::array<bool, 256> table{};
+        for (char c = 0; c <= 'z'; ++c)
+            table[static_cast<unsigned char>(c)] = isLetter(c) || isDigit(c) || c == '.' || c == '_' || c == '$';
+        return table;
+    }();
+    return takeWhile(text, [](char c) { return kIsInName[static_cast<unsigned char>(c)]; });
 }
 
 inline std::string_view trimmed(std::string_view text) {

@@ -77,6 +77,12 @@ private slots:
         }
     }
 
+    void aCopyInAnotherZoneCountsOnce() {
+        const std::string logs = incidentPath("leader-killed-under-load/logs");
+        const std::string copy = incidentPath("leader-killed-under-load/forms/zones-and-languages");
+        COMPARE_FACTS(readLogs({logs, copy}).facts, readLogs({logs}).facts);
+    }
+
     void otherFormsGiveTheSameFacts_data() {
         QTest::addColumn<QString>("record");
         QTest::addColumn<QString>("other");
