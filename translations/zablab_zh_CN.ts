@@ -12591,145 +12591,145 @@ Screenshots: %1, saved in %2</source>
     <name>Live</name>
     <message>
         <source>Name at least one host, such as zk1:2181.</source>
-        <translation type="unfinished"></translation>
+        <translation>请至少给出一个主机，例如 zk1:2181。</translation>
     </message>
     <message>
         <source>&apos;%1&apos; is not a host with an optional port, such as zk1:2181 or [::1]:2181.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”不是主机名加可选端口的形式，例如 zk1:2181 或 [::1]:2181。</translation>
     </message>
     <message>
         <source>ZabLab can watch at most %1 hosts.</source>
-        <translation type="unfinished"></translation>
+        <translation>ZabLab 最多可以观察 %1 个主机。</translation>
     </message>
     <message>
         <source>The chroot &apos;%1&apos; is not a valid znode path.</source>
-        <translation type="unfinished"></translation>
+        <translation>chroot“%1”不是有效的 znode 路径。</translation>
     </message>
     <message>
         <source>srvr is not whitelisted on %1, so roles and zxids are unknown.</source>
-        <translation type="unfinished"></translation>
+        <translation>srvr 不在 %1 的白名单中，所以角色和 zxid 未知。</translation>
     </message>
     <message>
         <source>conf is not whitelisted on %1, so server ids are not confirmed.</source>
-        <translation type="unfinished"></translation>
+        <translation>conf 不在 %1 的白名单中，所以 myid 未经确认。</translation>
     </message>
     <message>
         <source>mntr is not whitelisted on %1, so synced followers are not counted.</source>
-        <translation type="unfinished"></translation>
+        <translation>mntr 不在 %1 的白名单中，所以不统计已同步的 follower。</translation>
     </message>
     <message>
         <source>%1 does not reply.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 没有应答。</translation>
     </message>
     <message>
         <source>%1 does not reply like a ZooKeeper server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的应答不像 ZooKeeper 服务器。</translation>
     </message>
     <message>
         <source>%1 has no quorum, and serves only read-only clients.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未过半，只为只读客户端提供服务。</translation>
     </message>
     <message numerus="yes">
         <source>The leader has %n synced followers.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>leader 有 %n 个已同步的 follower。</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 is shown as S%2, which may not be its id.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 显示为 S%2，这不一定是它的 myid。</translation>
     </message>
     <message>
         <source>%1 is S%2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 是 S%2。</translation>
     </message>
     <message>
         <source>S%1 is not one of the given hosts, so it is not contacted.</source>
-        <translation type="unfinished"></translation>
+        <translation>S%1 不在给出的主机之中，所以不会连接它。</translation>
     </message>
     <message>
         <source>Numbered in the order given, because the real ids are unknown: %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>真实的 myid 未知，所以按给出的顺序编号：%1。</translation>
     </message>
     <message>
         <source>An ACL denies reading %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>ACL 不允许读取 %1。</translation>
     </message>
     <message>
         <source>%1 has %2 children, too many to list without stalling a server.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 有 %2 个子节点，数量太多，列出它们会拖慢服务器。</translation>
     </message>
     <message>
         <source>The chroot %1 does not exist.</source>
-        <translation type="unfinished"></translation>
+        <translation>chroot %1 不存在。</translation>
     </message>
     <message>
         <source>The ensemble requires authentication, so no znode can be read.</source>
-        <translation type="unfinished"></translation>
+        <translation>集群要求身份认证，所以无法读取任何 znode。</translation>
     </message>
     <message>
         <source>The reply about %1 is too large to read.</source>
-        <translation type="unfinished"></translation>
+        <translation>关于 %1 的应答太大，无法读取。</translation>
     </message>
     <message>
         <source>Reading %1 failed with error %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>读取 %1 失败，错误码为 %2。</translation>
     </message>
     <message>
         <source>No server keeps a session open for ZabLab, so no znode can be read.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有服务器为 ZabLab 保持会话，所以无法读取任何 znode。</translation>
     </message>
     <message>
         <source>ZabLab&apos;s own session has expired.</source>
-        <translation type="unfinished"></translation>
+        <translation>ZabLab 自己的会话已过期。</translation>
     </message>
     <message>
         <source>ZabLab reads znodes from %1, in a new session.</source>
-        <translation type="unfinished"></translation>
+        <translation>ZabLab 用新会话从 %1 读取 znode。</translation>
     </message>
     <message>
         <source>ZabLab reads znodes from %1, in the same session.</source>
-        <translation type="unfinished"></translation>
+        <translation>ZabLab 用原来的会话从 %1 读取 znode。</translation>
     </message>
     <message>
         <source>ZabLab has lost its connection to %1. The znodes may be outdated.</source>
-        <translation type="unfinished"></translation>
+        <translation>ZabLab 与 %1 的连接已断开。znode 可能已过时。</translation>
     </message>
     <message>
         <source>No server takes clients, so the znodes and locks may be outdated.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有服务器接受客户端，所以 znode 和锁可能已过时。</translation>
     </message>
     <message>
         <source>Cannot save %1: %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法保存 %1：%2。</translation>
     </message>
     <message>
         <source>Cannot read %1: %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>无法读取 %1：%2。</translation>
     </message>
     <message>
         <source>%1 is not a saved watch of an ensemble.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不是集群的观察记录。</translation>
     </message>
     <message>
         <source>%1 has format %2, which needs a newer release of ZabLab.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的格式版本是 %2，需要更新版本的 ZabLab。</translation>
     </message>
     <message>
         <source>%1:%2: The line is missing, cut off or not JSON.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1:%2：这一行缺失、被截断或不是 JSON。</translation>
     </message>
     <message>
         <source>%1:%2: The field &apos;%3&apos; is missing or has an impossible value.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1:%2：字段“%3”缺失或取值无效。</translation>
     </message>
     <message>
         <source>No ZooKeeper server replies at %1. ZabLab keeps trying.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 上没有 ZooKeeper 服务器应答。ZabLab 会继续尝试。</translation>
     </message>
     <message>
         <source>No reply in time</source>
-        <translation type="unfinished"></translation>
+        <translation>没有及时应答</translation>
     </message>
 </context>
 <context>
@@ -14208,11 +14208,11 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Watch a running ensemble, such as zk1:2181,zk2:2181,zk3:2181.</source>
-        <translation type="unfinished"></translation>
+        <translation>观察运行中的集群，例如 zk1:2181,zk2:2181,zk3:2181。</translation>
     </message>
     <message>
         <source>--attach cannot be combined with a file, --headless, --screenshot, --bench, or --at.</source>
-        <translation type="unfinished"></translation>
+        <translation>--attach 不能与文件、--headless、--screenshot、--bench 或 --at 同时使用。</translation>
     </message>
 </context>
 <context>
@@ -17572,27 +17572,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>Attach…</source>
-        <translation type="unfinished"></translation>
+        <translation>连接集群…</translation>
     </message>
     <message>
         <source>Watches a running ZooKeeper ensemble, and never writes a znode</source>
-        <translation type="unfinished"></translation>
+        <translation>观察运行中的 ZooKeeper 集群，从不写入 znode</translation>
     </message>
     <message>
         <source>Detach</source>
-        <translation type="unfinished"></translation>
+        <translation>断开集群</translation>
     </message>
     <message>
         <source>Stops watching the ensemble, and keeps what was seen</source>
-        <translation type="unfinished"></translation>
+        <translation>停止观察集群，并保留观察记录</translation>
     </message>
     <message>
         <source>Save what was seen…</source>
-        <translation type="unfinished"></translation>
+        <translation>保存观察记录…</translation>
     </message>
     <message>
         <source>Saves what was seen of a live ensemble, to replay it later</source>
-        <translation type="unfinished"></translation>
+        <translation>保存对运行中集群的观察记录，以便日后回放</translation>
     </message>
     <message>
         <source>Paste share code or log</source>
@@ -20231,27 +20231,27 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>inferred from its place</source>
-        <translation type="unfinished"></translation>
+        <translation>根据排位推断</translation>
     </message>
     <message>
         <source>not read</source>
-        <translation type="unfinished"></translation>
+        <translation>未读取</translation>
     </message>
     <message>
         <source>znodes as last read</source>
-        <translation type="unfinished"></translation>
+        <translation>最近一次读到的 znode</translation>
     </message>
     <message>
         <source>%1 of %2 znodes read</source>
-        <translation type="unfinished"></translation>
+        <translation>已读取 %1 个 znode，共 %2 个</translation>
     </message>
     <message>
         <source>Logs do not show locks.</source>
-        <translation type="unfinished"></translation>
+        <translation>日志中看不到锁。</translation>
     </message>
     <message>
         <source>No lock has been found so far. If you know where one is, select it in the Tree view.</source>
-        <translation type="unfinished"></translation>
+        <translation>目前还没有找到锁。如果你知道锁在哪里，请在“znode 树”视图中选中它。</translation>
     </message>
     <message>
         <source>may be committed</source>
@@ -20301,31 +20301,31 @@ Screenshots: %1, saved in %2</source>
     </message>
     <message>
         <source>as last read</source>
-        <translation type="unfinished"></translation>
+        <translation>最近一次读到的状态</translation>
     </message>
     <message>
         <source>An ACL denies reading the root.</source>
-        <translation type="unfinished"></translation>
+        <translation>ACL 不允许读取根节点。</translation>
     </message>
     <message>
         <source>No znodes have been read yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>还没有读取任何 znode。</translation>
     </message>
     <message>
         <source>No server is known to be running at this point.</source>
-        <translation type="unfinished"></translation>
+        <translation>此时没有已知正在运行的服务器。</translation>
     </message>
     <message>
         <source>Logs do not show znodes. Open the servers&apos; data directories together with their logs.</source>
-        <translation type="unfinished"></translation>
+        <translation>日志中看不到 znode。请把服务器的数据目录和日志一起打开。</translation>
     </message>
     <message>
         <source>denied by ACL</source>
-        <translation type="unfinished"></translation>
+        <translation>被 ACL 拒绝</translation>
     </message>
     <message>
         <source>Not all of them have been read.</source>
-        <translation type="unfinished"></translation>
+        <translation>并未全部读取。</translation>
     </message>
     <message>
         <source>A real server does not report its queues and ACKs. The Logs view shows how far each one is.</source>
@@ -22552,19 +22552,19 @@ it shows. See docs/incidents.md for more.</source>
     <name>zab::Attachment</name>
     <message>
         <source>Attach to an ensemble</source>
-        <translation type="unfinished"></translation>
+        <translation>连接集群</translation>
     </message>
     <message>
         <source>Hosts, such as zk1:2181,zk2:2181,zk3:2181</source>
-        <translation type="unfinished"></translation>
+        <translation>主机，例如 zk1:2181,zk2:2181,zk3:2181</translation>
     </message>
     <message>
         <source>ZabLab contacts only these hosts, and never writes a znode.</source>
-        <translation type="unfinished"></translation>
+        <translation>ZabLab 只连接这些主机，从不写入 znode。</translation>
     </message>
     <message>
         <source>Attach</source>
-        <translation type="unfinished"></translation>
+        <translation>连接</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -22572,15 +22572,15 @@ it shows. See docs/incidents.md for more.</source>
     </message>
     <message>
         <source>ZabLab has detached, because its history is full. Save what was seen, and attach again.</source>
-        <translation type="unfinished"></translation>
+        <translation>历史已满，ZabLab 已断开。请保存观察记录，然后重新连接。</translation>
     </message>
     <message>
         <source>Connecting…</source>
-        <translation type="unfinished"></translation>
+        <translation>正在连接…</translation>
     </message>
     <message>
         <source>Detached. The views show what was seen, not the ensemble as it is now.</source>
-        <translation type="unfinished"></translation>
+        <translation>已断开。视图显示的是观察记录，不是集群现在的状态。</translation>
     </message>
     <message>
         <source>Saved as %1</source>
@@ -22588,7 +22588,7 @@ it shows. See docs/incidents.md for more.</source>
     </message>
     <message>
         <source>Save what was seen</source>
-        <translation type="unfinished"></translation>
+        <translation>保存观察记录</translation>
     </message>
 </context>
 <context>

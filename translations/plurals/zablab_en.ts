@@ -236,4 +236,14 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>Live</name>
+    <message numerus="yes">
+        <source>The leader has %n synced followers.</source>
+        <translation>
+            <numerusform>The leader has %n synced follower.</numerusform>
+            <numerusform>The leader has %n synced followers.</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>
