@@ -2,94 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN">
 <context>
-    <name></name>
-    <message>
-        <source>%1 starts.</source>
-        <translation>%1 启动。</translation>
-    </message>
-    <message>
-        <source>%1 is down.</source>
-        <translation>%1 已宕机。</translation>
-    </message>
-    <message>
-        <source>%1 is frozen for about %2.</source>
-        <translation>%1 冻结约 %2。</translation>
-    </message>
-    <message>
-        <source>%1 runs again.</source>
-        <translation>%1 恢复运行。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s state is unknown.</source>
-        <translation>%1 的状态未知。</translation>
-    </message>
-    <message>
-        <source>%1 is FOLLOWING %2.</source>
-        <translation>%1 处于 FOLLOWING 状态，跟随 %2。</translation>
-    </message>
-    <message>
-        <source>%1 is %2.</source>
-        <comment>a server and its state</comment>
-        <translation>%1 处于 %2 状态。</translation>
-    </message>
-    <message>
-        <source>%1 serves clients in epoch %2.</source>
-        <translation>%1 在 epoch %2 中为客户端提供服务。</translation>
-    </message>
-    <message>
-        <source>%1 serves clients.</source>
-        <translation>%1 为客户端提供服务。</translation>
-    </message>
-    <message>
-        <source>%1 is running, but it does not serve clients.</source>
-        <translation>%1 正在运行，但不为客户端提供服务。</translation>
-    </message>
-    <message>
-        <source>%1 votes for %2 in round %3, with zxid %4.</source>
-        <translation>%1 在第 %3 轮投票给 %2，zxid 为 %4。</translation>
-    </message>
-    <message>
-        <source>%1 receives %2&apos;s vote for %3.</source>
-        <translation>%1 收到 %2 投给 %3 的选票。</translation>
-    </message>
-    <message>
-        <source>%1 hears from %2 that %3 is the leader.</source>
-        <translation>%1 从 %2 得知 %3 是 leader。</translation>
-    </message>
-    <message>
-        <source>%1 loses its connection to %2.</source>
-        <translation>%1 与 %2 的连接断开。</translation>
-    </message>
-    <message>
-        <source>%1 steps down.</source>
-        <translation>%1 退位。</translation>
-    </message>
-    <message>
-        <source>%1 is at %2.</source>
-        <translation>%1 已到 %2。</translation>
-    </message>
-    <message>
-        <source>%1 begins an fsync that will take %2.</source>
-        <translation>%1 开始一次 fsync，将耗时 %2。</translation>
-    </message>
-    <message>
-        <source>%1&apos;s fsync ends after %2.</source>
-        <translation>%1 的 fsync 在 %2 后结束。</translation>
-    </message>
-    <message>
-        <source>The client at %1 is refused, because it has already seen %2.</source>
-        <translation>位于 %1 的客户端被拒绝，因为它已见过 %2。</translation>
-    </message>
-    <message>
-        <source>ZabLab reads the tree.</source>
-        <translation>ZabLab 读取节点树。</translation>
-    </message>
-    <message>
-        <source>The logs end here.</source>
-        <translation>日志到此结束。</translation>
-    </message>
-</context>
-<context>
     <name>Assignment</name>
     <message>
         <source>Cannot read &apos;%1&apos;.</source>
@@ -14087,6 +13999,91 @@ Screenshots: %1, saved in %2</source>
         <source>Inferred: %1</source>
         <translation>推断：%1</translation>
     </message>
+    <message>
+        <source>%1 starts.</source>
+        <translation>%1 启动。</translation>
+    </message>
+    <message>
+        <source>%1 is down.</source>
+        <translation>%1 已停机。</translation>
+    </message>
+    <message>
+        <source>%1 is frozen for about %2.</source>
+        <translation>%1 冻结约 %2。</translation>
+    </message>
+    <message>
+        <source>%1 runs again.</source>
+        <translation>%1 恢复运行。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s state is unknown.</source>
+        <translation>%1 的状态未知。</translation>
+    </message>
+    <message>
+        <source>%1 is FOLLOWING %2.</source>
+        <translation>%1 处于 FOLLOWING 状态，跟随 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is %2.</source>
+        <comment>a server and its state</comment>
+        <translation>%1 处于 %2 状态。</translation>
+    </message>
+    <message>
+        <source>%1 serves clients in epoch %2.</source>
+        <translation>%1 在 epoch %2 中为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 serves clients.</source>
+        <translation>%1 为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 is running, but it does not serve clients.</source>
+        <translation>%1 正在运行，但不为客户端提供服务。</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 in round %3, with zxid %4.</source>
+        <translation>%1 在第 %3 轮投票给 %2，zxid 为 %4。</translation>
+    </message>
+    <message>
+        <source>%1 receives %2&apos;s vote for %3.</source>
+        <translation>%1 收到 %2 投给 %3 的选票。</translation>
+    </message>
+    <message>
+        <source>%1 hears from %2 that %3 is the leader.</source>
+        <translation>%1 从 %2 得知 %3 是 leader。</translation>
+    </message>
+    <message>
+        <source>%1 loses its connection to %2.</source>
+        <translation>%1 与 %2 的连接断开。</translation>
+    </message>
+    <message>
+        <source>%1 steps down.</source>
+        <translation>%1 退位。</translation>
+    </message>
+    <message>
+        <source>%1 is at %2.</source>
+        <translation>%1 已到 %2。</translation>
+    </message>
+    <message>
+        <source>%1 begins an fsync that will take %2.</source>
+        <translation>%1 开始一次 fsync，将耗时 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s fsync ends after %2.</source>
+        <translation>%1 的 fsync 在 %2 后结束。</translation>
+    </message>
+    <message>
+        <source>The client at %1 is refused, because it has already seen %2.</source>
+        <translation>位于 %1 的客户端被拒绝，因为它已见过 %2。</translation>
+    </message>
+    <message>
+        <source>ZabLab reads the tree.</source>
+        <translation>ZabLab 读取节点树。</translation>
+    </message>
+    <message>
+        <source>The logs end here.</source>
+        <translation>日志到此结束。</translation>
+    </message>
 </context>
 <context>
     <name>Options</name>
@@ -20334,6 +20331,10 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>This view compares simulated registries, so it cannot show a real ensemble.</source>
         <translation>此视图对比的是模拟的注册中心，无法显示真实的集群。</translation>
+    </message>
+    <message>
+        <source>no known writes</source>
+        <translation>没有已知的写入</translation>
     </message>
 </context>
 <context>

@@ -59,47 +59,50 @@ QString sessionSentence(const Observation& seen) {
 }  // namespace
 
 QString bareSentence(const Observation& seen) {
-    using T = ObservedText;
     const QString server = serverText(seen.server), peer = peerText(seen.peer), candidate = peerText(seen.candidate);
     const QString text = QString::fromStdString(seen.text), duration = durationText(msec(seen.number));
     switch (seen.what) {
-        case Observed::Started: return T::tr("%1 starts.").arg(server);
-        case Observed::Down: return T::tr("%1 is down.").arg(server);
+        case Observed::Started: return ObservedText::tr("%1 starts.").arg(server);
+        case Observed::Down: return ObservedText::tr("%1 is down.").arg(server);
         case Observed::Paused:
-            return T::tr("%1 is frozen for about %2.").arg(server, durationText(msec((seen.number + 50) / 100 * 100)));
-        case Observed::Resumed: return T::tr("%1 runs again.").arg(server);
-        case Observed::OutOfSight: return paragraphText({T::tr("%1's state is unknown.").arg(server), text}).trimmed();
+            return ObservedText::tr("%1 is frozen for about %2.")
+                .arg(server, durationText(msec((seen.number + 50) / 100 * 100)));
+        case Observed::Resumed: return ObservedText::tr("%1 runs again.").arg(server);
+        case Observed::OutOfSight:
+            return paragraphText({ObservedText::tr("%1's state is unknown.").arg(server), text}).trimmed();
         case Observed::Role:
             if (seen.state == ServerState::Following && seen.peer != kNoServer)
-                return T::tr("%1 is FOLLOWING %2.").arg(server, peer);
-            return T::tr("%1 is %2.", "a server and its state").arg(server, protocolWord(stateName(seen.state)));
+                return ObservedText::tr("%1 is FOLLOWING %2.").arg(server, peer);
+            return ObservedText::tr("%1 is %2.", "a server and its state")
+                .arg(server, protocolWord(stateName(seen.state)));
         case Observed::Serving:
-            return seen.epoch > 0 ? T::tr("%1 serves clients in epoch %2.").arg(server).arg(seen.epoch)
-                                  : T::tr("%1 serves clients.").arg(server);
-        case Observed::NotServing: return T::tr("%1 is running, but it does not serve clients.").arg(server);
+            return seen.epoch > 0 ? ObservedText::tr("%1 serves clients in epoch %2.").arg(server).arg(seen.epoch)
+                                  : ObservedText::tr("%1 serves clients.").arg(server);
+        case Observed::NotServing: return ObservedText::tr("%1 is running, but it does not serve clients.").arg(server);
         case Observed::Voted:
-            return T::tr("%1 votes for %2 in round %3, with zxid %4.")
+            return ObservedText::tr("%1 votes for %2 in round %3, with zxid %4.")
                 .arg(server, candidate, QString::number(seen.round), bothZxidForms(seen.zxid));
         case Observed::HeardVote:
-            return (seen.state == ServerState::Looking ? T::tr("%1 receives %2's vote for %3.")
-                                                       : T::tr("%1 hears from %2 that %3 is the leader."))
+            return (seen.state == ServerState::Looking ? ObservedText::tr("%1 receives %2's vote for %3.")
+                                                       : ObservedText::tr("%1 hears from %2 that %3 is the leader."))
                 .arg(server, peer, candidate);
         case Observed::Synchronized: return syncSentence(seen);
         case Observed::LostPeer:
-            return withLoggedReason(T::tr("%1 loses its connection to %2.").arg(server, peer), seen.text);
-        case Observed::LostQuorum: return withLoggedReason(T::tr("%1 steps down.").arg(server), seen.text);
-        case Observed::Position: return T::tr("%1 is at %2.").arg(server, bothZxidForms(seen.zxid));
+            return withLoggedReason(ObservedText::tr("%1 loses its connection to %2.").arg(server, peer), seen.text);
+        case Observed::LostQuorum: return withLoggedReason(ObservedText::tr("%1 steps down.").arg(server), seen.text);
+        case Observed::Position: return ObservedText::tr("%1 is at %2.").arg(server, bothZxidForms(seen.zxid));
         case Observed::Transaction: return transactionSentence(seen);
-        case Observed::SlowFsyncBegan: return T::tr("%1 begins an fsync that will take %2.").arg(server, duration);
-        case Observed::SlowFsync: return T::tr("%1's fsync ends after %2.").arg(server, duration);
+        case Observed::SlowFsyncBegan:
+            return ObservedText::tr("%1 begins an fsync that will take %2.").arg(server, duration);
+        case Observed::SlowFsync: return ObservedText::tr("%1's fsync ends after %2.").arg(server, duration);
         case Observed::SessionOpened:
         case Observed::SessionClosed:
         case Observed::SessionExpired: return sessionSentence(seen);
         case Observed::ClientRefused:
-            return T::tr("The client at %1 is refused, because it has already seen %2.")
+            return ObservedText::tr("The client at %1 is refused, because it has already seen %2.")
                 .arg(text, bothZxidForms(seen.zxid));
-        case Observed::Tree: return T::tr("ZabLab reads the tree.");
-        case Observed::LogsEnd: return T::tr("The logs end here.");
+        case Observed::Tree: return ObservedText::tr("ZabLab reads the tree.");
+        case Observed::LogsEnd: return ObservedText::tr("The logs end here.");
         case Observed::Note: break;
     }
     return text;

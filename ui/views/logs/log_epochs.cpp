@@ -54,7 +54,8 @@ void drawEpochBands(Canvas& canvas, const ViewInput& in, const std::vector<LogCo
         if (first->kind != LogColumn::Kind::EmptyEpoch) continue;
         canvas.begin(keyOf("empty epoch"));
         canvas.text({first->left, lanes.top(), right - first->left, lanes.height()},
-                    {ViewText::tr("no writes yet"), {}}, softType(canvas, TextSize::Small, Qt::AlignHCenter));
+                    {in.cluster.isReal() ? ViewText::tr("no known writes") : ViewText::tr("no writes yet"), {}},
+                    softType(canvas, TextSize::Small, Qt::AlignHCenter));
     }
 }
 

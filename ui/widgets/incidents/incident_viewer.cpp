@@ -129,7 +129,7 @@ void IncidentViewer::recreate() {
             auto parsed = parseScript(text, "incident.lab");
             if (const auto* error = std::get_if<ScriptError>(&parsed))
                 return m_shell.messages.complain("document", placedSentence(error->phrase()));
-            m_shell.hide("timeline");
+            for (const char* drawer : {"timeline", "details"}) m_shell.hide(drawer);
             m_shell.documents.open(std::get<Script>(std::move(parsed)), text);
             m_shell.messages.post({"recreation", recreation.differences.mid(0, 3).join('\n'), UserMessage::Level::Hint,
                                    UserMessage::Until::NextRequest});

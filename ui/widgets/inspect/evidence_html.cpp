@@ -37,7 +37,8 @@ QString linesHtml(const real::Evidence& evidence) {
     for (std::size_t i = 0; i < std::min(evidence.lines.size(), kMostLines); ++i) {
         const real::LineRef& line = evidence.lines[i];
         if (!line) continue;
-        html += "<p class='cited'>" + real::citationOf(*line).toHtmlEscaped() + "</p>";
+        const QString citation = line->number > 0 ? real::citationOf(*line).section('/', -2) : real::citationOf(*line);
+        html += "<p class='cited'>" + citation.toHtmlEscaped() + "</p>";
         if (!line->text.empty())
             html += "<p class='line'>" + QString::fromStdString(line->text).toHtmlEscaped() + "</p>";
     }
