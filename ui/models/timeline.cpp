@@ -192,7 +192,12 @@ void Timeline::takeObservedState(const Event& e) {
     switch (e.kind) {
         case EventKind::ServerStarted:
         case EventKind::PhaseChanged: become(S::NotServing); break;
-        case EventKind::StateChanged: become(static_cast<S>(e.args[0])); break;
+        case EventKind::StateChanged:
+            become(static_cast<S>(e.args[0]));
+            band.isPreparing = band.state != S::Looking;
+            break;
+        case EventKind::LeaderEstablished:
+        case EventKind::ServerServing: band.isPreparing = false; break;
         case EventKind::ServerCrashed: become(S::Down); break;
         case EventKind::ServerFrozen:
         case EventKind::ServerThawed:
@@ -203,6 +208,7 @@ void Timeline::takeObservedState(const Event& e) {
         case EventKind::FsyncDone: band.waitsForDisk = e.kind == EventKind::FsyncStarted; break;
         default: return;
     }
+    band.isPreparing = band.isPreparing && band.state < S::Down;
     if (bands(e.actor).empty() && band.state == S::Down && e.kind != EventKind::ServerCrashed) {
         band.state = S::Unknown;
         band.certainty = Certainty::Unknown;

@@ -45,6 +45,7 @@ struct LaneBand {
     bool frozen = false;
     bool cutOff = false;        ///< a server from at least half of all servers, a client from all
     bool waitsForDisk = false;  ///< a real server, during a slow fsync
+    bool isPreparing = false;   ///< a real server that has a role and does not serve yet
     Certainty certainty = Certainty::Logged;
     bool operator==(const LaneBand&) const = default;
 };

@@ -21,7 +21,7 @@ bool travels(std::size_t kind) {
 
 bool isTrouble(const LaneBand& band) {
     using S = LaneBand::State;
-    return band.frozen || band.waitsForDisk || band.state == S::Looking || band.state == S::Down ||
+    return band.frozen || band.waitsForDisk || band.isPreparing || band.state == S::Looking || band.state == S::Down ||
            band.state == S::Unconnected || band.state == S::Expired;
 }
 
@@ -148,6 +148,7 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     QString word = isInferred ? tr("%1 (inferred)").arg(look.word) : look.word;
     if (band.cutOff) word = tr("%1 · cut off").arg(word);
     if (band.waitsForDisk) word = tr("%1 · slow fsync").arg(word);
+    else if (band.isPreparing && !band.frozen) word = tr("%1 · not serving yet").arg(word);
     if (m_options.words) {
         g.name = tr("%1: %2").arg(actorText(actor), word);
         g.state = tr("from %1").arg(timeText(band.from.time));
@@ -156,7 +157,8 @@ void TimelinePen::drawBand(int lane, const LaneBand& band, double left, double r
     // begins.
     const bool pale = !band.frozen && band.state < LaneBand::State::Down;
     m_b.rect(g, box, 0, m_b.ink(Ink::Surface));
-    const QColor fill = faint(look.fill, !pale ? 255 : (band.state == LaneBand::State::Leading ? 120 : 64));
+    const int alpha = band.isPreparing ? 20 : band.state == LaneBand::State::Leading ? 120 : 64;
+    const QColor fill = faint(look.fill, pale ? alpha : 255);
     m_b.rect(g, box, 0, fill);
     if (pale) m_b.rect(g, {left, box.top(), std::min(4.0, box.width()), box.height()}, 0, m_b.ink(look.fill));
     if (band.certainty != Certainty::Logged)

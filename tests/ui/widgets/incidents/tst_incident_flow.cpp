@@ -100,6 +100,12 @@ private slots:
         QVERIFY(textIn(details()).contains("zk3.log:"));
     }
 
+    void aLeaderThatDoesNotServeYetLooksDifferentOnTheTimeline() {
+        openLogs("slow-disks/logs");
+        const auto& things = part<TimelineView>().scene().things;
+        QCOMPARE(std::ranges::count(things, QStringLiteral("S3: LEADING · not serving yet"), &ShapeGroup::name), 1);
+    }
+
     void nextAndBackStepThroughTheIncident() {
         openLogs();
         const QString first = caption();
