@@ -22526,6 +22526,22 @@ it shows. See docs/incidents.md for more.</source>
         <source>Reading: %1 MB</source>
         <translation>正在读取：%1 MB</translation>
     </message>
+    <message>
+        <source>not among the znodes last read</source>
+        <translation>不在最近一次读到的 znode 中</translation>
+    </message>
+    <message>
+        <source>an ACL denies reading it</source>
+        <translation>ACL 不允许读取</translation>
+    </message>
+    <message>
+        <source>not read yet</source>
+        <translation>尚未读取</translation>
+    </message>
+    <message>
+        <source>znode as last read</source>
+        <translation>最近一次读到的 znode</translation>
+    </message>
 </context>
 <context>
     <name>zab::Actions</name>
@@ -23411,6 +23427,10 @@ it shows. See docs/incidents.md for more.</source>
     <message>
         <source>ZooKeeper logs (*.log *.log.* *.out *.txt *.json *.gz)</source>
         <translation>ZooKeeper 日志 (*.log *.log.* *.out *.txt *.json *.gz)</translation>
+    </message>
+    <message>
+        <source>Saved watches (*.zabwatch)</source>
+        <translation>观察记录 (*.zabwatch)</translation>
     </message>
 </context>
 <context>
@@ -26595,6 +26615,10 @@ S%1 多一次写入</translation>
         <source>new leader</source>
         <translation>新 leader</translation>
     </message>
+    <message>
+        <source>%1 · not serving yet</source>
+        <translation>%1 · 尚未提供服务</translation>
+    </message>
 </context>
 <context>
     <name>zab::TimelineView</name>
@@ -26696,6 +26720,10 @@ S%1 多一次写入</translation>
     <message>
         <source>%1 is down. It will rebuild its tree from disk when it starts.</source>
         <translation>%1 已停机，启动时会从磁盘重建数据树。</translation>
+    </message>
+    <message>
+        <source>The znodes that have been read so far. Expand one to read its children.</source>
+        <translation>这些是目前已读取的 znode。展开一个即可读取它的子节点。</translation>
     </message>
 </context>
 <context>

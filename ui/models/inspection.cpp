@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/inspection.h"
+#include "engine/observed/seen_tree.h"
 #include "engine/tree/access.h"
 #include "ui/models/inspection_words.h"
 #include "ui/models/property_inspection.h"
@@ -374,11 +375,17 @@ Inspection inspectZnode(const Selection& s, const Trace& trace, const ClusterVie
     if (v == cluster.servers.end()) return i;
     i.badge = QString::fromStdString(s.path);
     const Znode* z = v->tree.find(s.path);
+    const bool isLive = cluster.source == ViewSource::Live;
+    const UnreadZnode* unread = real::unreadAt(cluster, s.path);
     if (!z) {
-        i.title = tr("does not exist on %1").arg(actorText(s.server));
+        i.title = isLive ? tr("not among the znodes last read") : tr("does not exist on %1").arg(actorText(s.server));
         return i;
     }
-    i.title = tr("znode as %1 sees it").arg(actorText(s.server));
+    if (unread && unread->children == real::kZnodeNotRead) {
+        i.title = unread->isDenied ? tr("an ACL denies reading it") : tr("not read yet");
+        return i;
+    }
+    i.title = isLive ? tr("znode as last read") : tr("znode as %1 sees it").arg(actorText(s.server));
     i.facts.emplace_back(tr("Data"), z->data.empty() ? tr("none") : QString::fromStdString(z->data.substr(0, 400)));
     i.facts.emplace_back(tr("version"), QString::number(z->version));
     i.facts.emplace_back(tr("czxid"), zxidText(z->czxid));
@@ -388,7 +395,7 @@ Inspection inspectZnode(const Selection& s, const Trace& trace, const ClusterVie
     if (z->ttlMs() > 0) i.facts.emplace_back(tr("Type"), tr("TTL: the leader deletes it once it has no children and has not been modified for %1").arg(durationText(msec(z->ttlMs()))));
     if (!z->acl.isOpen()) i.facts.emplace_back(QStringLiteral("ACL"), QString::fromStdString(aclText(z->acl)));
     if (z->isEphemeral()) i.facts.emplace_back(tr("ephemeralOwner"), operandText(z->ephemeralOwner.value, OperandType::Session));
-    i.facts.emplace_back(tr("Children"), QString::number(z->numChildren));
+    i.facts.emplace_back(tr("Children"), QString::number(unread ? unread->children : z->numChildren));
     for (const WatchView& w : v->watches)
         if (w.path == s.path) i.facts.emplace_back(tr("Watch"), w.child ? tr("on its children") : tr("on its data"));
     // The newest application of its last change; far back in a long run it is not worth the search.

@@ -69,7 +69,8 @@ void DocumentActions::openByDialog() {
                                    QFileInfo(m_documents.recentFiles().value(0)).path());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setNameFilters({tr("ZabLab files (*.lab)"), tr("ZooKeeper configuration (*.cfg *.properties)"),
-                            tr("ZooKeeper logs (*.log *.log.* *.out *.txt *.json *.gz)"), tr("All files (*)")});
+                            tr("ZooKeeper logs (*.log *.log.* *.out *.txt *.json *.gz)"),
+                            tr("Saved watches (*.zabwatch)"), tr("All files (*)")});
     dialog->setFileMode(QFileDialog::ExistingFiles);
     connect(dialog, &QFileDialog::filesSelected, this,
             [this](const QStringList& paths) { m_documents.openAll(paths); });

@@ -137,7 +137,7 @@ void TreePanel::choose(const QModelIndex& index) {
 /// Where there is no row, the root is meant.
 void TreePanel::openMenu(const QModelIndex& index) {
     const QModelIndex row = index.isValid() ? index.siblingAtColumn(ZnodeTreeModel::Name) : m_model.indexOf("/");
-    if (!row.isValid() || !m_tree->isEnabled()) return;
+    if (!row.isValid() || !m_tree->isEnabled() || m_bench.feed.view()->isReal()) return;
     choose(row);
     m_tree->expand(row);   // a new child is to be seen
     auto* menu = new QMenu(this);
@@ -176,7 +176,9 @@ void TreePanel::update(bool otherServer) {
     // Marks tell what transactions did. Going back deletes no znode, and neither does a crash.
     const bool goesOn = !otherServer && !m_first && m_shownAt != kNoEvent && !beganOrEnded(wanted, m_shownAt, m_bench.feed.trace());
     m_shownAt = view.events;
-    m_tree->setEnabled(hasTree(*s));
+    const bool isLive = view.source == ViewSource::Live;   // one tree, whichever server it was read from
+    m_server->setVisible(!isLive);
+    m_tree->setEnabled(s->known.hasTree && (isLive || hasTree(*s)));
     if (!goesOn) m_model.replaceTree(s->tree);
     else m_model.setTree(s->tree);
     if (m_first) m_tree->expandToDepth(0);
@@ -200,6 +202,9 @@ void TreePanel::showSelection() {
 }
 
 void TreePanel::showAgreement() {
+    const ClusterView& view = *m_bench.feed.view();
+    if (view.source == ViewSource::Live) return m_agreement->setText(tr("The znodes that have been read so far. Expand one to read its children."));
+    if (view.isReal()) return m_agreement->clear();
     // The servers that are up, in groups of equal trees: this is what consistency looks like. The newest group first. A group
     // has the smallest zxid of its servers: a new leader's own zxid (counter 0) changes nothing in its tree.
     struct Group {
