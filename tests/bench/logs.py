@@ -64,7 +64,7 @@ def write(name: str, megabytes: int) -> None:
 
 
 def measure(command: list[str], name: str, megabytes: int) -> tuple[float, float]:
-    """Megabytes per CPU second, and peak megabytes. Another process writes, since a child's peak includes its parent's."""
+    """MB per CPU second, and peak MB. Another process writes, since a child's peak includes its parent's."""
     writing = [sys.executable, __file__, "--write", name, str(megabytes)]
     with subprocess.Popen(writing, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as writer:
         # Into /dev/null, grep would stop at its first match.

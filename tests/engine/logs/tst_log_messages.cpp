@@ -36,13 +36,17 @@ std::vector<Wording> olderAndNewerWordings() {
     const Fact compared{.kind = SyncCompared, .peer = 2, .zxid = zxid, .had = had};
     const Fact refused{.kind = ClientRefused, .zxid = zxid, .had = had, .text = "/[::1]:5"};
     return {
-        {"Notification: 2 (n.leader), 0x100000065 (n.zxid), 0xb (n.round), FOLLOWING (n.state), 3 (n.sid), 0xa (n.peerEPoch), LEADING (my state)",
+        {"Notification: 2 (n.leader), 0x100000065 (n.zxid), 0xb (n.round), FOLLOWING (n.state), 3 "
+         "(n.sid), 0xa (n.peerEPoch), LEADING (my state)",
          vote},
-        {"Notification: 1 (message format version), 2 (n.leader), 0x100000065 (n.zxid), 0xb (n.round), FOLLOWING (n.state), 3 (n.sid), 0xa (n.peerEpoch) LEADING (my state)",
+        {"Notification: 1 (message format version), 2 (n.leader), 0x100000065 (n.zxid), 0xb "
+         "(n.round), FOLLOWING (n.state), 3 (n.sid), 0xa (n.peerEpoch) LEADING (my state)",
          vote},
-        {"Notification: 2 (message format version), 2 (n.leader), 0x100000065 (n.zxid), 0xb (n.round), FOLLOWING (n.state), 3 (n.sid), 0xa (n.peerEPoch), LEADING (my state)0 (n.config version)",
+        {"Notification: 2 (message format version), 2 (n.leader), 0x100000065 (n.zxid), 0xb "
+         "(n.round), FOLLOWING (n.state), 3 (n.sid), 0xa (n.peerEPoch), LEADING (my state)0 (n.config version)",
          vote},
-        {"Notification: my state:LEADING; n.sid:3, n.state:FOLLOWING, n.leader:2, n.round:0xb, n.peerEpoch:0xa, n.zxid:0x100000065, message format version:0x2, n.config version:0x0",
+        {"Notification: my state:LEADING; n.sid:3, n.state:FOLLOWING, n.leader:2, n.round:0xb, "
+         "n.peerEpoch:0xa, n.zxid:0x100000065, message format version:0x2, n.config version:0x0",
          vote},
         {"New election. My id =  1, Proposed zxid = 4294967397", {.kind = NewElection, .zxid = zxid}},
         {"Synchronizing with Follower sid: 2 maxCommittedLog =100000065 minCommittedLog = 1 peerLastZxid = 10000001a",
@@ -52,7 +56,8 @@ std::vector<Wording> olderAndNewerWordings() {
         {"Sending TRUNC", {.kind = SyncSent, .sync = SyncMode::Trunc}},
         {"Sending TRUNC zxid=0x100000065 for peer sid: 2",
          {.kind = SyncSent, .sync = SyncMode::Trunc, .peer = 2, .zxid = zxid}},
-        {"Sending snapshot last zxid of peer is 0x10000001a  zxid of leader is 0x200000000sent zxid of db as 0x100000065",
+        {"Sending snapshot last zxid of peer is 0x10000001a  zxid of leader is 0x200000000sent zxid "
+         "of db as 0x100000065",
          {.kind = SyncSent, .sync = SyncMode::Snap, .zxid = zxid, .had = had}},
         {"Getting a snapshot from leader", {.kind = SyncReceived, .sync = SyncMode::Snap}},
         {"Have quorum of supporters, sids: [ [1, 3],[1, 4] ]; starting up and setting last processed zxid: 0x100000065",
@@ -67,7 +72,8 @@ std::vector<Wording> olderAndNewerWordings() {
          {.kind = SessionDropped, .session = session, .text = "/10.0.0.9:7"}},
         {"Refusing session request for client /[::1]:5 as it has seen zxid 0x100000065 our last zxid is 0x10000001a",
          refused},
-        {"Refusing session(0x0) request for client /[::1]:5 as it has seen zxid 0x100000065 our last zxid is 0x10000001a",
+        {"Refusing session(0x0) request for client /[::1]:5 as it has seen zxid 0x100000065 our "
+         "last zxid is 0x10000001a",
          refused},
         {"Detected pause in JVM or host machine (eg GC): pause of approximately 12000 ms, total pause",
          {.kind = JvmPause, .number = 12000}},
@@ -105,7 +111,8 @@ private slots:
             {"Exception when following the leader\njava.io.IOException: Unreasonable length = 1048583", PacketTooLarge},
             {"Too many connections from /10.0.0.9 - max is 60", TooManyConnections},
             {"Unable to load database on disk\njava.io.EOFException", DamagedData},
-            {"x\njava.lang.RuntimeException: y\n\tat a.B.c(B.java:1)\nCaused by: java.io.IOException: The current epoch, 1, is older than the last zxid, 8589934593",
+            {"x\njava.lang.RuntimeException: y\n\tat a.B.c(B.java:1)\nCaused by: "
+             "java.io.IOException: The current epoch, 1, is older than the last zxid, 8589934593",
              EpochMismatch},
             {"zxid lower 32 bits have rolled over, forcing re-election, and therefore new epoch start", ZxidRollover},
             {"Failed to resolve address: zk4\njava.net.UnknownHostException: zk4", UnknownHost},
