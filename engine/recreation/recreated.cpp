@@ -123,7 +123,6 @@ void writeSetup(const Plan& plan, RecreatedRun& run) {
     run.setup.push_back("tick " + std::to_string(plan.tickMs) + "ms");
     run.setup.push_back("init-limit " + std::to_string(plan.initLimit));
     run.setup.push_back("sync-limit " + std::to_string(plan.syncLimit));
-    run.release = commonRelease(plan.incident);
     if (!run.release.empty()) run.setup.push_back("as in " + run.release);
     const std::int64_t snapCount = plan.incident.stored ? plan.incident.stored->snapCount : 0;
     if (snapCount >= 2 && snapCount < kDefaultSnapCount / 2) {
@@ -131,6 +130,31 @@ void writeSetup(const Plan& plan, RecreatedRun& run) {
         run.setup.push_back("set snapCount " + std::to_string(snapCount));
     }
     for (std::string& line : initialDisks(plan)) run.setup.push_back(std::move(line));
+}
+
+RecreatedRun playAsIn(const Plan& plan, const TimeMap& times, const std::string& release) {
+    RecreatedRun run;
+    run.release = release;
+    writeSetup(plan, run);
+    const Outcome outcome = play(plan, times, run);
+    if (run.problem == RecreatedRun::Problem::None) run.comparison = compare(plan, times, outcome);
+    return run;
+}
+
+/// A release's bugs distract from the incident, so they are in the script only if they matter and fit the logs.
+RecreatedRun playWithBugsIfNeeded(const Plan& plan, const TimeMap& times) {
+    RecreatedRun plain = playAsIn(plan, times, "");
+    plain.release = commonRelease(plan.incident);
+    if (plain.release.empty() || plain.problem != RecreatedRun::Problem::None) return plain;
+    RecreatedRun buggy = playAsIn(plan, times, plain.release);
+    if (buggy.problem != RecreatedRun::Problem::None ||
+        buggy.comparison.differences.size() > plain.comparison.differences.size()) {
+        plain.bugs = RecreatedRun::Bugs::FitWorse;
+    } else if (!turnOutAlike(plain.comparison, buggy.comparison)) {
+        buggy.bugs = RecreatedRun::Bugs::Needed;
+        return buggy;
+    }
+    return plain;
 }
 
 }  // namespace
@@ -203,11 +227,9 @@ RecreatedRun recreateRun(const Incident& incident) {
         run.problem = RecreatedRun::Problem::NothingHappens;
         return run;
     }
-    writeSetup(plan, run);
     const TimeMap times(plan);
-    const Outcome outcome = play(plan, times, run);
+    run = playWithBugsIfNeeded(plan, times);
     if (run.problem != RecreatedRun::Problem::None) return run;
-    run.differences = compare(plan, times, outcome);
     run.from = plan.from;
     run.to = plan.to;
     run.isExcerpt = plan.isExcerpt;

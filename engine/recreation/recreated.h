@@ -5,6 +5,8 @@
 
 #include "engine/incident/incident.h"
 
+#include <set>
+
 namespace zab::real {
 
 /// One step of the script. Each comment names the fields that the kind uses.
@@ -25,7 +27,7 @@ struct RecreatedStep {
         Session,            ///< client; session; servers = where it connects; number = its timeout in ms
         Silence,            ///< client; session
         Writes,             ///< zxid = what the real ensemble had reached; number = how many the script sends
-        LateWrites,         ///< servers = the leader that could not commit them; number = how many
+        LateWrites,         ///< servers = the leader that could not commit them; zxid = the last; number = how many
         Led,                ///< no command: in the logs, servers begins to serve here; number = its epoch, or 0
     };
     Kind kind = Kind::Start;
@@ -48,6 +50,7 @@ struct RecreatedDifference {
         Expiries,      ///< real, simulated
         VoidExpiries,  ///< real, simulated
         LostWrites,    ///< real, simulated
+        KeptWrites,    ///< keepers still have dropped writes in their logs, after they joined a newer epoch
         NoRefusal,     ///< only the real servers refused a client
     };
     Kind kind = Kind::Leaders;
@@ -55,28 +58,40 @@ struct RecreatedDifference {
     MyId leader = kNoServer, server = kNoServer;
     Epoch epoch = 0;
     bool hadNoData = false;  ///< Sync: neither server had a transaction
-    std::vector<MyId> realLeaders = {}, simulatedLeaders = {};
+    std::vector<MyId> realLeaders = {}, simulatedLeaders = {}, keepers = {};
+
+    bool operator==(const RecreatedDifference&) const = default;
+};
+
+struct RecreatedComparison {
+    enum class Aspect : std::uint8_t { Leaders, Epochs, Syncs, Outages, Expiries, LostWrites, Refusals };
+    std::set<Aspect> aspects;  ///< what was compared; of all else, nothing is known
+    std::vector<RecreatedDifference> differences;
 };
 
 struct RecreatedRun {
     enum class Problem : std::uint8_t { None, NoLogs, TooFewServers, TooManyServers, NothingHappens, Unplayable };
+    /// What the known bugs of `release` do to the run. Only with Needed does `setup` turn them on.
+    enum class Bugs : std::uint8_t { ChangeNothing, Needed, FitWorse };
     Problem problem = Problem::None;
     std::vector<std::string> setup;
     std::vector<RecreatedStep> steps;
     std::string lastLine;  ///< runs to the end
-    std::vector<RecreatedDifference> differences;
+    RecreatedComparison comparison;
 
     WallTime from = 0, to = 0;     ///< the part of the incident that it covers
     bool isExcerpt = false;        ///< the incident has more faults, outside that part
     std::int64_t shortenedTo = 0;  ///< ms to which longer quiet stretches are cut; 0 if there are none
     bool hasFewerWrites = false;   ///< so its zxids are smaller than the real ones
     bool hasFewerSessions = false;
-    bool assumesTicks = false;   ///< the logs do not tell tickTime, initLimit or syncLimit
-    std::string release;         ///< whose known bugs the servers have; empty if the logs name none, or several
+    bool assumesTicks = false;  ///< the logs do not tell tickTime, initLimit or syncLimit
+    std::string release;  ///< of the real servers; empty if the logs name none, several, or one without known bugs
+    Bugs bugs = Bugs::ChangeNothing;
     std::int64_t snapCount = 0;  ///< as estimated from the data directories; 0 for the default
 };
 
-/// Only faults and load go into the script, never an outcome. It is played once, with a bounded number of events.
+/// Only faults and load go into the script, never an outcome. It is played with and without the bugs of the
+/// servers' release, each time with a bounded number of events.
 RecreatedRun recreateRun(const Incident& incident);
 
 }  // namespace zab::real

@@ -93,6 +93,23 @@ void addWrites(Plan& plan) {
     planner.addSteps();
 }
 
+/// A follower with a slow disk still receives proposals, and logs them later. Writes that it never had must come after
+/// it lost the leader. Returns when the last such follower did, if the logs tell.
+std::optional<WallTime> slowFollowersLeft(const Plan& plan, const Term& term) {
+    std::optional<WallTime> left;
+    for (const Step& step : plan.steps) {
+        if (step.kind != Kind::SlowDisk || step.at < term.from || step.at + step.number < term.to - plan.syncMs())
+            continue;
+        const MyId slow = step.servers.front();
+        const auto lost = std::ranges::find_if(plan.incident.lostContacts, [&](const LostContact& contact) {
+            return contact.at > step.at && contact.at < term.to &&
+                   std::minmax(contact.server, contact.peer) == std::minmax(slow, term.leader);
+        });
+        if (lost != plan.incident.lostContacts.end()) left = std::max(left.value_or(lost->at), lost->at);
+    }
+    return left;
+}
+
 /// Writes that reach a leader after the last fault of its term, when it can no longer commit them.
 void addLateWrites(Plan& plan) {
     constexpr std::int64_t kMostLate = 90, kAfterFaultMs = 50, kLoggingMs = 20;
@@ -115,6 +132,7 @@ void addLateWrites(Plan& plan) {
         // Without such a fault, the leader crashed with the writes in flight.
         const bool isInFlight = at == term->from;
         at = isInFlight ? term->to - 3 : at + std::clamp<WallTime>((term->to - at) / 2, 1, kAfterFaultMs);
+        if (const auto left = slowFollowersLeft(plan, *term)) at = std::max(at, *left + (term->to - *left) / 2);
         // The logs may put its crash right after the fault, but it ran long enough to log them.
         for (Step& step : plan.steps)
             if (!isInFlight && step.kind == Kind::Crash && step.servers.front() == term->leader && step.at > term->from)

@@ -64,6 +64,7 @@ struct Outcome {
     std::int64_t openOutageMs = 0;  ///< at the end
     std::int64_t expiries = 0, voidExpiries = 0, lostWrites = 0;
     bool refusesClient = false;
+    std::vector<MyId> keepers;  ///< end in a newer epoch with some of the lost writes still in their logs
 };
 
 /// From the incident's time to the simulator's milliseconds, with quiet stretches shortened.
@@ -80,7 +81,9 @@ private:
 
 /// Plays the plan, and writes its lines into `run`. How many writes a step needs depends on the run so far.
 Outcome play(const Plan& plan, const TimeMap& times, RecreatedRun& run);
-std::vector<RecreatedDifference> compare(const Plan& plan, const TimeMap& times, const Outcome& outcome);
+RecreatedComparison compare(const Plan& plan, const TimeMap& times, const Outcome& outcome);
+/// Whether two runs differ from the logs in the same ways, apart from fractions of a second.
+bool turnOutAlike(const RecreatedComparison& one, const RecreatedComparison& other);
 
 inline Evidence inferredFrom(const Evidence& evidence) { return {Certainty::Inferred, evidence.lines}; }
 /// " S1 S2"

@@ -37,8 +37,11 @@ public:
         return m_connected.contains(client) ? m_connected.at(client) : kNoServer;
     }
 
-    Outcome finish(SimTime now) {
-        m_outcome.openOutageMs = msSince(m_lostAt, now);
+    Outcome finish(const World& world) {
+        m_outcome.openOutageMs = msSince(m_lostAt, world.now());
+        for (int rank = 1; rank <= world.config().serverCount(); ++rank)
+            if (keepsLostWrite(world.host(ServerId{rank}).server.replica().disk()))
+                m_outcome.keepers.push_back(world.config().myIds.of(ServerId{rank}));
         for (const std::int64_t session : m_expired)
             if (m_sessions.contains(session))
                 ++(m_closed.contains(session) ? m_outcome.expiries : m_outcome.voidExpiries);
@@ -48,6 +51,19 @@ public:
     int sessions = 0;  ///< the clients up to this number stand for real sessions
 
 private:
+    /// A server that has not joined a newer epoch yet has had no chance to drop it.
+    [[nodiscard]] bool keepsLostWrite(const Durable& disk) const {
+        for (const LogFile& file : disk.log.files())
+            for (std::size_t i = 0; i < file.readable(); ++i)
+                if (const Zxid zxid = file.records[i]->zxid; m_lost.contains(zxid) && disk.currentEpoch > zxid.epoch())
+                    return true;
+        return false;
+    }
+
+    void lose(Zxid zxid) {
+        if (m_lost.insert(zxid).second) ++m_outcome.lostWrites;
+    }
+
     void seeServer(const Event& event, MyId server, const MyIds& ids) {
         const bool isLeader = !m_outcome.terms.empty() && m_outcome.terms.back().leader == server;
         switch (event.kind) {
@@ -90,8 +106,12 @@ private:
 
     void beginTerm(const Event& event, MyId server) {
         const Epoch epoch = event.args[0];
-        if (!m_outcome.terms.empty() && epoch > m_outcome.terms.back().epoch)
-            m_outcome.lostWrites += std::distance(m_logged.upper_bound(Zxid{event.args[1]}), m_logged.end());
+        if (!m_outcome.terms.empty() && epoch > m_outcome.terms.back().epoch) {
+            for (const Zxid zxid : m_logged)
+                if (zxid > Zxid{event.args[1]}) lose(zxid);
+        } else {
+            m_lost.clear();  // the epochs begin anew, so their zxids will be used again
+        }
         m_logged.clear();
         m_outcome.terms.push_back({server, epoch, msSince(m_lostAt, event.time), msSince(m_cutAt, event.time)});
         m_lostAt = m_cutAt = std::nullopt;
@@ -103,7 +123,7 @@ private:
         const auto proposer = m_proposers.find(zxid);
         if (proposer == m_proposers.end() || proposer->second != server || m_outcome.terms.empty()) return;
         m_proposers.erase(proposer);
-        if (zxid.epoch() < m_outcome.terms.back().epoch) ++m_outcome.lostWrites;
+        if (zxid.epoch() < m_outcome.terms.back().epoch) lose(zxid);
         else m_logged.insert(zxid);
     }
 
@@ -115,6 +135,7 @@ private:
     std::map<MyId, SyncMode> m_planned;
     std::map<Zxid, MyId> m_proposers;  ///< until they have logged it
     std::set<Zxid> m_logged;           ///< by this term's leader
+    std::set<Zxid> m_lost;             ///< not in the history of the next leader
     std::map<int, MyId> m_connected;
     std::set<std::int64_t> m_sessions, m_expired, m_closed;
 };
@@ -143,7 +164,7 @@ public:
     }
     [[nodiscard]] bool isFull() const { return m_lab.trace().size() > kMostPlayedEvents; }
     [[nodiscard]] std::string runLine() const { return "run to " + secondsWord(m_nowMs); }
-    Outcome finish() { return m_onlooker.finish(m_lab.world().now()); }
+    Outcome finish() { return m_onlooker.finish(m_lab.world()); }
 
     /// Leaves out a step that is impossible or needless in this run.
     void add(Step step) {

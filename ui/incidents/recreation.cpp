@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes the script of a recreated incident, with a caption for each step and for each difference.
+// The user will edit the script, so no caption may say what the present run does: each is about the logs, about an
+// assumption, or about the original script.
 #include "ui/incidents/recreation.h"
 
 #include "engine/recreation/recreated.h"
 #include "engine/script/lexer.h"
 #include "ui/incidents/summary_words.h"
+#include "ui/text/event_text.h"
 #include "ui/text/real_words.h"
 
 #include <QCoreApplication>
@@ -22,10 +25,13 @@ public:
     static QStringList remarks(const Incident& incident, const RecreatedRun& run);
     static QString caption(const Incident& incident, const RecreatedStep& step);
     static QString difference(const RecreatedDifference& difference);
-    static QStringList closing(const QStringList& differences);
+    static QStringList closing(const RecreatedRun& run, const QStringList& differences);
+    static QString releaseHint(const RecreatedRun& run);
 
 private:
     static QString fault(const RecreatedStep& step);
+    static QString assumption(const RecreatedStep& step);
+    static QString aspect(RecreatedComparison::Aspect aspect);
     static QString load(const RecreatedStep& step);
     static QString leaders(const std::vector<MyId>& servers);
 };
@@ -56,81 +62,104 @@ QStringList RecreationWords::remarks(const Incident& incident, const RecreatedRu
         all << tr("The logs have too many faults for one run, so this covers only the time from %1 to %2.")
                    .arg(momentText(incident, run.from), momentText(incident, run.to));
     if (run.shortenedTo > 0)
-        all << tr("Long stretches without a new fault are shortened to %1, also in the comparison at the end.")
+        all << tr("ZabLab shortened long stretches without a new fault to %1, also in the comparison at the end.")
                    .arg(spanText(run.shortenedTo));
     if (run.assumesTicks)
-        all << tr("The logs do not show all of tickTime, initLimit and syncLimit, so usual values are assumed.");
-    if (!run.release.empty())
-        all << tr("The servers ran ZooKeeper %1, so they have those of its bugs that ZabLab simulates.")
-                   .arg(QString::fromStdString(run.release));
+        all << tr("The logs do not show all of tickTime, initLimit and syncLimit, so ZabLab assumed usual values.");
+    const QString release = QString::fromStdString(run.release);
+    if (run.bugs == RecreatedRun::Bugs::Needed)
+        all << tr("In the logs, the servers run ZooKeeper %1. The original script turns on its known bugs, because they change the outcome.")
+                   .arg(release);
+    if (run.bugs == RecreatedRun::Bugs::FitWorse)
+        all << tr("In the logs, the servers run ZooKeeper %1. The original script leaves out its known bugs, because it fits the logs better without them.")
+                   .arg(release);
     if (run.snapCount > 0)
         all << tr("The snapshots in the data directories suggest a snapCount of about %1.").arg(run.snapCount);
     if (run.hasFewerWrites)
-        all << tr("The script sends fewer writes than the real clients did, so its zxids are smaller.");
-    if (run.hasFewerSessions) all << tr("Some of the sessions that expired are left out.");
+        all << tr("The original script sends fewer writes than the real clients did, so its zxids are smaller.");
+    if (run.hasFewerSessions) all << tr("The original script leaves out some of the sessions that expired.");
     return all;
+}
+
+QString RecreationWords::releaseHint(const RecreatedRun& run) {
+    return tr("To simulate the known bugs of ZooKeeper %1, which the servers ran, remove the # from the next line.")
+        .arg(QString::fromStdString(run.release));
+}
+
+/// Empty for a step that the logs show.
+QString RecreationWords::assumption(const RecreatedStep& step) {
+    using Kind = RecreatedStep::Kind;
+    if (step.kind == Kind::Silence)
+        return tr("Assumption: the client of session %1 went silent here. In the logs, that session expires.")
+            .arg(hexText(step.session.value));
+    if (step.servers.empty()) return {};
+    const QString server = serverText(step.servers.front()), other = serverText(step.servers.back());
+    switch (step.kind) {
+        case Kind::SlowEpochFile:
+            return tr("Assumption: epoch files on %1 took %2 too. The logs do not say why it needed so long to begin leading.")
+                .arg(server, spanText(step.number));
+        case Kind::DiskRecovers: return tr("Assumption: the next fsync on %1 was fast again.").arg(server);
+        case Kind::EpochFileRecovers: return tr("Assumption: the next epoch file on %1 was fast again.").arg(server);
+        case Kind::Cut:
+            return tr("Assumption: the link between %1 and %2 was cut. That would explain a timeout in the logs.")
+                .arg(server, other);
+        case Kind::Heal:
+            return tr("Assumption: the link between %1 and %2 worked again from here on.").arg(server, other);
+        default: return {};
+    }
 }
 
 QString RecreationWords::fault(const RecreatedStep& step) {
     using Kind = RecreatedStep::Kind;
-    const QString server = serverText(step.servers.front()), other = serverText(step.servers.back());
-    const QString span = spanText(step.number);
+    const QString server = serverText(step.servers.front()), span = spanText(step.number);
     switch (step.kind) {
-        case Kind::Start: return tr("%1 has started, and looks for a leader.").arg(server);
-        case Kind::Wipe: return tr("%1 is wiped: the real server came back without data.").arg(server);
-        case Kind::Crash: return tr("%1 crashes or is stopped.").arg(server);
-        case Kind::Freeze: return tr("%1 freezes for %2.").arg(server, span);
-        case Kind::Thaw: return tr("%1 runs again.").arg(server);
-        case Kind::SlowDisk: return tr("An fsync on %1 takes %2.").arg(server, span);
-        case Kind::SlowEpochFile:
-            return tr("Epoch files on %1 take %2 too: it needed that long to begin leading.").arg(server, span);
-        case Kind::DiskRecovers: return tr("The next fsync on %1 is fast again.").arg(server);
-        case Kind::EpochFileRecovers: return tr("The next epoch file on %1 is fast again.").arg(server);
-        case Kind::Cut:
-            return tr("The link between %1 and %2 is cut, to explain a timeout in the logs.").arg(server, other);
-        case Kind::Heal: return tr("%1 and %2 reach each other again.").arg(server, other);
+        case Kind::Start: return tr("In the logs, %1 has started and looks for a leader.").arg(server);
+        case Kind::Wipe: return tr("In the logs, %1 comes back without data.").arg(server);
+        case Kind::Crash: return tr("In the logs, %1 crashes or is stopped.").arg(server);
+        case Kind::Freeze: return tr("In the logs, %1 freezes for %2.").arg(server, span);
+        case Kind::Thaw: return tr("In the logs, %1 runs again.").arg(server);
+        case Kind::SlowDisk: return tr("In the logs, an fsync on %1 takes %2.").arg(server, span);
         case Kind::Led:
-            return step.number > 0
-                       ? tr("In the real ensemble, %1 leads epoch %2 from here on.").arg(server).arg(step.number)
-                       : tr("In the real ensemble, %1 leads from here on.").arg(server);
+            return step.number > 0 ? tr("In the logs, %1 leads epoch %2 from here on.").arg(server).arg(step.number)
+                                   : tr("In the logs, %1 leads from here on.").arg(server);
         default: return {};
     }
 }
 
 QString RecreationWords::load(const RecreatedStep& step) {
     using Kind = RecreatedStep::Kind;
-    const QString client = QStringLiteral("C%1").arg(step.client);
-    const auto count = static_cast<int>(step.number);
     switch (step.kind) {
         case Kind::Session:
-            return tr("%1 opens session %2 with a timeout of %3.")
-                .arg(client, hexText(step.session.value), spanText(step.number));
-        case Kind::Silence: return tr("%1 goes silent: the real session expired.").arg(client);
+            return tr("In the logs, a client has session %1. %2 stands in for it.")
+                .arg(hexText(step.session.value), QStringLiteral("C%1").arg(step.client));
         case Kind::Writes:
-            return tr("%n writes stand in for the real ones up to zxid %1.", nullptr, count)
+            return tr("In the logs, the writes reach zxid %1. These writes stand in for them.")
                 .arg(hexText(step.zxid.value));
         case Kind::LateWrites:
-            return tr("%1 gets %n writes that the real ensemble never committed.", nullptr, count)
-                .arg(serverText(step.servers.front()));
+            return tr("In the logs, the last writes of %1, up to zxid %2, are never committed. These writes stand in for them.")
+                .arg(serverText(step.servers.front()), hexText(step.zxid.value));
         default: return fault(step);
     }
 }
 
 QString RecreationWords::caption(const Incident& incident, const RecreatedStep& step) {
     if (step.kind == RecreatedStep::Kind::Prelude)
-        return step.servers.empty() ? tr("These servers were already running, so the script starts them first.")
-                                    : tr("%1 was already the leader, so the script first sets that up.")
-                                          .arg(serverText(step.servers.front()));
+        return step.servers.empty()
+                   ? tr("In the logs, these servers are already running, so the script starts them first.")
+                   : tr("In the logs, %1 is already the leader. The original script first sets that up.")
+                         .arg(serverText(step.servers.front()));
     // The logs tell how far the zxids got, but not when a client wrote.
     const bool isLoad = step.kind == RecreatedStep::Kind::Writes || step.kind == RecreatedStep::Kind::LateWrites;
     QString source = certaintyWord(step.evidence.certainty == Certainty::Logged && !isLoad ? Certainty::Logged
                                                                                            : Certainty::Inferred);
+    const QString assumed = assumption(step);
+    if (!assumed.isEmpty()) source = tr("not logged");
     if (!step.evidence.lines.empty() && step.evidence.lines.front()) {
         SourceLine line = *step.evidence.lines.front();
         line.file = QFileInfo(inputText(line.file, 1000)).fileName().toStdString();  // a script is passed on to others
-        source = tr("%1, %2").arg(source, citationOf(line));
+        source = assumed.isEmpty() ? tr("%1, %2").arg(source, citationOf(line)) : tr("see %1").arg(citationOf(line));
     }
-    return tr("%1: %2 (%3)").arg(momentText(incident, step.at), load(step), source);
+    return tr("%1: %2 (%3)").arg(momentText(incident, step.at), assumed.isEmpty() ? load(step) : assumed, source);
 }
 
 QString RecreationWords::leaders(const std::vector<MyId>& servers) {
@@ -150,46 +179,72 @@ QString RecreationWords::difference(const RecreatedDifference& difference) {
     };
     switch (difference.kind) {
         case Kind::Leaders:
-            return tr("Leaders in the logs: %1. In the simulator: %2.")
+            return tr("Leaders in the logs: %1. With the original script: %2.")
                 .arg(leaders(difference.realLeaders), leaders(difference.simulatedLeaders));
         case Kind::Epoch:
-            return tr("The epoch that %1 led is %2 in the logs, but %3 in the simulator.").arg(leader, real, simulated);
+            return tr("In the logs, %1 leads epoch %2. With the original script, that was epoch %3.")
+                .arg(leader, real, simulated);
         case Kind::Sync:
             if (static_cast<SyncMode>(difference.simulated) == SyncMode::None)
-                return tr("%1 got a %2 from %3 in the logs, but that synchronization does not happen in the simulator.")
+                return tr("In the logs, %1 gets a %2 from %3. With the original script, that synchronization did not happen.")
                     .arg(server, mode(difference.real), leader);
             if (difference.hadNoData)
-                return tr("%1 got a %2 in the logs, but gets a %3 in the simulator. With no data yet, that depends only on timing.")
+                return tr("In the logs, %1 gets a %2. With the original script, it got a %3. With no data yet, that depends only on timing.")
                     .arg(server, mode(difference.real), mode(difference.simulated));
-            return tr("%1 got a %2 from %3 in the logs, but gets a %4 in the simulator (epoch %5).")
+            return tr("In the logs, %1 gets a %2 from %3. With the original script, it got a %4 (epoch %5).")
                 .arg(server, mode(difference.real), leader, mode(difference.simulated),
                      QString::number(difference.epoch));
         case Kind::Outage:
             if (difference.leader == kNoServer)
-                return tr("There was no leader for %1 in the logs, but there is none for %2 in the simulator.")
+                return tr("In the logs, there is no leader for %1. With the original script, there was none for %2.")
                     .arg(spanText(difference.real), spanText(difference.simulated));
-            return tr("Before %1 took over, there was no leader for %2 in the logs. In the simulator, that takes %3.")
+            return tr("In the logs, there is no leader for %2 before %1 takes over. With the original script, that took %3.")
                 .arg(leader, spanText(difference.real), spanText(difference.simulated));
         case Kind::Expiries:
-            return tr("Sessions that expire: %1 in the logs, but %2 in the simulator.").arg(real, simulated);
+            return tr("Sessions that expire: %1 in the logs, but %2 with the original script.").arg(real, simulated);
         case Kind::VoidExpiries:
-            return tr("Sessions that an old leader expires without effect: %1 in the logs, but %2 in the simulator.")
+            return tr("Sessions that an old leader expires without effect: %1 in the logs, but %2 with the original script.")
                 .arg(real, simulated);
         case Kind::LostWrites:
-            return tr("Writes that are never committed: %1 in the logs, but %2 in the simulator.").arg(real, simulated);
+            return tr("Writes that are never committed: %1 in the logs, but %2 with the original script.")
+                .arg(real, simulated);
+        case Kind::KeptWrites: {
+            QStringList keepers;
+            for (const MyId keeper : difference.keepers) keepers << serverText(keeper);
+            return tr("With the original script, writes that were never committed stayed on disk on %1. The logs do not show that.")
+                .arg(listText(keepers));
+        }
         case Kind::NoRefusal:
-            return tr("The real servers refused a client that had seen a newer zxid. The simulated ones refuse none.");
+            return tr(
+                "In the logs, servers refuse a client that has seen a newer zxid. With the original script, they refused none.");
     }
     return {};
 }
 
-QStringList RecreationWords::closing(const QStringList& differences) {
-    QStringList all;
-    if (differences.isEmpty())
-        all << tr(
-            "The run matches what the logs show: leaders, epochs, syncs, time without a leader, expiries and lost writes.");
+QString RecreationWords::aspect(RecreatedComparison::Aspect aspect) {
+    using Aspect = RecreatedComparison::Aspect;
+    switch (aspect) {
+        case Aspect::Leaders: return tr("the order of leaders");
+        case Aspect::Epochs: return tr("their epochs");
+        case Aspect::Syncs: return tr("the kinds of sync");
+        case Aspect::Outages: return tr("the approximate time without a leader");
+        case Aspect::Expiries: return tr("the number of expired sessions");
+        case Aspect::LostWrites: return tr("the number of writes that were never committed");
+        case Aspect::Refusals: return tr("whether a client was refused");
+    }
+    return {};
+}
+
+QStringList RecreationWords::closing(const RecreatedRun& run, const QStringList& differences) {
+    QStringList aspects;
+    for (const RecreatedComparison::Aspect compared : run.comparison.aspects) aspects << aspect(compared);
+    QStringList all{
+        tr("The next notes are about the original script, as ZabLab wrote it. They do not change when you edit it or start a branch."),
+        tr("ZabLab compared only these with the logs: %1.").arg(listText(aspects))};
+    if (differences.isEmpty()) all << tr("In what was compared, the original script matched the logs.");
     else
-        all << tr("The run differs from the logs in %n ways.", nullptr, static_cast<int>(differences.size()))
+        all << tr("In what was compared, the original script differed from the logs in %n ways.", nullptr,
+                  static_cast<int>(differences.size()))
             << differences;
     return all << tr("To ask \"what if\", go back to any step and do something else. That starts a branch.");
 }
@@ -211,16 +266,20 @@ Recreation recreate(const Incident& incident) {
     Recreation recreation;
     recreation.problem = RecreationWords::problem(run.problem);
     if (!recreation.problem.isEmpty()) return recreation;
-    for (const RecreatedDifference& difference : run.differences)
+    for (const RecreatedDifference& difference : run.comparison.differences)
         recreation.differences << RecreationWords::difference(difference);
 
     QString& script = recreation.script;
-    script = captionLine("title", RecreationWords::title(run)) + commandLines(run.setup) + u'\n';
+    script = captionLine("title", RecreationWords::title(run)) + commandLines(run.setup);
+    if (!run.release.empty() && run.bugs != RecreatedRun::Bugs::Needed)
+        script += commandLines({"# " + RecreationWords::releaseHint(run).toStdString(), "# as in " + run.release});
+    script += u'\n';
     for (const QString& remark : RecreationWords::remarks(incident, run)) script += captionLine("say", remark);
     for (const RecreatedStep& step : run.steps)
         script += u'\n' + commandLines(step.lines) + captionLine("say", RecreationWords::caption(incident, step));
     script += u'\n' + commandLines({run.lastLine});
-    for (const QString& line : RecreationWords::closing(recreation.differences)) script += captionLine("say", line);
+    for (const QString& line : RecreationWords::closing(run, recreation.differences))
+        script += captionLine("say", line);
     return recreation;
 }
 

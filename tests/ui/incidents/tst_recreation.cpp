@@ -103,7 +103,7 @@ private slots:
         row("leader-paused", "S2:1 S3:2", "freeze S2", {});
         row("observer", "S2:1 S3:2", "observers S4", {timing});
         row("sessions-expire", "S3:1", "freeze C2", {});
-        row("slow-disks", "S2:1 S3:2", "fsync S3 13s", {"there was no leader for 14.6 s in the logs"});
+        row("slow-disks", "S2:1 S3:2", "fsync S3 13s", {});
         row("uncommitted-tail", "S2:1 S3:2", "crash S3 keep", {timing});
     }
 
@@ -115,18 +115,19 @@ private slots:
         for (const QStringList& parts : {QStringList{"logs", "data"}, QStringList{"logs"}}) {
             // Only the snapshots show the small snapCount that made the leader send a SNAP.
             if (name == "follower-away-long" && parts.size() == 1)
-                differences << "S1 got a SNAP from S3 in the logs, but gets a DIFF";
+                differences << "S1 gets a SNAP from S3. With the original script, it got a DIFF";
             const Recreation recreation = recreate(recorded(name, parts));
             QCOMPARE(recreation.problem, QString());
             QCOMPARE(leadersWhenPlayed(recreation), leaders);
-            QVERIFY(recreation.script.contains("\n" + command + "\n") && recreation.script.contains("\nas in 3.8.0\n"));
+            QVERIFY(recreation.script.contains("\n" + command + "\n"));
+            QVERIFY(recreation.script.contains("\n# as in 3.8.0\n") && !recreation.script.contains("\nas in "));
             QVERIFY2(recreation.differences.size() == differences.size(),
                      qPrintable(recreation.differences.join('\n')));
             for (qsizetype i = 0; i < differences.size(); ++i) {
                 QVERIFY2(recreation.differences[i].contains(differences[i]), qPrintable(recreation.differences[i]));
                 QVERIFY(recreation.script.contains("say \"" + recreation.differences[i]));
             }
-            QCOMPARE(recreation.script.contains("The run matches"), differences.isEmpty());
+            QCOMPARE(recreation.script.contains("matched the logs"), differences.isEmpty());
             for (const char* forcing : {"\nforce ", "\nexpire ", "\ndeliver ", "\ndrop ", "\nwithout ", "\ndisk "})
                 QVERIFY(!recreation.script.contains(forcing));
         }
@@ -136,6 +137,64 @@ private slots:
         const QString script = recreate(recorded("leader-paused", {"logs"})).script;
         QVERIFY(script.contains(QRegularExpression(R"(S2 freezes for 18\.\d s\. \(inferred, zk\d\.log:\d+\))")));
         QVERIFY(script.contains(QRegularExpression(R"(S3 leads epoch 2 from here on\. \(logged, zk3\.log:\d+\))")));
+    }
+
+    void aGuessIsCalledAnAssumption() {
+        const QString script = recreate(recorded("slow-disks", {"logs"})).script;
+        QVERIFY(script.contains("Assumption: epoch files on S3 took 13.0 s too."));
+        QVERIFY(script.contains("In the logs, an fsync on S3 takes 13.0 s. (logged"));
+    }
+
+    void captionsStayTrueAfterAnEdit() {
+        const QRegularExpression isTimed(R"(^say .\d\d:)"), isLabeled(R"(\d: (In the logs,|Assumption:) )");
+        for (const QString& name : QDir(kRecordings).entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+            const Recreation recreation = recreate(recorded(name, {"logs"}));
+            for (const QString& line : recreation.script.split('\n').filter(isTimed))
+                QVERIFY2(line.contains(isLabeled), qPrintable(line));
+            for (const QString& line : recreation.differences)
+                QVERIFY2(line.contains("the original script"), qPrintable(line));
+            QVERIFY(recreation.script.contains("They do not change when you edit it"));
+        }
+    }
+
+    void onlyWhatWasComparedIsNamed() {
+        const auto compared = [](const Incident& incident) {
+            return recreate(incident).script.split('\n').filter("compared only these").join(' ');
+        };
+        const QString quiet = compared(recorded("cold-start", {"logs"}));
+        QVERIFY(quiet.contains("leaders") && quiet.contains("sync") && !quiet.contains("never committed"));
+        QVERIFY(!quiet.contains("sessions") && !quiet.contains("refused"));
+        QVERIFY(compared(recorded("slow-disks", {"logs"})).contains("never committed"));
+        MadeUp logs(30'000);
+        logs.enter(0, real::Role::Down, 5000);
+        logs.replaceLeader(1001, 5000, 5300);
+        QVERIFY(compared(logs.incident).contains("epochs") && !compared(logs.incident).contains("sync"));
+    }
+
+    void writesThatSlowFollowersNeverHadDoNotReachThem() {
+        const QString script = recreate(recorded("slow-disks", {"logs"})).script;
+        QVERIFY(script.contains("leaves out its known bugs"));
+        for (const QString& text : {script, QString(script).replace("\n# as in", "\nas in")}) {
+            PlayedRun run(std::get<Script>(parseScript(text.toStdString(), "recreated.lab")));
+            QVERIFY(run.player.play());
+            for (const int rank : {1, 2, 3})
+                for (const LogFile& file : run.lab.world().host(ServerId{rank}).server.replica().disk().log.files())
+                    for (std::size_t i = 0; i < file.readable(); ++i)
+                        QVERIFY(file.records[i]->zxid != Zxid::make(1, 18));
+        }
+    }
+
+    void droppedWritesThatStayOnDiskAreADifference() {
+        // Without the time at which the followers left, the writes come early and wait in their queues.
+        Incident incident = recorded("slow-disks", {"logs"});
+        incident.lostContacts.clear();
+        const Recreation recreation = recreate(incident);
+        QVERIFY(recreation.script.contains("\nas in 3.8.0\n") && recreation.script.contains("they change the outcome"));
+        QCOMPARE(recreation.differences.filter(QRegularExpression("stayed on disk on S1.* S3")).size(), 1);
+        for (ServerHistory& server : incident.servers) server.release.clear();
+        const Recreation plain = recreate(incident);
+        QVERIFY(!plain.script.contains("as in 3"));
+        QCOMPARE(plain.differences.filter("never committed: 2 in the logs, but 0").size(), 1);
     }
 
     void oneServersLogOrAFragmentPlays() {
@@ -160,8 +219,9 @@ private slots:
         const Recreation recreation = recreate(logs.incident);
         QCOMPARE(leadersWhenPlayed(recreation), "S0:40 S1001:41");
         QCOMPARE(recreation.differences.size(), 3);
-        QCOMPARE(recreation.differences[0], QString("Leaders in the logs: S0 → S7. In the simulator: S0 → S1001."));
-        QVERIFY(recreation.differences[1].contains("no leader for 4.0 s in the logs"));
+        QCOMPARE(recreation.differences[0],
+                 QString("Leaders in the logs: S0 → S7. With the original script: S0 → S1001."));
+        QVERIFY(recreation.differences[1].contains("In the logs, there is no leader for 4.0 s"));
         QVERIFY(recreation.differences[2].contains("never committed: 200 in the logs"));
         QVERIFY(!recreation.script.contains("private-folder") && !recreation.script.contains("\ncrash S7"));
     }
@@ -175,7 +235,7 @@ private slots:
         const Recreation recreation = recreate(logs.incident);
         QCOMPARE(leadersWhenPlayed(recreation), "S0:40 S1001:41");
         for (const char* part :
-             {"\ncut S0-S7\n", "\ncut S0-S1001\n", "are shortened to", "fewer writes", "are assumed"})
+             {"\ncut S0-S7\n", "\ncut S0-S1001\n", "shortened long stretches", "fewer writes", "assumed usual"})
             QVERIFY2(recreation.script.contains(part), part);
 
         QVERIFY2(recreation.differences.isEmpty(), qPrintable(recreation.differences.join('\n')));
