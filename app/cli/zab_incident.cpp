@@ -14,6 +14,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 namespace zab {
 namespace {
@@ -89,6 +90,17 @@ bool isIncidentInput(const QString& out, const QString& path) {
            !QStringList{"md", "html", "lab"}.contains(QFileInfo(target).suffix());
 }
 
+/// In `--html logs/*.log`, the shell makes the first log OUT. So only an earlier result of the same option may go.
+bool mayReplaceWith(IncidentFormat format, const QString& out) {
+    const QFileInfo info(out);
+    if (!info.isFile() || info.size() == 0) return true;
+    const QRegularExpression beginning(format == IncidentFormat::Html ? R"((?s)^<!DOCTYPE html>.*<title>ZooKeeper )"
+                                       : format == IncidentFormat::Markdown ? R"(^# ZooKeeper .*\R\R## )"
+                                                                            : R"(^title ".*"\R)");
+    QFile file(out);
+    return file.open(QIODevice::ReadOnly) && beginning.match(QString::fromUtf8(file.read(1000))).hasMatch();
+}
+
 void checkIncidentOutputs(IncidentWords& read, WordReader& reader) {
     QStringList taken;
     for (const auto& [format, out] : read.outputs) {
@@ -105,6 +117,10 @@ void checkIncidentOutputs(IncidentWords& read, WordReader& reader) {
         if (format != IncidentFormat::Lab) reader.refuseLabFile(out);
         for (const QString& path : read.paths)
             if (isIncidentInput(out, path)) reader.refuseOverwriting(out, out);
+        if (mayReplaceWith(format, out)) continue;
+        const QString sentence = QCoreApplication::translate(
+            "zab", "Cannot overwrite '%1': it is not an earlier result of this option. Give a new file name as OUT.");
+        reader.fail(sentence.arg(out));
     }
     if (!taken.contains(QLatin1String("-"))) read.outputs.emplace_back(IncidentFormat::Text, "-");
 }

@@ -118,6 +118,23 @@ class BadInput(Incidents):
         for path in log, stored:
             self.assertEqual(path.read_bytes(), (PAUSED / path.relative_to(copy)).read_bytes())
 
+    def test_a_forgotten_name_costs_no_file(self):
+        log, stored = (LOGS / "zk1.log").read_bytes(), next(PAUSED.glob("data/zk1/version-2/log.*")).read_bytes()
+        files = {"zk1.log": log, "zk1.log.gz": gzip.compress(log), "log.1": stored, "myid": b"1", "notes.md": b"# Notes\n"}
+        folder = self.folder()
+        for name, content in files.items():
+            (folder / name).write_bytes(content)
+            for option in "--html", "--markdown", "--lab":
+                self.refused("not an earlier result", option, folder / name, LOGS / "zk2.log", LOGS / "zk3.log")
+            self.assertEqual((folder / name).read_bytes(), content)
+
+    def test_an_empty_file_and_an_earlier_result_are_replaced(self):
+        for option in "--html", "--markdown", "--lab":
+            out = self.folder() / "result"
+            out.touch()
+            for language in "zh_CN", "en", "en":
+                self.zab(LOGS, option, out, "--lang", language)
+
     def test_a_report_beside_the_logs_can_be_written_again(self):
         copy = self.folder() / "logs"
         shutil.copytree(LOGS, copy)
