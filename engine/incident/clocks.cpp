@@ -66,7 +66,7 @@ std::map<MessageKey, std::vector<Sighting>> sightingsIn(const ServerLogs& logs) 
         std::size_t sessions = 0;
         bool sawElectionBegin = false;
         for (const Fact& fact : logs[i].facts) {
-            sawElectionBegin = sawElectionBegin || fact.kind == FactKind::NewElection;
+            sawElectionBegin = sawElectionBegin || beginsElection(fact);
             const auto message = messageOf(fact, logs[i].id);
             if (!message || (fact.kind == FactKind::SessionOpened && ++sessions > kMostOfAKind)) continue;
             // A vote is repeated for as long as the election lasts, and a fragment may lack the first time.

@@ -81,7 +81,7 @@ void inferPauses(Incident& incident, const ServerHistory& server, const ServerLo
             continue;
         if (!wakes && (during == &server.intervals.back() || (during + 1)->role != Role::Down)) continue;
         const WallTime end = wakes ? silence.stamp : during->to;
-        Pause pause{server.id, end, end, {Certainty::Inferred}};
+        Pause pause{server.id, end, end, {Certainty::Inferred}, syncLimitMs(incident) == 0};
         for (const LostContact& lost : itemsBetween(incident.lostContacts, &LostContact::at, quietFrom, end)) {
             if (lost.peer != server.id || !lost.isTimeout) continue;
             // A server that has moved on to another leader, or that wrote lines during the wait, did not stand still.
@@ -95,6 +95,7 @@ void inferPauses(Incident& incident, const ServerHistory& server, const ServerLo
         if (const std::int64_t limit = syncLimitMs(incident);
             pause.evidence.lines.empty() && wakes && limit > 0 && silence.number >= limit) {
             pause.from = end - limit;
+            pause.isLowerBound = true;
             citeDeparture(pause.evidence, log, end);
         }
         if (pause.evidence.lines.empty()) continue;
@@ -102,6 +103,18 @@ void inferPauses(Incident& incident, const ServerHistory& server, const ServerLo
         cite(pause.evidence, silence.line);
         if (!wakes) cite(pause.evidence, (during + 1)->evidence);
         incident.paused.push_back(std::move(pause));
+    }
+}
+
+/// A leader logs the error first and "GOODBYE" after it, but an excerpt or a log at level ERROR has only the error.
+void addTimeoutsWithoutGoodbye(Incident& incident, const ServerLog& log) {
+    constexpr std::int64_t kLongestGoodbyeMs = 30'000;
+    for (const Fact& fact : log.facts) {
+        if (!isReadTimeout(fact) || !fact.before || !mentions(fact.before->text, "LearnerHandler")) continue;
+        const auto isGoodbye = [](const Fact& other) { return other.kind == FactKind::LostLearner; };
+        if (std::ranges::any_of(factsBetween(log, fact.stamp, fact.stamp + kLongestGoodbyeMs), isGoodbye)) continue;
+        incident.lostContacts.push_back(
+            {fact.stamp, log.id, kNoServer, true, true, fact.text, {Certainty::Logged, {fact.before, fact.line}}});
     }
 }
 
@@ -142,6 +155,7 @@ void findLostContacts(Incident& incident, const ServerLogs& logs) {
             incident.lostContacts.push_back({fact.stamp, logs[i].id, peer, isLeader, isTimeoutText(fact.text),
                                              fact.text, std::move(evidence), fact.kind == FactKind::LeaderShutdown});
         }
+        addTimeoutsWithoutGoodbye(incident, logs[i]);
     }
     std::ranges::stable_sort(incident.lostContacts, {}, &LostContact::at);
 }

@@ -91,6 +91,8 @@ struct LeaderlessPeriod {
     Evidence begin, end;
     bool isOpen = false;        ///< the logs end without a leader
     bool isUpperBound = false;  ///< the next election is not in the logs, so a leader may have served well before `to`
+    /// Empty if the logs of a majority show it. Otherwise only these servers are known to have had no leader.
+    std::vector<MyId> onlyFor = {};
 };
 
 /// A process that stood still.
@@ -98,6 +100,7 @@ struct Pause {
     MyId server = kNoServer;
     WallTime from = 0, to = 0;
     Evidence evidence;
+    bool isLowerBound = false;  ///< it may have begun well before `from`
 };
 
 /// A connection between a leader and a learner ended, or a leader gave up.

@@ -163,12 +163,16 @@ Json periodJson(const LeaderlessPeriod& period) {
                      {"after", jsonServer(period.after)},
                      {"open", jsonFlag(period.isOpen)},
                      {"may_have_ended_earlier", jsonFlag(period.isUpperBound)},
+                     {"only_for", jsonList(period.onlyFor, jsonServer)},
                      {"to_certainty", jsonOf(period.end)}},
                     period.begin);
 }
 
 Json pauseJson(const Pause& pause) {
-    return jsonItem({{"server", jsonServer(pause.server)}, {"from", jsonOf(pause.from)}, {"to", jsonOf(pause.to)}},
+    return jsonItem({{"server", jsonServer(pause.server)},
+                     {"from", jsonOf(pause.from)},
+                     {"to", jsonOf(pause.to)},
+                     {"may_have_begun_earlier", jsonFlag(pause.isLowerBound)}},
                     pause.evidence);
 }
 

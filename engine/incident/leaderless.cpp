@@ -59,6 +59,9 @@ Reign reignOf(const Incident& incident, const Election& election, WallTime estab
         reign.after.latestFrom = std::max(election.ended, next->latestFrom.value_or(election.ended));
     }
     reign.isEndKnown = next && next->role != Role::Leading && next->role != Role::Unknown;
+    // A leader looks before it follows, so lines are missing here, and its end was among them.
+    if (next && isLearner(next->role) && next->evidence.certainty == Certainty::Logged)
+        reign.after.begin.certainty = Certainty::Unknown;
     reign.beganEarlier = election.beganEarlier;
     endAtPause(incident, election, reign);
     return reign;
@@ -118,9 +121,33 @@ void addPeriodWithoutAnyLeader(Incident& incident) {
     if (first) addOpenPeriod(incident, periodFrom(first->from, kNoServer, inferredFrom(first->evidence)));
 }
 
-}  // namespace
+/// Whether its own log shows that it had no leader in that period.
+bool isWitness(const ServerHistory& server, const LeaderlessPeriod& period) {
+    if (!server.hasLog) return false;
+    const auto isIdle = [](const Interval& one) { return one.role == Role::Looking || one.role == Role::Down; };
+    // A search that began long before may only be the last thing that a log with gaps tells.
+    constexpr WallTime kLongestTrustedSearchMs = 120'000;
+    const Interval* first = intervalAt(server, period.from);
+    if (first && first->role == Role::Looking && period.from - first->from > kLongestTrustedSearchMs) first = nullptr;
+    return server.id == period.before || server.id == period.after || (first && isIdle(*first)) ||
+           std::ranges::any_of(itemsBetween(server.intervals, &Interval::from, period.from, period.to), isIdle);
+}
 
-void findLeaderlessPeriods(Incident& incident) {
+/// While a minority has no leader, the others may well have one.
+void limitToWitnesses(const Incident& incident, LeaderlessPeriod& period) {
+    constexpr std::ptrdiff_t kFewestVoters = 3;  // a short log does not mention them all
+    std::ptrdiff_t voters = 0, votingWitnesses = 0;
+    for (const ServerHistory& server : incident.servers) {
+        voters += server.isObserver ? 0 : 1;
+        if (!isWitness(server, period)) continue;
+        votingWitnesses += server.isObserver ? 0 : 1;
+        period.onlyFor.push_back(server.id);
+    }
+    if (period.onlyFor.empty()) period.begin.certainty = Certainty::Unknown;
+    if (2 * votingWitnesses > std::max(voters, kFewestVoters)) period.onlyFor.clear();
+}
+
+void addPeriodsBetweenReigns(Incident& incident) {
     const std::vector<Reign> reigns = reignsIn(incident);
     if (reigns.empty()) return addPeriodWithoutAnyLeader(incident);
     const Reign* last = &reigns.front();
@@ -153,6 +180,13 @@ void findLeaderlessPeriods(Incident& incident) {
     }
     if (last->isEndKnown || searchBetween(incident, last->after.from, incident.end))
         addOpenPeriod(incident, last->after);
+}
+
+}  // namespace
+
+void findLeaderlessPeriods(Incident& incident) {
+    addPeriodsBetweenReigns(incident);
+    for (LeaderlessPeriod& period : incident.withoutLeader) limitToWitnesses(incident, period);
 }
 
 }  // namespace zab::real

@@ -88,15 +88,19 @@ private:
             return;
         }
         // At the level INFO a change of state would have been logged, so the role holds from the first line on.
-        const bool reachesBack = isBlank() && !m_hasOnlyWarnings;
+        const bool isJustElected =
+            fact.kind == FactKind::ElectionTook || (fact.kind == FactKind::Phase && fact.phase == Phase::Discovery);
+        const bool reachesBack =
+            isBlank() && !m_hasOnlyWarnings && (!isJustElected || fact.stamp - now().from <= kReactionMs);
         const bool isAfterGap = now().role == Role::Unknown || now().evidence.certainty != Certainty::Logged;
         if (isAfterGap && now().role != Role::Unknown && fact.stamp - m_confirmed > kReactionMs)
             open(Role::Unknown, m_confirmed, {});
-        open(role, reachesBack ? now().from : fact.stamp, {reachesBack ? Certainty::Inferred : certainty, {fact.line}});
-        now().beganEarlier = isAfterGap;
+        open(role, reachesBack ? now().from : fact.stamp,
+             {reachesBack && !isJustElected ? Certainty::Inferred : certainty, {fact.line}});
+        now().beganEarlier = isAfterGap && !isJustElected;
         m_confirmed = fact.stamp;
         m_isAnnounced = fact.kind == FactKind::Notification;
-        if (reachesBack && role != Role::Looking) serve(now().from, inferredFrom(fact));
+        if (reachesBack && !isJustElected && role != Role::Looking) serve(now().from, inferredFrom(fact));
     }
 
     /// For lines of other threads, which may go on for a while after the role has ended.

@@ -72,7 +72,7 @@ void copyPlainFacts(Incident& incident, const ServerLogs& logs) {
             if (fact.kind == FactKind::Setting) copySetting(incident, fact);
             if (fact.kind == FactKind::SlowFsync)
                 incident.slowFsyncs.push_back({log.id, fact.stamp, fact.number, loggedIn(fact)});
-            if (fact.kind == FactKind::Trouble)
+            if (fact.kind == FactKind::Trouble && !isReadTimeout(fact))
                 incident.troubles.push_back({log.id, fact.stamp, fact.text, loggedIn(fact), fact.trouble});
             if (fact.kind == FactKind::Notification)
                 incident.notifications.push_back({fact.stamp, log.id, fact.peer, fact.candidate, fact.state, fact.round,

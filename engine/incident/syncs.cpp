@@ -58,7 +58,7 @@ void addLearnersLines(Incident& incident, const ServerLogs& logs) {
     for (std::size_t i = 0; i < logs.size(); ++i) {
         const Fact* proposed = nullptr;
         for (const Fact& fact : logs[i].facts) {
-            if (fact.kind == FactKind::NewElection) proposed = fact.zxid && fact.zxid->value >= 0 ? &fact : nullptr;
+            if (beginsElection(fact)) proposed = fact.zxid && fact.zxid->value >= 0 ? &fact : nullptr;
             const Interval* interval =
                 fact.kind == FactKind::SyncReceived ? intervalAt(incident.servers[i], fact.stamp) : nullptr;
             if (!interval) continue;

@@ -46,6 +46,7 @@ constexpr LogPattern kPatterns[] = {
     {"Peer state changed: {state}", Phase},
     {"New election. My id = {me}, proposed zxid={zxid}", NewElection},
     {"New election. My id = {me}, Proposed zxid = {zxid}", NewElection},
+    {"Notification time out: {number}", NewElection},  // no zxid: the election began earlier
     {"Notification: my state:{myState}; n.sid:{peer}, n.state:{state}, n.leader:{candidate}, n.round:{round}, "
      "n.peerEpoch:{epoch}, n.zxid:{zxid}",
      Notification},
@@ -165,6 +166,7 @@ constexpr LogPattern kPatterns[] = {
     trouble("not in the peer list", BadConfiguration),
     trouble("Invalid server id", BadConfiguration),
     trouble("Timeout while waiting for epoch", Other),
+    trouble("SocketTimeoutException: Read timed out", Other),
     trouble("SaslException", Authentication),
     trouble("SSLHandshakeException", Authentication),
 };

@@ -17,7 +17,7 @@ from serving import ROOT, ZAB, Case, main
 
 PAUSED = ROOT / "tests/incidents/leader-paused"
 LOGS = PAUSED / "logs"
-CAUSE = "[inferred] The leader, S2, froze for about 18."
+CAUSE = "[inferred] The leader, S2, seems to have been frozen for about 18."
 ALL_LINES = "".join(path.read_text(encoding="utf-8") for path in sorted(LOGS.iterdir()))
 
 
@@ -40,7 +40,7 @@ class Results(Incidents):
         self.assertIn("No leader for about 10.", screen)
         self.assertIn(CAUSE, screen)
         self.assertRegex(screen, r"zk2\.log:\d+")
-        self.assertIn("Lines not understood: 0.", done.stdout)
+        self.assertIn("Every line was understood.", done.stdout)
         self.assertEqual(done.stderr, "")
 
     def test_standard_input_needs_no_path(self):
@@ -89,12 +89,78 @@ class Results(Incidents):
         self.assertIn("damaged or incomplete", self.zab(LOGS / "zk1.log", cut, "--json").stderr)
 
 
+def line(second, server, message, thread="QuorumPeer[myid={}]/0.0.0.0:2181:QuorumPeer@1", level="INFO"):
+    return f"2026-03-04 10:00:{second:06.3f}".replace(".", ",") + f" [myid:{server}] - {level}  [{thread.format(server)}] - {message}\n"
+
+
+def vote(second, server, sender, state):
+    return line(second, server, f"Notification: my state:LOOKING; n.sid:{sender}, n.state:{state}, n.leader:{sender}, "
+                "n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, message format version:0x2, n.config version:0x0")
+
+
+class ThinInput(Incidents):
+    """An excerpt, or the log of one server, supports fewer statements than whole logs."""
+
+    def check(self, lines, has, has_not=()):
+        text = " ".join(self.zab(typed="".join(lines)).stdout.split())
+        for words in has:
+            self.assertIn(words, text)
+        for words in (*has_not, "no expired session", "no election"):
+            self.assertNotIn(words, text)
+
+    def test_an_election_without_its_cause(self):
+        self.check([line(1, 1, "LOOKING"), line(1.3, 1, "FOLLOWING - LEADER ELECTION TOOK - 300 MS")],
+                   ["The cause is unknown: the input shows an election"])
+
+    def test_two_winners(self):
+        self.check([line(1, 4, "LEADING"), line(1.002, 5, "LEADING")], ["S4 and S5 both won an election"])
+
+    def test_a_stuck_election(self):
+        self.check([line(1 + wait / 1000, server, f"Notification time out: {wait}") for wait in (400, 1600, 6400) for server in (1, 2)],
+                   ["No leader for about 6.0 s", "S1 and S2 found no quorum"])
+
+    def test_a_leader_that_nobody_joins(self):
+        self.check([vote(1, 1, 1, "LOOKING"), vote(1.1, 1, 3, "LEADING"), vote(9, 1, 1, "LOOKING")],
+                   ["S1 had no working leader", "S3 claimed the leadership"], ["No leader for", "found no quorum", "already"])
+
+    def test_a_winner_with_a_full_disk(self):
+        self.check([line(1, 2, "LEADING - LEADER ELECTION TOOK - 200 MS"),
+                    line(1.1, 2, "Severe unrecoverable error, exiting", level="ERROR"), "java.io.IOException: No space left on device\n"],
+                   ["The disk of S2 was full.", "S2 won an election."], ["already", "fourth-server"])
+
+    def test_one_server_does_not_speak_for_the_ensemble(self):
+        self.check([line(1, 1, "LOOKING"), vote(1.005, 1, 1, "LOOKING")], ["S1 had no working leader"], ["No leader for"])
+        self.check([(LOGS / "zk2.log").read_text(encoding="utf-8")],
+                   ["S2 had no working leader", "frozen for at least 10.0 s"], ["No leader for"])
+        self.assertEqual(json.loads(self.zab(LOGS / "zk2.log", "--json").stdout)["without_leader"][0]["only_for"], ["2"])
+
+    def test_an_old_search_makes_no_majority(self):
+        later = [line(1, 2, "LEADING"), line(2, 2, "Have quorum of supporters; starting up and setting last processed zxid: 0x300000000"),
+                 line(10, 2, "LOOKING"), vote(11, 2, 2, "LOOKING")]
+        self.check([line(1, 1, "LOOKING").replace("03-04", "03-01"), *later], ["S2 had no working leader"], ["No leader for"])
+
+    def test_missing_lines_are_no_outage(self):
+        self.check([line(1, 2, "LEADING"), line(2, 2, "Have quorum of supporters; starting up and setting last processed zxid: 0x300000000"),
+                    line(10, 2, "FOLLOWING"), line(50, 2, "Getting a diff from the leader 0x400000002")],
+                   ["may just be incomplete"], ["No leader for", "had no working leader"])
+
+    def test_a_leaders_timeout_needs_no_goodbye(self):
+        error = line(1, 3, "Unexpected exception causing shutdown while sock still open",
+                     "LearnerHandler-/10.1.1.1:4000:LearnerHandler@1", "ERROR")
+        self.check([error, "java.net.SocketTimeoutException: Read timed out\n"],
+                   ["The leader timed out waiting for a follower"], ["last-of-three", "ran into an error"])
+
+    def test_whole_logs_can_show_that_nothing_was_lost(self):
+        self.assertIn("no expired session", self.zab(ROOT / "tests/incidents/cold-start/logs").stdout)
+
+
 class BadInput(Incidents):
     def test_each_mistake_gets_one_sentence(self):
         folder = self.folder()
         self.refused("There is no file or folder", folder / "missing.log")
         self.refused("The input is empty", folder)
-        self.refused("no lines from a ZooKeeper server's log (lines read: 2)", typed="hello\nworld\n")
+        self.refused("has 2 lines, but none from a ZooKeeper server's log", typed="hello\nworld\n")
+        self.refused("no timestamps", typed="ERROR [main:QuorumPeer@1] - Unable to load database on disk\n")
         self.refused("Cannot write", LOGS, "--html", folder / "missing/page.html")
         self.refused("requires a value", LOGS, "--markdown")
         self.refused("Only one result", LOGS, "--json", "--html", "-")

@@ -41,7 +41,6 @@ const Interval* roleDuring(const ServerHistory& server, Role role, WallTime from
 }
 
 // --- why the ensemble lost its leader
-// ---------------------------------------------------------------------------------
 
 /// What is known about the beginning of one period without a leader.
 struct Onset {
@@ -117,7 +116,10 @@ Verdict leaderFrozen(const Onset& o) {
     Clues clues = joined(o.contacts(Happened::TimedOutOnLeader), o.stalls(Happened::SlowFsync));
     clues = joined(std::move(clues), o.find(Happened::Thawed, thawed - o.patience, thawed, isLeader));
     clues = joined(std::move(clues), o.find(Happened::SteppedDown, thawed - kSlackMs, thawed + o.patience, isLeader));
-    return Diagnosis{Cause::LeaderFrozen, {o.leader}, clues, freeze.number};
+    Diagnosis found{Cause::LeaderFrozen, {o.leader}, clues, freeze.number};
+    found.isLowerBound = freeze.isLowerBound;
+    if (!freeze.evidence.lines.empty()) found.shownBy = freeze.evidence.lines.front();
+    return found;
 }
 
 /// The other kinds mostly concern one client, and some logs are full of them.
@@ -138,7 +140,9 @@ Verdict fatalTrouble(const Onset& o) {
     if (errors.front().trouble == TroubleKind::ZxidRollover)
         return Diagnosis{Cause::Rollover, {o.leader}, {errors.front()}};
     const Clues after = joined(o.wentDown(o.leader), o.stepDown());
-    return Diagnosis{Cause::FatalTrouble, errors.front().servers, joined({errors.front()}, after)};
+    Diagnosis found{Cause::FatalTrouble, errors.front().servers, joined({errors.front()}, after)};
+    found.trouble = errors.front().trouble;
+    return found;
 }
 
 Verdict allDown(const Onset& o) {
@@ -232,7 +236,11 @@ Verdict noElection(const Onset& o) {
         found.servers.push_back(server.id);
         found.clues.push_back({Happened::Looked, search->from, {server.id}, search->evidence});
     }
-    found.clues = joined(o.followersDown(), found.clues);
+    Clues claims;
+    for (const Happened what : {Happened::WasLeading, Happened::Elected, Happened::FailedToLead})
+        claims = joined(std::move(claims), o.find(what, o.outage.from, o.outage.to, [](auto&) { return true; }));
+    if (!claims.empty() && !found.servers.empty()) found = {Cause::NotJoined, serversOf(claims), found.clues};
+    found.clues = joined(joined(claims, o.followersDown()), found.clues);
     const Clues errors = o.find(Happened::Trouble, o.incident.begin, o.outage.to,
                                 [](auto& h) { return h.trouble != TroubleKind::TooManyConnections; });
     if (!errors.empty()) found.clues.insert(found.clues.begin(), errors.front());
@@ -249,7 +257,7 @@ Diagnosis explainOutage(const Onset& onset) {
     Verdict verdict;
     for (const auto rule : kOutageRules)
         if (!verdict) verdict = rule(onset);
-    Diagnosis found = verdict.value_or(Diagnosis{});
+    Diagnosis found = verdict.value_or(Diagnosis{Cause::Unexplained, onset.outage.onlyFor});
     found.outage = &onset.outage;
     found.from = onset.outage.from;
     found.to = onset.outage.to;
@@ -257,11 +265,29 @@ Diagnosis explainOutage(const Onset& onset) {
 }
 
 // --- what went wrong besides
-// ------------------------------------------------------------------------------------------
 
 Diagnosis caseOf(Cause cause, const Happening& symptom) {
     const bool lasts = symptom.what == Happened::SlowFsync || symptom.what == Happened::Froze;
-    return {cause, symptom.servers, {symptom}, lasts ? symptom.number : 0, symptom.at, symptom.at};
+    Diagnosis found{cause, symptom.servers, {symptom}, lasts ? symptom.number : 0, symptom.at, symptom.at};
+    found.isLowerBound = symptom.isLowerBound;
+    if (cause == Cause::ServerTrouble) found.trouble = symptom.trouble;
+    return found;
+}
+
+/// Two servers that both took themselves for the winner, by their own logs.
+Verdict twoWinners(const std::vector<Election>& elections) {
+    for (std::size_t i = 1; i < elections.size(); ++i) {
+        const Election &first = elections[i - 1], &second = elections[i];
+        const auto isLogged = [](auto& one) {
+            return !one.beganEarlier && one.evidence.certainty == Certainty::Logged;
+        };
+        if (first.leader == second.leader || !isLogged(first) || !isLogged(second)) continue;
+        if (second.decided > first.ended || second.decided - first.decided > 2 * kSlackMs) continue;
+        const Clues wins{{Happened::Elected, first.decided, {first.leader}, first.evidence},
+                         {Happened::Elected, second.decided, {second.leader}, second.evidence}};
+        return Diagnosis{Cause::TwoWinners, serversOf(wins), wins, 0, first.decided, second.decided};
+    }
+    return {};
 }
 
 /// Epochs only grow, so a smaller one means that a quorum has lost its history.
@@ -392,7 +418,15 @@ Diagnosis quietCase(const Incident& incident, const std::vector<Happening>& all)
     const auto first = [&](Happened what) { return std::ranges::find(all, what, &Happening::what); };
     const auto start = first(Happened::Started), leader = first(Happened::Established);
     Diagnosis found{Cause::NothingWrong, {}, {}, 0, incident.begin, incident.end};
-    if (leader != all.end()) {
+    const auto election = std::ranges::find_if(all, [](const Happening& one) {
+        using enum Happened;
+        return one.what == Looked || one.what == Elected || one.what == Established || one.what == FailedToLead;
+    });
+    if (election != all.end() && start == all.end()) {
+        found.cause = Cause::ElectionOnly;
+        found.clues = {*election};
+        found.from = election->at;
+    } else if (leader != all.end()) {
         if (start < leader) found.cause = Cause::ColdStart;
         found.servers = leader->servers;
         found.clues = {*leader};
@@ -421,6 +455,7 @@ std::vector<Diagnosis> diagnose(const Incident& incident, const std::vector<Happ
     const Verdict lost = dataLost(happenings);
     if (lost) causes.push_back(*lost);
     addCases(causes, outages);
+    if (const Verdict winners = twoWinners(incident.elections)) causes.push_back(*winners);
 
     Explained explained(happenings, patienceOf(incident));
     for (const Diagnosis& outage : outages) explained.addOutage(outage);

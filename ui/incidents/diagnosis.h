@@ -23,10 +23,11 @@ enum class Cause : std::uint8_t {
     LeaderSilent,    ///< only the followers' side is known: they timed out
     LeaderHungUp,    ///< only the followers' side is known: the connections were closed
     NoElection,      ///< the logs show no leader at all
+    NotJoined,       ///< a server said that it led, and the others went on looking
     Unexplained,
     // Of other things:
     DataLost,
-
+    TwoWinners,
     ClientAhead,
     ClientsSilent,
     ServerTrouble,
@@ -39,7 +40,8 @@ enum class Cause : std::uint8_t {
     MinorTrouble,
     ColdStart,
     NothingWrong,
-    TooLittle,  ///< no line shows a fault, or that a leader served
+    ElectionOnly,  ///< no line shows what led to it
+    TooLittle,     ///< no line shows a fault, or that a leader served
 };
 
 struct Diagnosis {
@@ -51,6 +53,9 @@ struct Diagnosis {
     const LeaderlessPeriod* outage = nullptr;
     std::optional<WallTime> stalledFrom = {};  ///< no quorum could write from here on, though there was a leader
     std::int64_t alike = 0;                    ///< how many more cases have this cause
+    bool isLowerBound = false;                 ///< it may have taken much longer than `ms`
+    std::optional<TroubleKind> trouble = {};   ///< if the cause is an error that a server logged
+    LineRef shownBy = {};                      ///< the line to cite first, if it is not that of the first clue
 };
 
 /// A longer outage is graver, but one that may only be a gap in the logs comes last.

@@ -49,6 +49,7 @@ void addRoles(const ServerHistory& server, std::vector<Happening>& all) {
 void addElection(const Election& election, WallTime end, std::vector<Happening>& all) {
     if (election.beganEarlier) {
         all.push_back({Happened::WasLeading, election.decided, {election.leader}, election.evidence});
+        all.back().number = election.established ? 0 : 1;
     } else if (election.established) {
         all.push_back({Happened::Established,
                        *election.established,
@@ -77,21 +78,32 @@ Happening ofLostContact(const LostContact& lost) {
         const Happened what = lost.isTimeout ? Happened::TimedOutOnLeader : Happened::LostLeader;
         return {what, lost.at, {lost.server}, lost.evidence, lost.peer};
     }
-    // A learner that the logs do not name has no id either.
-    const auto isAboutOne = [](const LineRef& line) { return line && line->text.find("GOODBYE") != std::string::npos; };
-    if (lost.peer == kNoServer && std::ranges::none_of(lost.evidence.lines, isAboutOne))
+    if (lost.isStepDown)
         return {Happened::SteppedDown, lost.at, {lost.server}, lost.evidence, kNoServer, 0, lost.reason};
     const Happened what = lost.isTimeout ? Happened::LeaderTimedOut : Happened::LeaderLost;
-    return {what, lost.at, {lost.peer}, lost.evidence, lost.server};
+    Happening one{what, lost.at, {lost.peer}, lost.evidence, lost.server};
+    // "GOODBYE" does not show that it was a timeout.
+    const auto isGoodbye = [](const LineRef& line) { return line && line->text.find("GOODBYE") != std::string::npos; };
+    if (lost.isTimeout) std::ranges::stable_sort(one.evidence.lines, {}, isGoodbye);
+    return one;
+}
+
+void addFreeze(const Incident& incident, const Pause& pause, std::vector<Happening>& all) {
+    Evidence evidence = pause.evidence;
+    // The server's own lines around the silence come last, and show it best.
+    if (evidence.certainty != Certainty::Logged) std::ranges::reverse(evidence.lines);
+    all.push_back({Happened::Froze, pause.from, {pause.server}, evidence, kNoServer, pause.to - pause.from});
+    all.back().isLowerBound = pause.isLowerBound;
+    if (const auto server = std::ranges::find(incident.servers, pause.server, &ServerHistory::id);
+        server != incident.servers.end()) {
+        const auto next = std::ranges::lower_bound(server->intervals, pause.to, {}, &Interval::from);
+        if (next != server->intervals.end() && next->from == pause.to && next->role == Role::Down) return;
+    }
+    all.push_back({Happened::Thawed, pause.to, {pause.server}, evidence});
 }
 
 void addSymptoms(const Incident& incident, std::vector<Happening>& all) {
-    for (const Pause& p : incident.paused) {
-        all.push_back({Happened::Froze, p.from, {p.server}, p.evidence, kNoServer, p.to - p.from});
-        all.push_back({Happened::Thawed, p.to, {p.server}, p.evidence});
-        // The lines around the silence come last.
-        if (p.evidence.certainty != Certainty::Logged) std::ranges::reverse(all.back().evidence.lines);
-    }
+    for (const Pause& pause : incident.paused) addFreeze(incident, pause, all);
     for (const LostContact& lost : incident.lostContacts) {
         const bool hadNoContact = lost.reason.find("Failed connect") != std::string::npos ||
                                   lost.reason.find("ConnectException") != std::string::npos;

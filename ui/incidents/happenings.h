@@ -26,7 +26,7 @@ enum class Happened : std::uint8_t {
     FailedToLead,
     Elected,      ///< and the logs do not tell whether it served
     Established,  ///< epoch; number = ms since it was elected
-    WasLeading,   ///< its election is not in the logs
+    WasLeading,   ///< its election is not in the logs; number = 1 if nothing shows that it served
     GotDiff,      ///< peer
     GotSnap,      ///< peer
     GotTrunc,     ///< peer
@@ -49,6 +49,7 @@ struct Happening {
     Epoch epoch = 0;  ///< 0 = unknown
     std::int64_t count = 1;
     TroubleKind trouble = TroubleKind::Other;
+    bool isLowerBound = false;  ///< it may have taken much longer than `number`
 };
 
 std::vector<Happening> happeningsOf(const Incident& incident);

@@ -5,6 +5,7 @@
 #include "ui/text/real_words.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <set>
@@ -25,6 +26,13 @@ void dropRepeatedLines(Evidence& evidence) {
     std::set<std::pair<std::string, std::int64_t>> seen;
     std::erase_if(evidence.lines,
                   [&](const LineRef& line) { return !line || !seen.emplace(line->file, line->number).second; });
+}
+
+/// A log record or a stack trace without a time of day.
+bool lacksTimestamp(const QString& line) {
+    static const QRegularExpression record(R"(\b(DEBUG|INFO|WARN|ERROR|FATAL)\b|org\.apache\.(zookeeper|jute)\.)");
+    static const QRegularExpression time(R"(\d\d:\d\d:\d\d)");
+    return line.contains(record) && !line.contains(time);
 }
 
 }  // namespace
@@ -48,8 +56,8 @@ Summary summarize(const LoadedIncident& loaded) {
     for (std::size_t i = 0; i < std::min(loaded.warnings.size(), kMostWarnings); ++i)
         limits.push_back({problemText(loaded.warnings[i]), {}});
     if (loaded.warnings.size() > kMostWarnings) {
-        limits.push_back({QCoreApplication::translate("Incident", "Other files that could not be read in full: %1.")
-                              .arg(loaded.warnings.size() - kMostWarnings),
+        limits.push_back({QCoreApplication::translate("Incident", "%n more files could not be read in full.", nullptr,
+                                                      int(loaded.warnings.size() - kMostWarnings)),
                           {}});
     }
     return summary;
@@ -74,9 +82,13 @@ QString noContentText(const Incident& incident) {
         return QCoreApplication::translate("Incident",
                                            "The input is empty: it has no log lines and no ZooKeeper data directory.");
     }
-    return QCoreApplication::translate("Incident",
-                                       "The input has no lines from a ZooKeeper server's log (lines read: %1).")
-        .arg(incident.counts.lines);
+    if (incident.firstNotUnderstood && lacksTimestamp(QString::fromStdString(incident.firstNotUnderstood->text))) {
+        return QCoreApplication::translate(
+            "Incident",
+            "The lines have no timestamps, so they cannot be put in order: copy whole lines, with date and time.");
+    }
+    return QCoreApplication::translate("Incident", "The input has %n lines, but none from a ZooKeeper server's log.",
+                                       nullptr, pluralCount(incident.counts.lines));
 }
 
 }  // namespace zab::real

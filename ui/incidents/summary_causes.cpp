@@ -12,7 +12,7 @@ namespace {
 struct CauseWords {
     Cause cause;
     const char* lesson;
-    const char* text;   ///< %1 the servers, %2 a duration
+    const char* text;   ///< %1 the servers, %2 a duration, %3 the same with "about" or "at least"
     const char* doubt;  ///< what the logs cannot tell apart, and where to look next
 };
 
@@ -20,7 +20,7 @@ constexpr CauseWords kCauseWords[] = {
     {Cause::LeaderFrozen, "scenarios/frozen-leader",
      QT_TRANSLATE_NOOP(
          "Incident",
-         "The leader, %1, froze for about %2. Its process was paused and did not crash, so its followers had to wait for a timeout (tickTime × syncLimit)."),
+         "The leader, %1, seems to have been frozen for %3. A frozen process keeps its connections open, so followers have to wait for a timeout (tickTime × syncLimit)."),
      QT_TRANSLATE_NOOP(
          "Incident",
          "A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.")},
@@ -39,7 +39,7 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "A planned restart, a power failure, and killed processes can look the same. Check your deployment history and system logs.")},
-    {Cause::FollowersFirst, "questions/last-of-three",
+    {Cause::FollowersFirst, "",
      QT_TRANSLATE_NOOP(
          "Incident",
          "%1 went down, and then the leader did too. In between, the leader could log writes but not commit them."),
@@ -68,8 +68,7 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "A failing disk, a throttled volume, other I/O on the same disk, and a freeze during the fsync all look the same. Check disk latency on %1.")},
-    {Cause::LeaderResigned, "questions/leader-fails",
-     QT_TRANSLATE_NOOP("Incident", "The leader, %1, stepped down on its own."),
+    {Cause::LeaderResigned, "", QT_TRANSLATE_NOOP("Incident", "The leader, %1, stepped down on its own."),
      QT_TRANSLATE_NOOP(
          "Incident",
          "A shutdown, a reconfiguration, and an internal error can look the same. Read the lines before that in the log of %1.")},
@@ -80,7 +79,7 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "A partition, a firewall rule, heavy packet loss, and an overloaded or briefly frozen leader all look the same. Check the network and the GC log of %1.")},
-    {Cause::QuorumLost, "questions/last-of-three",
+    {Cause::QuorumLost, "",
      QT_TRANSLATE_NOOP("Incident", "The leader, %1, lost contact with too many followers to keep its quorum."),
      QT_TRANSLATE_NOOP(
          "Incident",
@@ -95,6 +94,21 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "From a follower's side, these look the same, and so does being dropped by the leader. Look for more of the log of %1.")},
+    {Cause::NotJoined, "",
+     QT_TRANSLATE_NOOP("Incident", "%1 claimed the leadership, but no line shows that a quorum joined it."),
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "A blocked quorum port, votes that do not arrive, and missing lines all look the same. Check the log of %1.")},
+    {Cause::TwoWinners, "",
+     QT_TRANSLATE_NOOP("Incident",
+                       "%1 both won an election at about the same time. Only one of them can keep a quorum."),
+     QT_TRANSLATE_NOOP(
+         "Incident", "Late votes, server lists that differ in zoo.cfg, and logs of two ensembles all look the same.")},
+    {Cause::ElectionOnly, "",
+     QT_TRANSLATE_NOOP(
+         "Incident",
+         "The cause is unknown: the input shows an election, but not what led to it. Add the logs of all servers, at level INFO, from before the trouble began."),
+     nullptr},
     {Cause::Unexplained, "", QT_TRANSLATE_NOOP("Incident", "The logs do not show why there was no leader."), nullptr},
     {Cause::DataLost, "scenarios/disk-restored",
      QT_TRANSLATE_NOOP(
@@ -103,8 +117,7 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "Wiped or unmounted data directories, a restored backup, and two ensembles mixed up all look the same. Check dataDir and its volume on each server.")},
-    {Cause::NoElection, "questions/last-of-three",
-     QT_TRANSLATE_NOOP("Incident", "%1 found no quorum to elect a leader before the logs end."),
+    {Cause::NoElection, "", QT_TRANSLATE_NOOP("Incident", "%1 found no quorum to elect a leader before the logs end."),
      QT_TRANSLATE_NOOP(
          "Incident",
          "Servers that are down, a blocked election port, wrong addresses in zoo.cfg, and logs that end too early all look the same.")},
@@ -130,26 +143,24 @@ constexpr CauseWords kCauseWords[] = {
      QT_TRANSLATE_NOOP(
          "Incident",
          "A failing disk, a throttled volume, other I/O on the same disk, and a freeze during the fsync all look the same. Check disk latency on %1.")},
-    {Cause::LearnerFrozen, "lessons/07-fourth-server", QT_TRANSLATE_NOOP("Incident", "%1 froze for about %2."),
+    {Cause::LearnerFrozen, "", QT_TRANSLATE_NOOP("Incident", "%1 seems to have been frozen for %3."),
      QT_TRANSLATE_NOOP(
          "Incident",
          "A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.")},
-    {Cause::LearnerDown, "lessons/07-fourth-server",
+    {Cause::LearnerDown, "",
      QT_TRANSLATE_NOOP("Incident",
                        "%1 went down, in a crash or a stop. The logs show no loss of the leader at that time."),
      QT_TRANSLATE_NOOP(
          "Incident",
          "A crash, an out-of-memory kill, and a planned stop can look the same. Check the system log of %1.")},
-    {Cause::LearnerAbsent, "lessons/07-fourth-server",
-     QT_TRANSLATE_NOOP("Incident", "%1 did not run during this time."),
+    {Cause::LearnerAbsent, "", QT_TRANSLATE_NOOP("Incident", "%1 did not run during this time."),
      QT_TRANSLATE_NOOP("Incident",
                        "A wrong address in zoo.cfg and a firewall that rejects connections look the same.")},
-    {Cause::LearnerDropped, "scenarios/partition-2-3",
+    {Cause::LearnerDropped, "",
      QT_TRANSLATE_NOOP("Incident", "%1 and the leader lost contact until a timeout ended the connection."),
      QT_TRANSLATE_NOOP("Incident",
                        "A network fault, a frozen process, and a slow disk look the same. Check the host of %1.")},
-    {Cause::LearnerLost, "scenarios/short-absence-diff",
-     QT_TRANSLATE_NOOP("Incident", "The leader lost its connection to %1."),
+    {Cause::LearnerLost, "", QT_TRANSLATE_NOOP("Incident", "The leader lost its connection to %1."),
      QT_TRANSLATE_NOOP(
          "Incident",
          "A crash or restart on either side, a reset by the network, and a leader that drops a slow follower look the same. Check the logs of both sides.")},
@@ -168,33 +179,71 @@ constexpr CauseWords kCauseWords[] = {
     {Cause::TooLittle, "",
      QT_TRANSLATE_NOOP(
          "Incident",
-         "The input shows no election and no fault. Add the logs of all servers, at level INFO, from before the trouble began."),
+         "The cause is unknown: the input shows too little. Add the logs of all servers, at level INFO, from before the trouble began."),
      nullptr},
 };
 
+/// Null if the kind says no more than "an error".
+const char* troubleSentence(TroubleKind kind) {
+    switch (kind) {
+        case TroubleKind::DiskFull: return QT_TRANSLATE_NOOP("Incident", "The disk of %1 was full.");
+        case TroubleKind::OutOfMemory: return QT_TRANSLATE_NOOP("Incident", "%1 ran out of memory.");
+        case TroubleKind::TooManyFiles: return QT_TRANSLATE_NOOP("Incident", "%1 had too many open files.");
+        case TroubleKind::DamagedData:
+            return QT_TRANSLATE_NOOP("Incident", "%1 found its data damaged or could not load it.");
+        case TroubleKind::EpochMismatch:
+            return QT_TRANSLATE_NOOP("Incident", "%1 found an epoch that does not match its data.");
+        case TroubleKind::AddressInUse: return QT_TRANSLATE_NOOP("Incident", "%1 could not open one of its ports.");
+        case TroubleKind::BadConfiguration:
+            return QT_TRANSLATE_NOOP("Incident", "%1 found an error in its configuration.");
+        default: return nullptr;
+    }
+}
+
+/// The table's words, unless more is known or they would claim too much.
+CauseWords causeWordsOf(const Diagnosis& found) {
+    CauseWords words = *std::ranges::find(kCauseWords, found.cause, &CauseWords::cause);
+    const bool isOneSided = found.outage && !found.outage->onlyFor.empty();
+    if (found.cause == Cause::Unexplained && isOneSided)
+        words.text = QT_TRANSLATE_NOOP("Incident", "The logs do not show why %1 had no leader.");
+    if (found.cause == Cause::FatalTrouble && isOneSided)
+        words.text = QT_TRANSLATE_NOOP("Incident", "%1 ran into an error.");
+    if (found.cause == Cause::LearnerDropped && found.servers == std::vector{kNoServer}) {
+        words.text = QT_TRANSLATE_NOOP("Incident", "The leader timed out waiting for a follower or observer.");
+        words.doubt = QT_TRANSLATE_NOOP(
+            "Incident",
+            "A network fault, a frozen process, and a slow disk look the same. Check the host whose address is in the cited line.");
+    }
+    if (const char* sentence = found.trouble ? troubleSentence(*found.trouble) : nullptr) {
+        words = {
+            found.cause, lessonOfTrouble(*found.trouble), sentence,
+            QT_TRANSLATE_NOOP(
+                "Incident", "The log does not tell what led to this. Read the stack trace, and check the host of %1.")};
+    }
+    return words;
+}
+
 QString causeSentence(const Incident& incident, const Diagnosis& found, const QString& sentence) {
     QString text = sentence;
-    if (found.outage && incident.withoutLeader.size() > 1) {
-        text = QCoreApplication::translate("Incident", "Outage at %1 (%2): %3")
-                   .arg(momentText(incident, found.from), spanText(found.to - found.from), text);
-    }
+    if (found.outage && incident.withoutLeader.size() > 1)
+        text = QCoreApplication::translate("Incident", "At %1: %2").arg(momentText(incident, found.from), text);
     if (found.cause == Cause::LearnerDown && found.ms > 0)
         text += ' ' + QCoreApplication::translate("Incident", "It was down for about %1.").arg(spanText(found.ms));
     if (found.alike == 0 || found.cause == Cause::ClientsSilent) return text;
-    return text + ' ' + QCoreApplication::translate("Incident", "More cases like this: %1.").arg(found.alike);
+    return text + ' ' + moreCasesText(found.alike);
 }
 
 void addCause(const Incident& incident, const Diagnosis& found, std::size_t mostClues, std::vector<Finding>& findings) {
-    const CauseWords& words = *std::ranges::find(kCauseWords, found.cause, &CauseWords::cause);
-    const QStringList values{serversText(incident, found.servers), spanText(found.ms)};
+    const CauseWords words = causeWordsOf(found);
+    const QStringList values{serversText(incident, found.servers), spanText(found.ms),
+                             roughSpanText(found.ms, found.isLowerBound)};
     Evidence basis{words.doubt ? Certainty::Inferred : Certainty::Unknown};
+    if (found.shownBy) basis.lines.push_back(found.shownBy);
     std::vector<Finding> clues;
     for (const Happening& clue : found.clues) {
         if (clues.size() == mostClues) break;
         if (!clue.evidence.lines.empty()) basis.lines.push_back(clue.evidence.lines.front());
-        const QString text = findingOf(incident, clue).text;
-        clues.push_back(
-            {QCoreApplication::translate("Incident", "Evidence: %1").arg(text), clue.evidence, clue.at, {}, true});
+        clues.push_back({findingOf(incident, clue).text, clue.evidence, clue.at, {}, true});
     }
     std::ranges::stable_sort(clues, {}, &Finding::at);
     if (basis.lines.empty() && found.outage) basis.lines = found.outage->begin.lines;
@@ -216,7 +265,8 @@ SummarySection causeSection(const Incident& incident, const std::vector<Diagnosi
     }
     if (rest > 0) {
         section.findings.push_back(
-            {QCoreApplication::translate("Incident", "Smaller problems with other causes: %1.").arg(rest),
+            {QCoreApplication::translate("Incident", "There are %n smaller problems with other causes.", nullptr,
+                                         pluralCount(rest)),
              {Certainty::Inferred}});
     }
     return section;

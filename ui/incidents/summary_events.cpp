@@ -15,42 +15,39 @@ struct EventWords {
     Happened what;
     int rank;  ///< 0 is left out last
     const char* lesson;
-    /// %1 the servers, %2 the peer, %3 a duration, %4 the text, %5 the count, %6 the epoch, %7 a zxid
+    /// %1 the servers, %2 the peer, %3 a duration, %4 the text, %5 the count, %6 the epoch, %7 a zxid,
+    /// %8 the duration with "about" or "at least"
     const char* text;
     const char* withoutPeer = nullptr;
 };
 
 constexpr EventWords kEventWords[] = {
     {Happened::Started, 1, "scenarios/start-one-by-one", QT_TRANSLATE_NOOP("Incident", "%1 started.")},
-    {Happened::WentDown, 0, "lessons/07-fourth-server", QT_TRANSLATE_NOOP("Incident", "%1 went down.")},
-    {Happened::WasDown, 1, "lessons/07-fourth-server",
+    {Happened::WentDown, 0, "", QT_TRANSLATE_NOOP("Incident", "%1 went down.")},
+    {Happened::WasDown, 1, "",
      QT_TRANSLATE_NOOP("Incident", "Connections to %1 were refused, as if no server ran there.")},
-    {Happened::Froze, 0, "scenarios/frozen-leader", QT_TRANSLATE_NOOP("Incident", "%1 froze for about %3.")},
-    {Happened::Thawed, 1, "scenarios/frozen-leader",
+    {Happened::Froze, 0, "", QT_TRANSLATE_NOOP("Incident", "%1 was frozen for %8.")},
+    {Happened::Thawed, 1, "",
      QT_TRANSLATE_NOOP("Incident", "%1 continued after a silence, in its old role and without a restart.")},
     {Happened::TimedOutOnLeader, 0, "questions/leader-fails",
      QT_TRANSLATE_NOOP("Incident", "%1 timed out waiting for the leader, %2."),
      QT_TRANSLATE_NOOP("Incident", "%1 timed out waiting for the leader.")},
-    {Happened::LostLeader, 1, "questions/leader-fails",
-     QT_TRANSLATE_NOOP("Incident", "%1 lost the connection to the leader, %2."),
+    {Happened::LostLeader, 1, "", QT_TRANSLATE_NOOP("Incident", "%1 lost the connection to the leader, %2."),
      QT_TRANSLATE_NOOP("Incident", "%1 lost the connection to the leader.")},
-    {Happened::LeaderTimedOut, 0, "questions/last-of-three",
-     QT_TRANSLATE_NOOP("Incident", "%2, as leader, dropped %1 after a timeout.")},
-    {Happened::LeaderLost, 2, "questions/last-of-three",
-     QT_TRANSLATE_NOOP("Incident", "%2, as leader, lost the connection to %1.")},
-    {Happened::SteppedDown, 0, "questions/last-of-three", QT_TRANSLATE_NOOP("Incident", "%1 stepped down: \"%4\".")},
+    {Happened::LeaderTimedOut, 0, "", QT_TRANSLATE_NOOP("Incident", "%2, as leader, dropped %1 after a timeout.")},
+    {Happened::LeaderLost, 2, "", QT_TRANSLATE_NOOP("Incident", "%2, as leader, lost the connection to %1.")},
+    {Happened::SteppedDown, 0, "", QT_TRANSLATE_NOOP("Incident", "%1 stepped down: \"%4\".")},
     {Happened::Looked, 2, "lessons/01-first-election", QT_TRANSLATE_NOOP("Incident", "%1 looked for a leader.")},
-    {Happened::Followed, 2, "lessons/01-largest-id", QT_TRANSLATE_NOOP("Incident", "%1 accepted %2 as the leader."),
+    {Happened::Followed, 2, "", QT_TRANSLATE_NOOP("Incident", "%1 accepted %2 as the leader."),
      QT_TRANSLATE_NOOP("Incident", "%1 accepted a leader.")},
-    {Happened::FailedToJoin, 2, "lessons/03-round-and-epoch",
+    {Happened::FailedToJoin, 2, "",
      QT_TRANSLATE_NOOP("Incident", "%1 accepted %2 as the leader, but failed to join it."),
      QT_TRANSLATE_NOOP("Incident", "%1 accepted a leader, but failed to join it.")},
-    {Happened::FailedToLead, 1, "lessons/03-round-and-epoch",
-     QT_TRANSLATE_NOOP("Incident", "%1 won an election, but never began to serve.")},
+    {Happened::FailedToLead, 1, "", QT_TRANSLATE_NOOP("Incident", "%1 won an election, but never began to serve.")},
     {Happened::Elected, 0, "lessons/02-newest-history", QT_TRANSLATE_NOOP("Incident", "%1 won an election.")},
     {Happened::Established, 0, "lessons/02-newest-history",
      QT_TRANSLATE_NOOP("Incident", "%1 began to serve as the leader of epoch %6.")},
-    {Happened::WasLeading, 1, "lessons/01-first-election", QT_TRANSLATE_NOOP("Incident", "%1 was already the leader.")},
+    {Happened::WasLeading, 1, "", QT_TRANSLATE_NOOP("Incident", "%1 was already the leader.")},
     {Happened::GotDiff, 3, "scenarios/short-absence-diff",
      QT_TRANSLATE_NOOP("Incident", "%1 synchronized with %2 by DIFF (only missing transactions, if any).")},
     {Happened::GotSnap, 2, "scenarios/far-behind-snapshot",
@@ -62,7 +59,7 @@ constexpr EventWords kEventWords[] = {
     {Happened::Trouble, 0, "", QT_TRANSLATE_NOOP("Incident", "%1 reported an error: \"%4\".")},
     {Happened::Expired, 1, "lessons/13-sessions", QT_TRANSLATE_NOOP("Incident", "Session %4 expired (timeout: %3).")},
     {Happened::VoidExpiry, 1, "scenarios/frozen-leader",
-     QT_TRANSLATE_NOOP("Incident", "%1 tried to expire sessions (%5), but no longer had a quorum.")},
+     QT_TRANSLATE_N_NOOP("Incident", "%1 tried to expire %n sessions, but no longer had a quorum.")},
     {Happened::Refused, 0, "scenarios/client-ahead-refused",
      QT_TRANSLATE_NOOP("Incident", "%1 began to refuse client %4, which had seen a newer zxid, %7.")},
 };
@@ -74,6 +71,8 @@ const char* eventTextOf(const Happening& one) {
     const EventWords& words = eventWordsOf(one.what);
     if (one.peer == kNoServer && words.withoutPeer) return words.withoutPeer;
     if (one.what == Happened::Started && one.number > 0) return QT_TRANSLATE_NOOP("Incident", "%1 started again.");
+    if (one.what == Happened::WasLeading && one.number > 0)
+        return QT_TRANSLATE_NOOP("Incident", "%1 acted as the leader.");
     if (one.what == Happened::WentDown && one.number > 0)
         return QT_TRANSLATE_NOOP("Incident", "%1 went down at some point in the next %3.");
     if (one.what == Happened::Established && one.epoch == 0)
@@ -86,16 +85,6 @@ const char* eventTextOf(const Happening& one) {
     if (one.what == Happened::SlowFsync && one.count > 1)
         return QT_TRANSLATE_NOOP("Incident", "%1 began fsyncs of the transaction log that took up to %3.");
     return words.text;
-}
-
-const char* lessonOf(const Happening& one) {
-    switch (one.trouble) {
-        case TroubleKind::DiskFull: return "scenarios/disk-full";
-        case TroubleKind::DamagedData: return "scenarios/damaged-disks";
-        case TroubleKind::ZxidRollover: return "scenarios/counter-rollover";
-        case TroubleKind::EpochMismatch: return "lessons/03-round-and-epoch";
-        default: return eventWordsOf(one.what).lesson;
-    }
 }
 
 /// Those around the gravest causes, and of each kind only a few.
@@ -132,12 +121,24 @@ std::vector<const Happening*> worthTelling(const std::vector<Happening>& all, co
 
 }  // namespace
 
+const char* lessonOfTrouble(TroubleKind kind) {
+    switch (kind) {
+        case TroubleKind::DiskFull: return "scenarios/disk-full";
+        case TroubleKind::DamagedData: return "scenarios/damaged-disks";
+        case TroubleKind::ZxidRollover: return "scenarios/counter-rollover";
+        default: return "";
+    }
+}
+
 Finding findingOf(const Incident& incident, const Happening& one) {
     const QString text =
         filledText(eventTextOf(one),
                    {serversText(incident, one.servers), serversText(incident, {one.peer}), spanText(one.number),
-                    inputText(one.text), QString::number(one.count), QString::number(one.epoch), hexText(one.number)});
-    return {momentText(incident, one.at) + ' ' + text, one.evidence, one.at, lessonOf(one)};
+                    inputText(one.text), QString::number(one.count), QString::number(one.epoch), hexText(one.number),
+                    roughSpanText(one.number, one.isLowerBound)},
+                   one.what == Happened::VoidExpiry ? pluralCount(one.count) : -1);
+    const char* lesson = one.what == Happened::Trouble ? lessonOfTrouble(one.trouble) : eventWordsOf(one.what).lesson;
+    return {momentText(incident, one.at) + ' ' + text, one.evidence, one.at, lesson};
 }
 
 SummarySection eventSection(const Incident& incident, const std::vector<Happening>& happenings,
@@ -158,9 +159,9 @@ SummarySection eventSection(const Incident& incident, const std::vector<Happenin
     }
     for (const Happening* one : told) section.findings.push_back(findingOf(incident, *one));
     if (const std::size_t rest = happenings.size() - told.size(); rest > 0) {
-        const QString text = QCoreApplication::translate(
-            "Incident", "Events not listed here: %1. Elections in all: %2. The timeline and --json have the rest.");
-        section.findings.push_back({text.arg(rest).arg(incident.elections.size()), {Certainty::Inferred}});
+        const QString text = QCoreApplication::translate("Incident", "The timeline and --json have %n more events.",
+                                                         nullptr, pluralCount(std::int64_t(rest)));
+        section.findings.push_back({text, {Certainty::Inferred}});
     }
     return section;
 }

@@ -109,14 +109,18 @@ void addLineCounts(const Incident& incident, std::vector<Finding>& findings) {
     const LineCounts& counts = incident.counts;
     if (counts.unattributed > 0) {
         findings.push_back(
-            {QCoreApplication::translate("Incident", "Log entries left out because their server is unknown: %1.")
-                 .arg(counts.unattributed),
+            {QCoreApplication::translate("Incident", "%n log entries were left out because their server is unknown.",
+                                         nullptr, pluralCount(counts.unattributed)),
              {}});
     }
+    const QString read =
+        QCoreApplication::translate("Incident", "The input has %n lines.", nullptr, pluralCount(counts.lines));
+    const QString skipped = counts.notUnderstood == 0
+                                ? QCoreApplication::translate("Incident", "Every line was understood.")
+                                : QCoreApplication::translate("Incident", "%n lines were not understood.", nullptr,
+                                                              pluralCount(counts.notUnderstood));
     findings.push_back(
-        {QCoreApplication::translate("Incident", "Lines read: %1. Lines not understood: %2.")
-             .arg(counts.lines)
-             .arg(counts.notUnderstood),
+        {read + ' ' + skipped,
          {counts.notUnderstood > 0 ? Certainty::Unknown : Certainty::Logged, {incident.firstNotUnderstood}}});
 }
 

@@ -15,7 +15,7 @@ constexpr std::size_t kMostResultsOfAKind = 3;
 /// The shortest and the longest that the logs allow.
 std::pair<WallTime, WallTime> boundsOf(const LeaderlessPeriod& outage) {
     if (outage.earliestFrom == 0) return {outage.to - outage.from, outage.to - outage.from};
-    return {outage.to - outage.latestFrom, outage.to - outage.earliestFrom};
+    return {outage.isUpperBound ? 0 : outage.to - outage.latestFrom, outage.to - outage.earliestFrom};
 }
 
 bool isVague(std::pair<WallTime, WallTime> bounds) {
@@ -25,21 +25,35 @@ bool isVague(std::pair<WallTime, WallTime> bounds) {
 /// "about 10.6 s", or "2.0 s to 6.2 s".
 QString lengthText(WallTime likely, std::pair<WallTime, WallTime> bounds) {
     if (!isVague(bounds)) return QCoreApplication::translate("Incident", "about %1").arg(spanText(likely));
+    if (bounds.first <= 0) return QCoreApplication::translate("Incident", "at most %1").arg(spanText(bounds.second));
     return QCoreApplication::translate("Incident", "between %1 and %2")
         .arg(spanText(bounds.first), spanText(bounds.second));
 }
 
+/// %1 the length, %2 the beginning, %3 the end, %4 the servers that alone are known to have had no leader.
+const char* outageSentence(const LeaderlessPeriod& outage) {
+    if (outage.begin.certainty == Certainty::Unknown)
+        return QT_TRANSLATE_NOOP("Incident", "The logs show no leader from %2 to %3, but they may just be incomplete.");
+    const bool isBeginVague =
+        outage.earliestFrom > 0 && isVague({outage.to - outage.latestFrom, outage.to - outage.earliestFrom});
+    if (outage.onlyFor.empty()) {
+        return outage.isOpen
+                   ? QT_TRANSLATE_NOOP("Incident", "No leader for %1, and still none when the logs end at %3.")
+               : isBeginVague
+                   ? QT_TRANSLATE_NOOP("Incident", "No leader for %1, until %3. No line marks the beginning.")
+                   : QT_TRANSLATE_NOOP("Incident", "No leader for %1, from %2 to %3.");
+    }
+    return outage.isOpen  ? QT_TRANSLATE_NOOP("Incident", "%4 had no working leader from %2 until the logs end at %3.")
+           : isBeginVague ? QT_TRANSLATE_NOOP("Incident", "%4 had no working leader for %1, until %3.")
+                          : QT_TRANSLATE_NOOP("Incident", "%4 had no working leader for %1, from %2 to %3.");
+}
+
 Finding outageFinding(const Incident& incident, const LeaderlessPeriod& outage) {
-    const auto bounds = boundsOf(outage);
-    const char* sentence =
-        outage.begin.certainty == Certainty::Unknown
-            ? QT_TRANSLATE_NOOP("Incident",
-                                "The logs show no leader from %2 to %3 (%1), but they may just be incomplete.")
-        : outage.isOpen   ? QT_TRANSLATE_NOOP("Incident", "No leader for %1, and still none when the logs end at %3.")
-        : isVague(bounds) ? QT_TRANSLATE_NOOP("Incident", "No leader for %1, until %3. No line marks the beginning.")
-                          : QT_TRANSLATE_NOOP("Incident", "No leader for %1, from %2 to %3.");
-    QString text = filledText(sentence, {lengthText(outage.to - outage.from, bounds), momentText(incident, outage.from),
-                                         momentText(incident, outage.to)});
+    QString text = filledText(outageSentence(outage),
+                              {lengthText(outage.to - outage.from, boundsOf(outage)), momentText(incident, outage.from),
+                               momentText(incident, outage.to), serversText(incident, outage.onlyFor)});
+    if (!outage.onlyFor.empty() && outage.begin.certainty != Certainty::Unknown)
+        text += ' ' + QCoreApplication::translate("Incident", "It is unknown whether the other servers had one.");
     if (outage.before != kNoServer && outage.after != kNoServer) {
         text += ' ' + QCoreApplication::translate("Incident", "%1 led before, and %2 after.")
                           .arg(serversText(incident, {outage.before}), serversText(incident, {outage.after}));
@@ -47,7 +61,8 @@ Finding outageFinding(const Incident& incident, const LeaderlessPeriod& outage) 
     Evidence evidence = bothOf(outage.begin, outage.end);
     if (outage.begin.certainty != Certainty::Unknown)
         evidence.certainty = std::min(evidence.certainty, Certainty::Inferred);
-    return {text, evidence, outage.from, "questions/leader-fails"};
+    return {text, evidence, outage.from,
+            outage.before == kNoServer || !gravityOf(outage).first ? "" : "questions/leader-fails"};
 }
 
 Finding noOutageFinding(const Incident& incident) {
@@ -71,6 +86,8 @@ Finding noOutageFinding(const Incident& incident) {
         "lessons/01-first-election"};
 }
 
+bool isOfEnsemble(const LeaderlessPeriod& outage) { return gravityOf(outage).first && outage.onlyFor.empty(); }
+
 void addOutages(const Incident& incident, std::vector<Finding>& findings) {
     std::vector<const LeaderlessPeriod*> worst;
     WallTime total = 0;
@@ -78,7 +95,7 @@ void addOutages(const Incident& incident, std::vector<Finding>& findings) {
     std::pair<WallTime, WallTime> bounds;
     for (const LeaderlessPeriod& outage : incident.withoutLeader) {
         worst.push_back(&outage);
-        if (!gravityOf(outage).first) continue;
+        if (!isOfEnsemble(outage)) continue;
         ++known;
         total += outage.to - outage.from;
         bounds = {bounds.first + boundsOf(outage).first, bounds.second + boundsOf(outage).second};
@@ -86,6 +103,7 @@ void addOutages(const Incident& incident, std::vector<Finding>& findings) {
     std::ranges::stable_sort(worst, std::greater(), [](auto* outage) { return gravityOf(*outage); });
     if (worst.empty()) findings.push_back(noOutageFinding(incident));
     if (known > 1) {
+        std::ranges::stable_sort(worst, {}, [](auto* outage) { return !isOfEnsemble(*outage); });
         Finding all = outageFinding(incident, *worst.front());
         all.text = QCoreApplication::translate("Incident", "%1 outages, with no leader for %2 in all. The longest:")
                        .arg(QString::number(known), lengthText(total, bounds));
@@ -94,7 +112,7 @@ void addOutages(const Incident& incident, std::vector<Finding>& findings) {
     }
     for (std::size_t i = 0; i < std::min(worst.size(), kMostResultsOfAKind); ++i) {
         findings.push_back(outageFinding(incident, *worst[i]));
-        findings.back().isDetail = known > 1;
+        findings.back().isDetail = known > 1 && i < known;
         if (known > 1) findings.back().lesson.clear();
     }
 }
@@ -149,15 +167,25 @@ Finding droppedFinding(const Incident& incident, const NeverCommitted& dropped) 
 }
 
 Finding refusedFinding(const Incident& incident, const RefusedClient& client) {
-    const char* sentence = QT_TRANSLATE_NOOP(
+    const char* sentence = QT_TRANSLATE_N_NOOP(
         "Incident",
-        "%1 refused client %2 from %3 to %4 (attempts: %5). It had seen zxid %6, and is refused until a server gets that far or the client opens a new session.");
+        "%1 refused client %2 %n times from %3 to %4. It had seen zxid %5, and is refused until a server gets that far or the client opens a new session.");
     std::vector<MyId> servers;
     addServers(servers, client.by);
     return {filledText(sentence,
                        {serversText(incident, servers), inputText(client.address), momentText(incident, client.from),
-                        momentText(incident, client.to), QString::number(client.times), hexText(client.seen.value)}),
+                        momentText(incident, client.to), hexText(client.seen.value)},
+                       pluralCount(client.times)),
             client.evidence, client.from, "scenarios/client-ahead-refused"};
+}
+
+/// Only the leader logs an expiry, and only at level INFO. So it takes whole logs to say that there was none.
+bool wouldShowLosses(const Incident& incident) {
+    const auto hasLog = [](auto& server) { return server.hasLog || server.isObserver; };
+    const auto isLogged = [](auto& one) { return one.establishedEvidence.certainty == Certainty::Logged; };
+    return incident.counts.droppedFacts == 0 && incident.servers.size() > 1 &&
+           std::ranges::all_of(incident.servers, hasLog) && std::ranges::any_of(incident.elections, isLogged) &&
+           std::ranges::all_of(incident.withoutLeader, isOfEnsemble);
 }
 
 void addExpiries(const Incident& incident, bool isDataLost, std::vector<Finding>& findings) {
@@ -169,20 +197,21 @@ void addExpiries(const Incident& incident, bool isDataLost, std::vector<Finding>
         if (!expired.at) expired.at = session.end;
     }
     expired.text = QCoreApplication::translate(
-                       "Incident", "Expired sessions: %1. An expired session loses its ephemeral znodes and locks.")
-                       .arg(count);
+        "Incident", "%n sessions expired. An expired session loses its ephemeral znodes and locks.", nullptr,
+        pluralCount(std::int64_t(count)));
     if (count > 0) findings.push_back(expired);
     if (!incident.voidExpiries.empty()) {
         const VoidExpiry& first = incident.voidExpiries.front();
         const QString text = QCoreApplication::translate(
             "Incident",
-            "\"Expiring session\" lines that had no effect: %1. A former leader wrote them after it had lost its quorum.");
-        findings.push_back({text.arg(incident.voidExpiries.size()),
+            "A former leader wrote %n \"Expiring session\" lines after it had lost its quorum. They had no effect.",
+            nullptr, pluralCount(std::ssize(incident.voidExpiries)));
+        findings.push_back({text,
                             {Certainty::Inferred, bothOf(first.evidence, incident.voidExpiries.back().evidence).lines},
                             first.at,
                             "scenarios/frozen-leader"});
     }
-    if (count > 0 || isDataLost || incident.counts.zooKeeper == 0) return;
+    if (count > 0 || isDataLost || !wouldShowLosses(incident)) return;
     findings.push_back(
         {incident.neverCommitted.empty()
              ? QCoreApplication::translate("Incident", "The input shows no expired session and no dropped transaction.")
@@ -199,10 +228,9 @@ void addStored(const StoredHistory& stored, std::vector<Finding>& findings) {
     }
     Evidence evidence{Certainty::Inferred};  // a transaction log does not mark what was committed
     if (!stored.transactions.empty()) evidence.lines = {stored.transactions.back().file};
-    const QString text =
-        QCoreApplication::translate("Incident", "Transactions in the data directories: %1, up to zxid %2.");
-    findings.push_back(
-        {text.arg(QString::number(count), hexText(stored.epochs.back().last.value)), evidence, {}, "lessons/04-zxid"});
+    const QString text = QCoreApplication::translate(
+        "Incident", "The data directories hold %n transactions, up to zxid %1.", nullptr, pluralCount(count));
+    findings.push_back({text.arg(hexText(stored.epochs.back().last.value)), evidence, {}, "lessons/04-zxid"});
     if (undecided == 0) return;
     const QString doubt =
         QCoreApplication::translate("Incident", "For %1 of them, nothing shows whether a quorum committed them.");
@@ -214,24 +242,27 @@ void addStored(const StoredHistory& stored, std::vector<Finding>& findings) {
 SummarySection resultSection(const Incident& incident, const std::vector<Diagnosis>& causes) {
     SummarySection section{QCoreApplication::translate("Incident", "Result"), {}};
     std::vector<Finding>& findings = section.findings;
-    const auto addRest = [&](std::size_t all, const QString& text) {
+    const auto addRest = [&](std::size_t all) {
         if (all <= kMostResultsOfAKind) return;
-        findings.push_back({text.arg(all - kMostResultsOfAKind), {Certainty::Inferred}, {}, {}, true});
+        findings.push_back(
+            {moreCasesText(std::int64_t(all - kMostResultsOfAKind)), {Certainty::Inferred}, {}, {}, true});
     };
     addOutages(incident, findings);
     addMissingVoters(incident, findings);
     if (incident.counts.droppedFacts > 0) {
         const QString text = QCoreApplication::translate(
-            "Incident", "Events left out to save memory: %1. Counts and times may be wrong, so try a shorter period.");
-        findings.push_back({text.arg(incident.counts.droppedFacts), {}});
+            "Incident",
+            "%n events were left out to save memory. Counts and times may be wrong, so try a shorter period.", nullptr,
+            pluralCount(incident.counts.droppedFacts));
+        findings.push_back({text, {}});
     }
     for (const Diagnosis& found : causes) addConsequences(incident, found, findings);
     for (std::size_t i = 0; i < std::min(incident.neverCommitted.size(), kMostResultsOfAKind); ++i)
         findings.push_back(droppedFinding(incident, incident.neverCommitted[i]));
-    addRest(incident.neverCommitted.size(), QCoreApplication::translate("Incident", "More cases like this: %1."));
+    addRest(incident.neverCommitted.size());
     for (std::size_t i = 0; i < std::min(incident.refused.size(), kMostResultsOfAKind); ++i)
         findings.push_back(refusedFinding(incident, incident.refused[i]));
-    addRest(incident.refused.size(), QCoreApplication::translate("Incident", "More cases like this: %1."));
+    addRest(incident.refused.size());
     addExpiries(incident, causes.front().cause == Cause::DataLost, findings);
     if (incident.stored) addStored(*incident.stored, findings);
     return section;

@@ -17,6 +17,16 @@ QString spanText(std::int64_t ms) {
     return QCoreApplication::translate("Incident", "%1 h %2 min").arg(minutes / 60).arg(minutes % 60);
 }
 
+QString roughSpanText(std::int64_t ms, bool isLowerBound) {
+    return (isLowerBound ? QCoreApplication::translate("Incident", "at least %1")
+                         : QCoreApplication::translate("Incident", "about %1"))
+        .arg(spanText(ms));
+}
+
+QString moreCasesText(std::int64_t count) {
+    return QCoreApplication::translate("Incident", "There are %n more cases like this.", nullptr, pluralCount(count));
+}
+
 QString momentText(const Incident& incident, WallTime at) {
     return dateText(incident.begin) == dateText(incident.end) ? clockText(at) : dateText(at) + ' ' + clockText(at);
 }
@@ -57,8 +67,8 @@ QString inputText(const std::string& text, qsizetype most) {
     return shown;
 }
 
-QString filledText(const char* text, const QStringList& values) {
-    const QString pattern = QCoreApplication::translate("Incident", text);
+QString filledText(const char* text, const QStringList& values, int count) {
+    const QString pattern = QCoreApplication::translate("Incident", text, nullptr, count);
     QString filled;
     for (qsizetype i = 0; i < pattern.size(); ++i) {
         const bool isPlace = pattern[i] == '%' && i + 1 < pattern.size() && pattern[i + 1].isDigit();

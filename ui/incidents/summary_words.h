@@ -11,6 +11,12 @@ namespace zab::real {
 
 /// "296 ms", "10.6 s", "3 min 20 s"
 QString spanText(std::int64_t ms);
+/// "about 10.6 s", or "at least 10.6 s"
+QString roughSpanText(std::int64_t ms, bool isLowerBound);
+/// For %n.
+inline int pluralCount(std::int64_t count) { return static_cast<int>(std::min<std::int64_t>(count, INT32_MAX)); }
+/// "There are 3 more cases like this."
+QString moreCasesText(std::int64_t count);
 /// With the date only if the incident covers more than one.
 QString momentText(const Incident& incident, WallTime at);
 /// Its id is only a stand-in.
@@ -20,8 +26,10 @@ QString serversText(const Incident& incident, const std::vector<MyId>& servers);
 /// Text from the input in one line, with \xHH for control characters, and cut after `most` characters.
 QString inputText(const std::string& text, qsizetype most = 160);
 /// Translates a text of the context "Incident". Unlike with QString::arg(), it need not use every value.
-QString filledText(const char* text, const QStringList& values);
+QString filledText(const char* text, const QStringList& values, int count = -1);
 
+/// The lesson about that kind of error, or "".
+const char* lessonOfTrouble(TroubleKind kind);
 /// The time, and one or two sentences.
 Finding findingOf(const Incident& incident, const Happening& happening);
 

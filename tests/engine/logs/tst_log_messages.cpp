@@ -49,6 +49,7 @@ std::vector<Wording> olderAndNewerWordings() {
          "n.peerEpoch:0xa, n.zxid:0x100000065, message format version:0x2, n.config version:0x0",
          vote},
         {"New election. My id =  1, Proposed zxid = 4294967397", {.kind = NewElection, .zxid = zxid}},
+        {"Notification time out: 400", {.kind = NewElection, .number = 400}},
         {"Synchronizing with Follower sid: 2 maxCommittedLog =100000065 minCommittedLog = 1 peerLastZxid = 10000001a",
          compared},
         {"Synchronizing with Follower sid: 2 maxCommittedLog=0x100000065 minCommittedLog=0x1 peerLastZxid=0x10000001a",
@@ -98,7 +99,7 @@ private slots:
             QVERIFY2(facts.size() == 1, message);
             QCOMPARE(textOfFact(facts[0]).c_str(), textOfFact(fact).c_str());
         }
-        for (const char* noise : {"LOOKING for trouble", "Close of session 0x0", "Notification time out: 400",
+        for (const char* noise : {"LOOKING for trouble", "Close of session 0x0", "Shutting down",
                                   "Processing ruok command", "Connection broken for id 188978561024, my id = 1"})
             QVERIFY2(factsOfMessage(noise).empty(), noise);
     }

@@ -54,7 +54,7 @@ struct Outage : Incident {
         for (const MyId id : {1, 3}) lostContacts.push_back({kNoon + 10, id, 2, false, isTimeout, "", logged()});
     }
     void stepDown(const std::string& reason = "Not sufficient followers synced") {
-        lostContacts.push_back({kNoon, 2, kNoServer, true, false, reason, logged()});
+        lostContacts.push_back({kNoon, 2, kNoServer, true, false, reason, logged(), true});
     }
     void slowFsync(MyId id, std::int64_t ms) { slowFsyncs.push_back({id, kNoon + 1000, ms, logged()}); }
 };
@@ -114,7 +114,7 @@ class TestSummary : public QObject {
             whole("leader-killed-under-load", Cause::LeaderDown, killed);
             whole("follower-away-shortly", Cause::LearnerDown, "S1 went down");
             whole("follower-away-long", Cause::LearnerDown, "It was down for about 8.");
-            whole("leader-paused", Cause::LeaderFrozen, "The leader, S2, froze for about 18.");
+            whole("leader-paused", Cause::LeaderFrozen, "The leader, S2, seems to have been frozen for about 18.");
             whole("uncommitted-tail", Cause::FollowersFirst, "S1 and S3 went down, and then the leader");
             whole("sessions-expire", Cause::ClientsSilent, "heard nothing from their clients");
             whole("client-ahead", Cause::DataLost, "lost its data");
@@ -191,7 +191,7 @@ private slots:
 
     void aFrozenLeaderExpiresNoSession() {
         const QString text = summaryAsText(summarize(recorded("leader-paused/logs")));
-        QVERIFY(text.contains("lines that had no effect: 2.") && !text.contains("Expired sessions"));
+        QVERIFY(text.contains("A former leader wrote 2 ") && !text.contains("sessions expired"));
     }
 
     void writesStallBeforeTheLeaderGivesUp() {
@@ -226,7 +226,7 @@ private slots:
         QVERIFY(summary.sections[0].findings[1].text.contains("10 min 0 s, from 2027-02-19 00:00:00.000"));
         QVERIFY(summary.sections[1].findings[0].text.contains("went silent"));
         const QString text = summaryAsText(summary);
-        QVERIFY2(text.count('\n') <= 100 && text.contains("More cases like this: 4997."), qPrintable(text));
+        QVERIFY2(text.count('\n') <= 100 && text.simplified().contains("4997 more cases"), qPrintable(text));
     }
 
     void anEmptyIncidentClaimsNothing() {
