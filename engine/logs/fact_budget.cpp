@@ -37,6 +37,24 @@ std::size_t dispensability(FactKind kind) {
 
 }  // namespace
 
+LineRef FactBudget::quote(const std::string& file, std::int64_t number, std::string_view text) {
+    if (m_spares.empty()) return quoteLogLine(file, number, text);
+    std::shared_ptr<SourceLine> line = std::move(m_spares.back());
+    m_spares.pop_back();
+    line->file = file;
+    line->number = number;
+    if (isQuotableAsItIs(text)) line->text = text;
+    else line->text = quotableText(text);
+    return line;
+}
+
+// A long quote would keep its memory, which nothing counts.
+void FactBudget::keepSpare(LineRef& line) {
+    constexpr std::size_t kLongestSpare = 512;
+    if (line.use_count() == 1 && line->text.capacity() <= kLongestSpare)
+        m_spares.push_back(std::const_pointer_cast<SourceLine>(std::move(line)));
+}
+
 void FactBudget::count(const Fact& fact) { m_used += bytesOfFact(fact); }
 
 bool FactBudget::refuses(FactKind kind) {
@@ -81,11 +99,15 @@ void FactBudget::makeRoom(LogPieces& pieces) {
         kind.dropped = static_cast<std::size_t>(std::count(kind.stamps.begin(), last + 1, kind.keptFrom));
     }
     std::size_t dropped = 0;
+    m_spares.clear();
     for (LogPiece& piece : pieces) {
-        dropped += std::erase_if(piece.facts, [&](const Fact& fact) {
+        dropped += std::erase_if(piece.facts, [&](Fact& fact) {
             Kind& kind = kinds[static_cast<std::size_t>(fact.kind)];
-            if (fact.stamp != kind.keptFrom || kind.dropped == 0) return fact.stamp < kind.keptFrom;
-            --kind.dropped;
+            const bool isAtEdge = fact.stamp == kind.keptFrom && kind.dropped > 0;
+            if (!isAtEdge && fact.stamp >= kind.keptFrom) return false;
+            kind.dropped -= isAtEdge ? 1 : 0;
+            keepSpare(fact.line);
+            keepSpare(fact.before);
             return true;
         });
         if (piece.facts.capacity() > 4 * piece.facts.size()) piece.facts.shrink_to_fit();

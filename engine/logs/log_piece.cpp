@@ -26,8 +26,10 @@ bool isPrintableAscii(std::string_view text) {
 
 LineRef LogPiece::lastLine() const { return quoteLogLine(file, lastNumber, lastText); }
 
+bool isQuotableAsItIs(std::string_view text) { return text.size() <= kLongestQuote && isPrintableAscii(text); }
+
 std::string quotableText(std::string_view text) {
-    if (text.size() <= kLongestQuote && isPrintableAscii(text)) return std::string(text);
+    if (isQuotableAsItIs(text)) return std::string(text);
     std::string result;
     while (!text.empty() && result.size() < kLongestQuote) {
         if (const std::string_view run = text.substr(0, std::min<std::size_t>(64, kLongestQuote - result.size()));
@@ -46,7 +48,7 @@ std::string quotableText(std::string_view text) {
 }
 
 LineRef quoteLogLine(const std::string& file, std::int64_t number, std::string_view text) {
-    return std::make_shared<const SourceLine>(SourceLine{file, number, quotableText(text)});
+    return std::make_shared<SourceLine>(SourceLine{file, number, quotableText(text)});
 }
 
 std::string_view addressWithoutPort(std::string_view address) { return address.substr(0, address.rfind(':')); }

@@ -35,6 +35,7 @@ using LogPieces = std::deque<LogPiece>;
 constexpr std::size_t kLongestQuote = 1000;
 /// Valid UTF-8 without control characters other than tabs, and cut after kLongestQuote bytes.
 std::string quotableText(std::string_view text);
+bool isQuotableAsItIs(std::string_view text);
 LineRef quoteLogLine(const std::string& file, std::int64_t number, std::string_view text);
 /// Whether two facts say the same, at whatever time and in whatever form. A client's port does not count.
 bool saysTheSame(const Fact& a, const Fact& b);

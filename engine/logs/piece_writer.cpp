@@ -45,7 +45,7 @@ void PieceWriter::addRecord(const LogLine& line, std::int64_t number, LogMatch* 
     m_lastTrouble.reset();
     if (piece.records++ == 0) {
         piece.firstStamp = piece.lastStamp = m_stamp;
-        piece.firstLine = quoteLogLine(piece.file, number, line.text);
+        piece.firstLine = m_budget->quote(piece.file, number, line.text);
     }
     if (match != nullptr && match->fact.kind == FactKind::SessionDropped && !match->fact.session) match = nullptr;
     if (match != nullptr && m_stamp - m_lastChange > kAftermath && m_budget->refuses(match->fact.kind)) match = nullptr;
@@ -60,8 +60,8 @@ void PieceWriter::addRecord(const LogLine& line, std::int64_t number, LogMatch* 
             add({.stamp = m_stamp,
                  .kind = FactKind::Silence,
                  .number = gap,
-                 .line = quoteLogLine(piece.file, number, line.text),
-                 .before = piece.lastLine(),
+                 .line = m_budget->quote(piece.file, number, line.text),
+                 .before = m_budget->quote(piece.file, piece.lastNumber, piece.lastText),
                  .lastStamp = m_stamp});
         if (match != nullptr) useMatch(line, number, *match);
     }
@@ -88,19 +88,19 @@ void PieceWriter::useMatch(const LogLine& line, std::int64_t number, LogMatch& m
     } else if (use == Use::Reason || use == Use::ReasonForAny) {
         if (m_reasons.size() >= kMostReasons) m_reasons.clear();
         const std::string thread = use == Use::Reason ? learnerThreadOf(line) : std::string(kAnyThread);
-        m_reasons[thread] = {quotableText(line.message), quoteLogLine(piece.file, number, line.text), m_stamp};
+        m_reasons[thread] = {quotableText(line.message), m_budget->quote(piece.file, number, line.text), m_stamp};
         if (use == Use::Reason) m_awaitingReason = thread;
     } else if (use == Use::LostWhom) {
         nameLostLearner(fact.peer, learnerThreadOf(line));
     } else if (fact.kind == FactKind::Started && !isStart(&match)) {
         m_awaitsPeer = m_rereadsConfiguration = false;
     } else {
-        fact.line = quoteLogLine(piece.file, number, line.text);
+        fact.line = m_budget->quote(piece.file, number, line.text);
         fact.thread = learnerThreadOf(line);
         if (fact.kind == FactKind::Started) {
             m_awaitsPeer = use == Use::Fact;
             m_isLeading = piece.isStandalone = false;
-            if (piece.records > 1) fact.before = piece.lastLine();
+            if (piece.records > 1) fact.before = m_budget->quote(piece.file, piece.lastNumber, piece.lastText);
             fact.number = piece.records > 1 ? m_stamp - piece.lastStamp : 0;
         }
         if (fact.kind == FactKind::State) m_isLeading = fact.state == ServerState::Leading;
@@ -133,7 +133,7 @@ void PieceWriter::addDroppedSession(std::string_view exception, std::string_view
     if (match.fact.kind != FactKind::SessionDropped || !match.fact.session) return;
     match.fact.stamp = match.fact.lastStamp = m_stamp;
     match.fact.text = quotableText(match.text);
-    match.fact.line = quoteLogLine(m_piece->file, number, wholeLine);
+    match.fact.line = m_budget->quote(m_piece->file, number, wholeLine);
     add(std::move(match.fact));
 }
 
@@ -186,8 +186,8 @@ void PieceWriter::addException(std::string_view exception, std::string_view whol
     match.fact.stamp = match.fact.lastStamp = m_stamp;
     match.fact.text = quotableText(exception);
     if (folds(match.fact)) return;
-    match.fact.line = quoteLogLine(piece.file, number, wholeLine);
-    if (number != piece.lastNumber) match.fact.before = piece.lastLine();
+    match.fact.line = m_budget->quote(piece.file, number, wholeLine);
+    if (number != piece.lastNumber) match.fact.before = m_budget->quote(piece.file, piece.lastNumber, piece.lastText);
     add(std::move(match.fact));
 }
 
