@@ -172,9 +172,14 @@ Verdict leaderDown(const Onset& o) {
     const Clues timeouts = o.contacts(Happened::TimedOutOnLeader), restart = o.leaderRestart();
     if (!timeouts.empty() && restart.empty()) return {};  // it may be frozen to this day
     const Clues lost = timeouts.empty() ? o.contacts(Happened::LostLeader) : timeouts;
+    // Other servers that were down matter only if no quorum was left without them.
+    Clues others = o.followersDown();
+    std::vector<MyId> gone = serversOf(others);
+    addServers(gone, {o.leader});
+    if (!o.breaksQuorum(gone)) others.clear();
     return Diagnosis{timeouts.empty() ? Cause::LeaderDown : Cause::LeaderHostDown,
                      {o.leader},
-                     joined(joined(lost, restart.empty() ? o.wentDown(o.leader) : restart), o.followersDown())};
+                     joined(joined(lost, restart.empty() ? o.wentDown(o.leader) : restart), others)};
 }
 
 Verdict followersGone(const Onset& o) {

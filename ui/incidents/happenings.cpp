@@ -9,6 +9,8 @@ namespace zab::real {
 namespace {
 
 constexpr WallTime kSameMomentMs = 2000;
+/// Several servers share one time only if it is nearly true of each.
+constexpr WallTime kTogetherMs = 250;
 constexpr std::size_t kMostLinesKept = 6;
 
 bool isLearning(const Interval& interval) {
@@ -168,7 +170,12 @@ bool canMerge(const Happening& first, const Happening& next) {
 
 void mergeInto(std::vector<Happening>& merged, const Happening& next) {
     for (auto it = merged.rbegin(); it != merged.rend() && next.at - it->at <= kSameMomentMs; ++it) {
+        if (it->what == Happened::Started && next.what != Happened::Started &&
+            std::ranges::find_first_of(it->servers, next.servers) != it->servers.end())
+            break;
         if (!canMerge(*it, next)) continue;
+        const bool isRepeat = std::ranges::includes(it->servers, next.servers);
+        if (!isRepeat && next.at - it->at > kTogetherMs) continue;
         const std::size_t before = it->servers.size();
         addServers(it->servers, next.servers);
         if (it->servers.size() > before || it->count < 3) {

@@ -113,7 +113,7 @@ QString RecreationWords::fault(const RecreatedStep& step) {
     using Kind = RecreatedStep::Kind;
     const QString server = serverText(step.servers.front()), span = spanText(step.number);
     switch (step.kind) {
-        case Kind::Start: return tr("In the logs, %1 has started and looks for a leader.").arg(server);
+        case Kind::Start: return tr("In the logs, %1 has started.").arg(server);
         case Kind::Wipe: return tr("In the logs, %1 comes back without data.").arg(server);
         case Kind::Crash: return tr("In the logs, %1 crashes or is stopped.").arg(server);
         case Kind::Freeze: return tr("In the logs, %1 freezes for %2.").arg(server, span);

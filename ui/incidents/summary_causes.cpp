@@ -214,6 +214,16 @@ CauseWords causeWordsOf(const Diagnosis& found) {
             "Incident",
             "A network fault, a frozen process, and a slow disk look the same. Check the host whose address is in the cited line.");
     }
+    const auto isEpochTimeout = [](const Happening& clue) {
+        return clue.what == Happened::Trouble && clue.text.find("Timeout while waiting for epoch") != std::string::npos;
+    };
+    if (found.trouble && std::ranges::any_of(found.clues, isEpochTimeout)) {
+        words.text = QT_TRANSLATE_NOOP("Incident", "%1 won an election, but too few followers joined it in time.");
+        words.doubt = QT_TRANSLATE_NOOP(
+            "Incident",
+            "A blocked quorum port and followers that are down or slow look the same. Check the quorum port of %1, and initLimit.");
+        return words;
+    }
     if (const char* sentence = found.trouble ? troubleSentence(*found.trouble) : nullptr) {
         words = {
             found.cause, lessonOfTrouble(*found.trouble), sentence,
