@@ -127,6 +127,14 @@ class TestSummary : public QObject {
     }
 
 private slots:
+    void onlyServersThatActTogetherShareATime() {
+        Outage o;
+        o.followersLose(false);
+        QCOMPARE(std::ssize(happeningsOf(o)), 1);
+        o.lostContacts.back().at += 1500;
+        QCOMPARE(std::ssize(happeningsOf(o)), 2);
+    }
+
     void recordedCause_data() { addRecorded(); }
     void recordedCause() {
         QFETCH(QString, path);
