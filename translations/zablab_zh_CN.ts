@@ -6296,10 +6296,6 @@ Screenshots: %1, saved in %2</source>
         <translation>ZooKeeper 故障，%1 至 %2</translation>
     </message>
     <message>
-        <source>Other files that could not be read in full: %1.</source>
-        <translation>其他未能完整读取的文件：%1 个。</translation>
-    </message>
-    <message>
         <source>There is no file or folder &apos;%1&apos;.</source>
         <translation>文件或文件夹“%1”不存在。</translation>
     </message>
@@ -6318,14 +6314,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The input is empty: it has no log lines and no ZooKeeper data directory.</source>
         <translation>输入为空：既没有日志行，也没有 ZooKeeper 数据目录。</translation>
-    </message>
-    <message>
-        <source>The input has no lines from a ZooKeeper server&apos;s log (lines read: %1).</source>
-        <translation>输入中没有 ZooKeeper 服务器的日志行（已读取 %1 行）。</translation>
-    </message>
-    <message>
-        <source>The leader, %1, froze for about %2. Its process was paused and did not crash, so its followers had to wait for a timeout (tickTime × syncLimit).</source>
-        <translation>leader %1 冻结了约 %2。它的进程只是暂停，并未崩溃，所以 follower 只能等到超时（tickTime × syncLimit）。</translation>
     </message>
     <message>
         <source>A long garbage collection pause, a suspended VM, swapping, and SIGSTOP all look the same. Check the GC log and host metrics of %1.</source>
@@ -6476,10 +6464,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的磁盘很慢：一次 fsync 用了 %2。只有需要这块磁盘才能过半时，写操作才会等它。</translation>
     </message>
     <message>
-        <source>%1 froze for about %2.</source>
-        <translation>%1 冻结了约 %2。</translation>
-    </message>
-    <message>
         <source>%1 went down, in a crash or a stop. The logs show no loss of the leader at that time.</source>
         <translation>%1 因崩溃或被停止而停机。日志没有显示当时失去了 leader。</translation>
     </message>
@@ -6528,32 +6512,12 @@ Screenshots: %1, saved in %2</source>
         <translation>这些日志中看不出故障。</translation>
     </message>
     <message>
-        <source>The input shows no election and no fault. Add the logs of all servers, at level INFO, from before the trouble began.</source>
-        <translation>输入中既没有选举，也没有故障。请加上所有服务器从故障之前开始的 INFO 级别日志。</translation>
-    </message>
-    <message>
-        <source>Outage at %1 (%2): %3</source>
-        <translation>%1 的中断（%2）：%3</translation>
-    </message>
-    <message>
         <source>It was down for about %1.</source>
         <translation>它停机了约 %1。</translation>
     </message>
     <message>
-        <source>More cases like this: %1.</source>
-        <translation>类似情况还有 %1 次。</translation>
-    </message>
-    <message>
-        <source>Evidence: %1</source>
-        <translation>依据：%1</translation>
-    </message>
-    <message>
         <source>Likely cause</source>
         <translation>可能的原因</translation>
-    </message>
-    <message>
-        <source>Smaller problems with other causes: %1.</source>
-        <translation>由其他原因引起的较小问题：%1 个。</translation>
     </message>
     <message>
         <source>%1 started.</source>
@@ -6566,10 +6530,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Connections to %1 were refused, as if no server ran there.</source>
         <translation>到 %1 的连接被拒绝，那里似乎没有服务器在运行。</translation>
-    </message>
-    <message>
-        <source>%1 froze for about %3.</source>
-        <translation>%1 冻结了约 %3。</translation>
     </message>
     <message>
         <source>%1 continued after a silence, in its old role and without a restart.</source>
@@ -6664,10 +6624,6 @@ Screenshots: %1, saved in %2</source>
         <translation>会话 %4 过期（超时时间：%3）。</translation>
     </message>
     <message>
-        <source>%1 tried to expire sessions (%5), but no longer had a quorum.</source>
-        <translation>%1 试图让 %5 个会话过期，但它已经没有过半服务器的支持。</translation>
-    </message>
-    <message>
         <source>%1 began to refuse client %4, which had seen a newer zxid, %7.</source>
         <translation>%1 开始拒绝客户端 %4，该客户端见过更新的 zxid %7。</translation>
     </message>
@@ -6710,10 +6666,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Observers, which do not vote or count toward a quorum: %1.</source>
         <translation>不参与投票、也不计入过半的 observer：%1。</translation>
-    </message>
-    <message>
-        <source>Events not listed here: %1. Elections in all: %2. The timeline and --json have the rest.</source>
-        <translation>此处未列出的事件：%1 个。选举总数：%2。其余内容见时间线和 --json。</translation>
     </message>
     <message>
         <source>Logged: a cited line says so. Inferred: it follows from the input, and could be wrong. Unknown: the input does not tell.</source>
@@ -6788,14 +6740,6 @@ Screenshots: %1, saved in %2</source>
         <translation>不清楚 %1 为什么当选 %2 之后才开始提供服务。磁盘慢、快照大或 follower 来得晚都可能造成这种情况。</translation>
     </message>
     <message>
-        <source>Log entries left out because their server is unknown: %1.</source>
-        <translation>因不知道属于哪台服务器而略去的日志条目：%1 条。</translation>
-    </message>
-    <message>
-        <source>Lines read: %1. Lines not understood: %2.</source>
-        <translation>已读取 %1 行，其中 %2 行无法识别。</translation>
-    </message>
-    <message>
         <source>What the input cannot tell</source>
         <translation>输入无法说明的事</translation>
     </message>
@@ -6810,10 +6754,6 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>between %1 and %2</source>
         <translation>%1 到 %2</translation>
-    </message>
-    <message>
-        <source>The logs show no leader from %2 to %3 (%1), but they may just be incomplete.</source>
-        <translation>从 %2 到 %3（%1），日志中看不到 leader，但也可能只是日志不完整。</translation>
     </message>
     <message>
         <source>No leader for %1, and still none when the logs end at %3.</source>
@@ -6872,18 +6812,6 @@ Screenshots: %1, saved in %2</source>
         <translation>%1 的事务日志中仍留有一份。</translation>
     </message>
     <message>
-        <source>%1 refused client %2 from %3 to %4 (attempts: %5). It had seen zxid %6, and is refused until a server gets that far or the client opens a new session.</source>
-        <translation>从 %3 到 %4，%1 拒绝了客户端 %2（尝试 %5 次）。它见过 zxid %6；在某台服务器达到这个 zxid 或它新建会话之前，会一直被拒绝。</translation>
-    </message>
-    <message>
-        <source>Expired sessions: %1. An expired session loses its ephemeral znodes and locks.</source>
-        <translation>过期的会话：%1 个。会话过期后会失去它的临时节点和锁。</translation>
-    </message>
-    <message>
-        <source>&quot;Expiring session&quot; lines that had no effect: %1. A former leader wrote them after it had lost its quorum.</source>
-        <translation>没有生效的“Expiring session”日志：%1 行。它们是前任 leader 失去过半服务器的支持之后写的。</translation>
-    </message>
-    <message>
         <source>The input shows no expired session and no dropped transaction.</source>
         <translation>输入中没有过期的会话，也没有被丢弃的事务。</translation>
     </message>
@@ -6892,20 +6820,12 @@ Screenshots: %1, saved in %2</source>
         <translation>输入中没有过期的会话。</translation>
     </message>
     <message>
-        <source>Transactions in the data directories: %1, up to zxid %2.</source>
-        <translation>数据目录中的事务：%1 个，直到 zxid %2。</translation>
-    </message>
-    <message>
         <source>For %1 of them, nothing shows whether a quorum committed them.</source>
         <translation>其中 %1 个无法判断是否已提交。</translation>
     </message>
     <message>
         <source>Result</source>
         <translation>结果</translation>
-    </message>
-    <message>
-        <source>Events left out to save memory: %1. Counts and times may be wrong, so try a shorter period.</source>
-        <translation>为节省内存而略去的事件：%1 个。计数和时间可能有误，请试试更短的时间段。</translation>
     </message>
     <message>
         <source>%1 ms</source>
@@ -6954,6 +6874,222 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>The tree after transaction %1. Znodes: %2.</source>
         <translation>事务 %1 之后的树，共 %2 个 znode。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more files could not be read in full.</source>
+        <translation>
+            <numerusform>另有 %n 个文件未能完整读取。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The lines have no timestamps, so they cannot be put in order: copy whole lines, with date and time.</source>
+        <translation>这些行没有时间戳，无法排序：请复制带日期和时间的完整日志行。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The input has %n lines, but none from a ZooKeeper server&apos;s log.</source>
+        <translation>
+            <numerusform>输入共有 %n 行，但都不是 ZooKeeper 服务器的日志。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The leader, %1, seems to have been frozen for %3. A frozen process keeps its connections open, so followers have to wait for a timeout (tickTime × syncLimit).</source>
+        <translation>leader %1 似乎冻结了%3。冻结的进程不会关闭连接，所以 follower 只能等到超时（tickTime × syncLimit）。</translation>
+    </message>
+    <message>
+        <source>%1 claimed the leadership, but no line shows that a quorum joined it.</source>
+        <translation>%1 自称 leader，但没有任何一行表明有过半服务器加入它。</translation>
+    </message>
+    <message>
+        <source>A blocked quorum port, votes that do not arrive, and missing lines all look the same. Check the log of %1.</source>
+        <translation>连接 leader 的端口不通、选票未送达和日志缺行，看起来都一样。请检查 %1 的日志。</translation>
+    </message>
+    <message>
+        <source>%1 both won an election at about the same time. Only one of them can keep a quorum.</source>
+        <translation>%1 几乎同时赢得了选举。其中只有一台能保有过半服务器的支持。</translation>
+    </message>
+    <message>
+        <source>Late votes, server lists that differ in zoo.cfg, and logs of two ensembles all look the same.</source>
+        <translation>选票迟到、zoo.cfg 中的服务器列表不一致，以及混入了另一个集群的日志，看起来都一样。</translation>
+    </message>
+    <message>
+        <source>The cause is unknown: the input shows an election, but not what led to it. Add the logs of all servers, at level INFO, from before the trouble began.</source>
+        <translation>原因未知：输入中有选举，但看不出起因。请加上所有服务器从故障之前开始的 INFO 级别日志。</translation>
+    </message>
+    <message>
+        <source>%1 seems to have been frozen for %3.</source>
+        <translation>%1 似乎冻结了%3。</translation>
+    </message>
+    <message>
+        <source>The cause is unknown: the input shows too little. Add the logs of all servers, at level INFO, from before the trouble began.</source>
+        <translation>原因未知：输入中的信息太少。请加上所有服务器从故障之前开始的 INFO 级别日志。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 was full.</source>
+        <translation>%1 的磁盘已满。</translation>
+    </message>
+    <message>
+        <source>%1 ran out of memory.</source>
+        <translation>%1 的内存耗尽了。</translation>
+    </message>
+    <message>
+        <source>%1 had too many open files.</source>
+        <translation>%1 打开的文件过多。</translation>
+    </message>
+    <message>
+        <source>%1 found its data damaged or could not load it.</source>
+        <translation>%1 发现数据已损坏，或无法加载数据。</translation>
+    </message>
+    <message>
+        <source>%1 found an epoch that does not match its data.</source>
+        <translation>%1 发现 epoch 与它的数据不符。</translation>
+    </message>
+    <message>
+        <source>%1 could not open one of its ports.</source>
+        <translation>%1 无法打开它的某个端口。</translation>
+    </message>
+    <message>
+        <source>%1 found an error in its configuration.</source>
+        <translation>%1 发现配置有误。</translation>
+    </message>
+    <message>
+        <source>The logs do not show why %1 had no leader.</source>
+        <translation>日志没有说明 %1 为什么没有 leader。</translation>
+    </message>
+    <message>
+        <source>The leader timed out waiting for a follower or observer.</source>
+        <translation>leader 等待某个 follower 或 observer 时超时。</translation>
+    </message>
+    <message>
+        <source>A network fault, a frozen process, and a slow disk look the same. Check the host whose address is in the cited line.</source>
+        <translation>网络故障、进程冻结和慢磁盘看起来都一样。请检查所引用的那一行中的地址对应的主机。</translation>
+    </message>
+    <message>
+        <source>%1 won an election, but too few followers joined it in time.</source>
+        <translation>%1 赢得了选举，但及时加入的 follower 太少。</translation>
+    </message>
+    <message>
+        <source>A blocked quorum port and followers that are down or slow look the same. Check the quorum port of %1, and initLimit.</source>
+        <translation>连接 leader 的端口不通与 follower 宕机或过慢，看起来是一样的。请检查 %1 供 follower 连接的端口和 initLimit。</translation>
+    </message>
+    <message>
+        <source>The log does not tell what led to this. Read the stack trace, and check the host of %1.</source>
+        <translation>日志没有说明起因。请阅读堆栈，并检查 %1 的主机。</translation>
+    </message>
+    <message>
+        <source>At %1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n smaller problems with other causes.</source>
+        <translation>
+            <numerusform>还有 %n 个由其他原因引起的较小问题。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 was frozen for %8.</source>
+        <translation>%1 冻结了%8。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 tried to expire %n sessions, but no longer had a quorum.</source>
+        <translation>
+            <numerusform>%1 试图让 %n 个会话过期，但它已经没有过半服务器的支持。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 acted as the leader.</source>
+        <translation>%1 以 leader 的身份行事。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The timeline and --json have %n more events.</source>
+        <translation>
+            <numerusform>时间线和 --json 中还有 %n 个事件。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n log entries were left out because their server is unknown.</source>
+        <translation>
+            <numerusform>有 %n 条日志因无法确定所属服务器而被略去。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The input has %n lines.</source>
+        <translation>
+            <numerusform>输入共有 %n 行。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Every line was understood.</source>
+        <translation>每一行都已识别。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lines were not understood.</source>
+        <translation>
+            <numerusform>有 %n 行无法识别。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>至多 %1</translation>
+    </message>
+    <message>
+        <source>The logs show no leader from %2 to %3, but they may just be incomplete.</source>
+        <translation>从 %2 到 %3，日志中看不到 leader，但也可能只是日志不完整。</translation>
+    </message>
+    <message>
+        <source>%4 had no working leader from %2 until the logs end at %3.</source>
+        <translation>从 %2 起，直到 %3 日志结束，%4 都没有可用的 leader。</translation>
+    </message>
+    <message>
+        <source>%4 had no working leader for %1, until %3.</source>
+        <translation>%4 没有可用的 leader，持续%1，到 %3 为止。</translation>
+    </message>
+    <message>
+        <source>%4 had no working leader for %1, from %2 to %3.</source>
+        <translation>%4 没有可用的 leader，持续%1，从 %2 到 %3。</translation>
+    </message>
+    <message>
+        <source>It is unknown whether the other servers had one.</source>
+        <translation>其他服务器是否有 leader，无从得知。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 refused client %2 %n times from %3 to %4. It had seen zxid %5, and is refused until a server gets that far or the client opens a new session.</source>
+        <translation>
+            <numerusform>从 %3 到 %4，%1 拒绝了客户端 %2 共 %n 次。它见过 zxid %5；在某台服务器达到这个 zxid 或它新建会话之前，会一直被拒绝。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n sessions expired. An expired session loses its ephemeral znodes and locks.</source>
+        <translation>
+            <numerusform>有 %n 个会话过期。会话过期后会失去它的临时节点和锁。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A former leader wrote %n &quot;Expiring session&quot; lines after it had lost its quorum. They had no effect.</source>
+        <translation>
+            <numerusform>前任 leader 在失去过半服务器的支持之后写了 %n 行“Expiring session”日志，但并未生效。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The data directories hold %n transactions, up to zxid %1.</source>
+        <translation>
+            <numerusform>数据目录中有 %n 个事务，直到 zxid %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n events were left out to save memory. Counts and times may be wrong, so try a shorter period.</source>
+        <translation>
+            <numerusform>为节省内存，略去了 %n 个事件。计数和时间可能有误，请试试更短的时间段。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n more cases like this.</source>
+        <translation>
+            <numerusform>类似情况还有 %n 次。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14857,108 +14993,8 @@ Screenshots: %1, saved in %2</source>
         <translation>日志中的故障太多，一次运行放不下，所以这里只包含 %1 到 %2 这段时间。</translation>
     </message>
     <message>
-        <source>Long stretches without a new fault are shortened to %1, also in the comparison at the end.</source>
-        <translation>没有新故障的较长时段被缩短为 %1，最后的对比也按缩短后的时间计算。</translation>
-    </message>
-    <message>
-        <source>The logs do not show all of tickTime, initLimit and syncLimit, so usual values are assumed.</source>
-        <translation>日志没有给全 tickTime、initLimit 和 syncLimit，缺少的按常用值处理。</translation>
-    </message>
-    <message>
-        <source>The servers ran ZooKeeper %1, so they have those of its bugs that ZabLab simulates.</source>
-        <translation>服务器运行的是 ZooKeeper %1，所以带有该版本中 ZabLab 能模拟的缺陷。</translation>
-    </message>
-    <message>
         <source>The snapshots in the data directories suggest a snapCount of about %1.</source>
         <translation>从数据目录中的快照推断，snapCount 约为 %1。</translation>
-    </message>
-    <message>
-        <source>The script sends fewer writes than the real clients did, so its zxids are smaller.</source>
-        <translation>脚本发送的写请求比真实客户端少，所以 zxid 较小。</translation>
-    </message>
-    <message>
-        <source>Some of the sessions that expired are left out.</source>
-        <translation>部分过期的会话被省略了。</translation>
-    </message>
-    <message>
-        <source>%1 has started, and looks for a leader.</source>
-        <translation>%1 已启动，正在寻找 leader。</translation>
-    </message>
-    <message>
-        <source>%1 is wiped: the real server came back without data.</source>
-        <translation>%1 的数据被清空：真实的服务器重启后没有数据。</translation>
-    </message>
-    <message>
-        <source>%1 crashes or is stopped.</source>
-        <translation>%1 崩溃或被停止。</translation>
-    </message>
-    <message>
-        <source>%1 freezes for %2.</source>
-        <translation>%1 冻结 %2。</translation>
-    </message>
-    <message>
-        <source>%1 runs again.</source>
-        <translation>%1 恢复运行。</translation>
-    </message>
-    <message>
-        <source>An fsync on %1 takes %2.</source>
-        <translation>%1 上的一次 fsync 耗时 %2。</translation>
-    </message>
-    <message>
-        <source>Epoch files on %1 take %2 too: it needed that long to begin leading.</source>
-        <translation>%1 写 epoch 文件也要 %2：它当选后过了这么久才开始服务。</translation>
-    </message>
-    <message>
-        <source>The next fsync on %1 is fast again.</source>
-        <translation>%1 的下一次 fsync 恢复正常速度。</translation>
-    </message>
-    <message>
-        <source>The next epoch file on %1 is fast again.</source>
-        <translation>%1 下一次写 epoch 文件恢复正常速度。</translation>
-    </message>
-    <message>
-        <source>The link between %1 and %2 is cut, to explain a timeout in the logs.</source>
-        <translation>%1 和 %2 之间的链路被切断，用来解释日志中的一次超时。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 reach each other again.</source>
-        <translation>%1 和 %2 恢复连通。</translation>
-    </message>
-    <message>
-        <source>In the real ensemble, %1 leads epoch %2 from here on.</source>
-        <translation>在真实集群中，%1 从此刻起担任 epoch %2 的 leader。</translation>
-    </message>
-    <message>
-        <source>In the real ensemble, %1 leads from here on.</source>
-        <translation>在真实集群中，%1 从此刻起担任 leader。</translation>
-    </message>
-    <message>
-        <source>%1 opens session %2 with a timeout of %3.</source>
-        <translation>%1 建立会话 %2，超时时间为 %3。</translation>
-    </message>
-    <message>
-        <source>%1 goes silent: the real session expired.</source>
-        <translation>%1 不再发送任何消息：真实的会话过期了。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n writes stand in for the real ones up to zxid %1.</source>
-        <translation>
-            <numerusform>用 %n 个写请求代替 zxid %1 及之前的真实写请求。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 gets %n writes that the real ensemble never committed.</source>
-        <translation>
-            <numerusform>%1 收到 %n 个在真实集群中从未提交的写请求。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>These servers were already running, so the script starts them first.</source>
-        <translation>这些服务器当时已在运行，所以脚本先启动它们。</translation>
-    </message>
-    <message>
-        <source>%1 was already the leader, so the script first sets that up.</source>
-        <translation>%1 当时已是 leader，所以脚本先建立这一状态。</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -14973,62 +15009,214 @@ Screenshots: %1, saved in %2</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>Leaders in the logs: %1. In the simulator: %2.</source>
-        <translation>日志中的 leader：%1。模拟器中：%2。</translation>
-    </message>
-    <message>
-        <source>The epoch that %1 led is %2 in the logs, but %3 in the simulator.</source>
-        <translation>%1 担任 leader 的 epoch 在日志中是 %2，在模拟器中是 %3。</translation>
-    </message>
-    <message>
-        <source>%1 got a %2 from %3 in the logs, but that synchronization does not happen in the simulator.</source>
-        <translation>日志中 %1 从 %3 收到了 %2，但模拟器中没有发生这次同步。</translation>
-    </message>
-    <message>
-        <source>%1 got a %2 in the logs, but gets a %3 in the simulator. With no data yet, that depends only on timing.</source>
-        <translation>日志中 %1 收到 %2，模拟器中收到 %3。此时还没有数据，这只取决于时机。</translation>
-    </message>
-    <message>
-        <source>%1 got a %2 from %3 in the logs, but gets a %4 in the simulator (epoch %5).</source>
-        <translation>日志中 %1 从 %3 收到 %2，模拟器中收到 %4（epoch %5）。</translation>
-    </message>
-    <message>
-        <source>There was no leader for %1 in the logs, but there is none for %2 in the simulator.</source>
-        <translation>没有 leader 的时间在日志中是 %1，在模拟器中是 %2。</translation>
-    </message>
-    <message>
-        <source>Before %1 took over, there was no leader for %2 in the logs. In the simulator, that takes %3.</source>
-        <translation>%1 接任之前，日志中有 %2 没有 leader，模拟器中是 %3。</translation>
-    </message>
-    <message>
-        <source>Sessions that expire: %1 in the logs, but %2 in the simulator.</source>
-        <translation>过期的会话：日志中 %1 个，模拟器中 %2 个。</translation>
-    </message>
-    <message>
-        <source>Sessions that an old leader expires without effect: %1 in the logs, but %2 in the simulator.</source>
-        <translation>被旧 leader 判定过期但未生效的会话：日志中 %1 个，模拟器中 %2 个。</translation>
-    </message>
-    <message>
-        <source>Writes that are never committed: %1 in the logs, but %2 in the simulator.</source>
-        <translation>从未提交的写请求：日志中 %1 个，模拟器中 %2 个。</translation>
-    </message>
-    <message>
-        <source>The real servers refused a client that had seen a newer zxid. The simulated ones refuse none.</source>
-        <translation>真实的服务器拒绝了一个见过更新 zxid 的客户端，模拟的服务器没有拒绝任何客户端。</translation>
-    </message>
-    <message>
-        <source>The run matches what the logs show: leaders, epochs, syncs, time without a leader, expiries and lost writes.</source>
-        <translation>这次运行与日志显示的一致：leader、epoch、同步方式、没有 leader 的时间、会话过期和丢失的写请求。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The run differs from the logs in %n ways.</source>
-        <translation>
-            <numerusform>这次运行与日志有 %n 处不同。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>To ask &quot;what if&quot;, go back to any step and do something else. That starts a branch.</source>
         <translation>想知道“如果……会怎样”，可以回到任意一步，做一个不同的操作。这会开始一个分支。</translation>
+    </message>
+    <message>
+        <source>ZabLab shortened long stretches without a new fault to %1, also in the comparison at the end.</source>
+        <translation>ZabLab 把没有新故障的较长时段缩短为 %1，最后的对比也按缩短后的时间计算。</translation>
+    </message>
+    <message>
+        <source>The logs do not show all of tickTime, initLimit and syncLimit, so ZabLab assumed usual values.</source>
+        <translation>日志没有给全 tickTime、initLimit 和 syncLimit，缺少的由 ZabLab 按常用值假设。</translation>
+    </message>
+    <message>
+        <source>In the logs, the servers run ZooKeeper %1. The original script turns on its known bugs, because they change the outcome.</source>
+        <translation>日志中，服务器运行的是 ZooKeeper %1。该版本的已知缺陷会改变结果，所以原始脚本启用了它们。</translation>
+    </message>
+    <message>
+        <source>In the logs, the servers run ZooKeeper %1. The original script leaves out its known bugs, because it fits the logs better without them.</source>
+        <translation>日志中，服务器运行的是 ZooKeeper %1。不带该版本的已知缺陷时更符合日志，所以原始脚本没有启用它们。</translation>
+    </message>
+    <message>
+        <source>The original script sends fewer writes than the real clients did, so its zxids are smaller.</source>
+        <translation>原始脚本发送的写请求比真实客户端少，所以 zxid 较小。</translation>
+    </message>
+    <message>
+        <source>The original script leaves out some of the sessions that expired.</source>
+        <translation>原始脚本省略了部分过期的会话。</translation>
+    </message>
+    <message>
+        <source>To simulate the known bugs of ZooKeeper %1, which the servers ran, remove the # from the next line.</source>
+        <translation>服务器运行的是 ZooKeeper %1。要模拟它的已知缺陷，请删除下一行的 #。</translation>
+    </message>
+    <message>
+        <source>Assumption: the client of session %1 went silent here. In the logs, that session expires.</source>
+        <translation>假设：会话 %1 的客户端从此刻起不再发送消息。日志中，该会话过期了。</translation>
+    </message>
+    <message>
+        <source>Assumption: epoch files on %1 took %2 too. The logs do not say why it needed so long to begin leading.</source>
+        <translation>假设：%1 写 epoch 文件也用了 %2。日志没有说明它当选后为什么过了这么久才开始服务。</translation>
+    </message>
+    <message>
+        <source>Assumption: the next fsync on %1 was fast again.</source>
+        <translation>假设：%1 的下一次 fsync 恢复了正常速度。</translation>
+    </message>
+    <message>
+        <source>Assumption: the next epoch file on %1 was fast again.</source>
+        <translation>假设：%1 下一次写 epoch 文件恢复了正常速度。</translation>
+    </message>
+    <message>
+        <source>Assumption: the link between %1 and %2 was cut. That would explain a timeout in the logs.</source>
+        <translation>假设：%1 和 %2 之间的链路断了。这可以解释日志中的一次超时。</translation>
+    </message>
+    <message>
+        <source>Assumption: the link between %1 and %2 worked again from here on.</source>
+        <translation>假设：%1 和 %2 之间的链路从此刻起恢复了。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 has started.</source>
+        <translation>在日志中，%1 已启动。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 comes back without data.</source>
+        <translation>日志中，%1 重启后没有数据。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 crashes or is stopped.</source>
+        <translation>日志中，%1 崩溃或被停止。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 freezes for %2.</source>
+        <translation>日志中，%1 冻结 %2。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 runs again.</source>
+        <translation>日志中，%1 恢复运行。</translation>
+    </message>
+    <message>
+        <source>In the logs, an fsync on %1 takes %2.</source>
+        <translation>日志中，%1 上的一次 fsync 耗时 %2。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 leads epoch %2 from here on.</source>
+        <translation>日志中，%1 从此刻起担任 epoch %2 的 leader。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 leads from here on.</source>
+        <translation>日志中，%1 从此刻起担任 leader。</translation>
+    </message>
+    <message>
+        <source>In the logs, a client has session %1. %2 stands in for it.</source>
+        <translation>日志中，一个客户端持有会话 %1。这里用 %2 代替它。</translation>
+    </message>
+    <message>
+        <source>In the logs, the writes reach zxid %1. These writes stand in for them.</source>
+        <translation>日志中，写请求进行到了 zxid %1。这里的写请求用来代替它们。</translation>
+    </message>
+    <message>
+        <source>In the logs, the last writes of %1, up to zxid %2, are never committed. These writes stand in for them.</source>
+        <translation>日志中，%1 最后的写请求（到 zxid %2 为止）从未提交。这里的写请求用来代替它们。</translation>
+    </message>
+    <message>
+        <source>In the logs, these servers are already running, so the script starts them first.</source>
+        <translation>日志中，这些服务器已在运行，所以脚本先启动它们。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 is already the leader. The original script first sets that up.</source>
+        <translation>日志中，%1 已是 leader。原始脚本先建立这一状态。</translation>
+    </message>
+    <message>
+        <source>not logged</source>
+        <translation>日志中没有记录</translation>
+    </message>
+    <message>
+        <source>see %1</source>
+        <translation>见 %1</translation>
+    </message>
+    <message>
+        <source>Leaders in the logs: %1. With the original script: %2.</source>
+        <translation>日志中的 leader：%1。原始脚本中：%2。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 leads epoch %2. With the original script, that was epoch %3.</source>
+        <translation>日志中，%1 是 epoch %2 的 leader。原始脚本中是 epoch %3。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 gets a %2 from %3. With the original script, that synchronization did not happen.</source>
+        <translation>日志中，%1 从 %3 收到 %2。原始脚本中没有发生这次同步。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 gets a %2. With the original script, it got a %3. With no data yet, that depends only on timing.</source>
+        <translation>日志中，%1 收到 %2。原始脚本中收到 %3。此时还没有数据，这只取决于时机。</translation>
+    </message>
+    <message>
+        <source>In the logs, %1 gets a %2 from %3. With the original script, it got a %4 (epoch %5).</source>
+        <translation>日志中，%1 从 %3 收到 %2。原始脚本中收到 %4（epoch %5）。</translation>
+    </message>
+    <message>
+        <source>In the logs, there is no leader for %1. With the original script, there was none for %2.</source>
+        <translation>日志中，有 %1 没有 leader。原始脚本中是 %2。</translation>
+    </message>
+    <message>
+        <source>In the logs, there is no leader for %2 before %1 takes over. With the original script, that took %3.</source>
+        <translation>日志中，%1 接任之前有 %2 没有 leader。原始脚本中是 %3。</translation>
+    </message>
+    <message>
+        <source>Sessions that expire: %1 in the logs, but %2 with the original script.</source>
+        <translation>过期的会话：日志中 %1 个，原始脚本中 %2 个。</translation>
+    </message>
+    <message>
+        <source>Sessions that an old leader expires without effect: %1 in the logs, but %2 with the original script.</source>
+        <translation>被旧 leader 判定过期但未生效的会话：日志中 %1 个，原始脚本中 %2 个。</translation>
+    </message>
+    <message>
+        <source>Writes that are never committed: %1 in the logs, but %2 with the original script.</source>
+        <translation>从未提交的写请求：日志中 %1 个，原始脚本中 %2 个。</translation>
+    </message>
+    <message>
+        <source>With the original script, writes that were never committed stayed on disk on %1. The logs do not show that.</source>
+        <translation>原始脚本中，从未提交的写请求留在了 %1 的磁盘上。日志没有显示这一点。</translation>
+    </message>
+    <message>
+        <source>In the logs, servers refuse a client that has seen a newer zxid. With the original script, they refused none.</source>
+        <translation>日志中，服务器拒绝了一个见过更新 zxid 的客户端。原始脚本中没有客户端被拒绝。</translation>
+    </message>
+    <message>
+        <source>the order of leaders</source>
+        <translation>leader 的顺序</translation>
+    </message>
+    <message>
+        <source>their epochs</source>
+        <translation>各 leader 的 epoch</translation>
+    </message>
+    <message>
+        <source>the kinds of sync</source>
+        <translation>同步方式</translation>
+    </message>
+    <message>
+        <source>the approximate time without a leader</source>
+        <translation>没有 leader 的大致时长</translation>
+    </message>
+    <message>
+        <source>the number of expired sessions</source>
+        <translation>过期会话的数量</translation>
+    </message>
+    <message>
+        <source>the number of writes that were never committed</source>
+        <translation>从未提交的写请求的数量</translation>
+    </message>
+    <message>
+        <source>whether a client was refused</source>
+        <translation>是否有客户端被拒绝</translation>
+    </message>
+    <message>
+        <source>The next notes are about the original script, as ZabLab wrote it. They do not change when you edit it or start a branch.</source>
+        <translation>下面的说明针对的是 ZabLab 生成的原始脚本。修改脚本或开始分支后，它们不会随之更新。</translation>
+    </message>
+    <message>
+        <source>ZabLab compared only these with the logs: %1.</source>
+        <translation>ZabLab 只与日志对比了以下几项：%1。</translation>
+    </message>
+    <message>
+        <source>In what was compared, the original script matched the logs.</source>
+        <translation>在对比的各项中，原始脚本与日志一致。</translation>
+    </message>
+    <message numerus="yes">
+        <source>In what was compared, the original script differed from the logs in %n ways.</source>
+        <translation>
+            <numerusform>在对比的各项中，原始脚本与日志有 %n 处不同。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22541,6 +22729,10 @@ it shows. See docs/incidents.md for more.</source>
     <message>
         <source>znode as last read</source>
         <translation>最近一次读到的 znode</translation>
+    </message>
+    <message>
+        <source>Cannot overwrite &apos;%1&apos;: it is not an earlier result of this option. Give a new file name as OUT.</source>
+        <translation>无法覆盖“%1”：它不是这个选项以前生成的文件。请为 OUT 指定一个新文件名。</translation>
     </message>
 </context>
 <context>

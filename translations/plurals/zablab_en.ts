@@ -205,6 +205,13 @@
 <context>
     <name>Recreation</name>
     <message numerus="yes">
+        <source>In what was compared, the original script differed from the logs in %n ways.</source>
+        <translation>
+            <numerusform>In what was compared, the original script differed from the logs in %n way.</numerusform>
+            <numerusform>In what was compared, the original script differed from the logs in %n ways.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>The run differs from the logs in %n ways.</source>
         <translation>
             <numerusform>The run differs from the logs in %n way.</numerusform>
@@ -243,6 +250,107 @@
         <translation>
             <numerusform>The leader has %n synced follower.</numerusform>
             <numerusform>The leader has %n synced followers.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Incident</name>
+    <message numerus="yes">
+        <source>There are %n more cases like this.</source>
+        <translation>
+            <numerusform>There is %n more case like this.</numerusform>
+            <numerusform>There are %n more cases like this.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n events were left out to save memory. Counts and times may be wrong, so try a shorter period.</source>
+        <translation>
+            <numerusform>%n event was left out to save memory. Counts and times may be wrong, so try a shorter period.</numerusform>
+            <numerusform>%n events were left out to save memory. Counts and times may be wrong, so try a shorter period.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The data directories hold %n transactions, up to zxid %1.</source>
+        <translation>
+            <numerusform>The data directories hold %n transaction, up to zxid %1.</numerusform>
+            <numerusform>The data directories hold %n transactions, up to zxid %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A former leader wrote %n &quot;Expiring session&quot; lines after it had lost its quorum. They had no effect.</source>
+        <translation>
+            <numerusform>A former leader wrote %n &quot;Expiring session&quot; line after it had lost its quorum. It had no effect.</numerusform>
+            <numerusform>A former leader wrote %n &quot;Expiring session&quot; lines after it had lost its quorum. They had no effect.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n sessions expired. An expired session loses its ephemeral znodes and locks.</source>
+        <translation>
+            <numerusform>%n session expired. An expired session loses its ephemeral znodes and locks.</numerusform>
+            <numerusform>%n sessions expired. An expired session loses its ephemeral znodes and locks.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 refused client %2 %n times from %3 to %4. It had seen zxid %5, and is refused until a server gets that far or the client opens a new session.</source>
+        <translation>
+            <numerusform>%1 refused client %2 %n time from %3 to %4. It had seen zxid %5, and is refused until a server gets that far or the client opens a new session.</numerusform>
+            <numerusform>%1 refused client %2 %n times from %3 to %4. It had seen zxid %5, and is refused until a server gets that far or the client opens a new session.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lines were not understood.</source>
+        <translation>
+            <numerusform>%n line was not understood.</numerusform>
+            <numerusform>%n lines were not understood.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The input has %n lines.</source>
+        <translation>
+            <numerusform>The input has %n line.</numerusform>
+            <numerusform>The input has %n lines.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n log entries were left out because their server is unknown.</source>
+        <translation>
+            <numerusform>%n log entry was left out because its server is unknown.</numerusform>
+            <numerusform>%n log entries were left out because their server is unknown.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The timeline and --json have %n more events.</source>
+        <translation>
+            <numerusform>The timeline and --json have %n more event.</numerusform>
+            <numerusform>The timeline and --json have %n more events.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 tried to expire %n sessions, but no longer had a quorum.</source>
+        <translation>
+            <numerusform>%1 tried to expire %n session, but no longer had a quorum.</numerusform>
+            <numerusform>%1 tried to expire %n sessions, but no longer had a quorum.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>There are %n smaller problems with other causes.</source>
+        <translation>
+            <numerusform>There is %n smaller problem with another cause.</numerusform>
+            <numerusform>There are %n smaller problems with other causes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The input has %n lines, but none from a ZooKeeper server&apos;s log.</source>
+        <translation>
+            <numerusform>The input has %n line, and it is not from a ZooKeeper server&apos;s log.</numerusform>
+            <numerusform>The input has %n lines, but none from a ZooKeeper server&apos;s log.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more files could not be read in full.</source>
+        <translation>
+            <numerusform>%n more file could not be read in full.</numerusform>
+            <numerusform>%n more files could not be read in full.</numerusform>
         </translation>
     </message>
 </context>

@@ -160,7 +160,7 @@ SummarySection eventSection(const Incident& incident, const std::vector<Happenin
     for (const Happening* one : told) section.findings.push_back(findingOf(incident, *one));
     if (const std::size_t rest = happenings.size() - told.size(); rest > 0) {
         const QString text = QCoreApplication::translate("Incident", "The timeline and --json have %n more events.",
-                                                         nullptr, pluralCount(std::int64_t(rest)));
+                                                         nullptr, pluralCount(qint64(rest)));
         section.findings.push_back({text, {Certainty::Inferred}});
     }
     return section;

@@ -198,14 +198,14 @@ void addExpiries(const Incident& incident, bool isDataLost, std::vector<Finding>
     }
     expired.text = QCoreApplication::translate(
         "Incident", "%n sessions expired. An expired session loses its ephemeral znodes and locks.", nullptr,
-        pluralCount(std::int64_t(count)));
+        pluralCount(qint64(count)));
     if (count > 0) findings.push_back(expired);
     if (!incident.voidExpiries.empty()) {
         const VoidExpiry& first = incident.voidExpiries.front();
         const QString text = QCoreApplication::translate(
             "Incident",
             "A former leader wrote %n \"Expiring session\" lines after it had lost its quorum. They had no effect.",
-            nullptr, pluralCount(std::ssize(incident.voidExpiries)));
+            nullptr, pluralCount(qint64(incident.voidExpiries.size())));
         findings.push_back({text,
                             {Certainty::Inferred, bothOf(first.evidence, incident.voidExpiries.back().evidence).lines},
                             first.at,

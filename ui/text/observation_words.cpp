@@ -105,7 +105,7 @@ QString bareSentence(const Observation& seen) {
         case Observed::LogsEnd: return ObservedText::tr("The logs end here.");
         case Observed::Note: break;
     }
-    return text;
+    return QString::fromStdString(seen.text);
 }
 
 QString observationSentence(const Observation& seen) {
