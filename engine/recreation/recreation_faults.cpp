@@ -68,7 +68,9 @@ void addStart(Plan& plan, const ServerHistory& server, std::size_t index, bool h
     if (hasServed)
         if (const auto sign = signOfWipe(plan, server.id, all[index].from, down == all.end() ? plan.to : down->from))
             plan.steps.push_back({Kind::Wipe, at, {server.id}, *sign});
-    plan.steps.push_back({Kind::Start, at, {server.id}, all[index].evidence});
+    // The cited line shows the start, but not this later time.
+    const Evidence evidence = at == all[index].from ? all[index].evidence : inferredFrom(all[index].evidence);
+    plan.steps.push_back({Kind::Start, at, {server.id}, evidence});
 }
 
 void addLifeOf(Plan& plan, const ServerHistory& server) {
