@@ -53,7 +53,7 @@ private slots:
     void neighboringEntriesHaveNothingBetweenThem() {
         const real::ObservedRun run = runOf("slow-disks");
         const QString text = textOf(sceneOf(ViewKind::Logs, momentOf(run, run.size())));
-        QCOMPARE(text.count(QStringLiteral("…")), 3);  // one for each server, before its oldest entry
+        QCOMPARE(text.count(QStringLiteral("… more")), 3);  // one for each server, before its oldest entry
     }
 
     void allViewsAreLegible_data() {
