@@ -15097,15 +15097,15 @@ Screenshots: %1, saved in %2</source>
         <translation>日志中，%1 从此刻起担任 leader。</translation>
     </message>
     <message>
-        <source>In the logs, a client has session %1. %2 stands in for it.</source>
+        <source>In the logs, a client has session %1. %2 simulates that client.</source>
         <translation>日志中，一个客户端持有会话 %1。这里用 %2 代替它。</translation>
     </message>
     <message>
-        <source>In the logs, the writes reach zxid %1. These writes stand in for them.</source>
+        <source>In the logs, the writes reach zxid %1. These writes simulate them.</source>
         <translation>日志中，写请求进行到了 zxid %1。这里的写请求用来代替它们。</translation>
     </message>
     <message>
-        <source>In the logs, the last writes of %1, up to zxid %2, are never committed. These writes stand in for them.</source>
+        <source>In the logs, the last writes of %1, up to zxid %2, are never committed. These writes simulate them.</source>
         <translation>日志中，%1 最后的写请求（到 zxid %2 为止）从未提交。这里的写请求用来代替它们。</translation>
     </message>
     <message>

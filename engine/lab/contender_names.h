@@ -10,7 +10,7 @@
 
 namespace zab {
 
-/// What stands in front of the sequence number. Only znodes of one `line` wait for each other.
+/// The part before the sequence number. Only znodes of one `line` wait for each other.
 struct ContenderName {
     std::string_view text;
     int line = 0;

@@ -102,7 +102,7 @@ LogCollector::Source& LogCollector::sourceOf(std::string_view origin) {
 void LogCollector::addLine(std::string_view text) {
     using Type = LogLine::Type;
     ++m_fileCounts.lines;
-    // In a tar archive, a header and its zeros stand in front of each file's first line.
+    // In a tar archive, a header and its zeros come before each file's first line.
     if (const std::size_t zero = text.find('\0'); zero != scan::kNowhere) {
         m_hasZeros = true;
         if (scan::contains(text, "ustar") && m_pieces.size() < kMostPieces / 2) closeSources();

@@ -22,7 +22,7 @@ std::string learnerThreadOf(const LogLine& line) {
     return scan::begins(line.thread, "LearnerHandler-") ? quotableText(line.thread.substr(0, 100)) : std::string();
 }
 
-/// Before 3.7 the reason for a leader's shutdown stands in an exception that is made for its stack trace.
+/// Before 3.7 the reason for a leader's shutdown is in an exception that exists only for its stack trace.
 std::string_view withoutShutdownWrapper(std::string_view exception) {
     scan::take(exception, "java.lang.Exception: shutdown Leader! reason: ");
     if (exception.ends_with(": null")) exception.remove_suffix(6);  // logback's word for no message

@@ -211,27 +211,6 @@
             <numerusform>In what was compared, the original script differed from the logs in %n ways.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The run differs from the logs in %n ways.</source>
-        <translation>
-            <numerusform>The run differs from the logs in %n way.</numerusform>
-            <numerusform>The run differs from the logs in %n ways.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 gets %n writes that the real ensemble never committed.</source>
-        <translation>
-            <numerusform>%1 gets %n write that the real ensemble never committed.</numerusform>
-            <numerusform>%1 gets %n writes that the real ensemble never committed.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n writes stand in for the real ones up to zxid %1.</source>
-        <translation>
-            <numerusform>%n write stands in for the real ones up to zxid %1.</numerusform>
-            <numerusform>%n writes stand in for the real ones up to zxid %1.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>zab::SummaryPanel</name>

@@ -130,13 +130,13 @@ QString RecreationWords::load(const RecreatedStep& step) {
     using Kind = RecreatedStep::Kind;
     switch (step.kind) {
         case Kind::Session:
-            return tr("In the logs, a client has session %1. %2 stands in for it.")
+            return tr("In the logs, a client has session %1. %2 simulates that client.")
                 .arg(hexText(step.session.value), QStringLiteral("C%1").arg(step.client));
         case Kind::Writes:
-            return tr("In the logs, the writes reach zxid %1. These writes stand in for them.")
+            return tr("In the logs, the writes reach zxid %1. These writes simulate them.")
                 .arg(hexText(step.zxid.value));
         case Kind::LateWrites:
-            return tr("In the logs, the last writes of %1, up to zxid %2, are never committed. These writes stand in for them.")
+            return tr("In the logs, the last writes of %1, up to zxid %2, are never committed. These writes simulate them.")
                 .arg(serverText(step.servers.front()), hexText(step.zxid.value));
         default: return fault(step);
     }
