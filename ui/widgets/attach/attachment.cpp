@@ -12,9 +12,7 @@
 
 #include <QDateTime>
 #include <QDir>
-#include <QMessageBox>
 #include <QPointer>
-#include <QPushButton>
 #include <QScopedValueRollback>
 #include <QThread>
 #include <QTreeView>
@@ -122,17 +120,9 @@ bool Attachment::hasUnsaved() const {
 }
 
 void Attachment::askToSave(const std::function<void()>& then) {
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"),
-                                tr("What ZabLab saw of the live ensemble has not been saved. Save it now?"),
-                                QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_shell.window);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->button(QMessageBox::Discard)->setText(tr("Discard"));
-    const auto answered = [this, then](int answer) {
-        if (answer == QMessageBox::Discard) then();
-        if (answer == QMessageBox::Save) saveByDialog(then);
-    };
-    connect(box, &QDialog::finished, this, answered, Qt::QueuedConnection);
-    box->open();
+    askWhetherToSave(
+        m_shell.window, tr("What ZabLab saw of the live ensemble has not been saved. Save it now?"), tr("Discard"),
+        [this, then] { saveByDialog(then); }, then);
 }
 
 void Attachment::saveByDialog(const std::function<void()>& then) {

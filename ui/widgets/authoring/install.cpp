@@ -3,26 +3,16 @@
 
 #include "ui/widgets/authoring/lesson_recorder.h"
 #include "ui/widgets/authoring/worksheet_action.h"
+#include "ui/widgets/controls/save_dialog.h"
 #include "ui/widgets/shell/shell.h"
-
-#include <QMessageBox>
-#include <QPushButton>
 
 namespace zab {
 namespace {
 
 void askAboutDraft(Shell& shell, LessonRecorder& recorder, const std::function<void()>& quit) {
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"),
-                                LessonRecorder::tr("Your lesson has not been saved. Save it now?"),
-                                QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &shell.window);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->button(QMessageBox::Discard)->setText(LessonRecorder::tr("Quit without saving"));
-    const auto answered = [&recorder, quit](int answer) {
-        if (answer == QMessageBox::Discard) quit();
-        if (answer == QMessageBox::Save) recorder.saveByDialog();
-    };
-    QObject::connect(box, &QDialog::finished, &shell, answered, Qt::QueuedConnection);
-    box->open();
+    askWhetherToSave(
+        shell.window, LessonRecorder::tr("Your lesson has not been saved. Save it now?"),
+        LessonRecorder::tr("Quit without saving"), [&recorder] { recorder.saveByDialog(); }, quit);
 }
 
 }  // namespace

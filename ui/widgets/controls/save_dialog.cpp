@@ -26,6 +26,21 @@ void askWhereToSave(QWidget& window, const QString& title, const QString& propos
     dialog->open();
 }
 
+void askWhetherToSave(QWidget& window, const QString& question, const QString& discardLabel,
+                      const std::function<void()>& save, const std::function<void()>& discard) {
+    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question,
+                                QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &window);
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->button(QMessageBox::Discard)->setText(discardLabel);
+    const auto answered = [save, discard](int answer) {
+        if (answer == QMessageBox::Discard) discard();
+        if (answer == QMessageBox::Save) save();
+    };
+    QObject::connect(box, &QDialog::finished, &window, answered, Qt::QueuedConnection);
+    box->open();
+}
+
 void askToReplace(QWidget& window, const QStringList& paths, const std::function<void()>& then) {
     QStringList there;
     for (const QString& path : paths)

@@ -15,6 +15,10 @@ namespace zab {
 void askWhereToSave(QWidget& window, const QString& title, const QString& proposal, const QString& ending,
                     const std::function<void(const QString&)>& then);
 
+/// Asks about unsaved work, and calls `save` or `discard`, or neither if the user cancels.
+void askWhetherToSave(QWidget& window, const QString& question, const QString& discardLabel,
+                      const std::function<void()>& save, const std::function<void()>& discard);
+
 /// Calls `then` at once if none of these files is there.
 void askToReplace(QWidget& window, const QStringList& paths, const std::function<void()>& then);
 

@@ -111,17 +111,8 @@ void DocumentActions::askToSave(const std::function<void()>& then) {
     const QString question = name.isEmpty()
                                  ? tr("Your runs, notes, and votes have not been saved. Do you want to save them?")
                                  : tr("Save changes to %1?").arg(name);
-    auto* box = new QMessageBox(QMessageBox::Warning, QStringLiteral("ZabLab"), question,
-                                QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
-    box->setTextFormat(Qt::PlainText);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->button(QMessageBox::Discard)->setText(tr("Do&n't save"));
-    const auto answered = [this, then](int answer) {
-        if (answer == QMessageBox::Discard) then();
-        if (answer == QMessageBox::Save) saveThen(false, then);
-    };
-    connect(box, &QDialog::finished, this, answered, Qt::QueuedConnection);
-    box->open();
+    askWhetherToSave(
+        m_window, question, tr("Do&n't save"), [this, then] { saveThen(false, then); }, then);
 }
 
 void DocumentActions::keepJournal(const QString& folder) {
