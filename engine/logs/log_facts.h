@@ -61,6 +61,7 @@ enum class TroubleKind : std::uint8_t {
     TooManyConnections,  ///< more than maxClientCnxns
     DamagedData,         ///< the database cannot be loaded, or its digest differs
     EpochMismatch,       ///< an epoch is older than the last zxid, or than one that was accepted
+    EpochTimeout,        ///< too few followers joined the winner of an election
     ZxidRollover,
     UnknownHost,
     AddressInUse,

@@ -165,7 +165,7 @@ constexpr LogPattern kPatterns[] = {
     trouble("myid file is missing", BadConfiguration),
     trouble("not in the peer list", BadConfiguration),
     trouble("Invalid server id", BadConfiguration),
-    trouble("Timeout while waiting for epoch", Other),
+    trouble("Timeout while waiting for epoch", EpochTimeout),
     trouble("SocketTimeoutException: Read timed out", Other),
     trouble("SaslException", Authentication),
     trouble("SSLHandshakeException", Authentication),

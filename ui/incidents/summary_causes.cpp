@@ -264,10 +264,7 @@ CauseWords causeWordsOf(const Incident& incident, const Diagnosis& found) {
             "Incident",
             "A network fault, a frozen process, and a slow disk look the same. Check the host whose address is in the cited line.");
     }
-    const auto isEpochTimeout = [](const Happening& clue) {
-        return clue.what == Happened::Trouble && clue.text.find("Timeout while waiting for epoch") != std::string::npos;
-    };
-    if (found.trouble && std::ranges::any_of(found.clues, isEpochTimeout)) return tableWordsOf(Cause::FailedElections);
+    if (found.trouble == TroubleKind::EpochTimeout) return tableWordsOf(Cause::FailedElections);
     for (const TroubleWords& known : kTroubleWords)
         if (found.trouble == known.kind) return {found.cause, lessonOfTrouble(known.kind), known.text, known.doubt};
     return words;

@@ -237,7 +237,8 @@ private slots:
     void aTimeoutForTheEpochAlonePointsToTheQuorumPort() {
         Outage incident;
         incident.withoutLeader.clear();
-        incident.troubles.push_back({2, kNoon, "Timeout while waiting for epoch from quorum", logged()});
+        incident.troubles.push_back(
+            {2, kNoon, "Timeout while waiting for epoch from quorum", logged(), TroubleKind::EpochTimeout});
         QVERIFY(summaryAsText(summarize(incident)).simplified().contains("Check the quorum port of S2"));
     }
 
