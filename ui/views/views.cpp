@@ -42,6 +42,8 @@ void drawOnlySimulated(Canvas& canvas, ViewKind kind, const QRectF& area) {
         kind == ViewKind::Writes
             ? ViewText::tr(
                   "A real server does not report its queues and ACKs. The Logs view shows how far each one is.")
+        : kind == ViewKind::Locks
+            ? ViewText::tr("Logs do not show locks.")
             : ViewText::tr("This view compares simulated registries, so it cannot show a real ensemble."),
         softType(canvas, TextSize::Body, Qt::AlignHCenter));
 }
@@ -74,7 +76,7 @@ StageScene buildView(ViewKind kind, const ClusterView& cluster, const Trace& tra
                        cluster.isReal() && cluster.playing ? nullptr : focusOf(trace, stepSizeOf(kind))};
     Canvas canvas(theme, size, options.words);
     const QRectF area = QRectF({}, canvas.size()).adjusted(1, 0.6, -1, -0.8);
-    if (cluster.isReal() && (kind == ViewKind::Writes || kind == ViewKind::Cap)) drawOnlySimulated(canvas, kind, area);
+    if (!canShow(kind, cluster.source)) drawOnlySimulated(canvas, kind, area);
     else if (!cluster.servers.empty()) specOf(kind).draw(canvas, in, drawAlerts(canvas, in, area));
     drawBadgeWithoutRow(canvas, in, area);
     StageScene scene = canvas.finish();

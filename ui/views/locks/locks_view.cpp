@@ -140,7 +140,6 @@ void drawRecipeColumns(Canvas& canvas, const ViewInput& in, const RecipeView& re
 
 QString whyNoLock(const ClusterView& cluster) {
     if (!cluster.isReal()) return ViewText::tr("No client has requested a lock. Choose Tools > Start a recipe.");
-    if (cluster.source == ViewSource::Logs) return ViewText::tr("Logs do not show locks.");
     return ViewText::tr("No lock has been found so far. If you know where one is, select it in the Tree view.");
 }
 

@@ -2,7 +2,6 @@
 #include "ui/views/overview/overview_servers.h"
 
 #include "ui/scene/stage_words.h"
-#include "ui/text/real_words.h"
 
 #include <cmath>
 
@@ -46,14 +45,12 @@ std::vector<Badge> badgesOf(const ViewInput& in, const ServerView& server, bool 
         if (!text.isEmpty() && std::ranges::count(badges, text, &Badge::text) == 0)
             badges.push_back({text, ink, shortText});
     };
+    const bool isAsked = in.cluster.source == ViewSource::Live && server.serving;
+    if (const int behind = isAsked ? writesBehind(in.cluster, server) : 0; behind > 0)
+        add(ViewText::tr("%n writes behind", nullptr, behind), Ink::Looking);
     const QString host = QString::fromStdString(server.known.host);
     add(host, Ink::LineStrong, shortHostWord(in.cluster, host));
-    if (server.known.state == Certainty::Inferred) add(real::certaintyWord(Certainty::Inferred), Ink::Looking);
-    if (in.cluster.source == ViewSource::Live && server.serving) {
-        if (const int behind = writesBehind(in.cluster, server); behind > 0)
-            add(ViewText::tr("%n writes behind", nullptr, behind), Ink::Looking);
-        add(ViewText::tr("%n connections", nullptr, server.sessions), Ink::LineStrong);
-    }
+    if (isAsked) add(ViewText::tr("%n connections", nullptr, server.sessions), Ink::LineStrong);
     if (!isRunning(server)) add(refusalWord(server.refusal), Ink::Down);
     if (server.life == ServerLife::Frozen && !in.cluster.isReal())
         add(ViewText::tr("frozen while %1").arg(QLatin1String(stateName(server.state).data())), Ink::Down,

@@ -52,12 +52,7 @@ IncidentViewer::IncidentViewer(Shell& shell, SummaryPanel& panel)
     connect(&shell.bench.feed, &TraceFeed::viewChanged, this, [this, &player] {
         if (m_isShown && player.run()) m_time = player.run()->zero() + m_shell.bench.feed.view()->now.us / 1000;
     });
-    // A class gets the whole screen for the servers.
-    connect(&shell.mode, &WindowMode::changed, this, [this] {
-        const bool presents = m_shell.mode.state().presents;
-        if (std::exchange(m_presents, presents) == presents || !presents || !m_isShown) return;
-        for (const char* drawer : {"timeline", "summary"}) m_shell.hide(drawer);
-    });
+    connect(&shell.mode, &WindowMode::changed, this, &IncidentViewer::makeRoom);
     connect(&shell.bench.appearance, &Appearance::languageChanged, this, [this] {
         if (m_opened) m_panel.setSummary(real::summarize(m_opened->loaded), m_opened->observations.omitted);
     });
@@ -118,10 +113,19 @@ void IncidentViewer::show() {
     if (!m_opened) return;
     m_shell.part<ObservedPlayer>().open(m_opened->observations.input, tr("Incident: %1").arg(m_name), m_time);
     m_isShown = true;
-    m_shell.show("timeline");
-    m_shell.show("summary");
+    m_firstView.reset();
+    for (const char* panel : {kDefaultView, "timeline", "summary"}) m_shell.show(panel);
+    if (!m_shell.mode.state().presents) m_firstView = m_shell.mode.layout().view;
     frameTimeline();
     m_shell.refresh();
+}
+
+// The drawers belong to the first look at an incident. Another view, or a class, gets the whole window.
+void IncidentViewer::makeRoom() {
+    if (!m_isShown || !m_firstView || (m_shell.mode.layout().view == m_firstView && !m_shell.mode.state().presents))
+        return;
+    m_firstView.reset();
+    for (const char* drawer : {"timeline", "summary"}) m_shell.hide(drawer);
 }
 
 // In the logs of a month, an outage of seconds would be less than a pixel wide.

@@ -36,6 +36,7 @@ private:
     void openPasted(const QString& text);
     void read(const QString& name, Load load, const std::string& pasted = {});
     void take(std::shared_ptr<const Opened> opened, const QString& name);
+    void makeRoom();
     void frameTimeline();
 
     Shell& m_shell;
@@ -44,7 +45,8 @@ private:
     std::shared_ptr<const Opened> m_opened;
     QString m_name;
     real::WallTime m_time = 0;
-    bool m_isShown = false, m_presents = false;
+    bool m_isShown = false;
+    std::optional<std::string> m_firstView;  ///< while the drawers are open only because the incident was opened
 };
 
 }  // namespace zab

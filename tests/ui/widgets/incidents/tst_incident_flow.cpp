@@ -112,6 +112,13 @@ private slots:
         QVERIFY(!shell().isShown("summary") && !shell().isShown("timeline"));
     }
 
+    void anotherViewGetsTheWholeWindowUntilADrawerIsAskedFor() {
+        openLogs();
+        QVERIFY(shell().show("election"));
+        QVERIFY(!shell().isShown("summary") && !shell().isShown("timeline"));
+        QVERIFY(shell().show("summary") && shell().show("logs") && shell().isShown("summary"));
+    }
+
     void aFolderWithoutLogsLeavesTheRunOpen() {
         const QTemporaryDir empty;
         drop({empty.path()});
