@@ -106,11 +106,14 @@ QString ControlPort::Private::open(int wanted) {
     place.sin_family = AF_INET;
     place.sin_port = qToBigEndian(static_cast<quint16>(wanted));
     place.sin_addr.s_addr = qToBigEndian<quint32>(INADDR_LOOPBACK);
-    m_daemon =
-        MHD_start_daemon(MHD_USE_AUTO_INTERNAL_THREAD | MHD_ALLOW_SUSPEND_RESUME, static_cast<quint16>(wanted), nullptr,
-                         nullptr, &onRequest, this, MHD_OPTION_SOCK_ADDR, &place, MHD_OPTION_NOTIFY_COMPLETED,
-                         &onCompleted, this, MHD_OPTION_CONNECTION_LIMIT, kMostControlConnections,
-                         MHD_OPTION_CONNECTION_TIMEOUT, kControlIdleSeconds, MHD_OPTION_END);
+    // The library's epoll loop reads 128 events at a time. After exactly that many, it waits for more before it handles
+    // any, and at the connection limit no new client can wake it.
+    const unsigned polling = MHD_is_feature_supported(MHD_FEATURE_POLL) == MHD_YES ? MHD_USE_POLL_INTERNAL_THREAD
+                                                                                   : MHD_USE_INTERNAL_POLLING_THREAD;
+    m_daemon = MHD_start_daemon(polling | MHD_ALLOW_SUSPEND_RESUME, static_cast<quint16>(wanted), nullptr, nullptr,
+                                &onRequest, this, MHD_OPTION_SOCK_ADDR, &place, MHD_OPTION_NOTIFY_COMPLETED,
+                                &onCompleted, this, MHD_OPTION_CONNECTION_LIMIT, kMostControlConnections,
+                                MHD_OPTION_CONNECTION_TIMEOUT, kControlIdleSeconds, MHD_OPTION_END);
     if (!m_daemon) return tr("Cannot open control port %1. Another program may be using it.").arg(wanted);
     port = wanted != 0 ? wanted : MHD_get_daemon_info(m_daemon, MHD_DAEMON_INFO_BIND_PORT)->port;
     return {};

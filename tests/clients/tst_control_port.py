@@ -3,10 +3,11 @@
 import concurrent.futures
 import http.client
 import json
+import os
+import signal
 import socket
 import subprocess
 import sys
-import time
 import unittest
 
 from serving import WINE, ZAB, Case, Raw, Serving, free_ports, main, until, word, zab
@@ -142,6 +143,20 @@ class Guards(ControlCase):
         until(lambda: word(("127.0.0.1", ensemble.control_port), "GET /status HTTP/1.0\r\nHost: localhost\r\n\r\n"))
         self.assertEqual(ensemble.post("status")["leader"], "S3")
 
+    @unittest.skipIf(WINE, "the process is Wine's launcher")
+    def test_it_answers_after_all_allowed_connections_close_at_once(self):
+        ensemble = self.serve()
+        connections = [http.client.HTTPConnection("127.0.0.1", ensemble.control_port) for _ in range(256)]
+        for connection in connections:
+            connection.request("GET", "/clients")
+            connection.getresponse().read()
+        ensemble.process.send_signal(signal.SIGSTOP)  # as on a busy machine, it learns of all the ends together
+        os.waitpid(ensemble.process.pid, os.WUNTRACED)
+        for connection in connections:
+            connection.close()
+        ensemble.process.send_signal(signal.SIGCONT)
+        until(lambda: word(("127.0.0.1", ensemble.control_port), "GET /status HTTP/1.0\r\nHost: localhost\r\n\r\n"))
+
     def test_half_a_request_does_nothing_and_holds_up_nobody(self):
         ensemble = self.serve()
         with socket.create_connection(("127.0.0.1", ensemble.control_port)) as line:
@@ -209,6 +224,11 @@ class Parent(Case):
         self.addCleanup(self.quit)
         return parent
 
+    def let_it_look_for_its_parent(self):
+        """Waits on the server's own clock, which also drives that check."""
+        self.control.request("POST", "/", "wait znode /never within 400ms")
+        self.assertIn(b"Timed out", self.control.getresponse().read())
+
     def quit(self):
         if word(self.address, "ruok"):
             self.control.request("POST", "/", "quit")
@@ -217,7 +237,7 @@ class Parent(Case):
     def test_it_ends_in_order_when_its_parent_is_killed(self):
         record = self.folder() / "orphan.lab"
         parent = self.start("--exit-with-parent", "--record", str(record))
-        time.sleep(0.4)
+        self.let_it_look_for_its_parent()
         self.assertEqual(word(self.address, "ruok"), "imok")
         before = record.read_text()
         parent.kill()
@@ -227,7 +247,7 @@ class Parent(Case):
 
     def test_by_default_it_outlives_its_parent(self):
         self.start().kill()
-        time.sleep(0.4)
+        self.let_it_look_for_its_parent()
         self.assertEqual(word(self.address, "ruok"), "imok")
 
 

@@ -189,6 +189,7 @@ void PhoneServer::serve() {
     PhoneTally told;
     PhoneClock::time_point looked;
     while (!d->stopping) {
+        // The time limit also ends the wait that the library's epoll loop begins after exactly 128 events.
         MHD_run_wait(d->daemon, int(kPhoneRound.count()));
         const auto now = PhoneClock::now();
         if (now - looked < kPhoneRound) continue;
