@@ -9,6 +9,7 @@
 #include "engine/lesson/question.h"
 #include "engine/platform/console.h"
 #include "engine/platform/signals.h"
+#include "engine/platform/standard_input.h"
 #include "engine/script/played_branches.h"
 #include "engine/trace/json.h"
 #include "ui/narration/narrator.h"
@@ -31,7 +32,8 @@ namespace {
 Transcript::Length lengthOf(const RunOptions& options) {
     if (options.quiet) return Transcript::Length::Nothing;
     if (options.all) return Transcript::Length::Everything;
-    return options.summary ? Transcript::Length::KeyMoments : Transcript::Length::Automatic;
+    if (options.summary) return Transcript::Length::KeyMoments;
+    return platform::isTerminal(stdout) ? Transcript::Length::Automatic : Transcript::Length::Everything;
 }
 
 /// Asks the run the questions with options as it comes to them, and knows what is to be told under them and under their reveals.
@@ -105,7 +107,7 @@ public:
         m_transcript.finish();
         if (!m_options.quiet && !m_options.interest.isInAll() && m_transcript.matches() == 0)
             m_out << QCoreApplication::translate("zab", "No events match the filters. Use --summary without filters to see which clients made requests.") << '\n';
-        if (m_options.summary || m_transcript.isShortened()) {
+        if (m_options.summary || (m_transcript.isLong() && !m_options.all)) {
             m_out << (m_options.quiet ? "" : "\n") << QCoreApplication::translate("zab", "Summary") << '\n';
             for (const QString& line : m_transcript.summary().lines(m_lab.world().now())) m_out << "  " << printable(line) << '\n';
         }

@@ -67,7 +67,7 @@ const Syntax<RunOptions>& runSyntax() {
                 {"--path", "P", QT_TRANSLATE_NOOP("zab", "Narrate only events that involve this znode or one below it"),
                  takeRunPath},
                 {"--summary", "",
-                 QT_TRANSLATE_NOOP("zab", "Print the key moments and a summary (default for a long run)"),
+                 QT_TRANSLATE_NOOP("zab", "Print the key moments and a summary (default for a long run in a terminal)"),
                  [](auto& o, auto&) { o.summary = true; }},
                 {"--all", "", QT_TRANSLATE_NOOP("zab", "Print every event, even in a long run"),
                  [](auto& o, auto&) { o.all = true; }},

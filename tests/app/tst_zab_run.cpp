@@ -68,7 +68,7 @@ private slots:
     }
 
     void aLongRunIsFoldedAndSummedUp() {
-        const Called called = run(kLong);
+        const Called called = run(kLong, {"--summary"});
         QCOMPARE(called.code, 0);
         QVERIFY2(called.out.count('\n') < 60, qPrintable(called.out));
         for (const char* wanted :
@@ -76,7 +76,13 @@ private slots:
               "Time without a leader: \\d", "Requests from C1: 40\\d sent, 0 failed",
               "Requests from C2: 1 sent, 1 failed", "Violations: none", "--all"})
             QVERIFY2(has(called, wanted), qPrintable(wanted + ('\n' + called.out)));
-        QVERIFY(run(kLong, {"--all"}).out.count('\n') > 5000);
+    }
+
+    void aPipeGetsEveryEventOfALongRunAndThenTheSummary() {
+        QString piped = run(kLong).out;
+        const QRegularExpression summary("\nSummary\n(  .*\n)+");
+        QVERIFY(piped.count('\n') > 5000 && piped.contains(summary));
+        QVERIFY(piped.remove(summary) == run(kLong, {"--all"}).out);
     }
 
     void theSummaryCanBeAskedForAndFiltered() {

@@ -42,6 +42,7 @@ public:
     /// Prints what was held back.
     void finish();
 
+    bool isLong() const { return m_matches > kMostLines; }
     bool isShortened() const { return m_length == Length::KeyMoments; }
     /// How many events have passed the filter, without pings and timers.
     std::size_t matches() const { return m_matches; }
