@@ -4,7 +4,7 @@
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}")
 
 # The code of the tests runs once and is compiled for every change: no optimisation, and what nearly every test includes is compiled once for all.
-if(CMAKE_CXX_COMPILER_ID MATCHES "GNU|Clang" AND CMAKE_BUILD_TYPE STREQUAL "Release")
+if(CMAKE_CXX_COMPILER_ID MATCHES "GNU|Clang" AND (CMAKE_BUILD_TYPE STREQUAL "Release" OR ZAB_UNITY))
     add_compile_options($<IF:$<BOOL:${WIN32}>,-Og,-O0>)  # at -O0, the names of all templates overflow a Windows object file
 endif()
 # Every test is linked once for a change: by the quicker linker that binutils bring.
@@ -171,8 +171,11 @@ if(ZAB_PYTHON AND UNIX AND NOT ZAB_PURE_ENGINE)
     set_target_properties(screenshot PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
     add_dependencies(tst_docs zablab screenshot)
     # Files that earlier releases wrote, and every form of their command line.
-    add_custom_target(tst_format_3 DEPENDS zab zablab)
-    add_test(NAME tst_format_3 COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/compat/format-3/check.py" $<TARGET_FILE:zab>)
+    foreach(release IN ITEMS format-3 c357f677)
+        string(MAKE_C_IDENTIFIER tst_${release} name)
+        add_custom_target(${name} DEPENDS zab zablab)
+        add_test(NAME ${name} COMMAND "${ZAB_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/compat/${release}/check.py" $<TARGET_FILE:zab>)
+    endforeach()
     # Makes the system calls of a test's own zab process fail. It is loaded before a sanitizer's runtime.
     if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
         add_library(failing_disk MODULE clients/failing_disk.cpp)
@@ -181,7 +184,7 @@ if(ZAB_PYTHON AND UNIX AND NOT ZAB_PURE_ENGINE)
         target_link_libraries(failing_disk PRIVATE ${CMAKE_DL_LIBS})
         add_dependencies(tst_data_dir_faults failing_disk)
     endif()
-    # Its scripts count on the clock: a session of 400 ms does not outlive a busy machine.
+    # Its scripts were recorded against ZooKeeper in real time, and two of them leave only a second to spare.
     set_tests_properties(tst_transcripts PROPERTIES RUN_SERIAL ON)
 endif()
 
