@@ -108,6 +108,11 @@ def word(address, letters):
         return ""
 
 
+def wait_for_unread_bytes(connection):
+    """Returns when the server has begun to reply, and reads nothing."""
+    assert connection.recv(1, socket.MSG_PEEK)
+
+
 def frame(body):
     return struct.pack(">i", len(body)) + body
 
@@ -239,4 +244,6 @@ def main():
     result = unittest.main(exit=False, verbosity=2, warnings="ignore").result
     for test, _ in result.failures + result.errors:
         print("once more with: python3", os.path.relpath(sys.argv[0], ROOT), getattr(test, "test_case", test).id().split(".", 1)[1])
+    for test, reason in result.skipped:
+        print(f"SKIP   : {test.id().split('.', 1)[1]}() {reason}")  # Qt Test's form, which ./lab test collects
     sys.exit(not result.wasSuccessful() or (SKIPPED if len(result.skipped) >= result.testsRun else 0))

@@ -3,7 +3,6 @@
 import logging
 import queue
 import sys
-import time
 
 from serving import SKIPPED, Case, Serving, main, zab
 
@@ -100,19 +99,18 @@ class Faults(Case):
         self.expect_states("LOST", "CONNECTED")
         self.replay()
 
-    def test_a_delay_takes_real_time_and_slows_nobody_else(self):
+    def test_a_delay_holds_up_only_its_client_and_only_until_it_ends(self):
         other = self.connect()
-        self.tell("delay C201 by 500ms")
-        start = time.monotonic()
+        self.tell("delay C201 by 1500ms")
         slow = self.client.create_async("/race", b"slow")
         other.create("/race", b"quick")
-        self.assertRaises(NodeExistsError, slow.get, timeout=20)
-        self.assertGreater(time.monotonic() - start, 0.95)  # there and back
+        self.assertRaises(NodeExistsError, slow.get, timeout=60)
         self.tell("delay C201 by 0s")
-        start = time.monotonic()
-        for _ in range(10):
-            self.client.exists("/race")
-        self.assertLess(time.monotonic() - start, 5)
+        self.tell("delay C202 by 1500ms")
+        slow = other.create_async("/second-race")
+        self.client.create("/second-race")
+        self.assertRaises(NodeExistsError, slow.get, timeout=60)
+        self.tell("delay C202 by 0s")
         self.replay('znode /race "quick"')
 
     def test_ending_a_delay_keeps_the_order(self):

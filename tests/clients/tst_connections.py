@@ -2,10 +2,9 @@
 """How a client numbers its requests, and how its connection ends."""
 import socket
 import struct
-import time
 import unittest
 
-from serving import ALL, Case, Raw, Serving, Writer, creation, frame, main, proto, until, word, zab
+from serving import ALL, Case, Raw, Serving, Writer, creation, frame, main, proto, until, wait_for_unread_bytes, word, zab
 
 
 def reading(path, watch=False):
@@ -64,15 +63,16 @@ class HalfClosed(Case):
             client.call("exists", reading(f"/{i}" + "x" * 500000, True))
         with socket.create_connection(self.address, 20) as line:
             line.sendall(b"wchp")
-            time.sleep(0.1)
+            wait_for_unread_bytes(line)
             line.sendall(b"\n")  # unread input must not reset the connection
             line.shutdown(socket.SHUT_WR)
-            time.sleep(0.5)
-            self.assertEqual(len(line.makefile("rb").read()), len(word(self.address, "wchp")))
+            whole = word(self.address, "wchp")  # meanwhile, the server learns of the shutdown
+            self.assertEqual(len(line.makefile("rb").read()), len(whole))
 
     def test_all_replies_arrive(self):
         client = self.ask_for_megabytes(40)
-        time.sleep(0.5)
+        wait_for_unread_bytes(client.socket)
+        self.assertEqual(word(self.address, "ruok"), "imok")  # meanwhile, the server learns of the shutdown
         self.assertEqual([len(client.reply("get")[1][0]) for _ in range(40)], [1000000] * 40)
         self.assertRaises(ConnectionError, client.frame)
 
@@ -92,7 +92,7 @@ class HalfClosed(Case):
         self.ensemble.tell("C201 hangs up")
         self.assertRaises(ConnectionError, again.frame)
 
-    @unittest.skipUnless(ALL, "it waits 20 s")
+    @unittest.skipUnless(ALL, "needs ZAB_ALL=1, because it waits 20 s")
     def test_a_client_that_never_reads_is_dropped(self):
         self.ask_for_megabytes(40)
         until(lambda: "Connections: 1\n" in word(self.address, "srvr"), 90)

@@ -5,9 +5,8 @@ import resource
 import signal
 import socket
 import struct
-import time
 
-from serving import ALL, SUPER, WINE, Case, Raw, Serving, Writer, connected, creation, frame, main, proto, until, word, zab
+from serving import ALL, SUPER, WINE, Case, Raw, Serving, Writer, connected, creation, frame, main, proto, until, wait_for_unread_bytes, word, zab
 
 
 class Program(Case):
@@ -253,8 +252,9 @@ class BadClients(Case):
         slow = self.keep(Raw(self.address))
         for _ in range(2000):
             slow.send("get", Writer().string("/big").bool(False).bytes())
-        time.sleep(0.5)
-        self.assertEqual(self.bystander.sync()[0], "Ok")
+        wait_for_unread_bytes(slow.socket)
+        for _ in range(200):  # each gives the server a turn to read more of the 2,000 requests
+            self.assertEqual(self.bystander.sync()[0], "Ok")
         self.assertLess(self.ensemble.megabytes(), 500)
         for _ in range(2000 if ALL else 200):
             self.assertEqual(len(slow.reply("get")[1][0]), 1000000)

@@ -61,7 +61,7 @@ private:
     SimTime m_now;
     Pacing m_pacing;
     bool m_grows = false, m_follows = false;
-    QTimer m_playing, m_soon;
+    QTimer m_playing, m_soon{this};
 };
 
 }  // namespace zab

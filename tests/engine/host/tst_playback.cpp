@@ -62,6 +62,23 @@ class TestPlayback : public QObject {
     Q_OBJECT
 
 private slots:
+    void theUsersPaceReturnsAfterAGoal() {
+        Deck deck("servers 3\nstart all\nrun until leader\nC1 connect S1 timeout 6s\nrun 1s\nC1 crash\n");
+        deck.playback.playScript();
+        deck.playback.setPacing({Pacing::Mode::Events, 1}, false);
+        const auto line = parseLine("run until no session C1", deck.lab().scenario());
+        deck.playback.playUntil(std::get<RunUntil>(std::get<Statement>(line).what), "goal",
+                                Pacing{Pacing::Mode::VirtualTime, 4});
+        deck.pass(1000);
+        QVERIFY(deck.playback.isPlaying());
+        deck.pass(2000);
+        QVERIFY(!deck.playback.isPlaying());
+        const std::int64_t before = deck.step();
+        deck.playback.play(false);
+        deck.pass(600);
+        QCOMPARE(deck.step(), before);
+    }
+
     void playsSoManyInputsPerSecond() {
         for (const std::int64_t rate : {4, 16}) {
             Deck deck(kLongElection);

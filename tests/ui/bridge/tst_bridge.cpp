@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window's side of the hand-over: the trace follows, stale batches are dropped, the lens tells once.
 #include "engine/platform/process.h"
+#include "tests/waiting.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
@@ -119,7 +120,7 @@ void TestBridge::playsThroughTheThread() {
     client.openScript(std::get<Script>(parsed));
     client.setPacing({Pacing::Mode::Events, 1, true}, false);
     client.play();
-    QTRY_VERIFY_WITH_TIMEOUT(feed.view()->leader == ServerId{3}, 20000);
+    QTRY_VERIFY(feed.view()->leader == ServerId{3});
     QTRY_VERIFY(!feed.progress().playing);
     QCOMPARE(feed.view()->events, feed.trace().size());
     const EventId end = feed.trace().size();
@@ -145,11 +146,11 @@ void TestBridge::aLongRunGivesItsMemoryBack() {
     client.openScript(script("servers 3\nstart all\nrun until leader\nrun until quiet\nC1 connect S1\nrun until quiet\nC1 load outstanding 64\nrun 600s\n"));
     client.setPacing({Pacing::Mode::Events, 1, true}, false);
     client.play();
-    QTRY_VERIFY_WITH_TIMEOUT(feed.trace().size() > 700000, 60000);
+    QTRY_VERIFY(feed.trace().size() > 700000);
     const qint64 then = memory();
     client.openScript(script("servers 3\n"));
     QTRY_COMPARE(feed.trace().size(), EventId{0});
-    QTRY_VERIFY2_WITH_TIMEOUT(memory() < then - 60, qPrintable(QStringLiteral("%1 MB, then %2 MB").arg(then).arg(memory())), 20000);
+    QTRY_VERIFY2(memory() < then - 60, qPrintable(QStringLiteral("%1 MB, then %2 MB").arg(then).arg(memory())));
 }
 
 void TestBridge::theLensTellsOnceAFrame() {
@@ -162,7 +163,7 @@ void TestBridge::theLensTellsOnceAFrame() {
     QTRY_COMPARE(changed.size(), 1);
     QCOMPARE(changed[0][0].value<Lens::Changes>(), Lens::Changes(Lens::SelectionChange | Lens::TreeServerChange));
     lens.select(Selection::ofEvent(5));   // as it was
-    QTest::qWait(40);
+    tests::finishDeferredWork(lens);
     QCOMPARE(changed.size(), 1);
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/platform/desktop.h"
+#include "tests/waiting.h"
 #include "ui/widgets/controls/appearance.h"
 #include "ui/widgets/inspect/details_panel.h"
 #include "ui/widgets/playback/caption_bar.h"
@@ -44,11 +45,10 @@ protected:
 
     /// Waits until the engine has answered every request and is paused, and until the window shows that.
     void rest() {
-        constexpr int kFrameMs = 40;  // the lens and the panels update within two frames
         const auto rests = [this] { return !m_window->feed().waits() && !progress().playing; };
         do {
-            QVERIFY(QTest::qWaitFor(rests, 60'000));
-            QTest::qWait(kFrameMs);
+            QVERIFY(QTest::qWaitFor(rests, tests::kHangMs));
+            tests::finishDeferredWork(*m_window);
         } while (!rests());
     }
     /// A key goes to the active window, as it does from a keyboard.

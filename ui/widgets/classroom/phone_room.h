@@ -76,7 +76,7 @@ private:
             *m_showCode = nullptr;  ///< switching off and on again gives another address, and no votes
     PhoneContent m_content;
     PhoneTally m_told;
-    QTimer m_grabTimer;
+    QTimer m_grabTimer{this};
     QElapsedTimer m_sinceGrab;
     bool m_stale = true;  ///< the phones do not have the present picture
 };

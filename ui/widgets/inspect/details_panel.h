@@ -49,7 +49,7 @@ private:
     QSet<QString> m_unfolded;
     std::optional<QString> m_evidence;  ///< while a real ensemble is shown: the lines behind the subject
     QLabel* m_title;
-    QTimer m_soon;
+    QTimer m_soon{this};
 };
 
 }  // namespace zab

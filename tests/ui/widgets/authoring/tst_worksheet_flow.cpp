@@ -58,7 +58,7 @@ private slots:
         emit dialog->fileSelected(m_dir.filePath("sheet"));
         dialog->close();
         QVERIFY(!action("worksheet").isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(message("done").contains("sheet-key.html"), 60000);
+        QTRY_VERIFY(message("done").contains("sheet-key.html"));
         QVERIFY(action("worksheet").isEnabled() && content("sheet.html").contains("Three") &&
                 !content("sheet.html").contains("By its id.") && content("sheet-key.html").contains("By its id."));
 
@@ -72,13 +72,13 @@ private slots:
             box->button(button)->click();
             QTRY_VERIFY(!box);
         }
-        QTRY_VERIFY_WITH_TIMEOUT(message("done").contains("sheet-key.html"), 60000);
+        QTRY_VERIFY(message("done").contains("sheet-key.html"));
         QVERIFY(content("sheet-key.html").contains("我的") && action("worksheet").text().contains("练习"));
     }
 
     void aFailureIsASentence() {
         part<WorksheetAction>().writeTo(m_dir.filePath("no/folder.pdf"));
-        QTRY_VERIFY_WITH_TIMEOUT(!message("worksheet").isEmpty(), 60000);
+        QTRY_VERIFY(!message("worksheet").isEmpty());
         QVERIFY(message("worksheet").contains("folder.pdf") && action("worksheet").isEnabled());
     }
 

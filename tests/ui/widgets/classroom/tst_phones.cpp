@@ -264,7 +264,7 @@ private slots:
         for (int bytes = 0; slow->state() == QAbstractSocket::ConnectedState; ++bytes) {
             QVERIFY(bytes < 2000);  // far below the limit for size
             slow->write("a");
-            QTest::qWait(20);
+            slow->waitForDisconnected(20);
         }
         SOON(silent->state() == QAbstractSocket::UnconnectedState);
     }
@@ -281,6 +281,17 @@ private slots:
             return line->state() == QAbstractSocket::ConnectedState && !line->waitForDisconnected(1);
         };
         SOON(std::count_if(idle.begin(), idle.end(), isOpen) <= 20);
+    }
+
+    void itAnswersAfterAllAllowedConnectionsCloseAtOnce() {
+        const auto server = askingServer({.connections = 256, .request = 1h});
+        SocketPhone phone(server->url());
+        for (const std::size_t count : {128, 256, 300}) {
+            std::vector<std::unique_ptr<QTcpSocket>> idle(count);
+            for (auto& connection : idle) connection = phone.connection();
+            idle.clear();
+            SOON(phone.state().status == 200);
+        }
     }
 
     void pagesAreBoundedAndFallSilent() {
@@ -307,7 +318,7 @@ private slots:
         makeHall();
         QVERIFY(switchOn());
         emit m_window->feed().batchArrived();
-        QTest::qWait(50);
+        tests::finishDeferredWork(room(), tests::kHangMs);
         QCOMPARE(m_picture->grabs, 0);
         SocketPhone phone(room().url());
         const auto shows = [&](const QColor& color) {
@@ -315,7 +326,7 @@ private slots:
                    QImage::fromData(phone.get("picture").body).pixelColor(0, 0) == color;
         };
         SOON(shows(Qt::red));
-        QTest::qWait(1200);
+        tests::finishDeferredWork(room(), tests::kHangMs);
         QCOMPARE(m_picture->grabs, 1);
         m_picture->color = QColor(11, 98, 164);
         for (int i = 0; i < 100; ++i) emit m_window->feed().batchArrived();

@@ -3,6 +3,7 @@
 #include "tests/app/zab_process.h"
 #include "tests/size_limit.h"
 #include "tests/ui/widgets/questions/question_window.h"
+#include "tests/waiting.h"
 #include "ui/bridge/journal.h"
 #include "ui/lens/view_state.h"
 #include "ui/widgets/files/document_actions.h"
@@ -134,7 +135,11 @@ private slots:
         toTheQuestion();
         m_window->documents().save(folder.filePath("same.lab"));
         QTRY_VERIFY(!m_window->documents().path().isEmpty());
-        QTest::qWait(20);  // a file's clock is coarse
+        const auto timeOfNewFile = [&folder] {
+            QTemporaryFile file(folder.filePath("clock"));
+            return file.open() ? file.fileTime(QFile::FileModificationTime) : QDateTime();
+        };
+        QTRY_VERIFY(timeOfNewFile() > QFileInfo(folder.filePath("same.lab")).lastModified());  // that clock is coarse
         press(Qt::Key_M);
         QTRY_VERIFY(hasStar());
         m_window->documents().open(folder.filePath("same.lab"));
@@ -169,7 +174,7 @@ private slots:
             victim.setProcessEnvironment(environment);
             victim.start(QCoreApplication::applicationDirPath() + "/tst_document_flow", {"isKilledAtWork"});
             QVERIFY(QTest::qWaitFor([&] { return victim.peek(victim.bytesAvailable()).contains("deed"); }, 60'000));
-            QTest::qWait(kill * 137 % 900);
+            QTest::qWait(kill * 137 % 900);  // varies the point of the kill; any point must do
             const QByteArray seen = victim.readAll();
             victim.kill();
             victim.waitForFinished();
@@ -188,7 +193,7 @@ private slots:
     }
 
     void isKilledAtWork() {
-        if (!qEnvironmentVariableIsSet("ZAB_JOURNAL")) QSKIP("this is the victim of the test before");
+        if (!qEnvironmentVariableIsSet("ZAB_JOURNAL")) QSKIP("runs only as the child process of the case before");
         part<DocumentActions>().keepJournal(qEnvironmentVariable("ZAB_JOURNAL"));
         giveALecture();
         for (int deed = 1; deed < 3000; ++deed) {
@@ -247,7 +252,7 @@ private slots:
         QTRY_VERIFY(!tile(1).isVisible());
         const QImage screen = stage().grab().toImage().convertToFormat(QImage::Format_RGB32);
         part<ExportAction>().start({ExportDialog::Choice::Kind::Stage, "svg", "svg", {}}, folder.filePath("stage.svg"));
-        QTRY_VERIFY_WITH_TIMEOUT(message("export").startsWith("Exported"), 60'000);
+        QTRY_VERIFY(message("export").startsWith("Exported"));
         QCOMPARE(
             QProcess::execute(renderer, {"-w", QString::number(screen.width()), "-h", QString::number(screen.height()),
                                          "-o", folder.filePath("slide.png"), folder.filePath("stage.svg")}),
@@ -287,7 +292,6 @@ private slots:
         std::optional<tests::SizeLimit> fullDisk(20);
         clickText("Recover");
         bool isThrough = false;
-        QTest::qWait(50);
         m_window->documents().fetchText([&](const QByteArray&) { isThrough = true; });
         const bool warns =
             QTest::qWaitFor([&] { return isThrough && message("journal").contains("Cannot write to"); }, 30'000);
@@ -309,9 +313,9 @@ private slots:
         const QTemporaryDir folder;
         toTheQuestion();
         part<ExportAction>().start({ExportDialog::Choice::Kind::Site, "html", "html", {}}, folder.filePath("site"));
-        QTRY_VERIFY_WITH_TIMEOUT(QFileInfo::exists(folder.filePath("site")), 60'000);
+        QTRY_VERIFY(QFileInfo::exists(folder.filePath("site")));
         clickText("Cancel");
-        QTRY_VERIFY_WITH_TIMEOUT(action("file.export").isEnabled(), 60'000);
+        QTRY_VERIFY(action("file.export").isEnabled());
         QVERIFY(QDir(folder.filePath("site")).isEmpty() && message("export").isEmpty());
     }
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The manual opens at the page and the section that was asked for, its links lead on and back, and what is looked for is found.
 #include "tests/ui/widgets/window_fixture.h"
+#include "tests/waiting.h"
 #include "ui/widgets/help/manual_pages.h"
 #include "ui/widgets/help/manual_window.h"
 
@@ -73,7 +74,7 @@ private slots:
         for (const char* language : {"en", "zh_CN"}) {
             m_look.setLanguage(language);
             window.open(kManualReference, "1");
-            QTest::qWait(50);
+            tests::finishDeferredWork(window);
             QVERIFY(!window.page().horizontalScrollBar()->isVisible());
         }
         m_look.setLanguage("en");

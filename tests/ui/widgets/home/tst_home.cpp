@@ -28,7 +28,7 @@ private slots:
     void theSandboxContinuesAfterTheLeadersCrash() {
         click("power5");
         QCOMPARE(live().servers.back().life, ServerLife::Down);
-        QTRY_VERIFY_WITH_TIMEOUT(live().leader && live().leader != ServerId{5}, 60'000);
+        QTRY_VERIFY(live().leader && live().leader != ServerId{5});
         QCOMPARE(live().leader, ServerId{4});
         QVERIFY2(part<LivePicture>().status().startsWith("S4 is the leader"), qPrintable(part<LivePicture>().status()));
 

@@ -32,10 +32,10 @@ void TestHuntDefects::aDefectIsTickedAndFound() {
     QVERIFY(std::any_of(buttons.begin(), buttons.end(),
                         [](const QPushButton* b) { return b->text() == QStringLiteral("ZOOKEEPER-2845"); }));
     hunt.begin();
-    QTRY_VERIFY_WITH_TIMEOUT(hunt.findings().rowCount() > 0 || !hunt.client().isOn(), 20000);
+    QTRY_VERIFY(hunt.findings().rowCount() > 0 || !hunt.client().isOn());
     QVERIFY2(hunt.findings().rowCount() > 0, qPrintable(hunt.endText()));
     hunt.cancel();   // it need not be short
-    QTRY_VERIFY_WITH_TIMEOUT(!hunt.client().isOn(), 20000);
+    QTRY_VERIFY(!hunt.client().isOn());
     QVERIFY2(hunt.endText().startsWith(QStringLiteral("With ZOOKEEPER-2845: violation found in ")), qPrintable(hunt.endText()));
     QVERIFY(hunt.findings().findings().front().script.find("ZOOKEEPER-2845") != std::string::npos);   // the run carries it
 }

@@ -137,7 +137,7 @@ void TestHuntFlow::theExplorerFindsAndItOpensPausedThere() {
     const QRect row = table->visualRect(hunt.findings().index(0, 0));
     QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, row.center());
     QTest::mouseDClick(table->viewport(), Qt::LeftButton, {}, row.center());
-    QTRY_VERIFY_WITH_TIMEOUT(isPausedAt(found.property), 10000);
+    QTRY_VERIFY(isPausedAt(found.property));
     QVERIFY(!m_window->client().scenario().ensemble.variants.holds(Seal::CommitInOrder));   // the document carries it
     QVERIFY(!hunt.isVisible());   // it does not cover what is to be seen
     QCOMPARE(openHunt().findings().rowCount(), hunt.findings().rowCount());
@@ -154,7 +154,7 @@ void TestHuntFlow::chaosGoesOnBesideTheWindowAndCanBeCancelled() {
     QSignalSpy ended(&hunt.client(), &HuntClient::ended);
     hunt.begin();
     hunt.begin();   // one at a time
-    QTRY_VERIFY_WITH_TIMEOUT(hunt.client().report().counts.runs > 0, 20000);
+    QTRY_VERIFY(hunt.client().report().counts.runs > 0);
     QVERIFY(hunt.client().isOn());
     // Meanwhile the run in the window answers.
     const std::int64_t step = view().step;
@@ -163,7 +163,7 @@ void TestHuntFlow::chaosGoesOnBesideTheWindowAndCanBeCancelled() {
     // The hunt has a thread of its own: it goes on while the run plays.
     const auto runs = hunt.client().report().counts.runs;
     action("run.play").trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(view().step > step + 1 && hunt.client().report().counts.runs > runs, 20000);
+    QTRY_VERIFY(view().step > step + 1 && hunt.client().report().counts.runs > runs);
     hunt.close();
     QVERIFY(hunt.client().isOn());
     QCOMPARE(&openHunt(), &hunt);
@@ -200,7 +200,7 @@ void TestHuntFlow::chaosFindsAndTheKeysOpenIt() {
     const Finding found = hunt.findings().findings().front();
     QVERIFY(hunt.endText().startsWith(QStringLiteral("With commit-in-order disabled: ")));
     QTest::keyClick(hunt.findChild<QTableView*>(), Qt::Key_Return);
-    QTRY_VERIFY_WITH_TIMEOUT(isPausedAt(found.property), 10000);
+    QTRY_VERIFY(isPausedAt(found.property));
     QVERIFY2(m_window->windowTitle().startsWith(QStringLiteral("Chaos test, run ")), qPrintable(m_window->windowTitle()));
 }
 
@@ -216,7 +216,7 @@ void TestHuntFlow::itOpensWhereTheFoundPropertyFalls() {
     std::erase_if(script.statements, [](const Statement& s) { return std::holds_alternative<Expect>(s.what); });
     script.statements.push_back(std::get<Statement>(parseLine("expect violation " + std::string(propertyInfo(last.property).id), script.scenario)));
     emit openHunt().wanted(script);
-    QTRY_VERIFY_WITH_TIMEOUT(isPausedAt(last.property), 10000);
+    QTRY_VERIFY(isPausedAt(last.property));
     QVERIFY(!holds(first.property));
     QCOMPARE(view().step, lab.stepOf(last.event));
 }
@@ -395,7 +395,7 @@ void TestHuntFlow::itGoesOnUnderAnotherLanguageAndTellsBehindItsBack() {
             if (box->accessibleName() == QLatin1String(name)) box->setValue(3);   // minutes of it
     QSignalSpy ended(&hunt.client(), &HuntClient::ended);
     start();
-    QTRY_VERIFY_WITH_TIMEOUT(hunt.client().report().explored.distinct > 0, 20000);
+    QTRY_VERIFY(hunt.client().report().explored.distinct > 0);
     m_look.setLanguage(QStringLiteral("zh_CN"));
     m_look.setMode(Appearance::Mode::Dark);
     QTRY_VERIFY(hunt.windowTitle() != QStringLiteral("Find a violation"));
@@ -450,7 +450,7 @@ void TestHuntFlow::theExhibitOfARuleOpensWhereThePropertyFalls() {
     emit text->anchorClicked(QUrl(QStringLiteral("demo:")));
     QTRY_VERIFY(!m_window->client().scenario().ensemble.variants.holds(Seal::FsyncBeforeAck));
     const auto guarded = propertyByName(sealInfo(Seal::FsyncBeforeAck).guards);
-    QTRY_VERIFY_WITH_TIMEOUT(isPausedAt(*guarded), 10000);
+    QTRY_VERIFY(isPausedAt(*guarded));
 }
 
 /// All exhibits in one menu would be more than a small screen holds.
@@ -484,7 +484,7 @@ void TestHuntFlow::whereAnExhibitOpensIsTickedInItsMenu() {
     QCOMPARE(menu->activeAction()->text(), QStringLiteral("Why a quorum must be more than half of the servers"));
     QTest::keyClick(menu, Qt::Key_Return);
     QVERIFY(!menu->isVisible());
-    QTRY_VERIFY_WITH_TIMEOUT(isPausedAt(*propertyByName(sealInfo(Seal::QuorumMajority).guards)), 10000);
+    QTRY_VERIFY(isPausedAt(*propertyByName(sealInfo(Seal::QuorumMajority).guards)));
 }
 
 QTEST_MAIN(TestHuntFlow)

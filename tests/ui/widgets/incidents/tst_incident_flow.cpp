@@ -30,7 +30,7 @@ class TestIncidentFlow : public WindowFixture {
     }
     void openLogs(const QString& name = "leader-paused/logs") {
         drop({pathOf(name)});
-        QTRY_VERIFY_WITH_TIMEOUT(view().isReal(), 60'000);
+        QTRY_VERIFY(view().isReal());
         rest();
     }
     void clickServer(int rank) {
@@ -57,7 +57,7 @@ private slots:
         QVERIFY(shell().isShown("summary") && shell().isShown("timeline"));
         QVERIFY2(caption().contains("Inferred: S2 is frozen"), qPrintable(caption()));
         QVERIFY(textIn(part<SummaryPanel>()).contains("zk2.log:"));
-        QTest::qWait(400);
+        tests::finishDeferredWork(shell(), 1000);  // including the timer behind "Working…"
         QVERIFY(message("busy").isEmpty());
         click("copySummary");
         QVERIFY(QGuiApplication::clipboard()->text().contains("zk2.log:"));
@@ -65,7 +65,7 @@ private slots:
 
     void severalFilesAreOneIncident() {
         drop({pathOf("slow-disks/logs/zk1.log"), pathOf("slow-disks/logs/zk3.log")});
-        QTRY_VERIFY_WITH_TIMEOUT(view().isReal(), 60'000);
+        QTRY_VERIFY(view().isReal());
         QCOMPARE(view().servers.size(), 3);
         QVERIFY(view().servers[1].known.state != Certainty::Logged);
     }
@@ -75,7 +75,7 @@ private slots:
         QVERIFY(log.open(QIODevice::ReadOnly));
         QGuiApplication::clipboard()->setText(QString::fromUtf8(log.readAll()));
         press(Qt::Key_V, Qt::ControlModifier);
-        QTRY_VERIFY_WITH_TIMEOUT(view().isReal(), 60'000);
+        QTRY_VERIFY(view().isReal());
         QCOMPARE(view().servers.size(), 3);
     }
 
@@ -86,7 +86,7 @@ private slots:
             const QString before = textIn(part<SummaryPanel>());
             QGuiApplication::clipboard()->setText(QString::fromUtf8(file.readAll()));
             press(Qt::Key_V, Qt::ControlModifier);
-            QTRY_VERIFY_WITH_TIMEOUT(view().isReal() && textIn(part<SummaryPanel>()) != before, 60'000);
+            QTRY_VERIFY(view().isReal() && textIn(part<SummaryPanel>()) != before);
         }
         QVERIFY(textIn(part<SummaryPanel>()).contains("frozen for about 18"));
         QVERIFY(!textIn(part<SummaryPanel>()).contains("Without the log"));

@@ -116,7 +116,7 @@ void TestPropertyFlow::equalZxidsWithOtherTreesAreToldApart() {
     QVERIFY(std::holds_alternative<Script>(parsed));
     m_window->documents().open(std::get<Script>(std::move(parsed)));
     m_window->client().toViolation();
-    QTRY_VERIFY_WITH_TIMEOUT(lamp(Property::LocalPrimaryOrder) && !lamp(Property::LocalPrimaryOrder)->holds(), 10000);
+    QTRY_VERIFY(lamp(Property::LocalPrimaryOrder) && !lamp(Property::LocalPrimaryOrder)->holds());
     trigger("show.znodes");
     const auto told = [this] {
         for (const QLabel* label : m_window->findChildren<QLabel*>())

@@ -2,6 +2,7 @@
 // A question in class, through the real window: by keys, by hands and by phone; its reveal; the lecturer's own screen.
 #include "tests/ui/widgets/classroom/phone_clients.h"
 #include "tests/ui/widgets/questions/question_window.h"
+#include "tests/waiting.h"
 #include "ui/course/curriculum.h"
 #include "ui/narration/step_caption.h"
 #include "ui/widgets/classroom/class_copy.h"

@@ -2,6 +2,7 @@
 // The Registries panel: what the tables say of a run, and what the lecturer's buttons do to it.
 #include "engine/host/engine_thread.h"
 #include "engine/script/script_player.h"
+#include "tests/waiting.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/lens/lens.h"
@@ -85,7 +86,7 @@ private slots:
         client.openScript(std::get<Script>(parseScript(capScript({}), "t.lab")));
         client.nextBeat();
         const auto* table = qobject_cast<QTableView*>(panel.findChild<QTabWidget*>()->currentWidget());
-        QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), 3, 20000);   // self-preservation and two instances
+        QTRY_COMPARE(table->model()->rowCount(), 3);   // self-preservation and two instances
         QTRY_COMPARE(table->verticalScrollBar()->maximum(), 0);
         QCOMPARE(panel.size(), kRoom);
         for (const QPushButton* button : panel.findChildren<QPushButton*>())

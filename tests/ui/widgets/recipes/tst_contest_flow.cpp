@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Contests through the real window: every recipe is started by the dialog, its acts are tried, and whoever dies stands in line until its session is over.
 #include "tests/ui/widgets/recipes/recipe_window.h"
+#include "tests/waiting.h"
 #include "ui/text/recipe_words.h"
 #include "ui/widgets/recipes/contest_dialog.h"
 
@@ -172,7 +173,7 @@ void TestContestFlow::theDeadStandInLine() {
     const SimTime then = view().now;
     chooseAct(RecipeActs::Expire);
     QTRY_VERIFY(progress().playing);
-    QTRY_VERIFY_WITH_TIMEOUT(!progress().playing, 15000);
+    QTRY_VERIFY(!progress().playing);
     restUntilDrawn();
     QVERIFY(view().now - then > sec(3));
     QVERIFY(!partOf(kChain, dead));

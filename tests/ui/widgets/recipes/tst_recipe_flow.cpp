@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Recipes through the real window: a lock is released by a click, a waiter is followed to its znode and back, a contest is started.
 #include "tests/ui/widgets/recipes/recipe_window.h"
+#include "tests/waiting.h"
 #include "ui/bridge/lab_client.h"
 #include "ui/bridge/trace_feed.h"
 #include "ui/text/event_text.h"

@@ -181,7 +181,7 @@ private slots:
         goTo("presenting");
         const auto* bar = m_window->findChild<QWidget*>("floatingBar");
         QTest::mouseMove(m_window->windowHandle(), QPoint(300, 300));
-        QTRY_VERIFY_WITH_TIMEOUT(!bar->isVisible(), 10'000);  // it shows for a moment at the start
+        QTRY_VERIFY(!bar->isVisible());  // it shows for a moment at the start
         QVERIFY(!button("present") && !button("run.next"));
         const QRect before = placeOf(viewArea());
         QTest::mouseMove(m_window->windowHandle(), QPoint(400, 300));

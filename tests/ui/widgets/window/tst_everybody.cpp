@@ -97,7 +97,7 @@ private slots:
         for (int i = 0; i < 80 && stage().hasFocus(); ++i) {
             type("Tab");
             const HitTarget framed = stage().selection();
-            QTest::qWait(25);  // the rest of the window has heard of it
+            rest();  // the rest of the window has heard of it
             QVERIFY(stage().selection() == framed);
         }
         QVERIFY(!stage().hasFocus());
@@ -108,7 +108,7 @@ private slots:
         for (int i = 0; i < 2; ++i) nextText();
         for (const auto& [keys, name] : kPanelKeys) {
             type(keys);
-            QTest::qWait(60);
+            rest();
             const QWidget& panel = *shell().frame.panel(name)->widget;
             QVERIFY2(panel.isVisible(), name);
             QVERIFY2(panel.isAncestorOf(focused()) || name == QLatin1String("plot"), name);

@@ -189,7 +189,7 @@ void TestFlows::consoleAnswers() {
     console.enter(QStringLiteral("crash S77"));
     QVERIFY2(!console.transcript().contains(QStringLiteral("column")), "it stands once");
     const QScrollBar* scrolled = console.findChild<QPlainTextEdit*>()->verticalScrollBar();
-    QTest::qWait(50);
+    rest();
     QCOMPARE(scrolled->value(), scrolled->maximum());   // the reason covers no line
     QCOMPARE(console.input()->text(), QStringLiteral("crash S77"));   // it stays, and the reason stands below
     QVERIFY(console.reason().contains(QStringLiteral("S77")));
@@ -202,7 +202,7 @@ void TestFlows::consoleAnswers() {
     QCOMPARE(console.input()->text(), QStringLiteral("bogus\nsay \"b\""));
     console.enter(QStringLiteral("start all"));
     console.enter(QStringLiteral("run until leader"));
-    QTRY_VERIFY_WITH_TIMEOUT(!progress().playing && view().leader == ServerId{5}, 60000);
+    QTRY_VERIFY(!progress().playing && view().leader == ServerId{5});
     QTest::keyClick(console.input(), Qt::Key_Up);
     QCOMPARE(console.input()->text(), QStringLiteral("run until leader"));
     QTest::keyClick(console.input(), Qt::Key_Up);
@@ -248,7 +248,7 @@ void TestFlows::staysResponsiveUnderLoad() {
     QVERIFY(shell().documents.open(path));
     playAtFullSpeed();
     key(Qt::Key_Space);
-    QTRY_VERIFY_WITH_TIMEOUT(m_window->feed().trace().size() > 100000, 60000);
+    QTRY_VERIFY(m_window->feed().trace().size() > 100000);
     // The window is shown the run again and again, and hears a key, long before the run is over.
     for (int picture = 0; picture < 10; ++picture) {
         const SimTime shown = view().now;

@@ -49,7 +49,6 @@ private:
     bool open(const QByteArray& script, int beats);
     bool openScenario(const char* name, int beats);
     bool openFile(const QString& path, int beats);
-    void waitForPanels();
     std::map<QString, QRect> places() const;
     QLabel& captionLabel() const;
     void checkFit(const QSize& screen, const QString& where);
@@ -59,15 +58,10 @@ private:
 
 void TestRoom::init() { makeWindow(); }
 
-void TestRoom::waitForPanels() {
-    rest();
-    QTest::qWait(250);   // the panels update a few times a second
-}
-
 bool TestRoom::openFile(const QString& path, int beats) {
     if (!shell().documents.open(path)) return false;
     for (int i = 0; i < beats; ++i) m_window->client().nextBeat();
-    waitForPanels();
+    rest();
     return true;
 }
 
@@ -170,17 +164,17 @@ void TestRoom::longNamesTakeNoRoom() {
     for (const char* panel : kPanels) {
         QVERIFY(shell().show(panel));
         m_window->lens().select({});
-        QTest::qWait(60);
+        rest();
         const auto before = places();
         std::vector<Selection> things{Selection::ofZnode(ServerId{1}, kLong), Selection::ofRecipePart(ClientId{1}, kLong), Selection::ofClient(ClientId{1}),
                                       Selection::ofServer(ServerId{2}), Selection::ofLink(ServerId{1}, ServerId{2})};
         for (EventId id = m_window->feed().trace().size() - 40; id < m_window->feed().trace().size(); id += 3) things.push_back(Selection::ofEvent(id));
         for (const Selection& thing : things) {
             m_window->lens().select(thing);
-            QTest::qWait(40);
+            rest();
             if (!shell().isShown(panel)) {   // a part of a recipe brings up the Locks view
                 shell().show(panel);
-                QTest::qWait(60);
+                rest();
             }
             for (const auto& [name, place] : places())
                 QVERIFY2(!before.count(name) || before.at(name) == place,
@@ -190,7 +184,7 @@ void TestRoom::longNamesTakeNoRoom() {
     }
     // What is cut is cut in the middle, and told in full.
     m_window->lens().select(Selection::ofZnode(ServerId{1}, kLong));
-    QTest::qWait(40);
+    rest();
     const auto* badge = details().findChild<ElidedLabel*>(QStringLiteral("title"));
     QVERIFY(badge);
     QCOMPARE(badge->text(), QString::fromStdString(kLong));
@@ -202,7 +196,7 @@ void TestRoom::aLongProblemTakesNoRoom() {
     const int least = m_window->minimumSizeHint().width();
     m_window->resize(1920, 1080);
     QVERIFY(!shell().documents.open(QStringLiteral("/nowhere/") + QString(200, QLatin1Char('x'))));
-    QTest::qWait(60);
+    rest();
     // A few letters of it, and dots.
     QVERIFY2(m_window->minimumSizeHint().width() <= least + 60, qPrintable(QString::number(m_window->minimumSizeHint().width())));
 }
@@ -215,16 +209,16 @@ void TestRoom::aClickersKeysStepFromEveryList() {
         if (qobject_cast<QHeaderView*>(view) || !view->window()->isActiveWindow()) continue;
         for (const PanelSpec& panel : shell().frame.panels())
             if (panel.widget->isAncestorOf(view)) shell().show(panel.id);
-        QTest::qWait(30);
+        rest();
         view->setFocus();
         if (!view->hasFocus() || !view->isVisible()) continue;
         ++lists;
         const EventId at = m_window->feed().trace().size();
         QTest::keyClick(view, Qt::Key_PageDown);
-        waitForPanels();
+        rest();
         QVERIFY2(m_window->feed().trace().size() > at, view->metaObject()->className());
         QTest::keyClick(view, Qt::Key_PageUp);
-        waitForPanels();
+        rest();
         QCOMPARE(m_window->feed().trace().size(), at);
     }
     QVERIFY(lists >= 3);
@@ -233,7 +227,7 @@ void TestRoom::aClickersKeysStepFromEveryList() {
 void TestRoom::escapeAndOpeningGiveTheKeysBack() {
     QVERIFY(openScenario("lock-dead-waiter.lab", 1));
     QVERIFY(shell().show("event"));
-    QTest::qWait(60);
+    rest();
     QTableView* list = part<EventPanel>().table();
     list->setFocus();
     QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(list->model()->index(part<EventPanel>().model().rowCount() - 1, 2)).center());
@@ -250,7 +244,7 @@ void TestRoom::escapeAndOpeningGiveTheKeysBack() {
 void TestRoom::theEventListFollowsAgain() {
     QVERIFY(openScenario("lock-dead-waiter.lab", 1));
     QVERIFY(shell().show("event"));
-    QTest::qWait(60);
+    rest();
     QScrollBar* bar = part<EventPanel>().table()->verticalScrollBar();
     QVERIFY(bar->maximum() > 20);
     QCOMPARE(bar->value(), bar->maximum());
@@ -264,25 +258,25 @@ void TestRoom::theEventListFollowsAgain() {
     const int away = bar->value();
     QVERIFY(away < bar->maximum());
     m_window->client().nextBeat();
-    waitForPanels();
+    rest();
     QCOMPARE(bar->value(), away);   // somebody reads there
     QVERIFY(openScenario("server-list.lab", 1));
     QCOMPARE(bar->value(), bar->maximum());
     wheel(120 * 5);
     QTest::keyClick(part<EventPanel>().table(), Qt::Key_End, Qt::ControlModifier);   // back at the end without the wheel
     m_window->client().nextBeat();
-    waitForPanels();
+    rest();
     QCOMPARE(bar->value(), bar->maximum());
 }
 
 void TestRoom::theNumberOfAZnodeIsSeen() {
     QVERIFY(openScenario("lock-dead-waiter.lab", 1));
     shell().show("event");
-    waitForPanels();
+    rest();
     shell().show("znodes");
     const std::vector<RecipePartView>& parts = view().recipes.front().parts;
     m_window->lens().select(Selection::ofZnode(ServerId{1}, parts.back().znode));
-    waitForPanels();
+    rest();
     auto* tree = part<TreePanel>().findChild<QTreeView*>();
     QVERIFY(tree);
     const QModelIndex index = tree->currentIndex().siblingAtColumn(0);
@@ -374,7 +368,7 @@ void TestRoom::theCaptionKeepsItsSizeWhenQtRestyles() {
 
 void TestRoom::noBlanksBetweenChineseWords() {
     m_look.setLanguage(QStringLiteral("zh_CN"));
-    QTest::qWait(60);
+    rest();
     const QRegularExpression blank(QStringLiteral("(?!·)\\p{Han} +(?!·)\\p{Han}"));  // · is Han from Unicode 16 on
     int chinese = 0;
     for (const QAction* action : m_window->findChildren<QAction*>()) {
@@ -405,7 +399,7 @@ void TestRoom::oneSessionIsOne() {
     QVERIFY(!servers().contains(QLatin1String("1 clients")));
     m_look.setLanguage(QStringLiteral("zh_CN"));
     m_look.setLanguage(QStringLiteral("en"));
-    waitForPanels();
+    rest();
     QVERIFY2(!servers().contains(QLatin1String("1 clients")), qPrintable(servers()));
 }
 
