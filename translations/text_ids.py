@@ -53,7 +53,7 @@ def pairs(old: list[Text], new: list[Text]) -> Iterator[tuple[Text, Text]]:
         for _, a, a_end, b, b_end in difflib.SequenceMatcher(None, old_words, new_words, False).get_opcodes():
             kinds = [text.kind for text in old[a:a_end]], [text.kind for text in new[b:b_end]]
             for i, j, size in difflib.SequenceMatcher(None, *kinds, False).get_matching_blocks():
-                yield from zip(old[a + i : a + i + size], new[b + j : b + j + size])
+                yield from zip(old[a + i:a + i + size], new[b + j:b + j + size])
 
 
 def carried_over(known: list[Text], new: list[Text]) -> list[Text]:

@@ -30,11 +30,12 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: debian-12, container: "debian:12", strict: "true" }
-          - { name: debian-13, container: "debian:13", strict: "" }
-          - { name: ubuntu-24.04, container: "", strict: "" }
+          - { name: debian-12, container: "debian:12", test: .ci/run }  # the reference compiler: warnings are errors, and the lint runs
+          - { name: debian-13, container: "debian:13", test: env -u CI ./lab test }
+          - { name: ubuntu-24.04, container: "", test: env -u CI ./lab test }
     env:
-      STRICT: ${{ matrix.strict }}  # with CI set, ./lab makes warnings errors, which only the reference compiler decides
+      CCACHE_DIR: ${{ github.workspace }}/.cache/ccache
+      CCACHE_MAXSIZE: 1G
     steps:
       - name: Install Git
         if: matrix.container != ''
@@ -45,8 +46,13 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/cache@v5
+        with:
+          path: .cache/ccache
+          key: ccache-${{ matrix.name }}-${{ github.sha }}
+          restore-keys: ccache-${{ matrix.name }}-
       - name: Build and test
-        run: CI=$STRICT ./lab test
+        run: ${{ matrix.test }}
       - name: Package
         run: ./lab package
       - name: Run the packages outside the checkout
@@ -58,7 +64,7 @@ jobs:
           root=$(command -v sudo || true)
           ${root:+"$root"} apt-get install -q -y --no-install-recommends "$packages"/*.deb
           zablab --headless installed /usr/share/zablab/lessons/01-first-election.lab
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: zablab-${{ matrix.name }}
           path: |
@@ -82,7 +88,7 @@ jobs:
           persist-credentials: false
       - name: Restore Qt and the other libraries
         id: libraries
-        uses: actions/cache/restore@v4
+        uses: actions/cache/restore@v5
         with:
           path: ~/.cache/zablab
           key: windows-libraries-${{ hashFiles('app/package/windows/**') }}
@@ -92,11 +98,11 @@ jobs:
       # They take an hour to compile, so they are saved before a test can fail.
       - name: Save Qt and the other libraries
         if: steps.libraries.outputs.cache-hit != 'true'
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v5
         with:
           path: ~/.cache/zablab
           key: ${{ steps.libraries.outputs.cache-primary-key }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: zablab-windows
           path: |
@@ -117,7 +123,7 @@ jobs:
       run:
         shell: pwsh
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: zablab-windows
           path: build/packages
@@ -170,7 +176,7 @@ jobs:
           echo "ZAB_QCUSTOMPLOT_SOURCE=$PWD" >>"$GITHUB_ENV"
       - name: Build and package
         run: CI='' ./lab package
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: zablab-macos
           path: build/packages/*.dmg

@@ -34,4 +34,5 @@ def output_of(command: str, build: Path, out: Path | None = None) -> str:
 
 def with_fresh_output(text: str, build: Path) -> str:
     """The page with today's output in each `print` block."""
-    return PRINTED.sub(lambda block: f"{block['head']}\n{output_of(block['command'], build).strip()}\n\n<!-- end -->", text)
+    return PRINTED.sub(
+        lambda block: f"{block['head']}\n{output_of(block['command'], build).strip()}\n\n<!-- end -->", text)

@@ -14,7 +14,7 @@ MINT = 'ID=linuxmint\nID_LIKE="ubuntu debian"\nVERSION_ID="22"\n'
 FEDORA = "ID=fedora\nVERSION_ID=42\n"
 MANJARO = "ID='manjaro'\nID_LIKE='arch'\n"
 MACOS = None
-HARMLESS_TOOLS = "bash cat dirname env getconf grep mkdir rm sed touch tr".split()
+HARMLESS_TOOLS = "awk bash cat dirname env getconf grep mkdir rm sed sort touch tr".split()
 CONFIGURES = '[ "$1" = --build ] || { touch build/build.ninja; echo "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" >build/CMakeCache.txt; }'
 
 
@@ -76,6 +76,14 @@ class Lab(unittest.TestCase):
                 self.assertEqual(clone.lab("test"), 0, clone.said)
                 self.assertLessEqual({"git", "qt6-base-dev", "python3-kazoo"}, clone.installed())
                 self.assertNotIn("cmake", clone.installed())
+
+    def test_skipped_cases_are_listed_with_their_reasons(self):
+        for code in 0, 1:
+            clone = Clone(self, DEBIAN_12)
+            log = "1/2 Test: tst_a\nPASS   : A::one()\n2/2 Test: tst_b\nSKIP   : B::two() needs Java"
+            clone.fake("bin/ctest", f"mkdir -p Testing/Temporary; echo '{log}' >Testing/Temporary/LastTest.log; echo done; exit {code}")
+            self.assertEqual(bool(clone.lab("test")), bool(code), clone.said)
+            self.assertEqual([line for line in clone.said.splitlines() if "skipped" in line], ["lab: skipped tst_b, B::two() needs Java"])
 
     def test_nothing_is_installed_twice(self):
         clone = Clone(self, DEBIAN_12)

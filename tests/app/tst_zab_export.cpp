@@ -76,11 +76,15 @@ private slots:
         QImage last;
         for (QImage frame; film.read(&frame);) last = frame;
         QVERIFY(film.imageCount() > 10 && first.width() == 480 && last.size() == first.size() && last != first);
-        if (QStandardPaths::findExecutable("ffmpeg").isEmpty())
+    }
+
+    void webmNeedsFfmpeg() {
+        if (QStandardPaths::findExecutable("ffmpeg").isEmpty()) {
             QVERIFY(callZab({"export", lesson(), "--webm", m_folder.filePath("no.webm")}).err.contains("ffmpeg"));
-        else
-            QVERIFY(exported(lesson(), "webm", {"--at", "text2..text3", "--size", "320x200"})
-                        .startsWith("\x1a\x45\xdf\xa3"));
+            QSKIP("ffmpeg is not on PATH");
+        }
+        QVERIFY(
+            exported(lesson(), "webm", {"--at", "text2..text3", "--size", "320x200"}).startsWith("\x1a\x45\xdf\xa3"));
     }
 
     /// What ShiViz demands: a host's own count goes up by one with each of its events, and nobody knows of an event

@@ -7,7 +7,7 @@ import subprocess
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "clients"))
-from serving import ROOT, ZAB, Case, Serving, connected, main
+from serving import ROOT, ZAB, Case, Serving, connected, main  # noqa: E402
 
 STORED = ROOT / "tests/compat/format-3"
 LEADER = "servers 3\nstart all\nrun until quiet\n"

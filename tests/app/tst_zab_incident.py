@@ -13,7 +13,7 @@ import sys
 import urllib.parse
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "clients"))
-from serving import ROOT, ZAB, Case, main
+from serving import ROOT, ZAB, Case, main  # noqa: E402
 
 PAUSED = ROOT / "tests/incidents/leader-paused"
 LOGS = PAUSED / "logs"

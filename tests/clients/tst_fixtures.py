@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The fixtures for pytest and JUnit 5 in docs/examples: their example tests pass, and their types check."""
+"""The fixtures for pytest and JUnit 5 in docs/examples: their example tests pass."""
 import importlib.util
 import os
 import pathlib
@@ -49,10 +49,6 @@ class Fixtures(Case):
             self.assertRaisesRegex(ZabError, "Timed out after 50ms", ensemble.wait, "znode /never", 0.05)
             self.assertRaisesRegex(ZabError, "no open connection for 0xffffffffffffffff", ensemble.disconnect, -1)
         self.assertRaises(ConnectionError, ensemble.status)
-
-    @unittest.skipUnless(has_modules("mypy", "pytest"), "the package mypy is not installed")
-    def test_python_types(self):
-        self.output(sys.executable, "-m", "mypy", "--strict", "zab_fixture.py")
 
     @unittest.skipUnless(shutil.which("javac") and all(jar.exists() for jar in JARS),
                          "a JDK and the packages junit5 and libzookeeper-java are needed")

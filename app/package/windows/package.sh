@@ -27,6 +27,7 @@ done
 (cd "$build/package" && zip -qr9X "$out/$name.zip" "$name")
 
 # The uninstaller removes exactly these, so that it spares a user's own files in the same folder.
+# shellcheck disable=SC2016  # $INSTDIR is for NSIS
 (cd "$folder" && find . -depth -mindepth 1 \( -type d -printf 'RMDir' -o -printf 'Delete' \) -printf ' "$INSTDIR/%P"\n') |
     sed 's|/|\\|g' >"$build/package/remove.nsh"
 makensis -V2 -WX -INPUTCHARSET UTF8 -DVERSION="$version" -DFOLDER="$folder" -DREMOVE="$build/package/remove.nsh" \

@@ -1,0 +1,40 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The checks that are too slow for every change: the sanitizers, and the tests with their full counts.
+name: Weekly
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    runs-on: ubuntu-24.04
+    container: debian:12
+    timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        check: [asan, tsan, full-counts]
+    steps:
+      - name: Install Git
+        run: |
+          apt-get update -q
+          apt-get install -q -y --no-install-recommends git ca-certificates
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Test with the full counts
+        if: matrix.check == 'full-counts'
+        run: ZAB_ALL=1 .ci/run
+      - name: Test under the sanitizer
+        if: matrix.check != 'full-counts'
+        run: |
+          ./lab test tst_tidy  # installs the packages
+          cmake --preset ${{ matrix.check }}
+          cmake --build --preset ${{ matrix.check }} --parallel 2
+          ctest --preset ${{ matrix.check }} --parallel "$(nproc)"
