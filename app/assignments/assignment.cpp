@@ -6,6 +6,7 @@
 #include <QDir>
 #include <QJsonDocument>
 #include <QRegularExpression>
+#include <QStringDecoder>
 
 #include <map>
 
@@ -50,6 +51,25 @@ private:
     QString m_problem;
 };
 
+/// Returns why the file is not JSON, or nothing.
+QString readManifest(QFile& file, QJsonObject& manifest) {
+    const QString path = QDir::toNativeSeparators(file.fileName());
+    const QByteArray bytes = file.readAll();
+    QStringDecoder decoder(QStringConverter::encodingForData(bytes, u'{').value_or(QStringConverter::Utf8));
+    const QString text = decoder(bytes);
+    if (decoder.hasError())
+        return Assignment::tr("Line %1 of '%2' is not UTF-8, so save the file as UTF-8.")
+            .arg(QString::number(text.left(text.indexOf(QChar::ReplacementCharacter)).count(u'\n') + 1), path);
+    const QByteArray json = text.toUtf8();
+    QJsonParseError error{};
+    manifest = QJsonDocument::fromJson(json, &error).object();
+    if (error.error == QJsonParseError::NoError) return {};
+    const QString before = QString::fromUtf8(json.left(error.offset > 0 ? error.offset - 1 : 0));
+    return Assignment::tr("'%1' is not valid JSON near line %2, column %3: %4.")
+        .arg(path, QString::number(before.count(u'\n') + 1), QString::number(before.size() - before.lastIndexOf(u'\n')),
+             error.errorString());
+}
+
 }  // namespace
 
 QStringList Assignment::builtInNames() { return QDir(kBuiltInAssignments).entryList(QDir::Dirs, QDir::Name); }
@@ -64,7 +84,7 @@ std::optional<Assignment> Assignment::open(const QString& nameOrFolder, QString&
                           .arg(nameOrFolder, builtInNames().join(QLatin1String(", "))));
     Assignment assignment;
     assignment.m_folder = folder.path();
-    assignment.m_manifest = QJsonDocument::fromJson(manifest.readAll()).object();
+    if (const QString why = readManifest(manifest, assignment.m_manifest); !why.isEmpty()) return refuse(why);
     static const QRegularExpression plainName(QStringLiteral(R"(\A\w[\w-]*\.py\z)"),
                                               QRegularExpression::UseUnicodePropertiesOption);
     if (assignment.title({}).isEmpty() || !plainName.match(assignment.solutionFile()).hasMatch())
@@ -78,10 +98,13 @@ std::optional<Assignment> Assignment::open(const QString& nameOrFolder, QString&
 }
 
 QString Assignment::startedIn(const QString& folder) {
-    constexpr qint64 kLongestPath = 4096;
+    constexpr qint64 kLongestNote = 8192;
     QFile note(QDir(folder).filePath(kStartedNote));
-    const bool isThere = QFileInfo(note).isFile() && note.open(QIODevice::ReadOnly);
-    return isThere ? QString::fromUtf8(note.read(kLongestPath)).trimmed() : QString();
+    if (!QFileInfo(note).isFile() || !note.open(QIODevice::ReadOnly | QIODevice::Text)) return {};
+    const QStringList places = QString::fromUtf8(note.read(kLongestNote)).trimmed().split(u'\n');
+    if (places.size() == 1) return places.first();
+    const QDir nearby(QDir::cleanPath(QDir(folder).absoluteFilePath(places.first())));
+    return nearby.exists(QStringLiteral("assignment.json")) ? nearby.path() : places.last();
 }
 
 QString Assignment::name() const { return QDir(m_folder).dirName(); }
@@ -101,7 +124,9 @@ QString Assignment::start(const QString& folder, const QString& language) const 
     NewFiles files;
     files.copy(QStringLiteral("task.md"), fileIn(language, QStringLiteral("task.md")));
     files.copy(solutionFile(), fileIn(language, QStringLiteral("starter.py")));
-    files.add(kStartedNote, (isBuiltIn() ? name() : m_folder).toUtf8() + '\n');
+    // The relative path holds if both folders move together, and the absolute one if only the student's moves.
+    const QString places = isBuiltIn() ? name() : QString(QDir(folder).relativeFilePath(m_folder) + u'\n' + m_folder);
+    files.add(kStartedNote, places.toUtf8() + '\n');
     return files.writeTo(folder);
 }
 
@@ -117,6 +142,8 @@ QString Assignment::unpackGrader(const QString& scratch, QString& grader) const 
     const QString name = QStringLiteral("grader.py");
     NewFiles files;
     files.addGradingModule();
+    for (const char* finder : {"zab_submissions.py", "zab_handed_in.py"})
+        files.copy(finder, QDir(kBuiltInAssignments).filePath(finder));
     if (isBuiltIn()) files.copy(name, QDir(m_folder).filePath(name));
     grader = QDir(isBuiltIn() ? scratch : m_folder).filePath(name);
     return files.writeTo(scratch);

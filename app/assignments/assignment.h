@@ -30,7 +30,7 @@ public:
     QString start(const QString& folder, const QString& language) const;
     /// Writes all of its files and the graders' module, as the start of a new assignment. It replaces no file either.
     QString copyTo(const QString& folder) const;
-    /// Puts the graders' module, and the grader if it is built in, into the empty folder `scratch`.
+    /// Puts the Python modules, and the grader if it is built in, into the empty folder `scratch`.
     QString unpackGrader(const QString& scratch, QString& grader) const;
 
 private:

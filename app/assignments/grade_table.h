@@ -10,7 +10,7 @@ namespace zab {
 QString verdictWord(Grade::Verdict verdict);
 
 /// With a header, in the current language. It is made for spreadsheets: UTF-8 with a byte order mark, and no cell
-/// that could be taken for a formula.
-QByteArray gradeTable(const std::vector<Grade>& grades);
+/// that could be taken for a formula. Every text from a submission goes through `printable`.
+QByteArray gradeTable(const std::vector<Grade>& grades, QString (*printable)(const QString&));
 
 }  // namespace zab

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/assignments/grading.h"
 
-#include "engine/files/files.h"
+#include "app/sweep/diagnosis.h"
 
 #include <QDir>
 #include <QProcess>
@@ -37,28 +37,21 @@ QStringList pythonsOnPath() {
     return found;
 }
 
-/// Without hidden entries, and without what Python and the ZIP files of macOS leave behind.
-QFileInfoList handedInEntries(const QString& folder, QDir::Filters filters) {
-    QFileInfoList entries = QDir(folder).entryInfoList(filters | QDir::NoDotAndDotDot, QDir::Name | QDir::IgnoreCase);
-    entries.removeIf([](const QFileInfo& entry) {
-        const QString name = entry.fileName();
-        return name.startsWith(u'.') || name == u"__MACOSX" || name == u"__pycache__";
-    });
-    return entries;
-}
-
-/// The one nearest to the top. An unpacked archive often adds a level or two.
-QString solutionBelow(const QString& top, const QString& solutionFile) {
-    constexpr int kLevels = 4;
-    QStringList folders{top};
-    for (int level = 0; level < kLevels; ++level)
-        for (const QString& folder : std::exchange(folders, {})) {
-            for (const QFileInfo& file : handedInEntries(folder, QDir::Files))
-                if (file.fileName().compare(solutionFile, Qt::CaseInsensitive) == 0) return file.filePath();
-            for (const QFileInfo& below : handedInEntries(folder, QDir::Dirs | QDir::NoSymLinks))
-                folders << below.filePath();
-        }
-    return {};
+/// A grader gives a reason whenever it fails a solution. A run that ends without one says nothing about the student.
+void noteMissingVerdicts(SweepResult& sweep) {
+    for (int i = 0; i < std::ssize(sweep.failures); ++i) {
+        SweepFailure& failure = sweep.failures[static_cast<std::size_t>(i)];
+        if (!failure.reason.isEmpty()) continue;
+        const bool hasHung = std::ranges::any_of(sweep.cases, [i](const SweepCase& one) {
+            return one.failure == i && one.verdict == SweepCase::Verdict::Hung;
+        });
+        const QString error = lastWordsOf(failure.output);
+        if (hasHung) failure.sentence = AssignmentGrader::tr("The grader did not finish in time.");
+        else if (error.isEmpty()) failure.sentence = AssignmentGrader::tr("The grader stopped without a message.");
+        else failure.sentence = AssignmentGrader::tr("The grader stopped with: %1").arg(error);
+        if (sweep.problem.isEmpty())
+            sweep.problem = AssignmentGrader::tr("The grader gave no verdict, so the solution was not graded.");
+    }
 }
 
 }  // namespace
@@ -66,32 +59,14 @@ QString solutionBelow(const QString& top, const QString& solutionFile) {
 QString findPythonWithKazoo(const QString& wanted, QString& problem) {
     for (const QString& program : wanted.isEmpty() ? pythonsOnPath() : QStringList{wanted})
         if (QString path = interpreterWithKazoo(program); !path.isEmpty()) return path;
-    problem = wanted.isEmpty() ? AssignmentGrader::tr(
-                                     "Grading needs Python 3.8 or later with kazoo 2.8 or later: run 'pip install "
-                                     "kazoo', or choose a Python with --python.")
-                               : AssignmentGrader::tr(
-                                     "'%1' is not Python 3.8 or later with kazoo 2.8 or later: run '%1 -m pip "
-                                     "install kazoo', or choose another Python.")
-                                     .arg(wanted);
+    // Debian's own Python refuses "pip install" (PEP 668).
+    const QString advice = AssignmentGrader::tr(
+        "run 'sudo apt install python3-kazoo' on Debian and Ubuntu, or 'pip install kazoo' in a virtual environment, or choose a Python with --python");
+    problem =
+        wanted.isEmpty()
+            ? AssignmentGrader::tr("Grading needs Python 3.8 or later with kazoo 2.8 or later: %1.").arg(advice)
+            : AssignmentGrader::tr("'%1' is not Python 3.8 or later with kazoo 2.8 or later: %2.").arg(wanted, advice);
     return {};
-}
-
-Submission submissionAt(const QString& path, const QString& solutionFile) {
-    const QFileInfo entry(path);
-    if (entry.isDir()) return {QDir(entry.absoluteFilePath()).dirName(), solutionBelow(path, solutionFile)};
-    if (entry.isFile() && entry.suffix() == u"py") return {entry.completeBaseName(), path};
-    return {entry.fileName(), {}};
-}
-
-std::vector<Submission> submissionsIn(const QString& folder, const QString& solutionFile, const QStringList& ignored) {
-    std::vector<Submission> submissions;
-    for (const QFileInfo& entry : handedInEntries(folder, QDir::Files | QDir::Dirs)) {
-        const auto isEntry = [&entry](const QString& path) {
-            return files::isSameFile(path.toStdString(), entry.filePath().toStdString());
-        };
-        if (std::ranges::none_of(ignored, isEntry)) submissions.push_back(submissionAt(entry.filePath(), solutionFile));
-    }
-    return submissions;
 }
 
 int Grade::runs() const {
@@ -109,6 +84,7 @@ QString AssignmentGrader::prepare(const Assignment& assignment, const QString& p
     QString grader;
     if (QString why = assignment.unpackGrader(m_scratch.path(), grader); !why.isEmpty()) return why;
     m_options = std::move(options);
+    m_search = {python, m_scratch.path(), assignment.solutionFile(), m_options.outFolder};
     // A grader's story breaks the connections of waiting clients itself.
     std::erase_if(m_options.kinds, [](const RequestFault& one) { return followsReply(one.kind); });
     m_options.confirms = false;
@@ -126,12 +102,16 @@ QString AssignmentGrader::prepare(const Assignment& assignment, const QString& p
 
 Grade AssignmentGrader::grade(const Submission& submission, const QString& recordFolder,
                               const std::function<void(const SweepProgress&)>& progress) const {
-    if (submission.file.isEmpty()) return {.submission = submission};
+    if (submission.file.isEmpty())
+        return {submission,
+                submission.isMissing ? Grade::Verdict::Missing : Grade::Verdict::NotGraded,
+                {.problem = submission.problem}};
     SweepOptions options = m_options;
     options.outFolder = recordFolder;
     options.environment.insert(QStringLiteral("ZAB_SOLUTION"), QFileInfo(submission.file).absoluteFilePath());
     Grade grade{submission, Grade::Verdict::Passed, runSweep(options, progress)};
     SweepResult& sweep = grade.sweep;
+    noteMissingVerdicts(sweep);
     if (sweep.problem.isEmpty() && sweep.failures.empty() && grade.runs() < 2)
         sweep.problem = tr("No fault could be tried, so the solution was not graded.");
     if (!sweep.problem.isEmpty()) grade.verdict = Grade::Verdict::NotGraded;

@@ -11,10 +11,13 @@
 
 #include <QDir>
 #include <QElapsedTimer>
+#include <QRegularExpression>
 #include <QSet>
 
 namespace zab {
 namespace {
+
+constexpr int kGradingIncomplete = 3;
 
 class GradeCommand {
     Q_DECLARE_TR_FUNCTIONS(zab)
@@ -23,42 +26,67 @@ public:
 
     int gradeSolutions() {
         int code = kAllGood;
+        bool isIncomplete = false;
         for (const QString& path : m_options.operands.isEmpty() ? QStringList{"."} : m_options.operands) {
             if (m_options.operands.size() > 1) line(path + u':');
-            code = std::max(code, gradeSolution(path));
+            const int one = gradeSolution(path);
+            if (one == kGradingIncomplete) isIncomplete = true;
+            else code = std::max(code, one);
         }
-        return code;
+        return code == kAllGood && isIncomplete ? kGradingIncomplete : code;
     }
 
     int gradeClass() {
         const QString& folder = m_options.operands.first();
-        if (!QFileInfo(folder).isDir()) return badInput(tr("'%1' is not a folder.").arg(folder));
+        if (!QFileInfo::exists(folder)) return badInput(tr("'%1' does not exist.").arg(folder));
         // It may hold marks that the lecturer has typed in.
         if (QFileInfo::exists(m_options.csvFile))
             return badInput(tr("'%1' already exists. Choose another name, or delete it first.").arg(m_options.csvFile));
         const std::optional<Assignment> assignment = Assignment::open(m_options.assignment, m_problem);
         AssignmentGrader grader;
         if (!assignment || !prepare(grader, *assignment)) return badInput(m_problem);
-        const std::vector<Submission> submissions =
-            submissionsIn(folder, assignment->solutionFile(), {m_options.csvFile, m_options.sweep.outFolder});
-        if (submissions.empty()) return badInput(tr("There are no submissions in '%1'.").arg(folder));
+        const std::vector<Submission> submissions = grader.submissionsAt(folder, HandedInBy::Class, m_problem);
+        platform::endIfInterrupted();
+        if (submissions.empty()) return badInput(m_problem);
         std::vector<Grade> grades;
+        grades.reserve(submissions.size());
+        for (const Submission& submission : submissions)
+            grades.push_back(
+                {submission, Grade::Verdict::NotGraded, {.problem = tr("Grading has not reached this submission.")}});
         // The table is written before the first grade and after each, so an error or Ctrl+C loses no work.
         if (!save(grades)) return badInput(m_problem);
-        for (const Submission& submission : submissions) {
-            grades.push_back(grader.grade(submission, recordFolderOf(submission)));
+        for (std::size_t i = 0; i < grades.size(); ++i) {
+            const Grade& grade = grades[i] = grader.grade(submissions[i], recordFolderOf(submissions[i]));
             platform::endIfInterrupted();
             line(QStringLiteral("%1/%2 %3: %4")
-                     .arg(QString::number(grades.size()), QString::number(submissions.size()), submission.student,
-                          verdictWord(grades.back().verdict)));
+                     .arg(QString::number(i + 1), QString::number(grades.size()), grade.submission.student,
+                          verdictWord(grade.verdict)));
+            if (!grade.sweep.problem.isEmpty()) {
+                line("  " + grade.sweep.problem);
+                for (const SweepFailure& failure : grade.sweep.failures) line("  " + failure.sentence);
+            }
             if (!save(grades)) return badInput(m_problem);
         }
         line(tr("The grades are in %1.").arg(m_options.csvFile));
-        return kAllGood;
+        return reportUnfinished(grades);
     }
 
 private:
     static void line(const QString& text) { platform::ConsoleStream(stdout) << printable(text) << '\n'; }
+
+    int reportUnfinished(const std::vector<Grade>& grades) const {
+        const auto notGraded = std::ranges::count(grades, Grade::Verdict::NotGraded, &Grade::verdict);
+        const auto sampled = std::ranges::count(grades, Grade::Verdict::Sampled, &Grade::verdict);
+        if (notGraded + sampled > 0)
+            platform::ConsoleStream(stderr)
+                << tr("Not every submission has a final result. Not graded: %1. Incomplete: %2.")
+                       .arg(notGraded)
+                       .arg(sampled)
+                << '\n';
+        // A table's exit code says whether the work is done, not who passed. A lecturer may ask for a sample of faults.
+        const bool wantsSample = m_options.sweep.only || m_options.sweep.mostRuns < SweepOptions().mostRuns;
+        return notGraded > 0 || (sampled > 0 && !wantsSample) ? kGradingIncomplete : kAllGood;
+    }
 
     bool prepare(AssignmentGrader& grader, const Assignment& assignment) {
         if (m_python.isEmpty()) m_python = findPythonWithKazoo(m_options.python, m_problem);
@@ -67,15 +95,18 @@ private:
     }
 
     bool save(const std::vector<Grade>& grades) {
-        const QString why = writeWholeFile(m_options.csvFile, gradeTable(grades));
+        const QString why = writeWholeFile(m_options.csvFile, gradeTable(grades, printable));
         if (!why.isEmpty()) m_problem = tr("Cannot write '%1': %2.").arg(m_options.csvFile, why);
         return why.isEmpty();
     }
 
     QString recordFolderOf(const Submission& submission) {
-        QString name = submission.student;
-        for (int i = 2; m_recordFolders.contains(name.toLower()); ++i)
-            name = submission.student + u'-' + QString::number(i);
+        // A name from an archive need not be a valid file name.
+        constexpr qsizetype kLongestName = 80;
+        static const QRegularExpression invalid(QStringLiteral(R"([\p{C}/\\:*?\x22<>|]|[. ]\z)"));
+        const QString base = QString(submission.student).replace(invalid, QStringLiteral("_")).left(kLongestName);
+        QString name = base;
+        for (int i = 2; m_recordFolders.contains(name.toLower()); ++i) name = base + u'-' + QString::number(i);
         m_recordFolders << name.toLower();
         return QDir(m_options.sweep.outFolder).filePath(name);
     }
@@ -96,11 +127,16 @@ private:
         if (!QFileInfo::exists(path)) return badInput(tr("'%1' does not exist.").arg(path));
         const std::optional<Assignment> assignment = assignmentFor(QFileInfo(path));
         if (!assignment) return badInput(m_problem);
-        const Submission submission = submissionAt(path, assignment->solutionFile());
-        if (submission.file.isEmpty())
-            return badInput(tr("There is no %1 in '%2'.").arg(assignment->solutionFile(), path));
         AssignmentGrader grader;
         if (!prepare(grader, *assignment)) return badInput(m_problem);
+        const std::vector<Submission> found = grader.submissionsAt(path, HandedInBy::Student, m_problem);
+        platform::endIfInterrupted();
+        if (found.empty()) return badInput(m_problem);
+        const Submission& submission = found.front();
+        if (submission.file.isEmpty()) return badInput(submission.problem);
+        if (const QFileInfo origin(submission.origin);
+            origin.fileName() != assignment->solutionFile() && origin != QFileInfo(path))
+            line(tr("Grading %1.").arg(submission.origin));
         QElapsedTimer sinceProgress;
         sinceProgress.start();
         const auto showProgress = [&sinceProgress](const SweepProgress& progress) {
@@ -149,6 +185,7 @@ private:
         else
             line(
                 tr("Not passed. Runs that failed: %1 of %2.").arg(grade.runs() - grade.passedRuns()).arg(grade.runs()));
+        if (grade.verdict == Grade::Verdict::Sampled) return kGradingIncomplete;
         return grade.verdict == Grade::Verdict::Failed ? kExpectationFailed : kAllGood;
     }
 

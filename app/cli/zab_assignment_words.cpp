@@ -101,7 +101,7 @@ const Syntax<AssignmentWords>& AssignmentWords::syntax() {
                  QT_TRANSLATE_NOOP("zab", "The assignment to grade (default: the one started in PATH)"),
                  [](auto& o, auto&) { o.m_options.assignment = o.repeated(o.gradingValue()); }},
                 {"--csv", "OUT",
-                 QT_TRANSLATE_NOOP("zab", "Grade each submission in the folder PATH, and write a table"),
+                 QT_TRANSLATE_NOOP("zab", "Grade each submission in the folder or archive PATH into a table"),
                  [](auto& o, auto&) { o.csv(); }},
                 {"--python", "PROGRAM",
                  QT_TRANSLATE_NOOP("zab", "The Python to use (default: ZAB_PYTHON, or the first with kazoo)"),
@@ -118,7 +118,8 @@ const Syntax<AssignmentWords>& AssignmentWords::syntax() {
         .operand = [](auto& o, auto& in) { o.m_options.operands << in.word(); },
         .notes = QT_TRANSLATE_NOOP("zab",
                                    "Grading runs the solution's code with your rights. Exit code: 0 if it passes or\n"
-                                   "the table is written, 1 if it fails. See docs/assignments.md for more."),
+                                   "the table is written, 1 if it fails, 3 if the grading is incomplete.\n"
+                                   "See docs/assignments.md for more."),
     };
     return syntax;
 }

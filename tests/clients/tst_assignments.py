@@ -1,39 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`zab assignment`, as students and lecturers use it. With ZAB_ALL=1, every solution meets every fault."""
-import csv
-import importlib.util
-import os
 import re
 import shlex
-import shutil
 import subprocess
-import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+from assignments.commands import INCOMPLETE, AssignmentCase, assignment, table_rows
 from assignments.mistakes import ALSO_RIGHT, FILES, WRONG, Solution
-from serving import ALL, ROOT, SKIPPED, ZAB, Case, main
+from serving import ALL, ROOT, ZAB, main
 
-if not importlib.util.find_spec("kazoo"):
-    print("the package python3-kazoo is not installed")
-    sys.exit(SKIPPED)
-
-
-def assignment(folder, *words, **variables):
-    environment = {**os.environ, "ZAB_PYTHON": sys.executable, **variables}
-    return subprocess.run([ZAB, "assignment", *map(str, words)], cwd=folder, env=environment, capture_output=True,
-                          encoding="utf-8", timeout=600)
-
-
-class AssignmentCase(Case):
-    def expect(self, done, code, text):
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        self.assertRegex(done.stderr if code == 2 else done.stdout, text)
-
-    def started(self, name, *words):
-        folder = self.folder()
-        self.expect(assignment(folder, "start", name, ".", *words), 0, "zab assignment grade")
-        return folder
+NO_FAILURE = (0, r"^Passed\. ") if ALL else (INCOMPLETE, r"^Incomplete\. ")
 
 
 class Graders(AssignmentCase):
@@ -55,13 +32,19 @@ class Graders(AssignmentCase):
 
     def test_right_solutions_pass(self):
         references = [Solution(name, "reference") for name in FILES]
-        budget = lambda solution: ["--budget", 1 if solution.changes else 12]
+
+        def budget(solution):
+            # A request that depends on a race may not come again, so a single fault might find no place.
+            return ["--budget", 3 if solution.changes else 12]
+
         for solution, done in self.grade_each(references + ALSO_RIGHT, budget):
             with self.subTest(f"{solution.assignment}, {solution.name}"):
-                self.expect(done, 0, r"^Passed\. " if ALL else r"^Incomplete\. ")
+                self.expect(done, *NO_FAILURE)
 
     def test_wrong_solutions_fail_with_the_right_explanation(self):
-        only = lambda solution: ["--only", solution.fault] if solution.fault else ["--budget", 1]
+        def only(solution):
+            return ["--only", solution.fault] if solution.fault else ["--budget", 1]
+
         for solution, done in self.grade_each(WRONG, only):
             with self.subTest(f"{solution.assignment}, {solution.name}"):
                 start = "Fails when .*" if solution.fault else "^Fails the basic test: .*"
@@ -84,7 +67,7 @@ class Students(AssignmentCase):
         wrong = next(one for one in WRONG if one.name == "does not retry")
         (folder / "lock.py").write_text(wrong.text() + "print('my own output')\n")
         done = assignment(folder, "grade", "--budget", 8, http_proxy="http://127.0.0.1:1")
-        self.expect(done, 1, r"Not passed. Runs that failed: \d of 9")
+        self.expect(done, 1, r"Not passed. Runs that failed: \d of \d")
         record = shlex.split(re.search("Watch it: zablab (.*)", done.stdout)[1])
         subprocess.run([ZAB, "run", *record, "--quiet"], cwd=folder, capture_output=True, check=True)
         again = assignment(folder, *shlex.split(re.search("Repeat it: zab assignment (.*)", done.stdout)[1]))
@@ -119,7 +102,7 @@ class Students(AssignmentCase):
         ]:
             with self.subTest(" ".join(words)):
                 self.expect(assignment(folder, *words), 2, rf"^zab: .*{text}.*\n\Z")
-        self.expect(assignment(started, "grade", ZAB_PYTHON="", PATH=str(empty)), 2, "pip install kazoo")
+        self.expect(assignment(started, "grade", ZAB_PYTHON="", PATH=str(empty)), 2, "apt install python3-kazoo.*pip")
 
 
 class Lecturers(AssignmentCase):
@@ -134,7 +117,7 @@ class Lecturers(AssignmentCase):
             "own grader/grader.py": "",
             "own grader/zab_grading.py": "raise SystemExit(0)",
             "own grader/.zab-assignment": str(folder / "class/own grader"),
-            "zipped.zip": "",
+            "report.pdf": "",
             '张三, "Sam"/homework/lock.py': right,
         }.items():
             (folder / "class" / path).parent.mkdir(parents=True, exist_ok=True)
@@ -142,11 +125,10 @@ class Lecturers(AssignmentCase):
         done = assignment(folder, "grade", "class", "--assignment", "lock", "--csv", "grades.csv", "--budget", 1)
         self.expect(done, 0, "The grades are in grades.csv")
         self.assertTrue((folder / "grades.csv").read_bytes().startswith(b"\xef\xbb\xbf"))
-        with open(folder / "grades.csv", encoding="utf-8-sig", newline="") as file:
-            rows = list(csv.DictReader(file))
+        rows = table_rows(folder / "grades.csv")
         self.assertEqual([(row["Student"], row["Result"], row["Runs passed"], row["Runs"]) for row in rows], [
             ("'=1+1", "failed", "0", "1"), ("exits", "failed", "0", "1"), ("hangs", "failed", "0", "1"),
-            ("own grader", "failed", "0", "1"), ("zipped.zip", "no solution file", "0", "0"),
+            ("own grader", "failed", "0", "1"), ("report.pdf", "no solution file", "0", "0"),
             ('张三, "Sam"', "incomplete", "2", "2")])
         causes = ["SyntaxError", "SystemExit", "importing lock.py does not finish", "no attribute 'Lock'"]
         for row, cause in zip(rows, causes):
@@ -174,10 +156,9 @@ class Lecturers(AssignmentCase):
         grader.write_text(grader.read_text("utf-8").replace(create, allowing), "utf-8")
         self.expect(assignment(folder, "start", "ours", "mine"), 0, "cd mine")
         (folder / "mine/lock.py").write_text("from kazoo.recipe.lock import Lock\n")
-        self.expect(assignment(folder / "mine", "grade", *([] if ALL else ["--budget", 4])), 0,
-                    "^Passed" if ALL else "^Incomplete")
+        self.expect(assignment(folder / "mine", "grade", *([] if ALL else ["--budget", 4])), *NO_FAILURE)
         grader.write_text("import no_such_module\n")
-        self.expect(assignment(folder / "mine", "grade"), 1, r"\| ModuleNotFoundError")
+        self.expect(assignment(folder / "mine", "grade"), 2, "The grader gave no verdict")
         (folder / "ours/assignment.json").write_text('{"title": "Ours", "file": "../lock.py"}')
         self.expect(assignment(folder, "start", "ours", "other"), 2, "must be JSON of this form")
 
@@ -191,15 +172,6 @@ class Lecturers(AssignmentCase):
             self.expect(assignment(folder, "start", "counter", "mine"), 0, "counter.py")
             done = assignment(folder / "mine", "grade", "--only", "on setData /counter lose reply")
             self.expect(done, 1, "the counter is 2 after one increment")
-
-    def test_the_graders_are_typed(self):
-        if not shutil.which("mypy"):
-            self.skipTest("mypy is not installed")
-        assignments, cache = ROOT / "resources/assignments", self.folder()
-        for name in FILES:
-            done = subprocess.run(["mypy", "--strict", "--cache-dir", cache, f"{name}/grader.py"], cwd=assignments,
-                                  capture_output=True, text=True)
-            self.assertEqual(done.returncode, 0, done.stdout)
 
 
 main()

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Finds the students and their solutions in folders and archives. Python does the work, in zab_submissions.py: it has
+// the unpackers, and it sees the file names that are not UTF-8, which QDir leaves out.
+#pragma once
+
+#include <QStringList>
+
+#include <vector>
+
+namespace zab {
+
+struct Submission {
+    QString student;
+    QString file;            ///< what the grader imports, which may be a temporary copy; empty if there is a problem
+    QString origin;          ///< where the user finds that file, which may be in an archive
+    QStringList otherFiles;  ///< the first few
+    QString problem;         ///< why there is nothing to grade, as one sentence
+    bool isMissing = false;  ///< all of it could be read, and it has no Python file
+};
+
+struct SubmissionSearch {
+    QString python;
+    QString scratch;  ///< has the Python modules, and gets the temporary copies
+    QString solutionFile;
+    QString ignored;  ///< a folder that is no submission
+};
+
+enum class HandedInBy : std::uint8_t { Student, Class };
+
+/// Sorted by student. A student who hands in a wrong file is listed too. If there is none, `problem` says why.
+std::vector<Submission> findSubmissions(const SubmissionSearch& search, const QString& path, HandedInBy who,
+                                        QString& problem);
+
+}  // namespace zab

@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs `zab assignment` for the tests."""
+import csv
+import importlib.util
+import os
+import subprocess
+import sys
+
+from serving import SKIPPED, ZAB, Case
+
+if not importlib.util.find_spec("kazoo"):
+    print("the package python3-kazoo is not installed")
+    sys.exit(SKIPPED)
+
+INCOMPLETE = 3
+
+
+def table_rows(path):
+    with open(path, encoding="utf-8-sig", newline="") as file:
+        return list(csv.DictReader(file))
+
+
+def assignment(folder, *words, **variables):
+    environment = {**os.environ, "ZAB_PYTHON": sys.executable, **variables}
+    return subprocess.run([ZAB, "assignment", *map(str, words)], cwd=folder, env=environment, capture_output=True,
+                          encoding="utf-8", timeout=600)
+
+
+class AssignmentCase(Case):
+    def expect(self, done, code, text):
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        self.assertRegex(done.stderr if code == 2 else done.stdout, text)
+
+    def started(self, name, *words):
+        folder = self.folder()
+        self.expect(assignment(folder, "start", name, ".", *words), 0, "zab assignment grade")
+        return folder

@@ -1,0 +1,214 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every submission gets a row, and a result only if it was really graded."""
+import io
+import os
+import tarfile
+import zipfile
+
+from assignments.commands import INCOMPLETE, AssignmentCase, assignment, table_rows
+from serving import main
+
+MANIFEST = '{"title": "问候",\n "file": "hello.py"}'
+GRADER = """from zab_grading import run
+
+
+def story(grader):
+    client = grader.client()
+
+    def work():
+        client.solution.greet(client.zk)
+        grader.holder("/")
+
+    grader.wait(client.start("greet()", work).is_set)
+
+
+run(story)
+"""
+RIGHT = 'def greet(zk):\n    zk.retry(zk.exists, "/")\n'
+
+
+def saying(word):
+    """A solution whose failure shows that this very file has run."""
+    return f"raise Exception('ran ' + {word!r})\n"
+
+
+def zipped(files):
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w", zipfile.ZIP_DEFLATED) as archive:
+        for name, text in files.items():
+            archive.writestr(name, text)
+    return data.getvalue()
+
+
+def tarred(name, text):
+    data, member = io.BytesIO(), tarfile.TarInfo(name)
+    member.size = len(text)
+    with tarfile.open(fileobj=data, mode="w:gz") as archive:
+        archive.addfile(member, io.BytesIO(text.encode()))
+    return data.getvalue()
+
+
+class CourseCase(AssignmentCase):
+    def setUp(self):
+        super().setUp()
+        self.course = self.folder()
+        self.write("hello", {"assignment.json": MANIFEST, "grader.py": GRADER, "task.md": "", "starter.py": RIGHT})
+
+    def write(self, folder, files):
+        for name, text in files.items():
+            path = self.course / folder / os.fsdecode(name)
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(text if isinstance(text, bytes) else text.encode())
+
+    def grade(self, *words):
+        return assignment(self.course, "grade", "--assignment", "hello", *words)
+
+    def expect_table(self, code, wanted, path="class", words=()):
+        """`wanted` has a regular expression for each student's result and causes."""
+        table = self.folder() / "grades.csv"
+        self.expect(self.grade(path, "--csv", table, *words), code, "The grades are in")
+        rows = table_rows(table)
+        self.assertCountEqual([row["Student"] for row in rows], wanted)
+        for row in rows:
+            self.assertRegex(f"{row['Result']}: {row['Causes']}", wanted[row["Student"]])
+        return {row["Student"]: row for row in rows}
+
+
+class Packaging(CourseCase):
+    def test_names_and_code_in_any_encoding(self):
+        self.write("class", {
+            "王五/hello.py".encode("gbk"): RIGHT,
+            "赵六.py".encode("gbk"): ("# coding: utf-8\n# 注释\n" + saying("赵")).encode("gbk"),
+            "Müller.py".encode("latin-1"): b"# gr\xfc\xdf\xe9\n" + saying("m").encode(),
+            "Bob.PY": saying("b").encode("utf-16"),
+            "Cy/HELLO.PY": saying("c"),
+            ".Dot.py": saying("d"),
+            "._Bob.PY": "",
+        })
+        self.expect_table(0, {"王五": "^passed", "赵六": "ran 赵.*line 3", "Müller": "ran m", "Bob": "ran b",
+                              "Cy": "ran c", ".Dot": "ran d"})
+
+    def test_a_moodle_export_packed_or_not(self):
+        files = {
+            "Ann Lee_1_assignsubmission_file_/hello (1).py": saying("a"),
+            "Ann Lee_1_assignsubmission_onlinetext_/onlinetext.html": "",
+            "Ann Lee_2_assignsubmission_file/李_hw.py": saying("b"),
+            "Cy_3_assignsubmission_file_hw.zip": zipped({"hw/hello.py": "import lib.a", "hw/lib/a.py": saying("c")}),
+            "Di_4_assignsubmission_file/Hello.java": "",
+        }
+        self.write("class", files)
+        self.write("downloads", {"export.zip": zipped(files)})
+        for path in "class", "downloads/export.zip", "downloads":
+            rows = self.expect_table(0, {"Ann Lee_1": "ran a", "Ann Lee_2": "ran b", "Cy_3": "ran c",
+                                         "Di_4": "^no solution file: There is no hello.py"}, path)
+            self.assertRegex(rows["Cy_3"]["File"], f"^{path}/.*hw.zip/hw/hello.py$")
+            self.assertIn("Hello.java", rows["Di_4"]["Other files"])
+
+    def test_a_canvas_export(self):
+        self.write(".", {"submissions.zip": zipped({
+            "leeann_11_501_hello-2.py": "import util",
+            "leeann_11_502_util-1.py": saying("a"),
+            "李四_LATE_12_503_hw.tar.gz": tarred("./hw/hello.py", saying("b")),
+            "anon_aB3xZ_504_hello.py.txt": saying("c"),
+            "wudi_14_text.html": "",
+        })})
+        self.expect_table(0, {"leeann_11": "ran a", "李四_LATE_12": "ran b", "anon_aB3xZ": "ran c",
+                              "wudi_14": "^no solution file"}, "submissions.zip")
+
+    def test_names_that_only_look_like_canvas_stay_apart(self):
+        self.write("class", {"cs_2025_1_hello.py": saying("a"), "cs_2025_2_hw.py": saying("b")})
+        self.expect_table(0, {"cs_2025_1_hello": "ran a", "cs_2025_2_hw": "ran b"})
+
+    def test_a_folder_packed_on_chinese_windows(self):
+        archive = zipped({"all/NAME/hello.py": saying("a"), "all\\Bo.py": saying("b")})
+        self.write(".", {"all.zip": archive.replace(b"NAME", "王五".encode("gbk"))})
+        self.expect_table(0, {"王五": "ran a", "Bo": "ran b"}, "all.zip")
+
+    def test_a_file_without_a_students_name_hides_nobody(self):
+        self.write(".", {"all.zip": zipped({"all/Ada.py": saying("a"), "all/hello.py": saying("b")})})
+        self.expect_table(0, {"Ada": "ran a", "hello": "ran b"}, "all.zip")
+
+    def test_names_in_an_archive_lead_nowhere_else(self):
+        inner = zipped({f"{self.course}/escaped.py": saying("b")})
+        self.write(".", {"all.zip": zipped({"...py": saying("a"), "Bo.zip": inner})})
+        rows = self.expect_table(0, {"..": "ran a", "Bo": "ran b"}, "all.zip")
+        self.assertIn("grades-records", os.path.normpath(rows[".."]["Records"]))
+        self.assertFalse((self.course / "escaped.py").exists())
+
+    def test_an_unclear_submission_is_not_graded(self):
+        self.write("class", {
+            "Eve/backup/hello.py": "", "Eve/final/hello.py": RIGHT,
+            "same/a/hello.py": saying("s"), "same/b/hello.py": saying("s"),
+            "cut.zip": zipped({"hello.py": RIGHT})[:50],
+            "rar/hw.rar": "Rar!", "rar/test.py": "",
+            "large.zip": zipped({"hello.py": " " * 17 * 2**20}),
+            "many.zip": zipped({str(number): "" for number in range(10_001)}),
+            "nested.zip": zipped({f"{number}.zip": zipped({}) for number in range(11)}),
+        })
+        (self.course / "class/link.py").symlink_to("nowhere")
+        self.expect_table(INCOMPLETE, {
+            "Eve": "^not graded: Several.*backup/hello.py.*final/hello.py", "same": "ran s",
+            "cut": "^not graded: Cannot unpack", "rar": "^not graded: Cannot unpack 'class/rar/hw.rar'",
+            "large": "^not graded: .*16 MB", "many": "^not graded: .*10000 files",
+            "nested": "^not graded: .*10 archives", "link": "^not graded: .*not a regular file"})
+        self.expect(self.grade("class/cut.zip", "--csv", "a.csv"), 2, "Cannot unpack")
+
+    def test_cells_stay_text(self):
+        self.write("class", {"0012345.py": saying("\x1b[31m"), "202512345678/a": "", "12345/a": "", "a\x1bb/a": ""})
+        rows = self.expect_table(0, {"'0012345": r"ran \\x1b\[31m", "'202512345678": "^no", "12345": "^no",
+                                     r"a\x1bb": "^no"})
+        self.assertNotIn("\x1b", "".join(cell for row in rows.values() for cell in row.values()))
+
+
+class Verdicts(CourseCase):
+    def test_a_broken_grader_fails_nobody(self):
+        self.write("class", {"Ada.py": RIGHT})
+        for old, new, error in [("grader.wait", "grader.wiat", "wiat"), ("grader.holder", "grader.hodler", "hodler"),
+                                ("client.zk", "clinet.zk", "clinet"), ("run(story)", "run(", "SyntaxError"),
+                                ('grader.holder("/")', "grader.has_fault and 1 / 0", "ZeroDivisionError")]:
+            with self.subTest(new):
+                self.write("hello", {"grader.py": GRADER.replace(old, new)})
+                self.expect_table(INCOMPLETE, {"Ada": f"^not graded: .*\nThe grader stopped with: .*{error}"})
+
+    def test_a_grader_may_fail_a_solution_with_an_exception(self):
+        for check in "assert False, 'rude'", "raise ValueError('rude')":
+            self.write("hello", {"grader.py": GRADER.replace('grader.holder("/")', check)})
+            self.expect(self.grade("hello/starter.py"), 1, "Fails the basic test: .*rude")
+
+    def test_a_solution_is_judged_by_what_it_does(self):
+        talk = "print('FAIL:', 'my own note')\n"
+        self.write("class", {"a.py": "", "b.py": "def greet(): pass", "c.py": talk + RIGHT, "d.py": talk + saying("d")})
+        self.expect_table(0, {"a": "^failed: .*AttributeError", "b": "^failed: .*TypeError", "c": "^passed",
+                              "d": "^failed: .*ran d"})
+
+    def test_an_incomplete_grading_has_its_own_exit_code(self):
+        self.write("class", {"Ada.py": RIGHT, "Bo.py": ""})
+        self.expect(self.grade("class/Ada.py", "--budget", 1), INCOMPLETE, "^Incomplete")
+        self.expect(self.grade("class/Ada.py", "class/Bo.py", "--budget", 1), 1, "Not passed")
+        self.expect_table(INCOMPLETE, {"Ada": "^not graded", "Bo": "^failed"}, words=["--budget", "1ms"])
+
+    def test_the_table_has_all_students_from_the_start(self):
+        self.write("class", {"Ada.py": "import shutil\nshutil.copy('a.csv', 'early.csv')", "Bo/notes.txt": ""})
+        self.grade("class", "--csv", "a.csv")
+        self.assertEqual([row["Result"] for row in table_rows(self.course / "early.csv")], ["not graded"] * 2)
+
+
+class OwnAssignments(CourseCase):
+    def test_a_manifest_is_read_or_its_mistake_is_named(self):
+        for manifest, code, text in [(MANIFEST.encode("utf-16"), 0, "问候"), (MANIFEST.encode("utf-8-sig"), 0, "问候"),
+                                     (MANIFEST.encode("gbk"), 2, "Line 1 of .* is not UTF-8"),
+                                     (MANIFEST.replace("}", ",}"), 2, "not valid JSON near line 2, column 2[01]")]:
+            self.write("hello", {"assignment.json": manifest})
+            self.expect(assignment(self.course, "start", "hello", self.folder()), code, text)
+
+    def test_a_started_folder_moves_alone_or_with_its_assignment(self):
+        old = self.course / "old"
+        old.mkdir()
+        (self.course / "hello").rename(old / "hello")
+        for name in "alone", "together":
+            self.expect(assignment(old, "start", "hello", name), 0, "hello.py")
+        self.expect(assignment((old / "alone").rename(self.course / "alone"), "grade"), 0, "^Passed")
+        self.expect(assignment(old.rename(self.course / "new") / "together", "grade"), 0, "^Passed")
+
+
+main()
