@@ -1,7 +1,10 @@
 """A configuration watcher. Read task.md first, and check your work with: zab assignment grade"""
+from typing import Callable, Optional
+
+from kazoo.client import KazooClient
 
 
-def watch_config(zk, path, apply):
+def watch_config(zk: KazooClient, path: str, apply: Callable[[Optional[bytes]], None]) -> None:
     """Follows the znode at path until the process ends. It may loop forever, or set up callbacks and return.
 
     zk is a KazooClient that is already connected.

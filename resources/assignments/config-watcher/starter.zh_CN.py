@@ -1,7 +1,10 @@
 """配置监听。先阅读 task.md，再用这条命令检查：zab assignment grade"""
+from typing import Callable, Optional
+
+from kazoo.client import KazooClient
 
 
-def watch_config(zk, path, apply):
+def watch_config(zk: KazooClient, path: str, apply: Callable[[Optional[bytes]], None]) -> None:
     """跟踪 path 处的 znode，直到进程结束。可以一直循环，也可以设置好回调后返回。
 
     zk 是已经连接好的 KazooClient。
