@@ -50,6 +50,14 @@ private slots:
         QCOMPARE(tests::contentOf(notes), "my notes");
     }
 
+    void aBatchFileIsTestedByItsName() {
+        const QTemporaryDir folder(QDir::temp().filePath("my tools XXXXXX"));
+        tests::fileWith(folder, "@echo FAIL: %1\r\n", "build.cmd");
+        const tests::Called test =
+            tests::callZab({"test", "--out", folder.path(), "--", folder.filePath("build"), "a & b"});
+        QVERIFY2(test.out.contains("Fails without any fault: \"a & b\"."), qPrintable(test.out + test.err));
+    }
+
     void anImageOnStandardOutputArrivesUnchanged() {
         QProcess zab;
         zab.start(ZAB_BINARY_DIR "/zab", {"export", ZAB_SOURCE_DIR "/resources/lessons/04-zxid.lab", "--png", "-"});

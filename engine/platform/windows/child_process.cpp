@@ -1,11 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/platform/child_process.h"
 
+#include "engine/platform/batch_file.h"
+
 #include <windows.h>
 
 #include <utility>
 
 namespace zab::platform {
+namespace {
+
+void startProgramOrBatchFile(QProcess& process, const QString& program, const QStringList& arguments) {
+    const QStringList path = qEnvironmentVariable("PATH").remove(u'"').split(u';', Qt::SkipEmptyParts);
+    const QString batchFile = batchFileFor(program, QStringList{QDir::currentPath()} + path);
+    if (batchFile.isEmpty()) return process.start(program, arguments);
+    process.setNativeArguments(cmdArgumentsFor(QDir::toNativeSeparators(batchFile), arguments));
+    process.start(qEnvironmentVariable("ComSpec", QStringLiteral("cmd.exe")), QStringList());
+}
+
+}  // namespace
 
 // The child starts suspended, so that it cannot start another process before it is in the job.
 void ProcessTree::start(const QString& program, const QStringList& arguments) {
@@ -14,7 +27,7 @@ void ProcessTree::start(const QString& program, const QStringList& arguments) {
         creation->flags |= CREATE_SUSPENDED | CREATE_NEW_PROCESS_GROUP;
         child = creation->processInformation;
     });
-    m_process.start(program, arguments);
+    startProgramOrBatchFile(m_process, program, arguments);
     m_process.setCreateProcessArgumentsModifier({});
     if (m_process.state() == QProcess::NotRunning) return;
     HANDLE job = CreateJobObjectW(nullptr, nullptr);
