@@ -5,6 +5,7 @@
 #include "app/cli/zab_syntax.h"
 #include "app/cli/zab_warnings.h"
 #include "engine/script/zoo_cfg.h"
+#include "engine/serve/data_dir.h"
 #include "engine/serve/served_scenario.h"
 #include "ui/text/engine_text.h"
 #include "ui/text/files_beside.h"
@@ -151,6 +152,16 @@ private:
         if (const auto* error = std::get_if<ScriptError>(&parsed))
             m_reader.fail(QStringLiteral("--set: %1").arg(engineSentence(error->message)));
     }
+    /// The standalone server is only a default, so it gives way to the ensemble whose data is in the directory.
+    void keepStoredVoters() {
+        const std::string& folder = m_options.gateway.dataDir;
+        const int voters = folder.empty() ? 0 : DataDir::storedVoterCount(folder);
+        if (voters < 2 || voters > kMaxServers) return;
+        m_options.script.scenario.ensemble.members = servedScenario(voters, 0).ensemble.members;
+        badInput(
+            tr("%1 lists no servers, so the %2 voters that '%3' was created for are kept. Add --servers %2 to hide this warning.")
+                .arg(m_script, QString::number(voters), fromStd(folder)));
+    }
     void readScript(const Scenario& usual) {
         m_options.script.scenario = usual;
         if (m_script.isEmpty() || !m_problem.isEmpty()) return;
@@ -164,6 +175,7 @@ private:
             m_given.contains(QStringLiteral("--servers")) || m_given.contains(QStringLiteral("--observers"));
         if (m_options.script.isStandaloneByDefault && hasCounts)
             m_options.script.scenario.ensemble.members = usual.ensemble.members;
+        else if (m_options.script.isStandaloneByDefault) keepStoredVoters();
         if (hasCounts)
             std::erase_if(m_options.script.warnings, [](const ScriptError& warning) {
                 return warning.message.id == say::optionsDecideServers.id;

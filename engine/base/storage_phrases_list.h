@@ -28,3 +28,18 @@ ZAB_PHRASE(
     QT_TRANSLATE_NOOP(
         "Engine",
         "the recording stops here because it is full: ZabLab can open recordings of up to 1 GB and 2,000,000 commands. The servers keep running"))
+ZAB_PHRASE(
+    copyIsIgnored, 1,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "the logs and snapshots in '%1' are ignored, because the servers already have data; to start from them, copy them into an empty --data-dir"))
+ZAB_PHRASE(
+    foldersConflict, 3,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "'%1' and '%2' have different transactions at zxid %3, so the servers would serve different trees; move the folder that does not belong here out of --data-dir"))
+ZAB_PHRASE(
+    foldersShareNothing, 2,
+    QT_TRANSLATE_NOOP(
+        "Engine",
+        "'%1' and '%2' have no transaction in common; if one was copied from another ensemble, the servers may lose znodes or serve different trees"))

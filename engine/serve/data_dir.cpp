@@ -3,6 +3,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/serve/data_dir_error.h"
+#include "engine/serve/data_dir_origin.h"
 #include "engine/serve/data_dir_writer.h"
 #include "engine/world/world.h"
 
@@ -42,11 +43,23 @@ void checkForMisplacedCopy(const std::string& top) {
     }
 }
 
+QString wordsInFile(const std::string& path) {
+    return QString::fromStdString(readSmallFile(path).value_or("")).simplified();
+}
+
 }  // namespace
 
 DataDir::DataDir(std::string path, Options options) : m_path(std::move(path)), m_options(options) {}
 
 DataDir::~DataDir() = default;
+
+int DataDir::storedVoterCount(const std::string& path) {
+    try {
+        return static_cast<int>(wordsInFile(path + "/voters").split(u' ', Qt::SkipEmptyParts).size());
+    } catch (const DataDirError&) {
+        return 0;  // open() reports it
+    }
+}
 
 Phrase DataDir::open(const EnsembleConfig& config, ServerFiles& files) {
     for (int i = 1; i <= config.serverCount(); ++i) m_serverNames.push_back(config.myIds.name(ServerId{i}));
@@ -65,7 +78,7 @@ void DataDir::lockFolder() {
     const std::error_code error = m_lock.acquire(m_path + "/zab.lock");
     if (files::isLockTaken(error)) throw DataDirError{say::folderIsInUse(m_path)};
     checkFolder(m_path, error);
-    checkFolder(m_path, files::removeTemporaryFiles(m_path, "voters"));
+    for (const char* name : {"voters", "copy.checksum"}) checkFolder(m_path, files::removeTemporaryFiles(m_path, name));
 }
 
 void DataDir::checkVoters(const EnsembleConfig& config) const {
@@ -73,7 +86,7 @@ void DataDir::checkVoters(const EnsembleConfig& config) const {
     for (const MemberConfig& m : config.members)
         if (m.votes()) voters.append(voters.empty() ? "" : " ").append(nameOf(m.id));
     const std::string path = m_path + "/voters";
-    const QString first = QString::fromStdString(readSmallFile(path).value_or("")).simplified();
+    const QString first = wordsInFile(path);
     if (first.isEmpty()) return checkFile(path, files::writeFile(path, voters + "\n"));
     if (first.toStdString() != voters)
         throw DataDirError{say::folderHasOtherVoters(m_path, first.left(80).toStdString(), voters)};
@@ -104,6 +117,21 @@ void DataDir::recoverServers(const EnsembleConfig& config, ServerFiles& files) {
         m_writers.push_back(std::make_unique<DataDirWriter>(folder, std::move(found), isCopy, writing));
     }
     m_warnings = reader.warnings();
+    checkOrigins(realFolder, files);
+}
+
+void DataDir::checkOrigins(const std::string& realFolder, const ServerFiles& files) {
+    // The copy that all servers have started from may stay in the directory. Its checksum tells it from a later one.
+    const std::string copy = fingerprintOfData(realFolder), path = m_path + "/copy.checksum";
+    const auto startsFromCopy = std::ranges::count(m_sources, realFolder);
+    if (startsFromCopy == std::ssize(m_sources)) return checkFile(path, files::writeFile(path, copy + "\n"));
+    std::vector<FolderData> folders;
+    for (const auto& [server, disk] : files)
+        if (!disk->snapshots.empty()) folders.push_back({sourceOf({server}), disk});
+    if (!copy.empty() && !folders.empty() && startsFromCopy == 0 && wordsInFile(path).toStdString() != copy)
+        m_warnings.push_back(say::copyIsIgnored(realFolder));
+    if (Phrase warning = checkCommonOrigin(std::move(folders)); !warning.empty())
+        m_warnings.push_back(std::move(warning));
 }
 
 bool DataDir::hasNewPromise(const World& world) const {

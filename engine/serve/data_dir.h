@@ -29,11 +29,14 @@ public:
     DataDir(std::string path, Options options);
     ~DataDir();
 
+    /// How many voters the directory was created for; 0 if it is new or cannot be read.
+    static int storedVoterCount(const std::string& path);
+
     /// Creates and locks the folders, and reads each server's files. A server without data starts from a real server's
     /// files in DIR/version-2 or DIR, which are never changed. Refuses other voters than those of the first start,
-    /// because their quorums need not have the folder's writes.
+    /// because their quorums need not have the folder's writes. Also refuses the data of different ensembles.
     Phrase open(const EnsembleConfig& config, ServerFiles& files);
-    /// Damage that open() has found, and that ZooKeeper starts with too.
+    /// Damage that open() has found, and that ZooKeeper starts with too. Also data that was copied in too late.
     const std::vector<Phrase>& warnings() const { return m_warnings; }
     /// The servers whose logs lack transactions. The last zxid hides that, so such a server could win an election.
     ServerSet serversLackingWrites() const { return m_lackingWrites; }
@@ -51,6 +54,7 @@ private:
     void lockFolder();
     void checkVoters(const EnsembleConfig& config) const;
     void recoverServers(const EnsembleConfig& config, ServerFiles& files);
+    void checkOrigins(const std::string& realFolder, const ServerFiles& files);
     void syncLogs();
 
     std::string m_path;

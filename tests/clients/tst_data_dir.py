@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`zab serve --data-dir`: what was acknowledged stays, and the files are ZooKeeper's."""
 import random
+import shutil
 import subprocess
 import threading
 import unittest
@@ -83,6 +84,65 @@ class OwnFiles(Case):
         ensemble = self.keep(Serving(*words))
         listed = self.keep(connected(ensemble.addresses[4])).read("get", "/zookeeper/config")[1][0].decode()
         self.assertEqual([line.split(";")[1] for line in listed.split("\n")[:-1]], ensemble.hosts.split(",")[2:])
+
+
+class UsedFolders(Case):
+    def write(self, folder, path, *words):
+        with Serving("--data-dir", folder, *words) as ensemble, Raw(ensemble.addresses[0]) as client:
+            client.create(path)
+        return folder
+
+    def reopen(self, folder, *words, code=0):
+        done = zab("serve", "--client-port", 0, "--data-dir", folder, *words, typed="quit\n")
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stderr
+
+    def copy(self, folder, place):
+        shutil.rmtree(place, ignore_errors=True)
+        shutil.copytree(folder / "S1/version-2", place)
+
+    def test_a_zoo_cfg_without_servers_keeps_the_stored_voters(self):
+        folder, cfg = self.write(self.folder(), "/mine"), self.folder() / "zoo.cfg"
+        cfg.write_text("tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/x\nclientPort=2181\n")
+        with Serving("--data-dir", folder, "--script", cfg) as ensemble, connected(ensemble.addresses[2]) as client:
+            self.assertIn("/mine", tree(client))
+        self.assertIn("the 3 voters", self.reopen(folder, "--script", cfg))
+        self.assertNotIn("voters", self.reopen(folder, "--script", cfg, "--servers", 3))
+        self.assertIn("was created for voters", self.reopen(folder, "--script", cfg, "--servers", 1, code=2))
+
+    def test_a_copy_that_comes_too_late_gets_a_warning(self):
+        folder = self.write(self.folder(), "/mine")
+        self.copy(self.write(self.folder(), "/theirs"), folder / "version-2")
+        self.assertRegex(self.reopen(folder), "^zab: .*version-2' are ignored.*\n$")
+
+    def test_the_first_copy_may_stay_but_a_newer_one_gets_a_warning(self):
+        folder, real = self.folder(), self.write(self.folder(), "/theirs")
+        self.copy(real, folder / "version-2")
+        self.assertEqual(self.reopen(self.write(folder, "/mine")), "")
+        self.copy(self.write(real, "/newer"), folder / "version-2")
+        self.assertIn("are ignored", self.reopen(folder))
+
+    def test_a_server_of_another_ensemble_is_refused_and_nothing_changes(self):
+        folder = self.write(self.folder(), "/mine")
+        self.copy(self.write(self.folder(), "/theirs"), folder / "S3/version-2")
+        before = {path: path.read_bytes() for path in folder.glob("*/*/*")}
+        self.assertRegex(self.reopen(folder, code=2), "^zab: .*S3/version-2.*different transactions.*\n$")
+        self.assertTrue(before == {path: path.read_bytes() for path in folder.glob("*/*/*")})
+        shutil.rmtree(folder / "S3")
+        self.assertEqual(self.reopen(folder), "")
+
+    def test_a_server_with_unrelated_zxids_gets_a_warning(self):
+        folder = self.write(self.folder(), "/mine")
+        self.copy(self.write(self.folder(), "/theirs", "--servers", 1), folder / "S3/version-2")
+        self.assertRegex(self.reopen(folder), "S3/version-2.*no transaction in common")
+
+    def test_a_server_may_start_from_an_old_backup(self):
+        folder, backup = self.write(self.folder(), "/mine"), self.folder()
+        self.copy(folder, backup / "S1/version-2")
+        with Serving("--data-dir", folder, "snapCount=4") as ensemble, Raw(ensemble.addresses[0]) as client:
+            fill(client)
+        self.copy(backup, folder / "S3/version-2")
+        self.assertEqual(self.reopen(folder), "")
 
 
 @unittest.skipUnless(ZOOKEEPER.exists(), "the package zookeeper is not installed")
