@@ -210,6 +210,7 @@ struct Incident {
     std::shared_ptr<const StoredHistory> stored;  ///< null without data directories
     LineCounts counts;
     LineRef firstNotUnderstood;
+    UnexplainedErrors unexplained;
     std::vector<std::string> files;
 
     /// Null if there was always a leader.

@@ -245,6 +245,14 @@ Json troubleJson(const Trouble& trouble) {
         trouble.evidence);
 }
 
+Json quoteJson(const QuotedError& quote) {
+    constexpr const char* kSeverities[] = {"exit", "error", "warning"};
+    return jsonItem({{"severity", jsonText(kSeverities[static_cast<int>(quote.severity)])},
+                     {"quotes", jsonList(quote.parts, jsonText)},
+                     {"times", jsonOf(quote.times)}},
+                    quote.evidence);
+}
+
 Json causeJson(const IncidentRemarks::LikelyCause& cause) {
     return jsonItem({{"at", jsonOf(cause.at)}, {"text", jsonText(cause.text)}}, cause.evidence);
 }
@@ -277,6 +285,8 @@ std::string incidentJson(const Incident& incident, const IncidentRemarks& remark
                        {"lost_contacts", jsonList(incident.lostContacts, lostContactJson)},
                        {"void_expiries", jsonList(incident.voidExpiries, voidExpiryJson)},
                        {"troubles", jsonList(incident.troubles, troubleJson)},
+                       {"unexplained", jsonList(incident.unexplained.quotes, quoteJson)},
+                       {"unexplained_count", jsonOf(incident.unexplained.records)},
                        {"likely_causes", jsonList(remarks.causes, causeJson)},
                        {"warnings", jsonList(remarks.warnings, jsonText)},
                        {"line_counts", countsJson(incident.counts)}}) +

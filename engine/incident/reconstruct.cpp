@@ -90,6 +90,7 @@ Incident reconstruct(LogFacts facts) {
     Incident incident;
     incident.counts = facts.counts;
     incident.firstNotUnderstood = facts.firstNotUnderstood;
+    incident.unexplained = std::move(facts.unexplained);
     incident.files = std::move(facts.files);
     ServerLogs& logs = facts.servers;
     if (logs.empty()) return incident;

@@ -65,6 +65,7 @@ void LogCollector::endFile(std::int64_t bytes, bool countsAnyway) {
 
 LogFacts LogCollector::finish() {
     m_facts.counts.droppedFacts = m_budget.dropped();
+    m_facts.unexplained = m_errors.finish();
     std::erase_if(m_pieces, [](const LogPiece& piece) { return piece.isGivenUp; });
     for (LogPiece& piece : m_pieces) piece.facts = piece.drafts.finish(piece.file);
     turnNewestFirstPieces(m_pieces);
@@ -74,7 +75,8 @@ LogFacts LogCollector::finish() {
 }
 
 void LogCollector::closeSources() {
-    for (const auto& [origin, source] : m_sources) {
+    for (auto& [origin, source] : m_sources) {
+        if (source.suspect.isOpen()) m_errors.close(source.suspect, m_file);
         m_fileCounts.notUnderstood += source.orphans;
         if (source.orphans > 0 && (!m_firstNotUnderstood || source.firstOrphan->number < m_firstNotUnderstood->number))
             m_firstNotUnderstood = source.firstOrphan;
@@ -133,13 +135,18 @@ void LogCollector::addTraceLine(Source& source, const LogLine& line) {
     if (!source.isInRecord) return addNotUnderstood(line.text);
     ++m_fileCounts.zooKeeper;
     source.followsProse = false;
-    if (line.type == LogLine::Type::Exception && source.isAttributed)
-        source.current->addException(line.message, line.text, m_fileCounts.lines);
+    if (line.type == LogLine::Type::Exception) addException(source, line.message, line.text);
+}
+
+void LogCollector::addException(Source& source, std::string_view exception, std::string_view wholeLine) const {
+    source.suspect.addException(exception, wholeLine, m_fileCounts.lines, source.isAttributed);
+    if (source.isAttributed) source.current->addException(exception, wholeLine, m_fileCounts.lines);
 }
 
 void LogCollector::addRecord(Source& source, const LogLine& line) {
     using Writer = LogLine::Writer;
     source.hasRecords = true;
+    if (source.suspect.isOpen()) m_errors.close(source.suspect, m_file);
     bool isKnown = line.writer != Writer::Other && matchLogMessage(line.message, m_match);
     source.isInRecord = line.writer == Writer::Server;
     if (line.writer == Writer::Untold)
@@ -152,20 +159,21 @@ void LogCollector::addRecord(Source& source, const LogLine& line) {
     const MyId id = line.id == kNoServer && isKnown ? m_match.me : line.id;
     PieceWriter* const writer = writerFor(source, line, match, id);
     source.isAttributed = writer != nullptr;
+    if (SuspectRecord::isWorthALook(line)) source.suspect.begin(line, m_fileCounts.lines, match, source.isAttributed);
     if (writer == nullptr) {
         ++m_fileCounts.unattributed;
-        return;
+    } else {
+        source.current = writer;
+        if (LogPiece& piece = writer->piece(); piece.id == kNoServer && id != kNoServer) {
+            piece.id = id;
+            piece.identity = {Certainty::Logged, {quoteLogLine(m_file, m_fileCounts.lines, line.text)}};
+        }
+        writer->addRecord(line, m_fileCounts.lines, match);
     }
-    source.current = writer;
-    if (LogPiece& piece = writer->piece(); piece.id == kNoServer && id != kNoServer) {
-        piece.id = id;
-        piece.identity = {Certainty::Logged, {quoteLogLine(m_file, m_fileCounts.lines, line.text)}};
-    }
-    writer->addRecord(line, m_fileCounts.lines, match);
     for (std::string_view trace = line.trace; !trace.empty();) {
         const std::size_t end = std::min(trace.find('\n'), trace.size());
         if (end > 0 && !scan::isBlank(trace.front()))
-            writer->addException(scan::trimmed(trace.substr(0, end)), line.text, m_fileCounts.lines);
+            addException(source, scan::trimmed(trace.substr(0, end)), line.text);
         trace.remove_prefix(std::min(end + 1, trace.size()));
     }
 }

@@ -2,6 +2,7 @@
 // Takes the lines of one file after another, counts them, and deals them out to the pieces of the servers.
 #pragma once
 
+#include "engine/logs/error_tally.h"
 #include "engine/logs/piece_writer.h"
 
 namespace zab::real {
@@ -32,12 +33,14 @@ private:
         int proseBreaks = 0, turns = 0;
         std::int64_t orphans = 0;  ///< lines of a stack trace whose record was cut off
         LineRef firstOrphan;
+        SuspectRecord suspect;
     };
 
     Source& sourceOf(std::string_view origin);
     void closeSources();
     void addRecord(Source& source, const LogLine& line);
     void addTraceLine(Source& source, const LogLine& line);
+    void addException(Source& source, std::string_view exception, std::string_view wholeLine) const;
     void addNotUnderstood(std::string_view text);
     PieceWriter* writerFor(Source& source, const LogLine& line, const LogMatch* match, MyId id);
     void beginInterleaving(Source& source);
@@ -48,6 +51,7 @@ private:
     LogLineParser m_parser;
     LogMatch m_match;
     FactBudget m_budget;
+    ErrorTally m_errors;
     LogPieces m_pieces;
     LogFacts m_facts;
     std::size_t m_sourcesSoFar = 0;

@@ -117,10 +117,26 @@ struct LineCounts {
     std::int64_t droppedFacts = 0;   ///< left out to stay within the memory limit
 };
 
+/// An exit reason, an error or a warning that no fact accounts for. It stands for all that differ only in numbers.
+struct QuotedError {
+    enum class Severity : std::uint8_t { Exit, Error, Warning };
+
+    Severity severity = Severity::Warning;
+    std::vector<std::string> parts;  ///< the message, its exception, and the exception's root cause
+    Evidence evidence;
+    std::int64_t times = 0;
+};
+
+struct UnexplainedErrors {
+    std::vector<QuotedError> quotes;  ///< the gravest first, and then in the order of the input
+    std::int64_t records = 0;         ///< including those for which no quote was kept
+};
+
 struct LogFacts {
     std::vector<ServerLog> servers;  ///< by id
     LineCounts counts;
     LineRef firstNotUnderstood;
+    UnexplainedErrors unexplained;
     std::vector<std::string> files;            ///< the logs that were read
     std::vector<std::string> dataDirectories;  ///< folders with a version-2 folder, found on the way
 };

@@ -18,8 +18,8 @@ constexpr std::size_t kLongestPrefix = 256;
 bool readLevel(std::string_view word, LogLine& line) {
     if (word.size() == 4 && scan::begins(word, "INFO")) return true;
     if (word == "DEBUG" || word == "TRACE" || word == "info" || word == "debug") return true;
-    line.isWarning =
-        word == "WARN" || word == "ERROR" || word == "FATAL" || word == "WARNING" || word == "warn" || word == "error";
+    line.isError = word == "ERROR" || word == "FATAL" || word == "error";
+    line.isWarning = line.isError || word == "WARN" || word == "WARNING" || word == "warn";
     return line.isWarning;
 }
 

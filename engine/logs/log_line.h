@@ -25,6 +25,7 @@ struct LogLine {
     Type type = Type::Unknown;
     Writer writer = Writer::Untold;
     bool isWarning = false;  ///< WARN or worse
+    bool isError = false;    ///< ERROR or worse
     LogStamp stamp;
     MyId id = kNoServer;      ///< from "[myid:1]" or the thread's name
     std::string_view origin;  ///< the host, pod, container or file in front of the line

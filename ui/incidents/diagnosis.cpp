@@ -194,6 +194,9 @@ Diagnosis quietCase(const Incident& incident, const std::vector<Happening>& all)
         found.cause = Cause::ElectionOnly;
         found.clues = {*election};
         found.from = election->at;
+    } else if (!incident.unexplained.quotes.empty()) {
+        found.cause = Cause::OnlyQuotes;
+        found.shownBy = incident.unexplained.quotes.front().evidence.lines.front();
     } else if (leader != all.end()) {
         if (start < leader) found.cause = Cause::ColdStart;
         found.servers = leader->servers;

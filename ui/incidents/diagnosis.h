@@ -41,6 +41,7 @@ enum class Cause : std::uint8_t {
     LearnerDropped,
     LearnerLost,
     MinorTrouble,
+    OnlyQuotes,  ///< nothing shows but errors or warnings that no rule explains
     ColdStart,
     NothingWrong,
     ElectionOnly,  ///< no line shows what led to it

@@ -41,7 +41,7 @@ Summary summarize(const Incident& incident) {
     const std::vector<Happening> happenings = happeningsOf(incident);
     const std::vector<Diagnosis> causes = diagnose(incident, happenings);
     Summary summary{titleOfIncident(incident),
-                    {resultSection(incident, causes), causeSection(incident, causes),
+                    {resultSection(incident, causes), causeSection(incident, causes), quoteSection(incident),
                      eventSection(incident, happenings, causes), limitSection(incident, happenings)}};
     std::erase_if(summary.sections, [](const SummarySection& section) { return section.findings.empty(); });
     for (SummarySection& section : summary.sections)

@@ -181,6 +181,10 @@ constexpr CauseWords kCauseWords[] = {
     {Cause::MinorTrouble, "", QT_TRANSLATE_NOOP("Incident", "%1 had errors with connections or requests."),
      QT_TRANSLATE_NOOP("Incident",
                        "A faulty client, a port scan, and a wrong setting can look the same. Read the cited line.")},
+    {Cause::OnlyQuotes, "",
+     QT_TRANSLATE_NOOP("Incident",
+                       "The logs have errors or warnings that ZabLab cannot explain. They are quoted below."),
+     nullptr},
     {Cause::ColdStart, "lessons/01-largest-id",
      QT_TRANSLATE_NOOP("Incident", "No fault shows in these logs. The servers started and elected %1."),
      QT_TRANSLATE_NOOP("Incident",
@@ -234,6 +238,18 @@ bool isHearsayOfACrash(const Incident& incident, const Diagnosis& found) {
            });
 }
 
+bool hasExitReason(const Incident& incident, const Diagnosis& found) {
+    if (found.cause != Cause::LeaderDown && found.cause != Cause::LearnerDown) return false;
+    for (const ServerHistory& server : incident.servers) {
+        if (!std::ranges::binary_search(found.servers, server.id)) continue;
+        for (const QuotedError& quote : incident.unexplained.quotes) {
+            const bool isOwn = std::ranges::count(server.files, quote.evidence.lines.front()->file) > 0;
+            if (isOwn && quote.severity == QuotedError::Severity::Exit) return true;
+        }
+    }
+    return false;
+}
+
 /// The table's words, unless more is known or they would claim too much.
 CauseWords causeWordsOf(const Incident& incident, const Diagnosis& found) {
     CauseWords words = tableWordsOf(found.cause);
@@ -242,6 +258,11 @@ CauseWords causeWordsOf(const Incident& incident, const Diagnosis& found) {
         words.doubt = QT_TRANSLATE_NOOP(
             "Incident",
             "There may have been a fault anyway: only the leader logs expired sessions, and a server does not log its own crash. Add the logs of the other servers.");
+    }
+    if (hasExitReason(incident, found)) {
+        words.doubt = QT_TRANSLATE_NOOP(
+            "Incident",
+            "An exit reason is quoted below. If it is from another time or server, check the system log of %1.");
     }
     if (isHearsayOfACrash(incident, found)) {
         words.doubt = QT_TRANSLATE_NOOP(

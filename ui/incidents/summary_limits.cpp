@@ -115,15 +115,20 @@ void addLineCounts(const Incident& incident, std::vector<Finding>& findings) {
                                          nullptr, pluralCount(counts.unattributed)),
              {}});
     }
-    const QString read =
-        QCoreApplication::translate("Incident", "The input has %n lines.", nullptr, pluralCount(counts.lines));
-    const QString skipped = counts.notUnderstood == 0
-                                ? QCoreApplication::translate("Incident", "Every line was understood.")
-                                : QCoreApplication::translate("Incident", "%n lines were not understood.", nullptr,
-                                                              pluralCount(counts.notUnderstood));
-    findings.push_back(
-        {paragraphText({read, skipped}),
-         {counts.notUnderstood > 0 ? Certainty::Unknown : Certainty::Logged, {incident.firstNotUnderstood}}});
+    QStringList sentences{
+        QCoreApplication::translate("Incident", "The input has %n lines.", nullptr, pluralCount(counts.lines))};
+    if (counts.notUnderstood > 0) {
+        sentences << QCoreApplication::translate("Incident", "%n lines were not understood.", nullptr,
+                                                 pluralCount(counts.notUnderstood));
+    }
+    if (incident.unexplained.records > 0) {
+        sentences << QCoreApplication::translate("Incident", "%n log entries were read but not interpreted.", nullptr,
+                                                 pluralCount(incident.unexplained.records));
+    }
+    const bool isComplete = sentences.size() == 1;
+    if (isComplete) sentences << QCoreApplication::translate("Incident", "Every line was understood.");
+    findings.push_back({paragraphText(sentences),
+                        {isComplete ? Certainty::Logged : Certainty::Unknown, {incident.firstNotUnderstood}}});
 }
 
 }  // namespace

@@ -41,6 +41,7 @@ std::vector<Finding> longestAbsences(const Incident& incident);
 
 SummarySection resultSection(const Incident& incident, const std::vector<Diagnosis>& causes);
 SummarySection causeSection(const Incident& incident, const std::vector<Diagnosis>& causes);
+SummarySection quoteSection(const Incident& incident);
 SummarySection eventSection(const Incident& incident, const std::vector<Happening>& happenings,
                             const std::vector<Diagnosis>& causes);
 SummarySection limitSection(const Incident& incident, const std::vector<Happening>& happenings);
