@@ -3,6 +3,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/lab/lab.h"
+#include "engine/script/event_index.h"
 #include "engine/script/lexer.h"
 #include "engine/script/until.h"
 #include "engine/script/words.h"
@@ -31,7 +32,7 @@ std::string textOfReply(const Client& c) {
 /// One answer for each kind of condition.
 class Checker {
 public:
-    Checker(const Lab& lab, EventId since) : m_lab(lab), m_world(lab.world()), m_since(since) {}
+    Checker(const Lab& lab, EventId since, EventIndex* index = nullptr) : m_lab(lab), m_world(lab.world()), m_since(since), m_index(index) {}
 
     Phrase operator()(const that::Leads& c) const {
         const ServerId l = leaderOf(m_world);
@@ -72,14 +73,14 @@ public:
     }
     Phrase operator()(const that::Acks& c) const {
         std::int64_t count = 0;
-        eachEvent([&](const Event& e) {
+        eachEvent(c.zxid.value, [&](const Event& e, std::int64_t) {
             if (e.kind == EventKind::AckCounted && e.args[0] == c.zxid.value) count = e.args[1];
         });
         return count == c.count ? Phrase() : say::acksSoFar(c.zxid, count);
     }
     Phrase operator()(const that::Synchronized& c) const {
         std::optional<SyncMode> last;
-        eachEvent([&](const Event& e) {
+        eachEvent(EventKind::SyncPlanned, [&](const Event& e, std::int64_t) {
             if (e.kind == EventKind::SyncPlanned && e.peer == ActorId(c.server)) last = static_cast<SyncMode>(e.args[0]);
         });
         if (!last || last == SyncMode::None) return say::wasNotSynchronized(c.server);
@@ -138,19 +139,19 @@ public:
             other = say::gotOtherEvent(c.client, watchEventName(type), path);
             return type == c.type && path == c.path;
         };
-        return m_lab.anyEvent(m_since, isIt) ? Phrase() : other;
+        return anyEvent(c.path, isIt) ? Phrase() : other;
     }
     /// Begun is enough: whether it has ended is a matter of how long it takes.
     Phrase operator()(const that::CalledBack& c) const {
         Phrase other = say::hadNoSuchCallback(c.client);
         std::int64_t count = 0;
         SimTime first;
-        eachEvent([&](const Event& e) {
+        eachEvent(c.path.empty() ? c.word : c.path, [&](const Event& e, std::int64_t times) {
             const bool reply = e.kind == EventKind::ReplyCallbackStarted;
             if ((!reply && e.kind != EventKind::CallbackStarted) || e.actor != ActorId(c.client)) return;
             const std::string_view type = reply ? opName(static_cast<OpCode>(e.args[2])) : watchEventName(static_cast<WatchEventType>(e.args[1]));
             if (!isMeant(c, e, type)) other = say::hadOtherCallback(c.client, type, m_lab.trace().text(e.text));
-            else if (++count == 1) first = e.time;
+            else if ((count += times) == 1) first = e.time;
         });
         if (c.times ? count == *c.times : count > 0) return {};
         if (count == 0) return other;
@@ -239,7 +240,7 @@ public:
             decided = e;
             return c.at.empty() || std::ranges::any_of(c.at, [&](ServerId s) { return e.actor == ActorId(s); });
         };
-        if (m_lab.anyEvent(m_since, isIt) == c.wanted) return {};
+        if (anyEvent(c.rule, isIt) == c.wanted) return {};
         if (!c.wanted) return say::ruleDecidedAt(decided.actor, secondsText(decided.time));
         return c.at.empty() ? say::ruleDecidedNothing : say::ruleDecidedNothingThere;
     }
@@ -297,8 +298,17 @@ private:
         });
     }
     template <class F>
-    void eachEvent(F f) const {
-        m_lab.anyEvent(m_since, [&](const Event& e) { return f(e), false; });
+    bool anyEvent(const EventIndex::Subject& subject, F isIt) const {
+        return m_index ? std::ranges::any_of(m_index->about(subject, m_lab), isIt, &EventIndex::Group::last) : m_lab.anyEvent(m_since, isIt);
+    }
+    /// `f` gets at least the events about the subject, each with the number of events that it stands for.
+    template <class F>
+    void eachEvent(const EventIndex::Subject& subject, F f) const {
+        if (m_index) {
+            for (const EventIndex::Group& group : m_index->about(subject, m_lab)) f(group.last, group.count);
+        } else {
+            m_lab.anyEvent(m_since, [&](const Event& e) { return f(e, 1), false; });
+        }
     }
 
     /// The beginning of the callback meant: of a watcher ("NodeDataChanged" /a, "Expired"), by its name if one is given, or of an asynchronous call.
@@ -325,6 +335,7 @@ private:
     const Lab& m_lab;
     const World& m_world;
     EventId m_since;
+    EventIndex* m_index;
 };
 
 }  // namespace
@@ -335,6 +346,11 @@ Phrase check(const Expect& expect, const Lab& lab, EventId since) {
     for (const Condition& condition : expect.all)
         if (Phrase instead = check(condition, lab, isHappening(condition) ? since : 0); !instead.empty()) return instead;
     return {};
+}
+
+Phrase check(const Expect& expect, const Lab& lab, EventIndex& index) {
+    const auto holds = [&](const Condition& condition) { return std::visit(Checker(lab, 0, &index), condition).empty(); };
+    return std::ranges::all_of(expect.all, holds) ? Phrase() : check(expect, lab);   // only the whole trace tells what happened instead
 }
 
 }  // namespace zab::script

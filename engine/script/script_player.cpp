@@ -61,6 +61,7 @@ void ScriptPlayer::countTexts() {
 
 ScriptPlayer::ScriptPlayer(const ScriptPlayer& other, Lab& lab) : ScriptPlayer(other) {
     m_lab = &lab;
+    m_index.reset();
     m_interrupt = nullptr;
 }
 
@@ -156,8 +157,12 @@ Unit ScriptPlayer::runStatement() {
         setOut();
         return Unit::Statement;
     }
-    bool expectationFailed = false;
-    const Phrase problem = m_script->lenient ? script::carryOutFitted(statement, *m_lab) : carryOut(statement, *m_lab, expectationFailed);
+    const Expect* expect = m_script->lenient ? nullptr : std::get_if<Expect>(&statement.what);
+    if (expect && !m_index) m_index = std::make_shared<script::EventIndex>();
+    bool expectationFailed = expect != nullptr;
+    const Phrase problem = expect              ? script::check(*expect, *m_lab, *m_index)
+                           : m_script->lenient ? script::carryOutFitted(statement, *m_lab)
+                                               : carryOut(statement, *m_lab, expectationFailed);
     if (isReplaying())  // the script itself has stepped back, and goes on from there
         for (Mark& m : m_marks) m.kept = m.kept && m.step <= m_lab->step();
     m_frontier = -1;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "engine/lab/lab.h"
+#include "engine/script/event_index.h"
 #include "engine/script/saved_run.h"
 #include "engine/script/script.h"
 #include "engine/script/until.h"
@@ -149,6 +150,7 @@ private:
     std::shared_ptr<const Script> m_script;
     Lab* m_lab;
     script::SavedRun m_saved;
+    std::shared_ptr<script::EventIndex> m_index;  ///< made by the first expectation; a copy of the player makes its own
     std::vector<Mark> m_marks;                    ///< of each statement that was begun
     std::optional<script::Until> m_goal;          ///< the run-until of the script that is not done yet: its last statement
     std::optional<script::Until> m_goalOfPerson;  ///< comes before it

@@ -30,7 +30,19 @@ def question(i: int) -> str:
             f'C1 create /q{i}\nrun until quiet\nreveal "It is there."')
 
 
+def expecting(condition: str) -> Case:
+    """Each round makes the run longer, and then asks about all of it."""
+    lines = "C2 exists /n{0} watch\nrun 20ms\nC1 create /n{0}\nrun 60ms\nexpect " + condition
+    return Case(1000, lines.format, RUN)
+
+
 CASES = {
+    "expect-callback": expecting("C2 callback NodeCreated /n{0}"),
+    "expect-none": expecting("C2 no callback NodeDeleted /n{0}"),
+    "expect-watch": expecting("C2 watch NodeCreated /n{0}"),
+    "expect-no-rule": expecting("no rule VoteHigherEpochWins"),
+    "expect-acks": expecting("acks 1.1 2"),
+    "expect-sync": expecting("sync S1 DIFF"),
     "watches": Case(4000, lambda i: f"C2 exists /n{i} watch{pause(i)}", RUN),
     "burst": Case(2000, lambda i: f'C1 set /a "{i}"', RUN),
     "questions": Case(10, question, ["export", "--html", "-"]),
