@@ -38,7 +38,8 @@ public:
             tokens.front().isKey = m_plain == '=' || (m_plain == ' ' && plainBehind() == '=');
         }
         tokens.push_back({Token::Kind::End, {}, m_column});
-        while (!atEnd()) advance();   // a comment, too, must be text
+        m_inComment = true;
+        while (!atEnd()) advance();   // a comment, too, must be text, but in any encoding
         return tokens;
     }
 
@@ -189,7 +190,13 @@ private:
     void look() {
         const std::string_view here = m_text.substr(m_at);
         m_size = utf8Length(here);
-        if (m_size == 0 && !here.empty()) throw ParseFailure{m_column, say::isNotUtf8};
+        if (m_size == 0 && !here.empty()) {
+            if (!m_inComment) throw ParseFailure{m_column, say::isNotUtf8};
+            // The rest is taken as one character, since its bytes could spell a Unicode line separator by chance.
+            while (m_size < here.size() && static_cast<unsigned char>(here[m_size]) >= 0x20) ++m_size;
+            m_char = U'\ufffd';
+            return;
+        }
         m_char = m_size ? utf8Character(here, m_size) : '\n';
         if ((m_char < 0x20 && m_char != '\t' && !endsLine(m_char, true)) || m_char == 0x7f) throw ParseFailure{m_column, say::controlCharacter};
         m_plain = plainForm(m_char);
@@ -200,6 +207,7 @@ private:
     int m_column = 1;
     char32_t m_char = 0;
     char m_plain = 0;
+    bool m_inComment = false;
     bool m_ofSavedRun = false;   // "at 4.2s after 17 ..."
 };
 

@@ -81,17 +81,31 @@ void beginCommands(const LineReader& line, Scenario& scenario, const script::Set
     }
 }
 
-/// Whatever was found first: where a file is no UTF-8 text, that is what is wrong with it.
+/// Whether a comment is open at the end of this beginning of a line.
+bool endsInComment(std::string_view front) {
+    if (front.starts_with('!')) return true;   // as in a zoo.cfg
+    const std::string probe = std::string(front) + '\xff';
+    try {
+        for (std::string_view rest = probe; !rest.empty();) script::takeLine(rest);
+        return true;
+    } catch (const ParseFailure& f) {
+        return !(f.message == Phrase(say::isNotUtf8)) && front.find('#') != front.npos;
+    }
+}
+
+/// Whatever was found first: where a file is no UTF-8 text outside its comments, that is what is wrong with it.
 std::optional<ScriptError> encodingProblem(std::string_view text, const std::string& file) {
     int line = 1, column = 1;
     bool good = !script::isWordProcessor(text);
-    for (std::size_t at = 0; good && at < text.size();) {
-        const std::size_t n = utf8Length(text.substr(at));
+    for (std::size_t at = 0, start = 0; good && at < text.size();) {
+        std::size_t n = utf8Length(text.substr(at));
+        if (n == 0 && endsInComment(text.substr(start, at - start))) n = std::min(text.find_first_of("\r\n", at), text.size()) - at;
         good = n > 0;
         const bool ends = good && (text[at] == '\n' || (text[at] == '\r' && !text.substr(at + 1).starts_with('\n')));
         if (ends) ++line;
         if (good) column = ends ? 1 : column + 1;
         at += n;
+        if (ends) start = at;
     }
     if (good) return std::nullopt;
     return ScriptError{file, line, column, say::fileIsNotUtf8};

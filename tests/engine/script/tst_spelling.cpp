@@ -140,7 +140,7 @@ private slots:
         const auto at = [&](const char* place) { return (QByteArray("t.lab:") + place + encoding); };
         row("GBK", "servers 3\nstart all\nsay \"\xc8\xd5\xb1\xbe\"\n", at("3:6"));
         row("GBK, behind another mistake", "title \xc8\xd5\xb1\xbe\nservers 3\n", at("1:7"));
-        row("Windows-1252", "servers 3\n# gr\xf6\xdf\x65r\nstart all\n", at("2:5"));
+        row("Windows-1252", "servers 3\ntitle \"gr\xf6\xdf\x65r\"\nstart all\n", at("2:10"));
         row("RTF", "{\\rtf1\\ansi servers 3}", at("1:1"));
         row("a document", QByteArray("PK\x03\x04\x14\0\0\0", 8), at("1:1"));
         row("UTF-16 that was cut off", saved(kBase, QStringConverter::Utf16LE).chopped(1), at("17:10"));

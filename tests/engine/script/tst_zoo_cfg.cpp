@@ -209,6 +209,14 @@ private slots:
         }
     }
 
+    void aSavedDocumentKeepsCommentsInAnotherEncoding() {
+        const std::string text = "# \xc8\xd5\xb1\xbe\nservers 3\nstart all # gr\xf6\xdf\n";
+        const std::string saved = formatDocument(std::get<Document>(parseDocument(text, "own.lab")));
+        const Document again = std::get<Document>(parseDocument(saved, "saved.lab"));
+        QVERIFY(!again.damage);
+        QVERIFY(formatDocument(again).find(text) != std::string::npos);
+    }
+
     void aRunNamesServersByTheirIds() {
         PlayedRun run = playedWithIds(
             "reconfigEnabled=true\nDigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=\n"
