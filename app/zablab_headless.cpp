@@ -87,7 +87,9 @@ private:
     void beatShown() {
         const QString file = m_folder.filePath(QStringLiteral("%1.png").arg(++m_pictures, 2, 10, QLatin1Char('0')));
         if (!saveScreenshot(m_window, file)) m_failed = true;
-        if (m_ended || m_failed) {
+        const Trace& trace = m_window.feed().trace();
+        const bool isAtLastObserved = trace.observedSince() && trace.size() == trace.known();   // a real ensemble has no lesson that could end
+        if (m_ended || isAtLastObserved || m_failed) {
             print(stdout, QCoreApplication::translate("Headless", "\nScreenshots: %1, saved in %2").arg(m_pictures).arg(QDir::toNativeSeparators(m_folder.absolutePath())));
             return QCoreApplication::exit(m_failed ? 1 : 0);
         }

@@ -42,6 +42,13 @@ class TestZablab : public QObject {
     Q_OBJECT
 
 private slots:
+    void headlessEndsAfterTheLastEventOfLogs() {
+        const QTemporaryDir folder;
+        const Result r = zablab({ZAB_SOURCE_DIR "/tests/incidents/cold-start/logs/zk3.log", "--headless", folder.path()});
+        QCOMPARE(r.exitCode, 0);
+        QVERIFY2(r.out.contains("Screenshots: "), qPrintable(r.out));
+    }
+
     void helpNeedsNoDisplay() {
         for (const auto& environment : {QMap<QString, QString>{}, QMap<QString, QString>{{"DISPLAY", ":987"}}, kNoPlatform}) {
             const Result r = zablab({"--help"}, environment);
