@@ -131,7 +131,7 @@ int testProgram(const TestOptions& options) {
     platform::raiseDescriptorLimit();
     platform::deferSignals();
     QElapsedTimer sinceProgress;
-    const SweepResult result = runSweep(options.sweep, [&sinceProgress](const SweepProgress& progress) {
+    SweepResult result = runSweep(options.sweep, [&sinceProgress](const SweepProgress& progress) {
         if (progress.done == progress.planned || (sinceProgress.isValid() && sinceProgress.elapsed() < 3000)) return;
         sinceProgress.start();
         platform::ConsoleStream(stderr) << QCoreApplication::translate("zab", "Faults tried: %1 of %2. Failures: %3.")
@@ -141,6 +141,7 @@ int testProgram(const TestOptions& options) {
                                         << '\n';
     });
     TestReport(options, result).print();
+    if (result.problem.isEmpty() && result.failures.empty()) result.problem = whyNothingWasTested(result);
     const QString suite = platform::commandLine(options.sweep.command);
     if (!options.junitFile.isEmpty() && !result.cases.empty())
         if (const QString why = writeWholeFile(options.junitFile, junitXml(result, suite)); !why.isEmpty())
@@ -148,8 +149,7 @@ int testProgram(const TestOptions& options) {
     platform::endIfInterrupted();
     if (!result.problem.isEmpty()) return badInput(result.problem);
     if (!result.failures.empty()) return result.failsWithoutFault() ? kBadInput : kExpectationFailed;
-    const QString why = whyNothingWasTested(result);
-    return why.isEmpty() ? kAllGood : badInput(why);
+    return kAllGood;
 }
 
 }  // namespace zab

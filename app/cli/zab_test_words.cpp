@@ -108,7 +108,8 @@ const Syntax<TestWords>& TestWords::syntax() {
             QT_TRANSLATE_NOOP("zab",
                               "Tests a ZooKeeper client program. Runs COMMAND once without faults, and then\n"
                               "once for each request and each kind of fault, always on a fresh ensemble.\n"
-                              "COMMAND finds the connect string in ZK_HOSTS, and passes by exiting with code 0."),
+                              "COMMAND finds the connect string in ZK_HOSTS, and passes by exiting with code 0.\n"
+                              "A line of output that starts with FAIL: fails the run, whatever the exit code."),
         .options =
             {
                 {"--faults", "KINDS",

@@ -42,6 +42,11 @@ std::string patternForRandomName(const std::string& name, const std::set<std::st
     return other != others.end() && other->starts_with(prefix) ? prefix + "*" : "*";
 }
 
+/// A fault after a reply differs from one at the next request only if the client relies on its session in between.
+bool isWorthTrying(FaultKind kind, const ProgramCall& call) {
+    return !followsReply(kind) || call.setsWatch || (kind == FaultKind::ExpireAfter && call.leavesOwnerIdle);
+}
+
 }  // namespace
 
 std::string withoutRandomParts(const std::string& path) {
@@ -65,7 +70,7 @@ FaultPlan::FaultPlan(const std::vector<ProgramCall>& calls, std::vector<RequestF
     std::ranges::sort(order);
     for (const auto& [rank, call] : order)
         for (std::size_t kind = 0; kind < m_kinds.size(); ++kind)
-            if (!followsReply(m_kinds[kind].kind) || calls[call].setsWatch) m_sites.push_back({call, kind});
+            if (isWorthTrying(m_kinds[kind].kind, calls[call])) m_sites.push_back({call, kind});
 }
 
 FaultPlan::Site FaultPlan::take() {

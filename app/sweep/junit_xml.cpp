@@ -3,6 +3,7 @@
 
 #include "engine/script/fault_lines.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 #include <QXmlStreamWriter>
 
@@ -17,12 +18,31 @@ QString withoutControls(QString text) {
     return text.replace(control, QStringLiteral("?"));
 }
 
-void writeJunitCase(QXmlStreamWriter& xml, const SweepCase& one, const SweepResult& result) {
+QString junitNameOf(const RequestFault& fault) { return QString::fromStdString(script::faultText(fault)); }
+
+void startJunitCase(QXmlStreamWriter& xml, const QString& name, double seconds) {
     xml.writeStartElement("testcase");
     xml.writeAttribute("classname", "zab test");
-    xml.writeAttribute("name", one.fault ? withoutControls(QString::fromStdString(script::faultText(*one.fault)))
-                                         : QStringLiteral("no fault"));
-    xml.writeAttribute("time", QString::number(one.seconds, 'f', 3));
+    xml.writeAttribute("name", withoutControls(name));
+    xml.writeAttribute("time", QString::number(seconds, 'f', 3));
+}
+
+void writeCaseWithoutRun(QXmlStreamWriter& xml, const QString& name, const QString& outcome, const QString& message) {
+    startJunitCase(xml, name, 0);
+    xml.writeEmptyElement(outcome);
+    xml.writeAttribute("message", withoutControls(message));
+    xml.writeEndElement();
+}
+
+void writeUntriedCases(QXmlStreamWriter& xml, const SweepResult& result) {
+    const QString why = QCoreApplication::translate("Sweep", "The test ended before this fault was tried.");
+    for (const RequestFault& fault : result.firstSkipped) writeCaseWithoutRun(xml, junitNameOf(fault), "skipped", why);
+    if (const std::int64_t more = result.skipped - std::ssize(result.firstSkipped); more > 0)
+        writeCaseWithoutRun(xml, QStringLiteral("other faults: %1").arg(more), "skipped", why);
+}
+
+void writeJunitCase(QXmlStreamWriter& xml, const SweepCase& one, const SweepResult& result) {
+    startJunitCase(xml, one.fault ? junitNameOf(*one.fault) : QStringLiteral("no fault"), one.seconds);
     if (one.verdict == SweepCase::Verdict::NotPlaced) xml.writeEmptyElement("skipped");
     if (one.failure >= 0) {
         const SweepFailure& failure = result.failures.at(static_cast<std::size_t>(one.failure));
@@ -42,20 +62,23 @@ QByteArray junitXml(const SweepResult& result, const QString& suiteName) {
     const auto& cases = result.cases;
     double seconds = 0;
     for (const SweepCase& one : cases) seconds += one.seconds;
+    const auto notPlaced = std::ranges::count(cases, SweepCase::Verdict::NotPlaced, &SweepCase::verdict);
+    const int errors = result.problem.isEmpty() ? 0 : 1;
     QByteArray bytes;
     QXmlStreamWriter xml(&bytes);
     xml.setAutoFormatting(true);
     xml.writeStartDocument();
     xml.writeStartElement("testsuite");
     xml.writeAttribute("name", withoutControls(suiteName));
-    xml.writeAttribute("tests", QString::number(cases.size()));
+    xml.writeAttribute("tests", QString::number(std::ssize(cases) + result.skipped + errors));
     xml.writeAttribute("failures", QString::number(std::ranges::count_if(
                                        cases, [](const SweepCase& one) { return one.failure >= 0; })));
-    xml.writeAttribute("errors", "0");
-    xml.writeAttribute("skipped",
-                       QString::number(std::ranges::count(cases, SweepCase::Verdict::NotPlaced, &SweepCase::verdict)));
+    xml.writeAttribute("errors", QString::number(errors));
+    xml.writeAttribute("skipped", QString::number(notPlaced + result.skipped));
     xml.writeAttribute("time", QString::number(seconds, 'f', 3));
     for (const SweepCase& one : cases) writeJunitCase(xml, one, result);
+    writeUntriedCases(xml, result);
+    if (errors > 0) writeCaseWithoutRun(xml, "whole test", "error", result.problem);
     xml.writeEndDocument();
     return bytes;
 }

@@ -6,7 +6,8 @@
 
 namespace zab {
 
-/// One test case for each run. A fault that could not be placed is a skipped case.
+/// One test case for each run. A fault that was not tried or not placed is a skipped case, and the sweep's
+/// `problem` is a case with an error.
 QByteArray junitXml(const SweepResult& result, const QString& suiteName);
 
 }  // namespace zab

@@ -12,7 +12,7 @@ void RunLog::observe(const Event& e, const Trace& trace, const World& world, std
     switch (e.kind) {
         case EventKind::ClientRequest:
         case EventKind::ReplySent:
-        case EventKind::ClientReply: return observeCall(e, trace.text(e.text));
+        case EventKind::ClientReply: return observeCall(e, trace.text(e.text), world);
         case EventKind::WatchSet:
         case EventKind::WatchFired:
         case EventKind::ClientDisconnected: return observeWatch(e, trace.text(e.text));
@@ -33,12 +33,13 @@ void RunLog::observe(const Event& e, const Trace& trace, const World& world, std
     }
 }
 
-void RunLog::observeCall(const Event& e, const std::string& path) {
+void RunLog::observeCall(const Event& e, const std::string& path, const World& world) {
     const fields::Call call{e};
     const bool setsWatch = std::exchange(m_hasJustSetWatch, false);
     const std::pair key((e.kind == EventKind::ReplySent ? e.peer : e.actor).client(), call.xid());
     if (e.kind == EventKind::ClientRequest) {
         if (!isProgramCall(call.op()) || m_calls.size() >= kMostCalls) return;
+        endIdling(call.session(), e.time);
         m_unanswered[key] = m_calls.size();
         m_calls.push_back({call.session(), opFamily(call.op()), path});
         return;
@@ -51,10 +52,44 @@ void RunLog::observeCall(const Event& e, const std::string& path) {
         asked.result = call.error();
         asked.isSequential = isCreate(call.op()) && path != asked.path;
         asked.setsWatch = setsWatch;
-        return;
+        return beginIdling(e, path, world, at->second);
     }
     if (call.error() == ErrorCode::ConnectionLoss && m_hit) asked.interruptedAt = m_calls.size();
     m_unanswered.erase(at);
+}
+
+void RunLog::beginIdling(const Event& reply, const std::string& path, const World& world, std::size_t call) {
+    ProgramCall& asked = m_calls[call];
+    endIdling(asked.session, reply.time);  // an asynchronous client gets several replies in a row
+    const DataTree& tree = world.host(reply.actor.server()).server.tree();
+    const auto owns = [&](const std::string& znode) {
+        const Znode* node = znode.empty() ? nullptr : tree.find(znode);
+        return node && node->ephemeralOwner == asked.session;
+    };
+    Owner& owner = m_owners[asked.session];
+    const bool wasOwner = !owner.znode.empty();
+    // Listing the znodes at every reply would be quadratic. The middle one outlasts deletions from either end.
+    if (!owns(owner.znode)) {
+        const std::vector<std::string> znodes = tree.ephemeralsOf(asked.session);
+        if (znodes.empty()) {
+            m_owners.erase(asked.session);
+            return;
+        }
+        owner.znode = znodes[znodes.size() / 2];
+    }
+    asked.leavesOwnerIdle = true;
+    owner.repliedAt = reply.time;
+    const bool hasCreated = !wasOwner || (asked.op == OpCode::Create && asked.result == ErrorCode::Ok && owns(path));
+    if (!hasCreated) owner.lastCall = call;
+}
+
+// An injected expiry takes no time, but a real one takes seconds. It must not hit a lock that is held for a moment.
+void RunLog::endIdling(SessionId session, SimTime now) {
+    constexpr SimTime kShortestPause = msec(900);  // a sleep of one second always counts
+    const auto owner = m_owners.find(session);
+    if (owner == m_owners.end()) return;
+    if (const std::optional<std::size_t> call = std::exchange(owner->second.lastCall, std::nullopt))
+        m_calls[*call].leavesOwnerIdle = now - owner->second.repliedAt >= kShortestPause;
 }
 
 void RunLog::observeWatch(const Event& e, const std::string& path) {

@@ -26,6 +26,9 @@ struct ProgramCall {
     bool setsWatch = false;
     /// If the connection broke before the reply arrived: the index of the first call after that.
     std::optional<std::size_t> interruptedAt{};
+    /// The client may now rely on an ephemeral znode without asking again: the request has created one, or its session
+    /// owns one and then pauses or sends nothing more.
+    bool leavesOwnerIdle = false;
 };
 
 struct FaultHit {
@@ -55,7 +58,16 @@ public:
     bool hasClaims() const { return m_hasClaims; }
 
 private:
-    void observeCall(const Event& e, const std::string& path);
+    /// A session that owned an ephemeral znode at its last reply.
+    struct Owner {
+        std::string znode;                    ///< any one of them
+        std::optional<std::size_t> lastCall;  ///< none if that call has created one, or another call has followed
+        SimTime repliedAt;
+    };
+
+    void observeCall(const Event& e, const std::string& path, const World& world);
+    void beginIdling(const Event& reply, const std::string& path, const World& world, std::size_t call);
+    void endIdling(SessionId session, SimTime now);
     void observeWatch(const Event& e, const std::string& path);
     void noteHit(const Event& e, const std::string& path, const World& world, RunPlace place);
 
@@ -65,6 +77,7 @@ private:
     std::map<SessionId, std::set<std::string>> m_watches;
     bool m_hasJustSetWatch = false;  ///< so the next reply is that of the request which set it
     std::set<SessionId> m_sessions;
+    std::map<SessionId, Owner> m_owners;
     std::optional<FaultHit> m_hit;
     std::optional<RunPlace> m_overlap;
     bool m_hasClaims = false;

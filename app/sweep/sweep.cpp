@@ -34,7 +34,7 @@ public:
         m_clock.start();
         start({}, {});
         m_loop.exec();
-        m_result.skipped = std::ssize(m_running) + (m_plan ? m_plan->remaining() : 0);
+        noteSkipped();
         m_running.clear();
         if (m_options.confirms && m_plan && !m_groups.empty() && !m_groups.contains(QString())) confirm();
         collect();
@@ -57,6 +57,16 @@ private:
         if (m_options.timeout) return *m_options.timeout;
         if (m_cases.empty()) return 10min;
         return 15s + std::chrono::milliseconds(static_cast<std::int64_t>(3000 * m_cases.begin()->second.seconds));
+    }
+
+    void noteSkipped() {
+        constexpr std::size_t kMostNamed = 1000;
+        m_result.skipped = std::ssize(m_running) + (m_plan ? m_plan->remaining() : 0);
+        if (!m_plan) return;
+        for (const auto& run : m_running)
+            if (const Place& place = run.first) m_plan->putBack(*place);
+        while (m_plan->remaining() > 0 && m_result.firstSkipped.size() < kMostNamed)
+            m_result.firstSkipped.push_back(m_plan->faultAt(m_plan->take()));
     }
 
     QString nextRecord() { return m_records.filePath(QStringLiteral("%1.lab").arg(m_started++)); }

@@ -21,7 +21,8 @@ struct SweepOptions {
     /// program), and ZAB_FAULT (the statement; empty in the first run).
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     Scenario scenario = servedScenario();
-    /// Only `kind` and `error` count. Those that follow a reply are tried where a request sets a watch.
+    /// Only `kind` and `error` count. Those that follow a reply are tried where a request sets a watch, and the
+    /// expiry also where it leaves the owner of an ephemeral znode idle.
     std::vector<RequestFault> kinds = {{.kind = FaultKind::LoseRequest},     {.kind = FaultKind::LoseReply},
                                        {.kind = FaultKind::ExpireSession},   {.kind = FaultKind::CrashAfterCommit},
                                        {.kind = FaultKind::DisconnectAfter}, {.kind = FaultKind::ExpireAfter}};
@@ -53,7 +54,7 @@ struct SweepCase {
 struct SweepFailure {
     std::optional<RequestFault> fault;  ///< none: the program fails without any fault
     QString sentence;                   ///< "Fails when the reply to its second create of /a is lost: ..."
-    /// The program's own explanation: what follows "FAIL: " in the first such line of its output. May be empty.
+    /// The program's own explanation: what follows "FAIL:" in the first such line of its output. May be empty.
     QString reason;
     QString output;  ///< the end of its standard output and standard error
     QString record;  ///< the path of a document that opens at the decisive step
@@ -66,8 +67,9 @@ struct SweepResult {
     QString problem{};               ///< why the sweep could not run or finish, as one sentence; empty if it did
     std::vector<SweepCase> cases{};  ///< in the order of the plan, whatever the number of jobs
     std::vector<SweepFailure> failures{};
-    std::int64_t requests = 0;  ///< in the run without faults
-    std::int64_t skipped = 0;   ///< the faults for which the budget did not suffice
+    std::int64_t requests = 0;                 ///< in the run without faults
+    std::int64_t skipped = 0;                  ///< the faults for which the budget did not suffice
+    std::vector<RequestFault> firstSkipped{};  ///< at most 1,000 of them, because naming one takes O(requests)
 
     bool failsWithoutFault() const { return !failures.empty() && !failures.front().fault; }
 };

@@ -8,8 +8,24 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QStringDecoder>
 
 namespace zab {
+namespace {
+
+/// On Windows, Java and many other programs write to a pipe in the system's code page. Each line is decoded on its
+/// own, because several processes may share the pipe.
+QString decodedOutput(const QByteArray& bytes) {
+    QStringList lines;
+    for (const QByteArray& line : bytes.split('\n')) {
+        QStringDecoder utf8(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
+        const QString text = utf8(line);
+        lines << (utf8.hasError() ? QString::fromLocal8Bit(line) : text);
+    }
+    return lines.join(u'\n');
+}
+
+}  // namespace
 
 Trial::Trial(const SweepOptions& options, std::optional<RequestFault> fault, const QString& record,
              std::chrono::milliseconds timeout, std::function<void(TrialResult)> done)
@@ -56,6 +72,9 @@ void Trial::startProgram(const QString& hosts) {
     environment.insert(QStringLiteral("ZAB_RECORD"), QDir::toNativeSeparators(m_result.record));
     environment.insert(QStringLiteral("ZAB"), QDir::toNativeSeparators(QCoreApplication::applicationFilePath()));
     environment.insert(QStringLiteral("ZAB_FAULT"), QString::fromStdString(fault ? script::faultText(*fault) : ""));
+    // In a pipe, Python would buffer its output, which a kill then loses, and might use an encoding without Chinese.
+    environment.insert(QStringLiteral("PYTHONUNBUFFERED"), QStringLiteral("1"));
+    environment.insert(QStringLiteral("PYTHONIOENCODING"), QStringLiteral("utf-8:surrogateescape"));
     QProcess& process = m_program.process();
     process.setProcessEnvironment(environment);
     process.setProcessChannelMode(QProcess::MergedChannels);
@@ -84,14 +103,16 @@ void Trial::startProgram(const QString& hosts) {
 // Only the end of the output is kept, so the reason has to be picked up as it passes.
 void Trial::takeOutput() {
     constexpr qsizetype kKept = 64 * qsizetype{1024}, kLongestReason = 1000;
-    const QByteArray mark = "\nFAIL: ";
+    const QByteArray mark = "\nFAIL:";
     const qsizetype lineStart = m_output.lastIndexOf('\n') + 1;
     m_output += m_program.process().readAll();
-    const QByteArray lines = m_result.reason.isEmpty() ? '\n' + m_output.mid(lineStart) : QByteArray();
+    const QByteArray lines = m_hasFailLine ? QByteArray() : '\n' + m_output.mid(lineStart);
     const qsizetype at = lines.indexOf(mark), end = lines.indexOf('\n', at + 1);
-    if (at >= 0 && (end > 0 || !m_done))
-        m_result.reason =
-            QString::fromUtf8(lines.left(end < 0 ? lines.size() : end).mid(at + mark.size(), kLongestReason)).trimmed();
+    if (at >= 0 && (end > 0 || !m_done || lines.size() - at > kKept)) {
+        m_hasFailLine = true;
+        const QByteArray reason = lines.left(end < 0 ? lines.size() : end).mid(at + mark.size());
+        m_result.reason = decodedOutput(reason).trimmed().left(kLongestReason);
+    }
     if (m_output.size() > 2 * kKept) m_output = m_output.right(kKept);
 }
 
@@ -104,7 +125,8 @@ void Trial::finish(const QString& problem) {
     m_program.kill();
     if (problem.isEmpty()) {
         takeOutput();
-        m_result.output = QString::fromUtf8(m_output);
+        m_result.output = decodedOutput(m_output);
+        m_result.hasPassed = m_result.hasPassed && !m_hasFailLine;
         if (const Phrase why = m_serving->finish(); !why.empty()) m_result.problem = engineSentence(why);
         m_result.end = {m_serving->steps(), m_serving->world().now()};
     }

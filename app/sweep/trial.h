@@ -46,6 +46,7 @@ private:
     std::function<void(TrialResult)> m_done;
     TrialResult m_result;
     QByteArray m_output;
+    bool m_hasFailLine = false;
     QTimer m_timeout;
     QElapsedTimer m_clock;
     std::unique_ptr<Serving> m_serving;

@@ -72,7 +72,7 @@ class Verdicts(Sweeping):
             ("retried_create", "lose-reply", "the reply to its first create of /a is lost: the znode exists, so the retry gets NODEEXISTS"),
             ("counter", "crash-leader", "the leader crashes right after its first setData of /n, and the reply is lost: "
              "the write has taken effect, and the program repeats it"),
-            ("member", "expire-session", "its session expires during its first exists of /me: "
+            ("member", "expire-session", "its session expires right after its first create of /me: "
              "its ephemeral znode /me is gone, and the program does not create it again"),
             ("retried_create", "noauth", "its first create of /a gets the error NOAUTH"),
             ("queue", "lose-reply", "the reply to its first delete of /job is lost: the write has taken effect, although the program gets an error"),
@@ -97,12 +97,29 @@ class Verdicts(Sweeping):
         self.assertEqual(self.sentences(said), ["Fails when its first create of /a is lost: job 7 was dropped."])
         self.assertIn("later output", ElementTree.parse(self.home / "results.xml").find(".//failure").text)
 
+    def test_a_fail_line_counts_whatever_the_exit_code_and_the_code_page(self):
+        said = self.sweep("complains_and_exits_with_0", "--faults", "lose-request", code=1, PYTHONIOENCODING="gbk")
+        self.assertEqual(self.sentences(said), ["Fails when its first create of /a is lost: 任务丢了."])
+
+    def test_a_fail_line_may_be_empty_or_endless_but_must_start_its_line(self):
+        for text, fails in ("'FAIL:'", True), ("'FAIL: ' + 'x' * 500000", True), ("'PASS: 3, FAIL: 0'", False):
+            with self.subTest(text):
+                said = self.zab("test", "--", sys.executable, "-c", f"print({text}, end='')", code=2)
+                self.assertEqual(said.startswith("Fails without any fault"), fails)
+
+    def test_an_idle_owner_must_register_again(self):
+        self.assertEqual(self.sentences(self.sweep("forgetful_provider", "--faults", "expire-session", code=1)),
+                         ["Fails when its session expires right after its first create of /me: "
+                          "its ephemeral znode /me is gone, and the program does not create it again."])
+        self.assertIn("tried: 4. Passed: 4.", self.sweep("careful_provider", "--faults", "expire-session", code=0))
+
     def test_it_speaks_chinese(self):
         said = self.sweep("retried_create", "--faults", "lose-reply", code=1, LANGUAGE="zh_CN", LC_ALL="zh_CN.UTF-8")
         self.assertIn("第 1 次 create /a 的应答丢失", said)
 
     def test_a_hanging_program_is_ended_with_its_children(self):
-        said = self.sweep("hangs", "--faults", "lose-request", "--timeout", "60s" if ALL else "12s", code=1)
+        said = self.zab("test", "--faults", "lose-request", "--", *sample("hangs"), code=1, PYTHONUNBUFFERED="")
+        self.assertIn("Output: waiting forever", said)
         self.assertEqual(self.sentences(said), ["Hangs when its first exists of / is lost: the program does not retry."])
         self.children_end()
 
@@ -141,12 +158,26 @@ class Placing(Sweeping):
     def test_a_long_program_is_sampled_by_seed_and_its_rare_request_comes_early(self):
         def tried(seed):
             self.assertIn("with 496 faults left", self.sweep("long", "--faults", "lose-reply", "--budget", "5", "--seed", seed, "--junit", "r.xml", code=0))
-            return [case.get("name") for case in ElementTree.parse(self.home / "r.xml").getroot()]
+            suite = ElementTree.parse(self.home / "r.xml").getroot()
+            self.assertEqual((suite.get("tests"), suite.get("skipped")), ("502", "496"))
+            self.assertEqual((len({case.get("name") for case in suite}), len(suite.findall("*/skipped"))), (502, 496))
+            return [case.get("name") for case in suite if case.find("skipped") is None]
 
         first = tried("1")
         self.assertIn("on getChildren / lose reply", first)
         self.assertEqual(tried("1"), first)
         self.assertNotEqual(tried("2"), first)
+
+    def test_junit_counts_more_untried_faults_than_it_names(self):
+        self.sweep("long", "--budget", "1", "--junit", "r.xml", code=0)
+        suite = ElementTree.parse(self.home / "r.xml").getroot()
+        self.assertEqual((suite.get("skipped"), suite[-1].get("name")), ("2003", "other faults: 1003"))
+
+    def test_an_owner_expires_after_a_create_before_a_pause_and_at_its_end(self):
+        self.sweep("owner", "--budget", "1", "--junit", "r.xml", code=1)
+        names = [case.get("name") for case in ElementTree.parse(self.home / "r.xml").getroot()]
+        self.assertEqual([name.split()[2] for name in names if name.endswith("after reply")],
+                         ["/first", "/second", "/before-a-pause", "/third", "/last"])
 
     def test_kazoos_lock_in_two_processes_gets_no_false_alarm(self):
         self.assertIn("Failed: 0. Hung: 0.", self.sweep("kazoo_lock", "--budget", "1000" if ALL else "12", code=0))
@@ -178,6 +209,12 @@ class BadInput(Sweeping):
                 self.zab("test", *words, code=2)
                 self.assertEqual(self.errors.count("\n"), 1, self.errors)
                 self.assertIn(part, self.errors)
+
+    def test_junit_does_not_pass_a_program_that_was_not_tested(self):
+        self.zab("test", "--junit", "r.xml", "--", "true", code=2)
+        suite = ElementTree.parse(self.home / "r.xml").getroot()
+        self.assertEqual(suite.get("errors"), "1")
+        self.assertIn("sent no requests", suite.find("*/error").get("message"))
 
     def test_the_words_of_the_command_are_its_own(self):
         said = self.zab("test", "--", "sh", "-c", 'echo "$@"; exit 3', "sh", "--help", "--a=b", "--", code=2)

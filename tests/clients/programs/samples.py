@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Small client programs for tst_zab_test.py, right and wrong. The first argument names one."""
+import contextlib
 import http.client
 import logging
 import os
+import pathlib
 import random
 import string
 import subprocess
@@ -16,8 +18,23 @@ from kazoo.retry import KazooRetry
 
 logging.disable(logging.CRITICAL)
 QUICK = dict(max_tries=-1, delay=0.01, max_delay=0.05, max_jitter=0)
-zk = KazooClient(os.environ["ZK_HOSTS"], connection_retry=KazooRetry(**QUICK), command_retry=KazooRetry(**QUICK))
-zk.start()
+
+
+def connect():
+    """With the longest session that the servers allow, so that a busy computer does not expire it."""
+    client = KazooClient(os.environ["ZK_HOSTS"], timeout=40,
+                         connection_retry=KazooRetry(**QUICK), command_retry=KazooRetry(**QUICK))
+    client.start(120)
+    return client
+
+
+def control(method, path, line=None):
+    port = http.client.HTTPConnection(os.environ["ZAB_CONTROL"].removeprefix("http://"))
+    port.request(method, path, line)
+    assert port.getresponse().status == 200
+
+
+zk = connect()
 
 
 def careful():
@@ -71,15 +88,64 @@ def watcher():
 
 
 def bystander():
-    other = KazooClient(os.environ["ZK_HOSTS"], connection_retry=KazooRetry(**QUICK), command_retry=KazooRetry(**QUICK))
-    other.start()
-    control = http.client.HTTPConnection(os.environ["ZAB_CONTROL"].removeprefix("http://"))
-    control.request("POST", "/", "delay C201 by 1s")
-    control.getresponse().read()
+    other = connect()
+    control("POST", "/", "cut C201")
     slow = zk.sync_async("/slow")
-    time.sleep(0.3)
+    while b"/slow" not in pathlib.Path(os.environ["ZAB_RECORD"]).read_bytes():
+        control("GET", "/status")  # brings the record up to date
     other.retry(other.exists, "/other")
+    control("POST", "/", "heal C201")
     slow.get()
+
+
+def register():
+    with contextlib.suppress(NodeExistsError):
+        zk.retry(zk.create, "/me", ephemeral=True)
+
+
+def provide(after_expiry):
+    """Registers, and sends nothing while a consumer looks for it."""
+    states = Queue()
+    zk.add_listener(states.put)
+    register()
+    if "after reply" in os.environ["ZAB_FAULT"]:  # in place of a long time of serving
+        while states.get() != "CONNECTED":
+            pass
+        after_expiry()
+    consumer = connect()
+    consumer.retry(consumer.sync, "/")
+    assert consumer.retry(consumer.exists, "/me")
+
+
+def forgetful_provider():
+    provide(lambda: None)
+
+
+def careful_provider():
+    provide(register)
+
+
+def owner():
+    zk.create("/persistent")
+    zk.create("/first", ephemeral=True)
+    zk.create("/second", ephemeral=True)
+    zk.exists("/before-a-pause")
+    time.sleep(1.5)
+    both = zk.transaction()
+    both.delete("/first")
+    both.delete("/second")
+    both.commit()
+    third = zk.transaction()
+    third.create("/third", ephemeral=True)
+    third.commit()
+    zk.exists("/last")
+
+
+def complains_and_exits_with_0():
+    try:
+        zk.create("/a")
+    except ConnectionLoss:
+        print("FAIL: 任务丢了")
 
 
 def leaves_a_file():
@@ -106,6 +172,7 @@ def hangs():
     try:
         zk.exists("/")
     except ConnectionLoss:
+        print("waiting forever")
         for own_session in False, True:
             child = subprocess.Popen(["sleep", "600"], start_new_session=own_session)
             with open("children", "a") as children:
