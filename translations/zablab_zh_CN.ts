@@ -72,14 +72,6 @@
         <translation>文件</translation>
     </message>
     <message>
-        <source>Grading needs Python 3.8 or later with kazoo 2.8 or later: run &apos;pip install kazoo&apos;, or choose a Python with --python.</source>
-        <translation>评分需要 Python 3.8 或更高版本，以及 kazoo 2.8 或更高版本：请运行“pip install kazoo”，或用 --python 指定 Python。</translation>
-    </message>
-    <message>
-        <source>&apos;%1&apos; is not Python 3.8 or later with kazoo 2.8 or later: run &apos;%1 -m pip install kazoo&apos;, or choose another Python.</source>
-        <translation>“%1”不是装有 kazoo 2.8 或更高版本的 Python 3.8 或更高版本：请运行“%1 -m pip install kazoo”，或换一个 Python。</translation>
-    </message>
-    <message>
         <source>Cannot create a temporary folder in &apos;%1&apos;.</source>
         <translation>无法在“%1”中创建临时文件夹。</translation>
     </message>
@@ -98,6 +90,86 @@
     <message>
         <source>Not tried</source>
         <translation>未尝试</translation>
+    </message>
+    <message>
+        <source>Line %1 of &apos;%2&apos; is not UTF-8, so save the file as UTF-8.</source>
+        <translation>“%2”的第 %1 行不是 UTF-8 编码，请把文件另存为 UTF-8。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not valid JSON near line %2, column %3: %4.</source>
+        <translation>“%1”在第 %2 行第 %3 列附近不是有效的 JSON：%4。</translation>
+    </message>
+    <message>
+        <source>Other files</source>
+        <translation>其他文件</translation>
+    </message>
+    <message>
+        <source>The grader did not finish in time.</source>
+        <translation>评分程序没有按时结束。</translation>
+    </message>
+    <message>
+        <source>The grader stopped without a message.</source>
+        <translation>评分程序已退出，没有留下信息。</translation>
+    </message>
+    <message>
+        <source>The grader stopped with: %1</source>
+        <translation>评分程序已退出：%1</translation>
+    </message>
+    <message>
+        <source>The grader gave no verdict, so the solution was not graded.</source>
+        <translation>评分程序没有给出结论，因此这份答案未评分。</translation>
+    </message>
+    <message>
+        <source>run &apos;sudo apt install python3-kazoo&apos; on Debian and Ubuntu, or &apos;pip install kazoo&apos; in a virtual environment, or choose a Python with --python</source>
+        <translation>请在 Debian 和 Ubuntu 上运行“sudo apt install python3-kazoo”，或在虚拟环境中运行“pip install kazoo”，或用 --python 指定一个 Python</translation>
+    </message>
+    <message>
+        <source>Grading needs Python 3.8 or later with kazoo 2.8 or later: %1.</source>
+        <translation>评分需要 Python 3.8 或更高版本，以及 kazoo 2.8 或更高版本：%1。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not Python 3.8 or later with kazoo 2.8 or later: %2.</source>
+        <translation>“%1”不是装有 kazoo 2.8 或更高版本的 Python 3.8 或更高版本：%2。</translation>
+    </message>
+    <message>
+        <source>There is no %1 in &apos;%2&apos;, and no other Python file.</source>
+        <translation>“%2”中没有 %1，也没有其他 Python 文件。</translation>
+    </message>
+    <message>
+        <source>Several files could be the solution, so grade the right one by itself: %1.</source>
+        <translation>有多个文件可能是答案，请单独给正确的那个评分：%1。</translation>
+    </message>
+    <message>
+        <source>Cannot unpack &apos;%1&apos;: the archive is damaged, has a password, or is neither zip nor tar.</source>
+        <translation>无法解压“%1”：压缩包已损坏、设有密码，或者不是 zip 或 tar 格式。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is larger than the limit of %2 MB.</source>
+        <translation>“%1”超过了 %2 MB 的上限。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; has more than %2 files and folders.</source>
+        <translation>“%1”中的文件和文件夹超过 %2 个。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; has more than %2 archives.</source>
+        <translation>“%1”中的压缩包超过 %2 个。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a regular file.</source>
+        <translation>“%1”不是普通文件。</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; is not a folder or an archive.</source>
+        <translation>“%1”不是文件夹或压缩包。</translation>
+    </message>
+    <message>
+        <source>Cannot read &apos;%1&apos;: %2.</source>
+        <translation>无法读取“%1”：%2。</translation>
+    </message>
+    <message>
+        <source>There are no submissions in &apos;%1&apos;.</source>
+        <translation>“%1”中没有提交。</translation>
     </message>
 </context>
 <context>
@@ -4592,6 +4664,18 @@
         <source>the number of the request</source>
         <translation>请求的编号</translation>
     </message>
+    <message>
+        <source>the logs and snapshots in &apos;%1&apos; are ignored, because the servers already have data; to start from them, copy them into an empty --data-dir</source>
+        <translation>&apos;%1&apos; 中的日志和快照被忽略，因为各服务器已有数据；要从它们启动，请将其复制到空的 --data-dir 中</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; and &apos;%2&apos; have different transactions at zxid %3, so the servers would serve different trees; move the folder that does not belong here out of --data-dir</source>
+        <translation>&apos;%1&apos; 和 &apos;%2&apos; 在 zxid %3 处的事务不同，各服务器会提供不同的数据树；请把不属于这里的文件夹移出 --data-dir</translation>
+    </message>
+    <message>
+        <source>&apos;%1&apos; and &apos;%2&apos; have no transaction in common; if one was copied from another ensemble, the servers may lose znodes or serve different trees</source>
+        <translation>&apos;%1&apos; 和 &apos;%2&apos; 没有共同的事务；如果其中一个是从别的集群复制来的，服务器可能丢失 znode 或提供不同的数据树</translation>
+    </message>
 </context>
 <context>
     <name>Eureka</name>
@@ -5844,10 +5928,6 @@
         <translation>会，这样的变化不会产生通知。所以要带着新的监听再读一次：中间的步骤可能漏掉，最终的状态不会。</translation>
     </message>
     <message>
-        <source>Yes, within the same session. The Java client sets them again, and a one-time watch fires if its znode has changed. But an exists watch misses a znode that was created and deleted while the client was disconnected.</source>
-        <translation>在同一个会话里仍然有效：Java 客户端会重新注册，读操作设置的监听在 znode 变化过时会被触发。但断线期间创建又删除的 znode，exists 监听不会察觉。</translation>
-    </message>
-    <message>
         <source>When a lock is released, do all waiting clients wake up?</source>
         <translation>锁释放时，所有等待的客户端都会被唤醒吗？</translation>
     </message>
@@ -6054,6 +6134,10 @@
     <message>
         <source>Each instance creates an ephemeral znode with its address under the service&apos;s path. Callers read the children and watch them. When an instance&apos;s session ends, its znode is deleted and the callers are notified.</source>
         <translation>每个实例在服务的路径下创建一个临时节点，写入自己的地址。调用方读取并监听子节点列表。实例的会话结束时，节点被删除，调用方随即收到通知。</translation>
+    </message>
+    <message>
+        <source>In the Java client, yes, within the same session: it sets them again, and a one-time watch fires if its znode has changed. But an exists watch misses a znode created and deleted meanwhile. kazoo drops its watches, so set them again.</source>
+        <translation>Java 客户端的监听在同一个会话里仍然有效：它会重新注册，一次性监听在 znode 变化过时会被触发。但断线期间创建又删除的 znode，exists 监听不会察觉。kazoo 会丢弃监听，需要重新设置。</translation>
     </message>
 </context>
 <context>
@@ -7164,6 +7248,46 @@ Screenshots: %1, saved in %2</source>
     <message>
         <source>Writes stalled for longer: about %1, from %2, when the leader last heard from a quorum.</source>
         <translation>写操作停顿得更久：约 %1，从 %2 起，leader 就再没有收到过半服务器的消息。</translation>
+    </message>
+    <message>
+        <source>The logs have errors or warnings that ZabLab cannot explain. They are quoted below.</source>
+        <translation>日志中有 ZabLab 无法解释的错误或警告，原文见下。</translation>
+    </message>
+    <message>
+        <source>An exit reason is quoted below. If it is from another time or server, check the system log of %1.</source>
+        <translation>下面引用了退出原因。如果它来自其他时间或其他服务器，请查看 %1 的系统日志。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n log entries were read but not interpreted.</source>
+        <translation>
+            <numerusform>有 %n 条日志记录已读取，但未能解释。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Exit reason: &quot;%1&quot;.</source>
+        <translation>退出原因：“%1”。</translation>
+    </message>
+    <message>
+        <source>Error: &quot;%1&quot;.</source>
+        <translation>错误：“%1”。</translation>
+    </message>
+    <message>
+        <source>Warning: &quot;%1&quot;.</source>
+        <translation>警告：“%1”。</translation>
+    </message>
+    <message>
+        <source>Exception: &quot;%1&quot;.</source>
+        <translation>异常：“%1”。</translation>
+    </message>
+    <message>
+        <source>Exit reasons and unexplained errors</source>
+        <translation>退出原因和无法解释的错误</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more log entries are not shown here. See zab incident --json for more.</source>
+        <translation>
+            <numerusform>另有 %n 条日志记录未在此列出。更多内容见 zab incident --json。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -18594,6 +18718,10 @@ Screenshots: %1, saved in %2</source>
         <source>its session expires right after %1</source>
         <translation>在%1 之后会话过期</translation>
     </message>
+    <message>
+        <source>The test ended before this fault was tried.</source>
+        <translation>测试在尝试此故障之前已结束。</translation>
+    </message>
 </context>
 <context>
     <name>TwinWords</name>
@@ -22410,10 +22538,6 @@ lesson&apos;s choice, or the view that best shows what is happening)</source>
         <translation>只讲述与这个 znode 或其后代有关的事件</translation>
     </message>
     <message>
-        <source>Print the key moments and a summary (default for a long run)</source>
-        <translation>输出关键时刻和总结（运行较长时默认如此）</translation>
-    </message>
-    <message>
         <source>Print every event, even in a long run</source>
         <translation>输出所有事件，即使运行很长</translation>
     </message>
@@ -22536,14 +22660,6 @@ wait leader、status、clients、quit。详见 docs/real-clients.md。</translat
         <translation>“%1”不是文件夹。</translation>
     </message>
     <message>
-        <source>Tests a ZooKeeper client program. Runs COMMAND once without faults, and then
-once for each request and each kind of fault, always on a fresh ensemble.
-COMMAND finds the connect string in ZK_HOSTS, and passes by exiting with code 0.</source>
-        <translation>测试 ZooKeeper 客户端程序。先在没有故障的情况下运行一次 COMMAND，
-再针对每个请求和每种故障各运行一次，每次都使用全新的集群。
-COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。</translation>
-    </message>
-    <message>
         <source>Try just this fault, such as &quot;on create /a nth 2 lose reply&quot;</source>
         <translation>只尝试这一个故障，例如 &quot;on create /a nth 2 lose reply&quot;</translation>
     </message>
@@ -22640,10 +22756,6 @@ COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。</tra
         <translation>请修改 %1 中的文件。学生用这条命令开始你的作业：</translation>
     </message>
     <message>
-        <source>There are no submissions in &apos;%1&apos;.</source>
-        <translation>“%1”中没有提交。</translation>
-    </message>
-    <message>
         <source>The grades are in %1.</source>
         <translation>成绩已写入 %1。</translation>
     </message>
@@ -22658,10 +22770,6 @@ COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。</tra
     <message>
         <source>&apos;%1&apos; does not exist.</source>
         <translation>“%1”不存在。</translation>
-    </message>
-    <message>
-        <source>There is no %1 in &apos;%2&apos;.</source>
-        <translation>“%2”中没有 %1。</translation>
     </message>
     <message>
         <source>Passed. The solution passes the basic test, also with each of %1 faults.</source>
@@ -22706,10 +22814,6 @@ NAME 是内置作业的名字，或你自己的作业所在的文件夹。</tran
         <translation>按哪份作业评分（默认：在 PATH 中开始的那份）</translation>
     </message>
     <message>
-        <source>Grade each submission in the folder PATH, and write a table</source>
-        <translation>给文件夹 PATH 中的每份提交评分，并写出表格</translation>
-    </message>
-    <message>
         <source>The Python to use (default: ZAB_PYTHON, or the first with kazoo)</source>
         <translation>使用哪个 Python（默认：ZAB_PYTHON，或第一个装有 kazoo 的）</translation>
     </message>
@@ -22724,12 +22828,6 @@ NAME 是内置作业的名字，或你自己的作业所在的文件夹。</tran
     <message>
         <source>Time, or number of faults, for each solution (default: 5m)</source>
         <translation>每份答案的时间或故障数上限（默认：5m）</translation>
-    </message>
-    <message>
-        <source>Grading runs the solution&apos;s code with your rights. Exit code: 0 if it passes or
-the table is written, 1 if it fails. See docs/assignments.md for more.</source>
-        <translation>评分时，答案的代码以你的权限运行。退出码：通过或已写出表格为 0，
-未通过为 1。详见 docs/zh_CN/assignments.md。</translation>
     </message>
     <message>
         <source>The program passed its first run, but failed a later one without a fault. It may be flaky, or its runs may share a file or a port.</source>
@@ -22844,6 +22942,48 @@ it shows. See docs/incidents.md for more.</source>
     <message>
         <source>Cannot overwrite &apos;%1&apos;: it is not an unchanged result of this option. Give a new file name as OUT.</source>
         <translation>无法覆盖“%1”：它不是这个选项生成的文件，或者已被修改。请为 OUT 指定一个新的文件名。</translation>
+    </message>
+    <message>
+        <source>Grading has not reached this submission.</source>
+        <translation>还没有评到这份提交。</translation>
+    </message>
+    <message>
+        <source>Not every submission has a final result. Not graded: %1. Incomplete: %2.</source>
+        <translation>有些提交还没有最终结果。未评分：%1。未评完：%2。</translation>
+    </message>
+    <message>
+        <source>Grading %1.</source>
+        <translation>正在给 %1 评分。</translation>
+    </message>
+    <message>
+        <source>Grade each submission in the folder or archive PATH into a table</source>
+        <translation>给文件夹或压缩包 PATH 中的每份提交评分，并写出表格</translation>
+    </message>
+    <message>
+        <source>Grading runs the solution&apos;s code with your rights. Exit code: 0 if it passes or
+the table is written, 1 if it fails, 3 if the grading is incomplete.
+See docs/assignments.md for more.</source>
+        <translation>评分时，答案的代码以你的权限运行。退出码：通过或已写出表格为 0，
+未通过为 1，未评完为 3。
+详见 docs/zh_CN/assignments.md。</translation>
+    </message>
+    <message>
+        <source>Print the key moments and a summary (default for a long run in a terminal)</source>
+        <translation>打印关键时刻和摘要（在终端中，较长的运行默认如此）</translation>
+    </message>
+    <message>
+        <source>%1 lists no servers, so the %2 voters that &apos;%3&apos; was created for are kept. Add --servers %2 to hide this warning.</source>
+        <translation>%1 没有列出服务器，因此沿用创建 &apos;%3&apos; 时的 %2 个投票者。加上 --servers %2 可隐藏此警告。</translation>
+    </message>
+    <message>
+        <source>Tests a ZooKeeper client program. Runs COMMAND once without faults, and then
+once for each request and each kind of fault, always on a fresh ensemble.
+COMMAND finds the connect string in ZK_HOSTS, and passes by exiting with code 0.
+A line of output that starts with FAIL: fails the run, whatever the exit code.</source>
+        <translation>测试 ZooKeeper 客户端程序。先在没有故障的情况下运行一次 COMMAND，
+再针对每个请求和每种故障各运行一次，每次都使用全新的集群。
+COMMAND 从 ZK_HOSTS 读取连接字符串，退出码为 0 即为通过。
+只要有一行输出以 FAIL: 开头，无论退出码是什么，该次运行都算失败。</translation>
     </message>
 </context>
 <context>

@@ -339,5 +339,19 @@
             <numerusform>%n more files could not be read in full.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n log entries were read but not interpreted.</source>
+        <translation>
+            <numerusform>%n log entry was read but not interpreted.</numerusform>
+            <numerusform>%n log entries were read but not interpreted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more log entries are not shown here. See zab incident --json for more.</source>
+        <translation>
+            <numerusform>%n more log entry is not shown here. See zab incident --json for more.</numerusform>
+            <numerusform>%n more log entries are not shown here. See zab incident --json for more.</numerusform>
+        </translation>
+    </message>
 </context>
 </TS>
