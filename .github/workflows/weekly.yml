@@ -35,6 +35,8 @@ jobs:
         if: matrix.check != 'full-counts'
         run: |
           ./lab test tst_tidy  # installs the packages
+          xargs .ci/install <.ci/test-packages
           cmake --preset ${{ matrix.check }}
           cmake --build --preset ${{ matrix.check }} --parallel 2
           ctest --preset ${{ matrix.check }} --parallel "$(nproc)"
+          tests/skipped_cases.sh build-${{ matrix.check }}

@@ -25,8 +25,10 @@ class Clone:
         folder = tempfile.TemporaryDirectory(prefix="my clone ")
         case.addCleanup(folder.cleanup)
         self.top = pathlib.Path(folder.name).resolve()
-        for name in "lab", "CMakeLists.txt":
-            shutil.copy(ROOT / name, self.top)
+        (self.top / "tests").mkdir()
+        for name in "lab", "CMakeLists.txt", "tests/skipped_cases.sh":
+            shutil.copy(ROOT / name, self.top / name)
+        self.fake("build/Testing/Temporary/LastTest.log")
         if release:
             (self.top / "os-release").write_text(release)
         (self.top / "bin").mkdir()
@@ -81,7 +83,7 @@ class Lab(unittest.TestCase):
         for code in 0, 1:
             clone = Clone(self, DEBIAN_12)
             log = "1/2 Test: tst_a\nPASS   : A::one()\n2/2 Test: tst_b\nSKIP   : B::two() needs Java"
-            clone.fake("bin/ctest", f"mkdir -p Testing/Temporary; echo '{log}' >Testing/Temporary/LastTest.log; echo done; exit {code}")
+            clone.fake("bin/ctest", f"echo '{log}' >Testing/Temporary/LastTest.log; echo done; exit {code}")
             self.assertEqual(bool(clone.lab("test")), bool(code), clone.said)
             self.assertEqual([line for line in clone.said.splitlines() if "skipped" in line], ["lab: skipped tst_b, B::two() needs Java"])
 
@@ -130,7 +132,6 @@ class Lab(unittest.TestCase):
         self.assertTrue(clone.calls("ctest")[0].endswith("--tests-regex ^(tst_a|tst_b)$"))
         self.assertNotIn("plugin", clone.said)
         clone.fake("bin/ctest", "echo 3:tst_a >Testing/Temporary/LastTestsFailed.log; echo 1 tests failed; exit 8")
-        (clone.top / "build/Testing/Temporary").mkdir(parents=True)
         self.assertEqual(clone.lab("test"), 1)
         self.assertIn("/lab test tst_a", clone.said)
 
