@@ -9,8 +9,6 @@
 
 namespace zab {
 
-class Lab;
-
 struct BranchComparison {
     enum class Subject : std::uint8_t { Leader, Tree, Packets, Commits, CommitTime } subject = Subject::Leader;
     enum class Relation : std::uint8_t { Same, Other, More, Less } relation = Relation::Same;
@@ -18,8 +16,5 @@ struct BranchComparison {
     std::string source;
     int line = 0, column = 1;
 };
-
-/// Empty if it holds; else a sentence with its place in `file` and what both have. O(events + znodes).
-Phrase judge(const BranchComparison& comparison, const Lab& own, const Lab& other, const std::string& file);
 
 }  // namespace zab

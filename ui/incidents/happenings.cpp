@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/incidents/happenings.h"
 
-#include "ui/text/real_words.h"
+#include "engine/base/split.h"
 
 #include <algorithm>
 
@@ -134,7 +134,7 @@ void addSymptoms(const Incident& incident, std::vector<Happening>& all) {
         if (s.why != SessionEnd::Expired || !s.end) continue;
         const MyId server = s.servers.empty() ? kNoServer : s.servers.back();
         all.push_back(
-            {Happened::Expired, *s.end, {}, s.endEvidence, server, s.timeoutMs, hexText(s.id.value).toStdString()});
+            {Happened::Expired, *s.end, {}, s.endEvidence, server, s.timeoutMs, "0x" + zab::hexText(s.id.value)});
     }
     for (const VoidExpiry& v : incident.voidExpiries)
         all.push_back({Happened::VoidExpiry, v.at, {v.server}, v.evidence});
